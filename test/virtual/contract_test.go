@@ -29,17 +29,17 @@ var contract = map[string]func(*fixture){
 		f.wantUpgradedOnce()
 	},
 	"a deletion stops the workers and leaves only listed holds": func(f *fixture) {
-		f.Delete(virtual.List[*fleetv1.RolloutPolicy](f.Env)[0])
-		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-			f.Delete(cu)
-		}
-		for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
-			f.Delete(ro)
-		}
+		f.deleteRollouts()
 		f.StartHub()
 		f.wantWorkersStopped()
 		f.wantOnlyListedHolds()
 	},
+}
+
+func (f *fixture) deleteRollouts() {
+	deleteAll[*fleetv1.RolloutPolicy](f)
+	deleteAll[*fleetv1.ClusterUpgrade](f)
+	deleteAll[*fleetv1.Rollout](f)
 }
 
 func TestEachMethodKeepsTheContractAtEachWrite(t *testing.T) {
@@ -53,6 +53,10 @@ func TestEachMethodKeepsTheContractAtEachWrite(t *testing.T) {
 		"in place through the provider": {target: inPlace(), refresh: fleetv1.RefreshProvider},
 		"replacement":                   {target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.Kubeadm}},
 		"replacement with a class":      {target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.Kubeadm, Class: true}},
+		"a chart in Git":                {target: to(newVersion), cluster: virtual.Cluster{Kind: virtual.Kubeadm, Git: virtual.MarkVersion}},
+		"a class in Git": {
+			target: to(newVersion), cluster: virtual.Cluster{Kind: virtual.Kubeadm, Pools: []int{2}, MachinePools: []int{1}, Class: true, Git: virtual.MarkVersion},
+		},
 		"a hosted control plane and MachinePools": {
 			target: replaceWith("good"), cluster: virtual.Cluster{Kind: virtual.Kamaji, MachinePools: []int{2, 1}},
 		},
@@ -66,6 +70,7 @@ func TestEachMethodKeepsTheContractAtEachWrite(t *testing.T) {
 				m.cluster.Pools = []int{2, 1}
 			}
 			f := newFixture(t, virtual.ManagementCluster{Refresh: m.refresh}, m.cluster)
+			f.Git.SyncDelay = time.Minute
 			f.apply(m.target)
 			points := f.crashPoints(f.wantUpgradedOnce)
 			if len(points) < 30 {
@@ -120,6 +125,9 @@ func (f *fixture) wantSuccess() {
 	for _, c := range f.Objects(mgmt, "Cluster") {
 		if problems := f.NotAtTarget(mgmt, c.GetName(), f.rollout().Spec.Target); len(problems) > 0 {
 			f.t.Errorf("false success: %q", problems)
+		}
+		if f.Owner(mgmt, c.GetName()).DiffersFromGit() {
+			f.t.Errorf("%s differs from Git:\n%s", c.GetName(), f.Git.File(virtual.FileOf(c.GetName())))
 		}
 	}
 	if left := f.Leftovers(mgmt); len(left) > 0 {

@@ -115,3 +115,19 @@ func TestARolloutFinishesAfterAHubCrashAtAnyWrite(t *testing.T) {
 		}
 	}
 }
+
+func TestACrashNeverCausesASecondCommit(t *testing.T) {
+	runGitScenarios(t, map[string]func(gitFixture){"each write": func(f gitFixture) {
+		for _, point := range f.crashPoints(f.wantUpgradedOnce) {
+			f := point.fork(f.t)
+			f.CommitFile("README.md", "Clusters")
+			f.Run(2 * time.Minute) // A commit is applied while no hub runs.
+			f.StartHub()
+			f.wantUpgradedOnce()
+			f.wantCommits(1)
+			if f.wantGroupOrder("cp", "md", "md2"); f.t.Failed() || f.upgrade("eu").Status.Commit.Hash != f.Git.Pushed()[0].Hash {
+				f.t.Fatalf("the hub crashed %s, and reports %+v", point.text, f.upgrade("eu").Status.Commit)
+			}
+		}
+	}})
+}

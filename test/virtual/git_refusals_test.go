@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// refusedUntil returns a scenario in which a fault after the plan prevents every write, until it is fixed.
+func refusedUntil(pattern string, fault, fix func(gitFixture)) func(gitFixture) {
+	return func(f gitFixture) {
+		before := f.Object(mgmt, "Cluster", "eu")
+		f.SuspendSync(true)
+		f.planFrozen(func() { fault(f) })
+		f.wantAfter(5*time.Minute, "^Pending "+pattern)
+		if f.wantCommits(0); f.Object(mgmt, "Cluster", "eu") != before {
+			f.t.Error("the Cluster was written")
+		}
+		if s := f.upgrade("eu").Status; (s.Until == fleetv1.UntilAct) == (s.Reason == policy.ReasonRepositoryUnreachable) {
+			f.t.Errorf("%s lasts until %s", s.Reason, s.Until)
+		}
+		fix(f)
+		f.await(2*time.Minute, "eu", "WaitingForSync")
+		f.Run(time.Minute)
+		f.SuspendSync(false)
+		f.wantDone(1)
+	}
+}
+
+func refusedFile(pattern string, pairs ...string) func(gitFixture) {
+	return refusedUntil("CommitRefused .*clusters/shop/eu"+pattern, func(f gitFixture) { f.editFile(pairs...) }, func(f gitFixture) { f.eu().Revert() })
+}
+
+func refusedSpec(pattern string, change func(*fleetv1.ClusterRepositorySpec)) func(gitFixture) {
+	return func(f gitFixture) {
+		good := virtual.List[*fleetv1.ClusterRepository](f.Env)[0].Spec
+		refusedUntil(pattern, func(f gitFixture) { f.editRepository(change) },
+			func(f gitFixture) { f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { *s = good }) })(f)
+	}
+}
+
+var gitRefusals = map[string]func(gitFixture){
+	"no marker":          refusedFile("", "# windlass:", "#"),
+	"a malformed marker": refusedFile("/values.yaml:3: ", "${version", "${verison"),
+	"an unknown value":   refusedFile("/values.yaml:4: .*disk", "values.image", "values.disk"),
+	"an older version":   refusedFile("/values.yaml:3: .*1.33.2", "1.33.4", "1.33.2"),
+	"a newer version":    refusedFile("/values.yaml:3: .*1.33.12", "1.33.4", "1.33.12"),
+	"a missing path":     refusedSpec("CommitRefused .*old/eu", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "old/${cluster.name}" }),
+	"a missing label":    refusedSpec("CommitRefused .*team", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "${cluster.labels.team}" }),
+	"a path outside":     refusedSpec("CommitRefused", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "../${cluster.name}" }),
+	"no longer declared": refusedSpec("CommitRefused", func(s *fleetv1.ClusterRepositorySpec) { s.Clusters.MatchLabels["team"] = "other" }),
+	"a missing branch":   refusedSpec("RepositoryRefused .*no branch trunk", func(s *fleetv1.ClusterRepositorySpec) { s.Branch = "trunk" }),
+	"a missing Secret":   refusedSpec("RepositoryRefused .*absent", func(s *fleetv1.ClusterRepositorySpec) { s.SecretRef.Name = "absent" }),
+	"a wrong URL":        refusedSpec("RepositoryUnreachable .*no such host", func(s *fleetv1.ClusterRepositorySpec) { s.URL += "x" }),
+	"a wrong password": refusedUntil("RepositoryRefused .*invalid credentials",
+		func(f gitFixture) { f.setPassword("wrong") }, func(f gitFixture) { f.setPassword(virtual.Password) }),
+	"two repositories": refusedUntil("CommitRefused .*second", func(f gitFixture) {
+		f.Create(&fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: *virtual.List[*fleetv1.ClusterRepository](f.Env)[0].Spec.DeepCopy()})
+	}, func(f gitFixture) { f.Delete(virtual.List[*fleetv1.ClusterRepository](f.Env)[1]) }),
+}
+
+func TestAClusterIsRefusedBeforeTheFirstWrite(t *testing.T) { runGitScenarios(t, gitRefusals) }
+
+func TestASharedPathIsRefused(t *testing.T) {
+	t.Parallel()
+	f := newGitFixture(t, newVersion, inGit("eu", false), inGit("us", true))
+	f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.Path = "clusters/${cluster.namespace}" })
+	f.wantAfter(5*time.Minute, "CommitRefused .*mgmt/shop/us")
+	f.wantUntouched()
+}
+
+func TestAMachinePoolThatCannotBeHeldIsRefused(t *testing.T) {
+	t.Parallel()
+	c := inGit("eu", false)
+	c.MachinePools = []int{1}
+	f := newGitFixture(t, newVersion, c)
+	f.edit(noCanaries)
+	f.wantAfter(5*time.Minute, "Refused .*eu-mp")
+	f.wantUntouched()
+}
+
+func TestAClusterThatIsDeclaredAfterThePlanNeedsARestart(t *testing.T) {
+	t.Parallel()
+	f := newGitFixture(t, newVersion, inGit("eu", true))
+	deleteAll[*fleetv1.ClusterRepository](f.fixture)
+	f.planFrozen(f.AddRepository)
+	f.wantAfter(5*time.Minute, "CommitRefused .*restart")
+	f.wantUntouched()
+	f.cancelAndRestart()
+	f.wantDone(1)
+}
+
+// slotScenarios have the direct cluster us, which waits for the slot of eu.
+var slotScenarios = map[string]func(gitFixture){
+	"an outage": func(f gitFixture) {
+		f.edit(noCanaries)
+		f.Git.Unreachable = "i/o timeout"
+		f.wantFleet(15*time.Minute, 1, "initial", "new")
+		f.Git.Unreachable = ""
+		f.wantDone(1)
+	},
+	"a protected branch": func(f gitFixture) {
+		f.edit(noCanaries)
+		f.Git.Protected = "protected branch"
+		f.wantFleet(30*time.Minute, 1, "initial", "new")
+		f.Git.Protected = ""
+		f.wantDone(1)
+	},
+	"an unapplied commit": func(f gitFixture) {
+		f.edit(noCanaries)
+		f.pushUnapplied()
+		f.wantFleet(3*time.Hour, 1, "initial", "initial")
+		f.SuspendSync(false)
+		f.wantDone(1)
+	},
+}
+
+func TestOnlyAClusterWithACommitKeepsItsSlot(t *testing.T) {
+	runGitScenarios(t, slotScenarios, regional("us"))
+}

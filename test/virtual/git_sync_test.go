@@ -1,0 +1,205 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"testing"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// whileUnapplied are scenarios that start with a commit and a suspended GitOps tool.
+var whileUnapplied = map[string]func(gitFixture){
+	"a slow sync": func(f gitFixture) {
+		hash := f.Git.Pushed()[0].Hash[:7]
+		f.wantAfter(syncTimeout-time.Minute, "WaitingForSync .*"+hash)
+		f.wantAdvice("^$")
+		f.wantAfter(2*time.Minute, "SyncTimedOut .*"+hash)
+		f.wantAdvice(hash)
+		f.wantAfter(3*time.Hour, "SyncTimedOut")
+		f.SuspendSync(false)
+		f.wantDone(1)
+		f.wantGroupOrder("cp", "md", "md2")
+	},
+	"a Freeze": func(f gitFixture) {
+		freeze := f.freeze()
+		f.Run(time.Hour)
+		f.SuspendSync(false)
+		f.wantWorkersStopped()
+		f.Delete(freeze)
+		f.wantDone(1)
+	},
+	"a paused Cluster": func(f gitFixture) {
+		f.eu().SetPaused(true)
+		f.Run(time.Hour)
+		f.eu().SetPaused(false)
+		f.SuspendSync(false)
+		f.wantDone(1)
+	},
+	"a new pool": func(f gitFixture) {
+		f.eu().AddPool("MachineDeployment", "eu-md3", 1)
+		f.Run(5 * time.Minute)
+		freeze := f.freeze()
+		f.SuspendSync(false)
+		f.wantWorkersStopped()
+		f.Delete(freeze)
+		f.wantSuccess()
+	},
+	"a cancel": func(f gitFixture) {
+		f.cancel()
+		f.wantAfter(time.Minute, "WaitingForSync")
+		f.wantAfter(2*time.Hour, "SyncTimedOut")
+		f.wantClaimed(true)
+		f.wantOnlyControlPlane()
+		f.request("restart", fleetv1.VerbRestart)
+		f.wantDone(1)
+	},
+	"a cancel and a revert": func(f gitFixture) {
+		f.cancel()
+		f.eu().Revert()
+		f.Run(syncTimeout - time.Minute)
+		f.wantClaimed(true)
+		f.Run(10 * time.Minute)
+		f.wantUntouched()
+	},
+	"a skip": func(f gitFixture) {
+		f.request("skip", fleetv1.VerbSkip, "eu")
+		f.wantGivenUp()
+	},
+	"a cancel, and then a skip": func(f gitFixture) {
+		f.cancel()
+		f.Run(time.Second)
+		f.request("skip", fleetv1.VerbSkip, "eu")
+		f.wantGivenUp()
+	},
+	"a cancel without the ClusterRepository": func(f gitFixture) {
+		f.cancel()
+		deleteAll[*fleetv1.ClusterRepository](f.fixture)
+		f.wantGivenUp()
+	},
+	"a deleted Rollout": func(f gitFixture) {
+		f.deleteRollouts()
+		f.Run(time.Hour)
+		f.wantOnlyControlPlane()
+	},
+	"a deleted Rollout and a new one": func(f gitFixture) {
+		f.deleteRollouts()
+		f.apply(fleetv1.Target{Version: f.version, ValuesFrom: "upstream"}, imageFromValue)
+		f.wantAfter(5*time.Minute, "^(Pending|Progressing)")
+		f.SuspendSync(false)
+		f.wantDone(1)
+		f.wantGroupOrder("cp", "md", "md2")
+	},
+	"a deleted Rollout, a revert and a new one": func(f gitFixture) {
+		f.deleteRollouts()
+		f.eu().Revert()
+		f.Run(time.Hour)
+		f.SuspendSync(false)
+		f.apply(fleetv1.Target{Version: f.version, ValuesFrom: "upstream"}, imageFromValue)
+		f.wantDone(2)
+	},
+	"a new target": func(f gitFixture) {
+		f.setValues(f.version, "newer")
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.ClusterAPI.ClusterClass = virtual.VariableClass("amiID") })
+		f.Run(5 * time.Minute)
+		f.wantCommits(1)
+		f.SuspendSync(false)
+		f.wantFleet(2*time.Hour, 2, "newer")
+		f.wantSuccess()
+		f.wantGroupOrder("cp", "md", "md2")
+	},
+	"a revert and a retry": func(f gitFixture) {
+		f.eu().Revert()
+		f.wantAfter(2*time.Minute, "^Failed ChangedByOther .*values.yaml:")
+		f.wantClaimed(true)
+		f.SuspendSync(false)
+		f.Run(time.Hour)
+		f.wantUntouched()
+		f.wantNoRequests(time.Hour)
+		f.request("again", fleetv1.VerbRetry, "eu")
+		f.wantDone(2)
+	},
+	"a revert and an immediate retry": func(f gitFixture) {
+		f.eu().Revert()
+		f.wantAfter(2*time.Minute, "^Failed ChangedByOther")
+		f.SuspendSync(false)
+		f.request("again", fleetv1.VerbRetry, "eu")
+		f.wantDone(2)
+	},
+}
+
+// wantGivenUp requires that an upgrade keeps its claim until syncTimeout, and its holds afterward.
+func (f gitFixture) wantGivenUp() {
+	f.t.Helper()
+	f.Run(syncTimeout - time.Minute)
+	f.wantClaimed(true)
+	f.wantAfter(10*time.Minute, "^Skipped")
+	f.wantClaimed(false)
+	f.wantOnlyControlPlane()
+}
+
+func TestPoolsStayHeldWhileACommitMayBeApplied(t *testing.T) {
+	scenarios := map[string]func(gitFixture){}
+	for name, run := range whileUnapplied {
+		scenarios[name] = func(f gitFixture) { f.edit(noCanaries); f.pushUnapplied(); run(f) }
+	}
+	runGitScenarios(t, scenarios)
+}
+
+// revertDuring reverts the commit while a node group is replaced. The GitOps tool may be too slow to apply that.
+func revertDuring(group string, suspended bool) func(gitFixture) {
+	return func(f gitFixture) {
+		f.awaitStart(group)
+		f.SuspendSync(suspended)
+		f.eu().Revert()
+		f.await(2*time.Minute, "eu", "^Failed ChangedByOther")
+		f.wantWorkersStopped()
+		f.wantCommits(1)
+		f.request("again", fleetv1.VerbRetry, "eu")
+		f.Run(5 * time.Minute)
+		f.SuspendSync(false)
+		f.wantSuccess()
+		f.wantCommits(2)
+	}
+}
+
+var afterSync = map[string]func(gitFixture){
+	"a revert during the control plane": revertDuring("-cp", false),
+	"a revert during a pool":            revertDuring("-md-", false),
+	"a revert that is not applied":      revertDuring("-md-", true),
+	"a revert just before the success": func(f gitFixture) {
+		f.awaitDrain("eu-md2-1")
+		f.Run(f.DrainTime - time.Second)
+		f.SuspendSync(true)
+		f.eu().Revert()
+		f.wantAfter(time.Hour, "^Failed ChangedByOther")
+	},
+	"unrelated commits": func(f gitFixture) {
+		f.awaitStart("-cp")
+		f.editFile("# Created", "# Edited\n# Created")
+		f.CommitFile("README.md", "Clusters")
+		f.wantDone(1)
+	},
+	"an outage": func(f gitFixture) {
+		f.awaitStart("-cp")
+		f.Git.Unreachable = "i/o timeout"
+		f.wantAfter(3*time.Hour, "RepositoryUnreachable")
+		f.Git.Unreachable = ""
+		f.wantDone(1)
+	},
+	"a retry without a revert": func(f gitFixture) {
+		f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
+		f.await(2*time.Hour, "eu", "^Failed ProgressDeadlineExceeded")
+		f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "" })
+		f.Run(time.Minute)
+		f.request("again", fleetv1.VerbRetry, "eu")
+		if f.wantDone(1); f.recorded().Commit != f.Git.Pushed()[0].Hash {
+			f.t.Errorf("the record has the commit %q", f.recorded().Commit)
+		}
+	},
+}
+
+func TestGitIsWatchedUntilTheSuccess(t *testing.T) { runGitScenarios(t, afterSync) }
