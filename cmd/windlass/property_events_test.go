@@ -37,7 +37,7 @@ func (f *randomFleet) wait() {
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
 	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
-		f.pipelineEvents(), f.variableEvents()))
+		f.pipelineEvents(), f.variableEvents(), f.gitEvents()))
 }
 
 // happen draws one of some events.
@@ -162,7 +162,7 @@ func (f *randomFleet) methodEvents() []fleetEvent {
 	return []fleetEvent{
 		{"block a drain", 1, f.withNode(func(n *virtual.Node) { n.DisruptionBudget = "web" })},
 		{"add a hook", 1, f.with(f.clusters, func(name string) { f.Annotate(mgmt, "Cluster", name, map[string]string{virtual.HookAnnotation: ""}) })},
-		{"revert a version", 2, f.with(f.clusters, func(name string) {
+		{"revert a version", 2, f.with(f.directClusters, func(name string) {
 			for _, kind := range append([]string{virtual.RKE2}, replacedKinds...) {
 				if f.Object(mgmt, kind, name+"-cp") != nil {
 					f.SetField(mgmt, kind, name+"-cp", f.release(virtual.InitialVersion), "spec", "version")
@@ -236,5 +236,12 @@ func (f *randomFleet) upgradeByOwner(cluster string) {
 	candidates := slices.DeleteFunc(append(f.versions(), f.release("v1.33.12"), f.release("v1.34.5"), f.release("v1.35.1")), func(v string) bool {
 		return virtual.CompareVersions(v, newest) <= 0 || virtual.MinorsAhead(v, oldest) > 1
 	})
-	pick(f, candidates, func(v string) { f.note("  to %s, error %v", v, f.Owner(mgmt, cluster).Upgrade(v)) })
+	pick(f, candidates, func(v string) {
+		if o := f.Owner(mgmt, cluster); o.IsDeclared() {
+			f.note("  to %s in Git", v)
+			o.Commit("version", v)
+		} else {
+			f.note("  to %s, error %v", v, o.Upgrade(v))
+		}
+	})
 }

@@ -26,11 +26,11 @@ type randomFleet struct {
 	*virtual.Env
 
 	t *rapid.T
-	// replace is the upgrade method. With builds, all clusters run RKE2.
-	replace, builds bool
-	judge           *virtual.Judge
-	stops           stops
-	pipeline        imagePipeline
+	// replace is the upgrade method. With builds, all clusters run RKE2. With git, a ClusterRepository declares most clusters.
+	replace, builds, git bool
+	judge                *virtual.Judge
+	stops                stops
+	pipeline             imagePipeline
 	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
 	rollouts map[string]knownRollout
 	verified map[string]bool
@@ -104,7 +104,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
 	}
-	f.replace = *onlyValues || !f.oneIn(3, "in place")
+	f.replace = *onlyValues || *onlyGit || !f.oneIn(3, "in place")
 	f.builds = f.replace && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
@@ -122,6 +122,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	for _, name := range []string{"good", "other", "never-boots", "old-kubelet", "broken-class"} {
 		f.AddImage(mgmt, name, f.images()[name])
 	}
+	f.drawGit()
 	f.drawPipeline()
 	for i := range oneOf(f, "clusters", 1, 1, 1, 2, 2, 3) {
 		f.drawCluster(i)
@@ -131,6 +132,9 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	}
 	f.drawChecks()
 	f.drawStops()
+	if f.git && f.oneIn(2, "a fault before the first push") {
+		f.happen(f.gitEvents())
+	}
 	f.StartHub()
 	for range oneOf(f, "policies", 1, 1, 2) {
 		f.addPolicy()
@@ -157,6 +161,7 @@ func (f *randomFleet) drawCluster(i int) {
 	if f.pipeline.field != "" {
 		f.drawVariables(&c)
 	}
+	f.drawMarkers(&c)
 	f.note("cluster %+v", c)
 	f.AddCluster(mgmt, c)
 }
@@ -218,6 +223,9 @@ func (f *randomFleet) drawVersion() fleetv1.Target {
 		return oneOf(f, of, "good", "good", "other", "")
 	}
 	class := image("class and control plane template")
+	if f.git { // no marker changes the class
+		class = ""
+	}
 	return fleetv1.Target{
 		Version:    oneOf(f, "version", f.versions()...),
 		ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: class, Templates: fleetv1.MachineTemplates{ControlPlane: class, Workers: image("worker template")}},
@@ -274,6 +282,7 @@ func (f *randomFleet) repair() {
 	for _, at := range f.movedAt {
 		f.Run(max(at.Sub(f.Clock.Now()), 0))
 	}
+	f.repairGit()
 	f.note("repair")
 	f.repairedAt = f.Clock.Now()
 	f.setUnreachable("")

@@ -45,6 +45,7 @@ func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
 			f.Run(machineTimeout)
 		}
 		f.checkNewestImage()
+		f.checkGit()
 		f.checkLeftovers()
 	})
 }

@@ -65,13 +65,16 @@ func (f *randomFleet) drawVariables(c *virtual.Cluster) {
 func (f *randomFleet) useVariable(t *fleetv1.Target) {
 	const image = "${values.image}"
 	v := fleetv1.ClusterVariable{Value: oneOf(f, "value", image, image, image, image+"-${pool}", image+"-${pool}", "ubuntu-${version}")}
+	if f.git { // as in the markers
+		v.Value = image
+	}
 	v.Name, v.Path, _ = strings.Cut(f.pipeline.field, ".")
 	all := []fleetv1.ClusterVariable{v}
 	t.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &all}
 	if !strings.Contains(v.Value, image) {
 		return
 	}
-	if f.oneIn(4, "an entry for a pool") {
+	if !f.git && f.oneIn(4, "an entry for a pool") {
 		v.Pool, v.Value = "md", image+"-gpu"
 		all = append(all, v)
 	}
@@ -179,7 +182,7 @@ func (f *randomFleet) variableEvents() []fleetEvent {
 		return nil
 	}
 	clusters := func() []string {
-		return slices.DeleteFunc(f.clusters(), func(name string) bool { return f.Owner(mgmt, name).Variable("", field) == "" })
+		return slices.DeleteFunc(f.directClusters(), func(name string) bool { return f.Owner(mgmt, name).Variable("", field) == "" })
 	}
 	owner := func(name string) virtual.Owner {
 		f.pipeline.edited = append(f.pipeline.edited, name)

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"flag"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+var onlyGit = flag.Bool("only-git", false, "draw only fleets with a ClusterRepository in the property test")
+
+func (f *randomFleet) drawGit() {
+	if f.git = f.replace && (*onlyGit || f.oneIn(4, "Git")); f.git {
+		f.drawSyncDelay()
+	}
+}
+
+func (f *randomFleet) drawSyncDelay() {
+	f.Git.SyncDelay = oneOf(f, "sync delay", 0, 20*time.Second, time.Minute, 5*time.Minute, 5*time.Minute, 20*time.Minute)
+	f.note("a sync takes %s", f.Git.SyncDelay)
+}
+
+// drawMarkers lets Git declare most clusters.
+func (f *randomFleet) drawMarkers(c *virtual.Cluster) {
+	if !f.git || f.oneIn(5, "direct") {
+		return
+	}
+	if c.Git = virtual.MarkVersion; f.pipeline.field != "" {
+		if c.Git = virtual.MarkVersionAndImage; f.oneIn(2, "chart") {
+			c.Class, c.ImageVariable, c.Overrides = false, "", nil
+		}
+	}
+	if !c.Class && !f.oneIn(10, "a chart with MachinePools") { // with which it is refused
+		c.MachinePools = nil
+	}
+}
+
+func (f *randomFleet) isDeclared(cluster string) bool { return f.Owner(mgmt, cluster).IsDeclared() }
+
+func (f *randomFleet) directClusters() []string { return slices.DeleteFunc(f.clusters(), f.isDeclared) }
+
+func (f *randomFleet) declaredClusters() []string {
+	return slices.DeleteFunc(f.clusters(), func(name string) bool { return !f.isDeclared(name) })
+}
+
+func (f *randomFleet) gitEvents() []fleetEvent {
+	if !f.git {
+		return nil
+	}
+	comment := func(name string) { f.CommitFile(virtual.FileOf(name), "# Edited\n"+f.Git.File(virtual.FileOf(name))) }
+	return []fleetEvent{
+		{"change the sync delay", 2, f.drawSyncDelay},
+		{"suspend the sync", 5, func() { f.SuspendSync(true) }},
+		{"resume the sync", 2, func() { f.SuspendSync(false) }},
+		{"disconnect Git", 4, func() { f.Git.Unreachable = "i/o timeout" }},
+		{"protect the branch", 3, func() { f.Git.Protected = "protected branch" }},
+		{"repair Git", 3, func() { f.Git.Unreachable, f.Git.Protected = "", "" }},
+		{"commit a comment", 3, f.with(f.declaredClusters, comment)},
+		{"revert a commit", 8, f.with(f.declaredClusters, func(name string) { f.Owner(mgmt, name).Revert() })},
+		{"time out a push", 6, func() {
+			f.Git.Timeouts = append(f.Git.Timeouts,
+				oneOf(f, "effect", virtual.WriteTimeout{}, virtual.WriteTimeout{Dropped: true}, virtual.WriteTimeout{Delay: 30 * time.Second}))
+			f.note("  %+v", f.Git.Timeouts)
+		}},
+		{"race with the next push", 6, f.with(f.declaredClusters, func(name string) {
+			f.Git.BeforePush = func() { f.Git.BeforePush = nil; comment(name) }
+		})},
+	}
+}
+
+// repairGit also waits for the commits that the GitOps tool has yet to apply.
+func (f *randomFleet) repairGit() {
+	if !f.git {
+		return
+	}
+	f.Git.Unreachable, f.Git.Protected, f.Git.Timeouts, f.Git.SyncDelay = "", "", nil, min(f.Git.SyncDelay, time.Minute)
+	f.CommitFile("README.md", "Repaired")
+	f.SuspendSync(false)
+	f.Run(f.Git.SyncDelay)
+}
+
+// checkGit requires that Git equals each cluster that has succeeded since the last commit to its file.
+func (f *randomFleet) checkGit() {
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		name := cu.Spec.Cluster.Name
+		later := func(c virtual.GitCommit) bool { return !c.At.Before(fleetv1.Instant(cu.Status.Since)) }
+		if cu.Status.Phase != fleetv1.UpgradeSucceeded || !f.isDeclared(name) || f.Object(mgmt, "Cluster", name) == nil ||
+			slices.ContainsFunc(f.Git.History(virtual.FileOf(name)), later) {
+			continue
+		}
+		if o := f.Owner(mgmt, name); o.DiffersFromGit() || o.GitLacks(f.rollouts[cu.Spec.Rollout.Name].target) != "" {
+			f.violates("truth", "%s has succeeded, but its cluster or its target differs from Git:\n%s", cu.Name, f.Git.File(virtual.FileOf(name)))
+		}
+	}
+}
