@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package marker
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+const (
+	maxLineBytes = 2048
+
+	keyPattern         = `(?:"[^"]*"|'[^']*'|[^\s"'#\[{](?:[^\s]*[^\s:])?(?: +[^\s#:]+)*)[ \t]*:[ \t]+`
+	itemPattern        = `(?:-[ \t]+)`
+	propertiesPattern  = `(?:&\S+[ \t]+)?(?:(!\S*)[ \t]+)?(?:&\S+[ \t]+)?`
+	scalarPattern      = `("[^"\\]*"|'[^']*'|[^\s"'#,\[\]{}&*!|>%@][^\s,\[\]{}]*)`
+	placeholderPattern = `\$\{(?:version|version\.number|minor|values\.[A-Za-z][A-Za-z0-9]*)\}`
+	// safePattern matches the characters that need no escape in any style of scalar.
+	safePattern = `[-A-Za-z0-9._:/@+=~]`
+)
+
+var (
+	// mention also matches misspelled markers, which would otherwise leave a value unchanged without notice.
+	mention = regexp.MustCompile(`#[ \t]*(?:windlass:|(?i:windlass)[ \t:=]*\$)`)
+	// assignment captures the tag, the scalar and the comment.
+	assignment = regexp.MustCompile(`^[ \t]*(?:` + itemPattern + `*` + keyPattern + `|` + itemPattern + `+)` + propertiesPattern +
+		scalarPattern + `((?:[ \t]+#.*)?)$`)
+	markerComment = regexp.MustCompile(`#[ \t]*windlass:[ \t]*(\S+)(?:[ \t]+#.*)?$`)
+	loneMarker    = regexp.MustCompile(`^[ \t]*#[ \t]*windlass:[ \t]*\S*\$\{\S*$`)
+	placeholder   = regexp.MustCompile(placeholderPattern)
+	validTemplate = regexp.MustCompile(`^` + safePattern + `*(?:` + placeholderPattern + safePattern + `*)+$`)
+
+	errAmbiguous = errors.New(`the marker must follow a single value on the same line, in block style; write for example "version: v1.34.2 ` +
+		example + `"`)
+	errEncrypted = errors.New("the file is encrypted with SOPS, and an edit would invalidate its MAC; move the marked values to another file")
+)
+
+// parse completes a marker that has the position of a line, and reports whether that line is marked.
+func (m *Marker) parse(line []byte) (bool, error) {
+	if !mention.Match(line) || bytes.HasPrefix(bytes.TrimSpace(line), []byte("#")) && !loneMarker.Match(line) {
+		return false, nil
+	}
+	if len(line) > maxLineBytes {
+		return false, errAmbiguous
+	}
+	at := assignment.FindSubmatchIndex(line)
+	if at == nil {
+		return false, errAmbiguous
+	}
+	scalar, comment := string(line[at[4]:at[5]]), string(line[at[6]:])
+	if !mention.MatchString(comment) { // It is part of a string.
+		return false, nil
+	}
+	if scalar == "-" || strings.HasSuffix(scalar, ":") { // These start a nested list or mapping.
+		return false, errAmbiguous
+	}
+	if at[2] >= 0 {
+		m.tag = string(line[at[2]:at[3]])
+	}
+	m.Value, m.offset = scalar, m.offset+at[4]
+	if m.quoted = scalar[0] == '"' || scalar[0] == '\''; m.quoted {
+		m.Value, m.offset = scalar[1:len(scalar)-1], m.offset+1
+	}
+	return true, m.parseTemplate(comment)
+}
+
+func (m *Marker) parseTemplate(comment string) error {
+	if found := markerComment.FindStringSubmatch(comment); found != nil && len(mention.FindAllString(comment, 2)) == 1 {
+		m.Template = strings.ReplaceAll(found[1], "$${", "${") // the escape of Flux's variable substitution
+	}
+	if !validTemplate.MatchString(m.Template) {
+		return fmt.Errorf(`the marker %.100q is not valid; write "# windlass: " and one word that contains ${version}, ${version.number}, `+
+			"${minor} or ${values.NAME}", strings.TrimSpace(comment))
+	}
+	// A chart that adds the v itself would otherwise render two, or the reverse.
+	switch hasV, writesV := strings.HasPrefix(m.Value, "v"), m.Template != "${version.number}"; {
+	case m.Version() == "" || hasV == writesV:
+		return nil
+	case hasV:
+		return fmt.Errorf("the value %.100q has a leading v, which %s would remove; use ${version}", m.Value, m.Template)
+	}
+	return fmt.Errorf("the value %.100q has no leading v, which %s would add; use ${version.number}", m.Value, m.Template)
+}

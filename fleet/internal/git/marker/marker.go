@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package marker finds and replaces the YAML values that have a comment such as "# windlass: ${version}". It never encodes YAML, so all
+// other bytes of a file stay as they are.
+package marker
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Marker is a marked value.
+type Marker struct {
+	Path string
+	Line int
+	// Template is the text after "# windlass:", and Value the current value without its quotes.
+	Template, Value string
+
+	// offset is the position of Value in the file.
+	offset int
+	quoted bool
+	tag    string
+}
+
+// Version returns the value with a leading v if it is the Kubernetes version and nothing else, and otherwise an empty string.
+func (m Marker) Version() string {
+	switch m.Template {
+	case "${version}", "${version.number}", "v${version.number}":
+		return "v" + strings.TrimPrefix(m.Value, "v")
+	}
+	return ""
+}
+
+// UsesValues reports whether the template refers to a value of the release.
+func (m Marker) UsesValues() bool { return strings.Contains(m.Template, "${values.") }
+
+func (m Marker) locate(err error) error { return fmt.Errorf("%s:%d: %w", m.Path, m.Line, err) }
+
+// Compare checks that the marked versions are those in the specs of the running cluster, and that the target lowers none of them.
+func Compare(markers []Marker, specs []string, target string) error {
+	versions := slices.DeleteFunc(slices.Clone(markers), func(m Marker) bool { return m.Version() == "" })
+	specs = slices.Compact(slices.Sorted(slices.Values(specs)))
+	for _, m := range versions {
+		if !slices.ContainsFunc(specs, m.declares) {
+			return m.locate(fmt.Errorf("the version in Git is %s, but the cluster has %s; sync the cluster or correct the file",
+				m.Version(), text.List(specs)))
+		}
+		if version.Downgrades(m.Version(), target) {
+			return m.locate(fmt.Errorf("the target %s would downgrade %s; select a later target or remove the marker", target, m.Version()))
+		}
+	}
+	for _, spec := range specs {
+		if !version.SpecFits(spec, target) && !slices.ContainsFunc(versions, func(m Marker) bool { return m.declares(spec) }) {
+			return fmt.Errorf("a node group has version %s, but no marked line does; add %q to the line that sets it", spec, example)
+		}
+	}
+	return nil
+}
+
+func (m Marker) declares(spec string) bool {
+	return version.SpecFits(spec, m.Version()) && version.SpecFits(m.Version(), spec)
+}
