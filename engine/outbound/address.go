@@ -93,6 +93,13 @@ func Describe(err error) error {
 	return errors.New("the server is unreachable")
 }
 
+// Untrusted reports whether a connection failed because of the server's address or certificate, which a retry does not fix.
+func Untrusted(err error) bool {
+	_, certificate := errors.AsType[*tls.CertificateVerificationError](err)
+	_, address := errors.AsType[*addressError](err)
+	return certificate || address
+}
+
 // Check returns an error for an address that must not be reached.
 func (r Rules) Check(address netip.Addr) error {
 	address = address.Unmap().WithZone("")

@@ -4,8 +4,6 @@
 package outbound
 
 import (
-	"crypto/tls"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptrace"
@@ -46,9 +44,7 @@ func (t routeHintTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	var connected atomic.Bool
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
 	response, err := t.next.RoundTrip(r.WithContext(httptrace.WithClientTrace(r.Context(), trace)))
-	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-	_, refused := errors.AsType[*addressError](err)
-	if err == nil || untrusted || refused || connected.Load() {
+	if err == nil || Untrusted(err) || connected.Load() {
 		return response, err
 	}
 	return nil, fmt.Errorf("%w; %s", err, t.route)

@@ -16,7 +16,8 @@ type Branch interface {
 	Fetch(ctx context.Context, secret map[string][]byte) (head string, err error)
 	// Read returns the file at a path of the head, or all files below a directory, in order. It makes no request.
 	Read(path string) ([]File, error)
-	// Find returns the commit after base whose message has the given line; empty if there is none.
+	// Find returns the commit after base whose message has the given line; empty if there is none among the last 1,000.
+	// It returns ErrMoved if the history of the head is no longer on the server.
 	Find(ctx context.Context, base, line string) (hash string, err error)
 	// Push adds a commit to the head, which it then becomes. After ErrMoved or a RefusedError the remote branch does not have it.
 	// After any other error it may.

@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package git
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/format/pktline"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp"
+	"github.com/go-git/go-git/v5/plumbing/protocol/packp/sideband"
+)
+
+const maxReportBytes = 4 << 20
+
+func (b *remoteBranch) Push(ctx context.Context, c Commit) (string, error) {
+	if b.head.IsZero() {
+		return "", errNotFetched
+	}
+	created := objects{}
+	commit, err := b.commit(c, created)
+	if err != nil {
+		return "", err
+	}
+	next, err := created.snapshot(commit, b.objects, b.limits)
+	if err != nil {
+		return "", err
+	}
+	// Each file has created a version of its parent trees, of which only the last is used.
+	maps.DeleteFunc(created, func(hash plumbing.Hash, _ object) bool { return next[hash].kind == plumbing.InvalidObject })
+	if err := b.push(ctx, commit, created); err != nil {
+		return "", publicError(ctx, err, b.secret)
+	}
+	b.head, b.objects = commit, next
+	return commit.String(), nil
+}
+
+// commit adds a child of the head to created, with its new trees and files.
+func (b *remoteBranch) commit(c Commit, created objects) (plumbing.Hash, error) {
+	if strings.ContainsAny(c.Email, "<>\n\x00") {
+		return plumbing.ZeroHash, refused(fmt.Sprintf("spec.authorEmail %q must be an email address, for example platform@example.com", c.Email))
+	}
+	tree, found := b.tree(), false
+	for _, f := range c.Files {
+		if tree, found = b.replace(tree, f.Path, created.add(plumbing.BlobObject, bytes.Clone(f.Data)), created); !found {
+			return plumbing.ZeroHash, refused(f.Path + " is not a regular file in the repository")
+		}
+	}
+	author := fmt.Sprintf("Windlass <%s> %d +0000", c.Email, max(c.Time.Unix(), 0))
+	data := fmt.Appendf(nil, "tree %s\nparent %s\nauthor %s\ncommitter %[3]s\n\n%s\n", tree, b.head, author, strings.TrimSpace(c.Message))
+	return created.add(plumbing.CommitObject, bytes.ReplaceAll(data, []byte{0}, nil)), nil
+}
+
+// replace creates a tree in which an existing regular file has another content.
+func (b *remoteBranch) replace(tree plumbing.Hash, path string, blob plumbing.Hash, created objects) (plumbing.Hash, bool) {
+	edited := created.get(tree, b.objects)
+	edited.data = bytes.Clone(edited.data)
+	entries, err := edited.entries()
+	name, below, nested := strings.Cut(path, "/")
+	i := slices.IndexFunc(entries, func(e entry) bool { return e.name() == name })
+	if err != nil || i < 0 || reserved(name) {
+		return tree, false
+	}
+	hash, found := blob, !nested && entries[i].kind() == regular
+	if nested && entries[i].kind() == directory {
+		hash, found = b.replace(plumbing.Hash(entries[i].hash), below, blob, created)
+	}
+	copy(entries[i].hash, hash[:])
+	return created.add(plumbing.TreeObject, edited.data), found
+}
+
+// push moves the remote branch from the head to its child. The server compares the old hash while it holds the lock of the branch.
+func (b *remoteBranch) push(ctx context.Context, commit plumbing.Hash, created objects) error {
+	s, err := b.connect(ctx, receivePack)
+	if err != nil {
+		return err
+	}
+	defer s.close()
+	if s.tip != b.head {
+		return movedTo(s.tip, commit)
+	}
+	update := fmt.Sprintf("%s %s %s\x00 %s", b.head, commit, b.ref, s.supported("report-status", "side-band-64k", "quiet"))
+	response, err := s.send(ctx, []string{update, pktline.FlushString}, created)
+	if err != nil {
+		return err
+	}
+	result := readReport(response, b.ref)
+	if !isRefused(result) {
+		return result
+	}
+	// Each server has its own words for a lost race, so the branch is read again instead.
+	if again, err := b.connect(ctx, receivePack); err == nil {
+		defer again.close()
+		if again.tip != b.head {
+			return movedTo(again.tip, commit)
+		}
+	}
+	return result
+}
+
+// movedTo accepts a tip that is the commit itself, from an attempt whose response was lost.
+func movedTo(tip, commit plumbing.Hash) error {
+	if tip == commit {
+		return nil
+	}
+	return ErrMoved
+}
+
+// readReport returns a RefusedError only if the server states that it has not updated the branch.
+func readReport(response io.Reader, ref plumbing.ReferenceName) error {
+	var hooks output
+	var report packp.ReportStatus
+	bands := sideband.NewDemuxer(sideband.Sideband64k, io.LimitReader(response, maxReportBytes))
+	bands.Progress = &hooks
+	// Reading to the end lets the post-receive hook finish, which may notify the GitOps tool.
+	data, err := io.ReadAll(bands)
+	if err != nil {
+		_, _ = fmt.Fprint(&hooks, " ", err)
+	}
+	if report.Decode(bytes.NewReader(data)) != nil || len(report.CommandStatuses) != 1 || report.CommandStatuses[0].ReferenceName != ref {
+		return errors.New("the server did not confirm the push" + hooks.suffix())
+	}
+	if report.Error() == nil {
+		return nil
+	}
+	return refused(fmt.Sprintf("the push to %s was rejected (%s)%s", ref.Short(), report.CommandStatuses[0].Status, hooks.suffix()))
+}

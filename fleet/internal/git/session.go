@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package git
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/go-git/go-git/v5/plumbing"
+	"github.com/go-git/go-git/v5/plumbing/format/pktline"
+)
+
+const (
+	uploadPack  = "git-upload-pack"
+	receivePack = "git-receive-pack"
+)
+
+// transport is a connection to one service of a repository. Those of go-git are not used, because they read ~/.ssh and need a global
+// registration for a custom dialer.
+type transport interface {
+	// advertisement starts the service, which lists its references.
+	advertisement(ctx context.Context) (io.Reader, error)
+	// exchange sends the only request, and returns the response.
+	exchange(ctx context.Context, request []byte) (io.Reader, error)
+	close()
+}
+
+// session is a transport whose advertisement has been read. It uses version 0 of the Git protocol, which all servers support.
+type session struct {
+	transport
+
+	// tip is the head of the branch on the server.
+	tip          plumbing.Hash
+	capabilities []string
+}
+
+func (b *remoteBranch) connect(ctx context.Context, service string) (*session, error) {
+	u, err := url.Parse(b.url)
+	if err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "ssh" {
+		return nil, refused("spec.url must be an ssh or https URL, for example ssh://git@git.example.com/platform/clusters.git")
+	}
+	if err := b.rules.CheckHost(u.Hostname()); err != nil {
+		return nil, connectionError(err)
+	}
+	s := &session{}
+	if u.Scheme == "ssh" {
+		s.transport, err = dialSSH(ctx, u, service, b.secret, b.rules)
+	} else {
+		s.transport, err = newHTTPS(u, service, b.secret, b.rules)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if err := s.start(ctx, b.ref, b.limits.download); err != nil {
+		s.close()
+		return nil, err
+	}
+	return s, nil
+}
+
+func (s *session) start(ctx context.Context, ref plumbing.ReferenceName, limit int) error {
+	r, err := s.advertisement(ctx)
+	if err != nil {
+		return err
+	}
+	limited := &io.LimitedReader{R: r, N: int64(limit)}
+	err = s.readReferences(pktline.NewScanner(limited), ref)
+	switch denial, denied := errors.AsType[*pktline.ErrorLine](err); {
+	case denied:
+		return refused("access to the repository was denied; the server reports: " + denial.Text)
+	case limited.N == 0:
+		return tooLarge(count(limit>>20, "MiB of references"))
+	case err != nil:
+		return errProtocol
+	case slices.Contains(s.capabilities, "object-format=sha256"):
+		return refused("the repository uses SHA-256 object names, which are not supported; use a SHA-1 repository")
+	case s.tip.IsZero():
+		return refused("the branch " + ref.Short() + " does not exist; create it, or correct spec.branch")
+	case !slices.Contains(s.capabilities, "side-band-64k"):
+		return refused("the server lacks the Git capability side-band-64k; use another server")
+	}
+	return nil
+}
+
+// readReferences keeps only one reference, since a server may list one for each pull request.
+func (s *session) readReferences(lines *pktline.Scanner, ref plumbing.ReferenceName) error {
+	for lines.Scan() {
+		line := strings.TrimSuffix(string(lines.Bytes()), "\n")
+		if line == "" {
+			return nil
+		}
+		if strings.HasPrefix(line, "# service=") { // Over HTTPS, this line and a flush packet come first.
+			lines.Scan()
+			continue
+		}
+		line, capabilities, found := strings.Cut(line, "\x00")
+		if found {
+			s.capabilities = strings.Fields(capabilities)
+		}
+		if hash, name, _ := strings.Cut(line, " "); name == ref.String() {
+			s.tip = plumbing.NewHash(hash)
+		}
+	}
+	return cmp.Or(lines.Err(), errProtocol)
+}
+
+// supported returns those of the capabilities that the server has, as a request lists them.
+func (s *session) supported(wanted ...string) string {
+	return strings.Join(slices.DeleteFunc(wanted, func(c string) bool { return !slices.Contains(s.capabilities, c) }), " ")
+}
+
+// send sends packet lines, followed by a pack if there are objects.
+func (s *session) send(ctx context.Context, lines []string, pack objects) (io.Reader, error) {
+	var request bytes.Buffer
+	if err := pktline.NewEncoder(&request).EncodeString(lines...); err != nil {
+		return nil, err
+	}
+	if len(pack) > 0 {
+		if err := writePack(&request, pack); err != nil {
+			return nil, err
+		}
+	}
+	r, err := s.exchange(ctx, request.Bytes())
+	return stableReader{r}, err
+}
+
+// stableReader hides network errors, whose ephemeral ports would change a status at each attempt.
+type stableReader struct{ io.Reader }
+
+func (r stableReader) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return n, errProtocol
+	}
+	return n, err
+}
