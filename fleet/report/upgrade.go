@@ -35,6 +35,8 @@ type Input struct {
 	States map[string]string
 	// Evidence is that of the node groups, by their IDs.
 	Evidence map[string][]fleetv1.Evidence
+	// Commit is stored before the action PushCommit.
+	Commit *fleetv1.CommitStatus
 	// Seen means that the management cluster was read. If not, node groups and machines keep their last status.
 	Seen bool
 }
@@ -56,6 +58,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	s.MaxAttempts = cu.Spec.Upgrade.Machine.MaxAttempts
 	s.Claimed, s.Settled, s.Stopped = in.Claimed, step.Settled, step.Stopped
 	setTimes(&s, step, at)
+	setCommit(&s, in, at)
 	setBlockedTime(&s, step, at)
 	switch {
 	case step.Starts:
@@ -129,6 +132,16 @@ func setTimes(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav1.Time
 		s.StartedAt = nil // Another upgrade claimed the cluster first, or the slot was released.
 	}
 	s.EndedAt = since(cluster.Final(step.Phase), s.EndedAt, at)
+}
+
+func setCommit(s *fleetv1.ClusterUpgradeStatus, in Input, at metav1.Time) {
+	switch {
+	case in.Commit != nil:
+		s.Commit = in.Commit.DeepCopy()
+		s.Commit.Since = at
+	case in.Step.CommitApplied:
+		s.Commit.AppliedAt = &at
+	}
 }
 
 // machineChanges are the changes since the last status: whether a machine started, and which have ended.
@@ -207,7 +220,7 @@ func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleet
 // released, since the next attempt would treat it as reverted.
 func recordGrant(p *fleetv1.OwnerProgress, o cluster.Owner, step cluster.Step, at metav1.Time) {
 	switch {
-	case step.Action == cluster.GrantOwner && step.Owner == o.ID():
+	case (step.Action == cluster.GrantOwner || step.Action == cluster.PushCommit) && step.Owner == o.ID():
 		p.GrantedAt, p.TemplateSince = &at, fleetv1.WholeSeconds(o.Replacement.TemplateSince)
 		if o.Replacement.ChangesTemplate {
 			p.TemplateSince = &at

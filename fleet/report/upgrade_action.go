@@ -28,6 +28,9 @@ func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 		Retries: cu.Spec.Retries, Starts: was.Starts, Owners: was.Owners, Windows: was.Windows,
 		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions,
 	}
+	if was.Reason != policy.ReasonChangedByOther {
+		s.Commit = was.Commit
+	}
 	return statusAfterAction(cu, s, now)
 }
 

@@ -26,6 +26,7 @@ func isRoutine(s fleetv1.ClusterUpgradeStatus) bool {
 	checking := s.Reason == policy.ReasonChecking || s.Reason == policy.ReasonCheckUnknown // CheckRun names depend on the status.
 	return s.Phase == fleetv1.UpgradeVerifying && !checking || s.Phase == fleetv1.UpgradeProgressing && slices.Contains([]string{
 		policy.ReasonStarting, policy.ReasonUpgrading, policy.ReasonWaitingForOwner, policy.ReasonMachineNotProven, policy.ReasonEngineWaits,
+		policy.ReasonReadingRepository,
 	}, s.Reason)
 }
 

@@ -26,6 +26,9 @@ func (s *clusterSnapshot) cleanUp(during, end Step) Step {
 	if step, found := s.releaseDeletedGroup(during); found {
 		return step
 	}
+	if s.commitPending() {
+		return s.awaitCommit(during)
+	}
 	if step, found := s.rules().cleanUp(s, during, end); found {
 		return step
 	}

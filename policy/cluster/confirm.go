@@ -18,6 +18,7 @@ const ConfirmAfter = 10 * time.Second
 var confirmRules = [...]func(*clusterSnapshot) (Step, bool){
 	awaitTopology,
 	awaitSecondRead,
+	awaitRepository,
 	awaitChecks,
 }
 
@@ -64,6 +65,8 @@ func (s *clusterSnapshot) confirm() Step {
 	case slices.ContainsFunc(s.planned, func(o Owner) bool { return !o.GrantedAt.IsZero() }):
 	case s.Recheck:
 		done.Message += "; it was already at the target, and was planned for its checks"
+	case s.Replacement.Commit != nil && s.Replacement.Commit.WasAtTarget:
+		done.Message += "; it was already at the target, so nothing was committed"
 	default:
 		done.Reason = policy.ReasonUpgradedElsewhere
 		done.Message += "; another client upgraded it, so it is no evidence for other clusters"

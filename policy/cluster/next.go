@@ -16,6 +16,7 @@
 //   - refill.go: A stopped pool still has to replace a deleted machine.
 //   - deletion.go: A node group is being deleted.
 //   - request.go: Another node group is upgraded first.
+//   - commit.go: The target is being committed to Git, or a GitOps tool has not applied it yet.
 //   - progress.go: Machines are in progress or not verified yet.
 //   - rewrite.go: Another client keeps reverting the hub's writes.
 //   - provider.go: The Canonical Kubernetes providers would revert machines to an old release.
@@ -100,7 +101,7 @@ func (s *clusterSnapshot) load(o *Observation, now time.Time) {
 	}))
 	// Annotations on machines count only once this upgrade has started. Before that, they belong to another client
 	// (invariant "Other clients are respected").
-	s.annotated = o.Claim.State == ClaimOurs || slices.ContainsFunc(o.Owners, func(o Owner) bool {
+	s.annotated = o.Claim.State == ClaimOurs || s.commitPending() || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || o.Replacement.Marked || s.started && o.anyMachine(func(m Machine) bool { return m.Leftovers })
 	})
 	s.started = s.started || s.annotated
@@ -154,6 +155,12 @@ func (s *clusterSnapshot) upgrade() Step {
 	}
 	if step, found := s.firstWrite(stop); found {
 		return step
+	}
+	if s.commitPending() {
+		if stop.Reason != "" {
+			return s.awaitCommit(Step{Phase: policy.Holding})
+		}
+		return s.awaitCommit(Step{Phase: policy.Progressing})
 	}
 	if w := s.deletedOrPaused(); w.Reason != "" {
 		return s.wait(w)

@@ -69,8 +69,8 @@ func (o Owner) mayBeContinued() bool {
 }
 
 func (replacement) methodBlocker(s *clusterSnapshot) policy.Waiting {
-	if s.Refused == "" {
-		return policy.Waiting{}
+	if w := s.repositoryBlocker(); w.Reason != "" || s.Refused == "" {
+		return w
 	}
 	return waiting(policy.ReasonVersionRefused, "%s", s.Refused)
 }
@@ -92,6 +92,8 @@ func (r replacement) start(s *clusterSnapshot, o Owner) Step {
 	}
 	other, found := find(s.planned, func(other Owner) bool { return other.ID() != o.ID() && other.running() })
 	switch unhealthy := s.notHealthy(); {
+	case s.repositoryUnread():
+		return s.readingRepository()
 	case o.Role == Workers && s.Replacement.TopologyPending && o.Ours:
 		return s.Replacement.awaitTopology() // The control plane may be about to change.
 	case o.Role == Workers && found && !o.cannotWait():
@@ -110,12 +112,17 @@ func (replacement) prepare(s *clusterSnapshot, step Step) Step {
 	if step.Action != GrantOwner || next.Role != ControlPlane || !s.Together {
 		return step
 	}
-	unheld := func(o Owner) bool { return s.holdable(o) && !o.Held && !o.done() }
-	if pool, found := find(s.all, unheld); found {
+	if pool, found := s.unheldPool(); found {
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
 		step.Message = fmt.Sprintf("holding %s until %s is upgraded", pool.ID(), next.ID())
+	} else if s.commitDue() {
+		return s.prepareCommit(step)
 	}
 	return step
+}
+
+func (s *clusterSnapshot) unheldPool() (Owner, bool) {
+	return find(s.all, func(o Owner) bool { return s.holdable(o) && !o.Held && !o.done() })
 }
 
 func (replacement) progress(s *clusterSnapshot, o Owner) Step {
@@ -148,12 +155,8 @@ func (b Blocker) explain(step Step) Step {
 // failure ends an upgrade that Cluster API would keep trying forever, and one that another client has reverted: each further write
 // would replace the machines again.
 func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
-	if id := s.Replacement.Reverted; id != "" && (s.Intent == policy.Run || s.Intent == policy.Hold) {
-		return Step{
-			Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
-			Message: cmp.Or(s.ChangedBy, id+" was changed after the hub wrote the target") + ". To keep that change, update spec.target of " +
-				"the policy. To overwrite it, stop that client from managing the field, then retry the cluster",
-		}, true
+	if step, found := s.reverted(); found && (s.Intent == policy.Run || s.Intent == policy.Hold) {
+		return step, true
 	}
 	if !timedOut {
 		return Step{}, false
@@ -175,6 +178,21 @@ func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	return Step{
 		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: b.Machine,
 		Message: fmt.Sprintf("no progress for %s (%s): %s. %s", text.Duration(s.ProgressDeadline), setting, b.Cause, b.Advice),
+	}, true
+}
+
+func (s *clusterSnapshot) reverted() (Step, bool) {
+	id := s.Replacement.Reverted
+	switch {
+	case s.Replacement.Commit != nil:
+		return s.revertedCommit()
+	case id == "":
+		return Step{}, false
+	}
+	return Step{
+		Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id,
+		Message: cmp.Or(s.ChangedBy, id+" was changed after the hub wrote the target") + ". To keep that change, update spec.target of " +
+			"the policy. To overwrite it, stop that client from managing the field, then retry the cluster",
 	}, true
 }
 
@@ -299,7 +317,7 @@ func (replacement) nextMachine(s *clusterSnapshot) string {
 }
 
 func (replacement) stopped(s *clusterSnapshot) bool {
-	return !slices.ContainsFunc(s.all, func(o Owner) bool {
+	return !s.commitPending() && !slices.ContainsFunc(s.all, func(o Owner) bool {
 		return (o.Ours || !o.GrantedAt.IsZero()) && o.hasTarget() && !o.Held && !o.Replacement.Idle
 	})
 }

@@ -7,6 +7,8 @@ import "time"
 
 // Replacement is the state of a cluster whose machines Cluster API replaces.
 type Replacement struct {
+	// Commit is nil unless Git declares the cluster.
+	Commit *Commit
 	// TopologyPending means that Cluster API has not applied the current spec.topology to the node groups, or that a lifecycle hook
 	// has not passed.
 	TopologyPending bool

@@ -43,7 +43,8 @@ func (s *clusterSnapshot) rewrites(step Step) bool {
 	case GrantOwner:
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
 		return found && requested(o) && !o.Unconfirmed && (!o.Ours || !o.hasTarget() && !o.Finished)
-	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, RefillPool, DisownPools, DeleteMachine:
+	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, RefillPool, DisownPools, DeleteMachine,
+		AnnounceCommit, PushCommit:
 	}
 	return false
 }

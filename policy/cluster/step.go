@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Action is a write to the management cluster.
+// Action is a write to the management cluster, or to the repository that declares the cluster.
 type Action string
 
 // These are the actions of a Step. All are idempotent.
@@ -43,6 +43,10 @@ const (
 	DisownPools Action = "DisownPools"
 	// DeleteMachine deletes an outdated machine without a Node, which blocks the replacement of its control plane.
 	DeleteMachine Action = "DeleteMachine"
+	// AnnounceCommit annotates the Cluster with the commit that follows, so that the holds outlast a deleted upgrade.
+	AnnounceCommit Action = "AnnounceCommit"
+	// PushCommit commits the target of all node groups to Git. The caller must store status.commit first.
+	PushCommit Action = "PushCommit"
 )
 
 // Step is the next action for a cluster and the status to report.
@@ -84,6 +88,8 @@ type Step struct {
 	DeferralCounts bool
 	// AllProven means that every machine is verified in this observation.
 	AllProven bool
+	// CommitApplied means that the management cluster now has the pushed commit. The caller stores the time.
+	CommitApplied bool
 	// Starts means that the action is the first write to this cluster. The caller must store StartedAt before applying it
 	// (invariant "Intent before effect").
 	Starts bool

@@ -1,0 +1,233 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// Commit is the state of a cluster whose target is committed to Git, from where a GitOps tool applies it.
+type Commit struct {
+	// Repository is the name of the ClusterRepository, and SyncTimeout its setting.
+	Repository  string
+	SyncTimeout time.Duration
+	// Phase is the progress of the commit, and Since is when that phase started.
+	Phase CommitPhase
+	Since time.Time
+	// Hash is set from CommitPushed onward.
+	Hash string
+	// ReadAt is when the repository was last read, with or without success. It is zero if the specs have changed since.
+	ReadAt time.Time
+	// Problem is why it could not be read, or why nothing may be committed.
+	Problem policy.Waiting
+	// PushError is the error of the last push. Rejected means that the push is not repeated yet.
+	PushError string
+	Rejected  bool
+	// Announced means that the Cluster has the annotations of AnnounceCommit for the current edits.
+	Announced bool
+	// Missing describes the part of a pushed commit that the management cluster lacks; empty if it has all of it.
+	Missing string
+	// Reverted describes a marked value that was changed in Git after the commit.
+	Reverted string
+	// Abandoned means that a user has skipped the cluster or deleted the ClusterRepository.
+	Abandoned bool
+	// WasAtTarget means that the cluster was planned only because its values were unknown, and that its templates have them.
+	WasAtTarget bool
+}
+
+// CommitPhase is the progress of a commit.
+type CommitPhase uint8
+
+// These are the phases of a commit.
+const (
+	// CommitNone means that Git has the target without a commit of this upgrade, or was not read.
+	CommitNone CommitPhase = iota
+	// CommitDue means that marked values differ from the target.
+	CommitDue
+	// CommitUnconfirmed means that a push is in progress, or got no response and may still take effect.
+	CommitUnconfirmed
+	// CommitPushed means that the branch has the commit.
+	CommitPushed
+	// CommitApplied means that the management cluster has had it.
+	CommitApplied
+)
+
+// repositoryReadValidFor allows for a read each minute that takes another minute.
+const repositoryReadValidFor = 3 * time.Minute
+
+// WaitsForRepository reports whether another read of the repository can end a wait.
+func WaitsForRepository(reason string) bool {
+	return slices.Contains([]string{policy.ReasonCommitRefused, policy.ReasonRepositoryRefused, policy.ReasonRepositoryUnreachable}, reason)
+}
+
+func (c *Commit) name() string {
+	return fmt.Sprintf("commit %.12s of ClusterRepository %s", c.Hash, c.Repository)
+}
+
+// deadline is the end of the current phase. A tool applies one object after another, and the status of machines follows later still,
+// so a commit counts as applied only after ConfirmAfter.
+func (c *Commit) deadline() time.Time {
+	if c.Phase == CommitApplied {
+		return c.Since.Add(ConfirmAfter)
+	}
+	return c.Since.Add(c.SyncTimeout)
+}
+
+// commitPending reports whether a commit may still change the cluster. Meanwhile the upgrade keeps its claim, its slot and its holds.
+// Even a reverted commit may be applied, if the tool has fetched it.
+func (s *clusterSnapshot) commitPending() bool {
+	switch c := s.Replacement.Commit; {
+	case c == nil, c.Phase < CommitUnconfirmed, s.Deleting:
+		return false
+	case s.now.Before(c.deadline()):
+		return true
+	default:
+		return c.Phase != CommitApplied && !Final(s.Phase) && c.Reverted == "" && !(c.Abandoned && s.Intent == policy.Withdraw)
+	}
+}
+
+// awaitCommit returns the step while a commit is pending. It keeps the phase of during, and all of a final step.
+func (s *clusterSnapshot) awaitCommit(during Step) Step {
+	c, step := s.Replacement.Commit, during
+	if !Final(during.Phase) {
+		step = s.describeCommit()
+		step.Phase = cmp.Or(step.Phase, during.Phase)
+	}
+	if s.now.Before(c.deadline()) {
+		step.Recheck = c.deadline()
+	}
+	step.CommitApplied = c.Phase == CommitPushed && c.Missing == ""
+	if pool, found := s.unheldPool(); found { // It was added since, or the tool has removed its deferral.
+		step.Action, step.Owner = WithdrawOwner, pool.ID()
+	}
+	return step
+}
+
+func (s *clusterSnapshot) describeCommit() Step {
+	c := s.Replacement.Commit
+	overdue := !s.now.Before(c.deadline())
+	step := Step{Reason: policy.ReasonWaitingForSync, WaitUntil: c.deadline()}
+	switch {
+	case c.Phase == CommitUnconfirmed:
+		if step = s.pushing(); overdue && c.Problem.Reason != "" {
+			step.Phase, step.NeedsPerson = policy.Holding, true
+		}
+		return step
+	case c.Missing == "":
+		return Step{Reason: policy.ReasonUpgrading, Message: c.name() + " was applied"}
+	case c.Reverted != "":
+		step.Message = c.name() + " was reverted, but the GitOps tool may have fetched it before"
+	case overdue:
+		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
+		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. Check that the GitOps tool has synced it, and that no "+
+			"marker is missing", c.name(), text.Duration(c.SyncTimeout), c.Missing)
+	default:
+		step.Message = "waiting for the GitOps tool to apply " + c.name()
+	}
+	if s.Intent != policy.Run {
+		step.Message += "; the pools stay on hold, but the control plane is upgraded when it is applied"
+	}
+	return step
+}
+
+// pushing describes a push. One that follows a rejection keeps that reason, so that the cluster is deferred in time.
+func (s *clusterSnapshot) pushing() Step {
+	c := s.Replacement.Commit
+	if s.Reason == policy.ReasonPushRejected {
+		return Step{Phase: policy.Holding, Reason: s.Reason, Message: s.Message}
+	}
+	step := Step{Reason: policy.ReasonCommitting, Message: "pushing a commit to ClusterRepository " + c.Repository}
+	if why := cmp.Or(c.Problem.Message, c.PushError); why != "" {
+		step.Message += "; the result is not known yet. Last error: " + why
+	}
+	return step
+}
+
+// prepareCommit replaces the start of a node group with the next step toward the push. The pools are on hold by then.
+func (s *clusterSnapshot) prepareCommit(start Step) Step {
+	step := s.pushing()
+	step.Phase, step.Action, step.Owner = cmp.Or(step.Phase, start.Phase), PushCommit, start.Owner
+	if !s.Replacement.Commit.Announced {
+		step.Action = AnnounceCommit
+	}
+	return step
+}
+
+func (s *clusterSnapshot) commitDue() bool {
+	return s.Replacement.Commit != nil && s.Replacement.Commit.Phase == CommitDue
+}
+
+// repositoryUnread reports whether the cluster has a repository, and no recent read of it.
+func (s *clusterSnapshot) repositoryUnread() bool {
+	return s.Replacement.Commit != nil && s.now.Sub(s.Replacement.Commit.ReadAt) >= repositoryReadValidFor
+}
+
+func (s *clusterSnapshot) readingRepository() Step {
+	return progressing(policy.ReasonReadingRepository, "reading ClusterRepository %s", s.Replacement.Commit.Repository)
+}
+
+// repositoryBlocker returns why no node group can start. Once the commit is applied, the pools continue without the repository.
+func (s *clusterSnapshot) repositoryBlocker() policy.Waiting {
+	switch c := s.Replacement.Commit; {
+	case c == nil, c.Phase == CommitApplied && s.Claim.State == ClaimOurs:
+	case c.Rejected:
+		return waiting(policy.ReasonPushRejected, "%s", c.PushError)
+	case !s.repositoryUnread():
+		return c.Problem
+	case WaitsForRepository(s.Reason):
+		return waiting(s.Reason, "%s", s.Message)
+	case !s.started && s.Intent == policy.Run:
+		return s.awaitFirstRead()
+	}
+	return policy.Waiting{}
+}
+
+// awaitFirstRead gives up the slot of a cluster whose repository is slow, long before the request times out.
+func (s *clusterSnapshot) awaitFirstRead() policy.Waiting {
+	const patience = 15 * time.Second
+	w := policy.Waiting{Reason: policy.ReasonReadingRepository, Message: s.readingRepository().Message, Until: s.now.Add(patience)}
+	if s.Reason == w.Reason {
+		w.Until = s.Since.Add(patience)
+	}
+	if !s.now.Before(w.Until) {
+		return waiting(policy.ReasonRepositoryUnreachable, "ClusterRepository %s was not read within %s", s.Replacement.Commit.Repository, patience)
+	}
+	return w
+}
+
+// revertedCommit returns the failure of a cluster whose target was changed after the commit, in Git or else in the management cluster.
+func (s *clusterSnapshot) revertedCommit() (Step, bool) {
+	c, id := s.Replacement.Commit, s.Replacement.Reverted
+	step := Step{Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id}
+	if c.Reverted != "" {
+		step.Message = fmt.Sprintf("%s was changed in Git: %s. To keep that change, skip the cluster or update spec.target of the policy. "+
+			"To commit the target again, retry the cluster", c.name(), c.Reverted)
+		return step, true
+	}
+	step.Message = fmt.Sprintf("%s lacks the target although %s was applied. Check its markers and the GitOps tool, then retry the cluster", id, c.name())
+	return step, id != "" && !s.repositoryUnread()
+}
+
+// awaitRepository keeps a verified cluster from succeeding until a later read shows that Git still has the target.
+func awaitRepository(s *clusterSnapshot) (step Step, waits bool) {
+	switch c := s.Replacement.Commit; {
+	case c == nil:
+		return step, false
+	case c.ReadAt.Before(s.ProvenSince), c.Reverted != "":
+		step = s.readingRepository()
+		step.Phase = policy.Verifying
+	case c.Problem.Reason != "":
+		step = s.wait(c.Problem)
+	default:
+		return step, false
+	}
+	step.AllProven = true
+	return step, true
+}
