@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package commit
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/git"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+)
+
+// keepCopyFor is how long an unused copy of a branch stays in memory.
+const keepCopyFor = 15 * time.Minute
+
+// Queue runs the jobs of each repository one after another, and keeps their results.
+type Queue struct {
+	// Hub reads from the cache, and Secrets without it.
+	Hub, Secrets client.Reader
+	Clock        clock.PassiveClock
+	Open         func(url, branch string) git.Branch
+	// Go runs a function in the background, with a context that ends with the controller. If it is nil, Add runs the job itself.
+	Go func(func(context.Context))
+	// Done is called after each job in the background.
+	Done func(*fleetv1.ClusterUpgrade)
+
+	mu           sync.Mutex
+	attempts     map[types.NamespacedName]*attempt
+	repositories map[types.NamespacedName]*repository
+}
+
+// Job is a read or a push for one upgrade.
+type Job struct {
+	// Upgrade must not be modified afterward.
+	Upgrade *fleetv1.ClusterUpgrade
+	// Specs identifies the state of the cluster with which the result can be compared.
+	Specs string
+	// Confirm makes the job a push. It is called immediately before each attempt, and returns no edits if the push is no longer allowed.
+	Confirm func(context.Context, Reading) (edits []marker.Edit, message string)
+}
+
+// attempt is an upgrade until it is retried.
+type attempt struct {
+	uid     types.UID
+	retries int32
+	State
+}
+
+type queuedJob struct {
+	Job
+	attempt *attempt
+	// fetches is how many fetches had started when it was added. It may share any later one.
+	fetches int64
+}
+
+// State returns the results for an upgrade. A push that an earlier process has stored and not confirmed is in doubt.
+func (q *Queue) State(cu *fleetv1.ClusterUpgrade) State {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return q.attemptOf(cu).State
+}
+
+func (q *Queue) attemptOf(cu *fleetv1.ClusterUpgrade) *attempt {
+	key := client.ObjectKeyFromObject(cu)
+	if a := q.attempts[key]; a != nil && a.uid == cu.UID && a.retries == cu.Status.Retries {
+		return a
+	}
+	if q.attempts == nil {
+		q.attempts, q.repositories = map[types.NamespacedName]*attempt{}, map[types.NamespacedName]*repository{}
+	}
+	a := &attempt{uid: cu.UID, retries: cu.Status.Retries}
+	if c := cu.Status.Commit; c != nil && c.Hash == "" {
+		a.DoubtUntil = q.Clock.Now().Add(doubtPeriod)
+	}
+	q.attempts[key] = a
+	return a
+}
+
+// Forget drops the results for an upgrade that has ended or was deleted.
+func (q *Queue) Forget(upgrade types.NamespacedName) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	delete(q.attempts, upgrade)
+}
+
+// Add queues a job, unless the upgrade already has one.
+func (q *Queue) Add(ctx context.Context, job Job) {
+	switch r := q.enqueue(job); {
+	case r == nil:
+	case q.Go == nil:
+		q.drain(ctx, r)
+	default:
+		q.Go(func(ctx context.Context) { q.drain(ctx, r) })
+	}
+}
+
+// enqueue returns the repository if the caller must drain it.
+func (q *Queue) enqueue(job Job) *repository {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	a, key := q.attemptOf(job.Upgrade), types.NamespacedName{Namespace: job.Upgrade.Namespace, Name: job.Upgrade.Spec.Repository.Name}
+	if a.Busy {
+		return nil
+	}
+	a.Busy, a.Pushing = true, job.Confirm != nil
+	r := q.repositories[key]
+	if r == nil {
+		r = &repository{queue: q, key: key}
+		q.repositories[key] = r
+	}
+	if r.jobs = append(r.jobs, queuedJob{job, a, r.fetches.Load()}); len(r.jobs) > 1 {
+		return nil
+	}
+	return r
+}
+
+// drain runs jobs until none is left. The running job stays first in the list.
+func (q *Queue) drain(ctx context.Context, r *repository) {
+	for more := true; more; {
+		q.mu.Lock()
+		job, state := r.jobs[0], r.jobs[0].attempt.State
+		q.mu.Unlock()
+		r.run(ctx, job, &state)
+		if more = q.finish(r, state); q.Go != nil {
+			q.Done(job.Upgrade)
+		}
+	}
+}
+
+func (q *Queue) finish(r *repository, state State) (more bool) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	state.Busy, state.Pushing = false, false
+	r.jobs[0].attempt.State = state
+	r.jobs[0], r.jobs = queuedJob{}, r.jobs[1:]
+	if r.expiry != nil {
+		r.expiry.Reset(keepCopyFor)
+	} else if q.Go != nil {
+		r.expiry = time.AfterFunc(keepCopyFor, func() { q.dropIfIdle(r) })
+	}
+	return len(r.jobs) > 0
+}
+
+func (q *Queue) dropIfIdle(r *repository) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if len(r.jobs) == 0 && q.repositories[r.key] == r {
+		delete(q.repositories, r.key)
+	}
+}

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package commit reads and pushes the files of clusters in the background, so that no reconcile waits for a Git server. Each repository has
+// one queue, whose jobs share a copy of the branch.
+package commit
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/windlass-dev/windlass/fleet/internal/git"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+const (
+	// doubtPeriod is how long a push without a response may still take effect.
+	doubtPeriod = 2 * time.Minute
+	// maxFailures is how many pushes may fail in a row without a refusal before they count as rejected.
+	maxFailures = 3
+)
+
+// Reading is the result of reading the files of one cluster.
+type Reading struct {
+	// At is when the fetch started, or when it failed.
+	At time.Time
+	// Head is the commit that was read.
+	Head string
+	// Markers is empty if there is a Problem.
+	Markers []marker.Marker
+	Problem policy.Waiting
+	// Specs is copied from the Job.
+	Specs string
+}
+
+// State is the knowledge of this process about one attempt of an upgrade.
+type State struct {
+	Reading
+	// Busy means that a job is queued or running, and Pushing that it is a push.
+	Busy, Pushing bool
+	// Hash is the commit of the upgrade, and PushedAt when it was pushed or found.
+	Hash     string
+	PushedAt time.Time
+	// DoubtUntil is set while a push may have taken effect. It is reset by a read from that time on that finds no commit.
+	DoubtUntil time.Time
+	// PushError is the error of the last push. Rejected is true from a refusal until the next read.
+	PushError string
+	Rejected  bool
+
+	failures int
+}
+
+// searched records a read that looked for the commit of a push without a response.
+func (s *State) searched(hash string) {
+	if hash != "" {
+		s.pushed(hash, s.At)
+	} else if !s.At.Before(s.DoubtUntil) {
+		s.DoubtUntil, s.Rejected = time.Time{}, s.failures >= maxFailures
+	}
+}
+
+func (s *State) pushed(hash string, now time.Time) {
+	*s = State{Reading: s.Reading, Hash: hash, PushedAt: now}
+}
+
+func (s *State) pushFailed(repository string, err error, now time.Time) {
+	s.failures++
+	s.PushError = fmt.Sprintf("pushing to ClusterRepository %s: %v", repository, err)
+	switch {
+	case isRefusal(err):
+		s.Rejected = true
+	case errors.Is(err, git.ErrMoved):
+		s.Rejected = s.failures >= maxFailures
+	default:
+		s.DoubtUntil, s.At = now.Add(doubtPeriod), time.Time{} // The next read is due at once.
+	}
+}
+
+func isRefusal(err error) bool {
+	var refused *git.RefusedError
+	return errors.As(err, &refused)
+}
+
+// problem returns a wait whose message names the repository.
+func problem(reason, repository string, err error) policy.Waiting {
+	return policy.Waiting{Reason: reason, Message: fmt.Sprintf("ClusterRepository %s: %v", repository, err)}
+}
+
+// Refusal returns the wait of a cluster for which nothing may be committed.
+func Refusal(repository string, err error) policy.Waiting {
+	return problem(policy.ReasonCommitRefused, repository, err)
+}
