@@ -111,7 +111,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
 	messages.Outbound = &o.outbound
 	upgrades := &upgrade.Reconciler{
-		Hub: hub, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite, Outbound: o.outbound,
+		Hub: hub, Secrets: live, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite, Outbound: o.outbound,
 		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 	}
 	rollouts := &rollout.Reconciler{

@@ -20,28 +20,28 @@ func (r *Reconciler) applyGuarded(ctx context.Context, step cluster.Step, s *clu
 	if step.Action != cluster.GrantOwner {
 		return r.apply(ctx, step, s)
 	}
-	current, err := s.readUncached(ctx)
+	state, err := s.readUncached(ctx)
 	if err != nil {
 		return reconcile.Result{}, true, err
 	}
-	if why := current.Guard(step.Owner, r.Clock.Now()); why != "" {
+	if why := s.observeAgain(state).Observation.Guard(step.Owner, r.Clock.Now()); why != "" {
 		log.FromContext(ctx).Info("the cluster has changed since the decision", "change", why)
 		return reconcile.Result{RequeueAfter: retryDelay}, true, nil
 	}
 	return r.apply(ctx, step, s)
 }
 
-// readUncached observes the cluster as it is now. The resourceVersion of a write covers only the object that is written, not its
+// readUncached reads the cluster as it is now. The resourceVersion of a write covers only the object that is written, not its
 // machines or the other node groups.
-func (s *clusterSnapshot) readUncached(ctx context.Context) (cluster.Observation, error) {
+func (s *clusterSnapshot) readUncached(ctx context.Context) (workload.ClusterState, error) {
 	key, object := s.State.Cluster.Key(), capi.Object(s.Writer.Kinds.Cluster)
 	if err := s.Writer.Live.Get(ctx, key, object); err != nil {
-		return cluster.Observation{}, fmt.Errorf("reading cluster %s: %w", key, err)
+		return workload.ClusterState{}, fmt.Errorf("reading cluster %s: %w", key, err)
 	}
 	state, err := workload.Read(ctx, s.Writer.Live, s.Writer.Kinds, capi.ParseCluster(object))
 	if err != nil {
-		return cluster.Observation{}, err
+		return workload.ClusterState{}, err
 	}
 	state.MachinePoolsUnread = s.State.MachinePoolsUnread
-	return observe(s.Object, s.reach, s.poolNodes.workload.Complete(s.Writer.View(state)), s.Writer).Observation, nil
+	return s.poolNodes.workload.Complete(s.Writer.View(state)), nil
 }

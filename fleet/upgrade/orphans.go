@@ -136,7 +136,7 @@ func (o *Orphans) findOrphan(ctx context.Context, req mcreconcile.Request, w mem
 		return uid, nil
 	}
 	if slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Any() || g.PreviousTemplate() != "" }) ||
-		w.Cluster.Annotations[workload.PreviousVariablesKey] != "" {
+		hasRecord(w.Cluster.Annotations) {
 		o.clearing.Store(req, types.UID("")) // any change of the cluster may make them obsolete
 	} else {
 		o.clearing.Delete(req)
@@ -213,7 +213,13 @@ func leftoverUpgrades(hub string, w member.World) []types.UID {
 // hasObsoleteAnnotations reports whether something that an upgrade has left on purpose is no longer needed.
 func hasObsoleteAnnotations(w member.World) bool {
 	_, record := w.ObsoleteTemplateRecord()
-	return slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools() || record && !w.Cluster.IsPaused() || w.VariableRecordIsObsolete()
+	return slices.ContainsFunc(w.Owners, w.HoldIsObsolete) || w.MayDisownPools() || record && !w.Cluster.IsPaused() ||
+		w.VariableRecordIsObsolete() || w.PendingCommitIsObsolete()
+}
+
+// hasRecord reports whether a Cluster has an annotation that can outlive its upgrade.
+func hasRecord(annotations map[string]string) bool {
+	return annotations[workload.PreviousVariablesKey] != "" || annotations[workload.PendingCommitKey] != ""
 }
 
 // holderUID returns the upgrade of this hub that the annotations of an object name; empty if there is none.

@@ -63,7 +63,7 @@ func (o *Orphans) requestsForObject(
 	req := member.Request(name, member.ClusterKey(object))
 	copied := protocol.CopiedClaim(object.GetAnnotations(), string(object.GetUID()))
 	if o.isClearing(req) || workload.HasHold(object) || copied || object.GetAnnotations()[workload.PreviousTemplateKey] != "" ||
-		object.GetAnnotations()[workload.PreviousVariablesKey] != "" || o.namesUnknownUpgrade(ctx, object) {
+		hasRecord(object.GetAnnotations()) || o.namesUnknownUpgrade(ctx, object) {
 		return []mcreconcile.Request{req}
 	}
 	return nil

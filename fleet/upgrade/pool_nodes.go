@@ -26,7 +26,7 @@ func (r *Reconciler) withPoolNodes(ctx context.Context, s *clusterSnapshot) (*cl
 	if errors.Is(err, errBusy) {
 		return nil, err
 	}
-	s = observe(s.Object, s.reach, w.Complete(s.State), s.Writer)
+	s = s.observeAgain(w.Complete(s.State))
 	s.poolNodes, s.workloadRead = workloadResult{workload: w, err: err}, true
 	return s, nil
 }

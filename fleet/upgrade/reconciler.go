@@ -10,6 +10,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -26,6 +27,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/method/replace"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
@@ -60,6 +63,8 @@ type Reconciler struct {
 
 	uncachedStore uncachedStore
 	workloads     workloadReader
+	queue         *commit.Queue
+	queueOnce     sync.Once
 	// stopping counts the stops that are being written, and latestStop is the last one of any upgrade.
 	stopping   atomic.Int32
 	latestStop atomic.Pointer[writtenStop]
@@ -78,6 +83,9 @@ const connectDelay = 10 * time.Second
 func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
 	known, cu := r.uncachedStore.take(req.NamespacedName), &fleetv1.ClusterUpgrade{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, cu); err != nil {
+		if apierrors.IsNotFound(err) {
+			r.commits().Forget(req.NamespacedName)
+		}
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	defer r.uncachedStore.keep(req.NamespacedName, known)
@@ -95,8 +103,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		return reconcile.Result{}, r.writeStatus(ctx, cu, report.Upgrade(cu, l, r.Clock.Now()), known)
 	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
 		return reconcile.Result{}, nil // The Rollout is paused and reports the reason.
-	case isTerminal(cu):
+	case isTerminal(cu), cu.TriedAgain() && cu.Status.Phase == fleetv1.UpgradeDeferred:
 		known.status, known.acknowledged = nil, ""
+		r.commits().Forget(req.NamespacedName)
 		return reconcile.Result{}, r.applyRetryOrSkip(ctx, cu)
 	}
 	if ended, err := r.rolloutEnded(ctx, cu); err != nil || ended {
@@ -157,6 +166,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 	known.recordWrite(l.Step, cu.Status, status, refused, err)
 	if err == nil {
 		result.RequeueAfter = ratelimit.Soonest(ratelimit.Soonest(result.RequeueAfter, later), s.nextWorkloadRead(l.Step))
+		result.RequeueAfter = ratelimit.Soonest(result.RequeueAfter, s.untilRepositoryRead(&status, now))
 	}
 	return result, err
 }
@@ -165,6 +175,9 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 func (r *Reconciler) report(
 	ctx context.Context, s *clusterSnapshot, stored *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached, step cluster.Step,
 ) error {
+	if err := r.recordValues(ctx, stored, step); err != nil {
+		return err
+	}
 	if err := r.writeStatus(ctx, stored, status, known); err != nil {
 		return err
 	}
@@ -244,15 +257,23 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 			reach.Ready, reach.Message = false, err.Error()
 		}
 	}
-	s, err := r.withPoolNodes(ctx, observe(cu, reach, d.View(w), d))
+	return r.complete(ctx, observe(cu, reach, d.View(w), d), ro)
+}
+
+// complete adds everything to a snapshot that is not in the cache of its management cluster.
+func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout) (*clusterSnapshot, error) {
+	s, err := r.withRepository(ctx, s)
 	if err != nil {
+		return nil, err
+	}
+	if s, err = r.withPoolNodes(ctx, s); err != nil {
 		return nil, err
 	}
 	if err := s.markAbandoned(ctx, r.Hub); err != nil {
 		return nil, err
 	}
 	err = r.readChecks(ctx, s, ro, r.Clock.Now())
-	if w.Present && err == nil {
+	if s.State.Present && err == nil {
 		s.Observation, err = s.method.Inspect(ctx, s.Upgrade)
 		s.addEvidence()
 		s.refuseUnreadPools()
@@ -266,6 +287,9 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
 		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0, Evidence: s.evidence,
 		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
+	}
+	if l.Step.Action == cluster.PushCommit {
+		l.Commit = replace.NewCommit(s.Upgrade)
 	}
 	for _, machine := range s.State.Machines {
 		l.States[machine.Name] = string(protocol.OnMachine.Read(machine.Annotations).State())
@@ -330,7 +354,11 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	}
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
-	err = s.execute(ctx, step, now)
+	if step.Action == cluster.PushCommit {
+		r.queuePush(ctx, *s)
+	} else {
+		err = s.execute(ctx, step, now)
+	}
 	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {
 		return reconcile.Result{}, false, fmt.Errorf("%s: %w", step.Action, err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -62,6 +63,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, runs.Changed())),
+		c.Watch(source.TypedFunc[mcreconcile.Request](r.watchCommits)),
 		c.Watch(member.Changes(local.GetCache(), r.upgradesOfMember)),
 	)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -54,6 +55,18 @@ type Upgrade struct {
 	Observation cluster.Observation
 	Engine      Engine
 	Writer      drive.Member
+	// Repository is nil unless Git declares the cluster, or did at planning.
+	Repository *Repository
+}
+
+// Repository describes the ClusterRepository of a cluster, and the last read of its files.
+type Repository struct {
+	commit.State
+	// Name of the ClusterRepository. Deleted means that it no longer exists.
+	Name    string
+	Deleted bool
+	// VerifiedValues are those of fleetv1.CommittedValuesAnnotation.
+	VerifiedValues map[string]string
 }
 
 // Engine describes the engine of a management cluster.
@@ -103,6 +116,9 @@ func (u *Upgrade) Subject(g workload.NodeGroup, p fleetv1.UpgradeOwner) evidence
 	if s.NewMachines {
 		t := u.Object.Spec.ClusterAPI
 		s.NewTemplate = p.PreviousTemplate != "" || u.State.Cluster.Class != "" && (t.ClusterClass != "" || len(t.VariableList()) > 0)
+		if c := u.Object.Status.Commit; c != nil && g.TemplateChanged(c.Templates) {
+			s.NewTemplate = true
+		}
 	}
 	return s
 }

@@ -60,6 +60,9 @@ func (w *ClusterState) Idle(g NodeGroup) bool {
 	if w.Cluster.Class != "" && w.Cluster.Topology.Pending() || !w.HasTopology(g) || g.UnappliedVariable != "" && w.Cluster.Topology.Reason != "" {
 		return false
 	}
+	if w.awaitsCommit() {
+		return false
+	}
 	if g.Summary != nil {
 		return !g.SpecNotObserved && w.Behind(g) == 0
 	}

@@ -164,7 +164,7 @@ func (w *ClusterState) HasPreviousMachines(g NodeGroup) bool {
 
 // VariableRecordIsObsolete reports whether the Cluster has PreviousVariablesKey although its variables have reached all machines.
 func (w *ClusterState) VariableRecordIsObsolete() bool {
-	if _, has := w.Cluster.Annotations[PreviousVariablesKey]; !has || w.Cluster.IsPaused() || !w.TopologyApplied() {
+	if _, has := w.Cluster.Annotations[PreviousVariablesKey]; !has || w.Cluster.IsPaused() || !w.TopologyApplied() || w.awaitsCommit() {
 		return false
 	}
 	return !slices.ContainsFunc(w.Owners, func(g NodeGroup) bool {

@@ -23,8 +23,11 @@ import (
 // Inspect finds out whether the next write would be accepted, and which client has reverted an earlier one.
 func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observation, err error) {
 	o = u.Observation
+	if err := inspectTemplates(ctx, u, o.Replacement.Commit); err != nil {
+		return o, err
+	}
 	switch {
-	case cluster.Final(o.Phase):
+	case cluster.Final(o.Phase), u.Object.Status.Commit != nil && o.Replacement.Obstruction == "":
 	case o.Replacement.Reverted != "":
 		o.ChangedBy, err = describeRevert(ctx, u, o.Replacement.Reverted)
 	case o.Replacement.Obstruction != "" && o.Access:

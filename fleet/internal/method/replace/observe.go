@@ -21,12 +21,14 @@ import (
 // Observe compares the specs and machines of a cluster with the target.
 func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o, c := u.Observation, u.State.Cluster
-	o.AllowSingleControlPlane, o.Together = true, c.Class != ""
+	o.AllowSingleControlPlane, o.Together = true, together(u)
 	if !u.State.Present {
 		return o
 	}
 	remaining := u.State.WithoutDeletedPools()
+	u.Observation.Replacement.Commit = observeCommit(u)
 	o.Replacement = cluster.Replacement{
+		Commit:         u.Observation.Replacement.Commit,
 		PoolsCoOwned:   c.PoolsCoOwned,
 		Reminder:       reminder(c),
 		Kept:           keptMachines(u),
@@ -54,11 +56,16 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	return o
 }
 
+// together reports whether one write gives all node groups the target.
+func together(u method.Upgrade) bool {
+	return u.State.Cluster.Class != "" || u.Object.Spec.Repository != nil
+}
+
 // topologyPending reports whether the upgrade must wait for Cluster API to reconcile spec.topology, or for a lifecycle hook.
 func topologyPending(state *workload.ClusterState, o *cluster.Observation) bool {
 	topology := state.Cluster.Topology
 	switch {
-	case !o.Together:
+	case state.Cluster.Class == "":
 		return false
 	case topology.Failed(), topology.BlockingHook() != "":
 		return true
@@ -136,9 +143,11 @@ func (g group) held(hold workload.Hold, written bool) bool {
 	return hold.Paused || hold.Deferred && !onlyImage
 }
 
-// observeHold describes a paused pool of a ClusterClass. Cluster API orders only changes of the version.
+// observeHold describes a paused pool that gets the target together with the others. Cluster API orders only changes of the version in
+// spec.topology.
 func (g group) observeHold(hold workload.Hold, r *cluster.GroupReplacement) {
-	if !hold.Paused || g.upgrade.State.Cluster.Pool(g.Meta).Name == "" || r.ChangesVersion {
+	c := g.upgrade.State.Cluster
+	if !hold.Paused || !together(g.upgrade) || c.Class != "" && (c.Pool(g.Meta).Name == "" || r.ChangesVersion) {
 		return
 	}
 	r.Queued = true
@@ -164,10 +173,10 @@ func (g group) specState(written bool) (state cluster.SpecState, ours bool) {
 	return cluster.SpecRollingOut, started
 }
 
-// target returns the object to which the version of the group is written.
+// target returns the object that is annotated when the version of the group is written or committed.
 func (g group) target() capi.Meta {
-	if c := g.upgrade.State.Cluster; c.Class != "" {
-		return c.Meta
+	if together(g.upgrade) {
+		return g.upgrade.State.Cluster.Meta
 	}
 	return g.Meta
 }
@@ -175,7 +184,7 @@ func (g group) target() capi.Meta {
 // granted reports whether the status records a write to that object.
 func (g group) granted() bool {
 	some := slices.ContainsFunc(g.upgrade.Object.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.GrantedAt != nil })
-	return !g.observed.GrantedAt.IsZero() || some && g.upgrade.State.Cluster.Class != ""
+	return !g.observed.GrantedAt.IsZero() || some && together(g.upgrade)
 }
 
 func (g group) versionWritten() bool {
@@ -200,9 +209,11 @@ func (g group) predatesTemplate(created time.Time) bool {
 
 // templateSince is the value of GroupReplacement.TemplateSince. If another client has set the template, it did so after the planning.
 func (g group) templateSince() time.Time {
-	switch stored := g.upgrade.Progress(g.observed).TemplateSince; {
+	switch stored, commit := g.upgrade.Progress(g.observed).TemplateSince, g.upgrade.Object.Status.Commit; {
 	case stored != nil:
 		return stored.Time
+	case g.ControlPlane && commit != nil && g.TemplateChanged(commit.Templates):
+		return g.observed.GrantedAt
 	case !g.ControlPlane || g.planned.PreviousTemplate == "" || g.newTemplate().Name != "":
 		return time.Time{}
 	case !g.observed.GrantedAt.IsZero(): // by a release that did not store templateSince
@@ -214,7 +225,7 @@ func (g group) templateSince() time.Time {
 // imageWritten reports whether the group has the ClusterClass and the variables, or the machine template, of the target.
 func (g group) imageWritten() bool {
 	c, class := g.upgrade.State.Cluster, g.upgrade.Object.Spec.ClusterAPI.ClusterClass
-	return g.newTemplate().Name == "" && (c.Class == "" || class == "" || class == c.Class) && variablesWritten(g.upgrade)
+	return g.newTemplate().Name == "" && (c.Class == "" || class == "" || class == c.Class) && variablesWritten(g.upgrade) && !awaitsCommit(g.upgrade)
 }
 
 // newTemplate is the machine template that the group still has to get; it has no name if there is none. With a ClusterClass, templates
@@ -234,6 +245,9 @@ func (g group) newTemplate() capi.Template {
 // before it is made, so that record alone is no evidence.
 func (g group) reverted() bool {
 	o := g.observed
+	if c := g.upgrade.Observation.Replacement.Commit; c != nil {
+		return c.Phase == cluster.CommitApplied && o.Replacement.Spec == cluster.SpecOutdated
+	}
 	if g.upgrade.Progress(o).Written && o.Replacement.Spec == cluster.SpecOutdated && !g.versionWritten() && version.Downgrades(o.Version, g.Version) {
 		return true // also after a deferral, which removes the annotation
 	}

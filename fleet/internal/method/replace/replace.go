@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package replace upgrades a cluster by writing the version and the node image where Cluster API reads them. Cluster API then replaces
-// the machines.
+// the machines. For a cluster that Git declares, the files commit*.go and edits.go prepare and observe a commit instead of that write.
 package replace
 
 import (
@@ -25,8 +25,12 @@ import (
 // Method implements method.Method.
 type Method struct{}
 
-// Prepare disowns deferred pools, lets a pool replace a deleted machine, or deletes a machine that obstructs its control plane.
+// Prepare announces a commit, disowns deferred pools, lets a pool replace a deleted machine, or deletes a machine that obstructs its control plane.
 func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) error {
+	if step.Action == cluster.AnnounceCommit {
+		edits, _ := PlannedEdits(u) // The decision has seen no error.
+		return u.Writer.MarkCluster(ctx, u.State.Cluster, announcement(u, edits))
+	}
 	if step.Action == cluster.DisownPools {
 		return u.Writer.DisownPools(ctx, u.State.Cluster)
 	}
@@ -48,6 +52,9 @@ func (Method) Start(ctx context.Context, u method.Upgrade, of workload.NodeGroup
 	}
 	if r := g.observed.Replacement; r.Spec != cluster.SpecOutdated && (r.Marked || g.observed.Ours) && g.observed.Held {
 		return release(ctx, u, of)
+	}
+	if u.Repository != nil { // It continues a rollout that an earlier commit has started.
+		return u.Writer.MarkCluster(ctx, u.State.Cluster, nil)
 	}
 	wanted := g.wanted()
 	pools := inventory.Status("", u.State.WithoutDeletedPools()).Pools
@@ -76,6 +83,9 @@ func (Method) Finish(ctx context.Context, u method.Upgrade, _ cluster.Step) erro
 		if g, found := u.State.Group(o.ID()); found && (o.HasObsoleteHold() || o.HoldBlocksDeletion(u.State.Cluster.Deleting)) {
 			return release(ctx, u, g)
 		}
+	}
+	if c := u.State.Cluster; c.Annotations[workload.PendingCommitKey] != "" && marks(u, c.Meta) && !keepsAnnouncement(u) {
+		return u.Writer.ForgetCommit(ctx, c)
 	}
 	_, err := unmark(ctx, u)
 	return err
@@ -120,6 +130,9 @@ func marks(u method.Upgrade, o capi.Meta) bool {
 func unmark(ctx context.Context, u method.Upgrade) (bool, error) {
 	if u.State.VariableRecordIsObsolete() {
 		return true, u.Writer.ForgetVariables(ctx, u.State.Cluster)
+	}
+	if u.State.PendingCommitIsObsolete() {
+		return true, u.Writer.ForgetCommit(ctx, u.State.Cluster)
 	}
 	if g, found := u.State.ObsoleteTemplateRecord(); found {
 		return true, u.Writer.ForgetTemplate(ctx, u.State.Cluster, writable(g))

@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// maxReplaced is the limit of CommitStatus.Replaces.
+const maxReplaced = 64
+
+// PlannedEdits is Edits for the cluster as it is now.
+func PlannedEdits(u method.Upgrade) ([]marker.Edit, error) {
+	if announcedInGit(u) {
+		return nil, errors.New("the commit of an earlier upgrade is not applied yet; let the GitOps tool apply it, or revert it. If it changes no " +
+			"template, remove the annotation " + workload.PendingCommitKey + " from the Cluster")
+	}
+	return Edits(u.Repository.Markers, u.Object, declaredStatus(u))
+}
+
+// announcedInGit reports whether Git has the commit that the Cluster still waits for.
+func announcedInGit(u method.Upgrade) bool {
+	c, pending := u.State.PendingCommit()
+	return pending && c.Markers == hashOf(u.Repository.Markers, nil)
+}
+
+// declaredStatus summarizes the cluster, with the version that Git declares for the control plane.
+func declaredStatus(u method.Upgrade) *fleetv1.WorkloadClusterStatus {
+	u.State.RegisteredVariables = workload.VariableFields(u.Object.Spec.ClusterAPI)
+	s := inventory.Status("", u.State.WithoutDeletedPools())
+	if s.ControlPlane != nil && s.ClusterClass != "" {
+		s.ControlPlane.Version = u.State.Cluster.TopologyVersion
+	}
+	return &s
+}
+
+// valuesAfter returns the distinct marked values after some edits, in order.
+func valuesAfter(markers []marker.Marker, edits []marker.Edit) (values []string) {
+	for _, m := range markers {
+		if i := slices.IndexFunc(edits, func(e marker.Edit) bool { return e.Path == m.Path && e.Line == m.Line }); i >= 0 {
+			m.Value = edits[i].To
+		}
+		values = append(values, m.Value)
+	}
+	slices.Sort(values)
+	return slices.Compact(values)
+}
+
+func hashOf(markers []marker.Marker, edits []marker.Edit) string {
+	return fmt.Sprintf("%.32s", plan.ContentHash(valuesAfter(markers, edits)))
+}
+
+// announcement returns the annotations that the Cluster needs before a push.
+func announcement(u method.Upgrade, edits []marker.Edit) map[string]string {
+	c := workload.PendingCommit{Version: u.Groups[0].Version, Markers: hashOf(u.Repository.Markers, edits)}
+	if !u.State.Lacks(c.Version) {
+		c.Templates = u.State.TemplateNames()
+	}
+	annotations := map[string]string{workload.PendingCommitKey: c.String(), workload.PreviousVariablesKey: ""}
+	if v := wantedVariables(u); v != nil {
+		annotations[workload.PreviousVariablesKey] = v.Record
+	}
+	return annotations
+}
+
+func isAnnounced(u method.Upgrade, edits []marker.Edit) bool {
+	for key, value := range announcement(u, edits) {
+		if u.State.Cluster.Annotations[key] != value {
+			return false
+		}
+	}
+	return marks(u, u.State.Cluster.Meta)
+}
+
+// NewCommit returns the status to store before a push.
+func NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
+	edits, _ := PlannedEdits(u) // The decision to push has seen no error.
+	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
+	kept := valuesAfter(u.Repository.Markers, edits)
+	for _, e := range edits {
+		if e.UsesValues() && fleetv1.IsPlainName(e.Value) && !slices.Contains(kept, e.Value) && len(c.Replaces) < maxReplaced {
+			c.Replaces, kept = append(c.Replaces, e.Value), append(kept, e.Value)
+		}
+	}
+	return c
+}
+
+// ConfirmedCommit returns status.commit with the result of its push. It is nil if no push has taken effect, and none can.
+func ConfirmedCommit(u method.Upgrade) *fleetv1.CommitStatus {
+	c, r := u.Object.Status.Commit.DeepCopy(), u.Repository
+	switch {
+	case c == nil, c.Hash != "", r.Pushing:
+	case r.Hash != "":
+		c.Hash, c.Since = r.Hash, *fleetv1.WholeSeconds(r.PushedAt)
+	case !r.At.IsZero() && hasTarget(u):
+		c.Hash, c.Since, c.Adopted = r.Head, *fleetv1.WholeSeconds(r.At), true
+	case r.DoubtUntil.IsZero():
+		return nil
+	}
+	return c
+}
+
+// hasTarget reports whether the files were read, and all marked values are those of the target.
+func hasTarget(u method.Upgrade) bool {
+	edits, err := fill(u.Repository.Markers, u.Object, declaredStatus(u))
+	return len(u.Repository.Markers) > 0 && err == nil && len(edits) == 0
+}

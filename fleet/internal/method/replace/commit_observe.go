@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// observeCommit compares Git with the target and with the cluster. It returns nil for a cluster that is written directly.
+func observeCommit(u method.Upgrade) *cluster.Commit {
+	r, stored := u.Repository, u.Object.Status.Commit
+	if r == nil {
+		return nil
+	}
+	c := &cluster.Commit{
+		Repository: r.Name, ReadAt: r.At, Problem: r.Problem, PushError: r.PushError, Rejected: r.Rejected, Abandoned: r.Deleted || u.Object.Spec.Skip,
+	}
+	if stored == nil {
+		observeEdits(u, c)
+		return c
+	}
+	c.Hash, c.Since, c.SyncTimeout = stored.Hash, stored.Since.Time, u.Object.Spec.Repository.SyncTimeout.Duration
+	switch {
+	case stored.Hash == "":
+		c.Phase = cluster.CommitUnconfirmed
+		return c
+	case stored.AppliedAt != nil:
+		c.Phase, c.Since = cluster.CommitApplied, stored.AppliedAt.Time
+	default:
+		c.Phase, c.Missing = cluster.CommitPushed, missingInSpecs(u)
+		if c.Missing == "" && stored.OnlyTemplates && !u.State.TemplateChanged(stored.Templates) {
+			c.Missing = "no node group has a new template"
+		}
+	}
+	if edits, err := fill(r.Markers, u.Object, declaredStatus(u)); err != nil {
+		c.Problem = commit.Refusal(r.Name, err)
+	} else if len(edits) > 0 {
+		c.Reverted = fmt.Sprintf("%s:%d has %.100q instead of %q", edits[0].Path, edits[0].Line, edits[0].Value, edits[0].To)
+	}
+	return c
+}
+
+// observeEdits finds out whether a commit is due.
+func observeEdits(u method.Upgrade, c *cluster.Commit) {
+	if len(u.Repository.Markers) == 0 {
+		return
+	}
+	switch edits, err := PlannedEdits(u); {
+	case err != nil:
+		c.Problem = commit.Refusal(c.Repository, err)
+	case len(edits) > 0:
+		c.Phase, c.Announced = cluster.CommitDue, isAnnounced(u, edits)
+	case missingInSpecs(u) != "":
+		c.Problem = commit.Refusal(c.Repository, errors.New("all marked values have the target, but "+missingInSpecs(u)+"; check the markers and the GitOps tool"))
+	}
+}
+
+// missingInSpecs describes a version, class or variable that is not that of the target; empty if there is none.
+func missingInSpecs(u method.Upgrade) string {
+	c, t := u.State.Cluster, u.Object.Spec.ClusterAPI
+	for _, p := range u.Groups {
+		g := group{upgrade: u}
+		if g.NodeGroup, g.observed = u.ObserveGroup(p); !g.observed.Present || g.observed.Gone || g.versionWritten() {
+			continue
+		}
+		if c.Class != "" {
+			return "the Cluster has version " + c.TopologyVersion
+		}
+		return g.ID() + " has version " + g.Version
+	}
+	if c.Class != "" && t.ClusterClass != "" && t.ClusterClass != c.Class {
+		return "the Cluster has ClusterClass " + c.Class
+	}
+	if changes, err := u.State.VariableChanges(t); err != nil {
+		return err.Error()
+	} else if len(changes) > 0 {
+		return fmt.Sprintf("variable %s is %s", changes[0].Label(), changes[0].From)
+	}
+	return ""
+}
+
+// awaitsCommit reports whether all node groups count as outdated, because the hub cannot tell which of them a commit changes.
+func awaitsCommit(u method.Upgrade) bool {
+	c := u.Observation.Replacement.Commit
+	if c == nil || c.Phase != cluster.CommitNone {
+		return c != nil && c.Phase != cluster.CommitApplied
+	}
+	// Machines that are being replaced must stay stoppable while the repository is unreachable.
+	started := slices.ContainsFunc(u.Object.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.GrantedAt != nil })
+	return !started && len(u.Object.Spec.ClusterAPI.MarkedValues()) > 0 && (len(u.Repository.Markers) == 0 || c.Problem.Reason != "")
+}
+
+// keepsAnnouncement reports whether an upgrade that ends leaves a commit behind that may still be applied.
+func keepsAnnouncement(u method.Upgrade) bool {
+	c := u.Observation.Replacement.Commit
+	if _, pending := u.State.PendingCommit(); !pending || c == nil || c.Phase == cluster.CommitApplied {
+		return false
+	}
+	return announcedInGit(u) || c.Phase >= cluster.CommitUnconfirmed && c.Reverted == "" && u.Observation.Reason != policy.ReasonChangedByOther
+}

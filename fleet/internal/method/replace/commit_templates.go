@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// A chart decides where a value goes, and each provider has its own field for the node image. A new template name may also come from
+// another commit. So the hub searches the machine templates for the values themselves.
+
+// inspectTemplates completes the observation of a commit that seems to be applied, or of a cluster that seems to need none.
+func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) (err error) {
+	switch {
+	case c == nil, len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
+	case c.Phase == cluster.CommitPushed && c.Missing == "":
+		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.Replaces)
+	case c.Phase == cluster.CommitNone && c.Problem.Reason == "" && u.Object.Spec.Repository != nil && !method.Unfinished(u.Observation.Owners):
+		return inspectUncommitted(ctx, u, c)
+	}
+	return err
+}
+
+// inspectUncommitted checks values that another author or an earlier upgrade has committed.
+func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit) error {
+	current := slices.Concat(valuesAfter(u.Repository.Markers, nil), slices.Collect(maps.Values(u.Object.Spec.Repository.Values)))
+	previous := slices.DeleteFunc(slices.Sorted(maps.Values(u.Repository.VerifiedValues)), func(v string) bool { return slices.Contains(current, v) })
+	old, err := findInTemplates(ctx, u, previous)
+	if err != nil {
+		return err
+	}
+	if old != "" {
+		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but %s; check the markers and the GitOps tool", old))
+		return nil
+	}
+	var marked []string
+	for _, m := range u.Repository.Markers {
+		if m.UsesValues() {
+			marked = append(marked, m.Value)
+		}
+	}
+	found, err := findInTemplates(ctx, u, marked)
+	c.WasAtTarget = found != "" && !slices.ContainsFunc(u.Object.Spec.From, func(v string) bool { return !version.KubeletFits(v, u.Groups[0].Version) })
+	return err
+}
+
+// findInTemplates describes a machine template that has one of the values as a whole string; empty if none has.
+func findInTemplates(ctx context.Context, u method.Upgrade, values []string) (string, error) {
+	for _, g := range u.State.Owners {
+		if len(values) == 0 || g.Deleting || g.Template.Name == "" || !u.State.HasTopology(g) {
+			continue
+		}
+		template, err := u.Writer.Config(ctx, g.Namespace, g.Template.Ref)
+		if err != nil && !apierrors.IsForbidden(err) {
+			return "", err
+		}
+		if template == nil {
+			continue
+		}
+		spec, err := json.Marshal(template.Object["spec"])
+		if err != nil {
+			return "", fmt.Errorf("reading %s/%s: %w", g.Template.Kind, g.Template.Name, err)
+		}
+		if i := slices.IndexFunc(values, func(v string) bool { return strings.Contains(string(spec), `:"`+v+`"`) }); i >= 0 {
+			return fmt.Sprintf("machine template %s of %s has %s", g.Template.Name, g.ID(), values[i]), nil
+		}
+	}
+	return "", nil
+}

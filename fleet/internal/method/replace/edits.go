@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package replace
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Edits returns the changes that give a cluster its target in Git, or why they must not be committed. markers is a result of marker.Scan.
+func Edits(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClusterStatus) ([]marker.Edit, error) {
+	edits, err := fill(markers, cu, wc)
+	if err != nil {
+		return nil, err
+	}
+	specs := []string{wc.ControlPlane.Version}
+	for _, pool := range wc.Pools {
+		if wc.ClusterClass == "" {
+			specs = append(specs, pool.Version)
+		}
+	}
+	if err := marker.Compare(markers, specs, versionToCommit(cu, wc)); err != nil {
+		return nil, err
+	}
+	if err := checkImage(markers, edits, cu.Spec.ClusterAPI, wc); err != nil {
+		return nil, fmt.Errorf("%s: %w", markers[0].Path, err)
+	}
+	return edits, checkMachinePools(edits, cu.Spec.ClusterAPI, wc)
+}
+
+// fill returns the marked values that differ from the target.
+func fill(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClusterStatus) ([]marker.Edit, error) {
+	if wc.ControlPlane == nil {
+		return nil, errors.New("the cluster has no control plane whose version could be compared with Git")
+	}
+	return marker.Fill(markers, versionToCommit(cu, wc), cu.Spec.Repository.Values)
+}
+
+// versionToCommit keeps a version that satisfies the target, as a direct write does.
+func versionToCommit(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClusterStatus) string {
+	target := cu.Spec.Owners[0].Version
+	if version.SpecFits(wc.ControlPlane.Version, target) {
+		return wc.ControlPlane.Version
+	}
+	return capi.ProviderOf(wc.ControlPlane.Kind).Complete(target)
+}
+
+// checkImage refuses edits after which the cluster would keep a class, a variable or a value that the target changes.
+func checkImage(markers []marker.Marker, edits []marker.Edit, t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadClusterStatus) error {
+	if names := t.MarkedValues(); len(names) > 0 && !slices.ContainsFunc(markers, marker.Marker.UsesValues) {
+		return fmt.Errorf("no marker uses a value of the release, so the cluster would keep its node image; add \"# windlass: ${values.%s}\" "+
+			"to the line of the image", names[0])
+	}
+	if wc.ClusterClass == "" {
+		return nil
+	}
+	sets := func(value string) bool { // A chart may add a prefix or a suffix.
+		return slices.ContainsFunc(edits, func(e marker.Edit) bool { return e.To == value || e.Version() == "" && strings.Contains(value, e.To) })
+	}
+	const advice = "mark its line, or if Git has that value, check that the GitOps tool applies it"
+	if t.ClusterClass != "" && t.ClusterClass != wc.ClusterClass && !sets(t.ClusterClass) {
+		return fmt.Errorf("no marker changes the ClusterClass from %s to %s; %s", wc.ClusterClass, t.ClusterClass, advice)
+	}
+	changes, _ := t.VariableChanges(wc.Variables) // The plan and Inspect report the error.
+	for _, c := range changes {
+		if !sets(c.To) {
+			return fmt.Errorf("no marker changes variable %s from %s to %s; %s", c.Label(), c.From, c.To, advice)
+		}
+	}
+	return nil
+}
+
+// checkMachinePools refuses a commit that would start a MachinePool together with the control plane.
+func checkMachinePools(edits []marker.Edit, t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadClusterStatus) error {
+	i := slices.IndexFunc(wc.Pools, func(o fleetv1.OwnerStatus) bool { return o.Kind == capi.MachinePoolKind })
+	switch {
+	case i < 0 || len(edits) == 0:
+	case wc.ClusterClass == "":
+		return fmt.Errorf("without a ClusterClass, MachinePool %s cannot be held until the control plane is upgraded; "+
+			"give the cluster a ClusterClass, or upgrade it directly", wc.Pools[i].Name)
+	case len(t.MarkedValues()) > 0 && slices.ContainsFunc(edits, marker.Edit.UsesValues):
+		return fmt.Errorf("a new value might change the node image of MachinePool %s, which can be neither held nor verified; "+
+			"use target.clusterAPI.variables instead of values", wc.Pools[i].Name)
+	}
+	return nil
+}

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/method/replace"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+)
+
+// confirmTimeout limits the reads before a push, for which the other clusters of the repository wait.
+const confirmTimeout = 10 * time.Second
+
+// queuePush carries out the action PushCommit.
+func (r *Reconciler) queuePush(ctx context.Context, s clusterSnapshot) {
+	s.Object = s.Object.DeepCopy()
+	logger := log.FromContext(ctx)
+	confirm := func(ctx context.Context, reading commit.Reading) ([]marker.Edit, string) {
+		edits, message, err := r.confirmPush(ctx, s, reading)
+		if err != nil {
+			logger.Info("not pushing", "cause", err.Error())
+			return nil, ""
+		}
+		return edits, message
+	}
+	r.commits().Add(ctx, commit.Job{Upgrade: s.Object, Specs: specsOf(s.State), Confirm: confirm})
+}
+
+// confirmPush repeats the decision to push with the head of the branch, the uncached cluster and the current intent. All three may have
+// changed while the push was queued.
+func (r *Reconciler) confirmPush(ctx context.Context, s clusterSnapshot, reading commit.Reading) (edits []marker.Edit, message string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
+	defer cancel()
+	state, err := s.readUncached(ctx)
+	if err != nil {
+		return nil, "", err
+	}
+	cu, ro, p := &fleetv1.ClusterUpgrade{}, &fleetv1.Rollout{}, &fleetv1.RolloutPolicy{}
+	if err := r.Hub.Get(ctx, client.ObjectKeyFromObject(s.Object), cu); err != nil {
+		return nil, "", err
+	}
+	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro); err != nil {
+		return nil, "", err
+	}
+	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: ro.Spec.Policy.Name}, p); client.IgnoreNotFound(err) != nil {
+		return nil, "", err
+	}
+	if cu.UID != s.Object.UID || state.Cluster.UID != cu.Spec.Cluster.UID || ro.Status.EndedAt != nil {
+		return nil, "", fmt.Errorf("the upgrade of %s has ended", cu.Path())
+	}
+	cu.Status = s.Object.Status // That of the first decision has no commit yet.
+	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, State: commit.State{Reading: reading}}
+	current := s.observeAgain(state)
+	current.Observation.Checks = s.Observation.Checks
+	if step := cluster.Next(current.Observation, r.Clock.Now()); step.Action != cluster.PushCommit {
+		return nil, "", fmt.Errorf("the next step is now %s: %s", step, step.Message)
+	}
+	if edits, err = replace.PlannedEdits(current.Upgrade); err != nil {
+		return nil, "", err
+	}
+	return edits, commit.Message(cu, ro.Status.Waves, p.Spec.Change), r.MayWrite()
+}
+
+// recordValues keeps fleetv1.CommittedValuesAnnotation true: it is removed before a push, and set before a success is stored.
+func (r *Reconciler) recordValues(ctx context.Context, cu *fleetv1.ClusterUpgrade, step cluster.Step) error {
+	if cu.Spec.Repository == nil || step.Action != cluster.PushCommit && step.Phase != policy.Succeeded {
+		return nil
+	}
+	wc := &fleetv1.WorkloadCluster{}
+	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc); err != nil {
+		return client.IgnoreNotFound(err)
+	}
+	next := wc.DeepCopy()
+	delete(next.Annotations, fleetv1.CommittedValuesAnnotation)
+	if step.Phase == policy.Succeeded && len(cu.Spec.Repository.Values) > 0 {
+		metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.CommittedValuesAnnotation, cu.Spec.Repository.ValuesText())
+	}
+	if next.Annotations[fleetv1.CommittedValuesAnnotation] == wc.Annotations[fleetv1.CommittedValuesAnnotation] {
+		return nil
+	}
+	if err := r.Hub.Patch(ctx, next, client.MergeFrom(wc)); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("annotating WorkloadCluster %s: %w", wc.Name, err)
+	}
+	return nil
+}
+
+func verifiedValues(wc *fleetv1.WorkloadCluster) map[string]string {
+	values := map[string]string{}
+	for entry := range strings.SplitSeq(wc.Annotations[fleetv1.CommittedValuesAnnotation], ",") {
+		if name, value, found := strings.Cut(entry, "="); found {
+			values[name] = value
+		}
+	}
+	return values
+}
