@@ -68,7 +68,7 @@ func (c *cluster) sample(ctx context.Context) (sample, error) {
 	s := sample{Time: time.Now(), Server: server.GitVersion}
 	for _, n := range list.Items {
 		s.Nodes = append(s.Nodes, node{
-			Name: n.Name, Version: n.Status.NodeInfo.KubeletVersion, Cordoned: n.Spec.Unschedulable,
+			Name: n.Name, Version: n.Status.NodeInfo.KubeletVersion, Image: n.Status.NodeInfo.OSImage, Cordoned: n.Spec.Unschedulable,
 			Worker: strings.Contains(n.Name, "-workers-"), // a control plane node gets its label only after it has joined
 			Ready: slices.ContainsFunc(n.Status.Conditions, func(c corev1.NodeCondition) bool {
 				return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue

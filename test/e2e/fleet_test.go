@@ -41,7 +41,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass"))
 		engineImage = words[len(words)-1]
 		canary, other = connect("eu-1"), connect("eu-2")
-		Expect(run(register + " --access Upgrade --cluster-api --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
+		Expect(run(register + " --access Upgrade --cluster-api --variables image --workload-access RunJobs --namespaces shop")).
+			To(ContainSubstring("2 clusters, 6 machines"))
 		Expect(run("windlass policy new | windlass plan -f -")).To(ContainSubstring("It selects 2 clusters"))
 	})
 
@@ -108,6 +109,15 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		run("windlass watch patch-replace --until-done")
 		other.takeHistory().expectUpgrade(sandbox.NextMinor, sandbox.NextPatch)
 		Expect(run("windlass doctor")).To(ContainSubstring("No action required"))
+	})
+
+	It("replaces all machines for a new image of the same version", func() {
+		other.recordSample(running)
+		run("kubectl apply -f test/e2e/testdata/image.yaml")
+		run("windlass catalog add images " + sandbox.NextPatch + " --value image=os-feb --value workerImage=worker-feb")
+		eventually("kubectl get -n shop sandboxmachines -o yaml").Should(ContainSubstring("os-feb"))
+		run("windlass watch image --until-done")
+		other.takeHistory().expectImages(sandbox.NextPatch, "os-feb", "worker-feb")
 	})
 
 	It("has served the application throughout", func() {

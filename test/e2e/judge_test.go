@@ -22,7 +22,7 @@ type sample struct {
 }
 
 type node struct {
-	Name, Version           string
+	Name, Version, Image    string
 	Worker, Ready, Cordoned bool
 }
 
@@ -48,6 +48,18 @@ func (h history) expectUpgrade(from, to string) {
 			Expect(s.Server).To(Equal(to), "a worker is ahead of the API server: %+v", s)
 			Expect(s.names(func(n node) bool { return !n.Worker && n.Version != to })).To(BeEmpty(), "a worker is ahead of the control plane: %+v", s)
 		}
+	}
+}
+
+// expectImages requires that all nodes were replaced at the same version, and the control plane first.
+func (h history) expectImages(version, controlPlane, workers string) {
+	GinkgoHelper()
+	h.expectUpgrade(version, version)
+	Expect(h.survivors()).To(BeEmpty())
+	worker := And(HaveField("Worker", true), HaveField("Image", workers))
+	Expect(h[len(h)-1].Nodes).To(ConsistOf(HaveField("Image", controlPlane), worker, worker))
+	for _, s := range h.with(func(n node) bool { return n.Worker && n.Image == workers }) {
+		Expect(s.names(func(n node) bool { return !n.Worker && n.Image != controlPlane })).To(BeEmpty(), "a worker is ahead of the control plane: %+v", s)
 	}
 }
 

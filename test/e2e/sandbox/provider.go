@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
@@ -99,11 +100,16 @@ func (s *Sandbox) bootstrap(ctx context.Context, m *clusterv1.Machine, n *node) 
 			return err
 		}
 	}
-	if err := n.run(ctx, strings.Join(config.Commands, "\n")); err != nil {
+	infrastructure := &unstructured.Unstructured{}
+	infrastructure.SetGroupVersionKind(machineKind)
+	if err := s.client.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.InfrastructureRef.Name}, infrastructure); err != nil {
 		return err
 	}
-	infrastructure := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: m.Namespace, Name: m.Spec.InfrastructureRef.Name}}
-	infrastructure.SetGroupVersionKind(machineKind)
+	// Images differ only in their name, which the kubelet reports as osImage.
+	image, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "image")
+	if err := n.run(ctx, fmt.Sprintf("echo 'PRETTY_NAME=%q' > /etc/os-release\n%s", image, strings.Join(config.Commands, "\n"))); err != nil {
+		return err
+	}
 	return s.client.Patch(ctx, infrastructure, client.RawPatch(types.MergePatchType,
 		fmt.Appendf(nil, `{"spec": {"providerID": "sandbox://%s"}, "status": {"initialization": {"provisioned": true}}}`, m.Name)))
 }

@@ -95,7 +95,8 @@ func (s *Sandbox) startClusterAPI(ctx context.Context) error {
 		return err
 	}
 	server := &env.Server{Name: "management", Config: config, Client: s.client}
-	if err := server.InstallSchemaless(ctx, machineKind, machineKind.GroupVersion().WithKind(machineKind.Kind+"Template")); err != nil {
+	kind := machineKind.GroupVersion().WithKind
+	if err := server.InstallSchemaless(ctx, machineKind, kind("SandboxMachineTemplate"), kind("SandboxCluster"), kind("SandboxClusterTemplate")); err != nil {
 		return err
 	}
 	return (&capistack.Controllers{Server: server, Kubeconfig: s.Kubeconfig, Host: gateway, Dir: LogDir}).Start(ctx)

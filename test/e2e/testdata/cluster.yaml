@@ -10,7 +10,7 @@ spec:
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: SandboxMachineTemplate
 metadata: {name: $NAME, namespace: shop}
-spec: {template: {spec: {size: small}}}
+spec: {template: {spec: {image: os-jan}}}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1beta2
 kind: KubeadmControlPlane
