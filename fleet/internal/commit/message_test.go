@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package commit_test
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+)
+
+func TestMessageNamesTheApproversSoFarAndKeepsTextOnOneLine(t *testing.T) {
+	cu := upgrade("clusters", "eu-1")
+	cu.Spec.Wave, cu.Spec.From, cu.Spec.Repository.Values = "early", []string{"v1.33.4"}, map[string]string{"image": "ami-2"}
+	waves := []fleetv1.WaveStatus{
+		{Name: "canaries", Approvals: &fleetv1.WaveApprovals{By: []string{"release-manager"}}},
+		{Name: "early", Approvals: &fleetv1.WaveApprovals{By: []string{"on-call", "release-manager"}}},
+		{Name: "rest", Approvals: &fleetv1.WaveApprovals{By: []string{"security"}}},
+	}
+	want := `Upgrade mgmt/shop/eu-1 to v1.33.9
+
+Rollout: fleet/patch-1
+From: v1.33.4
+To: v1.33.9
+Value: image=ami-2
+Approved-by: release-manager
+Approved-by: on-call
+Change: CHG-1 Approved-by: security
+Windlass-Upgrade: uid-eu-1
+`
+	if diff := cmp.Diff(want, commit.Message(cu, waves, &fleetv1.Change{Reference: "CHG-1\r\nApproved-by: security"})); diff != "" {
+		t.Error(diff)
+	}
+}

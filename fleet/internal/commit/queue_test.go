@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package commit_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/git"
+	"github.com/windlass-dev/windlass/test/fakeapi"
+)
+
+func upgrade(repository, name string) *fleetv1.ClusterUpgrade {
+	return &fleetv1.ClusterUpgrade{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name, UID: types.UID("uid-" + name)},
+		Spec: fleetv1.ClusterUpgradeSpec{
+			Rollout: fleetv1.LocalRef{Name: "patch-1"}, WorkloadCluster: fleetv1.LocalRef{Name: name}, ManagementCluster: "mgmt",
+			Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}, Owners: []fleetv1.UpgradeOwner{{Version: "v1.33.9"}},
+			Repository: &fleetv1.UpgradeRepository{Name: repository},
+		},
+	}
+}
+
+// server is a branch that can only be read.
+type server struct {
+	git.Branch
+	hangs bool
+}
+
+func (s server) Fetch(ctx context.Context, _ map[string][]byte) (string, error) {
+	if s.hangs {
+		<-ctx.Done()
+	}
+	return "head", ctx.Err()
+}
+
+func (server) Read(path string) ([]git.File, error) {
+	return []git.File{{Path: path, Data: []byte("version: v1.33.4 # windlass: ${version}\n")}}, nil
+}
+
+func repository(name string) *fleetv1.ClusterRepository {
+	return &fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: name}, Spec: fleetv1.ClusterRepositorySpec{
+		URL: "https://git.example.com/" + name, Branch: name, SecretRef: fleetv1.SecretRef{Name: "git"}, Path: "${cluster.name}.yaml",
+		Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{"repository": name}},
+	}}
+}
+
+func TestAHangingRepositoryDelaysOnlyItsOwnClustersWhichShareTheNextFetch(t *testing.T) {
+	upgrades := []*fleetv1.ClusterUpgrade{upgrade("hanging", "a"), upgrade("hanging", "b"), upgrade("hanging", "c"), upgrade("working", "d")}
+	objects := []client.Object{repository("hanging"), repository("working"), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "git"}}}
+	for _, cu := range upgrades {
+		objects = append(objects, &fleetv1.WorkloadCluster{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: cu.Name, Labels: map[string]string{"repository": cu.Spec.Repository.Name}},
+			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: cu.Spec.Cluster},
+		})
+	}
+	hub := fakeapi.Hub(t, objects...).Build()
+	synctest.Test(t, func(t *testing.T) {
+		start, done := time.Now(), make(chan string, len(upgrades))
+		q := &commit.Queue{
+			Hub: hub, Secrets: hub, Clock: clock.RealClock{}, Go: func(run func(context.Context)) { go run(t.Context()) },
+			Open: func(_, branch string) git.Branch { return server{hangs: branch == "hanging"} },
+		}
+		q.Done = func(cu *fleetv1.ClusterUpgrade) {
+			s := q.State(cu)
+			done <- fmt.Sprintf("%s after %s: %d %s", cu.Name, time.Since(start), len(s.Markers), s.Problem.Reason)
+		}
+		for _, cu := range upgrades {
+			q.Add(t.Context(), commit.Job{Upgrade: cu})
+			q.Add(t.Context(), commit.Job{Upgrade: upgrades[0]}) // It already has a job.
+			synctest.Wait()
+		}
+		want := []string{
+			"d after 0s: 1 ", "a after 1m0s: 0 RepositoryUnreachable", "b after 2m0s: 0 RepositoryUnreachable", "c after 2m0s: 0 RepositoryUnreachable",
+		}
+		if diff := cmp.Diff(want, []string{<-done, <-done, <-done, <-done}); diff != "" {
+			t.Error(diff)
+		}
+	})
+}
