@@ -68,6 +68,7 @@ func Required(s *hubstate.State, now time.Time) []Item {
 	for _, ro := range s.Relevant() {
 		switch {
 		case report.Ended(ro.Status.Phase):
+			open = append(open, a.unappliedCommits(ro)...)
 			ended = append(ended, a.leftBehind(ro)...)
 		case ro.Status.Phase == fleetv1.RolloutHalted:
 			halted = append(halted, a.unfinished(ro)...)

@@ -23,7 +23,7 @@ import (
 // selfClearing are the waits that never require action. A new wait must be added here or to the table.
 const selfClearing = `Planning InventoryIncomplete Progressing CatchingUp WaitingForWave MaxConcurrency BudgetReserved ReleasingSlot HigherPriorityRollout
 MaxUnknown HubIsolated Soaking CatalogNotRead WindowClosed NotEnoughTimeLeft VersionTooNew VersionNotConfirmed WaitingForStep Waiting Starting Upgrading
-WindowUnknown StaleOwnerRelease NotVerified Confirming Checking OnHold WindowEnded CleaningUp`
+WindowUnknown StaleOwnerRelease NotVerified Confirming Checking OnHold WindowEnded CleaningUp ReadingRepository WaitingForSync`
 
 func TestEveryWaitThatCanRequireActionHasARow(t *testing.T) {
 	for _, r := range policy.Reasons() {
@@ -78,6 +78,7 @@ func TestAnObjectThatIsNotReadyGetsItsFix(t *testing.T) {
 		ManagementClusters: []*fleetv1.ManagementCluster{{ObjectMeta: named, Status: fleetv1.ManagementClusterStatus{Conditions: notReady(fleetv1.UnauthorizedReason)}}},
 		Catalogs:           []*fleetv1.VersionCatalog{{ObjectMeta: named, Status: fleetv1.VersionCatalogStatus{Conditions: notReady(fleetv1.SourceUnavailableReason)}}},
 		Checks:             []*fleetv1.Check{{ObjectMeta: named, Status: fleetv1.CheckStatus{Conditions: notReady(fleetv1.InvalidReason)}}},
+		Repositories:       []*fleetv1.ClusterRepository{{ObjectMeta: named, Spec: fleetv1.ClusterRepositorySpec{Unknown: []string{"spec: invalid duration"}}}},
 		Freezes:            []*fleetv1.Freeze{{ObjectMeta: named, Status: fleetv1.FreezeStatus{Unreadable: "status.conditions"}}},
 	}}
 	var got []string
@@ -87,7 +88,8 @@ func TestAnObjectThatIsNotReadyGetsItsFix(t *testing.T) {
 		}
 	}
 	want := []string{
-		"windlass register a -n fleet --member-context=…", "kubectl edit versioncatalog a -n fleet", "kubectl edit check a -n fleet", "kubectl get freeze a -n fleet -o yaml",
+		"windlass register a -n fleet --member-context=…", "kubectl edit versioncatalog a -n fleet", "kubectl edit check a -n fleet",
+		"kubectl get clusterrepository a -n fleet -o yaml", "kubectl get freeze a -n fleet -o yaml",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

@@ -28,6 +28,8 @@ type Hold struct {
 	Variables string `json:"variables,omitempty"`
 	// BlockedBy is a VersionCatalog that blocks that version.
 	BlockedBy string `json:"blockedBy,omitempty"`
+	// PendingCommit means that the version is in a commit that has not been applied.
+	PendingCommit bool `json:"pendingCommit,omitempty"`
 }
 
 // Describe returns a description of the held object.
@@ -40,6 +42,9 @@ func (h Hold) Describe() string {
 
 // Effect returns a message that names the version that releasing the hold installs.
 func (h Hold) Effect() string {
+	if h.PendingCommit {
+		return "WARNING: its commit has not been applied. Revert that first, or the workers are replaced whenever it is"
+	}
 	if h.BlockedBy != "" {
 		return "WARNING: releasing the hold installs " + h.Version + ", which VersionCatalog " + h.BlockedBy + " blocks"
 	}
@@ -53,11 +58,13 @@ func (h Hold) Effect() string {
 // HoldsOf returns the holds on a cluster that no upgrade is working on.
 func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (all []Hold) {
 	for _, h := range wc.Status.Holds {
-		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, Version: heldVersion(wc.Status, h), Command: release(wc, h).Command("", "")}
+		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, PendingCommit: h.PendingCommit, Command: release(wc, h).Command("", "")}
+		if !h.PendingCommit {
+			hold.Version, hold.Variables = heldVersion(wc.Status, h), heldVariables(wc.Status)
+		}
 		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Namespace == wc.Namespace && c.Blocks(hold.Version) }); i >= 0 {
 			hold.BlockedBy = catalogs[i].Name
 		}
-		hold.Variables = heldVariables(wc.Status)
 		all = append(all, hold)
 	}
 	return all
@@ -113,7 +120,10 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 	}
 	for i, h := range HoldsOf(wc, a.Catalogs) {
 		s.release = release(wc, wc.Status.Holds[i])
-		s.release.When = "let Cluster API replace the machines now. " + h.Effect() + ". Run this against the management cluster"
+		if s.release.When = "let Cluster API replace the machines now. "; h.PendingCommit {
+			s.release.When = "release the hold. "
+		}
+		s.release.When += h.Effect() + ". Run this against the management cluster"
 		item := s.item(poolHeld, "cluster "+s.label()+" is held by an upgrade that has stopped: "+h.Describe())
 		item.Hold = &h
 		items = append(items, item)

@@ -21,7 +21,8 @@ import (
 type remedy func(subject) []Step
 
 var (
-	retry          = onClusters(math.MaxInt, "fix the cause, then retry", "retry")
+	retryPush      = onClusters(math.MaxInt, "allow the push on the Git server, then retry", "retry")
+	skipCommit     = onClusters(1, "stop waiting. Unless you revert it, the commit upgrades the control plane whenever it is applied", "skip")
 	skip           = onClusters(1, "skip the cluster", "skip")
 	promote        = act("end the soak without the check", "promote")
 	bypassChecks   = bypass("checks", "continue without its checks")
@@ -30,6 +31,16 @@ var (
 	editCluster    = inManagementCluster("fix the cause in its management cluster, and it continues", "edit")
 	inspectCluster = inManagementCluster("fix the cause, and it continues. See the state of the cluster", "describe")
 )
+
+func retry(s subject) []Step {
+	when := "fix the cause, then retry"
+	if slices.ContainsFunc(s.clusters, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Repository != nil && cu.Status.Reason == policy.ReasonChangedByOther
+	}) {
+		when = "check with the author of the change, then retry, which overwrites the marked values in Git"
+	}
+	return onClusters(math.MaxInt, when, "retry")(s)
+}
 
 func act(when, verb string) remedy {
 	return func(s subject) []Step { return []Step{{When: when, Verb: verb, Args: []string{s.rollout}}} }

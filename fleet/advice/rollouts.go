@@ -26,6 +26,8 @@ func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterU
 	switch no := cu.Spec.Ineligible; {
 	case no != nil && policy.RequiresAction(no.Reason):
 		return s.steps(no.Reason)
+	case isOverdue(cu) && report.Ended(ro.Status.Phase) && ro.Status.EndedAt == nil:
+		return s.steps(cu.Status.Reason)
 	case no != nil, s.settled(ro, cu):
 	case report.Ended(ro.Status.Phase):
 		if s.IsCurrent(ro) && cu.Status.Phase != fleetv1.UpgradeSucceeded && !s.planned(ro.Namespace, cu.Path()) {
@@ -33,10 +35,14 @@ func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterU
 		}
 	case isFailed(cu):
 		return s.steps(failureReason(cu))
-	case waits(cu) && !slices.Contains(causedByCluster, cu.Status.Reason) && (cu.Status.Reason != waitOf(ro).Reason || waitOf(ro).Until != fleetv1.UntilAct):
+	case hasOwnWait(ro, cu):
 		return s.steps(cu.Status.Reason)
 	}
 	return nil
+}
+
+func hasOwnWait(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	return waits(cu) && !slices.Contains(causedByCluster, cu.Status.Reason) && (cu.Status.Reason != waitOf(ro).Reason || waitOf(ro).Until != fleetv1.UntilAct)
 }
 
 func (a advisor) rolloutSubject(ro *fleetv1.Rollout) subject {
@@ -55,7 +61,6 @@ func (s subject) with(clusters ...*fleetv1.ClusterUpgrade) subject {
 // unfinished returns the items of a rollout that has not ended: its own, its failed clusters, and its waiting clusters by reason.
 func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	s, why := a.rolloutSubject(ro), waitOf(ro)
-	of := func(n int) string { return text.Count(n, "cluster") + " of rollout " + s.label() }
 	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
 	if stopped {
 		var item Item
@@ -63,15 +68,25 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 		items = append(items, item)
 	}
 	if len(failed) > 0 && (!stopped || ro.Status.Phase != fleetv1.RolloutHalted) {
-		items = append(items, s.with(failed...).item(failureReason(failed[0]), of(len(failed))+" failed", causes(failed)...))
+		items = append(items, s.with(failed...).item(failureReason(failed[0]), s.clustersText(failed)+" failed", causes(failed)...))
 	}
+	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool { return waits(cu) && !slices.Contains(covered, cu.Status.Reason) })
+	return append(items, s.waitingItems(waiting)...)
+}
+
+func (s subject) clustersText(clusters []*fleetv1.ClusterUpgrade) string {
+	return text.Count(len(clusters), "cluster") + " of rollout " + s.label()
+}
+
+// waitingItems returns an item for each reason of some clusters of a rollout.
+func (s subject) waitingItems(clusters []*fleetv1.ClusterUpgrade) (items []Item) {
 	waiting := map[string][]*fleetv1.ClusterUpgrade{}
-	for _, cu := range a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool { return waits(cu) && !slices.Contains(covered, cu.Status.Reason) }) {
+	for _, cu := range clusters {
 		waiting[cu.Status.Reason] = append(waiting[cu.Status.Reason], cu)
 	}
 	for _, reason := range slices.Sorted(maps.Keys(waiting)) {
 		all := waiting[reason]
-		items = append(items, s.with(all...).item(reason, of(len(all))+" cannot continue", causes(all)...))
+		items = append(items, s.with(all...).item(reason, s.clustersText(all)+" cannot continue", causes(all)...))
 	}
 	return items
 }
@@ -223,8 +238,9 @@ func isFailed(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Status.Phase == fleetv1.UpgradeFailed && !cu.Spec.Skip && !cu.TriedAgain()
 }
 
+// waits reports whether a cluster waits for an action. After a rejected push it does, although the time of its next attempt is known.
 func waits(cu *fleetv1.ClusterUpgrade) bool {
-	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeFailed
+	return (cu.Status.Until == fleetv1.UntilAct || cu.Status.Reason == policy.ReasonPushRejected) && cu.Status.Phase != fleetv1.UpgradeFailed
 }
 
 // failureReason returns the row for a failed cluster, whose own reason may be that of a wait which lasted too long.

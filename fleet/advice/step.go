@@ -108,7 +108,7 @@ func Accepts(s *hubstate.State, step Step, now time.Time) bool {
 		return advisor{s, now}.restartable(step.Namespace, step.Args[0])
 	default: // Cancel skips policy.Act, which is slow for a large rollout and accepts it until the rollout ends.
 		ro := s.Rollout(step.Namespace, step.Args[0])
-		return ro != nil && !report.Ended(ro.Status.Phase) &&
+		return ro != nil && (!report.Ended(ro.Status.Phase) || verb == policy.VerbSkip) &&
 			(verb == policy.VerbCancel || !policy.Act(s.Fleet(ro), policy.Action{Name: "(advice)", Verb: verb, Clusters: step.Clusters}, now).Refused)
 	}
 }

@@ -87,6 +87,14 @@ var table = byReason(
 		policy.ReasonVersionPinned, policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown, policy.ReasonClusterDeleting, policy.ReasonControlPlaneBehind,
 		policy.ReasonForeignUpgrade, policy.ReasonClaimedByOther, policy.ReasonMemberUnreachable, policy.ReasonMachineNotProven, policy.ReasonReplacementBlocked,
 		policy.ReasonEngineWaits, policy.ReasonEngineError, policy.ReasonEngineSilent).offer(inspectCluster, skip),
+
+	// Clusters that Git declares.
+	on(policy.ReasonCommitRefused).offer(fixDeclaration, editRepository, skip),
+	on(policy.ReasonRepositoryRefused).offer(applyCredentials, editRepository, skip),
+	on(policy.ReasonRepositoryUnreachable).offer(hubLog, editRepository, skip),
+	on(policy.ReasonPushRejected).offer(retryPush, applyCredentials, editRepository, skip),
+	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
+	on(policy.ReasonSyncTimedOut).offer(inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
 )
 
 type row struct {

@@ -21,6 +21,7 @@ func Undecodable(s *hubstate.State) []Item {
 		undecodable(a, a.Approvals, func(o *fleetv1.Approval) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		undecodable(a, a.Checks, func(o *fleetv1.Check) string { return undecoded(o.Spec.Unknown) }),
 		undecodable(a, a.CheckRuns, func(o *fleetv1.CheckRun) string { return o.Spec.Unreadable + o.Status.Unreadable }),
+		undecodable(a, a.Repositories, func(o *fleetv1.ClusterRepository) string { return undecoded(o.Spec.Unknown) }),
 		undecodable(a, a.ClusterUpgrades, func(o *fleetv1.ClusterUpgrade) string { return o.Spec.Unreadable + o.Status.Unreadable }),
 		undecodable(a, a.Freezes, func(o *fleetv1.Freeze) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),
 		undecodable(a, a.Calendars, func(o *fleetv1.MaintenanceCalendar) string { return undecoded(o.Spec.Unknown) + o.Status.Unreadable }),

@@ -16,7 +16,7 @@ import (
 
 // Recovered reports whether a cluster whose upgrade did not succeed is healthy at the target now, or at a newer version.
 func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	if cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Contradicted() || !inventoryDecides(ro, cu) {
+	if cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Contradicted() || observe.PendingCommit(cu) && ro.Status.EndedAt == nil || !inventoryDecides(ro, cu) {
 		return false
 	}
 	wc, mc := s.ClusterOf(cu), s.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster)

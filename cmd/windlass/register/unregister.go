@@ -118,6 +118,9 @@ func (p *Registrar) listHolds(ctx context.Context, mc *fleetv1.ManagementCluster
 			if wc.Spec.ManagementCluster == mc.Name {
 				p.printf("In cluster %s an upgrade has stopped, and %s. To release that hold, run this against the management cluster:", h.Cluster, h.Describe())
 				_, _ = io.WriteString(p.Out, format.Command("  ", h.Command))
+				if h.PendingCommit {
+					p.printf("%s.", h.Effect())
+				}
 			}
 		}
 	}

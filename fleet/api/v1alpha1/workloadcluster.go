@@ -186,6 +186,9 @@ type Hold struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9][-a-z0-9.]*$`
 	Name string `json:"name"`
+	// pendingCommit is true if the hold waits for a commit that a GitOps tool has not applied.
+	// +optional
+	PendingCommit bool `json:"pendingCommit,omitempty"`
 }
 
 // HoldFieldManager owns the fields of holds and nothing else, so an empty server-side apply by it releases them.

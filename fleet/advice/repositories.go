@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// repository returns the ClusterRepository with which the subject's first cluster was planned. It is nil if that is not known to exist.
+func (s subject) repository() (name string, repo *fleetv1.ClusterRepository) {
+	if len(s.clusters) == 0 || s.clusters[0].Spec.Repository == nil {
+		return "", nil
+	}
+	name = s.clusters[0].Spec.Repository.Name
+	if i := slices.IndexFunc(s.Repositories, func(r *fleetv1.ClusterRepository) bool { return r.Namespace == s.namespace && r.Name == name }); i >= 0 {
+		repo = s.Repositories[i]
+	}
+	return name, repo
+}
+
+func editRepository(s subject) []Step {
+	name, repo := s.repository()
+	if name != "" && repo == nil && s.Unread["ClusterRepository"] == nil {
+		return kubectl("apply the manifest of ClusterRepository "+name, "apply", nil, "-f", "…")
+	}
+	return stepsIf(name != "", kubectl("correct the ClusterRepository", "edit", []string{"clusterrepository", name})...)
+}
+
+func applyCredentials(s subject) []Step {
+	if _, repo := s.repository(); repo != nil {
+		return kubectl("apply Secret "+repo.Spec.SecretRef.Name+" with credentials that the server accepts", "apply", nil, "-f", "…")
+	}
+	return nil
+}
+
+// fixDeclaration leads to the files of a cluster, or to a new plan if the cluster has moved into, out of or between repositories.
+func fixDeclaration(s subject) []Step {
+	if len(s.clusters) == 0 {
+		return nil
+	}
+	name, planned := s.repository()
+	wc := s.ClusterOf(s.clusters[0])
+	if name == "" || wc != nil && s.Unread["ClusterRepository"] == nil && (planned == nil || s.RepositoryOf(wc) != planned) {
+		return act("cancel the rollout, then restart it with the current repositories", "cancel")(s)
+	}
+	check := Step{When: "fix the cause in Git, and it continues within a minute. Check its markers", Verb: "doctor", ReadOnly: true}
+	return append([]Step{check}, edit(s)...)
+}
+
+// unappliedCommits returns the items of a rollout that would have ended but for commits that are overdue.
+func (a advisor) unappliedCommits(ro *fleetv1.Rollout) []Item {
+	if ro.Status.EndedAt != nil {
+		return nil
+	}
+	return a.rolloutSubject(ro).waitingItems(a.filter(ro, isOverdue))
+}
+
+func isOverdue(cu *fleetv1.ClusterUpgrade) bool {
+	return observe.PendingCommit(cu) && waits(cu) && !cu.Spec.Skip
+}
