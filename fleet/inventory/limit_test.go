@@ -15,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -206,5 +207,25 @@ func TestOnlyEventsOfOwnStatusWritesAreFiltered(t *testing.T) {
 	}
 	if !wakes(&fleetv1.WorkloadCluster{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"by": "hand"}}}) {
 		t.Error("a label that somebody sets at that moment stays")
+	}
+}
+
+func TestCommittedValuesLastAsLongAsTheirCluster(t *testing.T) {
+	for uid, want := range map[types.UID]string{"first": "image=a", "second": ""} {
+		mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"}}
+		mc.Status.ClusterID, mc.Status.Conditions = "system", []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue}}
+		c := fakeapi.Object(fakeapi.Kinds.Cluster, "eu")
+		c.SetUID(uid)
+		wc := &fleetv1.WorkloadCluster{}
+		wc.Spec.ManagementCluster, wc.Spec.Cluster = "a", fleetv1.ObjectRef{Namespace: c.GetNamespace(), Name: "eu", UID: "first"}
+		wc.Namespace, wc.Name, wc.Annotations = "fleet", Name("a", "system", wc.Spec.Cluster), map[string]string{fleetv1.CommittedValuesAnnotation: "image=a"}
+		r := newReconciler(t, time.Unix(1_800_000_000, 0), []client.Object{c}, mc, wc)
+		if _, err := r.Reconcile(t.Context(), member.Request("fleet/a", client.ObjectKeyFromObject(c))); err != nil {
+			t.Fatal(err)
+		}
+		got, err := objects.List[fleetv1.WorkloadCluster](t.Context(), r.Hub)
+		if err != nil || len(got) != 1 || len(got[0].Labels) == 0 || got[0].Annotations[fleetv1.CommittedValuesAnnotation] != want {
+			t.Errorf("%s: got %+v, %v", uid, got, err)
+		}
 	}
 }

@@ -45,3 +45,20 @@ func TestPartsWithVariablesAndValuesStayBelowTheirLimit(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestPartsLeaveRoomForCommits(t *testing.T) {
+	h, long := observe.Hub{Rollout: rollout("k8s-1", 1)}, strings.Repeat("x", 250)
+	for i := range int32(fleetv1.MaxRecordedClusters) {
+		cu := upgrade(fmt.Sprint(long, i), i, fleetv1.ClusterUpgradeStatus{})
+		cu.Spec.Repository, h.Upgrades = &fleetv1.UpgradeRepository{Name: long}, append(h.Upgrades, cu)
+	}
+	planned := record.Parts(h, fleetv1.RolloutStatus{})[1].Spec.Clusters
+	h.Upgrades[0].Status.Commit = &fleetv1.CommitStatus{Base: "base", Hash: long[:64]}
+	got := record.Parts(h, fleetv1.RolloutStatus{})[1].Spec.Clusters
+	if len(got) != len(planned) || len(got) >= fleetv1.MaxRecordedClusters {
+		t.Errorf("a part has %d clusters, and had %d before the commit", len(got), len(planned))
+	}
+	if diff := cmp.Diff([]string{long, long[:64], ""}, []string{got[0].Repository, got[0].Commit, got[1].Commit}); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

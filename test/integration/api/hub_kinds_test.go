@@ -77,6 +77,7 @@ var _ = Describe("immutability", func() {
 		Entry("a target", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners[0].Target = "channel=1.34-classic/stable" }),
 		Entry("the node groups, all removed", func(s *fleetv1.ClusterUpgradeSpec) { s.Owners = nil }),
 		Entry("the method", func(s *fleetv1.ClusterUpgradeSpec) { s.ClusterAPI = &fleetv1.ClusterAPITarget{} }),
+		Entry("the repository", func(s *fleetv1.ClusterUpgradeSpec) { s.Repository = &fleetv1.UpgradeRepository{Name: "git"} }),
 		Entry("the time zone", func(s *fleetv1.ClusterUpgradeSpec) { s.TimeZone = "Europe/Berlin" }),
 		Entry("the settings", func(s *fleetv1.ClusterUpgradeSpec) { s.Upgrade.MaxConcurrentMachines = 9 }),
 		Entry("the versions that ran", func(s *fleetv1.ClusterUpgradeSpec) { s.From = []string{"v1.33.4"} }),
@@ -302,6 +303,6 @@ var _ = It("serves short names", func() {
 	Expect(short).To(Equal(map[string][]string{
 		"managementclusters": {"mc"}, "workloadclusters": {"wc"}, "rolloutpolicies": {"rp"}, "rollouts": {"ro"},
 		"clusterupgrades": {"cu"}, "maintenancecalendars": {"cal"}, "freezes": {"fz"}, "approvals": {"apv"}, "checks": nil, "checkruns": nil, "versioncatalogs": {"vc"},
-		"rolloutactions": {"ra"}, "rolloutrecords": {"rr"},
+		"rolloutactions": {"ra"}, "rolloutrecords": {"rr"}, "clusterrepositories": {"crepo"},
 	}))
 })

@@ -82,11 +82,19 @@ anyTime: true`, `
 target:
   version: v1.34.2
   valuesFrom: upstream
-  clusterAPI: {variables: [{name: node, path: image.name, pool: gpu, value: "${values.image}"}]}
+  clusterAPI: {values: [chart], variables: [{name: node, path: image.name, pool: gpu, value: "${values.image}"}]}
 clusters: {all: true}
 canaries: {none: true}
 waves: [{name: rest, rest: true}]
 anyTime: true`},
+		"ClusterRepository": {`
+url: ssh://git@git.example.com/platform/clusters.git
+branch: main
+secretRef: {name: git}
+path: clusters/${cluster.name}
+syncTimeout: 30m
+authorEmail: platform@example.com
+clusters: ` + selector},
 		"VersionCatalog": {`
 source: Kubernetes
 secretRef: {name: mirror}

@@ -58,6 +58,9 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("a registrar to register management clusters", "reggie", accessRequest{"create", "fleet.windlass.dev", "managementclusters", ""}),
 		Entry("a registrar to store a credential", "reggie", accessRequest{"create", "", "secrets", ""}),
 		Entry("a registrar to change management clusters", "reggie", accessRequest{"patch", "fleet.windlass.dev", "managementclusters", ""}),
+		Entry("a viewer to read repositories", "vera", accessRequest{"watch", "fleet.windlass.dev", "clusterrepositories", ""}),
+		Entry("an editor to read repositories", "edith", accessRequest{"watch", "fleet.windlass.dev", "clusterrepositories", ""}),
+		Entry("the hub to read repositories", "hub", accessRequest{"watch", "fleet.windlass.dev", "clusterrepositories", ""}),
 		Entry("a viewer to read calendars", "vera", accessRequest{"list", "fleet.windlass.dev", "maintenancecalendars", ""}),
 		Entry("a viewer to read freezes", "vera", accessRequest{"watch", "fleet.windlass.dev", "freezes", ""}),
 		Entry("a viewer to read approvals", "vera", accessRequest{"get", "fleet.windlass.dev", "approvals", ""}),
@@ -102,6 +105,7 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("a viewer to act", "vera", accessRequest{"create", "fleet.windlass.dev", "rolloutactions", ""}),
 		Entry("an editor to change an action", "edith", accessRequest{"patch", "fleet.windlass.dev", "rolloutactions", ""}),
 		Entry("an editor to act for others", "edith", accessRequest{"attest", "fleet.windlass.dev", "rolloutactions", ""}),
+		Entry("the hub to change a repository", "hub", accessRequest{"patch", "fleet.windlass.dev", "clusterrepositories", ""}),
 		Entry("the hub to freeze", "hub", accessRequest{"create", "fleet.windlass.dev", "freezes", ""}),
 		Entry("the hub to approve", "hub", accessRequest{"create", "fleet.windlass.dev", "approvals", ""}),
 		Entry("an editor to delete a rollout", "edith", accessRequest{"delete", "fleet.windlass.dev", "rollouts", ""}),
@@ -147,7 +151,7 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry("those of an editor", "edith",
 			"rolloutpolicies", "maintenancecalendars", "freezes", "checks", "versioncatalogs", "approvals", "checkruns", "rolloutactions"),
 		Entry("those of the emergency role", "erika", "rolloutactions", "freezes"),
-		Entry("those of a registrar", "reggie", "managementclusters"),
+		Entry("those of a registrar", "reggie", "managementclusters", "clusterrepositories"),
 	)
 
 	Describe("for CheckRuns", checkRunSpecs)

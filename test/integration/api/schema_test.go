@@ -45,7 +45,7 @@ func places() []place {
 	for kind, plural := range map[string]string{
 		"ManagementCluster": "managementclusters", "RolloutPolicy": "rolloutpolicies",
 		"MaintenanceCalendar": "maintenancecalendars", "Freeze": "freezes", "Approval": "approvals",
-		"RolloutAction": "rolloutactions", "VersionCatalog": "versioncatalogs",
+		"RolloutAction": "rolloutactions", "VersionCatalog": "versioncatalogs", "ClusterRepository": "clusterrepositories",
 	} {
 		data, err := os.ReadFile(filepath.Join("../../../config/chart/templates/crds", "fleet.windlass.dev_"+plural+".yaml"))
 		if err != nil {
