@@ -119,6 +119,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		HubNamespace: o.leaseNamespace, AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction,
 		Events: messages, Health: members,
 	}
+	upgrades.Current = rollouts.Current
 	return objects.Join(
 		crmetrics.Registry.Register(leaderMetrics{lock.MayWrite, append(messages.Metrics(), &metrics.Collector{Hub: hub, Elected: mgr.Elected()})}),
 		local.Add(messages),

@@ -49,11 +49,15 @@ func (r *Reconciler) confirmPush(ctx context.Context, s clusterSnapshot, reading
 	if err != nil {
 		return nil, "", err
 	}
+	rollout := client.ObjectKey{Namespace: s.Object.Namespace, Name: s.Object.Spec.Rollout.Name}
+	if r.Current != nil && !r.Current(ctx, rollout) {
+		return nil, "", fmt.Errorf("rollout %s has not been decided since its last change", rollout)
+	}
 	cu, ro, p := &fleetv1.ClusterUpgrade{}, &fleetv1.Rollout{}, &fleetv1.RolloutPolicy{}
 	if err := r.Hub.Get(ctx, client.ObjectKeyFromObject(s.Object), cu); err != nil {
 		return nil, "", err
 	}
-	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro); err != nil {
+	if err := r.Hub.Get(ctx, rollout, ro); err != nil {
 		return nil, "", err
 	}
 	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: ro.Spec.Policy.Name}, p); client.IgnoreNotFound(err) != nil {

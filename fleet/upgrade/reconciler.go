@@ -58,6 +58,8 @@ type Reconciler struct {
 	Connect func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
 	// Secrets reads the credentials of ClusterRepositories, which the hub may not list or cache. Default: Hub.
 	Secrets client.Reader
+	// Current reports whether the intents of a Rollout reflect all stops that the hub has seen. Nothing is pushed until they do. It may be nil.
+	Current func(context.Context, types.NamespacedName) bool
 	// OpenBranch replaces the connections to Git servers in simulations, which are then used within Reconcile. It is nil in the hub.
 	OpenBranch func(url, branch string) Branch
 
