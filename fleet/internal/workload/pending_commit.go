@@ -47,9 +47,10 @@ func (w *ClusterState) awaitsCommit() bool {
 	return pending
 }
 
-// PendingCommitIsObsolete reports whether the Cluster has PendingCommitKey although the commit was applied.
+// PendingCommitIsObsolete reports whether the Cluster has PendingCommitKey although the commit was applied, or no hold is left to keep.
 func (w *ClusterState) PendingCommitIsObsolete() bool {
-	return w.Cluster.Annotations[PendingCommitKey] != "" && !w.Cluster.IsPaused() && !w.awaitsCommit()
+	held := func(g NodeGroup) bool { return w.HoldOn(g).Any() }
+	return w.Cluster.Annotations[PendingCommitKey] != "" && !w.Cluster.IsPaused() && (!w.awaitsCommit() || !slices.ContainsFunc(w.Owners, held))
 }
 
 // Lacks reports whether a field from which Cluster API takes a version has an older one.
