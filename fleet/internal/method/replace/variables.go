@@ -35,7 +35,10 @@ func wantedVariables(u method.Upgrade) *drive.Variables {
 // interrupted is the value of GroupReplacement.Interrupted. A group that had finished follows the other client.
 func (g group) interrupted() bool {
 	r := g.observed.Replacement
-	return r.Marked && (r.ChangesVariables || r.RollsOut && g.upgrade.Repository != nil) && g.versionWritten() && !g.imageWritten()
+	if g.upgrade.Repository != nil { // A revert in Git reaches all node groups at once.
+		return r.Marked && r.RollsOut && !(g.versionWritten() && g.imageWritten())
+	}
+	return r.Marked && r.ChangesVariables && g.versionWritten() && !g.imageWritten()
 }
 
 // ignoredVariable describes a variable that has changed no template, although Cluster API has reconciled the topology.
