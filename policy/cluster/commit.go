@@ -38,7 +38,7 @@ type Commit struct {
 	Reverted string
 	// Abandoned means that a user has skipped the cluster or deleted the ClusterRepository.
 	Abandoned bool
-	// WasAtTarget means that the cluster was planned only because its values were unknown, and that its templates have them.
+	// WasAtTarget means that the cluster was planned only because its values were unknown.
 	WasAtTarget bool
 }
 

@@ -6,9 +6,7 @@ package replace
 import (
 	"errors"
 	"fmt"
-	"slices"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy"
@@ -95,8 +93,7 @@ func awaitsCommit(u method.Upgrade) bool {
 		return c != nil && c.Phase != cluster.CommitApplied
 	}
 	// Machines that are being replaced must stay stoppable while the repository is unreachable.
-	started := slices.ContainsFunc(u.Object.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.GrantedAt != nil })
-	return !started && len(u.Object.Spec.ClusterAPI.MarkedValues()) > 0 && (len(u.Repository.Markers) == 0 || c.Problem.Reason != "")
+	return !anyGranted(u) && len(u.Object.Spec.ClusterAPI.MarkedValues()) > 0 && (len(u.Repository.Markers) == 0 || c.Problem.Reason != "")
 }
 
 // keepsAnnouncement reports whether an upgrade that ends leaves a commit behind that may still be applied.

@@ -13,6 +13,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -53,7 +54,13 @@ func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit
 		}
 	}
 	found, err := findInTemplates(ctx, u, marked)
-	c.WasAtTarget = found != "" && !slices.ContainsFunc(u.Object.Spec.From, func(v string) bool { return !version.KubeletFits(v, u.Groups[0].Version) })
+	if cu := u.Object; found == "" && !anyGranted(u) && !maps.Equal(u.Repository.VerifiedValues, cu.Spec.Repository.Values) {
+		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but no machine template has one of them; check the "+
+			"GitOps tool. If the chart derives other names from them, and the machines have those, confirm that on the hub: "+
+			"kubectl annotate --overwrite workloadcluster %s -n %s %s=%s",
+			cu.Spec.WorkloadCluster.Name, cu.Namespace, fleetv1.CommittedValuesAnnotation, cu.Spec.Repository.ValuesText()))
+	}
+	c.WasAtTarget = !slices.ContainsFunc(u.Object.Spec.From, func(v string) bool { return !version.KubeletFits(v, u.Groups[0].Version) })
 	return err
 }
 

@@ -183,8 +183,11 @@ func (g group) target() capi.Meta {
 
 // granted reports whether the status records a write to that object.
 func (g group) granted() bool {
-	some := slices.ContainsFunc(g.upgrade.Object.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.GrantedAt != nil })
-	return !g.observed.GrantedAt.IsZero() || some && together(g.upgrade)
+	return !g.observed.GrantedAt.IsZero() || anyGranted(g.upgrade) && together(g.upgrade)
+}
+
+func anyGranted(u method.Upgrade) bool {
+	return slices.ContainsFunc(u.Object.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.GrantedAt != nil })
 }
 
 func (g group) versionWritten() bool {
