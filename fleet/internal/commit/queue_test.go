@@ -60,7 +60,8 @@ func repository(name string) *fleetv1.ClusterRepository {
 
 func TestAHangingRepositoryDelaysOnlyItsOwnClustersWhichShareTheNextFetch(t *testing.T) {
 	upgrades := []*fleetv1.ClusterUpgrade{upgrade("hanging", "a"), upgrade("hanging", "b"), upgrade("hanging", "c"), upgrade("working", "d")}
-	objects := []client.Object{repository("hanging"), repository("working"), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "git"}}}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"}}}
+	objects := []client.Object{repository("hanging"), repository("working"), secret}
 	for _, cu := range upgrades {
 		objects = append(objects, &fleetv1.WorkloadCluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: cu.Name, Labels: map[string]string{"repository": cu.Spec.Repository.Name}},

@@ -118,12 +118,29 @@ func (r *repository) configure(ctx context.Context) (map[string][]byte, error) {
 		r.branch = r.queue.Open(spec.URL, spec.Branch)
 	}
 	r.spec, r.clusters = spec, observe.Declarations(all, clusters)
+	return r.readSecret(ctx)
+}
+
+func (r *repository) readSecret(ctx context.Context) (map[string][]byte, error) {
 	secret := &corev1.Secret{}
-	err = r.queue.Secrets.Get(ctx, types.NamespacedName{Namespace: r.key.Namespace, Name: spec.SecretRef.Name}, secret)
+	err := r.queue.Secrets.Get(ctx, types.NamespacedName{Namespace: r.key.Namespace, Name: r.spec.SecretRef.Name}, secret)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
 		return nil, &git.RefusedError{Message: fmt.Sprintf("spec.secretRef: %v; it must name a Secret in namespace %s", err, r.key.Namespace)}
 	}
-	return secret.Data, err
+	if err != nil {
+		return nil, err
+	}
+	return Credentials(secret)
+}
+
+// Credentials returns the data of a Secret that is labeled for the hub. The author of a ClusterRepository chooses the URL, and
+// could otherwise obtain any password in the namespace.
+func Credentials(secret *corev1.Secret) (map[string][]byte, error) {
+	if secret.Labels[fleetv1.CredentialLabel] != "true" {
+		return nil, &git.RefusedError{Message: fmt.Sprintf("the Secret is not labeled as a credential for the hub; run kubectl label secret -n %s %s %s=true",
+			secret.Namespace, secret.Name, fleetv1.CredentialLabel)}
+	}
+	return secret.Data, nil
 }
 
 // read scans the files of a cluster in the copy.
