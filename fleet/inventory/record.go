@@ -119,13 +119,14 @@ func holds(w member.World) []fleetv1.Hold {
 		return nil
 	}
 	var all []fleetv1.Hold
+	_, pending := w.PendingCommit()
 	for _, g := range w.Owners {
 		if w.HoldOn(g).Paused && len(all) < fleetv1.MaxPools {
-			all = append(all, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: g.GVK.Kind, Name: g.Name})
+			all = append(all, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: g.GVK.Kind, Name: g.Name, PendingCommit: pending})
 		}
 	}
 	if i := slices.IndexFunc(w.Owners, func(g member.Owner) bool { return w.HoldOn(g).Deferred }); i >= 0 {
-		all = append(all, fleetv1.Hold{APIVersion: w.Owners[i].GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name})
+		all = append(all, fleetv1.Hold{APIVersion: w.Owners[i].GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name, PendingCommit: pending})
 	}
 	return all
 }

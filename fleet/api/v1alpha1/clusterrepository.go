@@ -57,7 +57,7 @@ type ClusterRepositorySpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_]([./]?[-A-Za-z0-9_+])*$') && !self.startsWith('refs/')`,message="spec.branch: must be the name of a branch, for example main",messageExpression=`'spec.branch: "' + self + '" must be the name of a branch, for example main'`
 	Branch string `json:"branch"`
 	// secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
-	// HTTPS they are username and password or bearerToken, and optionally ca.crt.
+	// HTTPS they are username and password or bearerToken, and optionally ca.crt. It needs the label fleet.windlass.dev/credential=true.
 	// +required
 	SecretRef SecretRef `json:"secretRef"`
 	// clusters matches the labels of the WorkloadClusters that the repository declares. {} matches all.

@@ -42,8 +42,8 @@ const (
 	MaxOpenings = 5
 )
 
-// CredentialLabel must be "true" on a Secret whose kubeconfig the hub may use. Otherwise a user who may write
-// ManagementClusters could make the hub use any kubeconfig in the namespace.
+// CredentialLabel must be "true" on a Secret whose kubeconfig or Git credentials the hub may use. Otherwise a user who may write
+// ManagementClusters or ClusterRepositories could make the hub use any credential in the namespace.
 const CredentialLabel = "fleet.windlass.dev/credential" //nolint:gosec // it is a label, and no credential
 
 // RolloutFinalizer keeps a deleted Rollout until its running upgrades are withdrawn. It is removed when the Rollout ends.

@@ -49,6 +49,9 @@ func leftoversOf(o *unstructured.Unstructured) leftovers {
 	if o.GetKind() == "Machine" && len(l.paths) > 0 {
 		l.warnings = warnings(annotations)
 	}
+	if annotations[protocol.OwnPrefix+"pending-commit"] != "" {
+		l.warnings = append(l.warnings, "Git may have a commit that is not applied yet; revert it, or all node groups are upgraded without holds when it is")
+	}
 	return l
 }
 

@@ -23,3 +23,11 @@ func TestDeferralsOfBothKindsOfPoolsAreRemoved(t *testing.T) {
 		t.Errorf("paths (-want +got):\n%s", diff)
 	}
 }
+
+func TestAPendingCommitIsRemovedWithAWarning(t *testing.T) {
+	cluster := &unstructured.Unstructured{}
+	cluster.SetAnnotations(map[string]string{"windlass.dev/pending-commit": `{"version":"v1.34.2"}`})
+	if l := leftoversOf(cluster); !cmp.Equal([]string{"/metadata/annotations/windlass.dev~1pending-commit"}, l.paths) || len(l.warnings) != 1 {
+		t.Errorf("got %+v", l)
+	}
+}
