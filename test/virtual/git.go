@@ -147,7 +147,7 @@ func (b *branch) Read(path string) (all []upgrade.File, err error) {
 		}
 	}
 	if len(all) == 0 {
-		return nil, fmt.Errorf("%s does not exist", path)
+		return nil, &upgrade.RefusedError{Message: path + " does not exist"}
 	}
 	return all, nil
 }

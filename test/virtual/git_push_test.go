@@ -59,6 +59,21 @@ var pushScenarios = map[string]func(gitFixture){
 		f.Git.Protected = ""
 		f.wantDone(1)
 	},
+	"a protected branch and a retry": func(f gitFixture) {
+		f.Git.Protected = "protected branch"
+		f.wantAfter(15*time.Minute, "^Deferred PushRejected")
+		f.Git.Protected = ""
+		f.request("again", fleetv1.VerbRetry, "eu")
+		f.await(time.Minute, "eu", "WaitingForSync")
+		f.wantDone(1)
+	},
+	"a race, and then a Freeze": func(f gitFixture) {
+		f.beforePush(func() { f.CommitFile("README.md", "Clusters"); f.freeze() })
+		f.Run(time.Hour)
+		f.wantCommits(0)
+		deleteAll[*fleetv1.Freeze](f.fixture)
+		f.wantDone(1)
+	},
 	"a protected branch and a cancel": func(f gitFixture) {
 		f.Git.Protected = "protected branch"
 		f.await(5*time.Minute, "eu", "PushRejected")

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -62,6 +63,11 @@ var gitRefusals = map[string]func(gitFixture){
 	"a wrong URL":        refusedSpec("RepositoryUnreachable .*no such host", func(s *fleetv1.ClusterRepositorySpec) { s.URL += "x" }),
 	"a wrong password": refusedUntil("RepositoryRefused .*invalid credentials",
 		func(f gitFixture) { f.setPassword("wrong") }, func(f gitFixture) { f.setPassword(virtual.Password) }),
+	"a Secret without the label": refusedUntil("RepositoryRefused .*kubectl label secret",
+		func(f gitFixture) {
+			virtual.Edit(f.Env, virtual.RepositoryName, func(s *corev1.Secret) { s.Labels = nil })
+		},
+		func(f gitFixture) { deleteAll[*corev1.Secret](f.fixture); f.AddRepository() }),
 	"two repositories": refusedUntil("CommitRefused .*second", func(f gitFixture) {
 		f.Create(&fleetv1.ClusterRepository{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: *virtual.List[*fleetv1.ClusterRepository](f.Env)[0].Spec.DeepCopy()})
 	}, func(f gitFixture) { f.Delete(virtual.List[*fleetv1.ClusterRepository](f.Env)[1]) }),

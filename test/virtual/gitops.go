@@ -46,8 +46,10 @@ func FileOf(cluster string) string {
 // AddRepository creates the ClusterRepository and its Secret, unless they exist.
 func (e *Env) AddRepository() {
 	meta := metav1.ObjectMeta{Namespace: Namespace, Name: RepositoryName}
+	labeled := meta
+	labeled.Labels = map[string]string{fleetv1.CredentialLabel: "true"}
 	for _, o := range []client.Object{
-		&corev1.Secret{ObjectMeta: meta, Data: map[string][]byte{"username": []byte("git"), "password": []byte(Password)}},
+		&corev1.Secret{ObjectMeta: labeled, Data: map[string][]byte{"username": []byte("git"), "password": []byte(Password)}},
 		&fleetv1.ClusterRepository{ObjectMeta: meta, Spec: fleetv1.ClusterRepositorySpec{
 			URL: RepositoryURL, Branch: "main", SecretRef: fleetv1.SecretRef{Name: RepositoryName}, Path: "clusters/${cluster.namespace}/${cluster.name}",
 			Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{GitLabel: "true"}},

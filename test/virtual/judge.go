@@ -119,7 +119,8 @@ func (c clusterView) isBadImage(name string) bool {
 }
 
 // Leftovers returns what Windlass has written to a management cluster or for checks that still has an effect, each as "<kind> <name>: <what>".
-// Annotations that only record the result of a refresh, why pools have different templates, or that nodes have an old image, are not included.
+// Annotations that only record the result of a refresh, why pools have different templates, that nodes have an old image, or that
+// a hold awaits a commit, are not included.
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
@@ -131,8 +132,7 @@ func (e *Env) Leftovers(managementCluster string) []string {
 	for _, gvk := range Kinds.All() {
 		for _, o := range e.Objects(managementCluster, gvk.Kind) {
 			for key := range o.GetAnnotations() {
-				record := slices.Contains(records, key) || key == "windlass.dev/previous-template" && e.poolsDiffer(managementCluster, o) ||
-					key == "windlass.dev/previous-variables" && e.view(managementCluster, o.GetName()).lagsBehindTopology()
+				record := slices.Contains(records, key) || e.isNeededRecord(managementCluster, o, key)
 				if strings.Contains(key, "windlass.dev/") && !record || slices.Contains(effects, key) {
 					add(gvk.Kind, o.GetName(), key)
 				}
@@ -150,6 +150,18 @@ func (e *Env) Leftovers(managementCluster string) []string {
 	}
 	slices.Sort(all)
 	return all
+}
+
+func (e *Env) isNeededRecord(managementCluster string, o *unstructured.Unstructured, key string) bool {
+	switch c := e.view(managementCluster, o.GetName()); key {
+	case "windlass.dev/previous-template":
+		return e.poolsDiffer(managementCluster, o)
+	case "windlass.dev/previous-variables":
+		return c.lagsBehindTopology() || c.holdsForCommit()
+	case pendingCommitKey:
+		return c.holdsForCommit()
+	}
+	return false
 }
 
 // poolsDiffer reports whether another MachineDeployment of the same cluster has another machine template.

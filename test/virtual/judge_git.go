@@ -73,6 +73,13 @@ func (o Owner) HasUnappliedCommit() bool {
 	return o.DiffersFromGit() && o.env.view(o.cluster.server, o.cluster.name).lastCommitIsOwn()
 }
 
+// holdsForCommit reports whether the Cluster announces a commit, and a pool is held.
+func (c clusterView) holdsForCommit() bool {
+	return c.object.GetAnnotations()[pendingCommitKey] != "" && slices.ContainsFunc(c.groups, func(g *group) bool {
+		return g.paused() || flag(g.object, "spec", "paused") || g.deferred(c.object)
+	})
+}
+
 // gitObstacle returns why a declared cluster cannot be upgraded; empty if it can.
 func (c clusterView) gitObstacle() string {
 	switch {

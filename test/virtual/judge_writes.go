@@ -24,6 +24,7 @@ const (
 	pausedKey          = "cluster.x-k8s.io/paused"
 	deferKey           = "topology.cluster.x-k8s.io/defer-upgrade"
 	skipRemediationKey = "cluster.x-k8s.io/skip-remediation"
+	pendingCommitKey   = "windlass.dev/pending-commit"
 	requestKey         = "windlass.dev/in-place-upgrade-to"
 	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"
 	// byWindlass is the value of a pause or a deferral that is a hold.
