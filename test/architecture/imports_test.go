@@ -44,6 +44,7 @@ func rules() []rule {
 		// Only this decoder of apimachinery reports unknown fields.
 		apimachineryJSON = "sigs.k8s.io/json"
 
+		goGit        = "github.com/go-git/go-git/v5"
 		multicluster = "sigs.k8s.io/multicluster-runtime"
 		semver       = "github.com/Masterminds/semver/v3"
 	)
@@ -68,8 +69,14 @@ func rules() []rule {
 			never: append(ours("fleet", "policy", "test", "cmd"), multicluster), but: ours("policy/version", "policy/text"),
 		},
 		{tree: "fleet/api", only: []string{apimachinery, apimachineryJSON}},
-		{tree: "fleet/report", never: clients},
-		{tree: "fleet/observe", never: ours("fleet/report")},
+		{tree: "fleet/report", never: append(ours("fleet/internal/git"), clients...)},
+		{tree: "fleet/observe", never: ours("fleet/report", "fleet/internal/git")},
+		// The rollout controller decides stops, which no Git server may delay.
+		{tree: "fleet/rollout", never: ours("fleet/internal/git")},
+		{tree: "fleet/internal/git", never: append(ours("fleet"), "os/exec"), but: ours("fleet/internal/git")},
+		// The transports of go-git, which its root package imports, bypass engine/outbound and read ~/.ssh.
+		{tree: "cmd", never: []string{goGit + "/plumbing/transport", "golang.org/x/crypto/ssh/agent"}},
+		{tree: "cmd", never: []string{goGit}, but: []string{goGit + "/plumbing", goGit + "/storage/memory"}},
 		{tree: "fleet", never: ours("engine", "test", "cmd"), but: ours("engine/protocol", "engine/capi", "engine/outbound", "engine/fairqueue", "engine/watchdog")},
 		{tree: "cmd", never: ours("test")},
 		{tree: "cmd/windlass", never: ours("cmd/tools")},

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package git reads and commits files on one branch of a remote repository, without a working tree.
+//
+// It uses the formats of go-git, but not its client. That client reads ~/.ssh, takes a custom dialer only through a global registration,
+// expands packs without a size limit, and keeps every object that it has fetched.
 package git
 
 import (

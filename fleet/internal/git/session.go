@@ -22,8 +22,7 @@ const (
 	receivePack = "git-receive-pack"
 )
 
-// transport is a connection to one service of a repository. Those of go-git are not used, because they read ~/.ssh and need a global
-// registration for a custom dialer.
+// transport is a connection to one service of a repository.
 type transport interface {
 	// advertisement starts the service, which lists its references.
 	advertisement(ctx context.Context) (io.Reader, error)
