@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
