@@ -87,6 +87,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - managementclusters
+  - clusterrepositories
   - workloadclusters
   - rollouts
   - clusterupgrades
@@ -134,6 +135,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - managementclusters
+  - clusterrepositories
   verbs:
   - get
   - list
@@ -285,6 +287,7 @@ rules:
   - fleet.windlass.dev
   resources:
   - managementclusters
+  - clusterrepositories
   - workloadclusters
   - rolloutpolicies
   - maintenancecalendars

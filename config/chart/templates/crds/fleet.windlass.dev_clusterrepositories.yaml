@@ -147,7 +147,7 @@ spec:
               secretRef:
                 description: |-
                   secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
-                  HTTPS they are username and password or bearerToken, and optionally ca.crt.
+                  HTTPS they are username and password or bearerToken, and optionally ca.crt. It needs the label fleet.windlass.dev/credential=true.
                 properties:
                   name:
                     description: name of the Secret.

@@ -430,6 +430,10 @@ spec:
                       maxLength: 253
                       pattern: ^[a-z0-9][-a-z0-9.]*$
                       type: string
+                    pendingCommit:
+                      description: pendingCommit is true if the hold waits for a commit
+                        that a GitOps tool has not applied.
+                      type: boolean
                   required:
                   - apiVersion
                   - kind
