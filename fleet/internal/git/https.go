@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"strings"
@@ -119,6 +120,11 @@ func (t *httpsTransport) do(ctx context.Context, method, suffix string, body []b
 	response, err := t.client.Do(request)
 	if _, is := errors.AsType[*tls.CertificateVerificationError](err); is {
 		return nil, refused("the certificate of the server is not trusted; check its name and expiry, and the key ca.crt of the Secret")
+	}
+	// After a POST the result must stay unknown, because the server may have processed it.
+	if alert, is := errors.AsType[*net.OpError](err); is && alert.Op == "remote error" && method == http.MethodGet {
+		return nil, refused("the server rejected the connection (" + alert.Err.Error() + "); check spec.url, and the keys tls.crt and tls.key " +
+			"of the Secret")
 	}
 	if err != nil {
 		return nil, connectionError(err)

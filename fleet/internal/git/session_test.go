@@ -5,11 +5,14 @@ package git
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/pem"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -76,6 +79,23 @@ func TestCredentialsAndHostKeys(t *testing.T) {
 			wantResult(t, tc.want, err)
 		})
 	}
+}
+
+func TestClientCertificate(t *testing.T) {
+	server := httptest.NewUnstartedServer(http.NotFoundHandler())
+	// With TLS 1.3, the alert would race with the request.
+	server.TLS = &tls.Config{ClientAuth: tls.RequireAnyClientCert, MaxVersion: tls.VersionTLS12}
+	server.StartTLS()
+	defer server.Close()
+	certificate := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	key, err := x509.MarshalPKCS8PrivateKey(server.TLS.Certificates[0].PrivateKey)
+	must(t, err)
+	branch, secret := Open(server.URL, "main", gitserver.Rules()), map[string][]byte{"ca.crt": certificate}
+	_, err = branch.Fetch(t.Context(), secret)
+	wantResult(t, "refused: tls.crt", err)
+	secret["tls.crt"], secret["tls.key"] = certificate, pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})
+	_, err = branch.Fetch(t.Context(), secret)
+	wantResult(t, "refused: 404", err)
 }
 
 func TestPathsAreQuotedForTheShell(t *testing.T) {
