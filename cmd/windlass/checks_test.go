@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -31,6 +32,9 @@ type session struct {
 	env        *virtual.Env
 	dir        string
 	transcript strings.Builder
+	// hub replaces the client of the operator, and openBranch connects to Git servers, if they are set.
+	hub        client.WithWatch
+	openBranch func(url, branch string) upgrade.Branch
 }
 
 func newSession(t *testing.T, e *virtual.Env) *session {
@@ -42,8 +46,14 @@ func newSession(t *testing.T, e *virtual.Env) *session {
 func (s *session) windlass(line string) string {
 	var out bytes.Buffer
 	code := dependencies{
-		connect: func(*rest.Config) (client.WithWatch, error) { return s.env.Operator(), nil },
-		now:     s.env.Clock.Now, suffix: func() string { return fmt.Sprint(strings.Count(s.transcript.String(), "$ windlass")) },
+		connect: func(*rest.Config) (client.WithWatch, error) {
+			if s.hub != nil {
+				return s.hub, nil
+			}
+			return s.env.Operator(), nil
+		},
+		openBranch: s.openBranch,
+		now:        s.env.Clock.Now, suffix: func() string { return fmt.Sprint(strings.Count(s.transcript.String(), "$ windlass")) },
 	}.run(s.t.Context(), strings.Fields("windlass "+strings.ReplaceAll(line, "./", s.dir+"/")), &out, &out)
 	fmt.Fprintf(&s.transcript, "$ windlass %s\n%s[exit code %d]\n\n", line, out.String(), code)
 	return out.String()

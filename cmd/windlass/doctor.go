@@ -23,7 +23,8 @@ func doctorCommand(o *options) *cobra.Command {
 		Use: "doctor", Short: "Check the hub and its management clusters, and suggest fixes",
 		Long: "doctor checks that the hub is installed correctly and running, whether it can use its\n" +
 			"management clusters, and which clusters no policy can upgrade. It changes nothing, and lists the objects that you may not\n" +
-			"read. The exit code is 2 if action is required.",
+			"read. It fetches each ClusterRepository with its Secret, and checks the paths and markers of its clusters.\n" +
+			"The exit code is 2 if action is required.",
 		Example: "  windlass doctor\n  windlass doctor --all-namespaces -o json",
 		Args:    flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -56,10 +57,15 @@ func (o *options) diagnosis(c *cobra.Command) (doctor.Diagnosis, error) {
 	if err != nil {
 		return doctor.Diagnosis{}, withAdvice(err)
 	}
+	progress := progressOn(c.ErrOrStderr())
+	progress("Fetching repositories")
+	now := o.now() // A slow fetch must not look like clock skew.
 	seen.Clock = clock
+	seen.FetchRepositories(c.Context(), hub, o.openBranch)
+	progress("")
 	own := doctor.Own{Version: release.Version, HubFlags: hubFlags(c)}
 	if own.CRDs, err = admit.CRDs(); err != nil {
 		return doctor.Diagnosis{}, err
 	}
-	return doctor.Diagnose(seen, own, o.now()), nil
+	return doctor.Diagnose(seen, own, now), nil
 }

@@ -33,12 +33,7 @@ func inventoryCommand(o *options) *cobra.Command {
 			"  windlass inventory --member-context mgmt-eu -o yaml > fleet.yaml\n  windlass inventory -f mgmt-eu.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			var sources []inventory.Source
-			for i, name := range contexts {
-				if !slices.Contains(contexts[:i], name) {
-					sources = append(sources, inventory.Context(name, namespaces, o.connectTo(memberFlags{context: name, kubeconfig: kubeconfig})))
-				}
-			}
+			sources := o.contextSources(contexts, kubeconfig, namespaces)
 			for _, path := range dumps {
 				sources = append(sources, inventory.Dump(path, c.InOrStdin()))
 			}
@@ -65,6 +60,16 @@ func inventoryCommand(o *options) *cobra.Command {
 		"standard input; can be repeated")
 	outputFlag(command, &output, "table")
 	return command
+}
+
+// contextSources returns a source for each distinct context.
+func (o *options) contextSources(contexts []string, kubeconfig string, namespaces []string) (sources []inventory.Source) {
+	for i, name := range contexts {
+		if !slices.Contains(contexts[:i], name) {
+			sources = append(sources, inventory.Context(name, namespaces, o.connectTo(memberFlags{context: name, kubeconfig: kubeconfig})))
+		}
+	}
+	return sources
 }
 
 // connectTo returns a function that connects to a management cluster with the user's own credentials.

@@ -26,7 +26,9 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
 )
 
 // Exit codes.
@@ -40,7 +42,7 @@ const (
 
 // run executes one command line and returns the exit code.
 func run(ctx context.Context, args []string, out, errs io.Writer) int {
-	return dependencies{connect: connect, now: time.Now, suffix: func() string { return rand.String(5) }}.run(ctx, args, out, errs)
+	return dependencies{connect: connect, openBranch: repositories.Open, now: time.Now, suffix: func() string { return rand.String(5) }}.run(ctx, args, out, errs)
 }
 
 // dependencies holds the external dependencies of commands, so that tests can replace them.
@@ -48,6 +50,8 @@ type dependencies struct {
 	// connect returns a client for a hub.
 	connect func(*rest.Config) (client.WithWatch, error)
 	now     func() time.Time
+	// openBranch connects to Git servers.
+	openBranch func(url, branch string) upgrade.Branch
 	// suffix makes the name of a new object unique.
 	suffix func() string
 	// hubClient replaces the hub client from the kubeconfig if it is set.

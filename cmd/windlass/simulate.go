@@ -21,7 +21,7 @@ func simulateCommand() *cobra.Command {
 		Short: "Simulate a rollout day by day, with optional failures",
 		Long: "simulate runs a RolloutPolicy in virtual time, with the same code as the hub, and prints what happens on which\n" +
 			"day, which clusters wait and why, and when the rollout ends. It only reads files: the policy, and the output of\n" +
-			"windlass inventory -o yaml or of kubectl get mc,wc,cal,fz,vc,checks -n fleet -o yaml. No cluster is read or changed.\n" +
+			"windlass inventory -o yaml or of kubectl get mc,wc,cal,fz,vc,checks,crepo -n fleet -o yaml. No cluster is read or changed.\n" +
 			"To continue a running rollout, also export rollouts, clusterupgrades and approvals.",
 		Example: "  windlass simulate -f policy.yaml -f inventory.yaml --from 2026-12-01 --approve\n" +
 			"  windlass simulate -f fleet/ --events events.yaml --svg rollout.svg\n" +

@@ -91,17 +91,12 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *files.Objects, n
 	warn(c.ErrOrStderr(), inventory.Restrict(objects, namespace))
 	inventory.ApplyCatalogs(objects, s.Catalogs, v.now())
 	objects.Clusters = s.WorkloadClusters
-	objects.Merge(&files.Objects{Members: s.ManagementClusters, Policies: s.Policies})
+	objects.Merge(&files.Objects{Members: s.ManagementClusters, Policies: s.Policies, Repositories: s.Repositories})
 	return v.print(c, objects, hint.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
 }
 
 func (v *versionsOptions) direct(c *cobra.Command, fromFiles *files.Objects, namespace string) error {
-	var sources []inventory.Source
-	for i, name := range v.contexts {
-		if !slices.Contains(v.contexts[:i], name) {
-			sources = append(sources, inventory.Context(name, v.namespaces, v.connectTo(memberFlags{context: name, kubeconfig: v.kubeconfig})))
-		}
-	}
+	sources := v.contextSources(v.contexts, v.kubeconfig, v.namespaces)
 	progress := progressOn(c.ErrOrStderr())
 	progress("Reading management clusters")
 	objects, unread := inventory.Collect(c.Context(), sources, namespace, v.now())

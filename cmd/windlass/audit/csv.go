@@ -19,7 +19,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// CSV writes a row for each cluster, under a header with the names of the fields. A rollout with values or variables has two more columns.
+// CSV writes a row for each cluster, under a header with the names of the fields. A rollout with values or variables has two more columns,
+// and so has one with clusters in Git.
 func (r Report) CSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	rows := [][]string{{
@@ -31,6 +32,10 @@ func (r Report) CSV(w io.Writer) error {
 	if hasImages {
 		rows[0] = append(rows[0], "plannedVariables", "values")
 	}
+	inGit := slices.ContainsFunc(r.Clusters, func(c fleetv1.RecordedCluster) bool { return c.Repository != "" })
+	if inGit {
+		rows[0] = append(rows[0], "repository", "commit")
+	}
 	for _, c := range r.Clusters {
 		row := []string{
 			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(c.From), text.List(c.To),
@@ -39,6 +44,9 @@ func (r Report) CSV(w io.Writer) error {
 		}
 		if hasImages {
 			row = append(row, images.Changes(c.Variables), values)
+		}
+		if inGit {
+			row = append(row, c.Repository, c.Commit)
 		}
 		for i := range row {
 			row[i] = cell(row[i])

@@ -54,6 +54,9 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
 	}
+	if c.Commit != "" {
+		notes = append(notes, "commit "+c.Commit+" in repository "+c.Repository)
+	}
 	if c.Attempts > 1 {
 		notes = append(notes, format.Plural(int(c.Attempts), "attempt")+" on a machine")
 	}

@@ -194,7 +194,7 @@ func TestTheOverviewListsAndWatchesEachKindOnce(t *testing.T) {
 	}
 	want := map[string]int{
 		"ManagementClusterList": 1, "WorkloadClusterList": 1, "RolloutPolicyList": 1, "RolloutList": 1, "ClusterUpgradeList": 1, "VersionCatalogList": 1,
-		"ApprovalList": 1, "CheckList": 1, "FreezeList": 1, "MaintenanceCalendarList": 1,
+		"ApprovalList": 1, "CheckList": 1, "ClusterRepositoryList": 1, "FreezeList": 1, "MaintenanceCalendarList": 1,
 	}
 	if diff := cmp.Diff(want, lists); diff != "" {
 		t.Errorf("lists (-want +got):\n%s", diff)

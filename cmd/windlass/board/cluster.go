@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -32,6 +33,8 @@ type clusterView struct {
 	Condition *metav1.Condition
 	Labels    map[string]string
 	Commands  []advice.Step
+	// Repository and Commit are empty unless Git declares the cluster.
+	Repository, Commit string
 	// Problem is nil unless it has failed or requires action.
 	Problem   *problem
 	Predicted *fleetv1.Prediction
@@ -80,12 +83,16 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	runs, err := objects.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
+	if c.Object != nil {
+		page.Repository = repositories.Locate(s.State, c.Object)
+	}
 	current := s.upgradeOf(c)
 	if current != nil {
+		page.Commit = repositories.Commit(current)
 		b.addStart(s, &page, current, runs)
 	}
 	page.Checks = s.checksOf(c, current, runs)
-	page.Findings = first(findingsOf(c, page.Checks), pageSize)
+	page.Findings = first(findingsOf(c, page.Checks, page.Repository != ""), pageSize)
 	records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
 	page.History = first(historyOf(c, s.UpgradesOf(namespace, path), records), pageSize/2)
@@ -175,7 +182,7 @@ func (s *hubView) checksOf(c *cluster, cu *fleetv1.ClusterUpgrade, runs []*fleet
 func checkName(run *fleetv1.CheckRun) string { return cmp.Or(run.Spec.Check, string(run.Spec.Builtin)) }
 
 // findingsOf returns the obstacles to an upgrade, with blocking findings first.
-func findingsOf(c *cluster, checks []*fleetv1.CheckRun) (all []finding) {
+func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []finding) {
 	for _, run := range checks {
 		for _, f := range run.Status.Findings {
 			all = append(all, finding{f, checkName(run)})
@@ -191,8 +198,9 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun) (all []finding) {
 		add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
 		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
 		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
-		add(s.GitOpsManager != "", fleetv1.Finding{
-			Problem: "the field manager " + s.GitOpsManager + " owns its version, and may revert an upgrade", Fix: "see docs/gitops.md", Warning: true,
+		add(s.GitOpsManager != "" && !inGit, fleetv1.Finding{
+			Problem: "the field manager " + s.GitOpsManager + " owns its version, and may revert an upgrade",
+			Fix:     "create a ClusterRepository for it (docs/gitops.md)", Warning: true,
 		})
 		for _, o := range observe.OwnersOf(c.Object, policy.ControlPlaneFirst) {
 			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})
@@ -227,6 +235,7 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 		}
 		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{
 			Result: status.Phase, Reason: status.Reason, Message: status.Message, From: cu.Spec.From, StartedAt: status.StartedAt, EndedAt: status.EndedAt,
+			Commit: repositories.Hash(cu),
 		}, Image: images.Changes(cu.Spec.Variables)})
 	}
 	slices.SortFunc(history, func(a, b pastUpgrade) int {

@@ -99,7 +99,7 @@ func newFleet(s *hubView, now time.Time) *fleet {
 	objects := s.WorkloadClusters
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
 	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts)
-	compared := images.Compare(&files.Objects{Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs})
+	compared := images.Compare(&files.Objects{Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories})
 	for _, wc := range objects {
 		key := clusterKey{wc.Namespace, wc.Path()}
 		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key], Image: compared[wc]}

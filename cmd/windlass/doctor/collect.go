@@ -45,6 +45,9 @@ type Seen struct {
 	Unseen []string
 	// Clock is the time of the API server's last response, or zero if it had no Date header.
 	Clock time.Time
+
+	// fetched is the result of FetchRepositories.
+	fetched []fetchedRepository
 }
 
 // Collect reads the installation of a hub and its objects in a namespace, or in all if namespace is empty. A user who may

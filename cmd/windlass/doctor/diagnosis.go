@@ -93,6 +93,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 	case s.Fleet != nil:
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
+		d.repositories(state, s.fetched, own.HubFlags)
 	}
 	return *d
 }

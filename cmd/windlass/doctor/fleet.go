@@ -60,7 +60,7 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	for _, wc := range in.WorkloadClusters {
 		policies := slices.DeleteFunc(slices.Clone(in.Policies), func(p *fleetv1.RolloutPolicy) bool { return !in.Selects(p, wc) })
 		writesVersion := func(p *fleetv1.RolloutPolicy) bool { return observe.Target(p.Spec.Target).Traits().WritesVersion }
-		if wc.Status.GitOpsManager != "" && slices.ContainsFunc(policies, writesVersion) {
+		if wc.Status.GitOpsManager != "" && slices.ContainsFunc(policies, writesVersion) && in.RepositoryOf(wc) == nil {
 			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
 		}
 		why := notUpgradedReason(in, wc, policies, hubFlags)

@@ -24,6 +24,8 @@ type request struct {
 	// events is a file, and recording receives the simulation. Both are optional.
 	events    string
 	recording *replay.Replay
+	// repositories, if set, adds the commits to a plan.
+	repositories forecast.ReadRepository
 }
 
 // forecast simulates all rollouts of the policy.
@@ -42,10 +44,13 @@ func (c Common) forecast(r request) (o forecast.SeriesSummary, err error) {
 			return o, err
 		}
 	}
-	if r.recording == nil {
-		return s.Simulate(r.in, r.zone)
+	if r.recording != nil {
+		return s.Replay(r.in, r.zone, r.recording)
 	}
-	return s.Replay(r.in, r.zone, r.recording)
+	if o, err = s.Simulate(r.in, r.zone); err != nil || r.repositories == nil {
+		return o, err
+	}
+	return o, s.AddCommits(o, r.repositories)
 }
 
 // printForecast prints the result. For a policy with one version, that is its only step.

@@ -10,11 +10,18 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
 // Plan plans a policy over an inventory.
-type Plan struct{ Common }
+type Plan struct {
+	Common
+	// Direct means that the inventory comes from management clusters, so the files must have the policy and no inventory.
+	Direct bool
+	// Repositories, if set, provides the files of the clusters that Git declares.
+	Repositories forecast.ReadRepository
+}
 
 // Run prints the plan. now is the default of From. If the files contain no inventory, hub reads it from the namespace
 // of their policy; an empty namespace means the default one.
@@ -23,7 +30,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 	if err != nil {
 		return err
 	}
-	objects, err := p.read()
+	objects, err := p.readFiles()
 	if err != nil {
 		return err
 	}
@@ -58,6 +65,19 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 	return errors.Join(errs...)
 }
 
+func (p Plan) readFiles() (*files.Objects, error) {
+	objects, err := p.read()
+	switch {
+	case err != nil || !p.Direct:
+		return objects, err
+	case len(objects.Policies) == 0:
+		return nil, errors.New("--member-context reads no policy; add one with -f policy.yaml")
+	case len(objects.Members)+len(objects.Clusters) > 0:
+		return nil, errors.New("--member-context and files with a ManagementCluster or WorkloadCluster are mutually exclusive")
+	}
+	return objects, nil
+}
+
 // policies returns the names of the policies to plan. Text output covers all policies in the files, unless one is selected.
 func (p Plan) policies(fromFiles *files.Objects) []string {
 	if p.Policy != "" || len(fromFiles.Policies) < 2 || cmp.Or(p.Output, "text") != "text" {
@@ -71,7 +91,7 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 }
 
 func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) error {
-	r := request{objects: objects, fromFiles: fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone}
+	r := request{objects: objects, fromFiles: fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
 	o, err := p.forecast(r)
 	if err != nil {
 		return err

@@ -31,6 +31,8 @@ type Objects struct {
 	Checks    []*fleetv1.Check
 	Catalogs  []*fleetv1.VersionCatalog
 	Approvals []*fleetv1.Approval
+	// Repositories declare clusters in Git.
+	Repositories []*fleetv1.ClusterRepository
 	// Rollouts and Upgrades are those of a hub, which a forecast continues.
 	Rollouts []*fleetv1.Rollout
 	Upgrades []*fleetv1.ClusterUpgrade
@@ -77,6 +79,10 @@ func (o *Objects) Merge(other *Objects) {
 	o.Checks = merge(o.Checks, other.Checks)
 	o.Catalogs = merge(o.Catalogs, other.Catalogs)
 	o.Approvals = merge(o.Approvals, other.Approvals)
+	o.Repositories = merge(o.Repositories, slices.DeleteFunc(slices.Clone(other.Repositories), func(added *fleetv1.ClusterRepository) bool {
+		// One without a namespace also replaces it, or both would declare the same clusters.
+		return slices.ContainsFunc(o.Repositories, func(kept *fleetv1.ClusterRepository) bool { return kept.Namespace == "" && kept.Name == added.Name })
+	}))
 	o.Rollouts = merge(o.Rollouts, other.Rollouts)
 	o.Upgrades = merge(o.Upgrades, other.Upgrades)
 }

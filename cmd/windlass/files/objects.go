@@ -22,7 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, Check, VersionCatalog, and lists of them"
+const kinds = "RolloutPolicy, ManagementCluster, WorkloadCluster, MaintenanceCalendar, Freeze, Approval, Check, VersionCatalog, ClusterRepository, and lists of them"
 
 // add reads one object.
 func (c *collector) add(d manifest.Document) error {
@@ -86,6 +86,8 @@ func (c *collector) addKind(kind string, d manifest.Document, values map[string]
 		return readValidated(&c.Checks, func(o *fleetv1.Check) []string { return o.Spec.Unknown }, d, values)
 	case "VersionCatalog":
 		return readValidated(&c.Catalogs, func(o *fleetv1.VersionCatalog) []string { return o.Spec.Unknown }, d, values)
+	case "ClusterRepository":
+		return readValidated(&c.Repositories, func(o *fleetv1.ClusterRepository) []string { return o.Spec.Unknown }, d, values)
 	case "WorkloadCluster":
 		return c.addCluster(d, values)
 	case "Rollout":

@@ -27,6 +27,8 @@ type Preview struct {
 	Waves []PreviewWave `json:"waves"`
 	// AtTarget are the clusters that need no upgrade.
 	AtTarget []string `json:"clustersAtTarget,omitempty"`
+	// Repositories have the commits for the clusters that Git declares.
+	Repositories []Repository `json:"repositories,omitempty"`
 }
 
 // PreviewWave is one wave of a plan.

@@ -49,6 +49,11 @@ func (r *Rollout) replaced() (all []replacement) {
 	return all
 }
 
+// writtenDirectly omits the clusters that Git declares, whose markers decide which fields change.
+func (r *Rollout) writtenDirectly() []replacement {
+	return slices.DeleteFunc(r.replaced(), func(one replacement) bool { return one.upgrade.Spec.Repository != nil })
+}
+
 func (r *Rollout) templateChanges() []TemplateChange {
 	var all []TemplateChange
 	index := map[string]int{}
@@ -59,7 +64,7 @@ func (r *Rollout) templateChanges() []TemplateChange {
 		}
 		all[index[key]].Objects = append(all[index[key]].Objects, object)
 	}
-	for _, one := range r.replaced() {
+	for _, one := range r.writtenDirectly() {
 		wc, target := one.cluster, one.target
 		if changesClass(wc, target) {
 			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
@@ -126,7 +131,7 @@ var replacementWarnings = [...]struct {
 func (r *Rollout) warnings() []string {
 	clusters := r.replaced()
 	all := slices.Concat(r.checkWarnings(), r.partialUpgrades(), unsetVariables(clusters))
-	for _, one := range clusters {
+	for _, one := range r.writtenDirectly() {
 		if wc := one.cluster; wc.Status.GitOpsManager != "" {
 			all = append(all, observe.GitOpsWarning(wc))
 		}

@@ -47,6 +47,7 @@ func newReplay(objects *files.Objects, namespace string, in simulate.Input) repl
 	return replay.Replay{Namespace: namespace, From: in.From, Until: in.Until, Events: in.Events, Inventory: files.Objects{
 		Members: inNamespaces(objects.Members, namespace), Clusters: inNamespaces(objects.Clusters, namespace),
 		Calendars: inNamespaces(objects.Calendars, namespace), Checks: inNamespaces(objects.Checks, namespace),
+		Repositories: inNamespaces(objects.Repositories, namespace),
 	}}
 }
 

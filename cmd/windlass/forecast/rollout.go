@@ -157,7 +157,7 @@ func policyIn(objects *files.Objects, name string) (*fleetv1.RolloutPolicy, erro
 	switch {
 	case len(namespaces) == 0:
 		return nil, hint.Error(func(flags string) string {
-			return "the inventory has no ManagementCluster; add the output of " + hint.ForHub("kubectl get", flags) + " mc,wc,cal,fz -n fleet -o yaml with -f"
+			return "the inventory has no ManagementCluster; add the output of " + hint.ForHub("kubectl get", flags) + " mc,wc,cal,fz,vc,checks,crepo -n fleet -o yaml with -f"
 		})
 	case slices.Contains(namespaces, p.Namespace):
 		return p, nil
@@ -251,6 +251,7 @@ func selectPolicy(policies []*fleetv1.RolloutPolicy, name string) (*fleetv1.Roll
 func inventory(objects *files.Objects, namespace string) observe.Inventory {
 	inv := observe.Inventory{
 		Members: map[string]*fleetv1.ManagementCluster{}, Clusters: inNamespaces(objects.Clusters, namespace),
+		Repositories: inNamespaces(objects.Repositories, namespace),
 	}
 	for _, mc := range inNamespaces(objects.Members, namespace) {
 		inv.Members[mc.Name] = mc

@@ -30,6 +30,9 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 		p.previewWave(wave)
 	}
 	p.line("")
+	for _, repo := range v.Repositories {
+		p.repository(repo)
+	}
 	p.ineligible(v.Overview)
 	if len(v.AtTarget) > 0 {
 		p.line("AT TARGET (%d): nothing to do", len(v.AtTarget))
@@ -46,6 +49,7 @@ func (p *printer) previewEnd(v Preview) {
 	if !v.EndsAt.IsZero() {
 		p.line("Expected end: %s %s, after %s. Nothing was created.", p.formatTime(v.EndsAt), p.zone, days(v.EndsAt.Sub(v.From)))
 	}
+	p.refusals(v.Repositories)
 	if v.Untold > 0 {
 		p.line("The time of %s is not known: WINDOW shows the reason.", format.Plural(v.Untold, "cluster"))
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -43,10 +44,21 @@ func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
 
 // Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
 func (s *Series) Notes(fromFiles *files.Objects) []string {
-	notes := slices.Concat(s.notes, unused(s.chosen(), s.steps, fromFiles, s.hubNamespace))
+	notes := slices.Concat(s.notes, unused(s.chosen(), s.steps, fromFiles, s.hubNamespace), s.unusedRepositories(fromFiles))
 	for _, c := range inNamespaces(s.objects.Catalogs, s.chosen().Namespace) {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
+		}
+	}
+	return notes
+}
+
+func (s *Series) unusedRepositories(fromFiles *files.Objects) (notes []string) {
+	for _, repo := range fromFiles.Repositories {
+		if namespace := s.chosen().Namespace; repo.Namespace != "" && repo.Namespace != namespace {
+			notes = append(notes, fmt.Sprintf("ClusterRepository %s does not apply: it is in namespace %s, and the policy is in %s", repo.Name, repo.Namespace, namespace))
+		} else if !repositories.MatchesAny(repo, s.inv.Clusters) {
+			notes = append(notes, "ClusterRepository "+repo.Name+" does not apply: spec.clusters matches no cluster")
 		}
 	}
 	return notes

@@ -47,13 +47,19 @@ func (p *printer) variables(changes []VariableChange) {
 	}
 }
 
+// markerCanSet reports whether a commit can give a variable a new value although the policy does not name it.
+func (r replacement) markerCanSet(v fleetv1.ClusterVariable) bool {
+	repo := r.upgrade.Spec.Repository
+	return repo != nil && (len(repo.Values) > 0 || images.HasVersion(r.cluster, v.Value))
+}
+
 // unsetVariables warns about each variable that may keep an old node image.
 func unsetVariables(clusters []replacement) (warnings []string) {
 	paths := map[string][]string{}
 	for _, one := range clusters {
 		seen := slices.Clone(one.upgrade.Spec.ClusterAPI.VariableList())
 		for _, v := range images.Variables(one.cluster) {
-			if images.Has(seen, v.Field()) {
+			if images.Has(seen, v.Field()) || one.markerCanSet(v) {
 				continue
 			}
 			finding := "variable " + v.Field() + " looks like a node image"

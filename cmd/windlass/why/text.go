@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -53,6 +54,10 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	}
 	for _, line := range c.policies {
 		p.printf("%s", line)
+	}
+	if c.repository != "" {
+		p.printf("")
+		p.printf("It is declared by ClusterRepository %s.", c.repository)
 	}
 	for _, item := range c.required {
 		p.printf("")
@@ -137,6 +142,7 @@ func (p *page) started(path, where string, in InRollout) {
 	default:
 		row("until", s.Until)
 	}
+	row("commit", repositories.Commit(in.Upgrade))
 	row("machine", s.CurrentMachine)
 	row("last error", text.Unrepeated(s.Message, s.LastError))
 	if sum := s.Summary; sum != nil {

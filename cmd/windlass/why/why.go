@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -41,6 +42,8 @@ type Cluster struct {
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string
 
+	// repository locates the cluster in Git. It is empty unless a ClusterRepository declares it.
+	repository string
 	// policies describes the next steps of the policies that select the cluster.
 	policies []string
 	// required are the actions for it that InRollout does not have.
@@ -79,9 +82,11 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	path := wc.Path()
 	c := Cluster{
 		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
-		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst),
+		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc),
 	}
-	image := images.Compare(&files.Objects{Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs})[wc]
+	image := images.Compare(&files.Objects{
+		Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
+	})[wc]
 	var selecting []string
 	for _, p := range s.Policies {
 		explained := func(in InRollout) bool {

@@ -6,6 +6,7 @@ package images
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -25,7 +26,7 @@ type Status struct {
 	Newest string `json:"newest,omitempty"`
 	// Old means that some machines do not have Newest.
 	Old bool `json:"old,omitempty"`
-	// Unknown means that the inventory lacks a variable that a policy sets.
+	// Unknown means that the inventory lacks a variable that a policy sets, or that no rollout has verified the values in Git.
 	Unknown bool `json:"unknown,omitempty"`
 }
 
@@ -44,9 +45,12 @@ func Compare(o *files.Objects) map[*fleetv1.WorkloadCluster]Status {
 		}
 	}
 	for _, p := range policies {
-		for _, wc := range selected(p, o) {
-			if t, found := targetOf(p, wc, o.Catalogs); found && !all[wc].Old {
-				all[wc] = byTarget(wc, t)
+		clusters := selected(p, o)
+		repos := slices.DeleteFunc(slices.Clone(o.Repositories), func(r *fleetv1.ClusterRepository) bool { return !inNamespace(r, p.Namespace) })
+		declared := observe.Declarations(repos, clusters)
+		for _, wc := range clusters {
+			if t, found := targetOf(p, wc, o.Catalogs, declared[wc.Name].Repository != nil); found && !all[wc].Old {
+				all[wc] = withCommitted(byTarget(wc, t), wc, t)
 			}
 		}
 	}
@@ -75,7 +79,7 @@ func selected(p *fleetv1.RolloutPolicy, o *files.Objects) (all []*fleetv1.Worklo
 }
 
 // targetOf returns the target that a policy has for the current version of a cluster.
-func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (fleetv1.Target, bool) {
+func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, inGit bool) (fleetv1.Target, bool) {
 	t, v := p.Spec.Target, Version(wc)
 	var values []fleetv1.ReleaseValue
 	for _, c := range catalogs {
@@ -83,7 +87,11 @@ func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []
 			values = c.ValuesOf(v)
 		}
 	}
-	filled, missing := observe.ClusterTarget(t.ForVersion(v).WithValues(values), wc)
+	forCluster := observe.ClusterTarget
+	if inGit {
+		forCluster = observe.DeclaredTarget
+	}
+	filled, missing := forCluster(t.ForVersion(v).WithValues(values), wc)
 	return filled, v != "" && len(missing) == 0 && (t.Follow != nil || t.Version == v || slices.Contains(t.Versions, v))
 }
 
@@ -103,6 +111,23 @@ func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
 	default:
 		s.Old = !slices.Equal(before, after) || len(after) > 0 && hasOldMachines(wc)
 	}
+	return s
+}
+
+// withCommitted adds the values that only Git has. The inventory knows those with which the cluster was last verified.
+func withCommitted(s Status, wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
+	current, newest, verified := []string{s.Image}, []string{s.Newest}, map[string]string{}
+	for entry := range strings.SplitSeq(wc.Annotations[fleetv1.CommittedValuesAnnotation], ",") {
+		name, value, _ := strings.Cut(entry, "=")
+		verified[name] = value
+	}
+	for _, name := range t.ClusterAPI.MarkedValues() {
+		want, _ := fleetv1.ValueFor(t.Values, name, wc.Labels)
+		has, known := verified[name]
+		current, newest = append(current, has), append(newest, want)
+		s.Unknown, s.Old = s.Unknown || !known, s.Old || known && (has != want || hasOldMachines(wc))
+	}
+	s.Image, s.Newest = join(current), join(newest)
 	return s
 }
 

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/labels"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -76,9 +78,12 @@ func Target(cu *fleetv1.ClusterUpgrade, of fleetv1.Target) plan.Target {
 	return observe.Target(of)
 }
 
-// Apply gives a simulated cluster the variables, the ClusterClass and the machine templates of an upgrade.
+// Apply gives a simulated cluster the variables, the ClusterClass and the machine templates of an upgrade, and the values of its commit.
 func Apply(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
 	s, t := &wc.Status, Target(cu, fleetv1.Target{})
+	if r := cu.Spec.Repository; r != nil {
+		wc.Annotations = labels.Merge(wc.Annotations, labels.Set{fleetv1.CommittedValuesAnnotation: r.ValuesText()})
+	}
 	s.Variables = slices.Clone(s.Variables)
 	for _, c := range Planned(cu, wc) {
 		if i := slices.IndexFunc(s.Variables, func(v fleetv1.ClusterVariable) bool { return v.VariableRef == c.VariableRef }); i >= 0 {

@@ -109,7 +109,7 @@ func (r *Replay) At(at time.Time) State {
 		s.Fleets[h.Rollout.Name], s.Objects = f, memory.Append(append(s.Objects, h.Rollout), h.Upgrades)
 	}
 	s.Objects = slices.Concat(s.Objects, memory.Append(nil, env.Members), memory.Append(nil, env.Clusters), memory.Append(nil, env.Freezes),
-		memory.Append(nil, copies(r.Inventory.Calendars)), memory.Append(nil, copies(r.Inventory.Checks)),
+		memory.Append(nil, copies(r.Inventory.Calendars)), memory.Append(nil, copies(r.Inventory.Checks)), memory.Append(nil, copies(r.Inventory.Repositories)),
 		memory.Append(nil, copies(current.Policies)), memory.Append(nil, copies(current.Catalogs)))
 	for _, o := range s.Objects {
 		o.SetNamespace(s.Namespace)

@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package doctor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// maxRefusals limits the findings for the clusters of one repository, which often have the same cause.
+const maxRefusals = 10
+
+type fetchedRepository struct {
+	*fleetv1.ClusterRepository
+	content repositories.Content
+}
+
+// FetchRepositories adds the content of the ClusterRepositories to the result of Collect.
+func (s *Seen) FetchRepositories(ctx context.Context, hub client.Reader, open func(url, branch string) upgrade.Branch) {
+	if s.Fleet == nil {
+		return
+	}
+	reader := repositories.Reader{Hub: hub, Stored: s.Fleet.State().Repositories, Open: open}
+	for _, repo := range reader.Stored {
+		content := repositories.Content{Refused: repo.Spec.WhyUnknown()}
+		if content.Refused == "" {
+			content = reader.Fetch(ctx, repo)
+		}
+		s.fetched = append(s.fetched, fetchedRepository{repo, content})
+	}
+}
+
+// repositories checks the access to each repository, and the files of its clusters.
+func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hubFlags string) {
+	declared := map[string]map[string]observe.Declaration{}
+	for _, r := range all {
+		clusters, name := repositories.InNamespace(in.WorkloadClusters, r.Namespace), "ClusterRepository "+in.Qualify(r.Namespace, r.Name)
+		if declared[r.Namespace] == nil {
+			declared[r.Namespace] = observe.Declarations(repositories.InNamespace(in.Repositories, r.Namespace), clusters)
+		}
+		if !repositories.MatchesAny(r.ClusterRepository, clusters) {
+			d.Warnings = append(d.Warnings, name+" declares no cluster: spec.clusters matches the labels of no WorkloadCluster in its namespace")
+		}
+		problems, total := r.problems(in, clusters, declared[r.Namespace])
+		switch {
+		case r.content.Refused != "":
+			d.ToDo = append(d.ToDo, r.finding(name+": "+policy.ReasonRepositoryRefused+": "+r.content.Refused, "its Secret or its spec", hubFlags))
+		case r.content.Unread != "":
+			d.NotLookedAt = append(d.NotLookedAt, "the access to "+name+", and its markers: "+r.content.Unread+"; the plan command can check a local clone with --checkout")
+		case total == 0:
+			d.fine("%s can be fetched", name)
+		default:
+			d.fine("%s can be fetched, and has valid markers for %d of %s", name, total-len(problems), format.Plural(total, "cluster"))
+		}
+		if more := len(problems) - maxRefusals; more > 1 {
+			problems = append(problems[:maxRefusals], fmt.Sprintf("%d more clusters have a problem; the plan of their policy lists them", more))
+		}
+		for _, problem := range problems {
+			d.ToDo = append(d.ToDo, r.finding(name+": "+problem, "that", hubFlags))
+		}
+	}
+	if len(all) > 0 {
+		d.NotLookedAt = append(d.NotLookedAt, "whether the hub can push to Git, and Flux or Argo CD applies the branch: a fetch from this machine "+
+			"does not detect a read-only key, branch protection or a firewall in front of the hub")
+	}
+}
+
+func (r fetchedRepository) finding(message, cause, hubFlags string) Finding {
+	return finding(advice.Item{What: message, Steps: []advice.Step{{
+		When: "Fix " + cause + ", then check again:", Verb: "doctor", Namespace: r.Namespace,
+	}}}, hubFlags)
+}
+
+// problems returns why the hub would refuse clusters of the repository, and the number of all its clusters.
+func (r fetchedRepository) problems(in *hubstate.State, clusters []*fleetv1.WorkloadCluster, declared map[string]observe.Declaration) (all []string, total int) {
+	for _, wc := range clusters {
+		if at := declared[wc.Name]; at.Repository != nil && at.Repository.Name == r.Name {
+			total++
+			if err := r.check(in, wc, at); err != nil {
+				all = append(all, wc.Path()+": "+err.Error())
+			}
+		}
+	}
+	slices.Sort(all)
+	return all, total
+}
+
+func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster, at observe.Declaration) error {
+	if at.Problem != "" {
+		return errors.New(at.Problem)
+	}
+	if !r.content.HasFiles() {
+		return nil
+	}
+	markers, err := r.content.Markers(at.Path)
+	if err != nil {
+		return err
+	}
+	for _, p := range in.Policies {
+		if observe.Target(p.Spec.Target).Traits().WritesVersion && in.Selects(p, wc) {
+			if err := upgrade.CheckValues(markers, p.Spec.Target.ClusterAPI); err != nil {
+				return fmt.Errorf("with policy %s: %w", p.Name, err)
+			}
+		}
+	}
+	// During an upgrade, Git is ahead of the inventory, and the hub reports a commit that is not applied.
+	committing := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Commit != nil && !cu.Status.Settled }
+	if wc.Status.ControlPlane == nil || slices.ContainsFunc(in.UpgradesOf(wc.Namespace, wc.Path()), committing) {
+		return nil
+	}
+	return upgrade.CheckVersions(markers, wc)
+}

@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Repository has the commits of a plan to one ClusterRepository.
+type Repository struct {
+	Name   string `json:"name"`
+	URL    string `json:"url,omitempty"`
+	Branch string `json:"branch,omitempty"`
+	// Head is the commit that was read from the server, or Checkout the local directory. Unread explains why neither is set.
+	Head     string `json:"head,omitempty"`
+	Checkout string `json:"checkout,omitempty"`
+	Unread   string `json:"unread,omitempty"`
+	// Commits are in plan order.
+	Commits []Commit `json:"commits"`
+}
+
+// Commit is the change in Git for one cluster.
+type Commit struct {
+	Cluster string `json:"cluster"`
+	// Path is its file or directory in the repository.
+	Path  string `json:"path,omitempty"`
+	Edits []Edit `json:"edits,omitempty"`
+	// Started means that a running rollout is pushing the commit, or has pushed it as Hash.
+	Started bool   `json:"started,omitempty"`
+	Hash    string `json:"hash,omitempty"`
+	// Reason and Message are set if the hub would refuse the cluster.
+	Reason  string `json:"reason,omitempty"`
+	Message string `json:"message,omitempty"`
+}
+
+// Edit is the change of a marked value.
+type Edit struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+	From string `json:"from"`
+	To   string `json:"to"`
+}
+
+// ReadRepository returns the content of a repository. An error ends the forecast.
+type ReadRepository func(*fleetv1.ClusterRepository) (repositories.Content, error)
+
+// AddCommits adds the commits to the plans that Simulate has returned. Each step sees the commits of the earlier ones.
+func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
+	c := committer{read: read, declared: observe.Declarations(s.inv.Repositories, s.inv.Clusters), markers: map[string]markedFiles{}}
+	for _, step := range o.Steps {
+		clusters := observe.ByName(step.Rollout.Hub.WorkloadClusters)
+		for i, before := range step.Rollout.Fleet.Clusters {
+			cu := step.Rollout.Hub.Upgrades[i]
+			wc := clusters[cu.Spec.WorkloadCluster.Name]
+			if wc == nil || !mayCommit(cu, before.Phase) {
+				continue
+			}
+			if err := c.add(step.Plan, cu, wc, step.Result.Clusters[i].Phase == policy.Succeeded); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// mayCommit reports whether an upgrade has a commit, or has yet to give its cluster a version.
+func mayCommit(cu *fleetv1.ClusterUpgrade, phase policy.ClusterPhase) bool {
+	started := slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
+	return cu.Status.Commit != nil || observe.Traits(cu).WritesVersion && !started && (!phase.Ended() || phase == policy.Deferred)
+}
+
+// committer simulates the commits of a series. Its maps are keyed by the name of the WorkloadCluster.
+type committer struct {
+	read     ReadRepository
+	declared map[string]observe.Declaration
+	markers  map[string]markedFiles
+}
+
+// markedFiles are the markers of a cluster after the earlier steps, or the first refusal, which also stops the later steps.
+type markedFiles struct {
+	markers []upgrade.Marker
+	err     error
+}
+
+func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (err error) {
+	d := c.declared[wc.Name]
+	var repo *Repository
+	var content repositories.Content
+	switch {
+	case d.Repository != nil:
+		if content, err = c.read(d.Repository); err != nil {
+			return err
+		}
+		repo = entryOf(plan, d.Repository.Name)
+		repo.URL, repo.Branch = d.Repository.Spec.URL, d.Repository.Spec.Branch
+		repo.Head, repo.Checkout, repo.Unread = content.Head, content.Checkout, content.Unread
+	case cu.Spec.Repository != nil:
+		repo = entryOf(plan, cu.Spec.Repository.Name)
+	default:
+		return nil
+	}
+	commit := Commit{Cluster: wc.Path(), Path: d.Path}
+	switch {
+	case cu.Status.Commit != nil:
+		commit.Started, commit.Hash = true, cu.Status.Commit.Hash
+	case d.Problem != "":
+		commit.Reason, commit.Message = policy.ReasonCommitRefused, d.Problem
+	case d.Repository == nil || cu.Spec.Repository == nil || cu.Spec.Repository.Name != d.Repository.Name:
+		commit.Reason, commit.Message = policy.ReasonCommitRefused, "it has joined or left a ClusterRepository since the rollout was planned; cancel and restart the rollout"
+	case content.Refused != "":
+		commit.Reason, commit.Message = policy.ReasonRepositoryRefused, content.Refused
+	case content.HasFiles():
+		if commit.Edits, err = c.edits(content, cu, wc, succeeds); err != nil {
+			commit.Reason, commit.Message = policy.ReasonCommitRefused, err.Error()
+		}
+	}
+	repo.Commits = append(repo.Commits, commit)
+	return nil
+}
+
+func (c committer) edits(files repositories.Content, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, succeeds bool) (all []Edit, err error) {
+	current, found := c.markers[wc.Name]
+	if !found {
+		current.markers, current.err = files.Markers(c.declared[wc.Name].Path)
+	}
+	var edits []upgrade.Edit
+	if current.err == nil {
+		edits, current.err = upgrade.Edits(current.markers, cu, wc)
+	}
+	for _, e := range edits {
+		all = append(all, Edit{File: e.Path, Line: e.Line, From: e.Value, To: e.To})
+		if succeeds {
+			current.markers[slices.Index(current.markers, e.Marker)].Value = e.To
+		}
+	}
+	c.markers[wc.Name] = current
+	return all, current.err
+}
+
+// entryOf finds or adds an entry of Repositories.
+func entryOf(v *Preview, name string) *Repository {
+	i := slices.IndexFunc(v.Repositories, func(r Repository) bool { return r.Name == name })
+	if i < 0 {
+		i, v.Repositories = len(v.Repositories), append(v.Repositories, Repository{Name: name})
+	}
+	return &v.Repositories[i]
+}

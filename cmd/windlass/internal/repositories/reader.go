@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package repositories reads ClusterRepositories for the CLI, from their servers or from local checkouts. It never pushes.
+package repositories
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"regexp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/upgrade"
+)
+
+const fetchTimeout = time.Minute
+
+var serverOfURL = regexp.MustCompile(`^[^/]*//[^/]*`)
+
+// Content is the result of reading a repository. Exactly one of its exported fields is set.
+type Content struct {
+	// Head is the commit that was fetched, and Checkout a local directory.
+	Head, Checkout string
+	// Refused is a problem that the hub would also have. Unread is one of this user or this machine.
+	Refused, Unread string
+
+	read func(path string) ([]upgrade.File, error)
+}
+
+// HasFiles reports whether Markers may be called.
+func (c Content) HasFiles() bool { return c.read != nil }
+
+// Markers returns the markers at the path of a cluster.
+func (c Content) Markers(path string) ([]upgrade.Marker, error) {
+	files, err := c.read(path)
+	if err != nil {
+		return nil, err
+	}
+	return upgrade.ScanMarkers(path, files)
+}
+
+// Open is the Reader.Open of the CLI. It allows loopback addresses, because a workstation may reach the server through a tunnel.
+func Open(url, branch string) upgrade.Branch {
+	return upgrade.OpenBranch(url, branch, outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}})
+}
+
+// Reader fetches each branch at most once.
+type Reader struct {
+	// Hub has the Secrets of Stored, which are the hub's own objects. It is nil without a hub.
+	Hub    client.Reader
+	Stored []*fleetv1.ClusterRepository
+	// Open connects to Git servers. Without it nothing is fetched.
+	Open func(url, branch string) upgrade.Branch
+
+	fetched map[source]Content
+	// unreachable servers are tried once, because a fleet may have a repository for each cluster.
+	unreachable map[string]bool
+}
+
+type source struct {
+	secret      client.ObjectKey
+	url, branch string
+}
+
+// Fetch reads a repository from its server. The object may come from an untrusted file, so a Secret is sent only to a URL
+// for which the hub itself uses it.
+func (r *Reader) Fetch(ctx context.Context, repo *fleetv1.ClusterRepository) Content {
+	if r.Hub == nil || r.Open == nil {
+		return Content{Unread: "a fetch needs the Secret on the hub, and this plan does not use the hub"}
+	}
+	i := slices.IndexFunc(r.Stored, func(stored *fleetv1.ClusterRepository) bool {
+		return (repo.Namespace == "" || repo.Namespace == stored.Namespace) && repo.Spec.URL == stored.Spec.URL && repo.Spec.SecretRef == stored.Spec.SecretRef
+	})
+	if i < 0 {
+		return Content{Unread: fmt.Sprintf("Secret %s is not sent to %s, because no ClusterRepository of the hub uses it for that URL", repo.Spec.SecretRef.Name, repo.Spec.URL)}
+	}
+	key := source{client.ObjectKey{Namespace: r.Stored[i].Namespace, Name: repo.Spec.SecretRef.Name}, repo.Spec.URL, repo.Spec.Branch}
+	if r.fetched == nil {
+		r.fetched, r.unreachable = map[source]Content{}, map[string]bool{}
+	}
+	if _, found := r.fetched[key]; !found {
+		r.fetched[key] = r.fetch(ctx, key)
+	}
+	return r.fetched[key]
+}
+
+func (r *Reader) fetch(ctx context.Context, from source) Content {
+	secret, server := &corev1.Secret{}, serverOfURL.FindString(from.url)
+	switch err := r.Hub.Get(ctx, from.secret, secret); {
+	case apierrors.IsNotFound(err):
+		return Content{Refused: fmt.Sprintf("spec.secretRef: there is no Secret %s in namespace %s", from.secret.Name, from.secret.Namespace)}
+	case apierrors.IsForbidden(err):
+		return Content{Unread: "you may not read Secret " + from.secret.Name}
+	case err != nil:
+		return Content{Unread: fmt.Sprintf("reading Secret %s: %v", from.secret.Name, err)}
+	}
+	credentials, err := upgrade.Credentials(secret)
+	if err != nil {
+		return Content{Refused: err.Error()}
+	}
+	if r.unreachable[server] {
+		return Content{Unread: "an earlier fetch from " + server + " failed"}
+	}
+	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+	defer cancel()
+	branch := r.Open(from.url, from.branch)
+	head, err := branch.Fetch(ctx, credentials)
+	if _, refused := errors.AsType[*upgrade.RefusedError](err); refused {
+		return Content{Refused: err.Error()}
+	}
+	if err != nil {
+		r.unreachable[server] = true
+		return Content{Unread: "the fetch from this machine failed: " + err.Error()}
+	}
+	return Content{Head: head, read: branch.Read}
+}
+
+// MatchesAny reports whether a repository declares one of the clusters.
+func MatchesAny(repo *fleetv1.ClusterRepository, clusters []*fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool {
+		return observe.RepositoryOf([]*fleetv1.ClusterRepository{repo}, wc) != nil
+	})
+}

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package repositories
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// Locate returns the name of the repository that declares a cluster, with the place of its files. It is empty if there is none.
+func Locate(s *hubstate.State, wc *fleetv1.WorkloadCluster) string {
+	switch d := observe.Declarations(InNamespace(s.Repositories, wc.Namespace), []*fleetv1.WorkloadCluster{wc})[wc.Name]; {
+	case d.Repository == nil:
+		return ""
+	case d.Problem != "":
+		return d.Repository.Name + ": " + d.Problem
+	default:
+		return fmt.Sprintf("%s: %s on branch %s of %s", d.Repository.Name, d.Path, d.Repository.Spec.Branch, d.Repository.Spec.URL)
+	}
+}
+
+// InNamespace returns the objects of one namespace, since a repository declares no cluster of another.
+func InNamespace[T metav1.Object](all []T, namespace string) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(o T) bool { return o.GetNamespace() != namespace })
+}
+
+// Hash returns the hash of the commit of an upgrade. It is empty until the push is confirmed.
+func Hash(cu *fleetv1.ClusterUpgrade) string {
+	if cu.Status.Commit == nil {
+		return ""
+	}
+	return cu.Status.Commit.Hash
+}
+
+// Commit returns Hash with the state of the commit.
+func Commit(cu *fleetv1.ClusterUpgrade) string {
+	text := Hash(cu)
+	if text == "" {
+		return ""
+	}
+	if cu.Status.Commit.Adopted {
+		text += " by another author"
+	}
+	if cu.Status.Commit.AppliedAt == nil {
+		return text + ", pushed"
+	}
+	return text + ", applied"
+}

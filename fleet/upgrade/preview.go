@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/windlass-dev/windlass/engine/outbound"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/git"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/fleet/internal/method/replace"
+)
+
+// These names let the CLI preview a commit with the hub's own checks.
+type (
+	// Marker is a marked value in a File.
+	Marker = marker.Marker
+	// Edit is a new value for a Marker.
+	Edit = marker.Edit
+)
+
+// OpenBranch returns an empty copy of a remote branch, without connecting.
+func OpenBranch(url, branch string, rules outbound.Rules) Branch { return git.Open(url, branch, rules) }
+
+// Credentials returns the argument of Branch.Fetch, or why the hub would not use the Secret.
+func Credentials(secret *corev1.Secret) (map[string][]byte, error) { return commit.Credentials(secret) }
+
+// ReadCheckout is Branch.Read for a local directory.
+func ReadCheckout(dir, path string) ([]File, error) { return git.ReadCheckout(dir, path) }
+
+// ScanMarkers returns the markers in the files at the path of a cluster.
+func ScanMarkers(path string, files []File) ([]Marker, error) { return marker.Scan(path, files) }
+
+// Edits returns the changes that the hub would commit for an upgrade with spec.repository, or why it would refuse them.
+func Edits(markers []Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) ([]Edit, error) {
+	edits, err := replace.Edits(markers, cu, &wc.Status)
+	if err != nil {
+		return nil, err
+	}
+	return edits, nil
+}
+
+// CheckVersions compares the marked versions with a cluster that has a control plane, as for an upgrade to its current version.
+func CheckVersions(markers []Marker, wc *fleetv1.WorkloadCluster) error {
+	versions := slices.DeleteFunc(slices.Clone(markers), func(m Marker) bool { return m.Version() == "" })
+	_, err := Edits(versions, &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{
+		Owners:     []fleetv1.UpgradeOwner{{Version: wc.Status.ControlPlane.Version}},
+		ClusterAPI: &fleetv1.ClusterAPITarget{}, Repository: &fleetv1.UpgradeRepository{},
+	}}, wc)
+	return err
+}
+
+// CheckValues returns an error if a marker uses a value that no release of a target provides.
+func CheckValues(markers []Marker, t *fleetv1.ClusterAPITarget) error {
+	const anyVersion, anyValue = "v1.1.1", "1"
+	values := map[string]string{}
+	for _, name := range t.ValueNames() {
+		values[name] = anyValue
+	}
+	_, err := marker.Fill(markers, anyVersion, values)
+	return err
+}
