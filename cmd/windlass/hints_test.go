@@ -63,7 +63,7 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 			`label|logs|patch|rollout|scale|uncordon|wait)\x00? )).*?([;,.] |\n|$)`)
 		scoped = regexp.MustCompile(` -n | -A\b|^windlass (init|migrate|uninstall|cleanup)|^kubectl delete crd `)
 		// hubResource matches the kubectl commands that may address the hub.
-		hubResource = regexp.MustCompile(`^kubectl \w+ (-n \S+ )?(%s|mc|cu|rp|crd|freeze|check|rollout|versioncatalog|secret|rolebinding|deployment/|` +
+		hubResource = regexp.MustCompile(`^kubectl \w+ (-n \S+ |--overwrite )?(%s|mc|workloadcluster|cu|rp|crd|freeze|check|rollout|versioncatalog|secret|rolebinding|deployment/|` +
 			`pods\S* -n (windlass-system|%s$))|^kubectl apply -n %s `)
 		prose = regexp.MustCompile(`^(windlass board printed|windlass init: delete Deployment|kubectl get -o yaml prints)`)
 		count int

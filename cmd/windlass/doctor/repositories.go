@@ -60,7 +60,8 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 		case r.content.Refused != "":
 			d.ToDo = append(d.ToDo, r.finding(name+": "+policy.ReasonRepositoryRefused+": "+r.content.Refused, "its Secret or its spec", hubFlags))
 		case r.content.Unread != "":
-			d.NotLookedAt = append(d.NotLookedAt, "the access to "+name+", and its markers: "+r.content.Unread+"; the plan command can check a local clone with --checkout")
+			d.NotLookedAt = append(d.NotLookedAt, "the access to "+name+", and its markers: "+r.content.Unread+
+				"; the plan command can check a local clone with --checkout")
 		case total == 0:
 			d.fine("%s can be fetched", name)
 		default:
