@@ -19,14 +19,16 @@ import (
 func declared(t *testing.T, window time.Duration) (h *hub, name string) {
 	t.Helper()
 	p, mc := policyWith("nights"), member("mgmt-a", 2)
-	p.Spec.Target, mc.Spec.ClusterAPI = fleetv1.Target{Version: "v1.33.9", ClusterAPI: &fleetv1.ClusterAPITarget{}}, true
+	p.Spec.Target, mc.Spec.ClusterAPI = fleetv1.Target{Version: "v1.34.2", MinorUpgrade: fleetv1.MinorUpgradeAllow, ClusterAPI: &fleetv1.ClusterAPITarget{}}, true
 	h = newHub(t, p, mc, newCluster("a"), newCluster("b"), calendar("nights", "0 2 * * *", window), &fleetv1.ClusterRepository{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"},
 		Spec:       fleetv1.ClusterRepositorySpec{Clusters: &metav1.LabelSelector{}, SyncTimeout: &metav1.Duration{Duration: 30 * time.Minute}},
 	})
 	h.reconcilePolicy()
 	name = h.allRollouts()[0].Name
-	h.settle(name)
+	if h.settle(name); h.plan(name) == nil {
+		t.Fatalf("no plan: %+v", h.status(name).Waiting)
+	}
 	return h, name
 }
 
@@ -76,7 +78,7 @@ func TestAnUnappliedCommitKeepsItsSlotAndItsRollout(t *testing.T) {
 func TestASupersededRolloutCanSkipAnUnappliedCommit(t *testing.T) {
 	h, name := declared(t, 4*time.Hour)
 	h.awaitCommit(name+"-a", fleetv1.UpgradeHolding)
-	h.policy(func(s *fleetv1.RolloutPolicySpec) { s.Target.Version = "v1.33.10" })
+	h.policy(func(s *fleetv1.RolloutPolicySpec) { s.Target.Version = "v1.34.3" })
 	h.reconcilePolicy()
 	h.settle(name)
 	for _, cluster := range []string{"a", "b"} {
