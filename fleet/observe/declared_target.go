@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // DeclaredTarget is ClusterTarget for a cluster that Git declares. Markers decide what changes there, so the result only has
@@ -52,11 +53,20 @@ func valuesByName(filled fleetv1.Target) map[string]string {
 	return all
 }
 
-// hasCommitted reports whether a cluster was last verified with those of its values that the inventory does not show.
+// hasCommitted reports whether a cluster was last verified with those of its values that the inventory does not show, and
+// still has the machine templates of that time. Other templates may have other values.
 func hasCommitted(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget, values map[string]string) bool {
-	return !slices.ContainsFunc(t.MarkedValues(), func(name string) bool {
-		return !slices.Contains(strings.Split(wc.Annotations[fleetv1.CommittedValuesAnnotation], ","), name+"="+values[name])
-	})
+	if len(t.MarkedValues()) == 0 {
+		return true
+	}
+	entries := strings.Split(wc.Annotations[fleetv1.CommittedValuesAnnotation], ",")
+	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
+		group := o.Kind + "/" + o.Name + ":"
+		if slices.ContainsFunc(entries, func(e string) bool { return strings.HasPrefix(e, group) && e != group+o.MachineTemplate }) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(t.MarkedValues(), func(name string) bool { return !slices.Contains(entries, name+"="+values[name]) })
 }
 
 // upgradeRepository returns spec.repository of a ClusterUpgrade. An in-place upgrade has none, because it changes no spec.

@@ -72,6 +72,7 @@ func TestDeclarations(t *testing.T) {
 func declaredSeries(class, committed string, t fleetv1.ClusterAPITarget) observe.Series {
 	wc, mc, p := seen("mgmt/shop/a"), member("mgmt", nil), anyTime()
 	wc.Annotations, mc.Spec.Variables = map[string]string{fleetv1.CommittedValuesAnnotation: committed}, []string{"os"}
+	wc.Status.ControlPlane.MachineTemplate = "current"
 	if wc.Status.ClusterClass, wc.Status.ControlPlane.Version = class, "v1.33.4"; class != "" {
 		wc.Status.Variables = []fleetv1.ClusterVariable{osVariable("", "new")}
 	}
@@ -107,6 +108,8 @@ func TestCommittedValuesDecideWhetherADeclaredClusterIsAtTheTarget(t *testing.T)
 		"never committed":                 {"", "", listed("image"), false, outdated},
 		"one old value":                   {"", "chart=oci/c:2,image=newer", listed("image", "chart"), false, outdated},
 		"all values, and another":         {"", "chart=oci/c:2,image=new,os=a", listed("image", "chart"), false, result{}},
+		"the verified template":           {"", "image=new,MachineDeployment/a-cp:current", listed("image"), false, result{}},
+		"another template":                {"", "image=new,MachineDeployment/a-cp:old", listed("image"), false, outdated},
 		"a missing value":                 {"base", "", listed("absent"), false, waits},
 		"a direct cluster needs none":     {"", "", listed("absent", "image"), true, result{}},
 		"templates do not apply":          {"", "", template("ubuntu"), false, result{}},

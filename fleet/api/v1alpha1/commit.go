@@ -8,7 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 )
 
-// CommittedValuesAnnotation holds the release values with which a cluster that Git declares was last verified, as NAME=VALUE separated by commas.
+// CommittedValuesAnnotation holds the release values with which a cluster that Git declares was last verified, and its machine templates then,
+// as NAME=VALUE and KIND/NAME:TEMPLATE separated by commas.
 // +windlass:annotation=Windlass;WorkloadCluster
 const CommittedValuesAnnotation = "fleet.windlass.dev/committed-values"
 
