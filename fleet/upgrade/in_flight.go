@@ -20,20 +20,20 @@ import (
 
 // InFlight reports whether a cluster of a management cluster is being upgraded, or may start.
 func (r *Reconciler) InFlight(ctx context.Context, mc *fleetv1.ManagementCluster) bool {
-	list, err := r.listUpgrades(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
+	list, err := listUpgrades(ctx, r.Hub, mc.Namespace, client.MatchingFields{memberField: mc.Name})
 	return err == nil && slices.ContainsFunc(list, hubobserve.InFlight)
 }
 
 // listUpgrades returns the upgrades that an index finds. They are shared with the cache and must not be changed.
-func (r *Reconciler) listUpgrades(ctx context.Context, namespace string, by client.MatchingFields) ([]*fleetv1.ClusterUpgrade, error) {
-	return objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(namespace), by, client.UnsafeDisableDeepCopy)
+func listUpgrades(ctx context.Context, hub client.Reader, namespace string, by client.MatchingFields) ([]*fleetv1.ClusterUpgrade, error) {
+	return objects.List[fleetv1.ClusterUpgrade](ctx, hub, client.InNamespace(namespace), by, client.UnsafeDisableDeepCopy)
 }
 
 // IsUpToDate reports whether nothing is left to write on the clusters that are being upgraded in place in a
 // management cluster. Until then they may carry a permission that was revoked while no hub could write there
 // (invariant "Every stop counts"). decided reports whether the intents of a Rollout were decided by this leader.
 func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementCluster, decided func(types.NamespacedName) bool) bool {
-	list, err := r.listUpgrades(ctx, mc.Namespace, client.MatchingFields{memberField: mc.Name})
+	list, err := listUpgrades(ctx, r.Hub, mc.Namespace, client.MatchingFields{memberField: mc.Name})
 	if err != nil {
 		return false
 	}
@@ -41,7 +41,7 @@ func (r *Reconciler) IsUpToDate(ctx context.Context, mc *fleetv1.ManagementClust
 		if !hubobserve.InFlight(cu) || !hubobserve.Traits(cu).NeedsPermission {
 			continue
 		}
-		if ended, _ := r.rolloutEnded(ctx, cu); ended {
+		if ended, _ := rolloutEnded(ctx, r.Hub, cu); ended {
 			continue // it is not decided again
 		}
 		if !decided(types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}) ||
@@ -69,7 +69,7 @@ func (r *Reconciler) hasNoStep(ctx context.Context, key types.NamespacedName) bo
 func (r *Reconciler) MayStart(
 	ctx context.Context, name multicluster.ClusterName, key types.NamespacedName, current func(context.Context, types.NamespacedName) bool,
 ) bool {
-	list, err := r.listUpgrades(ctx, member.Key(name).Namespace, client.MatchingFields{clusterField: member.Request(name, key).String()})
+	list, err := listUpgrades(ctx, r.Hub, member.Key(name).Namespace, client.MatchingFields{clusterField: member.Request(name, key).String()})
 	list = slices.DeleteFunc(list, func(cu *fleetv1.ClusterUpgrade) bool { return !hubobserve.InFlight(cu) || isFinished(cu) })
 	return err == nil && (len(list) == 0 || slices.ContainsFunc(list, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Intent == fleetv1.IntentRun && current(ctx, types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name})

@@ -171,7 +171,7 @@ func (o *Orphans) isAlive(ctx context.Context, uid, cluster types.UID) (alive, c
 	if cluster != "" && list[0].Spec.Cluster.UID != cluster {
 		return false, true, nil
 	}
-	ended, err := o.Upgrades.rolloutEnded(ctx, list[0])
+	ended, err := rolloutEnded(ctx, o.Upgrades.Hub, list[0])
 	return !ended, true, err
 }
 

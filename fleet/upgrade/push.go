@@ -26,23 +26,23 @@ import (
 const confirmTimeout = 10 * time.Second
 
 // queuePush carries out the action PushCommit.
-func (r *Reconciler) queuePush(ctx context.Context, s clusterSnapshot) {
+func (c *committer) queuePush(ctx context.Context, s clusterSnapshot) {
 	s.Object = s.Object.DeepCopy()
 	logger := log.FromContext(ctx)
 	confirm := func(ctx context.Context, reading commit.Reading) ([]marker.Edit, string) {
-		edits, message, err := r.confirmPush(ctx, s, reading)
+		edits, message, err := c.confirmPush(ctx, s, reading)
 		if err != nil {
 			logger.Info("not pushing", "cause", err.Error())
 			return nil, ""
 		}
 		return edits, message
 	}
-	r.commits().Add(ctx, commit.Job{Upgrade: s.Object, Specs: specsOf(s.State), Confirm: confirm})
+	c.Add(ctx, commit.Job{Upgrade: s.Object, Specs: specsOf(s.State), Confirm: confirm})
 }
 
 // confirmPush repeats the decision to push with the head of the branch, the uncached cluster and the current intent. All three may have
 // changed while the push was queued.
-func (r *Reconciler) confirmPush(ctx context.Context, s clusterSnapshot, reading commit.Reading) (edits []marker.Edit, message string, err error) {
+func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading commit.Reading) (edits []marker.Edit, message string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
 	defer cancel()
 	state, err := s.readUncached(ctx)
@@ -50,17 +50,17 @@ func (r *Reconciler) confirmPush(ctx context.Context, s clusterSnapshot, reading
 		return nil, "", err
 	}
 	rollout := client.ObjectKey{Namespace: s.Object.Namespace, Name: s.Object.Spec.Rollout.Name}
-	if r.Current != nil && !r.Current(ctx, rollout) {
+	if c.current != nil && !c.current(ctx, rollout) {
 		return nil, "", fmt.Errorf("rollout %s has not been decided since its last change", rollout)
 	}
 	cu, ro, p := &fleetv1.ClusterUpgrade{}, &fleetv1.Rollout{}, &fleetv1.RolloutPolicy{}
-	if err := r.Hub.Get(ctx, client.ObjectKeyFromObject(s.Object), cu); err != nil {
+	if err := c.Hub.Get(ctx, client.ObjectKeyFromObject(s.Object), cu); err != nil {
 		return nil, "", err
 	}
-	if err := r.Hub.Get(ctx, rollout, ro); err != nil {
+	if err := c.Hub.Get(ctx, rollout, ro); err != nil {
 		return nil, "", err
 	}
-	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: ro.Spec.Policy.Name}, p); client.IgnoreNotFound(err) != nil {
+	if err := c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: ro.Spec.Policy.Name}, p); client.IgnoreNotFound(err) != nil {
 		return nil, "", err
 	}
 	if cu.UID != s.Object.UID || state.Cluster.UID != cu.Spec.Cluster.UID || ro.Status.EndedAt != nil {
@@ -70,36 +70,46 @@ func (r *Reconciler) confirmPush(ctx context.Context, s clusterSnapshot, reading
 	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, State: commit.State{Reading: reading}}
 	current := s.observeAgain(state)
 	current.Observation.Checks = s.Observation.Checks
-	if step := cluster.Next(current.Observation, r.Clock.Now()); step.Action != cluster.PushCommit {
+	if step := cluster.Next(current.Observation, c.Clock.Now()); step.Action != cluster.PushCommit {
 		return nil, "", fmt.Errorf("the next step is now %s: %s", step, step.Message)
 	}
 	if edits, err = replace.PlannedEdits(current.Upgrade); err != nil {
 		return nil, "", err
 	}
-	return edits, commit.Message(cu, ro.Status.Waves, p.Spec.Change), r.MayWrite()
+	return edits, commit.Message(cu, ro.Status.Waves, p.Spec.Change), c.mayWrite()
 }
 
 // recordValues keeps fleetv1.CommittedValuesAnnotation true: it is removed before a push, and set before a success is stored.
-func (r *Reconciler) recordValues(ctx context.Context, cu *fleetv1.ClusterUpgrade, step cluster.Step) error {
+func (s *clusterSnapshot) recordValues(ctx context.Context, hub client.Client, step cluster.Step) error {
+	cu := s.Object
 	if cu.Spec.Repository == nil || step.Action != cluster.PushCommit && step.Phase != policy.Succeeded {
 		return nil
 	}
 	wc := &fleetv1.WorkloadCluster{}
-	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc); err != nil {
+	if err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc); err != nil {
 		return client.IgnoreNotFound(err)
 	}
 	next := wc.DeepCopy()
 	delete(next.Annotations, fleetv1.CommittedValuesAnnotation)
 	if step.Phase == policy.Succeeded && len(cu.Spec.Repository.Values) > 0 {
-		metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.CommittedValuesAnnotation, cu.Spec.Repository.ValuesText())
+		metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.CommittedValuesAnnotation, s.committedValues())
 	}
 	if next.Annotations[fleetv1.CommittedValuesAnnotation] == wc.Annotations[fleetv1.CommittedValuesAnnotation] {
 		return nil
 	}
-	if err := r.Hub.Patch(ctx, next, client.MergeFrom(wc)); client.IgnoreNotFound(err) != nil {
+	if err := hub.Patch(ctx, next, client.MergeFrom(wc)); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("annotating WorkloadCluster %s: %w", wc.Name, err)
 	}
 	return nil
+}
+
+// committedValues adds the machine template of each node group to the values, as KIND/NAME:TEMPLATE. Another template may have other values.
+func (s *clusterSnapshot) committedValues() string {
+	entries := []string{s.Object.Spec.Repository.ValuesText()}
+	for _, g := range s.State.Owners {
+		entries = append(entries, g.ID()+":"+g.Template.Name)
+	}
+	return strings.Join(entries, ",")
 }
 
 func verifiedValues(wc *fleetv1.WorkloadCluster) map[string]string {

@@ -27,7 +27,6 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
-	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/method/replace"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -65,8 +64,8 @@ type Reconciler struct {
 
 	uncachedStore uncachedStore
 	workloads     workloadReader
-	queue         *commit.Queue
-	queueOnce     sync.Once
+	committer     committer
+	committerOnce sync.Once
 	// stopping counts the stops that are being written, and latestStop is the last one of any upgrade.
 	stopping   atomic.Int32
 	latestStop atomic.Pointer[writtenStop]
@@ -110,7 +109,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		r.commits().Forget(req.NamespacedName)
 		return reconcile.Result{}, r.applyRetryOrSkip(ctx, cu)
 	}
-	if ended, err := r.rolloutEnded(ctx, cu); err != nil || ended {
+	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended {
 		known.status, known.acknowledged = nil, ""
 		return reconcile.Result{}, err // Orphans removes any remaining annotations.
 	}
@@ -177,7 +176,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 func (r *Reconciler) report(
 	ctx context.Context, s *clusterSnapshot, stored *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached, step cluster.Step,
 ) error {
-	if err := r.recordValues(ctx, stored, step); err != nil {
+	if err := s.recordValues(ctx, r.Hub, step); err != nil {
 		return err
 	}
 	if err := r.writeStatus(ctx, stored, status, known); err != nil {
@@ -205,7 +204,7 @@ func (r *Reconciler) applyRetryOrSkip(ctx context.Context, cu *fleetv1.ClusterUp
 	if !cu.TriedAgain() && !cu.LeftOut() {
 		return nil
 	}
-	if ended, err := r.rolloutEnded(ctx, cu); err != nil || ended {
+	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended {
 		return err
 	}
 	status := report.AfterSkip(cu, r.Clock.Now())
@@ -220,9 +219,9 @@ func (r *Reconciler) applyRetryOrSkip(ctx context.Context, cu *fleetv1.ClusterUp
 }
 
 // rolloutEnded reports whether the Rollout of an upgrade has ended. From then on nothing of it is written.
-func (r *Reconciler) rolloutEnded(ctx context.Context, cu *fleetv1.ClusterUpgrade) (bool, error) {
+func rolloutEnded(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade) (bool, error) {
 	ro := &fleetv1.Rollout{}
-	err := r.Hub.Get(ctx, types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro)
+	err := hub.Get(ctx, types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro)
 	return ro.UID == cu.Spec.Rollout.UID && ro.Status.EndedAt != nil, client.IgnoreNotFound(err)
 }
 
@@ -264,7 +263,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 
 // complete adds everything to a snapshot that is not in the cache of its management cluster.
 func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout) (*clusterSnapshot, error) {
-	s, err := r.withRepository(ctx, s)
+	s, err := r.commits().withRepository(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -357,7 +356,7 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
 	if step.Action == cluster.PushCommit {
-		r.queuePush(ctx, *s)
+		r.commits().queuePush(ctx, *s)
 	} else {
 		err = s.execute(ctx, step, now)
 	}

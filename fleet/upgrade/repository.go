@@ -31,49 +31,67 @@ import (
 // repositoryInterval is how often a repository is read for a cluster that is in progress or refused.
 const repositoryInterval = time.Minute
 
-// commits returns the queue of Git requests.
-func (r *Reconciler) commits() *commit.Queue {
-	r.queueOnce.Do(func() {
-		r.queue = &commit.Queue{Hub: r.Hub, Secrets: cmp.Or[client.Reader](r.Secrets, r.Hub), Clock: r.Clock, Open: r.OpenBranch}
-		if r.OpenBranch == nil {
-			r.queue.Open = func(url, branch string) git.Branch { return git.Open(url, branch, r.Outbound) }
+// committer is the part of the Reconciler that reads repositories and pushes to them.
+type committer struct {
+	commit.Queue
+	current  func(context.Context, client.ObjectKey) bool
+	mayWrite func() error
+}
+
+func (r *Reconciler) commits() *committer {
+	c := &r.committer
+	r.committerOnce.Do(func() {
+		c.Hub, c.Secrets, c.Clock = r.Hub, cmp.Or[client.Reader](r.Secrets, r.Hub), r.Clock
+		c.current, c.mayWrite = r.Current, r.MayWrite
+		if c.Open = r.OpenBranch; c.Open == nil {
+			c.Open = func(url, branch string) git.Branch { return git.Open(url, branch, r.Outbound) }
 		}
 	})
-	return r.queue
+	return c
 }
 
 // watchCommits moves Git requests to the background, and reconciles an upgrade when its request has finished.
-func (r *Reconciler) watchCommits(ctx context.Context, requests workqueue.TypedRateLimitingInterface[mcreconcile.Request]) error {
-	q := r.commits()
-	q.Go = func(run func(context.Context)) { go run(ctx) }
-	q.Done = func(cu *fleetv1.ClusterUpgrade) { requests.Add(requestFor(ctx, cu)[0]) }
+func (c *committer) watchCommits(ctx context.Context, requests workqueue.TypedRateLimitingInterface[mcreconcile.Request]) error {
+	c.Go = func(run func(context.Context)) { go run(ctx) }
+	c.Done = func(cu *fleetv1.ClusterUpgrade) { requests.Add(requestFor(ctx, cu)[0]) }
 	return nil
 }
 
 // withRepository observes a cluster again with the last read of its repository, if it has one. It requests the next read when that is due.
-func (r *Reconciler) withRepository(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
+func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
 	cu := s.Object
 	if !s.State.Present || !hubobserve.Traits(cu).WritesVersion {
 		return s, nil
 	}
-	all, err := objects.Shared[fleetv1.ClusterRepository](ctx, r.Hub, cu.Namespace)
+	all, err := objects.Shared[fleetv1.ClusterRepository](ctx, c.Hub, cu.Namespace)
 	if err != nil || len(all) == 0 && cu.Spec.Repository == nil {
 		return s, err
 	}
 	wc := &fleetv1.WorkloadCluster{}
-	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc); client.IgnoreNotFound(err) != nil {
+	if err := c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc); client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
 	if cu.Spec.Repository == nil {
-		return s.refuseDirectWrite(hubobserve.RepositoryOf(all, wc), r.Clock.Now()), nil
+		return s.refuseDirectWrite(hubobserve.RepositoryOf(all, wc), c.Clock.Now()), nil
 	}
 	name := cu.Spec.Repository.Name
 	s.Repository = &method.Repository{
-		State: r.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc),
+		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc),
 		Deleted: !slices.ContainsFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }),
 	}
-	cu.Status.Commit = replace.ConfirmedCommit(s.Upgrade)
+	updateCommit(&cu.Status, replace.ConfirmedCommit(s.Upgrade))
 	return s.observeAgain(s.State), nil
+}
+
+// updateCommit stores the result of a push. One that has had no effect has not started the control plane either.
+func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStatus) {
+	if s.Commit != nil && confirmed == nil {
+		s.Owners = slices.Clone(s.Owners)
+		for i := range s.Owners {
+			s.Owners[i].GrantedAt = nil
+		}
+	}
+	s.Commit = confirmed
 }
 
 // refuseDirectWrite keeps a cluster from starting that a repository has declared since the planning. One that has started is finished.
@@ -89,16 +107,16 @@ func (s *clusterSnapshot) refuseDirectWrite(repository *fleetv1.ClusterRepositor
 }
 
 // readRepository returns the last read. One from before the specs changed has no time, since Git may have changed with them.
-func (r *Reconciler) readRepository(ctx context.Context, cu *fleetv1.ClusterUpgrade, specs string) commit.State {
+func (c *committer) readRepository(ctx context.Context, cu *fleetv1.ClusterUpgrade, specs string) commit.State {
 	current := func() commit.State {
-		state := r.commits().State(cu)
+		state := c.State(cu)
 		if state.Specs != specs {
 			state.At = time.Time{}
 		}
 		return state
 	}
-	if at, wanted := nextRepositoryRead(cu, &cu.Status, current()); wanted && !r.Clock.Now().Before(at) {
-		r.commits().Add(ctx, commit.Job{Upgrade: cu.DeepCopy(), Specs: specs})
+	if at, wanted := nextRepositoryRead(cu, &cu.Status, current()); wanted && !c.Clock.Now().Before(at) {
+		c.Add(ctx, commit.Job{Upgrade: cu.DeepCopy(), Specs: specs})
 	}
 	return current()
 }

@@ -63,7 +63,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, runs.Changed())),
-		c.Watch(source.TypedFunc[mcreconcile.Request](r.watchCommits)),
+		c.Watch(source.TypedFunc[mcreconcile.Request](r.commits().watchCommits)),
 		c.Watch(member.Changes(local.GetCache(), r.upgradesOfMember)),
 	)
 }
@@ -112,7 +112,7 @@ func (r *Reconciler) upgradesOfMember(ctx context.Context, mc *fleetv1.Managemen
 }
 
 func (r *Reconciler) requestsFor(ctx context.Context, namespace string, by client.MatchingFields) []mcreconcile.Request {
-	list, err := r.listUpgrades(ctx, namespace, by)
+	list, err := listUpgrades(ctx, r.Hub, namespace, by)
 	if err != nil {
 		return nil // a cached read fails only when the hub shuts down
 	}

@@ -34,6 +34,9 @@ type Commit struct {
 	Announced bool
 	// Missing describes the part of a pushed commit that the management cluster lacks; empty if it has all of it.
 	Missing string
+	// Restores means that the commit changes nothing in the cluster, since it overwrites one that was not applied. The tool may still
+	// apply that one first, so the commit counts as applied only after SyncTimeout.
+	Restores bool
 	// Reverted describes a marked value that was changed in Git after the commit.
 	Reverted string
 	// Abandoned means that a user has skipped the cluster or deleted the ClusterRepository.
@@ -68,6 +71,9 @@ func WaitsForRepository(reason string) bool {
 }
 
 func (c *Commit) name() string {
+	if c.Hash == "" {
+		return "the target in ClusterRepository " + c.Repository
+	}
 	return fmt.Sprintf("commit %.12s of ClusterRepository %s", c.Hash, c.Repository)
 }
 
@@ -78,6 +84,10 @@ func (c *Commit) deadline() time.Time {
 		return c.Since.Add(ConfirmAfter)
 	}
 	return c.Since.Add(c.SyncTimeout)
+}
+
+func (c *Commit) applied(now time.Time) bool {
+	return c.Missing == "" || c.Restores && !now.Before(c.deadline())
 }
 
 // commitPending reports whether a commit may still change the cluster. Meanwhile the upgrade keeps its claim, its slot and its holds.
@@ -103,7 +113,7 @@ func (s *clusterSnapshot) awaitCommit(during Step) Step {
 	if s.now.Before(c.deadline()) {
 		step.Recheck = c.deadline()
 	}
-	step.CommitApplied = c.Phase == CommitPushed && c.Missing == ""
+	step.CommitApplied = c.Phase == CommitPushed && c.applied(s.now)
 	if pool, found := s.unheldPool(); found { // It was added since, or the tool has removed its deferral.
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
 	}
@@ -120,7 +130,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 			step.Phase, step.NeedsPerson = policy.Holding, true
 		}
 		return step
-	case c.Missing == "":
+	case c.applied(s.now):
 		return Step{Reason: policy.ReasonUpgrading, Message: c.name() + " was applied"}
 	case c.Reverted != "":
 		step.Message = c.name() + " was reverted, but the GitOps tool may have fetched it before"

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// PendingCommitKey describes a commit that a GitOps tool may still apply. Until it does, the holds on the pools stay.
+// PendingCommitKey holds the description of a commit that a GitOps tool may still apply. Until it does, the holds on the pools stay.
 // +windlass:annotation=Windlass;Cluster
 const PendingCommitKey = "windlass.dev/pending-commit"
 

@@ -23,7 +23,12 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 		Repository: r.Name, ReadAt: r.At, Problem: r.Problem, PushError: r.PushError, Rejected: r.Rejected, Abandoned: r.Deleted || u.Object.Spec.Skip,
 	}
 	if stored == nil {
-		observeEdits(u, c)
+		if anyGranted(u) { // It continues the rollout of an earlier commit.
+			observeRevert(u, c)
+		}
+		if c.Reverted == "" {
+			observeEdits(u, c)
+		}
 		return c
 	}
 	c.Hash, c.Since, c.SyncTimeout = stored.Hash, stored.Since.Time, u.Object.Spec.Repository.SyncTimeout.Duration
@@ -36,15 +41,19 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 	default:
 		c.Phase, c.Missing = cluster.CommitPushed, missingInSpecs(u)
 		if c.Missing == "" && stored.OnlyTemplates && !u.State.TemplateChanged(stored.Templates) {
-			c.Missing = "no node group has a new template"
+			c.Missing, c.Restores = "no node group has a new template", true
 		}
 	}
-	if edits, err := fill(r.Markers, u.Object, declaredStatus(u)); err != nil {
-		c.Problem = commit.Refusal(r.Name, err)
+	observeRevert(u, c)
+	return c
+}
+
+func observeRevert(u method.Upgrade, c *cluster.Commit) {
+	if edits, err := fill(u.Repository.Markers, u.Object, declaredStatus(u)); err != nil {
+		c.Problem = commit.Refusal(c.Repository, err)
 	} else if len(edits) > 0 {
 		c.Reverted = fmt.Sprintf("%s:%d has %.100q instead of %q", edits[0].Path, edits[0].Line, edits[0].Value, edits[0].To)
 	}
-	return c
 }
 
 // observeEdits finds out whether a commit is due.

@@ -29,10 +29,33 @@ func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) 
 	case c == nil, len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
 	case c.Phase == cluster.CommitPushed && c.Missing == "":
 		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.Replaces)
+	case c.Restores:
+		c.Restores, err = templatesHaveCommit(ctx, u)
 	case c.Phase == cluster.CommitNone && c.Problem.Reason == "" && u.Object.Spec.Repository != nil && !method.Unfinished(u.Observation.Owners):
 		return inspectUncommitted(ctx, u, c)
 	}
 	return err
+}
+
+// templatesHaveCommit reports whether the machine templates have each marked value, and none that the commit replaces.
+func templatesHaveCommit(ctx context.Context, u method.Upgrade) (bool, error) {
+	for _, value := range markedValues(u) {
+		if found, err := findInTemplates(ctx, u, []string{value}); found == "" {
+			return false, err
+		}
+	}
+	old, err := findInTemplates(ctx, u, u.Object.Status.Commit.Replaces)
+	return old == "" && len(u.Repository.Markers) > 0, err
+}
+
+// markedValues returns the values in Git that come from a release.
+func markedValues(u method.Upgrade) (values []string) {
+	for _, m := range u.Repository.Markers {
+		if m.UsesValues() && !slices.Contains(values, m.Value) {
+			values = append(values, m.Value)
+		}
+	}
+	return values
 }
 
 // inspectUncommitted checks values that another author or an earlier upgrade has committed.
@@ -47,13 +70,7 @@ func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit
 		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but %s; check the markers and the GitOps tool", old))
 		return nil
 	}
-	var marked []string
-	for _, m := range u.Repository.Markers {
-		if m.UsesValues() {
-			marked = append(marked, m.Value)
-		}
-	}
-	found, err := findInTemplates(ctx, u, marked)
+	found, err := findInTemplates(ctx, u, markedValues(u))
 	if cu := u.Object; found == "" && !anyGranted(u) && !maps.Equal(u.Repository.VerifiedValues, cu.Spec.Repository.Values) {
 		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but no machine template has one of them; check the "+
 			"GitOps tool. If the chart derives other names from them, and the machines have those, confirm that on the hub: "+

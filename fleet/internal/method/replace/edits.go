@@ -27,13 +27,27 @@ func Edits(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Work
 			specs = append(specs, pool.Version)
 		}
 	}
-	if err := marker.Compare(markers, specs, versionToCommit(cu, wc)); err != nil {
+	if err := marker.Compare(markers, append(specs, revertedVersions(markers, cu, specs)...), versionToCommit(cu, wc)); err != nil {
 		return nil, err
 	}
 	if err := checkImage(markers, edits, cu.Spec.ClusterAPI, wc); err != nil {
 		return nil, fmt.Errorf("%s: %w", markers[0].Path, err)
 	}
 	return edits, checkMachinePools(edits, cu.Spec.ClusterAPI, wc)
+}
+
+// revertedVersions returns the versions in Git that a retry overwrites although no spec has them. If all specs have the target, they
+// come from a revert that was not applied: Cluster API refuses to downgrade a topology.
+func revertedVersions(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, specs []string) (all []string) {
+	if cu.Status.Retries == 0 || slices.ContainsFunc(specs, func(v string) bool { return !version.SpecFits(v, cu.Spec.Owners[0].Version) }) {
+		return nil
+	}
+	for _, m := range markers {
+		if m.Version() != "" {
+			all = append(all, m.Version())
+		}
+	}
+	return all
 }
 
 // fill returns the marked values that differ from the target.
