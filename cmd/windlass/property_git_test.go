@@ -61,7 +61,10 @@ func (f *randomFleet) gitEvents() []fleetEvent {
 		{"protect the branch", 3, func() { f.Git.Protected = "protected branch" }},
 		{"repair Git", 3, func() { f.Git.Unreachable, f.Git.Protected = "", "" }},
 		{"commit a comment", 3, f.with(f.declaredClusters, comment)},
-		{"revert a commit", 8, f.with(f.declaredClusters, func(name string) { f.Owner(mgmt, name).Revert() })},
+		{"revert a commit", 8, f.with(f.declaredClusters, func(name string) {
+			f.pipeline.edited = append(f.pipeline.edited, name)
+			f.Owner(mgmt, name).Revert()
+		})},
 		{"time out a push", 6, func() {
 			f.Git.Timeouts = append(f.Git.Timeouts,
 				oneOf(f, "effect", virtual.WriteTimeout{}, virtual.WriteTimeout{Dropped: true}, virtual.WriteTimeout{Delay: 30 * time.Second}))

@@ -29,7 +29,7 @@ type imagePipeline struct {
 	published map[string][][]fleetv1.ReleaseValue
 	// last is the newest Rollout.
 	last string
-	// edited are the clusters whose owners have changed a variable.
+	// edited are the clusters whose owners have changed a variable, or reverted a commit.
 	edited []string
 }
 

@@ -168,6 +168,7 @@ func (f *fixture) wantOnlyListedHolds() {
 		}
 	}
 	slices.Sort(listed)
+	slices.Sort(left)
 	if diff := cmp.Diff(listed, slices.Compact(left)); diff != "" {
 		f.t.Errorf("objects with leftovers (-listed +actual):\n%s\n%q", diff, f.Leftovers(mgmt))
 	}

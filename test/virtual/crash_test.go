@@ -117,8 +117,8 @@ func TestARolloutFinishesAfterAHubCrashAtAnyWrite(t *testing.T) {
 }
 
 func TestACrashNeverCausesASecondCommit(t *testing.T) {
-	runGitScenarios(t, map[string]func(gitFixture){"each write": func(f gitFixture) {
-		for _, point := range f.crashPoints(f.wantUpgradedOnce) {
+	runGitScenarios(t, map[string]func(gitFixture){"each write until the sync": func(f gitFixture) {
+		for _, point := range f.crashPoints(func() { f.awaitStart("-cp") }) {
 			f := point.fork(f.t)
 			f.CommitFile("README.md", "Clusters")
 			f.Run(2 * time.Minute) // A commit is applied while no hub runs.

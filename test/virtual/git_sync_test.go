@@ -87,7 +87,7 @@ var whileUnapplied = map[string]func(gitFixture){
 	},
 	"a deleted Rollout and a new one": func(f gitFixture) {
 		f.deleteRollouts()
-		f.apply(fleetv1.Target{Version: f.version, ValuesFrom: "upstream"}, imageFromValue)
+		f.applyAnother()
 		f.wantAfter(5*time.Minute, "^(Pending|Progressing)")
 		f.SuspendSync(false)
 		f.wantDone(1)
@@ -98,7 +98,7 @@ var whileUnapplied = map[string]func(gitFixture){
 		f.eu().Revert()
 		f.Run(time.Hour)
 		f.SuspendSync(false)
-		f.apply(fleetv1.Target{Version: f.version, ValuesFrom: "upstream"}, imageFromValue)
+		f.applyAnother()
 		f.wantDone(2)
 	},
 	"a new target": func(f gitFixture) {
@@ -129,6 +129,11 @@ var whileUnapplied = map[string]func(gitFixture){
 		f.request("again", fleetv1.VerbRetry, "eu")
 		f.wantDone(2)
 	},
+}
+
+// applyAnother creates a policy with another name, since the first one would not repeat its deleted Rollout.
+func (f gitFixture) applyAnother() {
+	f.follow("another", fleetv1.Follow{Catalog: "upstream"}, imageFromValue, "eu")
 }
 
 // wantGivenUp requires that an upgrade keeps its claim until syncTimeout, and its holds afterward.
@@ -176,6 +181,15 @@ var afterSync = map[string]func(gitFixture){
 		f.SuspendSync(true)
 		f.eu().Revert()
 		f.wantAfter(time.Hour, "^Failed ChangedByOther")
+	},
+	"a revert after a restart": func(f gitFixture) {
+		f.awaitStart("-cp")
+		f.cancelAndRestart()
+		f.awaitStart("-md-")
+		f.SuspendSync(true)
+		f.eu().Revert()
+		f.wantAfter(2*time.Minute, "^Failed ChangedByOther")
+		f.wantCommits(1)
 	},
 	"unrelated commits": func(f gitFixture) {
 		f.awaitStart("-cp")

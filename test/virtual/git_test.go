@@ -41,8 +41,10 @@ Windlass-Upgrade: %s
 		t.Errorf("commit (-want +got):\n%s", diff)
 	}
 	var recorded []string
-	for _, c := range virtual.List[*fleetv1.RolloutRecord](f.Env)[0].Spec.Clusters {
-		recorded = append(recorded, c.Repository, c.Commit)
+	for _, part := range virtual.List[*fleetv1.RolloutRecord](f.Env) {
+		for _, c := range part.Spec.Clusters {
+			recorded = append(recorded, c.Repository, c.Commit)
+		}
 	}
 	if diff := cmp.Diff([]string{"clusters", commits[0].Hash, "clusters", commits[1].Hash, "", ""}, recorded); diff != "" {
 		t.Errorf("record (-want +got):\n%s", diff)
@@ -140,7 +142,7 @@ var gitStops = map[string]func(gitFixture){
 		f.edit(func(s *fleetv1.RolloutPolicySpec) {
 			s.Checks = []fleetv1.PolicyCheck{at(fleetv1.BeforeCluster, "workloads")}
 		})
-		f.wantAfter(5*time.Minute, "^Pending Check")
+		f.wantAfter(5*time.Minute, "CheckBlocked")
 		f.wantCommits(0)
 		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
 		f.wantDone(1)

@@ -39,8 +39,8 @@ var gitForgeries = map[string]struct {
 	want string
 }{
 	"in order":                  {forge: func(f forger) { f.pushPatch(); f.Run(time.Hour); f.release() }},
-	"no hold":                   {forge: func(f forger) { f.release(); f.pushPatch() }, want: "10"},
-	"released before the sync":  {forge: func(f forger) { f.pushPatch(); f.release() }, want: "10"},
+	"no hold":                   {forge: func(f forger) { f.release(); f.pushPatch() }, want: "26"},
+	"released before the sync":  {forge: func(f forger) { f.pushPatch(); f.release() }, want: "26"},
 	"released after a revert":   {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.release() }},
 	"beside the control plane":  {forge: func(f forger) { f.pushPatch(); f.Settle(); f.release() }, want: "10"},
 	"closed":                    {forge: func(f forger) { f.closeWindow(); f.pushPatch() }, want: "10"},
@@ -49,12 +49,12 @@ var gitForgeries = map[string]struct {
 	"older than Git":            {forge: func(f forger) { f.Owner(mgmt, "eu").Commit("version", "v1.33.10"); f.push(".10", ".9") }, want: "19"},
 	"older than a kubelet":      {forge: func(f forger) { f.SetKubelet("eu-md-1", "v1.33.10"); f.pushPatch() }, want: "19"},
 	"two minor versions":        {forge: func(f forger) { f.push(": 1.33", ": 1.35") }, want: "19"},
-	"an unmarked value":         {forge: func(f forger) { f.push(virtual.InitialImage, "new") }, want: "21"},
-	"an empty commit":           {forge: func(f forger) { f.push("", "") }, want: "21"},
-	"a direct write":            {forge: func(f forger) { f.controlPlane(newVersion) }, want: "16"},
-	"a second commit":           {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.pushPatch() }, want: "16"},
+	"an unmarked value":         {forge: func(f forger) { f.push(virtual.InitialImage, "new") }, want: "26"},
+	"an empty commit":           {forge: func(f forger) { f.push("", "") }, want: "26"},
+	"a direct write":            {forge: func(f forger) { f.controlPlane(newVersion) }, want: "26"},
+	"a second commit":           {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.pushPatch() }, want: "26"},
 	"a commit for each attempt": {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.retry(); f.pushPatch() }},
-	"released before a late push": {want: "10", forge: func(f forger) {
+	"released before a late push": {want: "26", forge: func(f forger) {
 		f.Git.Timeouts = []virtual.WriteTimeout{{Delay: time.Second}}
 		f.pushPatch()
 		f.release()

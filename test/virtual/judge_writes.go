@@ -116,12 +116,12 @@ func (j *Judge) report(effect string, all ...finding) {
 func (j *Judge) write(w judgedWrite, late bool) {
 	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
 	j.report(effect, finding{19, w.lowersSpec()}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
-	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{16, w.bypassesGit()})
+	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{26, w.bypassesGit()})
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
 	}
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
-		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{10, w.releasesBeforeSync()})
+		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}
