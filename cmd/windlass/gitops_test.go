@@ -148,6 +148,17 @@ func TestPlanWarnsAboutAnImageForWhichMarkersHaveNoValue(t *testing.T) {
 	s.expect(planSample, warning)
 }
 
+func TestAnImageThatIsEditedByHandIsUnknown(t *testing.T) {
+	s := newGitSession(t)
+	s.applyPolicy()
+	s.env.Run(2 * time.Hour)
+	s.expect("versions", "v1.33.7 3 ami-0b7")
+	s.env.Owner(mgmt, "eu-3").Commit("image", "ami-own")
+	s.env.Run(time.Hour)
+	s.expect("versions", "v1.33.7 2 ami-0b7", "v1.33.7 1 unknown")
+	s.expect("explain eu-3", "It is behind")
+}
+
 func TestRepositoryContentCannotForgeOutput(t *testing.T) {
 	s := newGitSession(t)
 	s.write("clusters/shop/eu-3/a\nExpected end\x1b[2J.yaml", "image: \"\x1b[2J\u202e\" # windlass: ${values.image}\n")

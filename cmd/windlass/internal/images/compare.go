@@ -127,6 +127,9 @@ func withCommitted(s Status, wc *fleetv1.WorkloadCluster, t fleetv1.Target) Stat
 		current, newest = append(current, has), append(newest, want)
 		s.Unknown, s.Old = s.Unknown || !known, s.Old || known && (has != want || hasOldMachines(wc))
 	}
+	if len(t.ClusterAPI.MarkedValues()) > 0 && !s.Old && !observe.HasImages(t, wc, true) { // A machine template may have changed since.
+		s.Unknown, current = true, []string{s.Image}
+	}
 	s.Image, s.Newest = join(current), join(newest)
 	return s
 }
