@@ -187,6 +187,8 @@ func (s *clusterSnapshot) readingRepository() Step {
 func (s *clusterSnapshot) repositoryBlocker() policy.Waiting {
 	switch c := s.Replacement.Commit; {
 	case c == nil, c.Phase == CommitApplied && s.Claim.State == ClaimOurs:
+	case s.retryBackoff().Reason == policy.ReasonPushRejected: // Only a restarted hub reads the repository meanwhile.
+		return s.retryBackoff()
 	case c.Rejected:
 		return waiting(policy.ReasonPushRejected, "%s", c.PushError)
 	case !s.repositoryUnread():

@@ -62,8 +62,11 @@ var pushScenarios = map[string]func(gitFixture){
 	},
 	"a protected branch and a retry": func(f gitFixture) {
 		f.Git.Protected = "protected branch"
-		f.wantAfter(15*time.Minute, "^Deferred PushRejected")
-		f.Git.Protected = ""
+		f.Run(15 * time.Minute)
+		f.Git.Unreachable = "i/o timeout"
+		f.StartHub()
+		f.wantAfter(time.Second, "^Deferred PushRejected")
+		f.Git.Unreachable, f.Git.Protected = "", ""
 		f.request("again", fleetv1.VerbRetry, "eu")
 		f.await(time.Minute, "eu", "WaitingForSync")
 		f.wantDone(1)

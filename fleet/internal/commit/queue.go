@@ -90,7 +90,7 @@ func (q *Queue) Forget(upgrade types.NamespacedName) {
 	delete(q.attempts, upgrade)
 }
 
-// Add queues a job, unless the upgrade already has one.
+// Add queues a job, unless the upgrade already has one. Only a push can follow a read.
 func (q *Queue) Add(ctx context.Context, job Job) {
 	switch r := q.enqueue(job); {
 	case r == nil:
@@ -106,7 +106,7 @@ func (q *Queue) enqueue(job Job) *repository {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	a, key := q.attemptOf(job.Upgrade), types.NamespacedName{Namespace: job.Upgrade.Namespace, Name: job.Upgrade.Spec.Repository.Name}
-	if a.Busy {
+	if a.Pushing || a.Busy && job.Confirm == nil {
 		return nil
 	}
 	a.Busy, a.Pushing = true, job.Confirm != nil
@@ -137,7 +137,8 @@ func (q *Queue) drain(ctx context.Context, r *repository) {
 func (q *Queue) finish(r *repository, state State) (more bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	state.Busy, state.Pushing = false, false
+	state.Pushing = r.jobs[0].Confirm == nil && r.jobs[0].attempt.Pushing
+	state.Busy = state.Pushing
 	r.jobs[0].attempt.State = state
 	r.jobs[0], r.jobs = queuedJob{}, r.jobs[1:]
 	if r.expiry != nil {

@@ -20,6 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/git"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -58,8 +59,8 @@ func repository(name string) *fleetv1.ClusterRepository {
 	}}
 }
 
-func TestAHangingRepositoryDelaysOnlyItsOwnClustersWhichShareTheNextFetch(t *testing.T) {
-	upgrades := []*fleetv1.ClusterUpgrade{upgrade("hanging", "a"), upgrade("hanging", "b"), upgrade("hanging", "c"), upgrade("working", "d")}
+func hubOf(t *testing.T, upgrades ...*fleetv1.ClusterUpgrade) client.Reader {
+	t.Helper()
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "git", Labels: map[string]string{fleetv1.CredentialLabel: "true"}}}
 	objects := []client.Object{repository("hanging"), repository("working"), secret}
 	for _, cu := range upgrades {
@@ -68,7 +69,12 @@ func TestAHangingRepositoryDelaysOnlyItsOwnClustersWhichShareTheNextFetch(t *tes
 			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: "mgmt", Cluster: cu.Spec.Cluster},
 		})
 	}
-	hub := fakeapi.Hub(t, objects...).Build()
+	return fakeapi.Hub(t, objects...).Build()
+}
+
+func TestAHangingRepositoryDelaysOnlyItsOwnClustersWhichShareTheNextFetch(t *testing.T) {
+	upgrades := []*fleetv1.ClusterUpgrade{upgrade("hanging", "a"), upgrade("hanging", "b"), upgrade("hanging", "c"), upgrade("working", "d")}
+	hub := hubOf(t, upgrades...)
 	synctest.Test(t, func(t *testing.T) {
 		start, done := time.Now(), make(chan string, len(upgrades))
 		q := &commit.Queue{
@@ -91,4 +97,29 @@ func TestAHangingRepositoryDelaysOnlyItsOwnClustersWhichShareTheNextFetch(t *tes
 			t.Error(diff)
 		}
 	})
+}
+
+func TestOnePushFollowsAQueuedRead(t *testing.T) {
+	var got []string
+	var drain func(context.Context)
+	cu := upgrade("working", "a")
+	hub := hubOf(t, cu)
+	q := &commit.Queue{
+		Hub: hub, Secrets: hub, Clock: clock.RealClock{}, Go: func(run func(context.Context)) { drain = run },
+		Open: func(_, _ string) git.Branch { return server{} },
+	}
+	q.Done = func(cu *fleetv1.ClusterUpgrade) {
+		got = append(got, fmt.Sprintf("busy %t, pushing %t", q.State(cu).Busy, q.State(cu).Pushing))
+	}
+	push := commit.Job{Upgrade: cu, Confirm: func(context.Context, commit.Reading) ([]marker.Edit, string) {
+		got = append(got, "confirm")
+		return nil, ""
+	}}
+	for _, job := range []commit.Job{{Upgrade: cu}, push, push, {Upgrade: cu}} {
+		q.Add(t.Context(), job)
+	}
+	drain(t.Context())
+	if diff := cmp.Diff([]string{"busy true, pushing true", "confirm", "busy false, pushing false"}, got); diff != "" {
+		t.Error(diff)
+	}
 }

@@ -27,7 +27,7 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 		return o, err
 	}
 	switch {
-	case cluster.Final(o.Phase), u.Object.Status.Commit != nil && o.Replacement.Obstruction == "":
+	case cluster.Final(o.Phase), needsNoDryRun(&o) && o.Replacement.Obstruction == "":
 	case o.Replacement.Reverted != "":
 		o.ChangedBy, err = describeRevert(ctx, u, o.Replacement.Reverted)
 	case o.Replacement.Obstruction != "" && o.Access:
@@ -36,6 +36,15 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 		o.Refused, err = refusal(ctx, u) // This runs for a new plan, when the cluster may start, and while it is refused.
 	}
 	return o, err
+}
+
+// needsNoDryRun reports whether a commit was started, or is being prepared between the dry runs before the claim and before the push.
+func needsNoDryRun(o *cluster.Observation) bool {
+	c := o.Replacement.Commit
+	if c == nil || c.Phase != cluster.CommitDue {
+		return c != nil && c.Phase != cluster.CommitNone
+	}
+	return !c.Announced && o.Claim.State == cluster.ClaimOurs && o.Phase == policy.Progressing
 }
 
 // refusal returns why the next node group cannot be upgraded; empty if it can, or if an earlier one is in progress.
