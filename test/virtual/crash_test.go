@@ -118,6 +118,7 @@ func TestARolloutFinishesAfterAHubCrashAtAnyWrite(t *testing.T) {
 
 func TestACrashNeverCausesASecondCommit(t *testing.T) {
 	runGitScenarios(t, map[string]func(gitFixture){"each write until the sync": func(f gitFixture) {
+		f.planFrozen(func() {})
 		for _, point := range f.crashPoints(func() { f.awaitStart("-cp") }) {
 			f := point.fork(f.t)
 			f.CommitFile("README.md", "Clusters")

@@ -42,17 +42,28 @@ func newGitFixture(t *testing.T, version string, clusters ...virtual.Cluster) gi
 }
 
 // runGitScenarios runs each scenario with a chart and a ClusterClass, and with and without a new version.
-func runGitScenarios(t *testing.T, scenarios map[string]func(gitFixture), others ...virtual.Cluster) {
+func runGitScenarios(t *testing.T, scenarios map[string]func(gitFixture)) {
 	t.Helper()
 	t.Parallel()
 	for name, run := range scenarios {
 		for shape, class := range map[string]bool{"chart": false, "class": true} {
 			for change, version := range map[string]string{"version": newVersion, "image": virtual.InitialVersion} {
 				t.Run(name+"/"+shape+" "+change, func(t *testing.T) {
-					run(newGitFixture(t, version, append([]virtual.Cluster{inGit("eu", class)}, others...)...))
+					run(newGitFixture(t, version, inGit("eu", class)))
 				})
 			}
 		}
+	}
+}
+
+// runChartScenarios runs scenarios whose result does not depend on the shape of the cluster.
+func runChartScenarios(t *testing.T, scenarios map[string]func(gitFixture), others ...virtual.Cluster) {
+	t.Helper()
+	t.Parallel()
+	for name, run := range scenarios {
+		t.Run(name, func(t *testing.T) {
+			run(newGitFixture(t, newVersion, append([]virtual.Cluster{inGit("eu", false)}, others...)...))
+		})
 	}
 }
 

@@ -73,7 +73,7 @@ var gitRefusals = map[string]func(gitFixture){
 	}, func(f gitFixture) { f.Delete(virtual.List[*fleetv1.ClusterRepository](f.Env)[1]) }),
 }
 
-func TestAClusterIsRefusedBeforeTheFirstWrite(t *testing.T) { runGitScenarios(t, gitRefusals) }
+func TestAClusterIsRefusedBeforeTheFirstWrite(t *testing.T) { runChartScenarios(t, gitRefusals) }
 
 func TestASharedPathIsRefused(t *testing.T) {
 	t.Parallel()
@@ -130,5 +130,5 @@ var slotScenarios = map[string]func(gitFixture){
 }
 
 func TestOnlyAClusterWithACommitKeepsItsSlot(t *testing.T) {
-	runGitScenarios(t, slotScenarios, regional("us"))
+	runChartScenarios(t, slotScenarios, regional("us"))
 }
