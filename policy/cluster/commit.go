@@ -223,8 +223,9 @@ func (s *clusterSnapshot) revertedCommit() (Step, bool) {
 			"To commit the target again, retry the cluster", c.name(), c.Reverted)
 		return step, true
 	}
-	step.Message = fmt.Sprintf("%s lacks the target although %s was applied. Check its markers and the GitOps tool, then retry the cluster", id, c.name())
-	return step, id != "" && !s.repositoryUnread()
+	step.Message = fmt.Sprintf("%s although %s was applied. Check its markers and the GitOps tool, then retry the cluster",
+		cmp.Or(c.Missing, id+" lacks the target"), c.name())
+	return step, (id != "" || c.Phase == CommitApplied && c.Missing != "") && !s.repositoryUnread()
 }
 
 // awaitRepository keeps a verified cluster from succeeding until a later read shows that Git still has the target.
@@ -232,7 +233,7 @@ func awaitRepository(s *clusterSnapshot) (step Step, waits bool) {
 	switch c := s.Replacement.Commit; {
 	case c == nil:
 		return step, false
-	case c.ReadAt.Before(s.ProvenSince), c.Reverted != "":
+	case c.ReadAt.Before(s.ProvenSince), c.Reverted != "", c.Missing != "":
 		step = s.readingRepository()
 		step.Phase = policy.Verifying
 	case c.Problem.Reason != "":

@@ -217,3 +217,21 @@ var afterSync = map[string]func(gitFixture){
 }
 
 func TestGitIsWatchedUntilTheSuccess(t *testing.T) { runGitScenarios(t, afterSync) }
+
+func TestARollbackByHelmIsNoSuccessAndKeepsThePoolsHeld(t *testing.T) {
+	withAndWithoutNewVersion(t, func(t *testing.T, version string) {
+		for _, group := range []string{"-cp", "-md-", "-md2"} {
+			f := newGitFixture(t, version, inGit("eu", false))
+			f.awaitStart(group)
+			f.Run(time.Minute)
+			f.eu().RollBack()
+			f.wantWorkersStopped()
+			f.wantAfter(0, "^Failed ChangedByOther .*was applied")
+			f.SuspendSync(false)
+			f.wantWorkersStopped()
+			f.request("again", fleetv1.VerbRetry, "eu")
+			f.wantSuccess()
+			f.wantCommits(1)
+		}
+	})
+}

@@ -124,6 +124,15 @@ func (o Owner) Revert() {
 	}
 }
 
+// RollBack applies the first values again without a commit, as Helm does after a failed upgrade, and suspends the GitOps tool.
+func (o Owner) RollBack() {
+	path := FileOf(o.cluster.name)
+	o.env.SuspendSync(true)
+	if first := o.env.Git.History(path)[0].files[path]; o.applyValues(valuesIn(first)) {
+		o.env.Git.applied[o.cluster] = first
+	}
+}
+
 // SuspendSync suspends or resumes the GitOps tool. When it resumes, it applies only the newest commit that is due.
 func (e *Env) SuspendSync(suspended bool) {
 	e.Git.suspended = suspended

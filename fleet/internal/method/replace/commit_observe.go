@@ -108,8 +108,11 @@ func awaitsCommit(u method.Upgrade) bool {
 // keepsAnnouncement reports whether an upgrade that ends leaves a commit behind that may still be applied.
 func keepsAnnouncement(u method.Upgrade) bool {
 	c := u.Observation.Replacement.Commit
-	if _, pending := u.State.PendingCommit(); !pending || c == nil || c.Phase == cluster.CommitApplied {
+	if _, pending := u.State.PendingCommit(); !pending || c == nil {
 		return false
+	}
+	if c.Phase == cluster.CommitApplied { // After a rollback, the tool may apply it again.
+		return c.Reverted == "" && (c.Missing != "" || u.Observation.Replacement.Reverted != "")
 	}
 	return announcedInGit(u) || c.Phase >= cluster.CommitUnconfirmed && c.Reverted == "" && u.Observation.Reason != policy.ReasonChangedByOther
 }

@@ -27,7 +27,7 @@ import (
 func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) (err error) {
 	switch {
 	case c == nil, len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
-	case c.Phase == cluster.CommitPushed && c.Missing == "":
+	case c.Phase == cluster.CommitPushed && c.Missing == "", c.Phase == cluster.CommitApplied && mayBeRolledBack(u):
 		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.Replaces)
 	case c.Restores:
 		c.Restores, err = templatesHaveCommit(ctx, u)
@@ -35,6 +35,13 @@ func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) 
 		return inspectUncommitted(ctx, u, c)
 	}
 	return err
+}
+
+// mayBeRolledBack reports whether the templates are read again after the sync: when they have their previous names, as after a Helm
+// rollback, and before the success.
+func mayBeRolledBack(u method.Upgrade) bool {
+	c := u.Object.Status.Commit
+	return c.OnlyTemplates && !u.State.TemplateChanged(c.Templates) || !method.Unfinished(u.Observation.Owners)
 }
 
 // templatesHaveCommit reports whether the machine templates have each marked value, and none that the commit replaces.
