@@ -46,34 +46,47 @@ type ClusterSpec struct {
 	PoolWorkers int32
 }
 
-// Cluster creates a workload cluster and waits until all its Machines are available and each node has a k8sd.
+// Objects returns the Cluster and the objects that it refers to, in the order in which they can be created.
+func (spec ClusterSpec) Objects() ([]*unstructured.Unstructured, error) {
+	var text bytes.Buffer
+	parsed := template.Must(template.New("cluster").Funcs(template.FuncMap{"join": strings.Join}).Parse(clusterTemplate))
+	if err := parsed.Execute(&text, spec); err != nil {
+		return nil, err
+	}
+	documents, err := split(text.Bytes())
+	if err != nil {
+		return nil, err
+	}
+	objects := make([]*unstructured.Unstructured, len(documents))
+	for i, document := range documents {
+		objects[i] = &unstructured.Unstructured{}
+		if err := yaml.Unmarshal(document, objects[i]); err != nil {
+			return nil, err
+		}
+	}
+	return objects, nil
+}
+
+// Cluster creates a workload cluster, and waits for it with Await.
 func (s *Stack) Cluster(ctx context.Context, spec ClusterSpec) error {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: spec.Namespace}}
 	if err := client.IgnoreAlreadyExists(s.Client.Create(ctx, namespace)); err != nil {
 		return err
 	}
-	var text bytes.Buffer
-	parsed := template.Must(template.New("cluster").Funcs(template.FuncMap{"join": strings.Join}).Parse(clusterTemplate))
-	if err := parsed.Execute(&text, spec); err != nil {
-		return err
-	}
-	objects, err := split(text.Bytes())
+	objects, err := spec.Objects()
 	if err != nil {
 		return err
 	}
 	for _, o := range objects {
-		u := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal(o, u); err != nil {
-			return err
-		}
-		if err := s.Client.Create(ctx, u); err != nil {
-			return fmt.Errorf("creating %s %s: %w", u.GetKind(), u.GetName(), err)
+		if err := s.Client.Create(ctx, o); err != nil {
+			return fmt.Errorf("creating %s %s: %w", o.GetKind(), o.GetName(), err)
 		}
 	}
-	return s.await(ctx, spec)
+	return s.Await(ctx, spec)
 }
 
-func (s *Stack) await(ctx context.Context, spec ClusterSpec) error {
+// Await waits until a cluster has the number of Machines in spec, all are available, and each node has a k8sd.
+func (s *Stack) Await(ctx context.Context, spec ClusterSpec) error {
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Minute)
 	defer cancel()
 	ticker := time.NewTicker(time.Second)
