@@ -41,7 +41,7 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 		expectNoHoldsOrAnnotations(ctx, imaged)
 	}
 
-	BeforeAll(func(ctx SpecContext) { hub = startImageHub(ctx) })
+	BeforeAll(func(ctx SpecContext) { hub = startImageHub(ctx, imaged) })
 	BeforeEach(func() { log = logMachines(imaged) })
 
 	It("is the only part of the variable that the hub may change", func(ctx SpecContext) {
@@ -61,7 +61,7 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 
 	It("changes together with the version, so that each machine is replaced once", func(ctx SpecContext) {
 		hub.publish(ctx, "feb")
-		hub.follow(ctx)
+		Expect(hub.Hub.Create(ctx, imagePolicy())).To(Succeed())
 		expectRollout(ctx, 1, "feb", inOrder)
 	})
 
@@ -71,10 +71,7 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 		Eventually(ctx, draining).WithTimeout(6 * time.Minute).Should(BeTrue())
 
 		By("freezing while the first pool drains its last machine")
-		freeze := &fleetv1.Freeze{ObjectMeta: inHub(), Spec: fleetv1.FreezeSpec{
-			Scope: fleetv1.FreezeScope{Policies: []string{imaged}}, By: "admin", Reason: "test", Reference: "CHG1",
-		}}
-		Expect(hub.Hub.Create(ctx, freeze)).To(Succeed())
+		freeze := hub.freeze(ctx)
 		Eventually(ctx, hub.upgrades).WithTimeout(3 * time.Minute).Should(ContainElement(HavePrefix("Holding " + policy.ReasonFrozen)))
 		unblock()
 		Eventually(log.events).Should(ContainElement("md deleted"))
@@ -95,19 +92,19 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 	})
 })
 
-// imageHub is a hub that manages only the cluster imaged. Its catalog and its policy have the same name.
+// imageHub is a hub that rolls out node images. Its catalog and its policy have the same name.
 type imageHub struct{ *fleet.Fleet }
 
-func inHub() metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: env.HubNamespace, Name: imaged} }
+func inHub() metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "images"} }
 
 // startImageHub returns when the admission policies of the registration are in force.
-func startImageHub(ctx context.Context) imageHub {
+func startImageHub(ctx context.Context, namespaces ...string) imageHub {
 	GinkgoHelper()
 	hub, err := fleet.Start(ctx, GinkgoWriter)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(hub.Close)
 	Expect(hub.Register(ctx, stack.Server, fleetv1.ManagementClusterSpec{
-		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Namespaces: []string{imaged}, Variables: []string{"node.image"},
+		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Namespaces: namespaces, Variables: []string{"node.image"},
 		Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd, // The suite hosts the engine.
 	}, nil)).To(Succeed())
 	Expect(hub.StartHub()).To(Succeed())
@@ -120,28 +117,37 @@ func startImageHub(ctx context.Context) imageHub {
 }
 
 // publish sets the images of the catalog's only version.
-func (h imageHub) publish(ctx context.Context, build string) {
+func (h imageHub) publish(ctx context.Context, build string, overrides ...fleetv1.ReleaseValue) {
 	GinkgoHelper()
 	catalog := &fleetv1.VersionCatalog{ObjectMeta: inHub()}
 	Expect(controllerutil.CreateOrPatch(ctx, h.Hub, catalog, func() error {
 		values := []fleetv1.ReleaseValue{{Name: "image", Value: "base-" + build}, {Name: "gpuImage", Value: "gpu-" + build}}
-		catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: &values}}
+		catalog.Spec.Versions = []fleetv1.ListedVersion{{Version: version, Values: new(append(overrides, values...))}}
 		return nil
 	})).Error().NotTo(HaveOccurred())
 }
 
-// follow creates the policy.
-func (h imageHub) follow(ctx context.Context) {
-	GinkgoHelper()
+// imagePolicy follows the catalog with all clusters, in one wave.
+func imagePolicy() *fleetv1.RolloutPolicy {
 	variables := []fleetv1.ClusterVariable{
 		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "${values.image}"},
 		{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image", Pool: "more"}, Value: "${values.gpuImage}"},
 	}
-	Expect(h.Hub.Create(ctx, &fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
-		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: imaged}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
+	return &fleetv1.RolloutPolicy{ObjectMeta: inHub(), Spec: fleetv1.RolloutPolicySpec{
+		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: inHub().Name}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: &variables}},
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true),
-	}})).To(Succeed())
+	}}
+}
+
+// freeze creates a Freeze of the policy.
+func (h imageHub) freeze(ctx context.Context) *fleetv1.Freeze {
+	GinkgoHelper()
+	freeze := &fleetv1.Freeze{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, GenerateName: "stop-"}, Spec: fleetv1.FreezeSpec{
+		Scope: fleetv1.FreezeScope{Policies: []string{inHub().Name}}, By: "admin", Reason: "test", Reference: "CHG1",
+	}}
+	Expect(h.Hub.Create(ctx, freeze)).To(Succeed())
+	return freeze
 }
 
 // cancel cancels the only Rollout that has not ended.

@@ -25,7 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// machineLog records in which order the node groups of a cluster with a ClusterClass create and delete Machines.
+// machineLog records in which order the node groups of a cluster create and delete Machines.
 type machineLog struct {
 	mu  sync.Mutex
 	all []string
@@ -47,7 +47,7 @@ func logMachines(cluster string) *machineLog {
 		verbs := map[apiwatch.EventType]string{apiwatch.Added: "created", apiwatch.Deleted: "deleted"}
 		for e := range events.ResultChan() {
 			if m, ok := e.Object.(*clusterv1.Machine); ok && verbs[e.Type] != "" {
-				log.add(topologyName(m) + " " + verbs[e.Type])
+				log.add(groupName(m) + " " + verbs[e.Type])
 			}
 		}
 		log.add("the watch has ended")
@@ -67,9 +67,10 @@ func (l *machineLog) events() []string {
 	return slices.Clone(l.all)
 }
 
-// topologyName returns the name of a Machine's node group in spec.topology.
-func topologyName(m *clusterv1.Machine) string {
-	return cmp.Or(m.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel], "control-plane")
+// groupName returns the name of a Machine's node group in spec.topology, or else without the name of the cluster.
+func groupName(m *clusterv1.Machine) string {
+	pool := strings.TrimPrefix(m.Labels[clusterv1.MachineDeploymentNameLabel], m.Spec.ClusterName+"-")
+	return cmp.Or(m.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel], pool, "control-plane")
 }
 
 // describeMachines returns each Machine as "<node group> <kubelet> <size> <image>". The last two come from its DevMachine.
@@ -81,7 +82,7 @@ func describeMachines(ctx context.Context, cluster string) (all []string) {
 		Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: cluster, Name: ref.Name}, infrastructure)).To(Succeed())
 		Expect(m.Status.NodeInfo).NotTo(BeNil(), "machine %s has no Node", m.Name)
 		node := infrastructure.GetAnnotations()
-		all = append(all, strings.Join([]string{topologyName(&m), m.Status.NodeInfo.KubeletVersion, node["size"], node["image"]}, " "))
+		all = append(all, strings.Join([]string{groupName(&m), m.Status.NodeInfo.KubeletVersion, node["size"], node["image"]}, " "))
 	}
 	return all
 }
@@ -89,7 +90,7 @@ func describeMachines(ctx context.Context, cluster string) (all []string) {
 // blockDrain keeps the only Machine of a pool from being deleted. A hook stands in for a PodDisruptionBudget.
 func blockDrain(ctx context.Context, cluster, pool string) (draining func() (bool, error), unblock func()) {
 	GinkgoHelper()
-	all := slices.DeleteFunc(machines(ctx, group{cluster, false}), func(m clusterv1.Machine) bool { return topologyName(&m) != pool })
+	all := slices.DeleteFunc(machines(ctx, group{cluster, false}), func(m clusterv1.Machine) bool { return groupName(&m) != pool })
 	Expect(all).To(HaveLen(1))
 	m := &all[0]
 	setHook := func(value string) {

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package capi_test tests in-place upgrades alongside the real Cluster API controllers, whose concurrent changes
-// to node groups and machines must break neither an upgrade nor a cluster. It also tests how they roll out node images for a hub.
+// to node groups and machines must break neither an upgrade nor a cluster. It also tests how they roll out node images for a hub,
+// directly and through Git.
 package capi_test
 
 import (
