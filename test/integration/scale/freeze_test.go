@@ -18,11 +18,14 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
+// holdLimit is how long a Freeze may take to reach 100 ClusterUpgrades.
+const holdLimit = 2 * time.Second
+
 // BenchmarkFreeze measures three times after a Freeze of 100 clusters in progress, in 10 management clusters: until the last has the
 // intent Hold, under which the hub's engine starts no machine; until the last has lost its permission annotation, which an agent
 // reads; and until the Freeze reports that.
 func BenchmarkFreeze(b *testing.B) {
-	const members, inProgress, limit = 11, 100, 2 * time.Second
+	const members, inProgress = 11, 100
 	h, ctx := start(b, 1, clustersOfMember), b.Context()
 	h.fill(name, 1, members) // nothing refreshes the machines of copies, so their upgrades stay in progress
 	for i := range members {
@@ -58,11 +61,7 @@ func BenchmarkFreeze(b *testing.B) {
 	})
 	h.usageAfter(5 * time.Second) // the status writes of the starts finish
 
-	freeze := &fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "stop"},
-		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: env.FieldOwner, Reason: "benchmark"},
-	}
-	must(b, h.Hub.Create(ctx, freeze))
+	freeze := h.freezeAll()
 	holding := until(b, 25*time.Millisecond, func() bool { return held() == inProgress })
 	withdrawn := until(b, 25*time.Millisecond, func() bool { return permitted() == 0 })
 	reported := until(b, 100*time.Millisecond, func() bool {
@@ -72,9 +71,18 @@ func BenchmarkFreeze(b *testing.B) {
 	b.ReportMetric(holding.Seconds(), "s-until-held")
 	b.ReportMetric((holding + withdrawn).Seconds(), "s-until-withdrawn")
 	b.ReportMetric((holding + withdrawn + reported).Seconds(), "s-until-reported")
-	if holding > limit {
-		b.Errorf("the last of %d clusters had the intent Hold after %s, want at most %s", inProgress, holding, limit)
+	if holding > holdLimit {
+		b.Errorf("the last of %d clusters had the intent Hold after %s, want at most %s", inProgress, holding, holdLimit)
 	}
+}
+
+func (h *hub) freezeAll() *fleetv1.Freeze {
+	freeze := &fleetv1.Freeze{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "stop"},
+		Spec:       fleetv1.FreezeSpec{Scope: fleetv1.FreezeScope{All: new(true)}, By: env.FieldOwner, Reason: "benchmark"},
+	}
+	must(h.tb, h.Hub.Create(h.tb.Context(), freeze))
+	return freeze
 }
 
 // watch returns a cache of a server's objects. Polling the server would take the processor from the hub.

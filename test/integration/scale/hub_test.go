@@ -56,6 +56,8 @@ type hub struct {
 	members []*env.Proxy
 	metrics string // address
 	flags   []string
+	// clusterAPI registers management clusters for replacement.
+	clusterAPI bool
 	// peak is the most memory that it was seen to use.
 	peak float64
 }
@@ -134,7 +136,8 @@ func (h *hub) createClusters(namespaces, clusters int) {
 		})
 	}
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config}
-	must(tb, admin.Allow(ctx, register.Registration{Name: "members", Spec: fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade}}))
+	access := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI}
+	must(tb, admin.Allow(ctx, register.Registration{Name: "members", Spec: access}))
 }
 
 // run starts a hub of this build, which is measured from then on.
@@ -187,7 +190,7 @@ func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config, Server: proxy.Config.Host}
 	credential, _, err := admin.Credential(ctx, proxy.Name, 30*24*time.Hour)
 	must(h.tb, err)
-	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Namespaces: []string{namespace}}
+	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI, Namespaces: []string{namespace}}
 	secret, mc := register.Registration{Name: proxy.Name, Spec: spec}.HubObjects(env.HubNamespace, "test", credential)
 	must(h.tb, h.Hub.Create(ctx, secret))
 	must(h.tb, h.Hub.Create(ctx, mc))
