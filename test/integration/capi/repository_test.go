@@ -7,8 +7,10 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -18,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -118,6 +121,8 @@ var _ = Describe("a fleet that Git partly declares", Ordered, func() {
 		p := imagePolicy()
 		p.Spec.Canaries = fleetv1.Canaries{Names: []string{path.Join(stack.Name, charted, charted)}}
 		p.Spec.Waves[0].MaxConcurrency = new(intstr.FromInt32(2))
+		Expect(hub.plan(ctx, p)).To(SatisfyAll(
+			MatchRegexp(`\+ *kubernetesVersion: "%s"`, version[1:]), MatchRegexp(`\+ +version: %s`, version), MatchRegexp(`\+ +image: 'gpu-feb'`)))
 		Expect(hub.Hub.Create(ctx, p)).To(Succeed())
 
 		By("upgrading the canary with Helm")
@@ -247,12 +252,24 @@ func (h repositoryHub) expectRecordedCommits(ctx context.Context, clusters ...st
 	}
 }
 
+// plan returns the output of `windlass plan` for a policy that is not applied yet.
+func (h repositoryHub) plan(ctx context.Context, p *fleetv1.RolloutPolicy) string {
+	GinkgoHelper()
+	p.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("RolloutPolicy"))
+	text, err := yaml.Marshal(p)
+	Expect(err).NotTo(HaveOccurred())
+	file := filepath.Join(GinkgoT().TempDir(), "policy.yaml")
+	Expect(os.WriteFile(file, text, 0o600)).To(Succeed())
+	return h.windlass(ctx, "plan", "-f", file)
+}
+
 // windlass runs a command that must succeed, as the hub's administrator.
 func (h repositoryHub) windlass(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	cmd := exec.CommandContext(ctx, h.cli, append(args, "--namespace", env.HubNamespace)...)
 	cmd.Env = []string{"KUBECONFIG=" + kubeconfigFile(h.Server), "HOME=" + GinkgoT().TempDir()}
 	out, err := cmd.CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), "%s", out)
+	GinkgoWriter.Printf("$ windlass %s\n%s", strings.Join(args, " "), out)
+	Expect(err).NotTo(HaveOccurred())
 	return string(out)
 }
