@@ -17,6 +17,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -122,7 +123,7 @@ var _ = Describe("a fleet that Git partly declares", Ordered, func() {
 		p.Spec.Canaries = fleetv1.Canaries{Names: []string{path.Join(stack.Name, charted, charted)}}
 		p.Spec.Waves[0].MaxConcurrency = new(intstr.FromInt32(2))
 		Expect(hub.plan(ctx, p)).To(SatisfyAll(
-			MatchRegexp(`\+ *kubernetesVersion: "%s"`, version[1:]), MatchRegexp(`\+ +version: %s`, version), MatchRegexp(`\+ +image: 'gpu-feb'`)))
+			ContainSubstring(fileOf(charted)+":3: 1.35.0 -> 1.35.1"), ContainSubstring(fileOf(classed)+":27: gpu-jan -> gpu-feb")))
 		Expect(hub.Hub.Create(ctx, p)).To(Succeed())
 
 		By("upgrading the canary with Helm")
@@ -167,12 +168,15 @@ type repositoryHub struct {
 func startRepositoryHub(ctx context.Context) repositoryHub {
 	GinkgoHelper()
 	git := gitserver.Start(GinkgoTB(), map[string]string{fileOf(charted): chartedValues, fileOf(classed): classedManifest})
+	specs := createMixedFleet(ctx)
 	hub := startImageHub(ctx, charted, classed, direct)
 	Expect(hub.AddRepository(ctx, "values", git.SSH, fileOf("${cluster.name}"), map[string]string{"gitops": "helm"})).To(Succeed())
 	Expect(hub.AddRepository(ctx, "manifests", git.HTTPS, "clusters/${cluster.name}", map[string]string{"gitops": "flux"})).To(Succeed())
-	createMixedFleet(ctx)
 	cli, err := hub.World.Build(ctx, "windlass")
 	Expect(err).NotTo(HaveOccurred())
+	for _, spec := range specs {
+		Expect(stack.Await(ctx, spec)).To(Succeed())
+	}
 	Eventually(func(g Gomega) {
 		var list fleetv1.WorkloadClusterList
 		g.Expect(hub.Hub.List(ctx, &list)).To(Succeed())
@@ -184,26 +188,26 @@ func startRepositoryHub(ctx context.Context) repositoryHub {
 	return repositoryHub{hub, git, cli}
 }
 
-// createMixedFleet creates each cluster with its own tool.
-func createMixedFleet(ctx context.Context) {
+// createMixedFleet creates each cluster with its own tool, and does not wait for their machines.
+func createMixedFleet(ctx context.Context) (specs []capistack.ClusterSpec) {
 	GinkgoHelper()
-	spec := func(name string, moreWorkers int32) capistack.ClusterSpec {
-		return capistack.ClusterSpec{
+	for name, moreWorkers := range map[string]int32{charted: 1, classed: 1, direct: 0} {
+		spec := capistack.ClusterSpec{
 			Namespace: name, Name: name, Version: oldVersion, ControlPlane: 1, Workers: 1, MoreWorkers: moreWorkers, ClusterClass: true, Image: "base-jan",
 		}
-	}
-	objects, err := spec(classed, 1).Objects()
-	Expect(err).NotTo(HaveOccurred())
-	for _, o := range objects {
-		if o.GetKind() != "Cluster" {
-			Expect(stack.Client.Create(ctx, o)).To(Succeed())
+		objects, err := spec.Objects()
+		Expect(err).NotTo(HaveOccurred())
+		Expect(stack.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})).To(Succeed())
+		for _, o := range objects {
+			if inGit := name == charted || name == classed && o.GetKind() == "Cluster"; !inGit {
+				Expect(stack.Client.Create(ctx, o)).To(Succeed())
+			}
 		}
+		specs = append(specs, spec)
 	}
 	helmUpgrade(ctx, chartedValues)
 	fluxApply(ctx, classedManifest)
-	Expect(stack.Cluster(ctx, spec(direct, 0))).To(Succeed())
-	Expect(stack.Await(ctx, spec(charted, 1))).To(Succeed())
-	Expect(stack.Await(ctx, spec(classed, 1))).To(Succeed())
+	return specs
 }
 
 // await waits until the latest ClusterUpgrade of a cluster matches, as "<phase> <reason>: <message>".

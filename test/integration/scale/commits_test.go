@@ -6,13 +6,16 @@ package scale_test
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -41,12 +44,11 @@ func benchmarkCommits(b *testing.B, f declaredFleet) {
 	f.createPolicy()
 	took := f.awaitAll(committed)
 	peak := f.megabytes("VmHWM")
-	b.ReportMetric(took.Seconds(), "s-until-committed")
-	b.ReportMetric(f.usageAfter(0).cpu-before.cpu, "CPU-s")
-	b.ReportMetric(peak, "MB-peak")
-	b.ReportMetric(peak-idle, "MB-growth")
-	b.ReportMetric(float64(f.git.SentBytes())/1e6, "MB-fetched")
-	b.ReportMetric(float64(f.git.Requests()), "Git-requests")
+	report(b, figures{
+		"s-until-committed": took.Seconds(), "CPU-s": f.usageAfter(0).cpu - before.cpu, "MB-peak": peak, "MB-growth": peak - idle,
+		"MB-fetched": float64(f.git.SentBytes()) / 1e6, "Git-requests": float64(f.git.Requests()),
+		"status-writes/cluster": float64(f.writes()["patch/clusterupgrades/status"]) / declaredClusters,
+	})
 	f.expectOneCommitEach()
 	if took > timeLimit || peak > memoryLimit {
 		b.Errorf("the commits took %s and %.0f MB, want at most %s and %d MB", took, peak, timeLimit, memoryLimit)
@@ -64,8 +66,6 @@ func benchmarkFrozenCommits(b *testing.B, f declaredFleet) {
 	atHold := f.git.Pushes()
 	f.usageAfter(15 * time.Second)
 	pushes := f.git.Pushes()
-	b.ReportMetric(holding.Seconds(), "s-until-held")
-	b.ReportMetric(float64(pushes-atFreeze), "pushes-after-freeze")
 	if holding > holdLimit {
 		b.Errorf("the last cluster had the intent Hold after %s, want at most %s", holding, holdLimit)
 	}
@@ -73,8 +73,16 @@ func benchmarkFrozenCommits(b *testing.B, f declaredFleet) {
 		b.Errorf("the Freeze did not stop the pushes: %d at its creation, %d at the last hold, and %d later", atFreeze, atHold, pushes)
 	}
 	must(b, f.Hub.Delete(b.Context(), freeze))
-	b.ReportMetric(f.awaitAll(committed).Seconds(), "s-for-the-rest")
+	report(b, figures{"s-until-held": holding.Seconds(), "pushes-after-freeze": float64(pushes - atFreeze), "s-for-the-rest": f.awaitAll(committed).Seconds()})
 	f.expectOneCommitEach()
+}
+
+// report also logs the figures, because a benchmark that misses a limit prints no metrics.
+func report(b *testing.B, all figures) {
+	for _, unit := range slices.Sorted(maps.Keys(all)) {
+		b.ReportMetric(all[unit], unit)
+		b.Logf("%6.1f %s", all[unit], unit)
+	}
 }
 
 // declaredFleet is a hub whose clusters are all in one ClusterRepository.
@@ -90,6 +98,8 @@ func startDeclared(tb testing.TB, endpoint func(*gitserver.Server) gitserver.End
 	git.Git("repack", "-a", "-d", "-q") // as a hosted repository is
 	h.clusterAPI = true
 	h.createClusters(1, clustersOfMember)
+	// Without this CRD, the hub would repeat API discovery each time it checks the bootstrap template of a pool.
+	must(tb, h.api.InstallSchemaless(tb.Context(), schema.FromAPIVersionAndKind("bootstrap.cluster.x-k8s.io/v1beta2", "CK8sConfigTemplate")))
 	h.run(h.StartHub)
 	h.fill(name, 1, members)
 	for i := range members {
