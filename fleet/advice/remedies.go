@@ -21,7 +21,6 @@ import (
 type remedy func(subject) []Step
 
 var (
-	retryPush      = onClusters(math.MaxInt, "allow the push on the Git server, then retry", "retry")
 	skipCommit     = onClusters(1, "stop waiting. Unless you revert it, the commit upgrades the control plane whenever it is applied", "skip")
 	skip           = onClusters(1, "skip the cluster", "skip")
 	promote        = act("end the soak without the check", "promote")

@@ -4,6 +4,7 @@
 package advice
 
 import (
+	"math"
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -28,6 +29,15 @@ func editRepository(s subject) []Step {
 		return kubectl("apply the manifest of ClusterRepository "+name, "apply", nil, "-f", "…")
 	}
 	return stepsIf(name != "", kubectl("correct the ClusterRepository", "edit", []string{"clusterrepository", name})...)
+}
+
+// allowPush offers a retry only where the hub accepts one. Until a cluster is deferred, the hub repeats the push every minute.
+func allowPush(s subject) []Step {
+	const fix = "allow the hub to push to the branch on the Git server"
+	if again := onClusters(math.MaxInt, fix+", then retry", "retry"); len(s.clusters) == 0 || len(s.offer(nil, again)) > 0 {
+		return again(s)
+	}
+	return []Step{{When: fix + ", and it retries by itself. See the result", Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
 }
 
 func applyCredentials(s subject) []Step {

@@ -92,7 +92,7 @@ var table = byReason(
 	on(policy.ReasonCommitRefused).offer(fixDeclaration, editRepository, skip),
 	on(policy.ReasonRepositoryRefused).offer(applyCredentials, editRepository, skip),
 	on(policy.ReasonRepositoryUnreachable).offer(hubLog, editRepository, skip),
-	on(policy.ReasonPushRejected).offer(retryPush, applyCredentials, editRepository, skip),
+	on(policy.ReasonPushRejected).offer(allowPush, applyCredentials, editRepository, skip),
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
 	on(policy.ReasonSyncTimedOut).offer(
 		inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
