@@ -216,6 +216,9 @@ func (g group) templateSince() time.Time {
 	case stored != nil:
 		return stored.Time
 	case g.ControlPlane && commit != nil && g.TemplateChanged(commit.Templates):
+		if commit.OnlyTemplates { // A machine from between the push and the sync has the right version, and the previous image.
+			return fleetv1.Instant(commit.AppliedAt)
+		}
 		return g.observed.GrantedAt
 	case !g.ControlPlane || g.planned.PreviousTemplate == "" || g.newTemplate().Name != "":
 		return time.Time{}
