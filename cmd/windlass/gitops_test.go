@@ -168,3 +168,14 @@ func TestRepositoryContentCannotForgeOutput(t *testing.T) {
 		t.Errorf("a file name starts a line:\n%s", &s.transcript)
 	}
 }
+
+func TestStatusShowsTheCommitOfACancelledRollout(t *testing.T) {
+	s := newGitSession(t)
+	s.env.SuspendSync(true)
+	s.applyPolicy()
+	s.env.Run(time.Minute)
+	s.create(&fleetv1.RolloutAction{}, "{metadata: {name: stop}, spec: {verb: Cancel, reason: test, by: operator, rollout: "+
+		virtual.List[*fleetv1.Rollout](s.env)[0].Name+"}}")
+	s.env.Run(time.Minute)
+	s.expect("status", "Cancelled", "mgmt/shop/eu-1", "WaitingForSync", s.env.Git.Pushed()[0].Hash[:12], "!No cluster is being upgraded")
+}

@@ -106,7 +106,7 @@ func (p *page) head() {
 func (p *page) progress() string {
 	var u, ended Upgrades
 	for _, ro := range p.Rollouts {
-		if ro.Current && (p.Policy != "" || !ro.ended()) {
+		if ro.Current && (p.Policy != "" || !ro.ended()) || ro.stopping() {
 			u.add(ro.Upgrades)
 		} else {
 			ended.add(ro.Upgrades)
@@ -183,7 +183,7 @@ func (p *page) overview() (waits bool) {
 	var rollouts, running, waiting []format.Row
 	for _, ro := range p.Rollouts {
 		waiting = append(waiting, p.behindRows(ro)...)
-		if ro.ended() {
+		if ro.ended() && !ro.stopping() {
 			continue
 		}
 		why := ro.Why.line()
@@ -280,7 +280,7 @@ func (c Cluster) listReason(ro Rollout) string {
 func (p *page) detailHints(waiting bool) {
 	ended := 0
 	for _, ro := range p.Rollouts {
-		if ro.ended() {
+		if ro.ended() && !ro.stopping() {
 			ended++
 		}
 	}
@@ -307,6 +307,9 @@ func (p *page) detailHints(waiting bool) {
 }
 
 func (ro Rollout) ended() bool { return report.Ended(fleetv1.RolloutPhase(ro.Phase)) }
+
+// stopping reports whether a cancelled or superseded rollout still waits for a machine or a commit.
+func (ro Rollout) stopping() bool { return ro.ended() && ro.EndedAt == nil && ro.Upgrades.Active > 0 }
 
 // running reports whether machines of a cluster are being upgraded.
 func (c Cluster) running() bool {
