@@ -55,7 +55,7 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 		notes = append(notes, v)
 	}
 	if c.Commit != "" {
-		notes = append(notes, "commit "+c.Commit+" in repository "+c.Repository)
+		notes = append(notes, "commit "+c.Commit+" in ClusterRepository "+c.Repository)
 	}
 	if c.Attempts > 1 {
 		notes = append(notes, format.Plural(int(c.Attempts), "attempt")+" on a machine")
