@@ -145,9 +145,9 @@ bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the 
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
 
 # BENCH selects the parts of bench-scale, as go test -bench does.
-BENCH := Members|ChangedMachine|Freeze|Plan
+BENCH := Members|ChangedMachine|Freeze|Plan|Commits
 .PHONY: bench-scale
-bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: 45 minutes (docs/scale.md).
+bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: about an hour (docs/scale.md).
 	go test -run '^$$' -bench '$(BENCH)' -benchtime 1x -timeout 2h ./test/integration/scale/
 
 .PHONY: bench-idle
