@@ -60,10 +60,10 @@ type CommitStatus struct {
 	// onlyTemplates is true if only a new template shows that the commit was applied, as with a new node image in Helm values.
 	// +optional
 	OnlyTemplates bool `json:"onlyTemplates,omitempty"`
-	// replaces lists the previous release values, which the machine templates must no longer contain.
+	// previousValues lists the replaced release values, which the machine templates must no longer contain.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=253
-	Replaces []string `json:"replaces,omitempty"`
+	PreviousValues []string `json:"previousValues,omitempty"`
 }

@@ -1194,8 +1194,8 @@ func (in *CommitStatus) DeepCopyInto(out *CommitStatus) {
 			(*out)[key] = val
 		}
 	}
-	if in.Replaces != nil {
-		in, out := &in.Replaces, &out.Replaces
+	if in.PreviousValues != nil {
+		in, out := &in.PreviousValues, &out.PreviousValues
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}

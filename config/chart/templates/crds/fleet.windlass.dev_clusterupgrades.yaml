@@ -861,9 +861,9 @@ spec:
                       that the commit was applied, as with a new node image in Helm
                       values.
                     type: boolean
-                  replaces:
-                    description: replaces lists the previous release values, which
-                      the machine templates must no longer contain.
+                  previousValues:
+                    description: previousValues lists the replaced release values,
+                      which the machine templates must no longer contain.
                     items:
                       maxLength: 253
                       type: string

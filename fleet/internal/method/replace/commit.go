@@ -16,8 +16,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// maxReplaced is the limit of CommitStatus.Replaces.
-const maxReplaced = 64
+// maxPreviousValues is the limit of CommitStatus.PreviousValues.
+const maxPreviousValues = 64
 
 // PlannedEdits is Edits for the cluster as it is now.
 func PlannedEdits(u method.Upgrade) ([]marker.Edit, error) {
@@ -88,8 +88,8 @@ func NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
 	kept := valuesAfter(u.Repository.Markers, edits)
 	for _, e := range edits {
-		if e.UsesValues() && fleetv1.IsPlainName(e.Value) && !slices.Contains(kept, e.Value) && len(c.Replaces) < maxReplaced {
-			c.Replaces, kept = append(c.Replaces, e.Value), append(kept, e.Value)
+		if e.UsesValues() && fleetv1.IsPlainName(e.Value) && !slices.Contains(kept, e.Value) && len(c.PreviousValues) < maxPreviousValues {
+			c.PreviousValues, kept = append(c.PreviousValues, e.Value), append(kept, e.Value)
 		}
 	}
 	return c

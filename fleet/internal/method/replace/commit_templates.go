@@ -28,7 +28,7 @@ func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) 
 	switch {
 	case c == nil, len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
 	case c.Phase == cluster.CommitPushed && c.Missing == "", c.Phase == cluster.CommitApplied && mayBeRolledBack(u):
-		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.Replaces)
+		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.PreviousValues)
 	case c.Restores:
 		c.Restores, err = templatesHaveCommit(ctx, u)
 	case c.Phase == cluster.CommitNone && c.Problem.Reason == "" && u.Object.Spec.Repository != nil && !method.Unfinished(u.Observation.Owners):
@@ -51,7 +51,7 @@ func templatesHaveCommit(ctx context.Context, u method.Upgrade) (bool, error) {
 			return false, err
 		}
 	}
-	old, err := findInTemplates(ctx, u, u.Object.Status.Commit.Replaces)
+	old, err := findInTemplates(ctx, u, u.Object.Status.Commit.PreviousValues)
 	return old == "" && len(u.Repository.Markers) > 0, err
 }
 
