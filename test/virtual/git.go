@@ -17,7 +17,10 @@ import (
 )
 
 // The URL of the only repository, and the name of its ClusterRepository and Secret.
-const RepositoryURL, RepositoryName = "https://git.example.com/clusters.git", "clusters"
+const (
+	RepositoryURL  = "https://git.example.com/clusters.git"
+	RepositoryName = "clusters"
+)
 
 // Git is a server with one branch, and the GitOps tool that applies it.
 type Git struct {

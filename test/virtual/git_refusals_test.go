@@ -50,7 +50,7 @@ func refusedSpec(pattern string, change func(*fleetv1.ClusterRepositorySpec)) fu
 
 var gitRefusals = map[string]func(gitFixture){
 	"no marker":          refusedFile("", "# windlass:", "#"),
-	"a malformed marker": refusedFile("/values.yaml:3: ", "${version", "${verison"),
+	"a malformed marker": refusedFile("/values.yaml:3: ", "${version", "${release"),
 	"an unknown value":   refusedFile("/values.yaml:4: .*disk", "values.image", "values.disk"),
 	"an older version":   refusedFile("/values.yaml:3: .*1.33.2", "1.33.4", "1.33.2"),
 	"a newer version":    refusedFile("/values.yaml:3: .*1.33.12", "1.33.4", "1.33.12"),

@@ -173,7 +173,7 @@ func TestScanDescribesMarkersWithoutKeepingTheFile(t *testing.T) {
 
 func TestGitMustDeclareTheRunningVersions(t *testing.T) {
 	for name, tc := range map[string]struct{ marked, specs, target, want string }{
-		"equal":                       {"1.33.4", "v1.33.4 v1.33.4", "v1.34.2", "<nil>"},
+		"equal":                       {"1.33.4", "v1.33.4 v1.33.4", "v1.34.2", "<nil>"}, //nolint:dupword // two node groups
 		"older pool with a marker":    {"1.33.4 1.32.1", "v1.32.1 v1.33.4", "v1.34.2", "<nil>"},
 		"unmarked spec at the target": {"1.33.4", "v1.34.2 v1.33.4", "v1.34.2", "<nil>"},
 		"spellings of a build":        {"1.33.4+k0s.0", "v1.33.4-k0s.0 v1.33.4", "v1.34.2+k0s.0", "<nil>"},
