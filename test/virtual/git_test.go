@@ -81,6 +81,23 @@ func TestEachShapeIsUpgradedThroughGit(t *testing.T) {
 	}
 }
 
+func TestAMachineFromBeforeTheSyncHasThePreviousImage(t *testing.T) {
+	t.Parallel()
+	c := inGit("eu", false)
+	c.Kind = virtual.Talos
+	f := newGitFixture(t, virtual.InitialVersion, c)
+	f.pushUnapplied()
+	f.Owner(mgmt, "eu").ScalePool(virtual.Talos, "eu-cp", 3)
+	f.Run(10 * time.Minute)
+	f.NoScaling = true
+	f.SuspendSync(false)
+	f.Run(5 * time.Minute)
+	s := virtual.List[*fleetv1.ClusterUpgrade](f.Env)[0].Status
+	if s.Commit.AppliedAt == nil || s.Summary.CP != "0/3" {
+		t.Errorf("the control plane is at %s, want 0/3 after the sync: %s", s.Summary.CP, f.state("eu"))
+	}
+}
+
 func TestAnInPlaceUpgradeIgnoresGit(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", ControlPlane: 1, Git: virtual.MarkVersion})
