@@ -26,7 +26,9 @@ import (
 // inspectTemplates completes the observation of a commit that seems to be applied, or of a cluster that seems to need none.
 func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) (err error) {
 	switch {
-	case c == nil, len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
+	case c == nil:
+	case len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
+		c.Restores = c.Restores && mayRestore(u.Object)
 	case c.Phase == cluster.CommitPushed && c.Missing == "", c.Phase == cluster.CommitApplied && mayBeRolledBack(u):
 		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.PreviousValues)
 	case c.Restores:
@@ -35,6 +37,11 @@ func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) 
 		return inspectUncommitted(ctx, u, c)
 	}
 	return err
+}
+
+// mayRestore reports whether a commit may leave all templates unchanged: a retry overwrites a revert, and variables show in the spec.
+func mayRestore(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Status.Retries > 0 || len(cu.Spec.ClusterAPI.VariableList()) > 0
 }
 
 // mayBeRolledBack reports whether the templates are read again after the sync: when they have their previous names, as after a Helm
