@@ -5,32 +5,23 @@ package installation_test
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"errors"
 	"io"
 	"io/fs"
 	"slices"
-	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/util/yaml"
-	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/windlass-dev/windlass/cmd/internal/installation"
 	"github.com/windlass-dev/windlass/config"
-	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
@@ -91,6 +82,12 @@ func dropField(o *installation.Objects) {
 	delete(o.CRDs[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties, "wave")
 }
 
+func dropCRD(o *installation.Objects) { o.CRDs = o.CRDs[1:] }
+
+func onlyWarn(o *installation.Objects) {
+	o.Bindings[0].Spec.ValidationActions = []admissionv1.ValidationAction{admissionv1.Warn}
+}
+
 func dropRule(o *installation.Objects) {
 	o.CRDs[0].Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["by"].XValidations[0].Rule = "true"
 }
@@ -111,16 +108,13 @@ func TestCompareFindsMissingAndChangedObjects(t *testing.T) {
 	}{
 		"the same": {},
 		"a missing CRD": {
-			changes{func(o *installation.Objects) { o.CRDs = o.CRDs[1:] }}, installation.Differences{MissingCRDs: []string{approvals}},
+			changes{dropCRD}, installation.Differences{MissingCRDs: []string{approvals}},
 		},
 		"a missing field":  {changes{dropField}, installation.Differences{MissingFields: map[string][]string{approvals: {"spec.wave"}}}},
 		"another rule":     {changes{dropRule}, installation.Differences{ChangedCRDs: []string{approvals}}},
 		"another variable": {changes{addVariable}, installation.Differences{ChangedPolicies: []string{acts}}},
 		"a binding that only warns": {
-			changes{func(o *installation.Objects) {
-				o.Bindings[0].Spec.ValidationActions = []admissionv1.ValidationAction{admissionv1.Warn}
-			}},
-			installation.Differences{MissingPolicies: []string{acts}},
+			changes{onlyWarn}, installation.Differences{MissingPolicies: []string{acts}},
 		},
 		"other content of a newer release": {changes{newerRevision, dropRule, addVariable}, installation.Differences{}},
 		"a missing field despite a newer revision": {
@@ -136,76 +130,5 @@ func TestCompareFindsMissingAndChangedObjects(t *testing.T) {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
-	}
-}
-
-func reader(t *testing.T, change func(*installation.Objects), fails error) client.Reader {
-	t.Helper()
-	o, b := chart(t), fakeapi.NewBuilder().WithScheme(newScheme(t))
-	if change != nil {
-		change(&o)
-	}
-	for i := range o.CRDs {
-		b.WithObjects(&o.CRDs[i])
-	}
-	for i := range o.Policies {
-		b.WithObjects(&o.Policies[i])
-	}
-	for i := range o.Bindings {
-		b.WithObjects(&o.Bindings[i])
-	}
-	if fails != nil {
-		b.WithInterceptorFuncs(interceptor.Funcs{
-			Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
-				return fails
-			},
-		})
-	}
-	return b.Build()
-}
-
-func TestMonitorReportsReadinessAndWhetherTheHubMayWrite(t *testing.T) {
-	current, unreachable := reader(t, nil, nil), reader(t, nil, errors.New("connection refused"))
-	oldCRD, oldPolicy := reader(t, dropField, nil), reader(t, addVariable, nil)
-	oldRBAC := reader(t, nil, apierrors.NewForbidden(schema.GroupResource{Resource: "customresourcedefinitions"}, approvals, errors.New("no")))
-	type result struct{ Ready, Writes, NamesCommand bool }
-	for name, tc := range map[string]struct {
-		checks []client.Reader
-		want   result
-	}{
-		"current":                       {[]client.Reader{current}, result{Ready: true, Writes: true}},
-		"an old CRD":                    {[]client.Reader{oldCRD}, result{NamesCommand: true}},
-		"a CRD that becomes old":        {[]client.Reader{current, oldCRD}, result{NamesCommand: true}},
-		"a CRD that is upgraded":        {[]client.Reader{oldCRD, current}, result{Ready: true, Writes: true}},
-		"an old policy":                 {[]client.Reader{oldPolicy}, result{Writes: true, NamesCommand: true}},
-		"old RBAC permissions":          {[]client.Reader{oldRBAC}, result{NamesCommand: true}},
-		"unreachable from the start":    {[]client.Reader{unreachable}, result{}},
-		"unreachable after a good read": {[]client.Reader{current, unreachable}, result{Ready: true, Writes: true}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			m := &installation.Monitor{}
-			for _, m.Reader = range tc.checks {
-				m.Check(t.Context())
-			}
-			err := m.Ready(nil)
-			got := result{err == nil, m.MayWrite() == nil, err != nil && strings.Contains(err.Error(), "windlass init")}
-			if diff := cmp.Diff(tc.want, got); diff != "" {
-				t.Errorf("%v (-want +got):\n%s", err, diff)
-			}
-		})
-	}
-}
-
-// eagerClock ends each wait at once.
-type eagerClock struct{ clock.RealClock }
-
-func (eagerClock) After(time.Duration) <-chan time.Time { return time.After(0) }
-
-func TestARunningHubStopsWhenACRDBecomesOutdated(t *testing.T) {
-	m := &installation.Monitor{Reader: reader(t, nil, nil), Clock: eagerClock{}}
-	m.Check(t.Context())
-	m.Reader = reader(t, dropField, nil)
-	if err := m.Start(t.Context()); err == nil || !strings.Contains(err.Error(), "windlass init") {
-		t.Errorf("got %v, want an error that names the command", err)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"slices"
 	"sync"
 	"time"
 
@@ -17,9 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
-
-// +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=approvals.fleet.windlass.dev;checkruns.fleet.windlass.dev;checks.fleet.windlass.dev;clusterrepositories.fleet.windlass.dev;clusterupgrades.fleet.windlass.dev;freezes.fleet.windlass.dev;maintenancecalendars.fleet.windlass.dev;managementclusters.fleet.windlass.dev;rolloutactions.fleet.windlass.dev;rolloutpolicies.fleet.windlass.dev;rolloutrecords.fleet.windlass.dev;rollouts.fleet.windlass.dev;versioncatalogs.fleet.windlass.dev;workloadclusters.fleet.windlass.dev,verbs=get
-// +kubebuilder:rbac:groups=admissionregistration.k8s.io,resources=validatingadmissionpolicies;validatingadmissionpolicybindings,resourceNames=windlass-acts;windlass-checkruns;windlass-freezes;windlass-verbs;windlass-hub-secrets;unknown-fields.approvals.fleet.windlass.dev;unknown-fields.checks.fleet.windlass.dev;unknown-fields.clusterrepositories.fleet.windlass.dev;unknown-fields.freezes.fleet.windlass.dev;unknown-fields.maintenancecalendars.fleet.windlass.dev;unknown-fields.managementclusters.fleet.windlass.dev;unknown-fields.rolloutactions.fleet.windlass.dev;unknown-fields.rolloutpolicies.fleet.windlass.dev;unknown-fields.versioncatalogs.fleet.windlass.dev,verbs=get
 
 // The installation is checked every checkInterval, and every retryInterval while it has a problem.
 const (
@@ -33,15 +29,32 @@ type Monitor struct {
 	Reader client.Reader
 	Clock  clock.Clock
 
+	// checked identifies the objects of the last check, if that could read them.
+	checked resourceVersions
+
 	mu       sync.Mutex
 	problem  error
 	writable bool
 }
 
-// Check reads the installation once. If the API server is unreachable, an earlier result stays valid.
+// Check reads the installation unless it is unchanged. If the API server is unreachable, an earlier result stays valid.
+// Calls must not overlap.
 func (m *Monitor) Check(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, checkInterval)
+	defer cancel()
+	versions := listVersions(ctx, m.Reader, Own())
+	if versions != nil && maps.Equal(versions, m.checked) {
+		return
+	}
 	installed, err := read(ctx, m.Reader, Own())
-	d := Own().Compare(installed.Fingerprint())
+	if m.checked = versions; err != nil {
+		m.checked = nil
+	}
+	m.record(ctx, Own().Compare(installed.Fingerprint()), err)
+}
+
+// record stores the result of a check, and logs it if it is new.
+func (m *Monitor) record(ctx context.Context, d Differences, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	before := fmt.Sprint(m.problem)
@@ -116,40 +129,4 @@ func (m *Monitor) checkLater(ctx context.Context) bool {
 		m.Check(ctx)
 		return true
 	}
-}
-
-// read returns those objects of a fingerprint that exist. Each policy has a binding of the same name.
-func read(ctx context.Context, c client.Reader, want Fingerprint) (Objects, error) {
-	ctx, cancel := context.WithTimeout(ctx, checkInterval)
-	defer cancel()
-	var o Objects
-	var err error
-	for _, name := range slices.Sorted(maps.Keys(want.CRDs)) {
-		if o.CRDs, err = appendIfExists(ctx, c, name, o.CRDs); err != nil {
-			return o, err
-		}
-	}
-	for _, name := range slices.Sorted(maps.Keys(want.Policies)) {
-		if o.Policies, err = appendIfExists(ctx, c, name, o.Policies); err != nil {
-			return o, err
-		}
-		if o.Bindings, err = appendIfExists(ctx, c, name, o.Bindings); err != nil {
-			return o, err
-		}
-	}
-	return o, nil
-}
-
-func appendIfExists[T any, P interface {
-	*T
-	client.Object
-}](ctx context.Context, c client.Reader, name string, all []T) ([]T, error) {
-	var o T
-	switch err := c.Get(ctx, client.ObjectKey{Name: name}, P(&o)); {
-	case apierrors.IsNotFound(err):
-		return all, nil
-	case err != nil:
-		return all, fmt.Errorf("checking the installation: %w", err)
-	}
-	return append(all, o), nil
 }

@@ -6,6 +6,13 @@ metadata:
 rules:
 - apiGroups:
   - admissionregistration.k8s.io
+  resources:
+  - validatingadmissionpolicies
+  - validatingadmissionpolicybindings
+  verbs:
+  - list
+- apiGroups:
+  - admissionregistration.k8s.io
   resourceNames:
   - unknown-fields.approvals.fleet.windlass.dev
   - unknown-fields.checks.fleet.windlass.dev
@@ -37,6 +44,12 @@ rules:
   - get
   - list
   - watch
+- apiGroups:
+  - apiextensions.k8s.io
+  resources:
+  - customresourcedefinitions
+  verbs:
+  - list
 - apiGroups:
   - apiextensions.k8s.io
   resourceNames:
