@@ -22,6 +22,11 @@ import (
 // the target, a machine is not at the target, and the rollout will not upgrade them. A cluster that was selected after
 // the plan was committed never joins it (invariant "Fixed membership").
 func Behind(h Hub, inv Inventory) ([]string, error) {
+	match, err := newMatcher(&h.Policy.Spec)
+	if err != nil {
+		return nil, err
+	}
+	inv.Clusters = match.selected(inv) // Each policy counts every minute, and may select a small part of the fleet.
 	upgrades := map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade{}
 	for _, cu := range OwnUpgrades(h) {
 		upgrades[cu.Spec.WorkloadCluster] = cu

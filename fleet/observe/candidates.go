@@ -83,11 +83,8 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 	}
 	selected, started, contradicted := map[string]bool{}, inv.startedAt(), inv.contradicted(target.Version)
 	repos := indexRepositories(inv.Repositories)
-	for _, wc := range inv.Clusters {
+	for _, wc := range match.selected(inv) {
 		mc, path := inv.Members[wc.Spec.ManagementCluster], wc.Path()
-		if mc == nil || !match.selects(wc, mc, path) {
-			continue
-		}
 		selected[path] = true
 		c, own := candidateFor(wc, mc, repos.of(wc) != nil, target, in.Order)
 		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)

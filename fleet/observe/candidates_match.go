@@ -72,11 +72,21 @@ func selectorOf(field string, s *metav1.LabelSelector, all bool) (labels.Selecto
 	return selector, nil
 }
 
+// selected returns the clusters that the policy selects.
+func (m *matcher) selected(inv Inventory) (clusters []*fleetv1.WorkloadCluster) {
+	for _, wc := range inv.Clusters {
+		if mc := inv.Members[wc.Spec.ManagementCluster]; mc != nil && m.selects(wc, mc) {
+			clusters = append(clusters, wc)
+		}
+	}
+	return clusters
+}
+
 // selects reports whether the policy selects a cluster: by name, by all, or by its selectors. Without any of them it
 // selects nothing (invariant "No implicit widening").
-func (m *matcher) selects(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, path string) bool {
+func (m *matcher) selects(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
 	switch {
-	case m.all, m.names[path]:
+	case m.all, len(m.names) > 0 && m.names[wc.Path()]:
 		return true
 	case m.clusters == nil && m.members == nil:
 		return false
