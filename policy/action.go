@@ -208,7 +208,10 @@ func (a *action) skip() Outcome {
 	}
 }
 
-const commitStays = "; the hub stops waiting after syncTimeout, but a pushed commit stays in Git and upgrades the control plane whenever it is applied"
+const (
+	pushedCommitStays = "a pushed commit stays in Git and upgrades the control plane whenever it is applied"
+	commitStays       = "; the hub stops waiting after syncTimeout, but " + pushedCommitStays
+)
 
 // skipPendingCommits lets a rollout end that only waits for commits, for example after a cancel.
 func (a *action) skipPendingCommits() Outcome {
@@ -264,7 +267,11 @@ func (a *action) cancel() Outcome {
 	if a.status.phase.final() {
 		return Outcome{Message: "it has already ended: " + string(a.status.phase)}
 	}
-	return Outcome{Message: fmt.Sprintf("cancelled: %s stopping after the current machine, %d not started", text.Count(a.slots.taken, "cluster"), a.notStarted)}
+	message := fmt.Sprintf("cancelled: %s stopping after the current machine, %d not started", text.Count(a.slots.taken, "cluster"), a.notStarted)
+	if slices.ContainsFunc(a.Fleet.Clusters, func(c Cluster) bool { return c.PendingCommit }) {
+		message += "; " + pushedCommitStays
+	}
+	return Outcome{Message: message}
 }
 
 func (a *action) promote() Outcome {
