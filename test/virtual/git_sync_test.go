@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -51,6 +52,9 @@ var whileUnapplied = map[string]func(gitFixture){
 	"a cancel": func(f gitFixture) {
 		f.cancel()
 		f.wantAfter(time.Minute, "WaitingForSync")
+		if message := virtual.List[*fleetv1.RolloutAction](f.Env)[0].Status.Message; !strings.Contains(message, "a pushed commit stays in Git") {
+			f.t.Errorf("the result %q does not mention the commit", message)
+		}
 		f.wantAfter(2*time.Hour, "SyncTimedOut")
 		f.wantClaimed(true)
 		f.wantOnlyControlPlane()
@@ -234,4 +238,28 @@ func TestARollbackByHelmIsNoSuccessAndKeepsThePoolsHeld(t *testing.T) {
 			f.wantCommits(1)
 		}
 	})
+}
+
+// The marker of this image uses no value of a release, and the commit keeps the version.
+func TestAnUnappliedCommitOfAnImageNameIsNoSuccess(t *testing.T) {
+	t.Parallel()
+	for name, retry := range map[string]bool{"the first commit": false, "the commit of a retry": true} {
+		t.Run(name, func(t *testing.T) {
+			f := gitFixture{newFixture(t, virtual.ManagementCluster{}, inGit("eu", false)), newVersion}
+			f.editFile("${values.image}", "os-${version}")
+			f.apply(fleetv1.Target{Version: newVersion, ClusterAPI: &fleetv1.ClusterAPITarget{}}, noCanaries)
+			f.planFrozen(func() {
+				f.eu().Commit("version", newVersion)
+				f.Run(3 * time.Hour)
+			})
+			if f.pushUnapplied(); retry {
+				f.eu().Revert()
+				f.wantAfter(time.Hour, "^Failed ChangedByOther")
+				f.request("again", fleetv1.VerbRetry, "eu")
+			}
+			f.wantAfter(3*time.Hour, "SyncTimedOut .*no node group has a new template")
+			f.SuspendSync(false)
+			f.wantSuccess()
+		})
+	}
 }

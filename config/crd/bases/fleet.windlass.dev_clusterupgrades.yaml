@@ -866,8 +866,8 @@ spec:
                       values.
                     type: boolean
                   previousValues:
-                    description: previousValues lists the replaced release values,
-                      which the machine templates must no longer contain.
+                    description: previousValues lists the replaced values other than
+                      versions. The machine templates must no longer contain them.
                     items:
                       maxLength: 253
                       type: string

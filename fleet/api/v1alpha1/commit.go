@@ -60,7 +60,7 @@ type CommitStatus struct {
 	// onlyTemplates is true if only a new template shows that the commit was applied, as with a new node image in Helm values.
 	// +optional
 	OnlyTemplates bool `json:"onlyTemplates,omitempty"`
-	// previousValues lists the replaced release values, which the machine templates must no longer contain.
+	// previousValues lists the replaced values other than versions. The machine templates must no longer contain them.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64

@@ -88,7 +88,7 @@ func NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
 	kept := valuesAfter(u.Repository.Markers, edits)
 	for _, e := range edits {
-		if e.UsesValues() && fleetv1.IsPlainName(e.Value) && !slices.Contains(kept, e.Value) && len(c.PreviousValues) < maxPreviousValues {
+		if e.Version() == "" && fleetv1.IsPlainName(e.Value) && !slices.Contains(kept, e.Value) && len(c.PreviousValues) < maxPreviousValues {
 			c.PreviousValues, kept = append(c.PreviousValues, e.Value), append(kept, e.Value)
 		}
 	}

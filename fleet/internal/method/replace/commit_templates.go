@@ -15,6 +15,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -27,21 +28,15 @@ import (
 func inspectTemplates(ctx context.Context, u method.Upgrade, c *cluster.Commit) (err error) {
 	switch {
 	case c == nil:
+	case c.Restores:
+		c.Restores, err = clusterHasCommit(ctx, u)
 	case len(u.Object.Spec.ClusterAPI.MarkedValues()) == 0:
-		c.Restores = c.Restores && mayRestore(u.Object)
 	case c.Phase == cluster.CommitPushed && c.Missing == "", c.Phase == cluster.CommitApplied && mayBeRolledBack(u):
 		c.Missing, err = findInTemplates(ctx, u, u.Object.Status.Commit.PreviousValues)
-	case c.Restores:
-		c.Restores, err = templatesHaveCommit(ctx, u)
 	case c.Phase == cluster.CommitNone && c.Problem.Reason == "" && u.Object.Spec.Repository != nil && !method.Unfinished(u.Observation.Owners):
 		return inspectUncommitted(ctx, u, c)
 	}
 	return err
-}
-
-// mayRestore reports whether a commit may leave all templates unchanged: a retry overwrites a revert, and variables show in the spec.
-func mayRestore(cu *fleetv1.ClusterUpgrade) bool {
-	return cu.Status.Retries > 0 || len(cu.Spec.ClusterAPI.VariableList()) > 0
 }
 
 // mayBeRolledBack reports whether the templates are read again after the sync: when they have their previous names, as after a Helm
@@ -51,15 +46,24 @@ func mayBeRolledBack(u method.Upgrade) bool {
 	return c.OnlyTemplates && !u.State.TemplateChanged(c.Templates) || !method.Unfinished(u.Observation.Owners)
 }
 
-// templatesHaveCommit reports whether the machine templates have each marked value, and none that the commit replaces.
-func templatesHaveCommit(ctx context.Context, u method.Upgrade) (bool, error) {
-	for _, value := range markedValues(u) {
+// clusterHasCommit reports whether the cluster has each marked value, and its machine templates none that the commit replaces.
+// The specs must have the target.
+func clusterHasCommit(ctx context.Context, u method.Upgrade) (bool, error) {
+	unverified := slices.DeleteFunc(slices.Clone(u.Repository.Markers), func(m marker.Marker) bool { return showsInSpecs(u, m) })
+	for _, value := range valuesAfter(unverified, nil) {
 		if found, err := findInTemplates(ctx, u, []string{value}); found == "" {
 			return false, err
 		}
 	}
 	old, err := findInTemplates(ctx, u, u.Object.Status.Commit.PreviousValues)
 	return old == "" && len(u.Repository.Markers) > 0, err
+}
+
+// showsInSpecs reports whether missingInSpecs verifies a marked value. A chart may add a prefix or a suffix to it.
+func showsInSpecs(u method.Upgrade, m marker.Marker) bool {
+	t := u.Object.Spec.ClusterAPI
+	inVariable := slices.ContainsFunc(t.VariableList(), func(v fleetv1.ClusterVariable) bool { return strings.Contains(v.Value, m.Value) })
+	return m.Version() != "" || u.State.Cluster.Class != "" && (inVariable || strings.Contains(t.ClusterClass, m.Value))
 }
 
 // markedValues returns the values in Git that come from a release.
@@ -95,11 +99,14 @@ func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit
 	return err
 }
 
-// findInTemplates describes a machine template that has one of the values as a whole string; empty if none has.
+// findInTemplates describes a machine template that has one of the values as its name or as a whole string; empty if none has.
 func findInTemplates(ctx context.Context, u method.Upgrade, values []string) (string, error) {
 	for _, g := range u.State.Owners {
 		if len(values) == 0 || g.Deleting || g.Template.Name == "" || !u.State.HasTopology(g) {
 			continue
+		}
+		if slices.Contains(values, g.Template.Name) {
+			return fmt.Sprintf("%s has machine template %s", g.ID(), g.Template.Name), nil
 		}
 		template, err := u.Writer.Config(ctx, g.Namespace, g.Template.Ref)
 		if err != nil && !apierrors.IsForbidden(err) {
