@@ -25,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
@@ -125,11 +126,17 @@ func (c *committer) readRepository(ctx context.Context, cu *fleetv1.ClusterUpgra
 func nextRepositoryRead(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, last commit.State) (at time.Time, wanted bool) {
 	pending := s.Commit != nil && s.Commit.AppliedAt == nil && !s.Settled
 	ended := s.EndedAt != nil || cu.Spec.Intent == fleetv1.IntentWithdraw
+	confirmedAt := fleetv1.Instant(s.ProvenSince).Add(cluster.ConfirmAfter)
+	if s.Reason == policy.ReasonReadingRepository { // Its checks may have passed since.
+		confirmedAt = policy.Later(confirmedAt, fleetv1.Instant(s.Since))
+	}
 	switch {
 	case last.Busy, ended && !pending && s.ProvenSince == nil:
 		return at, false
-	case last.At.IsZero(), last.At.Before(fleetv1.Instant(s.ProvenSince)):
+	case last.At.IsZero():
 		return at, true
+	case s.ProvenSince != nil && last.At.Before(confirmedAt):
+		return confirmedAt, true
 	case pending, cu.Spec.Intent == fleetv1.IntentRun, cluster.WaitsForRepository(s.Reason), last.Rejected:
 		return last.At.Add(repositoryInterval), true
 	}

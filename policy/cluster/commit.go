@@ -233,7 +233,7 @@ func awaitRepository(s *clusterSnapshot) (step Step, waits bool) {
 	switch c := s.Replacement.Commit; {
 	case c == nil:
 		return step, false
-	case c.ReadAt.Before(s.ProvenSince), c.Reverted != "", c.Missing != "":
+	case c.ReadAt.Before(s.confirmedAt()), c.Reverted != "", c.Missing != "":
 		step = s.readingRepository()
 		step.Phase = policy.Verifying
 	case c.Problem.Reason != "":
@@ -243,4 +243,15 @@ func awaitRepository(s *clusterSnapshot) (step Step, waits bool) {
 	}
 	step.AllProven = true
 	return step, true
+}
+
+// confirmedAt is when the second read of a verified cluster was due. Once its checks have passed, it is when the last of them did.
+func (s *clusterSnapshot) confirmedAt() time.Time {
+	at := s.ProvenSince.Add(ConfirmAfter)
+	if _, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster); !unpassed {
+		for _, c := range s.Checks {
+			at = policy.Later(at, c.Since)
+		}
+	}
+	return at
 }

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -175,6 +177,15 @@ func revertDuring(group string, suspended bool) func(gitFixture) {
 	}
 }
 
+// wantRevertSeen reverts the commit of a cluster that is about to succeed.
+func (f gitFixture) wantRevertSeen() {
+	f.t.Helper()
+	f.wantAfter(5*time.Second, "^Verifying")
+	f.SuspendSync(true)
+	f.eu().Revert()
+	f.wantAfter(time.Hour, "^Failed ChangedByOther")
+}
+
 var afterSync = map[string]func(gitFixture){
 	"a revert during the control plane": revertDuring("-cp", false),
 	"a revert during a pool":            revertDuring("-md-", false),
@@ -185,6 +196,19 @@ var afterSync = map[string]func(gitFixture){
 		f.SuspendSync(true)
 		f.eu().Revert()
 		f.wantAfter(time.Hour, "^Failed ChangedByOther")
+	},
+	"a revert between the two reads": func(f gitFixture) {
+		f.await(2*time.Hour, "eu", "^Verifying Confirming")
+		f.wantRevertSeen()
+	},
+	"a revert during a check": func(f gitFixture) {
+		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks = []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "smoke")} })
+		f.await(2*time.Hour, "eu", "^Verifying Checking")
+		f.Run(40 * time.Second)
+		f.StartHub() // Its next periodic read is after the end of the Job.
+		f.wantRevertSeen()
 	},
 	"a revert after a restart": func(f gitFixture) {
 		f.awaitStart("-cp")
