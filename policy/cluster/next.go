@@ -222,8 +222,8 @@ func (s *clusterSnapshot) recheck(first time.Time) time.Time {
 	if s.Reason == policy.ReasonCheckBlocked {
 		times = append(times, s.Since.Add(retryDeferredAfter))
 	}
-	if !s.Access {
-		times = append(times, s.StartBefore) // See isBlocked.
+	if !s.Access || s.Intent != policy.Run {
+		times = append(times, s.StartBefore) // See isBlocked and stopped.
 	}
 	if s.ProgressDeadline > 0 && !s.Worked.Since.IsZero() && s.workAllowed() {
 		times = append(times, s.Worked.Since.Add(s.ProgressDeadline-s.Worked.Elapsed))
