@@ -159,20 +159,20 @@ func (p *Registrar) identify(ctx context.Context, old *fleetv1.ManagementCluster
 		return Identity{}, err
 	}
 	p.warnOfLegacy(o)
-	if given.HubOut == "" && old.UID == "" && o.clusterID != "" {
+	if newScope := old.UID == "" || !slices.Equal(old.Spec.Namespaces, r.Spec.Namespaces); newScope && given.HubOut == "" && o.clusterID != "" {
 		err = p.Hub.refuseDuplicate(ctx, r, o.clusterID)
 	}
 	return r.Identity, cmp.Or(err, o.conflict(r, p.Hub.Flags))
 }
 
-// refuseDuplicate returns an error if the hub would ignore a new registration as a duplicate.
+// refuseDuplicate returns an error if the hub would ignore this registration or another one as a duplicate.
 func (h Hub) refuseDuplicate(ctx context.Context, r Registration, clusterID string) error {
 	var all fleetv1.ManagementClusterList
 	if err := h.List(ctx, &all, client.InNamespace(h.Namespace)); err != nil {
 		return fmt.Errorf("listing ManagementClusters: %w", err)
 	}
 	for _, other := range all.Items {
-		if other.Status.ClusterID == clusterID && overlap(other.Spec.Namespaces, r.Spec.Namespaces) {
+		if other.Name != r.Name && other.Status.ClusterID == clusterID && overlap(other.Spec.Namespaces, r.Spec.Namespaces) {
 			return fmt.Errorf("the management cluster is already registered as %s in namespace %s; use that name, or --namespaces that "+
 				"it does not cover", other.Name, h.Namespace)
 		}

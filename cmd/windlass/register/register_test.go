@@ -254,6 +254,23 @@ func TestANamespaceHasOneRegistrationOfTheSameClusters(t *testing.T) {
 	}
 }
 
+func TestARegistrationCannotBeWidenedToTheNamespacesOfAnother(t *testing.T) {
+	w := newFixture(t, &fleetv1.ManagementCluster{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "other"}, Spec: fleetv1.ManagementClusterSpec{Namespaces: []string{"bank"}},
+		Status: fleetv1.ManagementClusterStatus{ClusterID: "cluster"},
+	})
+	w.finds.ClusterID = "cluster"
+	for _, step := range []struct {
+		namespaces []string
+		refused    bool
+	}{{[]string{"shop"}, false}, {[]string{"shop", "bank"}, true}, {[]string{"*"}, true}, {[]string{"shop", "lab"}, false}} {
+		_, err := w.register(register.Options{Settings: register.Settings{Namespaces: step.namespaces}})
+		if (err != nil) != step.refused || err != nil && !strings.Contains(err.Error(), "is already registered as other") {
+			t.Errorf("--namespaces %q: got %v, want a refusal: %t", step.namespaces, err, step.refused)
+		}
+	}
+}
+
 // With GitOps the management cluster's objects come first, since the hub's objects need a token of the ServiceAccount.
 func TestBothSidesCanBeWrittenToFiles(t *testing.T) {
 	w := newFixture(t)
