@@ -162,7 +162,7 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 	}
 	for _, a := range approvals {
 		if valid := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); valid != nil && valid.Reason == fleetv1.DigestChangedReason {
-			p.printf("Since %s approved it, %s.", a.Spec.By, valid.Message)
+			p.printf("Since %s %s it, %s.", a.Spec.By, strings.ToLower(string(cmp.Or(a.Spec.Decision, fleetv1.DecisionApproved))), valid.Message)
 		}
 	}
 	return nil

@@ -27,6 +27,7 @@ func TestApproveReportsAnActiveRejection(t *testing.T) {
 		"of the approver": {"oncall@example.com", "early", digest, nil, starts},
 		"of another wave": {"omar", "canaries", digest, nil, starts},
 		"of another plan": {"omar", "early", strings.Repeat("0", len(digest)), nil, starts},
+		"is no approval":  {"omar", "early", strings.Repeat("0", len(digest)), nil, "Since omar rejected it,"},
 		"expired":         {"omar", "early", digest, new(metav1.NewTime(now.Add(time.Second))), starts},
 	} {
 		t.Run(name, func(t *testing.T) {
