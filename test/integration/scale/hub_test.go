@@ -203,6 +203,7 @@ type usage struct {
 	memory     float64 // bytes, resident
 	goroutines float64
 	calls      float64 // requests to management clusters
+	hubCalls   float64 // requests to its own API server
 }
 
 // readMetrics reads the hub's own metrics.
@@ -232,7 +233,11 @@ func (h *hub) readMetrics(ctx context.Context) (usage, error) {
 	}
 	for _, m := range all["rest_client_requests_total"].GetMetric() {
 		for _, l := range m.GetLabel() {
-			if l.GetName() == "host" && !strings.HasSuffix(h.Server.Config.Host, l.GetValue()) {
+			switch {
+			case l.GetName() != "host":
+			case strings.HasSuffix(h.Server.Config.Host, l.GetValue()):
+				u.hubCalls += m.GetCounter().GetValue()
+			default:
 				u.calls += m.GetCounter().GetValue()
 			}
 		}

@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// BenchmarkIdle measures the CPU and memory of idle hubs: this build, and the binaries in the path list WINDLASS_BENCH_HUBS. They run at
+// BenchmarkIdle measures the CPU, requests and memory of idle hubs: this build, and the binaries in the path list WINDLASS_BENCH_HUBS. They run at
 // the same time, so that other load on the machine affects all alike. The figures are defined as in BenchmarkMembers.
 func BenchmarkIdle(b *testing.B) {
 	const quiet = 2 * time.Minute // Go collects garbage at least once in this time.
@@ -39,9 +39,10 @@ func BenchmarkIdle(b *testing.B) {
 	for b.Loop() {
 		after := all.usageAfter(quiet)
 		for _, build := range slices.Sorted(maps.Keys(all)) {
-			u := after[build]
-			b.Logf("%.3f idle-CPU-s/min  %.2f MB/member  %4.0f MB  %s",
-				(u.cpu-before[build].cpu)/quiet.Minutes(), (u.memory-base[build].memory)/float64(members-1)/1e6, u.memory/1e6, build)
+			u, was, minutes := after[build], before[build], quiet.Minutes()
+			b.Logf("%.3f idle-CPU-s/min  %.0f hub-calls/min  %.0f member-calls/min  %.2f MB/member  %4.0f MB  %s",
+				(u.cpu-was.cpu)/minutes, (u.hubCalls-was.hubCalls)/minutes, (u.calls-was.calls)/minutes,
+				(u.memory-base[build].memory)/float64(members-1)/1e6, u.memory/1e6, build)
 		}
 		before = after
 	}
