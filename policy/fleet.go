@@ -243,6 +243,8 @@ type Cluster struct {
 	// Health is the current health, and HealthSince is when it last changed.
 	Health      Health
 	HealthSince time.Time
+	// Removed means that the cluster has left the inventory, so its health stays unknown.
+	Removed bool
 	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.
 	Checks []Check
 	// Rival is set if a rollout of higher priority will upgrade this cluster first.

@@ -172,7 +172,8 @@ var (
 	ReasonSoaking = declare(OfRollout, "Soaking", AtInstant,
 		"the previous wave must stay healthy for its `soakDuration`", Idle)
 	ReasonSoakStopped = declare(OfRollout, "SoakStopped", ByEvent,
-		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended)", Idle)
+		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended); "+
+			"if it was removed, action is required", Idle)
 	ReasonVersionBlocked = declare(OfRollout, "VersionBlocked", ByPerson,
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,

@@ -37,8 +37,8 @@ type waveHealth struct {
 	undated *Cluster
 	// healthySince is the latest time at which a cluster became healthy.
 	healthySince time.Time
-	// unhealthy and unknown are the first clusters with that health. brokenSince is the earliest time at which a cluster entered
-	// either state.
+	// unhealthy and unknown are the first clusters with that health; a removed one takes precedence. brokenSince is the earliest time
+	// at which a cluster entered either state.
 	unhealthy, unknown *Cluster
 	brokenSince        time.Time
 	// asOf is Fleet.HealthAsOf for the management clusters of these clusters.
@@ -92,7 +92,7 @@ func (h *waveHealth) add(c *Cluster) {
 	switch {
 	case is == Unhealthy && h.unhealthy == nil:
 		h.unhealthy = c
-	case is != Unhealthy && h.unknown == nil:
+	case is != Unhealthy && (h.unknown == nil || c.Removed && !h.unknown.Removed):
 		h.unknown = c
 	}
 }
@@ -232,6 +232,11 @@ func (w *wave) soaking() *Waiting {
 	case s.stoppedBy.Health == Unhealthy:
 		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of wave %s restarts when it recovers, and lasts %s",
 			s.stoppedBy.Path, w.Name, text.Duration(w.Soak))
+	case s.stoppedBy.Removed:
+		why = wait(ReasonSoakStopped, "%s was deleted, moved or unregistered after its upgrade, so the soak of wave %s cannot finish",
+			s.stoppedBy.Path, w.Name)
+		why.NeedsPerson = true
+		return why
 	default:
 		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of wave %s is suspended until it is",
 			s.stoppedBy.Path, w.Name)

@@ -64,7 +64,7 @@ var table = byReason(
 	on(policy.ReasonCanaryRemoved).offer(act("continue with the other canaries", "resume"), retry),
 	on(policy.ReasonSoakCheckFailed).offer(act("fix the cause, then repeat the soak", "resume"), promote),
 	on(policy.ReasonSoakWaitsForCheck).offer(checkRuns, promote),
-	on(policy.ReasonSoakStopped).offer(act("repair the cluster, or end the soak without it", "promote")),
+	on(policy.ReasonSoakStopped).offer(act("end the soak without that cluster", "promote")),
 	on(policy.ReasonVersionBlocked).offer(act("continue, since it is no longer blocked", "resume"), cancelForNext, editCatalog("unblock it")),
 	on(policy.ReasonPlanIncomplete).offer(act("cancel it, then restart it", "cancel")),
 	on(policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected).offer(approve),

@@ -283,7 +283,7 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		c.Groups = b.groups(cu)
 		c.Work = estimator.work(cu, wc)
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
-		c.Rival = competitors[cu.Spec.WorkloadCluster]
+		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
 		list = append(list, c)
 	}
 	return list, calendars.all
