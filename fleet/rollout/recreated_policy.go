@@ -41,3 +41,14 @@ func (r *PolicyReconciler) inherited(ctx context.Context, p *fleetv1.RolloutPoli
 	return &notReady{string(fleetv1.RolloutCancelled), fmt.Sprintf("an earlier policy of this name had the same target, and its Rollout %s was "+
 		"cancelled at %s; to upgrade anyway: windlass restart %s -n %s", last.Spec.Rollout.Name, fleetv1.UntilText(last.Spec.EndedAt), name, p.Namespace)}, last, nil
 }
+
+// isOwnRecord reports whether a record with the target of the next Rollout belongs to this policy. The first Rollout is usually created in
+// the same second as its policy, so only its name shows that.
+func isOwnRecord(p *fleetv1.RolloutPolicy, r *fleetv1.RolloutRecord, next *fleetv1.RolloutSpec) bool {
+	for number := range next.Number {
+		if r.Spec.Rollout.Name == Name(p, next.Target, number) {
+			return true
+		}
+	}
+	return fleetv1.Instant(r.Spec.CreatedAt).After(p.CreationTimestamp.Time)
+}

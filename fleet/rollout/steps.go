@@ -88,7 +88,7 @@ func (r *PolicyReconciler) inheritCancellation(ctx context.Context, s observe.Se
 		return true, nil
 	}
 	i := slices.IndexFunc(d.Steps, func(step fleetv1.PolicyStep) bool { return step.Next == target.Version })
-	if err != nil || i < 0 || last == nil || fleetv1.Instant(last.Spec.CreatedAt).After(p.CreationTimestamp.Time) {
+	if err != nil || i < 0 || last == nil || isOwnRecord(p, last, d.Start) {
 		return false, err
 	}
 	d.Steps[i].Rollout, d.Steps[i].Version, d.Steps[i].Phase = last.Spec.Rollout.Name, target.Version, fleetv1.RolloutCancelled

@@ -176,6 +176,17 @@ var valueScenarios = map[string]func(*fixture){
 		f.Delete(freeze)
 		f.wantFleet(15*time.Minute, 3, "a", "a")
 	},
+	"going back to the cancelled first values": func(f *fixture) {
+		freeze := f.freeze()
+		f.Run(time.Minute)
+		f.cancel()
+		f.Run(time.Minute)
+		f.Delete(freeze)
+		f.setValues(newVersion, "b")
+		f.wantFleet(time.Hour, 2, "b", "b")
+		f.setValues(newVersion, "a")
+		f.wantFleet(time.Hour, 3, "a", "a")
+	},
 	"a deleted rollout stays cancelled": func(f *fixture) {
 		freeze := f.freeze()
 		f.Run(time.Minute)
