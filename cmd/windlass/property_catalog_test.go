@@ -19,7 +19,7 @@ import (
 // catalogHistory is the test's own record of the catalog. Its maps are by version.
 type catalogHistory struct {
 	blockedAt, removedAt map[string]time.Time
-	// inherited are the policies that followed a catalog which was deleted with a block.
+	// inherited are the policies that took versions or values from a catalog which was deleted with a block.
 	inherited map[string][]types.UID
 	// deleted are the versions of the catalog while it is missing.
 	deleted []fleetv1.ListedVersion
@@ -115,8 +115,8 @@ func (f *randomFleet) deleteCatalog() {
 	f.Run(noticeTime)
 	h, c := &f.stops.catalog, virtual.List[*fleetv1.VersionCatalog](f.Env)[0]
 	for v := range h.blockedAt {
-		for _, p := range f.followers() {
-			if f.Hub != nil { // a stopped hub may never have seen the block
+		for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
+			if f.Hub != nil && p.Spec.Target.Catalog() != "" { // a stopped hub may never have seen the block
 				h.inherited[v] = append(h.inherited[v], p.UID)
 			}
 		}
