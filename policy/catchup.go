@@ -33,9 +33,10 @@ func (s *rolloutSnapshot) moveToCatchUp() {
 }
 
 // caughtUp reports whether the catch-up wave has no unfinished cluster, or has expired with no cluster in progress.
+// The retries of a halted rollout do not expire.
 func (s *rolloutSnapshot) caughtUp() bool {
 	w := &s.waves[s.catchUp]
-	if s.soaking() != nil || s.incomplete != nil {
+	if s.soaking() != nil || s.incomplete != nil || s.StoppedReason == ReasonRetrying && s.retrying() != nil {
 		return false
 	}
 	return w.settled == w.clusters && w.deferred == 0 || s.catchUpOver(s.decisionTime) != nil && s.slots.taken == 0

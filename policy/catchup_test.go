@@ -274,3 +274,19 @@ func TestARolloutDoesNotSucceedWhileUpgradesOfClosedWavesAreMissing(t *testing.T
 		t.Errorf("%s: %s; waiting for %+v", d, d.Message, d.Waiting)
 	}
 }
+
+func TestARetryOfAHaltedRolloutStartsAfterCatchUpHasExpired(t *testing.T) {
+	closed := time.Unix(1_800_000_000, 0)
+	f := policy.Fleet{
+		Committed: true, Members: map[string]policy.Member{"": {Ready: true, Upgrade: true}},
+		Stopped: policy.PhaseHalted, StoppedReason: policy.ReasonRetrying, CatchUpFor: time.Hour,
+		Waves: []policy.Wave{{Name: "rest", Planned: 2, MaxConcurrency: 1, ClosedAt: closed}, {Name: "catch-up", MaxConcurrency: 1, CatchUp: true}},
+		Clusters: []policy.Cluster{
+			{ID: "a", Intent: policy.Run, Phase: policy.Succeeded, Settled: true, EndedAt: closed},
+			{ID: "b", Retries: 1},
+		},
+	}
+	if d := policy.Decide(f, closed.Add(2*time.Hour)); len(d.Intents) != 1 || d.Intents[0] != (policy.IntentChange{ID: "b", Intent: policy.Run}) {
+		t.Errorf("want b to start, got %s", d.String())
+	}
+}
