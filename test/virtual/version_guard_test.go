@@ -167,3 +167,16 @@ func TestAClusterThatChangesBetweenTheDecisionAndTheWriteIsNotDowngraded(t *test
 		t.Errorf("new machines: %q", f.Created)
 	}
 }
+
+func TestAHostedControlPlaneIsNotVerifiedOnItsWayToANewerVersion(t *testing.T) {
+	t.Parallel()
+	for _, kind := range []string{virtual.GKE, virtual.Kamaji} {
+		t.Run(kind, func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: kind, ControlPlane: 1, Pools: []int{1}})
+			f.apply(to(newVersion), noCanaries)
+			f.Run(20 * time.Second)
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target = to(virtual.InitialVersion) })
+			f.await(time.Minute, "eu", "^Ineligible Downgrade .*Cluster API continues to upgrade")
+		})
+	}
+}

@@ -92,12 +92,13 @@ func (s Subject) NeedsWorkload() bool {
 	return s.Group.Hosted() && !p.Hosted && p.Kinds != nil && (s.Group.Recreates || s.NewTemplate)
 }
 
-// Expected is the version that the nodes must run. A pool keeps a newer version in its spec, and is replaced until it has that.
+// Expected is the version that the nodes must run. A MachinePool or a hosted control plane keeps a newer version in its spec, and is
+// upgraded until it has that.
 func (s Subject) Expected() string {
 	switch g := s.Group; {
 	case !s.NewMachines:
 		return s.Version
-	case g.GVK.Kind == capi.MachinePoolKind && version.Newer(g.Version, s.Version):
+	case (g.Summary != nil || g.GVK.Kind == capi.MachinePoolKind) && version.Newer(g.Version, s.Version):
 		return s.State.KubeletFor(g.Version)
 	}
 	return s.State.KubeletFor(s.Version)
