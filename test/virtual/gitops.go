@@ -154,7 +154,9 @@ func (o Owner) sync() time.Duration {
 			file = c.files[FileOf(o.cluster.name)]
 			break
 		}
-		next = c.syncAt
+		if next.Equal(now) || c.syncAt.Before(next) { // SyncDelay may have become shorter.
+			next = c.syncAt
+		}
 	}
 	switch {
 	case e.Git.suspended, file == "", file == e.Git.applied[o.cluster]:
