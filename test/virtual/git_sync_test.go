@@ -204,7 +204,9 @@ var afterSync = map[string]func(gitFixture){
 	"a revert during a check": func(f gitFixture) {
 		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
 		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
-		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks = []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "smoke")} })
+		f.edit(func(s *fleetv1.RolloutPolicySpec) {
+			s.Checks = []fleetv1.PolicyCheck{at(fleetv1.AfterCluster, "smoke")}
+		})
 		f.await(2*time.Hour, "eu", "^Verifying Checking")
 		f.Run(40 * time.Second)
 		f.StartHub() // Its next periodic read is after the end of the Job.
