@@ -180,7 +180,7 @@ func TestFleetConvertsHubObjects(t *testing.T) {
 		PlanReason: "r", PlanMessage: "m",
 	}
 	cluster := func(id string, wave int, i policy.Intent) policy.Cluster {
-		return policy.Cluster{ID: id, Path: "mgmt-a/shop/" + id, Member: "mgmt-a", Wave: wave, Intent: i}
+		return policy.Cluster{ID: id, Path: "mgmt-a/shop/" + id, Member: "mgmt-a", Wave: wave, Intent: i, Removed: true} // There is no inventory.
 	}
 	a, b := cluster("a", 0, policy.Run), cluster("b", 1, policy.Run)
 	a.Phase, a.Reason, a.Message, a.LastError, a.Settled = policy.Succeeded, "Proven", "m", "once", true
