@@ -280,13 +280,22 @@ func TestARetryOfAHaltedRolloutStartsAfterCatchUpHasExpired(t *testing.T) {
 	f := policy.Fleet{
 		Committed: true, Members: map[string]policy.Member{"": {Ready: true, Upgrade: true}},
 		Stopped: policy.PhaseHalted, StoppedReason: policy.ReasonRetrying, CatchUpFor: time.Hour,
-		Waves: []policy.Wave{{Name: "rest", Planned: 2, MaxConcurrency: 1, ClosedAt: closed}, {Name: "catch-up", MaxConcurrency: 1, CatchUp: true}},
+		Waves: []policy.Wave{{Name: "rest", Planned: 3, MaxConcurrency: 2, ClosedAt: closed}, {Name: "catch-up", MaxConcurrency: 2, CatchUp: true}},
 		Clusters: []policy.Cluster{
 			{ID: "a", Intent: policy.Run, Phase: policy.Succeeded, Settled: true, EndedAt: closed},
 			{ID: "b", Retries: 1},
+			{ID: "c"},
 		},
 	}
 	if d := policy.Decide(f, closed.Add(2*time.Hour)); len(d.Intents) != 1 || d.Intents[0] != (policy.IntentChange{ID: "b", Intent: policy.Run}) {
-		t.Errorf("want b to start, got %s", d.String())
+		t.Errorf("want only b to start, got %s", d.String())
+	}
+	f.Clusters[1] = policy.Cluster{ID: "b", Retries: 1, Phase: policy.Deferred, Reason: policy.ReasonCommitRefused, Since: closed}
+	if d := policy.Decide(f, closed.Add(2*time.Hour)); d.Waiting == nil || !d.Waiting.NeedsPerson {
+		t.Errorf("a blocked retry requires no action: %s", d.String())
+	}
+	f.Clusters[1] = policy.Cluster{ID: "b", Retries: 1, Intent: policy.Run, Phase: policy.Succeeded, Settled: true, EndedAt: closed.Add(2 * time.Hour)}
+	if d := policy.Decide(f, closed.Add(3*time.Hour)); d.Reason != policy.ReasonClustersNotUpgraded {
+		t.Errorf("want the end without c, got %s", d.String())
 	}
 }
