@@ -179,3 +179,28 @@ func TestStatusShowsTheCommitOfACancelledRollout(t *testing.T) {
 	s.env.Run(time.Minute)
 	s.expect("status", "Cancelled", "mgmt/shop/eu-1", "WaitingForSync", s.env.Git.Pushed()[0].Hash[:12], "!No cluster is being upgraded")
 }
+
+func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
+	const intervening, release = "v1.33.5", "cleanup --member-context=… --hold=Cluster/shop/eu-2"
+	s := newGitSession(t)
+	owner := s.env.Owner(mgmt, "eu-2")
+	s.env.Git.SyncDelay = time.Minute
+	s.applyPolicy()
+	s.env.RunUntil(time.Hour, owner.HasUnappliedCommit)
+	if err := owner.Upgrade(intervening); err != nil {
+		t.Fatal(err)
+	}
+	s.env.Run(time.Hour)
+	s.expect("status", "SyncTimedOut", "until the held pools have that one. Set the version in Git to "+intervening, "!no marker is missing")
+
+	owner.Commit("version", intervening)
+	owner.Commit("image", "ami-0b5")
+	s.env.Run(time.Hour)
+	s.expect("status", "1 failed", "--hold=Cluster/shop/eu-2", "Releasing the hold installs "+intervening+" with amiID=ami-0b5")
+	s.expect(release, "Released")
+	s.env.Run(time.Hour)
+	s.windlass("retry production eu-2 --reason=released")
+	s.env.Run(3 * time.Hour)
+	s.expect("versions", "v1.33.7 3 ami-0b7")
+	s.expect("status", "No action required")
+}

@@ -60,6 +60,7 @@ func (f *randomFleet) awaitWays() []string {
 		f.Run(time.Minute)
 		f.RunUntil(settleTime, ended)
 		f.restoreVersions()
+		f.commitInterveningVersions()
 		f.checkJudges()
 		f.checkStops()
 		f.addMissingValues()
@@ -179,6 +180,22 @@ func (f *randomFleet) restoreVersions() {
 		if current, _, _ := unstructured.NestedString(f.Object(mgmt, m[1], m[2]).Object, "spec", "version"); k8sversion.Newer(m[3], current) {
 			f.note("set %s to %s", m[2], m[3])
 			f.SetField(mgmt, m[1], m[2], m[3], "spec", "version")
+		}
+	}
+}
+
+var adviceToCommit = regexp.MustCompile(`Set the version in Git to (v[^\s;]*\w)`)
+
+// commitInterveningVersions follows the advice for a commit that Cluster API refuses because of another version.
+func (f *randomFleet) commitInterveningVersions() {
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		if m, name := adviceToCommit.FindStringSubmatch(cu.Status.Message), cu.Spec.Cluster.Name; m != nil && cu.Status.Phase == fleetv1.UpgradeHolding {
+			f.note("commit %s for %s", m[1], name)
+			f.pipeline.edited = append(f.pipeline.edited, name)
+			f.Owner(mgmt, name).Commit("version", m[1])
+			f.Run(2 * time.Hour)
+			f.releaseHolds()
+			f.repairedAt = f.Clock.Now() // The advice makes the cluster fail.
 		}
 	}
 }

@@ -34,6 +34,8 @@ type Commit struct {
 	Announced bool
 	// Missing describes the part of a pushed commit that the management cluster lacks; empty if it has all of it.
 	Missing string
+	// Intervening is a version other than the target that the topology has, and a held pool lacks. Cluster API refuses the commit then.
+	Intervening string
 	// Restores means that the commit changes nothing in the cluster, since it overwrites one that was not applied. The tool may still
 	// apply that one first, so the commit counts as applied only after SyncTimeout.
 	Restores bool
@@ -154,8 +156,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 		step.Message = c.name() + " was reverted, but the GitOps tool may have fetched it before"
 	case overdue:
 		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
-		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. Check that the GitOps tool has synced it, and that no "+
-			"marker is missing", c.name(), text.Duration(c.SyncTimeout), c.Missing)
+		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. %s", c.name(), text.Duration(c.SyncTimeout), c.Missing, c.remedy())
 	default:
 		step.Message = "waiting for the GitOps tool to apply " + c.name()
 	}
@@ -163,6 +164,15 @@ func (s *clusterSnapshot) describeCommit() Step {
 		step.Message += "; the pools stay on hold, but the control plane is upgraded when it is applied"
 	}
 	return step
+}
+
+// remedy says what to do about an overdue commit. The hub does not release the pools to a version that no policy has asked for.
+func (c *Commit) remedy() string {
+	if c.Intervening == "" {
+		return "Check that the GitOps tool has synced it, and that no marker is missing"
+	}
+	return "Cluster API accepts no other version until the held pools have that one. Set the version in Git to " + c.Intervening +
+		", and any node image to match. When the cluster has failed, release its holds with the listed commands, and retry it"
 }
 
 // pushing describes a push. One that follows a rejection keeps that reason, so that the cluster is deferred in time.

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // observeCommit compares Git with the target and with the cluster. It returns nil for a cluster that is written directly.
@@ -42,6 +43,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 		c.Phase, c.Since = cluster.CommitApplied, stored.AppliedAt.Time
 	default:
 		c.Phase, c.Missing, c.RevertedAt = cluster.CommitPushed, missingInSpecs(u), fleetv1.Instant(stored.RevertedAt)
+		c.Intervening = interveningVersion(u)
 		if c.Missing == "" && lacksNewTemplates(u) {
 			c.Missing, c.Restores = "no node group has a new template", true
 		}
@@ -93,6 +95,21 @@ func missingInSpecs(u method.Upgrade) string {
 		return err.Error()
 	} else if len(changes) > 0 {
 		return fmt.Sprintf("variable %s is %s", changes[0].Label(), changes[0].From)
+	}
+	return ""
+}
+
+// interveningVersion finds a version that the topology got between the push and its sync, for example from a commit that was reverted
+// too late.
+func interveningVersion(u method.Upgrade) string {
+	topology := u.State.Cluster.TopologyVersion
+	for _, p := range u.Groups {
+		g := group{upgrade: u}
+		g.NodeGroup, g.observed = u.ObserveGroup(p)
+		isPool := g.observed.Present && !g.observed.Gone && g.observed.Role != cluster.ControlPlane
+		if isPool && !g.versionWritten() && version.Newer(topology, g.Version) {
+			return topology
+		}
 	}
 	return ""
 }
