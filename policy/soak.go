@@ -106,7 +106,7 @@ func (s *rolloutSnapshot) measureSoaks() {
 		switch {
 		case w.Soak <= 0 && !w.health.checked:
 			w.soak.over = true
-		case i == s.catchUp || w.Promoted || laterStarted || w.seen == 0:
+		case i == s.catchUp || w.Promoted || laterStarted || w.hasNothingToSoak():
 			w.soak = soak{clock: w.SoakClock, over: true}
 		default:
 			w.soak = w.health.soak(s.decisionTime, w.SoakClock, max(w.Soak, time.Second)) // Checks run at least once.
@@ -117,6 +117,12 @@ func (s *rolloutSnapshot) measureSoaks() {
 			laterStarted = laterStarted || w.seen > 0 && w.started()
 		}
 	}
+}
+
+// hasNothingToSoak reports whether no cluster of the wave has succeeded. Whether the rollout may continue then is decided by passed.
+func (w *wave) hasNothingToSoak() bool {
+	noSuccess := w.health.last.IsZero() && w.health.undated == nil
+	return w.seen == 0 || noSuccess && w.seen >= w.Planned
 }
 
 // nextCheckPoll returns when a soak that awaits the last results of its checks is decided again: an unchanged result causes no event.

@@ -277,3 +277,25 @@ func TestSoakDoesNotEndOnStaleHealth(t *testing.T) {
 		})
 	}
 }
+
+func TestAWaveWithoutASuccessHasNothingToSoak(t *testing.T) {
+	resumed := func(f *policy.Fleet) { f.Clusters[1].EndedAt, f.ResumedAt = noon, noon }
+	skipped := func(f *policy.Fleet) { f.Clusters[1].Skip = true }
+	tolerated := inWave(1, func(w *policy.Wave) { w.MaxFailures = 1 })
+	for name, tc := range map[string]struct {
+		edits []func(*policy.Fleet)
+		want  string
+	}{
+		"deferred":                  {[]func(*policy.Fleet){is(1, "Wait Deferred DeferredByOwner")}, "c2=Run"},
+		"skipped":                   {[]func(*policy.Fleet){is(1, "Withdraw Skipped settled"), skipped}, "c2=Run"},
+		"failed within maxFailures": {[]func(*policy.Fleet){is(1, "Withdraw Failed settled"), tolerated}, "c2=Run"},
+		"failed":                    {[]func(*policy.Fleet){is(1, "Withdraw Failed settled")}, ""},
+		"removed and resumed":       {[]func(*policy.Fleet){is(1, "Wait Removed settled"), resumed}, "c2=Run"},
+		"removed":                   {[]func(*policy.Fleet){is(1, "Wait Removed settled")}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := build(fleet(1, 1, 1), catchUp, succeeds(0, 0), inWave(1, func(w *policy.Wave) { w.Soak = time.Hour }))
+			newHub(t, build(f, tc.edits...)).writes(tc.want)
+		})
+	}
+}
