@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"slices"
+	"time"
+)
+
+// Reason describes a status reason and the behavior that depends on it. All reasons are declared in reasons.go, from which
+// the tables in docs/status.md are generated.
+type Reason struct {
+	// Name is the value that appears in a status.
+	Name string
+	// Of is the subject that the reason applies to.
+	Of Subject
+	// Ends is how a wait with this reason ends. It is empty if the reason is not a wait.
+	Ends End
+	// Means documents the meaning of the reason and the next step.
+	Means  string
+	Traits []Trait
+}
+
+// Subject groups the reasons that share a table in docs/status.md.
+type Subject string
+
+// These are the subjects of reasons.
+const (
+	OfPlanning   Subject = "planning"
+	OfRollout    Subject = "rollout"
+	OfCluster    Subject = "cluster"
+	OfStep       Subject = "step"
+	OfIneligible Subject = "ineligible"
+	OfUpgrade    Subject = "upgrade"
+)
+
+// End is how a wait ends, as shown in the UNTIL column.
+type End string
+
+// These are the ways in which a wait ends.
+const (
+	// NoWait means that the reason is not a wait.
+	NoWait End = ""
+	// AtInstant means that the wait expires at a known time.
+	AtInstant End = "instant"
+	// ByEvent means that an event that the hub watches ends the wait.
+	ByEvent End = "event"
+	// ByPerson means that user action is required.
+	ByPerson End = "act"
+)
+
+// Trait is a property of a reason that affects decisions and reports.
+type Trait int
+
+// These are the traits of reasons.
+const (
+	// ReleasesSlot means that a waiting cluster frees its slot for the rest of its wave. It does so immediately if no upgrade
+	// was requested, and otherwise after ten minutes.
+	ReleasesSlot Trait = iota
+	// ShowsAtWork means that only another upgrade attempt can show whether the reason still applies.
+	ShowsAtWork
+	// Idle means that the rollout starts no cluster meanwhile, so a rollout of lower priority need not wait for it.
+	Idle
+	// Routine means that the wait is a normal part of every rollout and needs no attention.
+	Routine
+	// Covered exempts a wait from its Patience: it waits for something that has its own end, or its own required action.
+	Covered
+	// Brief and Slow select a shorter and a longer Patience than the default.
+	Brief
+	Slow
+)
+
+var declared = struct {
+	all   []Reason
+	index map[string]int
+}{index: map[string]int{}}
+
+// declare adds a reason, and returns its name.
+func declare(of Subject, name string, ends End, means string, traits ...Trait) string {
+	declared.index[name] = len(declared.all)
+	declared.all = append(declared.all, Reason{name, of, ends, means, traits})
+	return name
+}
+
+// Reasons returns all declared reasons, in the order in which they are documented.
+func Reasons() []Reason { return slices.Clone(declared.all) }
+
+// ReasonIs reports whether a reason has a trait.
+func ReasonIs(reason string, t Trait) bool {
+	i, found := declared.index[reason]
+	return found && slices.Contains(declared.all[i].Traits, t)
+}
+
+// RequiresAction reports whether a wait with this reason requires user action.
+func RequiresAction(reason string) bool {
+	i, found := declared.index[reason]
+	return found && declared.all[i].Ends == ByPerson
+}
+
+// Patience returns how long a wait for an event may last before it requires action. It is zero for all other reasons, and for Covered ones.
+func Patience(reason string) time.Duration {
+	switch i, found := declared.index[reason]; {
+	case !found, declared.all[i].Ends != ByEvent, ReasonIs(reason, Covered):
+		return 0
+	case ReasonIs(reason, Brief):
+		return 15 * time.Minute
+	case ReasonIs(reason, Slow):
+		return 12 * time.Hour
+	}
+	return 2 * time.Hour
+}
+
+// NeedsPerson is the former name of RequiresAction.
+//
+// Deprecated: Use RequiresAction.
+func NeedsPerson(reason string) bool {
+	return RequiresAction(reason)
+}
