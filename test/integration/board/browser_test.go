@@ -160,6 +160,8 @@ func expectAccessible(name string) {
 	Expect(get[[]string](`axe.run({resultTypes: ['violations']}).then(r => r.violations.filter(v => v.impact === 'serious' || v.impact === 'critical')
 		.map(v => v.id + ': ' + v.nodes.map(n => n.html + ' ' + n.failureSummary).join(' | ')))`)).To(BeEmpty(), name)
 	Expect(get[bool](`document.documentElement.scrollWidth > innerWidth`)).To(BeFalse(), "%s scrolls sideways", name)
+	Expect(get[bool](`innerWidth >= 1280 && [...document.querySelectorAll('.wide:has(.clusters)')].some(e => e.scrollWidth > e.clientWidth)`)).
+		To(BeFalse(), "%s hides a part of the table of clusters", name)
 	Expect(get[[]string](`performance.getEntriesByType('resource').map(r => r.name)`)).To(HaveEach(HavePrefix(origin+"/")), name)
 	Expect(get[int](`document.querySelectorAll('body img, body script').length`)).To(BeZero(), "%s has markup from a user's text", name)
 }
