@@ -6,7 +6,6 @@ package release
 import (
 	"archive/tar"
 	"archive/zip"
-	"compress/gzip"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -17,6 +16,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing/fstest"
+
+	"github.com/klauspost/compress/gzip"
 
 	"github.com/windlass-dev/windlass/config"
 )
