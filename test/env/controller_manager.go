@@ -30,20 +30,19 @@ func ControllerManager(ctx context.Context, dir string, log io.Writer) (string, 
 
 // RunControllerManager starts the controllers of Kubernetes that delete namespaces, collect garbage and type-check admission
 // policies, or else the given ones. Each uses its own ServiceAccount, as in a cluster of kubeadm.
-func (w *World) RunControllerManager(ctx context.Context, s *Server, controllers ...string) error {
+func (w *World) RunControllerManager(ctx context.Context, s *Server, controllers ...string) (*Program, error) {
 	if len(controllers) == 0 {
 		controllers = []string{"namespace-controller", "garbage-collector-controller", "validatingadmissionpolicy-status-controller"}
 	}
 	path, err := ControllerManager(ctx, w.binaries, w.opts.Log)
 	if err != nil {
-		return fmt.Errorf("finding %s: %w", controllerManager, err)
+		return nil, fmt.Errorf("finding %s: %w", controllerManager, err)
 	}
 	kubeconfig := filepath.Join(w.dir, s.Name, "kubeconfig")
 	if err := os.WriteFile(kubeconfig, s.Kubeconfig(), 0o600); err != nil {
-		return err
+		return nil, err
 	}
-	_, err = w.Run(s.Name+"-controller-manager", path, "--kubeconfig="+kubeconfig, "--leader-elect=false", "--secure-port=0",
+	return w.Run(s.Name+"-controller-manager", path, "--kubeconfig="+kubeconfig, "--leader-elect=false", "--secure-port=0",
 		"--use-service-account-credentials", "--kube-api-qps=200", "--kube-api-burst=200",
 		"--controllers="+strings.Join(controllers, ","))
-	return err
 }

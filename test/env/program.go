@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"syscall"
 	"time"
 )
@@ -18,15 +19,22 @@ type Program struct {
 	process *process
 }
 
+// built has the paths that this process has built. Even a build that has nothing to do takes over a second.
+var built sync.Map
+
 // Build compiles cmd/<name> into the repository's bin directory and returns the path of the binary.
 func (w *World) Build(ctx context.Context, name string) (string, error) {
 	path := filepath.Join(w.root, "bin", name)
+	if _, done := built.Load(path); done {
+		return path, nil
+	}
 	cmd := exec.CommandContext(ctx, "go", "build", "-o", path, "./cmd/"+name)
 	cmd.Dir = w.root
 	begin := time.Now()
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("building %s: %w\n%s", name, err, out)
 	}
+	built.Store(path, true)
 	_, _ = fmt.Fprintf(w.opts.Log, "built %s in %s\n", name, time.Since(begin).Round(100*time.Millisecond))
 	return path, nil
 }

@@ -47,7 +47,7 @@ func checks(ctx context.Context, g Gomega) {
 	server, err := world.Workload(checkedPath)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(world.World.RunControllerManager(ctx, server, "deployment-controller", "replicaset-controller", "job-controller", "disruption-controller",
-		"garbage-collector-controller")).To(Succeed())
+		"garbage-collector-controller")).Error().NotTo(HaveOccurred())
 	// The engine, evidence, checks and preflight reach the cluster only if they inherit the proxy.
 	editKubeconfigSecret(ctx, g, world.Members[north].Server.Client, client.ObjectKey{Namespace: checked, Name: "checked-1-kubeconfig"},
 		func(c *clientcmdapi.Cluster) { northProxy.hide(ctx, c) })

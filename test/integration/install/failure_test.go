@@ -33,7 +33,8 @@ var _ = Describe("In a cluster that cannot pull images", Ordered, func() {
 		var err error
 		cluster, err = testEnv.APIServer(ctx, "no-images", fleetv1.AddToScheme)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(testEnv.RunControllerManager(ctx, cluster, "deployment-controller", "replicaset-controller")).To(Succeed())
+		DeferCleanup(cluster.Stop)
+		runControllerManager(ctx, cluster, "deployment-controller", "replicaset-controller")
 		admin = shell{dir: GinkgoT().TempDir(), kubeconfig: kubeconfigOf(cluster), bin: filepath.Dir(program("windlass")), member: &env.Management{Server: cluster}}
 		values = filepath.Join(testEnv.Root(), "config", "testdata", "pod-values.yaml")
 	})

@@ -45,6 +45,8 @@ func run(ctx context.Context, dir, line string) string {
 }
 
 var _ = Describe("A hub", Ordered, func() {
+	BeforeAll(startClusters, NodeTimeout(30*time.Minute)) // the binaries may have to be built
+
 	It("is installed, and plans for a registered management cluster, with at most five commands of docs/install.md", func(ctx SpecContext) {
 		page := filepath.Join(testEnv.Root(), "docs", "install.md")
 		text, err := os.ReadFile(page)
@@ -159,10 +161,10 @@ func expectFleetExists(ctx context.Context) {
 }
 
 var _ = It("Chart, install.yaml and the CLI install the same", func(ctx SpecContext) {
-	objects, err := os.ReadFile(filepath.Join(made.Dist, "install.yaml"))
+	objects, err := os.ReadFile(filepath.Join(dist(), "install.yaml"))
 	Expect(err).NotTo(HaveOccurred())
 	Expect(string(objects)).To(MatchRegexp("image: " + hubImage.String()))
-	chart, err := loader.LoadFile(filepath.Join(made.Dist, "windlass-0.1.0.tgz"))
+	chart, err := loader.LoadFile(filepath.Join(dist(), "windlass-0.1.0.tgz"))
 	Expect(err).NotTo(HaveOccurred())
 	Expect(config.Manifests(chart, nil)).To(Equal(objects))
 	written := filepath.Join(GinkgoT().TempDir(), "hub.yaml")

@@ -43,7 +43,7 @@ func checkout(ctx context.Context, member string) shell {
 	s.hub, err = testEnv.APIServer(ctx, "hub-of-"+member, fleetv1.AddToScheme)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(s.hub.Stop)
-	Expect(testEnv.RunControllerManager(ctx, s.hub)).To(Succeed())
+	runControllerManager(ctx, s.hub)
 	s.member, err = testEnv.Management(ctx, member)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(s.member.Stop)

@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"sync"
 	"testing"
 	"time"
 
@@ -38,13 +39,12 @@ const (
 	member  = "mgmt-eu"
 )
 
-// These are set once: an empty cluster for the hub, a management cluster, a release for this machine alone, and
+// These are set once: an empty cluster for the hub, a management cluster, and
 // the kubeconfig of an administrator of both, in the context of the hub.
 var (
 	testEnv    *env.World
 	hub        *env.Server
 	management *env.Management
-	made       release.Release
 	kubeconfig string
 )
 
@@ -66,12 +66,21 @@ var _ = BeforeSuite(func() {
 	testEnv, err = env.Start(ctx, env.Options{Log: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(testEnv.Close)
-	made = release.Release{
+})
+
+// dist returns the directory of a release for this machine alone. The first spec that needs it makes it.
+var dist = sync.OnceValue(func() string {
+	r := release.Release{
 		Version: version, Commit: commit, Time: time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC), Images: images,
 		Root: testEnv.Root(), Dist: filepath.Join(testEnv.Dir(), "dist"), Log: GinkgoWriter,
 	}
+	Expect(r.Make(context.Background(), []v1.Platform{platform})).To(Succeed())
+	return r.Dist
+})
+
+// startClusters starts the hub's cluster, which can run the image of the release, and the management cluster.
+func startClusters(ctx SpecContext) {
 	var parts errgroup.Group
-	parts.Go(func() error { return made.Make(ctx, []v1.Platform{platform}) })
 	parts.Go(func() (err error) { hub, err = testEnv.APIServer(ctx, "hub", fleetv1.AddToScheme); return err })
 	parts.Go(func() (err error) {
 		if management, err = testEnv.Management(ctx, member); err != nil {
@@ -86,7 +95,9 @@ var _ = BeforeSuite(func() {
 	})
 	Expect(parts.Wait()).To(Succeed())
 
-	Expect(testEnv.RunControllerManager(ctx, hub)).To(Succeed())
+	DeferCleanup(hub.Stop)
+	DeferCleanup(management.Stop)
+	runControllerManager(ctx, hub)
 	kubeconfig = kubeconfigOf(hub, management.Server)
 	name, released := image(ctx)
 	DeferCleanup(kubelet.Start(testEnv, hub, func(image, root string) (v1.Config, error) {
@@ -95,7 +106,14 @@ var _ = BeforeSuite(func() {
 		}
 		return kubelet.Extract(released, root)
 	}))
-})
+}
+
+func runControllerManager(ctx context.Context, s *env.Server, controllers ...string) {
+	GinkgoHelper()
+	manager, err := testEnv.RunControllerManager(ctx, s, controllers...)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(manager.Kill)
+}
 
 // kubeconfigOf writes the kubeconfig of an administrator of servers, with the first as its current context.
 func kubeconfigOf(servers ...*env.Server) string {
@@ -114,7 +132,7 @@ func kubeconfigOf(servers ...*env.Server) string {
 
 // program returns the path of a binary of the release.
 func program(name string) string {
-	return filepath.Join(made.Dist, "bin", "linux_"+runtime.GOARCH, name)
+	return filepath.Join(dist(), "bin", "linux_"+runtime.GOARCH, name)
 }
 
 // outputOf runs a binary of the release and returns its output.
@@ -130,7 +148,7 @@ func image(ctx context.Context) (string, v1.Image) {
 	GinkgoHelper()
 	name := hubImage.FindStringSubmatch(outputOf(ctx, "windlass", "version"))
 	Expect(name).To(HaveLen(2))
-	all, err := layout.ImageIndexFromPath(filepath.Join(made.Dist, "images"))
+	all, err := layout.ImageIndexFromPath(filepath.Join(dist(), "images"))
 	Expect(err).NotTo(HaveOccurred())
 	hash, err := v1.NewHash(name[1])
 	Expect(err).NotTo(HaveOccurred())
