@@ -68,6 +68,7 @@ func (c *Controllers) readCRDs(p provider) ([]*apiextensionsv1.CustomResourceDef
 			crd.Spec.Versions = slices.DeleteFunc(crd.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return !v.Storage })
 		}
 		env.RemoveDescriptions(crd)
+		makeStatusOpaque(crd)
 		crd.Labels = map[string]string{}
 		for _, v := range crd.Spec.Versions {
 			crd.Labels["cluster.x-k8s.io/"+v.Name] = v.Name
@@ -81,6 +82,17 @@ func (c *Controllers) readCRDs(p provider) ([]*apiextensionsv1.CustomResourceDef
 		}
 	}
 	return crds, nil
+}
+
+// makeStatusOpaque saves the API server from validating a status and from tracking the manager of each of its fields. Most requests are
+// status patches of Cluster API's own controllers, and those managedFields are the largest part of a Machine.
+func makeStatusOpaque(crd *apiextensionsv1.CustomResourceDefinition) {
+	for _, v := range crd.Spec.Versions {
+		properties := v.Schema.OpenAPIV3Schema.Properties
+		if _, has := properties["status"]; has {
+			properties["status"] = apiextensionsv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: new(true), XMapType: new("atomic")}
+		}
+	}
 }
 
 func (c *Controllers) url(p provider, path string) string {
