@@ -68,6 +68,8 @@ enter() {
 # init is the first process in the namespaces. Its paths and addresses are also in sandbox.go.
 init() {
   mount_kernel
+  # Nodes miss their probes unless they get the CPU before other work. This is the cgroup of the test, not that of the machine.
+  echo 262144 > "$(hierarchies | awk '$1 ~ /(^|,)cpu(,|$)/ {print $2}')/cpu.shares"
   rm -rf "$bin/e2e/logs"
   mkdir -p "$bin/e2e/logs"
   mount -t tmpfs tmpfs /dev/shm
