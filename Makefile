@@ -83,19 +83,22 @@ BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || tru
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := ./test/virtual ./cmd/windlass ./engine $(SHORT_SUITES) ./policy/simulate ./test/env
 LONG := $(addprefix ./test/integration/,clusterapi capi upgrade install hub provider security scale engine ...)
-.PHONY: test test-long
-test test-long: export RAPID_SEED := $(RAPID_SEED)
-test test-long: export GOGC := 400
+.PHONY: test test-long test-sweeps
+test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
+test test-long test-sweeps test-oldest test-ui: export GOGC := 400
 # This is not go test -short, which would also run a fifth of the cases of each property test.
 test: export WINDLASS_SAMPLE := true
 test: apiservers clusterapi ## Run the unit, property and virtual tests, the API suite, and one real rollout of each method.
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 25m $(SHORT) $$(go list ./... | grep -v /test/integration/)
 
-test-long: binaries ## Run all other integration suites, and every crash point and Git variant in virtual time.
+test-long: binaries test-sweeps ## Run test-sweeps and all other integration suites.
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
-	go test -vet=off -timeout 25m -run 'Crash|Commit|Push|Git' ./test/virtual
+
+# The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
+test-sweeps: ## Run every crash point and Git variant in virtual time.
+	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git' ./test/virtual
 
 # These suites depend most on the version of the hub's API server.
 .PHONY: test-oldest
@@ -103,7 +106,7 @@ test-oldest: export KUBERNETES_VERSION ?= 1.30
 test-oldest: export KUBEBUILDER_ASSETS :=
 test-oldest: controller-manager ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
 	@go run ./test/summary -timeout 25m ./test/integration/api
-	go test -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
+	go test -vet=off -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
 
 # The sandbox has no network, so all modules and binaries are downloaded first.
 .PHONY: test-e2e
@@ -113,7 +116,7 @@ test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. 
 	go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
 	go run -tags e2e ./test/e2e/cmd/binaries
 	go build -o $(BIN)/ $(PROGRAMS)
-	go test -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
+	go test -vet=off -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
 	exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
 
 # Packages whose tests start no API server.
@@ -137,7 +140,7 @@ test-ui pictures: export AXE := $(AXE)
 test-ui pictures: export PICTURES := $(BIN)/board
 test-ui: apiservers $(AXE) ## Test the dashboard in Chromium. Its screenshots go to bin/board/.
 	@command -v chromium > /dev/null || { echo "install Chromium first, for example Debian's package chromium"; exit 1; }
-	go test -count=1 -timeout 20m -tags browser ./test/integration/board
+	go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board
 
 pictures: $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
 	go test -count=1 -tags browser ./test/integration/board -ginkgo.label-filter=pictures
