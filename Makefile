@@ -110,7 +110,7 @@ test-oldest: controller-manager ## Run the API suite, with all admission policie
 
 # The sandbox has no network, so all modules and binaries are downloaded first.
 .PHONY: test-e2e
-test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. Needs root and an idle machine (docs/testing.md).
+test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. Needs root (docs/testing.md).
 	@test/e2e/sandbox/isolate.sh check
 	go mod download
 	go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
