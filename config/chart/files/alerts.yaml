@@ -36,11 +36,13 @@ groups:
       summary: A stopped upgrade in namespace {{ $labels.namespace }} holds a pool, which may not be remediated or scaled
       description: "For the next steps, run: windlass status -n {{ $labels.namespace }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-pool-is-held
-  # All that no other alert covers.
+  # All that no other alert covers. The last term finds an action that keeps returning, as when two rollouts take turns with a blocked
+  # cluster. An approval returns with each wave.
   - alert: WindlassActionRequired
     expr: >-
       windlass_actions_required{reason!~"StopFailed|PoolHeld|ExpiresSoon|RenewalFailed"} > 0
       unless on (namespace, policy, reason) (windlass_rollout_needs_person == 1 or windlass_member_ready == 0)
+      or count_over_time((windlass_actions_required{reason!="AwaitingApproval"} unless windlass_actions_required offset 1m)[1h:1m]) >= 2
     for: 1h
     labels: {severity: warning}
     annotations:

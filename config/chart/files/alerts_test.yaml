@@ -66,6 +66,25 @@ tests:
         summary: A Check in namespace fleet has required action for an hour (Invalid)
         description: "For the next steps, run: windlass status -n fleet"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
+- name: a required action that keeps returning
+  interval: 1m
+  input_series:
+  - series: 'windlass_actions_required{namespace="fleet",kind="Rollout",policy="k8s",reason="CheckBlocked"}'
+    values: &turns '1x9 stale _x9 1x9 stale _x9 1x9 stale _x9 1x9 stale _x9 1x9 stale _x9'
+  - {series: 'windlass_rollout_needs_person{namespace="fleet",policy="k8s",rollout="k8s-2",reason="CheckBlocked"}', values: *turns}
+  - {series: 'windlass_actions_required{namespace="fleet",kind="Rollout",policy="waves",reason="AwaitingApproval"}', values: *turns}
+  - {series: 'windlass_actions_required{namespace="fleet",kind="Rollout",policy="fixed",reason="CheckBlocked"}', values: '1x9 stale _x9 1x9 stale'}
+  alert_rule_test:
+  - {alertname: WindlassActionRequired, eval_time: 79m}
+  - alertname: WindlassActionRequired
+    eval_time: 95m # between two turns
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: fleet, kind: Rollout, policy: k8s, reason: CheckBlocked}
+      exp_annotations:
+        summary: A Rollout in namespace fleet has required action for an hour (CheckBlocked)
+        description: "For the next steps, run: windlass status -n fleet"
+        runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-rollout-requires-action
+  - {alertname: WindlassActionRequired, eval_time: 121m}
 - name: notifications that are retried or dropped
   interval: 1m
   input_series:
