@@ -299,3 +299,11 @@ func TestAWaveWithoutASuccessHasNothingToSoak(t *testing.T) {
 		})
 	}
 }
+
+func TestAWaveKeepsSoakingWhileItsOnlySuccessIsMissing(t *testing.T) {
+	f := build(fleet(1, 1, 1), catchUp, succeeds(0, 0), is(1, "Wait Deferred DeferredByOwner"),
+		inWave(1, func(w *policy.Wave) { w.Soak, w.Planned, w.ClosedAt = time.Hour, 2, noon }))
+	if got := policy.Decide(f, noon).Waves[1]; !got.Soaking {
+		t.Errorf("the soak is over: %+v", got)
+	}
+}
