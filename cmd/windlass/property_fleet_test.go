@@ -46,6 +46,8 @@ type randomFleet struct {
 	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
 	failedAt, movedAt map[string]time.Time
 	repairedAt        time.Time
+	// advisedAt is when the operator last followed advice that makes a cluster fail.
+	advisedAt map[string]time.Time
 	// failures counts by "<ClusterUpgrade> <reason>".
 	failures map[string]int
 	// starts counts the machines and node groups that Windlass has started, and addedPools the pools that owners have added.
@@ -103,6 +105,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
+		advisedAt: map[string]time.Time{},
 	}
 	f.replace = *onlyValues || *onlyGit || !f.oneIn(3, "in place")
 	f.builds = f.replace && f.oneIn(4, "builds")

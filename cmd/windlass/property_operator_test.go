@@ -129,7 +129,7 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 	case ended != nil && f.Clock.Since(ended.Time) > 3*time.Hour:
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
-		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime
+		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime && f.failedAt[cu.Name].Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
 	case ended != nil:
 		return cu.Status.Phase == fleetv1.UpgradeDeferred
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonPlanIncomplete:
@@ -195,7 +195,7 @@ func (f *randomFleet) commitInterveningVersions() {
 			f.Owner(mgmt, name).Commit("version", m[1])
 			f.Run(2 * time.Hour)
 			f.releaseHolds()
-			f.repairedAt = f.Clock.Now() // The advice makes the cluster fail.
+			f.advisedAt[name] = f.Clock.Now()
 		}
 	}
 }
