@@ -7,6 +7,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"reflect"
+	"strings"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,6 +20,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
+
+type jsonObject = map[string]any
 
 // Patch implements client.Writer. Strategic merge patches are not supported.
 func (c *Client) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.PatchOption) error {
@@ -51,11 +55,47 @@ func patched(now client.Object, kind types.PatchType, body []byte) (client.Objec
 	if kind != types.MergePatchType {
 		return nil, apierrors.NewBadRequest(fmt.Sprintf("patch type %s is not supported; use %s", kind, types.MergePatchType))
 	}
-	change := map[string]any{}
+	change := jsonObject{}
 	if err := utiljson.Unmarshal(body, &change); err != nil {
 		return nil, err
 	}
-	return merged(now, change)
+	if _, is := now.(*unstructured.Unstructured); is {
+		return merged(now, change)
+	}
+	// Converting a typed object takes most of the time of a write, so the fields that the patch does not name are set aside.
+	named, others := clone(now), empty(now)
+	swapUnnamed(named, others, change)
+	next, err := merged(named, change)
+	if err == nil {
+		swapUnnamed(next, others, change)
+	}
+	return next, err
+}
+
+// swapUnnamed exchanges the spec and the fields of the status of two typed objects, except for those that a merge patch names.
+func swapUnnamed(a, b client.Object, change jsonObject) {
+	if _, named := change["spec"]; !named && fieldOf(a, "Spec").IsValid() {
+		swap(fieldOf(a, "Spec"), fieldOf(b, "Spec"))
+	}
+	left, right := fieldOf(a, "Status"), fieldOf(b, "Status")
+	value, named := change["status"]
+	status, isMap := value.(jsonObject)
+	if left.Kind() != reflect.Struct || named && !isMap {
+		return
+	}
+	for i := range left.NumField() {
+		name, _, _ := strings.Cut(left.Type().Field(i).Tag.Get("json"), ",")
+		if _, named := status[name]; !named && name != "" && name != "-" {
+			swap(left.Field(i), right.Field(i))
+		}
+	}
+}
+
+func swap(a, b reflect.Value) {
+	saved := reflect.New(a.Type()).Elem()
+	saved.Set(a)
+	a.Set(b)
+	b.Set(saved)
 }
 
 func jsonPatched(now client.Object, body []byte) (client.Object, error) {
@@ -75,7 +115,7 @@ func jsonPatched(now client.Object, body []byte) (client.Object, error) {
 }
 
 // merged returns a copy of an object with a merge patch applied, with the precision of JSON.
-func merged(o client.Object, change map[string]any) (client.Object, error) {
+func merged(o client.Object, change jsonObject) (client.Object, error) {
 	if u, is := o.(*unstructured.Unstructured); is {
 		u = u.DeepCopy()
 		merge(u.Object, change)
@@ -90,17 +130,17 @@ func merged(o client.Object, change map[string]any) (client.Object, error) {
 	return next, decode(all, next)
 }
 
-func merge(into, change map[string]any) {
+func merge(into, change jsonObject) {
 	for key, value := range change {
-		inner, isMap := value.(map[string]any)
+		inner, isMap := value.(jsonObject)
 		switch {
 		case value == nil:
 			delete(into, key)
 		case isMap:
-			if _, wasMap := into[key].(map[string]any); !wasMap {
-				into[key] = map[string]any{}
+			if _, wasMap := into[key].(jsonObject); !wasMap {
+				into[key] = jsonObject{}
 			}
-			merge(into[key].(map[string]any), inner)
+			merge(into[key].(jsonObject), inner)
 		default:
 			into[key] = value
 		}
