@@ -81,8 +81,8 @@ RAPID_SEED ?= 20261130
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
-SHORT := ./test/virtual ./cmd/windlass ./engine $(SHORT_SUITES) ./policy/simulate ./test/env
-LONG := $(addprefix ./test/integration/,clusterapi capi upgrade install hub provider security scale engine ...)
+SHORT := ./test/virtual ./cmd/windlass ./engine $(SHORT_SUITES) ./policy/simulate
+LONG := $(addprefix ./test/integration/,clusterapi capi upgrade install hub provider security scale engine ...) ./test/env
 .PHONY: test test-long test-sweeps
 test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-long test-sweeps test-oldest test-ui: export GOGC := 400
@@ -90,15 +90,17 @@ test test-long test-sweeps test-oldest test-ui: export GOGC := 400
 test: export WINDLASS_SAMPLE := true
 test: apiservers clusterapi ## Run the unit, property and virtual tests, the API suite, and one real rollout of each method.
 	@$(BATCH_TIMERS)
-	go run ./test/summary -timeout 25m $(SHORT) $$(go list ./... | grep -v /test/integration/)
+	go run ./test/summary -timeout 25m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
 
 test-long: binaries test-sweeps ## Run test-sweeps and all other integration suites.
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
-test-sweeps: ## Run every crash point and Git variant in virtual time.
-	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git' ./test/virtual
+test-sweeps: ## Run every crash point and variant in virtual time, and further cases of the property tests.
+	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
+	properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
+	WINDLASS_SAMPLE=true RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
 
 # These suites depend most on the version of the hub's API server.
 .PHONY: test-oldest

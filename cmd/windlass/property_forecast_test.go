@@ -6,13 +6,11 @@ package main
 import (
 	"cmp"
 	"encoding/json"
-	"flag"
 	"maps"
 	"os"
 	"path/filepath"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -47,7 +45,7 @@ func TestForecastsMatchTheControllers(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "export.json")
 	halveChecks(t)
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	rapid.Check(t, func(t *rapid.T) {
+	checkProperty(t, func(t *rapid.T) {
 		c := newForecastCase(t)
 		start := c.Clock.Now()
 		forecasts := map[time.Time][]rolloutOutcome{start: c.forecast(file, c.policy)}
@@ -67,17 +65,6 @@ func TestForecastsMatchTheControllers(t *testing.T) {
 			}
 		}
 	})
-}
-
-// halveChecks halves the number of cases until the test ends.
-func halveChecks(t *testing.T) {
-	t.Helper()
-	checks := flag.Lookup("rapid.checks").Value
-	all, err := strconv.Atoi(checks.String())
-	if err = cmp.Or(err, checks.Set(strconv.Itoa((all+1)/2))); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = checks.Set(strconv.Itoa(all)) })
 }
 
 func (c *forecastCase) finished() bool {

@@ -30,7 +30,7 @@ func TestAFleetWithoutFaultsNeverRequiresAction(t *testing.T) {
 	for range 3 { // a case covers days
 		halveChecks(t)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	checkProperty(t, func(t *rapid.T) {
 		f := newHealthyFleet(t)
 		for range oneOf(f.randomFleet, "events", 1, 2, 3) {
 			f.watchFor(oneOf(f.randomFleet, "wait", 10*time.Minute, time.Hour, 3*time.Hour))

@@ -32,7 +32,7 @@ func TestNoReaderCrashesOnMissingObjects(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	halveChecks(t)
 	halveChecks(t)
-	rapid.Check(t, func(t *rapid.T) {
+	checkProperty(t, func(t *rapid.T) {
 		original := newRandomFleet(t)
 		for range oneOf(original, "events", 1, 2, 3) {
 			original.wait()

@@ -31,7 +31,7 @@ const (
 func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
 	t.Setenv("KUBECONFIG", kubeconfig(t, "https://hub.example.com"))
 	defer debug.SetGCPercent(debug.SetGCPercent(800)) // a case keeps little memory and throws much away
-	rapid.Check(t, func(t *rapid.T) {
+	checkProperty(t, func(t *rapid.T) {
 		f := newRandomFleet(t)
 		for range oneOf(f, "events", 1, 2, 3, 4, 5, 6, 7) {
 			f.wait()

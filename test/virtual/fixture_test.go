@@ -224,8 +224,8 @@ func (f *fixture) openDailyFor(length int) {
 // isSampled reports whether a test leaves some of its variants to make test-long.
 func isSampled(t *testing.T) bool {
 	t.Helper()
-	if !regexp.MustCompile(`^\w*(Crash|Commit|Push|Git)`).MatchString(t.Name()) {
-		t.Fatal("make test-long runs the other variants only for a test with Crash, Commit, Push or Git in its name")
+	if !regexp.MustCompile(`^\w*(Crash|Commit|Push|Git|EachForm)`).MatchString(t.Name()) {
+		t.Fatal("make test-long runs the other variants only for a test with Crash, Commit, Push, Git or EachForm in its name")
 	}
 	return os.Getenv("WINDLASS_SAMPLE") != ""
 }

@@ -23,7 +23,7 @@ func (f *fixture) wantWorkers(want ...string) {
 	}
 }
 
-func TestAStopFinishesTheMachineOfAPoolWithoutSurge(t *testing.T) {
+func TestAStopFinishesTheMachineOfAPoolWithoutSurgeDespiteACrash(t *testing.T) {
 	t.Parallel()
 	for name, stop := range map[string]func(*fixture){
 		"a Freeze":       func(f *fixture) { f.freeze() },
@@ -38,7 +38,7 @@ func TestAStopFinishesTheMachineOfAPoolWithoutSurge(t *testing.T) {
 					f.apply(replaceWith("good"))
 					f.awaitDrain(drained)
 					stop(f)
-					for _, point := range f.crashPoints(func() { f.Run(5 * time.Minute) }) {
+					for _, point := range sample(t, f.crashPoints(func() { f.Run(5 * time.Minute) })) {
 						crashed := point.fork(f.t)
 						crashed.StartHub()
 						crashed.Run(time.Hour)

@@ -13,10 +13,10 @@ import (
 
 // The previous hub's permission to start machines is still on the Cluster. In a large fleet, the next hub needs seconds
 // for its first decision.
-func TestNoMachineStartsIfTheRolloutWasStoppedWhileTheHubWasDown(t *testing.T) {
+func TestNoMachineStartsIfTheRolloutWasStoppedAfterAHubCrash(t *testing.T) {
 	t.Parallel()
 	f := failingFleet(t)
-	points := f.crashPoints(f.operate)
+	points := sample(t, f.crashPoints(f.operate))
 	for name, stop := range map[string]func(*fixture){
 		"by a pause":  func(f *fixture) { f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }) },
 		"by a Freeze": func(f *fixture) { f.freeze() },

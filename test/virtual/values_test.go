@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -285,18 +286,22 @@ var valueScenarios = map[string]func(*fixture){
 
 func TestValuesWorkWithEachFormOfTarget(t *testing.T) {
 	t.Parallel()
-	for form, target := range map[string]fleetv1.Target{
+	targets := map[string]fleetv1.Target{
 		"version":  {Version: newVersion, ValuesFrom: "upstream"},
 		"versions": {Versions: []string{newVersion}, ValuesFrom: "upstream", MinorUpgrade: fleetv1.MinorUpgradeAllow},
 		"follow":   {Follow: &fleetv1.Follow{Catalog: "upstream"}},
-	} {
-		for name, run := range valueScenarios {
+	}
+	for i, form := range slices.Sorted(maps.Keys(targets)) {
+		for j, name := range slices.Sorted(maps.Keys(valueScenarios)) {
+			if isSampled(t) && j%len(targets) != i {
+				continue
+			}
 			t.Run(form+"/"+name, func(t *testing.T) {
 				t.Parallel()
 				f := regionalFleet(t)
 				f.Settle()
-				f.apply(target, imageFromValue)
-				run(f)
+				f.apply(targets[form], imageFromValue)
+				valueScenarios[name](f)
 				f.wantSuccess()
 				f.wantAdvice("^$")
 				f.wantNoErrors()
