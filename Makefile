@@ -82,7 +82,7 @@ BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || tru
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := ./test/virtual ./cmd/windlass ./engine $(SHORT_SUITES) ./policy/simulate
-LONG := $(addprefix ./test/integration/,clusterapi capi upgrade install hub provider security scale engine ...) ./test/env
+LONG := $(addprefix ./test/integration/,provider hub clusterapi capi upgrade install scale security engine ...) ./test/env
 .PHONY: test test-long test-sweeps
 test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-long test-sweeps test-oldest test-ui: export GOGC := 400
