@@ -98,7 +98,7 @@ test-long: binaries test-sweeps ## Run test-sweeps and all other integration sui
 
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
 test-sweeps: ## Run every crash point and variant in virtual time, and further cases of the property tests.
-	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
+	@go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
 	properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
 	WINDLASS_SAMPLE=true RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
 
