@@ -94,6 +94,8 @@ type Summary struct {
 	// Verified counts its replicas that have the target. It is less than all of them until Verdict is True.
 	Verified int
 	Verdict  Verdict
+	// OutsideTopology means that it has no entry in spec.topology.workers, which a deferral needs.
+	OutsideTopology bool
 }
 
 // Verified counts the machines that are verified.

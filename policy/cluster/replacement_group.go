@@ -59,7 +59,7 @@ func (s *clusterSnapshot) holdable(o Owner) bool {
 	case o.Role != Workers, !o.Present, o.Deleting, s.Deleting, o.Released:
 		return false
 	case o.machinePool():
-		return s.Together && !o.HasVersion
+		return s.Together && !o.HasVersion && !o.Summary.OutsideTopology
 	}
 	return true
 }

@@ -133,3 +133,28 @@ func TestTheTemplateOfAPoolThatIsBeingDeletedDoesNotMatter(t *testing.T) {
 	f.Delete(freeze)
 	f.await(20*time.Minute, "eu", "^Succeeded Proven")
 }
+
+// Cluster API does not delete such a pool while the Cluster is paused.
+func TestAStopEndsAlthoughAPoolHasLeftTheTopology(t *testing.T) {
+	t.Parallel()
+	for kind, pool := range map[string]string{machineDeployment: "eu-md", "MachinePool": "eu-mp"} {
+		t.Run(kind, func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{
+				Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1, 1}, MachinePools: []int{1}, PoolMachines: true, Class: true,
+			})
+			f.apply(fleetv1.Target{Version: newVersion, ClusterAPI: &fleetv1.ClusterAPITarget{}})
+			f.awaitStart("-cp")
+			f.Owner(mgmt, "eu").SetPaused(true)
+			f.Owner(mgmt, "eu").DeletePool(kind, pool)
+			f.Run(time.Minute)
+			f.cancel()
+			if !f.RunUntil(time.Hour, func() bool { return f.rollout().Status.EndedAt != nil }) {
+				t.Fatalf("the rollout has not ended; the cluster is %s", f.state("eu"))
+			}
+			f.Owner(mgmt, "eu").SetPaused(false)
+			f.request("again", fleetv1.VerbRestart)
+			f.wantSuccess()
+			f.wantNoErrors()
+		})
+	}
+}

@@ -18,7 +18,7 @@ import (
 // summarize verifies a group from its provider's status.
 func (g group) summarize(written bool) *cluster.Summary {
 	want := g.upgrade.Subject(g.NodeGroup, g.planned).Expected()
-	s := &cluster.Summary{Versions: slices.Sorted(maps.Keys(g.Summary.Versions))}
+	s := &cluster.Summary{Versions: slices.Sorted(maps.Keys(g.Summary.Versions)), OutsideTopology: g.upgrade.State.Cluster.Pool(g.Meta).Name == ""}
 	for runs, n := range g.Summary.Versions {
 		if g.Runs(runs, want) {
 			s.Verified += int(n)
