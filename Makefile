@@ -119,6 +119,7 @@ test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. 
 	go run -tags e2e ./test/e2e/cmd/binaries
 	go build -o $(BIN)/ $(PROGRAMS)
 	go test -vet=off -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
+	$(BATCH_TIMERS)
 	exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
 
 # Packages whose tests start no API server.

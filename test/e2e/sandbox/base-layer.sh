@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(mktemp -d)"
 chmod 755 .
-mkdir bin
+mkdir bin sandbox # runc.sh mounts the binaries of Kubernetes
 for binary in busybox socat xtables-nft-multi; do cp "$(command -v $binary)" bin; done
 for applet in sh sleep httpd wget; do ln -s busybox "bin/$applet"; done
 for link in ip{,6}tables{,-save,-restore}; do ln -s xtables-nft-multi "bin/$link"; done

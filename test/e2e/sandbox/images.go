@@ -6,7 +6,10 @@
 package sandbox
 
 import (
+	"archive/tar"
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -25,7 +28,6 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 	"github.com/google/go-containerregistry/pkg/v1/static"
 	"github.com/google/go-containerregistry/pkg/v1/types"
-	"golang.org/x/sync/errgroup"
 )
 
 // serveImages starts the registry with the images of kubeadm, and the image tools:1 with busybox and socat.
@@ -39,43 +41,51 @@ func serveImages(ctx context.Context) error {
 
 	base, err := mutate.ConfigFile(mutate.MediaType(empty.Image, types.OCIManifestSchema1), &v1.ConfigFile{
 		OS: "linux", Architecture: runtime.GOARCH, RootFS: v1.RootFS{Type: "layers"},
-		Config: v1.Config{Env: []string{"PATH=/bin:/usr/local/bin"}, Cmd: []string{"sleep", "1d"}},
+		Config: v1.Config{Env: append([]string{"PATH=/bin:/usr/local/bin"}, goRuntimeEnv...), Cmd: []string{"sleep", "1d"}},
 	})
 	if err != nil {
 		return err
 	}
-	if base, err = appendLayer(ctx, base, filepath.Join(scriptDir, "base-layer.sh")); err != nil {
+	if base, err = appendBaseLayer(ctx, base); err != nil {
 		return err
 	}
-	binaries := map[string]string{"tools:1": "", "pause:3.10": "", "pause:3.10.1": "", "etcd:3.6.0-0": "etcd"}
+	directories := map[string]string{"tools:1": "", "pause:3.10": "", "pause:3.10.1": "", "etcd:3.6.0-0": ""}
 	for _, version := range versions {
 		for _, component := range components {
-			binaries[component+":"+version] = filepath.Join(version, component)
+			directories[component+":"+version] = version
 		}
 	}
-	var pushes errgroup.Group
-	pushes.SetLimit(2)
-	for tag, binary := range binaries {
-		pushes.Go(func() error { return push(ctx, tag, base, binary) })
+	for tag, directory := range directories {
+		if err := push(ctx, tag, base, directory); err != nil {
+			return err
+		}
 	}
-	return pushes.Wait()
+	return nil
 }
 
-// push uploads an image, after adding a binary unless its name is empty.
-func push(ctx context.Context, tag string, image v1.Image, binary string) error {
+// push uploads an image whose /usr/local/bin is a link to a directory of the binaries that runc.sh mounts. With the binaries in
+// the layers, each node would copy and hash hundreds of megabytes.
+func push(ctx context.Context, tag string, base v1.Image, directory string) error {
 	reference, err := name.NewTag(Registry + "/" + tag)
-	if err == nil && binary != "" {
-		image, err = appendLayer(ctx, image, "tar", "-cC", binDir, "--transform=s,^\\(.*/\\)*,usr/local/bin/,", binary)
+	if err != nil {
+		return err
 	}
+	var archive bytes.Buffer
+	w := tar.NewWriter(&archive)
+	link := &tar.Header{Typeflag: tar.TypeSymlink, Name: "usr/local/bin", Linkname: filepath.Join("/sandbox", directory)}
+	if err := errors.Join(w.WriteHeader(link), w.Close()); err != nil {
+		return err
+	}
+	image, err := mutate.AppendLayers(base, static.NewLayer(archive.Bytes(), types.OCIUncompressedLayer))
 	if err != nil {
 		return err
 	}
 	return remote.Write(reference, image, remote.WithContext(ctx))
 }
 
-// appendLayer adds the archive that a command prints. Compressing it would only cost CPU time.
-func appendLayer(ctx context.Context, image v1.Image, command string, args ...string) (v1.Image, error) {
-	cmd := exec.CommandContext(ctx, command, args...)
+// appendBaseLayer adds the tools of all images. Compressing them would only cost CPU time.
+func appendBaseLayer(ctx context.Context, image v1.Image) (v1.Image, error) {
+	cmd := exec.CommandContext(ctx, filepath.Join(scriptDir, "base-layer.sh"))
 	cmd.Stderr = os.Stderr
 	archive, err := cmd.Output()
 	if err != nil {

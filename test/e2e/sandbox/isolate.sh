@@ -83,7 +83,7 @@ init() {
   ip link set nodes up
   echo 1 > /proc/sys/net/ipv4/ip_forward
   env -i WINDLASS_SANDBOX=true HOME=/dev/shm/home TMPDIR=/dev/shm/tmp PATH="$bin:/dev/shm/bin/clients:$(go env GOROOT)/bin:$PATH" \
-    GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" GOPROXY=off "$@" 9>&-
+    GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" GOPROXY=off GOGC=400 "$@" 9>&-
 }
 
 "$@"

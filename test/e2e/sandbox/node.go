@@ -19,7 +19,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 )
 
-var nodeEnv = []string{"PATH=/opt/kubernetes:/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/tmp"}
+var (
+	// goRuntimeEnv saves the CPU time that dozens of Go programs would spend on collecting garbage and on waking threads.
+	goRuntimeEnv = []string{"GOGC=400", "GOMAXPROCS=1"}
+	nodeEnv      = append([]string{"PATH=/opt/kubernetes:/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/tmp"}, goRuntimeEnv...)
+)
 
 // node is containerd and a kubelet in namespaces of their own.
 type node struct {

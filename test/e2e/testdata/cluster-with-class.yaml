@@ -20,6 +20,7 @@ spec:
     spec:
       kubeadmConfigSpec:
         clusterConfiguration:
+          encryptionAlgorithm: ECDSA-P256
           imageRepository: 10.77.0.1:5000
           etcd: {local: {imageTag: 3.6.0-0}}
         initConfiguration:

@@ -8,6 +8,7 @@ skipPhases: [addon/coredns]
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: VERSION
+encryptionAlgorithm: ECDSA-P256
 imageRepository: 10.77.0.1:5000
 etcd: {local: {imageTag: 3.6.0-0}}
 controllerManager: {extraArgs: [{name: leader-elect, value: "false"}]}
