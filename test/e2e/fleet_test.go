@@ -29,7 +29,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 
 	It("names the Pod and the image that cannot be pulled", func() {
 		cause := And(MatchRegexp(`windlass-hub-\w+-\w+`), MatchRegexp("ErrImagePull|ImagePullBackOff"), ContainSubstring(sandbox.Registry+"/absent"))
-		out, err := try("windlass init --timeout 60s --set image.repository=" + sandbox.Registry + "/absent --set image.tag=1")
+		out, err := try("windlass init --timeout 30s --set image.repository=" + sandbox.Registry + "/absent --set image.tag=1")
 		Expect(err).To(MatchError("exit status 1"))
 		Expect(out).To(cause)
 		out, err = try("windlass doctor")
@@ -63,7 +63,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		By("upgrading the hub during the canary's workers")
 		eventually("kubectl get -n shop machines -l cluster.x-k8s.io/deployment-name").Should(ContainSubstring(sandbox.NextMinor))
 		pod = run(leader)
-		run("helm upgrade windlass config/chart -n windlass-system --reset-then-reuse-values --wait --set 'args={--control-plane-kinds=" + kubeadm + "}'")
+		run("helm upgrade windlass config/chart -n windlass-system --reset-then-reuse-values --wait " +
+			"--set 'args={--probe-interval=10s,--control-plane-kinds=" + kubeadm + "}'")
 		eventually(leader).Should(And(HavePrefix("windlass-hub-"), Not(ContainSubstring(pod))))
 
 		run("windlass watch minor --until-done")
