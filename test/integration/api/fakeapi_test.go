@@ -69,8 +69,8 @@ func (x *exchange) send(ctx context.Context, request apiRequest) {
 	}
 	Expect(x.client.Get(ctx, name, p)).To(Succeed())
 	x.first = cmp.Or(x.first, now)
-	x.log = append(x.log, fmt.Sprintf("%s: written=%t generation=%d paused=%t status=%d labels=%v finalizers=%v deleted=%t sameUID=%t created=%t kind=%q",
-		result, p.ResourceVersion != x.last.GetResourceVersion(), p.Generation, p.Spec.Paused, p.Status.ObservedGeneration,
+	x.log = append(x.log, fmt.Sprintf("%s: written=%t generation=%d paused=%t status=%d/%q labels=%v finalizers=%v deleted=%t sameUID=%t created=%t kind=%q",
+		result, p.ResourceVersion != x.last.GetResourceVersion(), p.Generation, p.Spec.Paused, p.Status.ObservedGeneration, p.Status.Target,
 		p.Labels, p.Finalizers, p.DeletionTimestamp != nil, p.UID == x.first.GetUID(), !p.CreationTimestamp.IsZero(), p.Kind))
 	x.last = now
 }
@@ -184,6 +184,8 @@ var _ = Describe("The in-memory API server", func() {
 		Entry("write without a change", "OK: written=false", put(""), patch("{}"), patch(label), patch(label)),
 		Entry("merge patch", "OK", patch(label), patch(both), patch("spec: {paused: null}")),
 		Entry("patch the status", "OK", patchStatus(labelAndStatus), patchStatus(both), patch(labelNoStatus)),
+		Entry("patch one field of the status", "OK", patchStatus("status: {target: a}"), patchStatus(both), patchStatus("status: {target: null}"),
+			patchStatus("status: null")),
 		Entry("patch a stale object", "Conflict", patch(label), patch(stale), patchStatus(stale)),
 		Entry("patch another UID", "Invalid", patchStatus(otherUID), patch(otherUID)),
 		Entry("patch the deletionTimestamp", "Invalid", patch("metadata: {deletionTimestamp: '2026-09-01T12:00:00Z'}")),
