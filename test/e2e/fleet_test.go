@@ -63,8 +63,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		By("upgrading the hub during the canary's workers")
 		eventually("kubectl get -n shop machines -l cluster.x-k8s.io/deployment-name").Should(ContainSubstring(sandbox.NextMinor))
 		pod = run(leader)
-		run("helm upgrade windlass config/chart -n windlass-system --reset-then-reuse-values --wait " +
-			"--set 'args={--probe-interval=10s,--control-plane-kinds=" + kubeadm + "}'")
+		run("helm upgrade windlass config/chart -n windlass-system --reset-then-reuse-values --wait --set 'args={--control-plane-kinds=" + kubeadm + "}'")
 		eventually(leader).Should(And(HavePrefix("windlass-hub-"), Not(ContainSubstring(pod))))
 
 		run("windlass watch minor --until-done")
