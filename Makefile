@@ -248,7 +248,7 @@ verify-compatibility: build
 .PHONY: verify-alerts
 verify-alerts:
 	@promtool=$$(go run ./test/env/cmd/prometheus -promtool)
-	cd config/chart/files && "$$promtool" test rules alerts_test.yaml
+	cd config/chart/files && "$$promtool" test rules *_test.yaml
 
 # Looks for what the programs themselves call. Exit code 3 means that something was found; without the network nothing can be.
 .PHONY: verify-vulnerabilities
