@@ -99,10 +99,11 @@ test-long: binaries test-sweeps ## Run test-sweeps and all other integration sui
 	go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
+# The virtual tests come last, because they can use all CPUs when the other stages have ended.
 test-sweeps: ## Run every crash point and variant in virtual time, and further cases of the property tests.
-	@go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
-	properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
+	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
 	WINDLASS_SAMPLE=true RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
+	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
 
 # These suites depend most on the version of the hub's API server.
 .PHONY: test-oldest
