@@ -88,13 +88,14 @@ LONG := $(addprefix ./test/integration/,provider hub clusterapi capi upgrade ins
 .PHONY: test test-long test-sweeps
 test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-long test-sweeps test-oldest test-ui: export GOGC := 400
+test-long test-ui: export WINDLASS_BUILT := true
 # This is not go test -short, which would also run a fifth of the cases of each property test.
 test: export WINDLASS_SAMPLE := true
 test: apiservers clusterapi ## Run the unit, property and virtual tests, the API suite, and one real rollout of each method.
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 25m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
 
-test-long: binaries test-sweeps ## Run test-sweeps and all other integration suites.
+test-long: build binaries test-sweeps ## Run test-sweeps and all other integration suites.
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
@@ -144,7 +145,7 @@ demo-clusterapi: apiservers ## Upgrade four clusters whose machines the real Clu
 .PHONY: test-ui pictures
 test-ui pictures: export AXE := $(AXE)
 test-ui pictures: export PICTURES := $(BIN)/board
-test-ui: apiservers $(AXE) ## Test the dashboard in Chromium. Its screenshots go to bin/board/.
+test-ui: build apiservers $(AXE) ## Test the dashboard in Chromium. Its screenshots go to bin/board/.
 	@command -v chromium > /dev/null || { echo "install Chromium first, for example Debian's package chromium"; exit 1; }
 	go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board
 

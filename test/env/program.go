@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
@@ -23,9 +24,10 @@ type Program struct {
 var built sync.Map
 
 // Build compiles cmd/<name> into the repository's bin directory and returns the path of the binary.
+// Targets that depend on make build set WINDLASS_BUILT, which skips the build.
 func (w *World) Build(ctx context.Context, name string) (string, error) {
 	path := filepath.Join(w.root, "bin", name)
-	if _, done := built.Load(path); done {
+	if _, done := built.Load(path); done || os.Getenv("WINDLASS_BUILT") != "" {
 		return path, nil
 	}
 	cmd := exec.CommandContext(ctx, "go", "build", "-o", path, "./cmd/"+name)
