@@ -26,6 +26,9 @@ var built sync.Map
 // Build compiles cmd/<name> into the repository's bin directory and returns the path of the binary.
 // Targets that depend on make build set WINDLASS_BUILT, which skips the build.
 func (w *World) Build(ctx context.Context, name string) (string, error) {
+	if err := DependOnSources(w.root); err != nil {
+		return "", err
+	}
 	path := filepath.Join(w.root, "bin", name)
 	if _, done := built.Load(path); done || os.Getenv("WINDLASS_BUILT") != "" {
 		return path, nil

@@ -66,6 +66,7 @@ var _ = BeforeSuite(func() {
 	testEnv, err = env.Start(ctx, env.Options{Log: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(testEnv.Close)
+	Expect(env.DependOnSources(testEnv.Root())).To(Succeed())
 })
 
 // dist returns the directory of a release for this machine alone. The first spec that needs it makes it.
