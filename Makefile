@@ -107,12 +107,17 @@ test-sweeps: ## Run every crash point and variant in virtual time, and further c
 	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
 
 # These suites depend most on the version of the hub's API server.
-.PHONY: test-oldest
-test-oldest: export KUBERNETES_VERSION ?= 1.30
-test-oldest: export KUBEBUILDER_ASSETS :=
-test-oldest: controller-manager ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
+OLDEST := test-oldest-api test-oldest-readme
+.PHONY: test-oldest $(OLDEST)
+$(OLDEST): export KUBERNETES_VERSION ?= 1.30
+$(OLDEST): export KUBEBUILDER_ASSETS :=
+test-oldest: $(OLDEST) ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
+
+test-oldest-api: controller-manager
 	@go run ./test/summary -timeout 25m ./test/integration/api
-	go test -vet=off -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
+
+test-oldest-readme: build controller-manager
+	@go test -vet=off -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
 
 # The sandbox has no network, so all modules and binaries are downloaded first.
 .PHONY: test-e2e
