@@ -53,9 +53,9 @@ install: ## Build the windlass CLI and put it on the PATH, or into BINDIR.
 		if [ -z "$$dir" ] && on_path "$$candidate" && mkdir -p "$$candidate" 2> /dev/null && [ -w "$$candidate" ]; then dir=$$candidate; fi
 	done
 	dir=$${dir:-$$gobin}
-	go build -o $(BIN)/ ./cmd/windlass
+	go build -o "$(BIN)/" ./cmd/windlass
 	mkdir -p "$$dir"
-	[ $(BIN) -ef "$$dir" ] || install $(BIN)/windlass "$$dir/windlass"
+	[ "$(BIN)" -ef "$$dir" ] || install "$(BIN)/windlass" "$$dir/windlass"
 	echo "Installed $$dir/windlass."
 	on_path "$$dir" || echo "That directory is not on the PATH. Add it: export PATH=\"$$dir:\$$PATH\""
 
