@@ -91,6 +91,7 @@ test test-long test-sweeps test-oldest test-ui: export GOGC := 400
 test-long test-ui: export WINDLASS_BUILT := true
 # This is not go test -short, which would also run a fifth of the cases of each property test.
 test: export WINDLASS_SAMPLE := true
+test-sweeps: export WINDLASS_SAMPLE := rest
 test: apiservers clusterapi ## Run the unit, property and virtual tests, the API suite, and one real rollout of each method.
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 25m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
@@ -101,10 +102,10 @@ test-long: build binaries test-sweeps ## Run test-sweeps and all other integrati
 
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
 # The virtual tests come last, because they can use all CPUs when the other stages have ended.
-test-sweeps: ## Run every crash point and variant in virtual time, and further cases of the property tests.
+test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
 	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
-	WINDLASS_SAMPLE=true RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
-	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm' ./test/virtual
+	RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
+	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider' ./test/virtual
 
 # These suites depend most on the version of the hub's API server.
 OLDEST := test-oldest-api test-oldest-readme

@@ -117,7 +117,9 @@ func TestARolloutFinishesAfterAHubCrashAtAnyWrite(t *testing.T) {
 }
 
 func TestACrashNeverCausesASecondCommit(t *testing.T) {
-	runGitScenarios(t, map[string]func(gitFixture){"each write until the sync": func(f gitFixture) {
+	t.Parallel()
+	for _, shape := range gitShapes {
+		f := newGitShape(t, shape)
 		f.planFrozen(func() {})
 		for _, point := range sample(f.t, f.crashPoints(func() { f.awaitStart("-cp") })) {
 			f := point.fork(f.t)
@@ -127,8 +129,8 @@ func TestACrashNeverCausesASecondCommit(t *testing.T) {
 			f.wantUpgradedOnce()
 			f.wantCommits(1)
 			if f.wantGroupOrder("cp", "md", "md2"); f.t.Failed() || f.upgrade("eu").Status.Commit.Hash != f.Git.Pushed()[0].Hash {
-				f.t.Fatalf("the hub crashed %s, and reports %+v", point.text, f.upgrade("eu").Status.Commit)
+				f.t.Fatalf("%s: the hub crashed %s, and reports %+v", shape, point.text, f.upgrade("eu").Status.Commit)
 			}
 		}
-	}})
+	}
 }

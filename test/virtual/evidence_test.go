@@ -121,7 +121,10 @@ func TestNoProviderIsVerifiedWhileOneSourceContradictsTheTarget(t *testing.T) {
 	for _, p := range capi.Providers() {
 		kinds = append(kinds, p.Kinds...)
 	}
-	for _, kind := range kinds {
+	for i, kind := range kinds {
+		if !runsVariant(t, i%4 == 1) {
+			continue
+		}
 		t.Run(kind, func(t *testing.T) {
 			t.Parallel()
 			p := capi.ProviderOf(kind)

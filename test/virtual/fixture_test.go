@@ -6,9 +6,7 @@ package virtual_test
 import (
 	"fmt"
 	"os"
-	"regexp"
 	"runtime/debug"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -183,18 +181,6 @@ func (p crashPoint) fork(t *testing.T) *fixture {
 	return (&fixture{Env: p.state.Fork(t), t: t, canary: p.state.canary}).judged()
 }
 
-// sample returns every seventh point in make test, and otherwise all. It is for tests that finish a rollout from each point.
-func sample(t *testing.T, all []crashPoint) (points []crashPoint) {
-	t.Helper()
-	if !isSampled(t) {
-		return all
-	}
-	for chunk := range slices.Chunk(all, 7) {
-		points = append(points, chunk[0])
-	}
-	return points
-}
-
 // crashPoints runs a scenario, and returns the different states before and after each write of the hub.
 func (f *fixture) crashPoints(run func()) []crashPoint {
 	var points []crashPoint
@@ -219,13 +205,4 @@ func (f *fixture) openDailyFor(length int) {
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {
 		s.AnyTime, s.Calendars, s.Upgrade.Machine = nil, []string{"daily"}, &fleetv1.PolicyMachine{Expected: minutes(3)}
 	})
-}
-
-// isSampled reports whether a test leaves some of its variants to make test-long.
-func isSampled(t *testing.T) bool {
-	t.Helper()
-	if !regexp.MustCompile(`^\w*(Crash|Commit|Push|Git|EachForm)`).MatchString(t.Name()) {
-		t.Fatal("make test-long runs the other variants only for a test with Crash, Commit, Push, Git or EachForm in its name")
-	}
-	return os.Getenv("WINDLASS_SAMPLE") != ""
 }

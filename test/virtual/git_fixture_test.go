@@ -43,22 +43,26 @@ func newGitFixture(t *testing.T, version string, clusters ...virtual.Cluster) gi
 	return f
 }
 
-// runGitScenarios runs each scenario with a chart and a ClusterClass, and with and without a new version. make test takes one of these
-// four for each scenario, in turn.
+// gitShapes are a chart and a ClusterClass, each with and without a new version.
+var gitShapes = []string{"chart version", "class image", "chart image", "class version"}
+
+func newGitShape(t *testing.T, shape string) gitFixture {
+	t.Helper()
+	version := newVersion
+	if strings.HasSuffix(shape, "image") {
+		version = virtual.InitialVersion
+	}
+	return newGitFixture(t, version, inGit("eu", strings.HasPrefix(shape, "class")))
+}
+
+// runGitScenarios runs each scenario with each of gitShapes. make test takes one for each scenario, in turn.
 func runGitScenarios(t *testing.T, scenarios map[string]func(gitFixture)) {
 	t.Helper()
 	t.Parallel()
-	sampled := isSampled(t)
 	for i, name := range slices.Sorted(maps.Keys(scenarios)) {
-		for j, shape := range []string{"chart version", "class image", "chart image", "class version"} {
-			version := newVersion
-			if strings.HasSuffix(shape, "image") {
-				version = virtual.InitialVersion
-			}
-			if !sampled || i%4 == j {
-				t.Run(name+"/"+shape, func(t *testing.T) {
-					scenarios[name](newGitFixture(t, version, inGit("eu", strings.HasPrefix(shape, "class"))))
-				})
+		for j, shape := range gitShapes {
+			if runsVariant(t, i%len(gitShapes) == j) {
+				t.Run(name+"/"+shape, func(t *testing.T) { scenarios[name](newGitShape(t, shape)) })
 			}
 		}
 	}

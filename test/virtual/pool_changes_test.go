@@ -56,6 +56,9 @@ func TestPoolsMayChangeAtAnyStageOfAnUpgrade(t *testing.T) {
 		"scaled to zero": func(o virtual.Owner) { o.ScalePool(machineDeployment, "eu-md", 0) },
 	} {
 		for stage, reach := range stages {
+			if !runsVariant(t, stage == "while it is held") {
+				continue
+			}
 			t.Run(name+" "+stage, func(t *testing.T) {
 				t.Parallel()
 				withEachMethod(t, func(f *fixture, target fleetv1.Target) {

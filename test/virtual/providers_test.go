@@ -64,8 +64,11 @@ func TestEachProviderIsUpgradedInOrderAndRecorded(t *testing.T) {
 	for _, p := range capi.Providers() {
 		kinds = append(kinds, p.Kinds...)
 	}
-	for _, kind := range kinds {
-		for _, class := range []bool{false, true} {
+	for i, kind := range kinds {
+		for j, class := range []bool{false, true} {
+			if !runsVariant(t, i%2 == j) {
+				continue
+			}
 			t.Run(fmt.Sprint(kind, " class=", class), func(t *testing.T) {
 				f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{
 					Name: "eu", Kind: kind, Version: "v1.33.4" + builds[kind], ControlPlane: 1, Pools: []int{1}, MachinePools: []int{2, 0, 1}, Class: class,

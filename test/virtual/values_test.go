@@ -293,7 +293,7 @@ func TestValuesWorkWithEachFormOfTarget(t *testing.T) {
 	}
 	for i, form := range slices.Sorted(maps.Keys(targets)) {
 		for j, name := range slices.Sorted(maps.Keys(valueScenarios)) {
-			if isSampled(t) && j%len(targets) != i {
+			if !runsVariant(t, j%len(targets) == i) {
 				continue
 			}
 			t.Run(form+"/"+name, func(t *testing.T) {
