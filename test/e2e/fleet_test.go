@@ -91,8 +91,9 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	It("patches nodes in place through the agent, across a restart of the API server", func() {
 		run(register + " --engine Agent --engine-image " + engineImage + " --engine-control-plane-kinds " + kubeadm)
 		nodes.K8sd.Release("channel=1.34-classic/stable", sandbox.NextPatch)
-		// The other cluster runs into its budget meanwhile.
-		run("kubectl apply -f test/e2e/testdata/patch-in-place.yaml -f test/e2e/testdata/patch-replace.yaml")
+		// Meanwhile, the other cluster gets a new image and runs into its budget.
+		run("kubectl apply -f test/e2e/testdata/patch-in-place.yaml -f test/e2e/testdata/image.yaml")
+		run("windlass catalog add images " + sandbox.NextMinor + " --value image=os-feb --value workerImage=worker-feb")
 		run("windlass watch patch-in-place --until-done")
 
 		h := canary.takeHistory()
@@ -107,20 +108,14 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	It("names the budget that blocks a drain, and finishes after the fix", func() {
 		eventually("windlass status | tr -s ' \n' ' '").Should(MatchRegexp("ReplacementBlocked.*(?i:budget) (default/)?web"))
 		run("windlass status")
-		Expect(other.sample(running)).To(HaveField("Nodes", ContainElement(And(HaveField("Cordoned", true), HaveField("Version", sandbox.NextMinor)))))
+		Expect(other.sample(running)).To(HaveField("Nodes", ContainElement(And(HaveField("Cordoned", true), HaveField("Image", Not(HaveSuffix("-feb")))))))
 		run(other.kubectl + `patch pdb web -p '{"spec": {"maxUnavailable": 1}}'`)
-		run("windlass watch patch-replace --until-done")
-		other.takeHistory().expectUpgrade(sandbox.NextMinor, sandbox.NextPatch)
+		run("windlass watch image --until-done")
 		Expect(run("windlass doctor")).To(ContainSubstring("No action required"))
 	})
 
-	It("replaces all machines for a new image of the same version", func() {
-		other.recordSample(running)
-		run("kubectl apply -f test/e2e/testdata/image.yaml")
-		run("windlass catalog add images " + sandbox.NextPatch + " --value image=os-feb --value workerImage=worker-feb")
-		eventually("kubectl get -n shop sandboxmachines -o yaml").Should(ContainSubstring("os-feb"))
-		run("windlass watch image --until-done")
-		other.takeHistory().expectImages(sandbox.NextPatch, "os-feb", "worker-feb")
+	It("has replaced all machines for the new image of the same version", func() {
+		other.takeHistory().expectImages(sandbox.NextMinor, "os-feb", "worker-feb")
 	})
 
 	It("has served the application throughout", func() {

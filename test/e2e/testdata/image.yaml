@@ -4,14 +4,14 @@ apiVersion: fleet.windlass.dev/v1alpha1
 kind: VersionCatalog
 metadata: {name: images, namespace: fleet}
 spec:
-  versions: [{version: v1.34.3}]
+  versions: [{version: v1.34.0}]
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
 metadata: {name: image, namespace: fleet}
 spec:
   target:
-    version: v1.34.3
+    version: v1.34.0
     valuesFrom: images
     clusterAPI:
       variables:
