@@ -155,7 +155,7 @@ test-ui: build apiservers $(AXE) ## Test the dashboard in Chromium. Its screensh
 	@command -v chromium > /dev/null || { echo "install Chromium first, for example Debian's package chromium"; exit 1; }
 	go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board
 
-pictures: $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
+pictures: build $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
 	go test -count=1 -tags browser ./test/integration/board -ginkgo.label-filter=pictures
 	for page in overview rollout; do cp $(BIN)/board/500-$$page-light-1280.png docs/pictures/board-$$page.png; done
 

@@ -18,17 +18,17 @@ import (
 	"github.com/chromedp/chromedp"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/gexec"
 	ctrl "sigs.k8s.io/controller-runtime"
 )
+
+// windlass is the CLI of make build.
+const windlass = "../../../bin/windlass"
 
 var (
 	// browser is a tab.
 	browser context.Context
 	// axe is the script that finds accessibility problems.
 	axe string
-	// windlass is the path of the CLI.
-	windlass string
 )
 
 func TestBoard(t *testing.T) {
@@ -45,9 +45,6 @@ var _ = BeforeSuite(func() {
 	Expect(err).NotTo(HaveOccurred())
 	axe = string(text)
 	Expect(os.MkdirAll(os.Getenv("PICTURES"), 0o755)).To(Succeed())
-	windlass, err = gexec.Build("github.com/windlass-dev/windlass/cmd/windlass")
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(gexec.CleanupBuildArtifacts)
 
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.Flag("disable-quic", true), chromedp.Flag("disable-gpu", true))
 	if os.Geteuid() == 0 {
