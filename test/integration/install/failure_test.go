@@ -50,7 +50,7 @@ var _ = Describe("In a cluster that cannot pull images", Ordered, func() {
 		cause := failPull(ctx, cluster, "windlass-hub")
 		Expect(fails(ctx, "windlass init --timeout 5s")).To(And(ContainSubstring(cause), Not(ContainSubstring("unreachable"))))
 		Expect(fails(ctx, "windlass doctor -o json")).To(ContainSubstring(cause)) // the text wraps a digest
-	}, SpecTimeout(3*time.Minute))
+	}, NodeTimeout(3*time.Minute))
 
 	It("the installed CRD accepts a catalog's secretRef only with source and without url", func(ctx SpecContext) {
 		create := func(source fleetv1.VersionSource, url string) error {
@@ -69,7 +69,7 @@ var _ = Describe("In a cluster that cannot pull images", Ordered, func() {
 		Expect(fails(ctx, line)).To(ContainSubstring("its agent is not ready"))
 		cause := failPull(ctx, cluster, "windlass-engine")
 		Expect(fails(ctx, line)).To(ContainSubstring(cause))
-	}, SpecTimeout(2*time.Minute))
+	}, NodeTimeout(2*time.Minute))
 
 	It("the hub and the agent may annotate the registered kinds, and change nothing else", func(ctx SpecContext) {
 		var bindings rbacv1.ClusterRoleBindingList
@@ -90,7 +90,7 @@ var _ = Describe("In a cluster that cannot pull images", Ordered, func() {
 				mayOnlyAnnotate(ctx, cluster, account, o)
 			}
 		}
-	}, SpecTimeout(2*time.Minute))
+	}, NodeTimeout(2*time.Minute))
 })
 
 func mayOnlyAnnotate(ctx context.Context, cluster *env.Server, account string, o *unstructured.Unstructured) {

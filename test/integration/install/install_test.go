@@ -66,7 +66,7 @@ var _ = Describe("A hub", Ordered, func() {
 		if *golden.Update {
 			Expect(os.WriteFile(page, []byte(written), 0o644)).To(Succeed())
 		}
-	}, SpecTimeout(5*time.Minute))
+	}, NodeTimeout(5*time.Minute))
 
 	It("has admission policies without type-check warnings", func(ctx SpecContext) {
 		// The controller manager skips kinds whose schemas it does not know yet, so first a misspelled field must be reported.
@@ -80,7 +80,7 @@ var _ = Describe("A hub", Ordered, func() {
 		for _, p := range all.Items {
 			Expect(typeWarnings(ctx, p.Spec)).To(BeEmpty(), p.Name)
 		}
-	}, SpecTimeout(5*time.Minute))
+	}, NodeTimeout(5*time.Minute))
 
 	It("keeps its values and its approvals when it is upgraded, and updates its CRDs", func(ctx SpecContext) {
 		before := guardChanged(ctx)
@@ -99,7 +99,7 @@ var _ = Describe("A hub", Ordered, func() {
 		Expect(hub.Client.Get(ctx, name, kind)).To(Succeed())
 		Expect(kind.Spec.Versions[0].AdditionalPrinterColumns).NotTo(BeEmpty())
 		Expect(guardChanged(ctx)).To(Equal(before), "approvals from before an admission policy was changed do not count")
-	}, SpecTimeout(5*time.Minute))
+	}, NodeTimeout(5*time.Minute))
 
 	It("leaves the fleet where it is when it is rolled back and removed, and finds it again", func(ctx SpecContext) {
 		back := action.NewRollback(helm(kubeconfig))
@@ -116,7 +116,7 @@ var _ = Describe("A hub", Ordered, func() {
 
 		run(ctx, "", "windlass init")
 		expectFleetExists(ctx)
-	}, SpecTimeout(5*time.Minute))
+	}, NodeTimeout(5*time.Minute))
 })
 
 // typeWarnings has the controller manager type-check an admission policy.
