@@ -5,6 +5,7 @@ package advice
 
 import (
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,7 +37,8 @@ func (a advisor) awaitsRetry(cu *fleetv1.ClusterUpgrade) bool {
 	return ro != nil && ro.Status.EndedAt == nil && a.now.Before(observe.RetryExpectedBy(a.Policy(ro.Namespace, ro.Spec.Policy.Name), cu))
 }
 
-// isBrieflyUnhealthy reports whether a cluster that a rollout has upgraded may count as behind only because a machine is joining or not ready.
+// isBrieflyUnhealthy reports whether a cluster that a rollout has upgraded may count as behind only because a machine is joining or not ready,
+// or was at the last count.
 func (s subject) isBrieflyUnhealthy(c Cause) bool {
 	return slices.ContainsFunc(s.UpgradesOf(s.namespace, c.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
 		wc := s.ClusterOf(cu)
@@ -44,7 +46,20 @@ func (s subject) isBrieflyUnhealthy(c Cause) bool {
 			return false
 		}
 		healthy := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition)
-		return healthy != nil && healthy.Status != metav1.ConditionTrue && !s.outlasted(policy.ReasonClusterUnhealthy, healthy.LastTransitionTime.Time)
+		if healthy != nil && healthy.Status == metav1.ConditionTrue {
+			return s.now.Sub(healthy.LastTransitionTime.Time) < recountDelay
+		}
+		return healthy != nil && !s.outlasted(policy.ReasonClusterUnhealthy, healthy.LastTransitionTime.Time)
+	})
+}
+
+// recountDelay is how long a policy may still list a cluster that is no longer behind: it counts once a minute, from the inventory.
+const recountDelay = 2 * time.Minute
+
+// wasJustUpgraded reports whether another rollout may have upgraded a cluster since its policy counted it as behind.
+func (s subject) wasJustUpgraded(c Cause) bool {
+	return slices.ContainsFunc(s.UpgradesOf(s.namespace, c.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Rollout.Name != s.rollout && cu.Status.Phase == fleetv1.UpgradeSucceeded && s.now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < recountDelay
 	})
 }
 

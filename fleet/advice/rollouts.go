@@ -157,7 +157,7 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 			left = append(left, Cause{cu.Path(), action(reason, "it runs "+strings.Join(a.kubelets(cu), " and "), ro.Status.EndedAt)})
 		}
 	} else if behind, unnamed, automatic := Behind(a.State, ro); !automatic {
-		behind = slices.DeleteFunc(behind, s.isBrieflyUnhealthy)
+		behind = slices.DeleteFunc(behind, func(c Cause) bool { return s.isBrieflyUnhealthy(c) || s.wasJustUpgraded(c) })
 		left, more = append(left, slices.DeleteFunc(behind, s.awaitsNextRelease)...), unnamed
 	}
 	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) }); len(left) == 0 {

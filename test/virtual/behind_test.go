@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"testing"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// applyOther creates a second policy, which selects the clusters of the first.
+func (f *fixture) applyOther(target fleetv1.Target) {
+	p := &fleetv1.RolloutPolicy{Spec: *virtual.List[*fleetv1.RolloutPolicy](f.Env)[0].Spec.DeepCopy()}
+	p.Name, p.Spec.Target = "other", target
+	f.Create(p)
+}
+
+func TestAnOutdatedCountOfClustersBehindRequiresNoAction(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*fixture){
+		"a machine joins":                      func(f *fixture) { f.Owner(mgmt, "eu").ScalePool(machineDeployment, "eu-md", 3) },
+		"another policy replaces the machines": func(f *fixture) { f.applyOther(replaceWith("good")) },
+		"another policy upgrades a new cluster": func(f *fixture) {
+			f.AddCluster(mgmt, virtual.Cluster{Name: "us", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
+			f.Run(90 * time.Second)
+			f.wantAdvice("^LeftBehind")
+			f.applyOther(replaceWith("good"))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{2}})
+			f.apply(to(newVersion))
+			f.wantSuccess()
+			f.Run(5 * time.Minute)
+			f.BootTime = 135 * time.Second // Machines become ready between two counts.
+			change(f)
+			counted := false
+			for i := range 240 {
+				// The real controller counts once a minute. The virtual hub would also run it for each change of a cluster.
+				if f.Hub.Stuck = nil; i%12 != 0 {
+					f.Hub.Stuck = []string{"RolloutPolicy"}
+				}
+				f.Run(5 * time.Second)
+				f.wantAdvice("^$")
+				counted = counted || virtual.List[*fleetv1.RolloutPolicy](f.Env)[0].Status.Behind.Count > 0
+			}
+			if !counted {
+				t.Error("the policy never counted a cluster as behind")
+			}
+		})
+	}
+}
