@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -32,8 +33,26 @@ func clusterAPIKinds() []string {
 	return []string{"clusters", "machines", "machinesets", "machinedeployments", "machinepools", "machinehealthchecks"}
 }
 
-// clusterAPICRDs reads Cluster API's CRDs from its module. They serve and store one version, without conversion.
+// parsedCRDs has the results of readClusterAPICRDs by version, because a suite may start many management clusters.
+var parsedCRDs = struct {
+	sync.Mutex
+
+	byVersion map[string][]*apiextensionsv1.CustomResourceDefinition
+}{byVersion: map[string][]*apiextensionsv1.CustomResourceDefinition{}}
+
+// clusterAPICRDs returns the CRDs of a management cluster. Callers share them and must not modify them.
 func clusterAPICRDs(ctx context.Context, root, version string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
+	parsedCRDs.Lock()
+	defer parsedCRDs.Unlock()
+	var err error
+	if parsedCRDs.byVersion[version] == nil {
+		parsedCRDs.byVersion[version], err = readClusterAPICRDs(ctx, root, version)
+	}
+	return parsedCRDs.byVersion[version], err
+}
+
+// readClusterAPICRDs reads Cluster API's CRDs from its module. They serve and store one version, without conversion.
+func readClusterAPICRDs(ctx context.Context, root, version string) ([]*apiextensionsv1.CustomResourceDefinition, error) {
 	dir, err := ModuleDir(ctx, root, "sigs.k8s.io/cluster-api")
 	if err != nil {
 		return nil, err
