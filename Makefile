@@ -83,8 +83,8 @@ RAPID_SEED ?= 20261130
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
-SHORT := ./test/virtual ./cmd/windlass ./engine $(SHORT_SUITES) ./policy/simulate
-LONG := $(addprefix ./test/integration/,provider hub clusterapi capi upgrade install scale security engine ...) ./test/env
+SHORT := ./test/virtual ./cmd/windlass $(SHORT_SUITES) ./engine ./policy/simulate
+LONG := $(addprefix ./test/integration/,provider hub clusterapi capi upgrade install scale security host engine ...) ./test/env
 .PHONY: test test-long test-sweeps
 test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-long test-sweeps test-oldest test-ui: export GOGC := 400
@@ -168,7 +168,7 @@ bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the 
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
 	go test -run '^$$' -bench . -benchtime 1x ./cmd/windlass/dryrun
 	go test -run '^$$' -bench . ./cmd/windlass/board
-	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./engine/
+	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 
 .PHONY: bench-season
 bench-season: ## Run a fleet for six months in virtual time, with ten seeds: about half an hour (docs/benchmarks.md).

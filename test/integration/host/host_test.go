@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package engine_test
+// Package host_test runs engine.Host in this process, against real API servers and with the permissions of the agent.
+package host_test
 
 import (
 	"context"
@@ -15,7 +16,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/google/go-cmp/cmp"
+	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	eventsv1 "k8s.io/api/events/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -26,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -38,12 +42,22 @@ import (
 const (
 	target            = "channel=1.34-classic/stable"
 	version           = "v1.34.1"
-	eventuallyTimeout = 30 * time.Second // on a busy machine
+	eventuallyTimeout = 2 * time.Minute // on a busy machine
 	often             = 100 * time.Millisecond
 )
 
 // keys are the keys with which node group upgrades are requested.
 var keys = protocol.Own
+
+func TestHost(t *testing.T) {
+	RegisterFailHandler(Fail)
+	RunSpecs(t, "Host")
+}
+
+func TestMain(m *testing.M) {
+	log.SetLogger(logr.Discard())
+	os.Exit(m.Run())
+}
 
 // startEnv starts one management cluster with the given workload clusters, in which target leads to version.
 func startEnv(t testing.TB, options []env.ManagementOption, specs ...build.ClusterSpec) (*env.World, *env.Management) {
@@ -75,7 +89,7 @@ func startEnv(t testing.TB, options []env.ManagementOption, specs ...build.Clust
 
 // agent is the engine's user in a management cluster with clusters in namespace shop: it has the RBAC permissions of
 // config/engine and no others, and config/member confines it.
-func agent(t *testing.T, m *env.Management) *rest.Config {
+func agent(t testing.TB, m *env.Management) *rest.Config {
 	t.Helper()
 	apply(t, m, "engine/role.yaml")
 	apply(t, m, "engine/binding.yaml")
@@ -86,9 +100,9 @@ func agent(t *testing.T, m *env.Management) *rest.Config {
 }
 
 // apply creates the objects of a file below config/. The namespace defaults to shop.
-func apply(t *testing.T, m *env.Management, file string) {
+func apply(t testing.TB, m *env.Management, file string) {
 	t.Helper()
-	f, err := os.Open("../config/" + file)
+	f, err := os.Open("../../../config/" + file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -191,63 +205,59 @@ func finished(k protocol.Keys) map[string]string {
 	return map[string]string{k.Status: protocol.StatusDone, k.Release: target}
 }
 
-func TestHostUpgradesAControlPlaneAndAPool(t *testing.T) {
-	for name, options := range map[string][]env.ManagementOption{
-		"on a management cluster that serves v1beta2": nil,
-		"on a management cluster that serves v1beta1": {env.ServingV1Beta1()},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			w, m := startEnv(t, options, build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.33.4"))
-			cl := connected(t, agent(t, m))
-			stop := hosted(t, cl, quick())
-			kinds, err := capi.Discover(cl.GetRESTMapper(), capi.DefaultControlPlanes())
-			g.Expect(err).NotTo(HaveOccurred())
-			cp, md := kinds.ControlPlanes[0], kinds.MachineDeployment
-			annotate(t, m.Client, kinds.Cluster, "eu", map[string]string{
-				protocol.StartBeforeKey: protocol.FormatStartBefore(time.Now().Add(time.Hour)),
-			})
-			plan := protocol.Plan{ExpectedVersion: version}.Format()
-			annotate(t, m.Client, cp, "eu-cp", map[string]string{keys.To: target, protocol.PlanKey: plan})
-			annotate(t, m.Client, md, "eu-a", map[string]string{keys.To: target, protocol.PlanKey: plan})
-			ended := map[string]string{
-				keys.Status: protocol.StatusDone, keys.Release: target, protocol.PlanKey: plan,
-			}
-
-			g.Eventually(func(g Gomega) {
-				g.Expect(cmp.Diff(ended, upgradeAnnotations(get(t, m.Client, cp, "eu-cp")))).To(BeEmpty())
-				g.Expect(cmp.Diff(ended, upgradeAnnotations(get(t, m.Client, md, "eu-a")))).To(BeEmpty())
-			}, eventuallyTimeout, often).Should(Succeed())
-			if err := stop(); err != nil {
-				t.Errorf("Host ended with %v", err)
-			}
-
-			for _, machine := range []string{"eu-cp-0", "eu-cp-1", "eu-cp-2", "eu-a-0", "eu-a-1"} {
-				o := get(t, m.Client, kinds.Machine, machine)
-				if diff := cmp.Diff(finished(protocol.OnMachine), upgradeAnnotations(o)); diff != "" {
-					t.Errorf("machine %s (-want +got):\n%s", machine, diff)
-				}
-				if got := capi.ParseMachine(o).KubeletVersion; got != version {
-					t.Errorf("machine %s runs %s, want %s", machine, got, version)
-				}
-			}
-			for _, p := range w.Sim().Log() {
-				if p.Target != target {
-					t.Errorf("refresh of %s to %s", p.Node, p.Target)
-				}
-			}
-			if got := len(w.Sim().Log()); got != 5 {
-				t.Errorf("%d refreshes of 5 machines", got)
-			}
-			wantEvents(t, m.Client, "eu-cp-0", protocol.EventInProgress, protocol.EventDone)
-			wantEvents(t, m.Client, "eu-a", protocol.EventInProgress, protocol.EventInProgress, protocol.EventInProgress,
-				protocol.EventInProgress, protocol.EventDone)
-		})
+var _ = DescribeTable("upgrades a control plane and a pool", func(options []env.ManagementOption) {
+	t := GinkgoTB()
+	w, m := startEnv(t, options, build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.33.4"))
+	cl := connected(t, agent(t, m))
+	stop := hosted(t, cl, quick())
+	kinds, err := capi.Discover(cl.GetRESTMapper(), capi.DefaultControlPlanes())
+	Expect(err).NotTo(HaveOccurred())
+	cp, md := kinds.ControlPlanes[0], kinds.MachineDeployment
+	annotate(t, m.Client, kinds.Cluster, "eu", map[string]string{
+		protocol.StartBeforeKey: protocol.FormatStartBefore(time.Now().Add(time.Hour)),
+	})
+	plan := protocol.Plan{ExpectedVersion: version}.Format()
+	annotate(t, m.Client, cp, "eu-cp", map[string]string{keys.To: target, protocol.PlanKey: plan})
+	annotate(t, m.Client, md, "eu-a", map[string]string{keys.To: target, protocol.PlanKey: plan})
+	ended := map[string]string{
+		keys.Status: protocol.StatusDone, keys.Release: target, protocol.PlanKey: plan,
 	}
-}
+
+	Eventually(func(g Gomega) {
+		g.Expect(cmp.Diff(ended, upgradeAnnotations(get(t, m.Client, cp, "eu-cp")))).To(BeEmpty())
+		g.Expect(cmp.Diff(ended, upgradeAnnotations(get(t, m.Client, md, "eu-a")))).To(BeEmpty())
+	}, eventuallyTimeout, often).Should(Succeed())
+	if err := stop(); err != nil {
+		t.Errorf("Host ended with %v", err)
+	}
+
+	for _, machine := range []string{"eu-cp-0", "eu-cp-1", "eu-cp-2", "eu-a-0", "eu-a-1"} {
+		o := get(t, m.Client, kinds.Machine, machine)
+		if diff := cmp.Diff(finished(protocol.OnMachine), upgradeAnnotations(o)); diff != "" {
+			t.Errorf("machine %s (-want +got):\n%s", machine, diff)
+		}
+		if got := capi.ParseMachine(o).KubeletVersion; got != version {
+			t.Errorf("machine %s runs %s, want %s", machine, got, version)
+		}
+	}
+	for _, p := range w.Sim().Log() {
+		if p.Target != target {
+			t.Errorf("refresh of %s to %s", p.Node, p.Target)
+		}
+	}
+	if got := len(w.Sim().Log()); got != 5 {
+		t.Errorf("%d refreshes of 5 machines", got)
+	}
+	wantEvents(t, m.Client, "eu-cp-0", protocol.EventInProgress, protocol.EventDone)
+	wantEvents(t, m.Client, "eu-a", protocol.EventInProgress, protocol.EventInProgress, protocol.EventInProgress,
+		protocol.EventInProgress, protocol.EventDone)
+},
+	Entry("on a management cluster that serves v1beta2", nil),
+	Entry("on a management cluster that serves v1beta1", []env.ManagementOption{env.ServingV1Beta1()}),
+)
 
 // wantEvents compares the reasons of all events about an object, in any order.
-func wantEvents(t *testing.T, c client.Client, about string, want ...string) {
+func wantEvents(t testing.TB, c client.Client, about string, want ...string) {
 	t.Helper()
 	NewWithT(t).Eventually(func() string {
 		var list eventsv1.EventList
@@ -266,36 +276,36 @@ func wantEvents(t *testing.T, c client.Client, about string, want ...string) {
 	}, eventuallyTimeout, often).Should(BeEmpty(), "events about %s", about)
 }
 
-func TestOnlyOneOfTwoHostsIsActive(t *testing.T) {
-	g := NewWithT(t)
+var _ = It("is active in only one of two processes", func() {
+	t := GinkgoTB()
 	_, m := startEnv(t, nil, build.Cluster("shop", "eu").Pool("a", 1).At("v1.33.4"))
 	first, second := connected(t, m.Config), connected(t, m.Config)
 	kinds, err := capi.Discover(first.GetRESTMapper(), capi.DefaultControlPlanes())
-	g.Expect(err).NotTo(HaveOccurred())
+	Expect(err).NotTo(HaveOccurred())
 	lost := errors.New("this process does not lead any more")
 	refused := quick()
 	refused.MayWrite = func() error { return lost }
 	stopFirst := hosted(t, first, refused)
-	g.Eventually(func() string { return holder(t, m) }, eventuallyTimeout, often).ShouldNot(BeEmpty())
+	Eventually(func() string { return holder(t, m) }, eventuallyTimeout, often).ShouldNot(BeEmpty())
 	leader := holder(t, m)
 	stopSecond := hosted(t, second, quick())
 	annotate(t, m.Client, kinds.MachineDeployment, "eu-a", map[string]string{keys.To: target})
 
-	g.Consistently(func() map[string]string {
+	Consistently(func() map[string]string {
 		return upgradeAnnotations(get(t, m.Client, kinds.MachineDeployment, "eu-a"))
 	}, 2*time.Second, often).Should(Equal(map[string]string{keys.To: target}), "the leader is refused every write")
-	g.Expect(holder(t, m)).To(Equal(leader))
-	g.Expect(stopFirst()).To(Succeed())
-	g.Eventually(func() map[string]string {
+	Expect(holder(t, m)).To(Equal(leader))
+	Expect(stopFirst()).To(Succeed())
+	Eventually(func() map[string]string {
 		return upgradeAnnotations(get(t, m.Client, kinds.MachineDeployment, "eu-a"))
 	}, eventuallyTimeout, often).Should(Equal(finished(keys)), "the other takes over")
-	g.Expect(stopSecond()).To(Succeed())
+	Expect(stopSecond()).To(Succeed())
 
 	stopAgain := hosted(t, second, quick())
-	g.Eventually(func() string { return holder(t, m) }, eventuallyTimeout, often).ShouldNot(BeEmpty())
-	g.Expect(stopAgain()).To(Succeed(), "Host may be called again")
-	g.Expect(holder(t, m)).To(BeEmpty(), "the lease is given back")
-}
+	Eventually(func() string { return holder(t, m) }, eventuallyTimeout, often).ShouldNot(BeEmpty())
+	Expect(stopAgain()).To(Succeed(), "Host may be called again")
+	Expect(holder(t, m)).To(BeEmpty(), "the lease is given back")
+})
 
 func holder(t testing.TB, m *env.Management) string {
 	t.Helper()

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package engine_test
+package host_test
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
@@ -24,7 +25,7 @@ import (
 )
 
 // deploy adds a running pod of a controller to a node, and a PodDisruptionBudget that allows no eviction.
-func deploy(t *testing.T, s *env.Server, node string) {
+func deploy(t testing.TB, s *env.Server, node string) {
 	t.Helper()
 	pod := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{
@@ -46,7 +47,7 @@ func deploy(t *testing.T, s *env.Server, node string) {
 	}
 }
 
-func budget(t *testing.T, s *env.Server) *policyv1.PodDisruptionBudget {
+func budget(t testing.TB, s *env.Server) *policyv1.PodDisruptionBudget {
 	t.Helper()
 	pdb := &policyv1.PodDisruptionBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "web"},
@@ -85,7 +86,7 @@ func kubelets(ctx context.Context, s *env.Server) error {
 }
 
 // cordonedNodes names the machines whose nodes are cordoned, or have the engine's cordon annotation.
-func cordonedNodes(t *testing.T, c *env.Cluster, machines []string) []string {
+func cordonedNodes(t testing.TB, c *env.Cluster, machines []string) []string {
 	t.Helper()
 	var found []string
 	for _, machine := range machines {
@@ -100,14 +101,14 @@ func cordonedNodes(t *testing.T, c *env.Cluster, machines []string) []string {
 	return found
 }
 
-func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
-	g := NewWithT(t)
+var _ = It("drains each node before its refresh", func() {
+	t := GinkgoTB()
 	w, m := startEnv(t, nil)
 	c, err := m.Cluster(t.Context(), build.Cluster("shop", "eu").ControlPlane(3).Pool("a", 2).At("v1.34.0"))
-	g.Expect(err).NotTo(HaveOccurred())
+	Expect(err).NotTo(HaveOccurred())
 	cl := connected(t, agent(t, m))
 	kinds, err := capi.Discover(cl.GetRESTMapper(), capi.DefaultControlPlanes())
-	g.Expect(err).NotTo(HaveOccurred())
+	Expect(err).NotTo(HaveOccurred())
 	first := c.Node("eu-a-0")
 	deploy(t, c.Server, first)
 	deploy(t, c.Server, c.Node("eu-a-1"))
@@ -123,22 +124,22 @@ func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
 
 	node := func() corev1.Node {
 		var n corev1.Node
-		g.Expect(c.Server.Client.Get(t.Context(), types.NamespacedName{Name: first}, &n)).To(Succeed())
+		Expect(c.Server.Client.Get(t.Context(), types.NamespacedName{Name: first}, &n)).To(Succeed())
 		return n
 	}
-	g.Eventually(func() string {
+	Eventually(func() string {
 		record, err := protocol.ParseNodeDrain(get(t, m.Client, kinds.Machine, "eu-a-0").GetAnnotations()[protocol.DrainKey])
-		g.Expect(err).NotTo(HaveOccurred())
+		Expect(err).NotTo(HaveOccurred())
 		return record.Blocked
 	}, eventuallyTimeout, often).Should(ContainSubstring("PodDisruptionBudget"), "what is in the way is told")
-	g.Expect(node().Spec.Unschedulable).To(BeTrue())
-	g.Expect(node().Annotations).To(HaveKey(protocol.CordonedKey))
-	g.Expect(w.Sim().Log()).To(BeEmpty(), "nothing is refreshed while the node is drained")
+	Expect(node().Spec.Unschedulable).To(BeTrue())
+	Expect(node().Annotations).To(HaveKey(protocol.CordonedKey))
+	Expect(w.Sim().Log()).To(BeEmpty(), "nothing is refreshed while the node is drained")
 
-	g.Expect(c.Server.Client.Delete(t.Context(), pdb)).To(Succeed())
+	Expect(c.Server.Client.Delete(t.Context(), pdb)).To(Succeed())
 	annotate(t, m.Client, kinds.ControlPlanes[0], "eu-cp", asked)
 	machines := []string{"eu-cp-0", "eu-cp-1", "eu-cp-2", "eu-a-0", "eu-a-1"}
-	g.Eventually(func(g Gomega) {
+	Eventually(func(g Gomega) {
 		g.Expect(kubelets(t.Context(), c.Server)).To(Succeed())
 		if cordoned := cordonedNodes(t, c, machines[:3]); len(cordoned) > 1 {
 			t.Errorf("control plane nodes %v are cordoned at once", cordoned)
@@ -146,12 +147,12 @@ func TestHostDrainsEachNodeBeforeItsRefresh(t *testing.T) {
 		for _, machine := range machines {
 			g.Expect(cmp.Diff(finished(protocol.OnMachine), upgradeAnnotations(get(t, m.Client, kinds.Machine, machine)))).To(BeEmpty())
 		}
-	}, 3*eventuallyTimeout, often).Should(Succeed())
-	g.Expect(stop()).To(Succeed())
-	g.Expect(w.Sim().Log()).To(HaveLen(len(machines)))
-	g.Expect(cordonedNodes(t, c, machines)).To(BeEmpty())
+	}, eventuallyTimeout, often).Should(Succeed())
+	Expect(stop()).To(Succeed())
+	Expect(w.Sim().Log()).To(HaveLen(len(machines)))
+	Expect(cordonedNodes(t, c, machines)).To(BeEmpty())
 	var pods corev1.PodList
-	g.Expect(c.Server.Client.List(t.Context(), &pods, client.InNamespace("default"))).To(Succeed())
-	g.Expect(pods.Items).To(BeEmpty())
+	Expect(c.Server.Client.List(t.Context(), &pods, client.InNamespace("default"))).To(Succeed())
+	Expect(pods.Items).To(BeEmpty())
 	wantEvents(t, m.Client, "eu-a-0", protocol.EventDraining, protocol.EventInProgress, protocol.EventDone)
-}
+})
