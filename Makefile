@@ -100,12 +100,14 @@ test-long: build binaries test-sweeps ## Run test-sweeps and all other integrati
 	@$(BATCH_TIMERS)
 	go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
+# Packages whose tests leave variants to test-sweeps.
+SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
 # The virtual tests come last, because they can use all CPUs when the other stages have ended.
 test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
 	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
 	RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
-	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider' ./test/virtual
+	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios|IncrementalSteps' $(SAMPLED)
 
 # These suites depend most on the version of the hub's API server.
 OLDEST := test-oldest-api test-oldest-readme

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -100,7 +101,7 @@ func (s *fixture) wantPosts(want map[string]int) {
 // response is lost: the node's version shows the result, or else the attempt times out.
 func TestUpgradeFinishesAfterACrashAroundAnyWrite(t *testing.T) {
 	t.Parallel()
-	for point := range countCrashPoints(t) {
+	for _, point := range sample.Below(t, countCrashPoints(t)) {
 		t.Run(fmt.Sprintf("point %d", point+1), func(t *testing.T) {
 			s, died := upgrade(t), 0
 			s.AtPoint = func(at virtual.Point) {
@@ -125,8 +126,8 @@ func TestUpgradeFinishesAfterACrashAroundAnyWrite(t *testing.T) {
 func TestUpgradeFinishesDespiteRepeatedCrashes(t *testing.T) {
 	t.Parallel()
 	plan := protocol.Plan{ExpectedVersion: version, MaxConcurrentMachines: atOnce, MaxAttempts: 1000}.Format()
-	for seed := range uint64(20) {
-		random := rand.New(rand.NewPCG(seed, 0)) // the same crashes in each run
+	for _, seed := range sample.Below(t, 20) {
+		random := rand.New(rand.NewPCG(uint64(seed), 0)) // the same crashes in each run
 		s, born, life := upgrade(t), 0, 0
 		s.grant(plan)
 		s.AtPoint = func(at virtual.Point) {

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -30,6 +31,9 @@ func TestAWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNothing(t *testing
 		"by hand, and the engine dies":    {true, true, 3},
 	} {
 		for point := c.every - 1; point < points; point += c.every {
+			if !sample.Runs(t, point%5 == 0) {
+				continue
+			}
 			t.Run(fmt.Sprintf("%s, point %d", name, point+1), func(t *testing.T) {
 				s := upgrade(t)
 				var before map[string]int
@@ -102,6 +106,9 @@ func (s *fixture) wantWithdrawn(before map[string]int, started map[string]bool) 
 func TestDeletingAMachineAtAnyPointFreesItsLockAndSlot(t *testing.T) {
 	t.Parallel()
 	for points, point := countCrashPoints(t), 1; point < points; point += 2 { // after each write
+		if !sample.Runs(t, point%5 == 0) {
+			continue
+		}
 		s := upgrade(t)
 		gone, replacement := "", ""
 		s.AtPoint = func(virtual.Point) {

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // situations must each occur in incremental steps.
@@ -43,7 +44,9 @@ func waitsFor(reason string) func(simulate.Step) bool {
 func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
 	t.Parallel()
 	seen := map[string]int{}
-	for seed := range uint64(runs / 5) {
+	seeds := sample.Below(t, runs/5)
+	for _, n := range seeds {
+		seed := uint64(n)
 		var whole, incremental []decided
 		ins := randomRollouts(seed)
 		want := runWith(ins, func(in *simulate.Input) { in.Watch = func(s simulate.Step) { whole = appendDecided(whole, s) } })
@@ -63,7 +66,7 @@ func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
 		}
 	}
 	for name := range situations {
-		if seen[name] < 50 {
+		if seen[name] < len(seeds)/8 {
 			t.Errorf("%s: only %d steps were incremental", name, seen[name])
 		}
 	}

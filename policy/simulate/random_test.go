@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 	"github.com/windlass-dev/windlass/policy/window"
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // runs is the number of random scenarios. The seed of a scenario is its number.
@@ -25,7 +26,8 @@ func TestInvariantsHoldInRandomScenarios(t *testing.T) {
 	for _, batch := range []string{"seen at once", "seen late"} {
 		t.Run(batch, func(t *testing.T) {
 			t.Parallel()
-			for seed := range uint64(runs / 2) {
+			for _, n := range sample.Below(t, runs/2) {
+				seed := uint64(n)
 				s := randomScenario(seed)
 				if batch == "seen late" {
 					s.Lag, s.Seed = 90*time.Second, seed

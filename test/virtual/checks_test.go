@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -100,7 +101,7 @@ func TestAFailedCheckAtEachPointStopsTheRolloutUntilItIsResolved(t *testing.T) {
 	}
 	const failed, waits, blocked = "Halted CanaryFailed!, Failed CheckFailed!, Pending", "Progressing WaitingForCheck!, Pending, Pending", "Deferred CheckBlocked!, Pending"
 	const unknown, soakFailed, soakWaits = "Verifying CheckUnknown!, Pending", "Halted SoakCheckFailed!, Succeeded, Pending", "SoakWaitsForCheck!, Succeeded, Pending"
-	for _, c := range []struct {
+	for row, c := range []struct {
 		check fleetv1.PolicyCheck
 		state virtual.Workloads
 		want  string
@@ -119,6 +120,9 @@ func TestAFailedCheckAtEachPointStopsTheRolloutUntilItIsResolved(t *testing.T) {
 		{at(fleetv1.Soak, "workloads"), unreachable, soakWaits, []func(*fixture){repair, repairAnd(fleetv1.VerbPromote), remove}},
 	} {
 		for method, target := range map[string]fleetv1.Target{"in place": inPlace(), "replacement": replaceWith("good")} {
+			if !sample.Runs(t, (row%2 == 0) == (method == "in place")) {
+				continue
+			}
 			t.Run(fmt.Sprint(c.check.At, " ", c.check.Name, " ", c.state, " ", method), func(t *testing.T) {
 				t.Parallel()
 				f := checkedFleet(t, target, c.check)
@@ -260,7 +264,7 @@ func TestACrashNeverRunsAJobTwice(t *testing.T) {
 		}
 		f.wantCleanEnd()
 	})
-	for _, p := range sample(t, crashes) {
+	for _, p := range samplePoints(t, crashes) {
 		g, jobs := p.fork(t), createdAt[p.state.Revision()]
 		count(g, &jobs)
 		g.StartHub()

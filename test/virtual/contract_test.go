@@ -77,7 +77,7 @@ func TestEachMethodKeepsTheContractAfterACrash(t *testing.T) {
 				t.Fatalf("the rollout has only %d crash points", len(points))
 			}
 			for clause, check := range contract {
-				for _, point := range sample(t, points) {
+				for _, point := range samplePoints(t, points) {
 					if check(point.fork(t)); t.Failed() {
 						t.Fatalf("%s: violated after a crash %s", clause, point.text)
 					}

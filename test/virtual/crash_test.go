@@ -106,7 +106,7 @@ func TestARolloutFinishesAfterAHubCrashAtAnyWrite(t *testing.T) {
 	if len(points) < 200 {
 		t.Errorf("%d points: the rollout is not what this test is about", len(points))
 	}
-	for _, point := range sample(t, points) {
+	for _, point := range samplePoints(t, points) {
 		f := point.fork(t)
 		f.StartHub()
 		f.operate()
@@ -121,7 +121,7 @@ func TestACrashNeverCausesASecondCommit(t *testing.T) {
 	for _, shape := range gitShapes {
 		f := newGitShape(t, shape)
 		f.planFrozen(func() {})
-		for _, point := range sample(f.t, f.crashPoints(func() { f.awaitStart("-cp") })) {
+		for _, point := range samplePoints(f.t, f.crashPoints(func() { f.awaitStart("-cp") })) {
 			f := point.fork(f.t)
 			f.CommitFile("README.md", "Clusters")
 			f.Run(2 * time.Minute) // A commit is applied while no hub runs.

@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -122,7 +123,7 @@ func TestNoProviderIsVerifiedWhileOneSourceContradictsTheTarget(t *testing.T) {
 		kinds = append(kinds, p.Kinds...)
 	}
 	for i, kind := range kinds {
-		if !runsVariant(t, i%4 == 1) {
+		if !sample.Runs(t, i%4 == 1) {
 			continue
 		}
 		t.Run(kind, func(t *testing.T) {

@@ -18,6 +18,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -192,6 +193,17 @@ func (f *fixture) crashPoints(run func()) []crashPoint {
 	}
 	run()
 	f.AtPoint = func(virtual.Point) {}
+	return points
+}
+
+// samplePoints returns the points of this run, for tests that finish a rollout from each. make test gets every thirteenth.
+func samplePoints(t *testing.T, all []crashPoint) (points []crashPoint) {
+	t.Helper()
+	for i, point := range all {
+		if sample.Runs(t, i%13 == 0) {
+			points = append(points, point)
+		}
+	}
 	return points
 }
 

@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -61,7 +62,7 @@ func runGitScenarios(t *testing.T, scenarios map[string]func(gitFixture)) {
 	t.Parallel()
 	for i, name := range slices.Sorted(maps.Keys(scenarios)) {
 		for j, shape := range gitShapes {
-			if runsVariant(t, i%len(gitShapes) == j) {
+			if sample.Runs(t, i%len(gitShapes) == j) {
 				t.Run(name+"/"+shape, func(t *testing.T) { scenarios[name](newGitShape(t, shape)) })
 			}
 		}

@@ -153,7 +153,7 @@ func TestALateResponseIsTrackedAfterACrashAtAnyPoint(t *testing.T) {
 		t.Run(refresher, func(t *testing.T) {
 			f := requested(t, mc, virtual.AnswersLate, virtual.Succeeds)
 			f.switchChannel(newVersion)
-			for _, point := range sample(t, f.crashPoints(func() { f.Run(160 * time.Second) })) {
+			for _, point := range samplePoints(t, f.crashPoints(func() { f.Run(160 * time.Second) })) {
 				f := point.fork(t)
 				f.Run(50 * time.Second)
 				f.StartHub()

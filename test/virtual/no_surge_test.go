@@ -38,7 +38,7 @@ func TestAStopFinishesTheMachineOfAPoolWithoutSurgeDespiteACrash(t *testing.T) {
 					f.apply(replaceWith("good"))
 					f.awaitDrain(drained)
 					stop(f)
-					for _, point := range sample(t, f.crashPoints(func() { f.Run(5 * time.Minute) })) {
+					for _, point := range samplePoints(t, f.crashPoints(func() { f.Run(5 * time.Minute) })) {
 						crashed := point.fork(f.t)
 						crashed.StartHub()
 						crashed.Run(time.Hour)

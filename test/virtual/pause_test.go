@@ -16,7 +16,7 @@ import (
 func TestNoMachineStartsIfTheRolloutWasStoppedAfterAHubCrash(t *testing.T) {
 	t.Parallel()
 	f := failingFleet(t)
-	points := sample(t, f.crashPoints(f.operate))
+	points := samplePoints(t, f.crashPoints(f.operate))
 	for name, stop := range map[string]func(*fixture){
 		"by a pause":  func(f *fixture) { f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }) },
 		"by a Freeze": func(f *fixture) { f.freeze() },

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -56,7 +57,7 @@ func TestPoolsMayChangeAtAnyStageOfAnUpgrade(t *testing.T) {
 		"scaled to zero": func(o virtual.Owner) { o.ScalePool(machineDeployment, "eu-md", 0) },
 	} {
 		for stage, reach := range stages {
-			if !runsVariant(t, stage == "while it is held") {
+			if !sample.Runs(t, stage == "while it is held") {
 				continue
 			}
 			t.Run(name+" "+stage, func(t *testing.T) {

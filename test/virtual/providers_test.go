@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -66,7 +67,7 @@ func TestEachProviderIsUpgradedInOrderAndRecorded(t *testing.T) {
 	}
 	for i, kind := range kinds {
 		for j, class := range []bool{false, true} {
-			if !runsVariant(t, i%2 == j) {
+			if !sample.Runs(t, i%2 == j) {
 				continue
 			}
 			t.Run(fmt.Sprint(kind, " class=", class), func(t *testing.T) {

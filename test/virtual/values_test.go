@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -293,7 +294,7 @@ func TestValuesWorkWithEachFormOfTarget(t *testing.T) {
 	}
 	for i, form := range slices.Sorted(maps.Keys(targets)) {
 		for j, name := range slices.Sorted(maps.Keys(valueScenarios)) {
-			if !runsVariant(t, j%len(targets) == i) {
+			if !sample.Runs(t, j%len(targets) == i) {
 				continue
 			}
 			t.Run(form+"/"+name, func(t *testing.T) {

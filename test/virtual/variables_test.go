@@ -139,7 +139,7 @@ func TestAChangeOfVariablesSurvivesACrashAtAnyWrite(t *testing.T) {
 	t.Parallel()
 	f := variableFixture(t, func(c *virtual.Cluster) { c.Kind, c.ControlPlane, c.Pools = virtual.Talos, 1, []int{1, 1} })
 	f.apply(variableTarget(virtual.InitialVersion, "new"))
-	for _, point := range sample(t, f.crashPoints(f.wantUpgradedOnce)) {
+	for _, point := range samplePoints(t, f.crashPoints(f.wantUpgradedOnce)) {
 		f := point.fork(t)
 		f.StartHub()
 		f.wantUpgradedOnce()
