@@ -107,7 +107,7 @@ SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "
 test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
 	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
 	RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
-	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios|IncrementalSteps' $(SAMPLED)
+	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios' $(SAMPLED)
 
 # These suites depend most on the version of the hub's API server.
 OLDEST := test-oldest-api test-oldest-readme

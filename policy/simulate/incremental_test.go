@@ -15,7 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/simulate"
-	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // situations must each occur in incremental steps.
@@ -44,9 +43,7 @@ func waitsFor(reason string) func(simulate.Step) bool {
 func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
 	t.Parallel()
 	seen := map[string]int{}
-	seeds := sample.Below(t, runs/5)
-	for _, n := range seeds {
-		seed := uint64(n)
+	for seed := range uint64(runs / 5) {
 		var whole, incremental []decided
 		ins := randomRollouts(seed)
 		want := runWith(ins, func(in *simulate.Input) { in.Watch = func(s simulate.Step) { whole = appendDecided(whole, s) } })
@@ -66,7 +63,7 @@ func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
 		}
 	}
 	for name := range situations {
-		if seen[name] < len(seeds)/8 {
+		if seen[name] < 50 {
 			t.Errorf("%s: only %d steps were incremental", name, seen[name])
 		}
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // sweeps selects the tests that make test-sweeps runs in each package that imports this one.
-const sweeps = "Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios|IncrementalSteps"
+const sweeps = "Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios"
 
 var swept = regexp.MustCompile(`^\w*(` + sweeps + `)`)
 
