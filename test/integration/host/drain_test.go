@@ -147,7 +147,7 @@ var _ = It("drains each node before its refresh", func() {
 		for _, machine := range machines {
 			g.Expect(cmp.Diff(finished(protocol.OnMachine), upgradeAnnotations(get(t, m.Client, kinds.Machine, machine)))).To(BeEmpty())
 		}
-	}, eventuallyTimeout, often).Should(Succeed())
+	}, 3*eventuallyTimeout, often).Should(Succeed())
 	Expect(stop()).To(Succeed())
 	Expect(w.Sim().Log()).To(HaveLen(len(machines)))
 	Expect(cordonedNodes(t, c, machines)).To(BeEmpty())

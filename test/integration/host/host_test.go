@@ -42,7 +42,7 @@ import (
 const (
 	target            = "channel=1.34-classic/stable"
 	version           = "v1.34.1"
-	eventuallyTimeout = 2 * time.Minute // on a busy machine
+	eventuallyTimeout = 30 * time.Second // on a busy machine
 	often             = 100 * time.Millisecond
 )
 
@@ -276,7 +276,7 @@ func wantEvents(t testing.TB, c client.Client, about string, want ...string) {
 	}, eventuallyTimeout, often).Should(BeEmpty(), "events about %s", about)
 }
 
-var _ = It("is active in only one of two processes", func() {
+var _ = It("is active in only one of two instances", func() {
 	t := GinkgoTB()
 	_, m := startEnv(t, nil, build.Cluster("shop", "eu").Pool("a", 1).At("v1.33.4"))
 	first, second := connected(t, m.Config), connected(t, m.Config)
