@@ -5,6 +5,7 @@ package released
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -97,7 +98,7 @@ func (f *Fleet) Play(ctx context.Context) error {
 		{"rejected", "objector", fleetv1.DecisionRejected},
 		{"rejected", "approver", fleetv1.DecisionApproved},
 	} {
-		if err := f.decide(ctx, a.policy, a.by, a.decision); err != nil {
+		if err := f.decide(ctx, a.policy, "rest", a.by, a.decision); err != nil {
 			return err
 		}
 	}
@@ -106,7 +107,7 @@ func (f *Fleet) Play(ctx context.Context) error {
 
 // awaitMiddle waits until all rollouts have reached the state that is recorded.
 func (f *Fleet) awaitMiddle(ctx context.Context, scenario []*unstructured.Unstructured) error {
-	if err := errors.Join(f.startReplacing(ctx, scenario), f.awaitValues(ctx)); err != nil {
+	if err := errors.Join(f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.startRecovery(ctx, scenario)); err != nil {
 		return err
 	}
 	err := poll(ctx, func() bool {
@@ -121,23 +122,23 @@ func poll(ctx context.Context, done func() bool) error {
 	return wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, func(context.Context) (bool, error) { return done(), nil })
 }
 
-// Rollout returns the first Rollout of a policy; an empty one if it cannot be read.
+// Rollout returns the newest Rollout of a policy; an empty one if it cannot be read.
 func (f *Fleet) Rollout(ctx context.Context, policy string) fleetv1.Rollout {
 	var all fleetv1.RolloutList
 	if err := f.Hub.Client.List(ctx, &all, client.MatchingLabels{"fleet.windlass.dev/policy": policy}); err != nil || len(all.Items) == 0 {
 		return fleetv1.Rollout{}
 	}
-	return all.Items[0]
+	return slices.MaxFunc(all.Items, func(a, b fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 }
 
-// decide creates an Approval for the last wave of a policy, and waits until it counts.
-func (f *Fleet) decide(ctx context.Context, policy, by string, decision fleetv1.Decision) error {
+// decide creates an Approval for a wave of a policy's newest Rollout, and waits until it counts.
+func (f *Fleet) decide(ctx context.Context, policy, wave, by string, decision fleetv1.Decision) error {
 	if err := poll(ctx, func() bool { return f.Rollout(ctx, policy).Status.Digest != "" }); err != nil {
 		return fmt.Errorf("waiting for the plan of %s: %w", policy, err)
 	}
 	ro := f.Rollout(ctx, policy)
-	a := &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: policy + "-" + by}, Spec: fleetv1.ApprovalSpec{
-		Rollout: ro.Name, Wave: "rest", PlanDigest: ro.Status.Digest, Decision: decision, By: by, Reason: "reviewed", Reference: "CHG0042",
+	a := &fleetv1.Approval{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: policy + "-" + wave + "-" + by}, Spec: fleetv1.ApprovalSpec{
+		Rollout: ro.Name, Wave: wave, PlanDigest: ro.Status.Digest, Decision: decision, By: by, Reason: "reviewed", Reference: "CHG0042",
 	}}
 	if err := f.Hub.Client.Create(ctx, a); err != nil {
 		return err

@@ -47,7 +47,11 @@ func (f *Fleet) createForClusterAPI(ctx context.Context, t gitserver.T) error {
 	if err != nil || !hasPolicy(scenario, Committed) {
 		return err
 	}
-	return f.createWithValues(ctx, t)
+	err = f.createWithValues(ctx, t)
+	if err != nil || !hasPolicy(scenario, Recovered) {
+		return err
+	}
+	return f.createForRecovery(ctx)
 }
 
 func (f *Fleet) createReplaceable(ctx context.Context, cluster string) error {
@@ -63,14 +67,22 @@ func (f *Fleet) startReplacing(ctx context.Context, scenario []*unstructured.Uns
 	if !hasPolicy(scenario, Replaced) {
 		return nil
 	}
-	err := poll(ctx, func() bool {
-		versions, err := f.SpecVersions(ctx, Replaced)
-		return err == nil && versions.ControlPlane == NextMinor
-	})
-	if err != nil {
-		return fmt.Errorf("waiting for version %s in the control plane of %s: %w", NextMinor, Replaced, err)
+	if err := f.awaitControlPlane(ctx, Replaced, NextMinor); err != nil {
+		return err
 	}
 	return f.ReplaceMachine(ctx, Replaced+"-cp-0", NextMinor)
+}
+
+// awaitControlPlane waits until the control plane of a cluster of Provider has a version in its spec.
+func (f *Fleet) awaitControlPlane(ctx context.Context, cluster, version string) error {
+	err := poll(ctx, func() bool {
+		versions, err := f.SpecVersions(ctx, cluster)
+		return err == nil && versions.ControlPlane == version
+	})
+	if err != nil {
+		return fmt.Errorf("waiting for version %s in the control plane of %s: %w", version, cluster, err)
+	}
+	return nil
 }
 
 // Versions are the versions in the specs of a cluster's node groups.

@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package released
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/build"
+	"github.com/windlass-dev/windlass/test/env"
+)
+
+// A scenario with the policy Recovered has two rollouts to GoodPatch in Provider, whose plans automatic recovery has changed. Only a
+// release that plans the wave "recovery" and stand-ins for canaries can record it.
+const (
+	// Recovered has a superseded rollout, in which Broken has failed. Its successor has all approvals, and has started the control
+	// plane of Broken in the wave "recovery". Canary and Production follow in their own waves.
+	Recovered  = "recovered"
+	Broken     = "broken"
+	Canary     = "canary"
+	Production = "production"
+
+	// Substituted has StandIn in place of a missing canary. That wave waits for its approval, and the wave of Trailing is approved.
+	Substituted = "substituted"
+	StandIn     = "stand-in"
+	Trailing    = "trailing"
+
+	// GoodPatch is of the next minor version, because the Canonical provider replaces no machine for a patch alone.
+	GoodPatch = "v1.34.2"
+	badPatch  = "v1.34.1"
+)
+
+// createForRecovery creates the clusters of Recovered and Substituted.
+func (f *Fleet) createForRecovery(ctx context.Context) error {
+	for _, cluster := range []string{Broken, Canary, Production, StandIn, Trailing} {
+		if err := f.createReplaceable(ctx, cluster); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// startRecovery brings the rollouts of Recovered and Substituted to the state that is recorded.
+func (f *Fleet) startRecovery(ctx context.Context, scenario []*unstructured.Unstructured) error {
+	if !hasPolicy(scenario, Recovered) {
+		return nil
+	}
+	if err := f.decide(ctx, Substituted, "rest", "approver", fleetv1.DecisionApproved); err != nil {
+		return err
+	}
+	if err := f.failBadPatch(ctx); err != nil {
+		return err
+	}
+	if err := f.publishGoodPatch(ctx); err != nil {
+		return err
+	}
+	for _, wave := range []string{"recovery", "rest"} {
+		if err := f.decide(ctx, Recovered, wave, "approver", fleetv1.DecisionApproved); err != nil {
+			return err
+		}
+	}
+	return f.awaitControlPlane(ctx, Broken, GoodPatch)
+}
+
+// failBadPatch reverts the version of Broken as its cluster owner, and waits until that failure has halted the rollout.
+func (f *Fleet) failBadPatch(ctx context.Context) error {
+	if err := f.awaitControlPlane(ctx, Broken, badPatch); err != nil {
+		return err
+	}
+	if err := f.patch(ctx, build.ControlPlaneGVK(), Broken+"-cp", `{"spec":{"version":%q}}`, clusterSpec(Broken).Version()); err != nil {
+		return err
+	}
+	if err := poll(ctx, func() bool { return f.Rollout(ctx, Recovered).Status.Phase == fleetv1.RolloutHalted }); err != nil {
+		return fmt.Errorf("waiting for the rollout of %s to halt: %w", badPatch, err)
+	}
+	return nil
+}
+
+// publishGoodPatch adds GoodPatch to the catalog of Recovered, and waits for its Rollout.
+func (f *Fleet) publishGoodPatch(ctx context.Context) error {
+	catalog := &fleetv1.VersionCatalog{}
+	if err := f.Hub.Client.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: "patches"}, catalog); err != nil {
+		return err
+	}
+	patch := client.MergeFrom(catalog.DeepCopy())
+	catalog.Spec.Versions = append(catalog.Spec.Versions, fleetv1.ListedVersion{Version: GoodPatch})
+	if err := f.Hub.Client.Patch(ctx, catalog, patch); err != nil {
+		return err
+	}
+	if err := poll(ctx, func() bool { return f.Rollout(ctx, Recovered).Spec.Target.Version == GoodPatch }); err != nil {
+		return fmt.Errorf("waiting for the rollout of %s: %w", GoodPatch, err)
+	}
+	return nil
+}
