@@ -27,17 +27,20 @@ import (
 var releases = map[string]struct {
 	// install installs the release as its users have.
 	install func(installation, context.Context)
-	// oldCRD and oldPolicy are a CRD and an admission policy that have changed since. The latter is empty if none has.
+	// oldCRD is a CRD that has gained a field since, and oldPolicy an admission policy that has changed. Each is empty if none has.
 	oldCRD, oldPolicy string
 	// clusterAPI is set if the record has a Cluster API rollout.
 	clusterAPI bool
 	// values is set if it also has a pending commit and the rollout of an image.
 	values bool
+	// recovery is set if it also has a rollout in the wave "recovery", and one with a stand-in for its canary.
+	recovery bool
 }{
 	"5f7093c":  {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"94c51d1":  {install: installation.withHelm, oldCRD: "clusterupgrades", oldPolicy: "windlass-checkruns", clusterAPI: true},
 	"85c462b8": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true},
+	"2f033e3a": {install: installation.withHelm, clusterAPI: true, values: true, recovery: true},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
@@ -57,30 +60,43 @@ var _ = Describe("Release", func() {
 
 func upgradeSpecs(release string) {
 	var in installation
+	var recovered, substituted fleetv1.Rollout // as the release has stored them
+	superseded := 0
 	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
 	BeforeAll(func(ctx SpecContext) {
 		in = start(ctx, release)
 		releases[release].install(in, ctx)
 		Expect(in.Restore(ctx)).To(Succeed())
+		recovered = in.Rollout(ctx, released.Recovered)
+		substituted = in.Rollout(ctx, released.Substituted)
 		_, err := in.Run(ctx, in.Members[released.Agent].Server, in.programs["windlass-engine"], "--allow-member-addresses=127.0.0.0/8")
 		Expect(err).NotTo(HaveOccurred())
 		in.runKubelet()
 	}, NodeTimeout(30*time.Minute)) // the binaries may have to be built
 
-	It("is not ready, changes nothing and names the command if only its image is upgraded", func(ctx SpecContext) {
-		before := in.upgrades(ctx)
-		Eventually(ctx, func() string { return string(kubelet.Log(in.World, in.Hub)) }).
-			Should(MatchRegexp(`The hub is not ready.*windlass init`))
-		Consistently(ctx, func() int32 { return in.deployment(ctx).Status.ReadyReplicas }, time.Second).Should(BeZero())
-		Expect(in.upgrades(ctx)).To(Equal(before))
+	if releases[release].oldCRD != "" {
+		It("is not ready, changes nothing and names the command if only its image is upgraded", func(ctx SpecContext) {
+			before := in.upgrades(ctx)
+			Eventually(ctx, func() string { return string(kubelet.Log(in.World, in.Hub)) }).
+				Should(MatchRegexp(`The hub is not ready.*windlass init`))
+			Consistently(ctx, func() int32 { return in.deployment(ctx).Status.ReadyReplicas }, time.Second).Should(BeZero())
+			Expect(in.upgrades(ctx)).To(Equal(before))
 
-		out, err := in.windlass(ctx, "doctor")
-		Expect(err).To(HaveOccurred())
-		Expect(strings.Join(strings.Fields(out), " ")).To(And(
-			ContainSubstring("CRD "+releases[release].oldCRD+".fleet.windlass.dev is older than this CLI"),
-			ContainSubstring(releases[release].oldPolicy), ContainSubstring("windlass init")))
-	}, NodeTimeout(time.Minute))
+			out, err := in.windlass(ctx, "doctor")
+			Expect(err).To(HaveOccurred())
+			Expect(strings.Join(strings.Fields(out), " ")).To(And(
+				ContainSubstring("CRD "+releases[release].oldCRD+".fleet.windlass.dev is older than this CLI"),
+				ContainSubstring(releases[release].oldPolicy), ContainSubstring("windlass init")))
+		}, NodeTimeout(time.Minute))
+	} else {
+		It("has CRDs with all fields of this version", func(ctx SpecContext) {
+			out, _ := in.windlass(ctx, "doctor") // the recorded CRDs have no descriptions, so they count as modified
+			out = strings.Join(strings.Fields(out), " ")
+			Expect(out).NotTo(ContainSubstring("is older than this CLI, and lacks"), "set oldCRD of this release")
+			Expect(out).To(ContainSubstring("these CRDs are older than this CLI, or were modified"))
+		}, NodeTimeout(time.Minute))
+	}
 
 	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "init", "--timeout=1m", "--set=image.repository=registry.example.com/windlass-hub", "--set=image.tag=next")).
@@ -140,6 +156,19 @@ func upgradeSpecs(release string) {
 		}, NodeTimeout(3*time.Minute))
 	}
 
+	if releases[release].recovery {
+		finalizers[released.Recovered] = 0
+		finalizers[released.Substituted] = 0
+		superseded = 1
+		It("finishes the rollout in the wave recovery with its waves, digest, approvals and soaks", func(ctx SpecContext) {
+			in.finishRecovery(ctx, recovered)
+		}, NodeTimeout(5*time.Minute))
+
+		It("keeps the stand-in for a canary, which still needs the approval of its own wave", func(ctx SpecContext) {
+			in.finishWithStandIn(ctx, substituted)
+		}, NodeTimeout(5*time.Minute))
+	}
+
 	It("leaves nothing behind of a rollout that is canceled after the upgrade", func(ctx SpecContext) {
 		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "canceled").Status }).Should(HaveField("EndedAt", Not(BeNil())))
 		Eventually(ctx, in.leftovers).WithArguments(released.K8sd, "canceled").Should(BeEmpty())
@@ -159,10 +188,10 @@ func upgradeSpecs(release string) {
 			g.Expect(in.Hub.Client.List(ctx, &records)).To(Succeed())
 			got := map[string]int{}
 			for _, ro := range rollouts.Items {
-				got[ro.Spec.Policy.Name] = len(ro.Finalizers)
+				got[ro.Spec.Policy.Name] += len(ro.Finalizers)
 			}
 			g.Expect(got).To(Equal(finalizers))
-			g.Expect(rollouts.Items).To(HaveLen(len(got)), "a policy has a second Rollout")
+			g.Expect(rollouts.Items).To(HaveLen(len(got)+superseded), "a Rollout was created or deleted")
 			g.Expect(records.Items).To(ContainElements(
 				HaveField("Spec.Rollout.Name", HavePrefix("waves-")), HaveField("Spec.Rollout.Name", HavePrefix("canceled-"))))
 		}).Should(Succeed())
