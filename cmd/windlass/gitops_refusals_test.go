@@ -38,7 +38,7 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 		"an unlisted value": {values(version + "disk: a # windlass: ${values.disk}\n"), sampleValues + ":2: ${values.disk} has no value", true},
 		"another version":   {values("version: v1.33.1 # windlass: ${version}\n"), sampleValues + ":1: the version in Git is v1.33.1", true},
 		"a read-only key":   {func(s *gitSession) { s.server.SetReadOnly(true) }, "can fetch, but not push", true},
-		"a false marker":    {values(version + "image: a # windlass: os-${values.image}\n"), sampleValues + ":2: the marker os-${values.image} does not describe", true},
+		"a false marker":    {values(version + "image: gpu-os-a # windlass: os-${values.image}\n"), sampleValues + ":2: the marker os-${values.image} does not describe", true},
 		"another cluster":   {values("clusterName: eu-1\n" + version), sampleValues + ":2: the marker is in a document of cluster mgmt/shop/eu-1", true},
 		"a missing path":    {spec(func(r *fleetv1.ClusterRepositorySpec) { r.Path = "prod/${cluster.name}" }), "prod/eu-3", true},
 		"a shared path":     {spec(func(r *fleetv1.ClusterRepositorySpec) { r.Path = "clusters" }), "overlaps", true},
@@ -67,6 +67,15 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestPlanAndDoctorOnlyWarnOfACommentThatResemblesAMarker(t *testing.T) {
+	s := newGitSession(t)
+	s.serve()
+	s.server.Commit("Edit", map[string]string{sampleValues: "chart: 1.2.0 # must support ${version}\n" + sampleFiles(t)[sampleValues]})
+	const warning = sampleValues + ":1: a comment looks like a marker"
+	s.expect(planSample, warning, "!would refuse")
+	s.expect("doctor", warning, "valid markers for 3 of 3")
 }
 
 func TestPlanAndDoctorReportTheGitOpsTool(t *testing.T) {

@@ -256,6 +256,7 @@ var bootstrapKinds = []string{configKind.Kind, "K0sWorkerConfigTemplate", "KThre
 
 // RemoveCluster deletes a cluster with all its objects at once.
 func (e *Env) RemoveCluster(managementCluster, name string) {
+	e.removeNeighbors(name)
 	e.put(key{managementCluster, "Cluster", ClusterNamespace, name}, nil)
 	clear(e.objects[managementCluster+"/"+name])
 	for _, o := range e.objects[managementCluster]["ConfigMap"] {

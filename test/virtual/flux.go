@@ -5,12 +5,17 @@ package virtual
 
 import (
 	"cmp"
+	"maps"
 	"path"
 	"reflect"
+	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // Tool is the object of Flux that applies a cluster. It has the name and the namespace of that cluster.
@@ -104,13 +109,28 @@ func (o Owner) awaitRelease(previous string) {
 	})
 }
 
-// SetNeighbor adds the marked manifest of another cluster to the directory of this one, or removes it.
+// SetNeighbor adds the marked manifest of another cluster to the directory of this one, if the hub knows any, or removes it.
 func (o Owner) SetNeighbor(present bool) {
 	file, manifest := path.Join(path.Dir(FileOf(o.cluster.name)), "neighbor.yaml"), ""
-	if present {
-		manifest = "kind: Cluster\nmetadata: {name: neighbor}\nspec:\n  topology:\n    version: " + o.Committed("version") + " # windlass: ${version}\n"
+	for _, wc := range List[*fleetv1.WorkloadCluster](o.env) {
+		name := wc.Spec.Cluster.Name
+		if present && name != o.cluster.name && o.env.Object(o.cluster.server, "Cluster", name) != nil {
+			manifest = clusterManifest(name) + "spec:\n  topology:\n    version: " + o.Committed("version") + " # windlass: ${version}\n"
+		}
 	}
 	if o.env.Git.File(file) != manifest {
 		o.env.CommitFile(file, manifest)
 	}
 }
+
+// removeNeighbors deletes the manifests that SetNeighbor has added for a cluster.
+func (e *Env) removeNeighbors(name string) {
+	files := e.Git.head().files
+	for _, file := range slices.Sorted(maps.Keys(files)) {
+		if strings.HasPrefix(files[file], clusterManifest(name)) {
+			e.CommitFile(file, "")
+		}
+	}
+}
+
+func clusterManifest(name string) string { return "kind: Cluster\nmetadata: {name: " + name + "}\n" }

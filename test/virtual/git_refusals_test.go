@@ -51,20 +51,18 @@ func refusedSpec(pattern string, change func(*fleetv1.ClusterRepositorySpec)) fu
 var gitRefusals = map[string]func(gitFixture){
 	"no marker":           refusedFile("", "# windlass: $", "#"),
 	"a misspelled marker": refusedFile("/values.yaml:4: ", "windlass: ${values", "windlas: ${values"),
-	"a false marker":      refusedFile("/values.yaml:4: .*does not describe", "${values.image}", "os-${values.image}"),
-	"a neighbor": refusedUntil(`CommitRefused .*neighbor.yaml:5: .*cluster "neighbor"`,
-		func(f gitFixture) { f.eu().SetNeighbor(true) }, func(f gitFixture) { f.eu().SetNeighbor(false) }),
-	"a malformed marker": refusedFile("/values.yaml:3: ", "${version", "${release"),
-	"an unknown value":   refusedFile("/values.yaml:4: .*disk", "values.image", "values.disk"),
-	"an older version":   refusedFile("/values.yaml:3: .*1.33.2", "1.33.4", "1.33.2"),
-	"a newer version":    refusedFile("/values.yaml:3: .*1.33.12", "1.33.4", "1.33.12"),
-	"a missing path":     refusedSpec("CommitRefused .*old/eu", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "old/${cluster.name}" }),
-	"a missing label":    refusedSpec("CommitRefused .*team", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "${cluster.labels.team}" }),
-	"a path outside":     refusedSpec("CommitRefused", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "../${cluster.name}" }),
-	"no longer declared": refusedSpec("CommitRefused", func(s *fleetv1.ClusterRepositorySpec) { s.Clusters.MatchLabels["team"] = "other" }),
-	"a missing branch":   refusedSpec("RepositoryRefused .*no branch trunk", func(s *fleetv1.ClusterRepositorySpec) { s.Branch = "trunk" }),
-	"a missing Secret":   refusedSpec("RepositoryRefused .*absent", func(s *fleetv1.ClusterRepositorySpec) { s.SecretRef.Name = "absent" }),
-	"a wrong URL":        refusedSpec("RepositoryUnreachable .*no such host", func(s *fleetv1.ClusterRepositorySpec) { s.URL += "x" }),
+	"a false marker":      refusedFile("/values.yaml:4: .*does not describe", "${values.image}", "os-${values.image}", virtual.InitialImage, "gpu-os-1"),
+	"a malformed marker":  refusedFile("/values.yaml:3: ", "${version", "${release"),
+	"an unknown value":    refusedFile("/values.yaml:4: .*disk", "values.image", "values.disk"),
+	"an older version":    refusedFile("/values.yaml:3: .*1.33.2", "1.33.4", "1.33.2"),
+	"a newer version":     refusedFile("/values.yaml:3: .*1.33.12", "1.33.4", "1.33.12"),
+	"a missing path":      refusedSpec("CommitRefused .*old/eu", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "old/${cluster.name}" }),
+	"a missing label":     refusedSpec("CommitRefused .*team", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "${cluster.labels.team}" }),
+	"a path outside":      refusedSpec("CommitRefused", func(s *fleetv1.ClusterRepositorySpec) { s.Path = "../${cluster.name}" }),
+	"no longer declared":  refusedSpec("CommitRefused", func(s *fleetv1.ClusterRepositorySpec) { s.Clusters.MatchLabels["team"] = "other" }),
+	"a missing branch":    refusedSpec("RepositoryRefused .*no branch trunk", func(s *fleetv1.ClusterRepositorySpec) { s.Branch = "trunk" }),
+	"a missing Secret":    refusedSpec("RepositoryRefused .*absent", func(s *fleetv1.ClusterRepositorySpec) { s.SecretRef.Name = "absent" }),
+	"a wrong URL":         refusedSpec("RepositoryUnreachable .*no such host", func(s *fleetv1.ClusterRepositorySpec) { s.URL += "x" }),
 	"a wrong password": refusedUntil("RepositoryRefused .*invalid credentials",
 		func(f gitFixture) { f.setPassword("wrong") }, func(f gitFixture) { f.setPassword(virtual.Password) }),
 	"a Secret without the label": refusedUntil("RepositoryRefused .*kubectl label secret",
@@ -78,6 +76,13 @@ var gitRefusals = map[string]func(gitFixture){
 }
 
 func TestAClusterIsRefusedBeforeTheFirstWrite(t *testing.T) { runChartScenarios(t, gitRefusals) }
+
+func TestAMarkerOfAnotherClusterIsRefused(t *testing.T) {
+	t.Parallel()
+	f := newGitFixture(t, newVersion, inGit("eu", false), regional("us"))
+	refusedUntil("CommitRefused .*neighbor.yaml:5: .*cluster mgmt/shop/us",
+		func(f gitFixture) { f.eu().SetNeighbor(true) }, func(f gitFixture) { f.eu().SetNeighbor(false) })(f)
+}
 
 func TestASharedPathIsRefused(t *testing.T) {
 	t.Parallel()

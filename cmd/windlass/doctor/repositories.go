@@ -123,6 +123,7 @@ func (r fetchedRepository) check(in *hubstate.State, wc *fleetv1.WorkloadCluster
 	if err != nil {
 		return err
 	}
+	r.warnings.Add(wc.Path(), content.Doubts...)
 	for _, line := range content.Unmarked {
 		r.warnings.Add(wc.Path(), line.String())
 	}

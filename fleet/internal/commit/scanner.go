@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"k8s.io/utils/ptr"
@@ -25,10 +24,22 @@ type Content struct {
 	Markers []marker.Marker
 	// Unmarked are the other lines with a version or a value that one of the markers has.
 	Unmarked []marker.Unmarked
+	// Doubts are warnings that hold for any target, such as a comment that may be a misspelled marker.
+	Doubts []string
 }
 
-// Warnings describes what some edits of the markers leave behind.
-func (c Content) Warnings(edits []marker.Edit) []string { return marker.Warnings(c.Unmarked, edits) }
+// Warnings returns the doubts, and describes what some edits of the markers leave behind.
+func (c Content) Warnings(edits []marker.Edit) []string {
+	return slices.Concat(c.Doubts, marker.Warnings(c.Unmarked, edits))
+}
+
+// Explain adds the first doubt to a refusal, because a marker that is missing may only be misspelled.
+func (c Content) Explain(refusal error) error {
+	if refusal == nil || len(c.Doubts) == 0 {
+		return refusal
+	}
+	return fmt.Errorf("%w. See also %s", refusal, c.Doubts[0])
+}
 
 // Scanner reads the files of the clusters of one namespace.
 type Scanner struct {
@@ -68,13 +79,13 @@ func (s Scanner) Scan(wc *fleetv1.WorkloadCluster, path string, files []git.File
 				"own file or directory in spec.path", m.Path, m.Line, other)
 		}
 	}
-	if !marker.HasVersion(markers) {
-		if !mayImplyVersion(wc, markers, files) {
-			return Content{}, marker.MissingVersion(path, files)
-		}
-		marker.Imply(markers, s.releases(wc))
+	running := ptr.Deref(wc.Status.ControlPlane, fleetv1.OwnerStatus{}).Version
+	content := Content{Markers: markers, Doubts: slices.Concat(marker.Ignored(files), marker.Doubts(markers, running), unknownOwners(wc, markers, files))}
+	if !marker.HasVersion(markers) && !s.implyVersion(wc, markers, files) {
+		return Content{}, content.Explain(marker.MissingVersion(path, files))
 	}
-	return Content{markers, marker.FindUnmarked(files, markers, marker.Texts(markers...))}, nil
+	content.Unmarked = marker.FindUnmarked(files, markers, marker.Texts(markers...))
+	return content, nil
 }
 
 // otherOwner returns the other cluster to which a document belongs, or an empty string. A tool may still change its names, with a prefix,
@@ -92,22 +103,42 @@ func (s Scanner) otherOwner(wc *fleetv1.WorkloadCluster, d marker.Document) stri
 			return other.Path()
 		}
 	}
-	if strings.Contains(own.Name, d.Cluster) || strings.ContainsAny(d.Cluster, "${") {
-		return ""
+	return ""
+}
+
+// unknownOwners warns of marked documents that name a cluster which the hub does not know. A tool may rename it, or it may be in a
+// management cluster that is not registered.
+func unknownOwners(wc *fleetv1.WorkloadCluster, markers []marker.Marker, files []git.File) (all []string) {
+	patches, seen := kustomizePatches(files), map[string]bool{}
+	for _, m := range markers {
+		name := m.Document.Cluster
+		if seen[name] || patches[m.Path] || strings.Contains(wc.Spec.Cluster.Name, name) || strings.ContainsAny(name, "${") {
+			continue
+		}
+		seen[name] = true
+		all = append(all, fmt.Sprintf("%s:%d: the marker is in a document of cluster %.100q, which the hub does not know; if that is another "+
+			"cluster, move the document out of spec.path, or a commit upgrades it too", m.Path, m.Line, name))
 	}
-	return strconv.Quote(d.Cluster)
+	return all
 }
 
 // imageName matches the name of a value that sets no version in a spec, although each release has its own.
 var imageName = regexp.MustCompile(`(?i:image|^ami|templateID)|AMI|Ami`)
 
-// mayImplyVersion is false if a version marker was more likely forgotten. A new image would then reach machines of the old version.
-func mayImplyVersion(wc *fleetv1.WorkloadCluster, markers []marker.Marker, files []git.File) bool {
+// implyVersion lets other markers stand for the version. It returns false if a version marker was more likely forgotten. A new image would
+// then reach machines of the old version.
+func (s Scanner) implyVersion(wc *fleetv1.WorkloadCluster, markers []marker.Marker, files []git.File) bool {
 	running := strings.TrimPrefix(ptr.Deref(wc.Status.ControlPlane, fleetv1.OwnerStatus{}).Version, "v")
-	return running != "" && len(marker.FindUnmarked(files, markers, []string{running})) == 0 &&
-		slices.ContainsFunc(markers, func(m marker.Marker) bool {
-			return m.UsesValues() && !slices.ContainsFunc(m.ValueNames(), imageName.MatchString)
-		})
+	if running == "" || len(marker.FindUnmarked(files, markers, []string{running})) > 0 {
+		return false
+	}
+	marker.Imply(markers, s.releases(wc))
+	if !marker.HasVersion(markers) {
+		marker.ImplyFromMetadata(markers)
+	}
+	return marker.HasVersion(markers) || slices.ContainsFunc(markers, func(m marker.Marker) bool {
+		return m.UsesValues() && !slices.ContainsFunc(m.ValueNames(), imageName.MatchString)
+	})
 }
 
 // releases returns the versions of all catalogs, with those values for a cluster that can imply them.

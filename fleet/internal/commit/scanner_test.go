@@ -36,7 +36,7 @@ func TestScannerFindsTheOwnerAndTheVersionOfFiles(t *testing.T) {
 		"kind: HelmRelease\nmetadata: {name: cluster}" + version:                    "v1.33.4",
 		"kind: Cluster\nmetadata: {name: us}\n---" + version:                        "v1.33.4",
 		"kind: Cluster\nmetadata: {name: us}" + version:                             other + "mgmt/shop/us",
-		"kind: Cluster\nmetadata: {name: new}" + version:                            other + `"new"`,
+		"kind: Cluster\nmetadata: {name: new}" + version:                            "v1.33.4",
 		"kind: Cluster\nmetadata: {name: prod-eu, namespace: pay}" + version:        other + "mgmt/pay/prod-eu",
 		"kind: KubeadmControlPlane\nmetadata: {name: us-cp}" + version:              other + "mgmt/shop/us",
 		"kind: MachineDeployment\nspec: {clusterName: us}" + version:                other + "mgmt/shop/us",

@@ -27,6 +27,7 @@ func plan(content, image string) string {
 		out = append(out, e.To)
 	}
 	out = append(out, marker.Warnings(marker.FindUnmarked(files, markers, marker.Texts(markers...)), edits)...)
+	out = slices.Concat(out, marker.Ignored(files), marker.Doubts(markers, "v1.33.4+own.1"))
 	if err := errors.Join(errFind, errFill, marker.CheckClaims(markers, "v1.33.4+own.1"), marker.CheckEdits(edits)); err != nil {
 		out = []string{err.Error()}
 	}
@@ -42,6 +43,11 @@ func TestNoEditDestroysOrInvalidatesAValueOrLeavesOneInSilence(t *testing.T) {
 		"a lost key":                   {"- K=old" + image, "new", `a.yaml:1: the marker ${values.image} does not describe the value "K=old"`},
 		"a lost prefix":                {"a: gpu-d-v1.33.4" + version, "", `a.yaml:1: the marker d-${version} does not describe the value "gpu-d-v1.33.4"`},
 		"a lost suffix":                {"a: d-v1.33.4-gpu" + version + "b: v1.33.4" + mark, "", `a.yaml:1: the marker d-${version} does not describe the value "d-v1.33.4-gpu"`},
+		"a lost infix":                 {"a: d-gpu-v1.33.4" + version, "", `a.yaml:1: the marker d-${version} does not describe the value "d-gpu-v1.33.4"`},
+		"a lost part of a reference":   {"infrastructureRef:\n  name: gpu-" + name, "new", `a.yaml:2: the marker d-${values.image} does not describe the value "gpu-d-old"`},
+		"two objects with one name":    {template + "gpu-" + name + "---\n" + template + name, "new", `a.yaml:4: the marker d-${values.image} would give "gpu-d-old" and "d-old" the same name`},
+		"CR before a marker":           {"a: b # c\rd: old" + image, "new", "a.yaml:1: the file has CR line endings"},
+		"CR on an earlier line":        {"a: b\rc: d\ne: old" + image, "new", "a.yaml:2: the file has CR line endings"},
 		"a lost registry":              {"a: x.io/os:old" + image, "new", `a.yaml:1: "new" would replace all of "x.io/os:old"`},
 		"another registry":             {"a: x.io/os:old" + image, "y.io/os:new", "y.io/os:new"},
 		"an object name":               {"metadata:\n  name: " + name, "U_1", `a.yaml:2: "d-U_1" is not a valid object name`},
@@ -52,10 +58,10 @@ func TestNoEditDestroysOrInvalidatesAValueOrLeavesOneInSilence(t *testing.T) {
 		"a build in a name":            {"metadata:\n  name: d-v1.33.4" + version, "", "d-v1.33.7-k3s1"},
 		"an unknown build":             {"metadata:\n  name: d-v1.33.4-own.1" + version, "", "d-v1.33.7-k3s1"},
 		"spellings of a build":         {"a: d-v1.33.4-k3s1" + version + "b: d-v1.33.4+k3s1" + version, "", "d-v1.33.7-k3s1|d-v1.33.7+k3s1"},
-		"UTF-16 LE":                    {"\xff\xfe" + wide + "\x00", "new", "a.yaml has a marker, but is encoded as UTF-16 or UTF-32"},
-		"UTF-16 BE without a BOM":      {"\x00" + wide, "new", "a.yaml has a marker, but is encoded as UTF-16 or UTF-32"},
-		"NUL":                          {"a: old" + image + "\x00", "new", "a.yaml has a marker, but has NUL bytes"},
-		"CR":                           {"# values\ra: old" + image, "new", "a.yaml has a marker, but has CR line endings"},
+		"UTF-16 LE":                    {"\xff\xfe" + wide + "\x00", "new", "a.yaml has a marker that is ignored, because the file is encoded as UTF-16 or UTF-32"},
+		"UTF-16 BE without a BOM":      {"\x00" + wide, "new", "a.yaml has a marker that is ignored, because the file is encoded as UTF-16 or UTF-32"},
+		"NUL":                          {"a: old" + image + "\x00", "new", "a.yaml has a marker that is ignored, because the file has NUL bytes"},
+		"CR":                           {"# values\ra: old" + image, "new", "a.yaml has a marker that is ignored, because the file has CR line endings"},
 		"an unmarked version":          {"a: v1.33.4" + mark + "\nb: os-v1.33.4.img\nc: v1.33.40 10.1.33.4 # v1.33.4", "", `v1.33.7+k3s1|a.yaml:2 keeps "1.33.4"`},
 		"an unmarked value":            {"a: " + name + "b: [old]\nc: older", "new", `d-new|a.yaml:2 keeps "old"`},
 		"a value in a marker":          {"a: old" + image + "b: old-1.33 # windlass: old-${minor}", "new", `new|a.yaml:2 keeps "old"`},
@@ -75,6 +81,7 @@ func FuzzMarkers(f *testing.F) {
 		f.Add(generator{rand.New(rand.NewPCG(seed, 0))}.document(1), "new")
 	}
 	f.Add("kind: List\nitems:\n- metadata:\n    name: a-v1.2.3 # windlass: a-${version}\n  p: |\n    - K=1 # windlass: K=${values.x0}\n", "1.30")
+	f.Add("preKubeadmCommands:\n- K='a' # windlass: K=${values.x0}\n- K=a # windlass: K=\"${values.x0}\"\n", "a b")
 	f.Fuzz(func(t *testing.T, content, value string) {
 		files, values := []git.File{{Path: "a.yaml", Data: []byte(content)}}, map[string]string{"x0": value}
 		markers, errFind := marker.Find("eu-1", files)

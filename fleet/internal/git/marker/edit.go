@@ -20,7 +20,7 @@ import (
 type Edit struct {
 	Marker
 
-	// To has no quotes.
+	// To has no YAML quotes.
 	To string
 }
 
@@ -78,7 +78,11 @@ func (e Edit) check() error {
 	if strings.HasPrefix(e.Value, "ENC[") {
 		return errEncrypted
 	}
-	if !safeValue.MatchString(e.To) {
+	unquoted := e.To
+	if shellQuote(e.Template) != "" {
+		unquoted = withoutShellQuotes(e.To)
+	}
+	if !safeValue.MatchString(unquoted) {
 		return fmt.Errorf("the value %.100q cannot be written; use only letters, digits and -._:/@+=~, with single spaces between words", e.To)
 	}
 	if strings.HasPrefix(e.tag, "!!") && e.tag != "!!str" && !e.keepsType() {
@@ -96,10 +100,14 @@ func (e Edit) keepsType() bool {
 // which a marker follows only in quotes.
 func (e Edit) replacement() string {
 	encoded, err := yaml.Marshal(e.To)
-	if isString := err == nil && string(encoded) == e.To+"\n" && !typedElsewhere.MatchString(e.To) && !strings.Contains(e.To, " "); isString || e.quoted || e.keepsType() {
+	isString := err == nil && string(encoded) == e.To+"\n" && !typedElsewhere.MatchString(e.To)
+	isOneWord := !strings.Contains(e.To, " ") || shellQuote(e.To) != ""
+	mayBePlain := isString && isOneWord
+	if mayBePlain || e.quote != "" || e.keepsType() {
 		return e.To
 	}
-	return `"` + e.To + `"`
+	quote := otherQuote(shellQuote(e.To))
+	return quote + e.To + quote
 }
 
 // Apply returns edited copies of the files that change. The markers of the edits must have been scanned from the same content.

@@ -34,6 +34,15 @@ func Imply(markers []Marker, releases []Release) {
 	}
 }
 
+// ImplyFromMetadata lets a label or a name that is only the version stand for it. A tool such as Kustomize can copy it into the specs.
+func ImplyFromMetadata(markers []Marker) {
+	for i, m := range markers {
+		if m.isVersion() {
+			markers[i].implied = "v" + strings.TrimPrefix(m.Bare(), "v")
+		}
+	}
+}
+
 // ValueNames returns the names of the values that the template refers to.
 func (m Marker) ValueNames() (names []string) {
 	for _, p := range placeholder.FindAllString(m.Template, -1) {

@@ -4,6 +4,7 @@
 package marker
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"regexp"
@@ -16,7 +17,7 @@ const (
 	keyPattern         = `(?:"[^"]*"|'[^']*'|[^\s"'#\[{](?:[^\s]*[^\s:])?(?: +[^\s#:]+)*)[ \t]*:[ \t]+`
 	itemPattern        = `(?:-[ \t]+)`
 	propertiesPattern  = `(?:&\S+[ \t]+)?(?:(!\S*)[ \t]+)?(?:&\S+[ \t]+)?`
-	scalarPattern      = `("[^"\\]*"|'[^']*'|[^\s"'#,\[\]{}&*!|>%@][^\s,\[\]{}]*)`
+	scalarPattern      = `("[^"\\]*"|'[^']*'|` + quotedAssignmentPattern + `|[^\s"'#,\[\]{}&*!|>%@][^\s,\[\]{}]*)`
 	placeholderPattern = `\$\{(?:version|version\.number|minor|values\.[A-Za-z][A-Za-z0-9]*)\}`
 	// safePattern matches the characters that need no escape in any style of scalar.
 	safePattern = `[-A-Za-z0-9._:/@+=~]`
@@ -26,17 +27,21 @@ var (
 	// assignment captures the tag, the scalar and the comment.
 	assignment = regexp.MustCompile(`^[ \t]*(?:` + itemPattern + `*` + keyPattern + `|` + itemPattern + `+)` + propertiesPattern +
 		scalarPattern + `((?:[ \t]+#.*)?)$`)
-	markerComment = regexp.MustCompile(`(#[ \t]*windlass:[ \t]*(\S+))(?:[ \t]+#.*)?$`)
+	markerComment = regexp.MustCompile(`#[ \t]*windlass:[ \t]*(\S+)(?:[ \t]+#.*)?$`)
 	placeholder   = regexp.MustCompile(placeholderPattern)
 	validTemplate = regexp.MustCompile(`^` + safePattern + `*(?:` + placeholderPattern + safePattern + `*)+$`)
 
 	errAmbiguous = errors.New(`the marker must follow a single value on the same line, in block style and quoted if it has spaces; ` +
 		`write for example "version: v1.34.2 ` + example + `"`)
+	errCR        = errors.New("the file has CR line endings; save it with LF or CRLF")
 	errEncrypted = errors.New("the file is encrypted with SOPS, and an edit would invalidate its MAC; move the marked values to another file, or use mac_only_encrypted")
 )
 
 // parse completes a marker that has the position of a line with a mention, and reports whether that line is marked.
 func (m *Marker) parse(line []byte) (bool, error) {
+	if bytes.ContainsRune(line, '\r') {
+		return false, errCR
+	}
 	if len(line) > maxLineBytes {
 		return false, errAmbiguous
 	}
@@ -45,7 +50,7 @@ func (m *Marker) parse(line []byte) (bool, error) {
 		return false, errAmbiguous
 	}
 	scalar, comment := string(line[at[4]:at[5]]), string(line[at[6]:])
-	if !mentionsMarker([]byte(comment), true) { // It is part of a string.
+	if !explicit.MatchString(comment) { // It is part of a string.
 		return false, nil
 	}
 	if scalar == "-" || strings.HasSuffix(scalar, ":") { // These start a nested list or mapping.
@@ -55,22 +60,33 @@ func (m *Marker) parse(line []byte) (bool, error) {
 		m.tag = string(line[at[2]:at[3]])
 	}
 	m.Value, m.offset = scalar, m.offset+at[4]
-	if m.quoted = scalar[0] == '"' || scalar[0] == '\''; m.quoted {
+	if scalar[0] == '"' || scalar[0] == '\'' {
+		m.quote = scalar[:1]
 		m.Value, m.offset = scalar[1:len(scalar)-1], m.offset+1
 	}
 	return true, m.parseTemplate(comment)
 }
 
 func (m *Marker) parseTemplate(comment string) error {
-	if found := markerComment.FindStringSubmatch(comment); found != nil && !mentionsMarker([]byte(strings.Replace(comment, found[1], "", 1)), true) {
-		m.Template = strings.ReplaceAll(found[2], "$${", "${") // the escape of Flux's variable substitution
+	if found := markerComment.FindStringSubmatch(comment); found != nil && len(explicit.FindAllString(comment, 2)) == 1 {
+		m.Template = strings.ReplaceAll(found[1], "$${", "${") // the escape of Flux's variable substitution
 	}
-	if !validTemplate.MatchString(m.Template) {
+	if !validTemplate.MatchString(withoutShellQuotes(m.Template)) {
 		return fmt.Errorf(`the marker %.100q is not valid; write "# windlass: " and one word that contains ${version}, ${version.number}, `+
 			"${minor} or ${values.NAME}", strings.TrimSpace(comment))
 	}
+	if quote := shellQuote(m.Value); quote != "" && m.key() != "" {
+		m.Template = m.quotedTemplate(quote)
+	}
+	if m.quote != "" && m.quote == shellQuote(m.Template) {
+		return fmt.Errorf("the marker %s has the same quotes as the YAML value; write %s", m.Template, m.quotedTemplate(otherQuote(m.quote)))
+	}
+	return m.checkVersionForm()
+}
+
+func (m *Marker) checkVersionForm() error {
 	// A chart that adds the v itself would otherwise render two, or the reverse.
-	switch hasV, writesV := strings.HasPrefix(m.Bare(), "v"), m.Template != m.key()+"${version.number}"; {
+	switch hasV, writesV := strings.HasPrefix(m.Bare(), "v"), m.bareTemplate() != "${version.number}"; {
 	case m.Version() != "" && leadingKey.FindString(m.Value) != m.key():
 		return m.mismatch()
 	case m.Version() == "" || hasV == writesV:

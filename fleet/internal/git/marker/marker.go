@@ -26,7 +26,7 @@ type Marker struct {
 
 	// offset is the position of Value in the file.
 	offset int
-	quoted bool
+	quote  string
 	tag    string
 	role   role
 	// implied is the version that a catalog maps the value to. See Imply.
@@ -35,14 +35,22 @@ type Marker struct {
 
 // Version returns the Kubernetes version that the value is or implies, with a leading v, and otherwise an empty string.
 func (m Marker) Version() string {
-	if m.role != anyValue { // A name or a label sets no version.
+	if m.role.restricted() || !m.isVersion() { // A name or a label sets no version.
 		return m.implied
 	}
-	switch strings.TrimPrefix(m.Template, m.key()) {
-	case "${version}", "${version.number}", "v${version.number}":
-		return "v" + strings.TrimPrefix(m.Bare(), "v")
+	return "v" + strings.TrimPrefix(m.Bare(), "v")
+}
+
+// isVersion reports whether the template is the version and nothing else. After a key, the value must have the same form: it may also
+// belong to a tool, as in KUBECTL=stable.
+func (m Marker) isVersion() bool {
+	switch m.bareTemplate() {
+	case "${version}", "v${version.number}":
+		return m.key() == "" || strings.HasPrefix(m.Bare(), "v1.")
+	case "${version.number}":
+		return m.key() == "" || strings.HasPrefix(m.Bare(), "1.")
 	}
-	return m.implied
+	return false
 }
 
 // leadingKey matches the start of an environment variable, a flag, or a literal of kustomize.
@@ -50,8 +58,12 @@ var leadingKey = regexp.MustCompile(`^[-\w.]+=`)
 
 func (m Marker) key() string { return leadingKey.FindString(m.Template) }
 
-// Bare returns the value without a leading KEY= of the template.
-func (m Marker) Bare() string { return strings.TrimPrefix(m.Value, m.key()) }
+// Bare returns the value without a leading KEY= of the template, and without the quotes after that.
+func (m Marker) Bare() string { return strings.TrimPrefix(withoutShellQuotes(m.Value), m.key()) }
+
+func (m Marker) bareTemplate() string {
+	return strings.TrimPrefix(withoutShellQuotes(m.Template), m.key())
+}
 
 // UsesValues reports whether the template refers to a value of the release.
 func (m Marker) UsesValues() bool { return strings.Contains(m.Template, "${values.") }
@@ -59,15 +71,19 @@ func (m Marker) UsesValues() bool { return strings.Contains(m.Template, "${value
 func (m Marker) locate(err error) error { return fmt.Errorf("%s:%d: %w", m.Path, m.Line, err) }
 
 // Compare checks that the marked versions are those in the specs of the running cluster, that the target lowers none of them, and
-// that all markers describe their values.
+// that no marker would destroy text.
 func Compare(markers []Marker, specs []string, target string) error {
 	versions := slices.DeleteFunc(slices.Clone(markers), func(m Marker) bool { return m.Version() == "" })
 	if len(versions) == 0 && len(markers) > 0 {
 		return markers[0].locate(errNotImplied)
 	}
 	specs = slices.Compact(slices.Sorted(slices.Values(specs)))
+	hasOwnLine := slices.ContainsFunc(versions, func(m Marker) bool { return m.key() == "" })
 	for _, m := range versions {
 		if !slices.ContainsFunc(specs, m.declares) {
+			if hasOwnLine && m.key() != "" && !m.UsesValues() { // It may be the version of a tool, as in KUBECTL=v1.33.0.
+				continue
+			}
 			return m.locate(fmt.Errorf("the version in Git is %s, but the cluster has %s; sync the cluster or correct the file",
 				m.Version(), text.List(specs)))
 		}

@@ -113,50 +113,37 @@ func TestFilesThatAreLeftAlone(t *testing.T) {
 func TestRefusalsNameTheFileAndLine(t *testing.T) {
 	const ambiguous, invalid = "must follow a single value", "is not valid"
 	for name, tc := range map[string]struct{ content, want string }{
-		"flow mapping":                    {"\na: {b: v1.29.4}" + mark, ambiguous},
-		"flow list":                       {"\na: [v1.29.4]" + mark, ambiguous},
-		"flow over lines":                 {"a: {\n  b: v1.29.4" + mark + "\n}", ambiguous},
-		"flow in a block scalar":          {"a: |\n  b: v1.29.4," + mark, ambiguous},
-		"continued quotes":                {"a: \"x\n  b: v1.29.4" + mark + "\n  \"", ambiguous},
-		"continued plain scalar":          {"a: x\n  - v1.29.4" + mark, ambiguous},
-		"no value":                        {"\na:" + mark, ambiguous},
-		"key in a list":                   {"\n- v:" + mark + "\n    b: c", ambiguous},
-		"alias":                           {"a: &v v1.29.4\nb: *v" + mark, ambiguous},
-		"block header":                    {"\na: |" + mark + "\n  v1.29.4", ambiguous},
-		"several words":                   {"\na: install v1.29.4" + mark, ambiguous},
-		"escapes":                         {"\na: 'v1''x'" + mark, ambiguous},
-		"not a comment":                   {"\na: \"v1.29.4\"# windlass: ${version}", ambiguous},
-		"no space before #":               {"\na: v1.29.4# windlass: ${version}", ambiguous},
-		"env file":                        {"\nVERSION=v1.29.4" + mark, ambiguous},
-		"marker above its value":          {"\n" + mark + "\na: v1.29.4", ambiguous},
-		"unknown placeholder":             {"\na: b # windlass: ${image}", invalid},
-		"no placeholder":                  {"\na: b # windlass: version", invalid},
-		"unclosed placeholder":            {"\na: b # windlass: ${version", invalid},
-		"no colon":                        {"\na: b # windlass ${version}", invalid},
-		"capital":                         {"\na: b # Windlass: ${version}", invalid},
-		"two markers":                     {"\na: v1.29.4" + mark + mark, invalid},
-		"misspelled name":                 {"\na: b # windlas: ${values.x}", invalid},
-		"another name":                    {"\na: b # hub: ${values.x}", invalid},
-		"only a placeholder":              {"\na: b # os-${version}", invalid},
-		"text before the name":            {"\na: b # Ubuntu, windlass: ${values.x}", invalid},
-		"capital and a prefix":            {"\na: b # Windlass: os-${values.x}", invalid},
-		"space before the colon":          {"\na: b # windlass : os-${image}", invalid},
-		"capital and no placeholder":      {"\na: b # Windlass: version", invalid},
-		"template syntax":                 {"\na: b # winldass: {{ version }}", invalid},
-		"no-break space":                  {"\na: b #\u00a0windlass: ${version}", invalid},
-		"placeholder in a second comment": {"\na: v1.29.4" + mark + " # ${values.x}", invalid},
-		"no number sign":                  {"\na: b windlass: ${version}", ambiguous},
-		"slashes":                         {"\na: b //windlass: ${version}", ambiguous},
-		"misspelled above its value":      {"\n# Windlas: os-${version} for a\na: b", ambiguous},
-		"version after a key":             {"\n- K=v1.29.4" + mark, `write "# windlass: K=${version}"`},
-		"encrypted value":                 {"\na: 'ENC[x]' # windlass: os-${version}\nsops:\n  mac: ENC[x]\n  mac_only_encrypted: true\n", "SOPS"},
-		"adds a v":                        {"\na: 1.29.4" + mark, "use ${version.number}"},
-		"removes the v":                   {"\na: v1.29.4 # windlass: ${version.number}", "use ${version}"},
-		"missing value":                   {"\na: b # windlass: ${values.image}", "list image in target.clusterAPI.values"},
-		"value with syntax":               {"\na: 'b' # windlass: ${values.unsafe}", "cannot be written"},
-		"tag of another type":             {"\na: !!float 1.29 # windlass: ${minor}", "remove the tag"},
-		"SOPS":                            {"\na: v1.29.4" + mark + "\nsops:\n    mac: ENC[AES256_GCM,data:x]\n", "SOPS"},
-		"large file":                      {"\na: v1.29.4" + mark + "\n#" + strings.Repeat("-", 2<<20), "exceeds 2 MiB"},
+		"flow mapping":           {"\na: {b: v1.29.4}" + mark, ambiguous},
+		"flow list":              {"\na: [v1.29.4]" + mark, ambiguous},
+		"flow over lines":        {"a: {\n  b: v1.29.4" + mark + "\n}", ambiguous},
+		"flow in a block scalar": {"a: |\n  b: v1.29.4," + mark, ambiguous},
+		"continued quotes":       {"a: \"x\n  b: v1.29.4" + mark + "\n  \"", ambiguous},
+		"continued plain scalar": {"a: x\n  - v1.29.4" + mark, ambiguous},
+		"no value":               {"\na:" + mark, ambiguous},
+		"key in a list":          {"\n- v:" + mark + "\n    b: c", ambiguous},
+		"alias":                  {"a: &v v1.29.4\nb: *v" + mark, ambiguous},
+		"block header":           {"\na: |" + mark + "\n  v1.29.4", ambiguous},
+		"several words":          {"\na: install v1.29.4" + mark, ambiguous},
+		"escapes":                {"\na: 'v1''x'" + mark, ambiguous},
+		"not a comment":          {"\na: \"v1.29.4\"# windlass: ${version}", ambiguous},
+		"no space before #":      {"\na: v1.29.4# windlass: ${version}", ambiguous},
+		"env file":               {"\nVERSION=v1.29.4" + mark, ambiguous},
+		"marker above its value": {"\n" + mark + "\na: v1.29.4", ambiguous},
+		"unknown placeholder":    {"\na: b # windlass: ${image}", invalid},
+		"no placeholder":         {"\na: b # windlass: version", invalid},
+		"unclosed placeholder":   {"\na: b # windlass: ${version", invalid},
+		"no colon":               {"\na: b # windlass ${version}", invalid},
+		"capital":                {"\na: b # Windlass: ${version}", invalid},
+		"two markers":            {"\na: v1.29.4" + mark + mark, invalid},
+		"version after a key":    {"\n- K=v1.29.4" + mark, `write "# windlass: K=${version}"`},
+		"encrypted value":        {"\na: 'ENC[x]' # windlass: os-${version}\nsops:\n  mac: ENC[x]\n  mac_only_encrypted: true\n", "SOPS"},
+		"adds a v":               {"\na: 1.29.4" + mark, "use ${version.number}"},
+		"removes the v":          {"\na: v1.29.4 # windlass: ${version.number}", "use ${version}"},
+		"missing value":          {"\na: b # windlass: ${values.image}", "list image in target.clusterAPI.values"},
+		"value with syntax":      {"\na: 'b' # windlass: ${values.unsafe}", "cannot be written"},
+		"tag of another type":    {"\na: !!float 1.29 # windlass: ${minor}", "remove the tag"},
+		"SOPS":                   {"\na: v1.29.4" + mark + "\nsops:\n    mac: ENC[AES256_GCM,data:x]\n", "SOPS"},
+		"large file":             {"\na: v1.29.4" + mark + "\n#" + strings.Repeat("-", 2<<20), "exceeds 2 MiB"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := edit("a.yaml", tc.content, map[string]string{"unsafe": "x'\nb: 'y"})
@@ -164,6 +151,31 @@ func TestRefusalsNameTheFileAndLine(t *testing.T) {
 				t.Errorf("got %s, want %q at line 2", got, tc.want)
 			}
 		})
+	}
+}
+
+func TestACommentThatResemblesAMarkerGetsAWarning(t *testing.T) {
+	for name, content := range map[string]string{
+		"misspelled name":                 "\na: b # windlas: ${values.x}",
+		"another name":                    "\na: b # hub: ${values.x}",
+		"only a placeholder":              "\na: b # os-${version}",
+		"text before the name":            "\na: b # Ubuntu, windlass: ${values.x}",
+		"capital and a prefix":            "\na: b # Windlass: os-${values.x}",
+		"space before the colon":          "\na: b # windlass : os-${image}",
+		"capital and no placeholder":      "\na: b # Windlass: version",
+		"template syntax":                 "\na: b # winldass: {{ version }}",
+		"no-break space":                  "\na: b #\u00a0windlass: ${version}",
+		"placeholder in a second comment": "\na: v1.29.4" + mark + " # ${values.x}",
+		"no number sign":                  "\na: b windlass: ${version}",
+		"slashes":                         "\na: b //windlass: ${version}",
+		"misspelled above its value":      "\n# Windlas: os-${version} for a\na: b",
+	} {
+		files := []git.File{{Path: "a.yaml", Data: []byte(content)}}
+		_, err := marker.Find("eu-1", files)
+		want := []string{`a.yaml:2: a comment looks like a marker, but is ignored; a marker follows its value, and has the form "# windlass: ${version}"`}
+		if diff := cmp.Diff(want, marker.Ignored(files)); diff != "" || err != nil {
+			t.Errorf("%s: %v (-want +got):\n%s", name, err, diff)
+		}
 	}
 }
 

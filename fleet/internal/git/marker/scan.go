@@ -30,6 +30,9 @@ var (
 // Scan is Find for files that must have a version marker.
 func Scan(clusterPath string, files []git.File) ([]Marker, error) {
 	all, err := Find(clusterPath, files)
+	if !HasVersion(all) {
+		ImplyFromMetadata(all)
+	}
 	if err == nil && !HasVersion(all) {
 		return nil, MissingVersion(clusterPath, files)
 	}
@@ -71,8 +74,8 @@ func MissingVersion(clusterPath string, files []git.File) error {
 func isBinary(f git.File) bool { return bytes.IndexByte(f.Data, 0) >= 0 }
 
 func scanFile(f git.File) ([]Marker, error) {
-	if err := checkEncoding(f); err != nil || isBinary(f) {
-		return nil, err
+	if isBinary(f) {
+		return nil, nil
 	}
 	var found []Marker
 	content, isYAML := bytes.TrimPrefix(f.Data, []byte("\ufeff")), yamlName.MatchString(path.Base(f.Path))
@@ -96,5 +99,9 @@ func scanFile(f git.File) ([]Marker, error) {
 	case len(f.Data) > maxFileBytes:
 		return nil, found[0].locate(fmt.Errorf("the file exceeds %d MiB; move the marked values to a smaller file", maxFileBytes>>20))
 	}
-	return found, addStructure(content, found)
+	err := addStructure(f.Data, found)
+	if err != nil && hasLoneCR(content) { // YAML counts other lines then.
+		return nil, found[0].locate(errCR)
+	}
+	return found, err
 }

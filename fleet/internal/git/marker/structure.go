@@ -24,7 +24,7 @@ type Document struct {
 	Cluster string
 }
 
-// role is the use of a value, where Kubernetes restricts its characters.
+// role is the use of a value, where that limits what can be written.
 type role uint8
 
 const (
@@ -33,7 +33,11 @@ const (
 	ownName
 	otherName
 	labelValue
+	shellCommand
 )
+
+// restricted reports whether Kubernetes restricts the characters of the value.
+func (r role) restricted() bool { return r == ownName || r == otherName || r == labelValue }
 
 // leaf is a scalar, an alias or a flow collection.
 type leaf struct {
@@ -48,6 +52,11 @@ type leaf struct {
 func addStructure(content []byte, markers []Marker) error {
 	leaves, isYAML := leavesOf(content)
 	if !isYAML {
+		for i, m := range markers {
+			if inCommandList(content[:m.offset]) {
+				markers[i].role = shellCommand
+			}
+		}
 		return nil
 	}
 	blocks := map[*yaml.Node][]leaf{}
@@ -102,6 +111,8 @@ func appendLeaves(leaves []leaf, node *yaml.Node, in *Document, parent, key stri
 	patched := field(node, "path").Value
 	for i, child := range node.Content {
 		switch {
+		case node.Kind == yaml.SequenceNode && commandList.MatchString(key):
+			leaves = appendLeaves(leaves, child, in, key, "-")
 		case node.Kind != yaml.MappingNode, i%2 == 0:
 			leaves = appendLeaves(leaves, child, in, "", "")
 		case patched != "" && node.Content[i-1].Value == "value": // a JSON patch
@@ -115,6 +126,8 @@ func appendLeaves(leaves []leaf, node *yaml.Node, in *Document, parent, key stri
 
 func roleOf(parent, key string) role {
 	switch {
+	case commandList.MatchString(parent) && strings.Trim(key, "-0123456789") == "":
+		return shellCommand
 	case parent == "labels", parent == "matchLabels":
 		return labelValue
 	case parent == "metadata" && key == "name":

@@ -28,7 +28,8 @@ func (Method) PlannedEdits(u method.Upgrade) ([]marker.Edit, error) {
 		return nil, errors.New("the commit of an earlier upgrade is not applied yet; let the GitOps tool apply it, or revert it. If it changes no " +
 			"template, remove the annotation " + workload.PendingCommitKey + " from the Cluster")
 	}
-	return (Method{}).Edits(u.Repository.Markers, u.Object, declaredStatus(u))
+	edits, err := (Method{}).Edits(u.Repository.Markers, u.Object, declaredStatus(u))
+	return edits, u.Repository.Explain(err)
 }
 
 // announcedInGit reports whether Git has the commit that the Cluster still waits for.
