@@ -114,7 +114,11 @@ func (all configs) previousValue(u method.Upgrade, previous []string) string {
 		return m.Version() != "" || slices.Contains(previous, m.Bare())
 	})
 	for _, g := range u.State.Owners {
-		switch found, value := all[g.ID()].Find(previous, valuesAfter(current, nil, marker.Marker.Bare)); {
+		// The name of a template before its first rollout identifies no image. A tag, a label or a Secret may keep the same name.
+		searched := slices.DeleteFunc(slices.Clone(previous), func(v string) bool {
+			return v != g.Template.Name && slices.ContainsFunc(current, func(m marker.Marker) bool { return m.Extends(v) })
+		})
+		switch found, value := all[g.ID()].Find(searched, valuesAfter(current, nil, marker.Marker.Bare)); {
 		case found != workload.HasPrevious:
 		case value == g.Template.Name:
 			return fmt.Sprintf("%s has machine template %s", g.ID(), value)
