@@ -68,7 +68,8 @@ func TestADraftFollowsTheReleasesOfEachDistribution(t *testing.T) {
 	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	s.Run(time.Minute)
 	s.prints("policy new --follow", "source: RKE2", "source: Snap", "channel: ${minor}-classic/stable", "versions: [{version: v1.33.4+k0s.0}]",
-		"No policy for EKS", `value: "${values.image}"`, "catalog add kubernetes-amiid <version>", "!minorUpgrade: Allow")
+		"No policy for EKS", "# Warning: the draft has no policy for mgmt-eu/shop/"+strings.ToLower(virtual.EKS),
+		`value: "${values.image}"`, "catalog add kubernetes-amiid <version>", "!minorUpgrade: Allow")
 }
 
 func TestADraftWithAFixedTarget(t *testing.T) {
@@ -82,6 +83,20 @@ func TestADraftWithAFixedTarget(t *testing.T) {
 		{Version: "v1.34.2"}, {Version: "v1.34.10"}, {Version: "v1.34.11", Blocked: true}, {Version: "v1.34.12+rke2r1"}, {Version: "v1.35.1"},
 	}}})
 	s.prints("policy new", "version: v1.34.10", "!is known")
+}
+
+func TestTheQuickStartWorksForAMixedFleet(t *testing.T) {
+	s := kubeadmSituation(t)
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "snap", Kind: virtual.Canonical, ControlPlane: 3})
+	s.Run(time.Minute)
+	file := filepath.Join(s.files, "now.yaml")
+	if err := os.WriteFile(file, []byte(s.prints("policy new --version v1.33.9")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.kubectlApply(file)
+	s.Run(25 * time.Minute)
+	s.prints(`promote k8s-1-33 --reason "first try"`, "Done: the soak of wave canaries has ended")
 }
 
 func TestAWrongVerbIsAnsweredWithTheRightCommand(t *testing.T) {

@@ -29,7 +29,8 @@ func policyCommand(o *options) *cobra.Command {
 	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
 		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
-			"the rest. A mixed fleet gets one policy for each distribution and set of image variables.\n" +
+			"the rest. A mixed fleet gets one policy for each distribution, and more where image variables require that.\n" +
+			"A warning on standard error names the clusters that get no policy.\n" +
 			"With --follow it installs each patch release, in staging first if the labels suggest that. With --version it installs that\n" +
 			"version. Otherwise it targets the current snap channel, or the newest known patch of the next minor version.\n" +
 			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +
@@ -46,7 +47,7 @@ func policyCommand(o *options) *cobra.Command {
 				return err
 			}
 			request.Namespace, request.Name = namespace, strings.Join(args, "")
-			text, err := request.Draft(objects, o.now(), func(clusters []*fleetv1.WorkloadCluster) error {
+			result, err := request.Generate(objects, o.now(), func(clusters []*fleetv1.WorkloadCluster) error {
 				err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
 				if len(paths) == 0 {
 					err = o.probeWorkloads(c, clusters)
@@ -60,7 +61,10 @@ func policyCommand(o *options) *cobra.Command {
 			if err := cmp.Or(err, c.Context().Err()); err != nil {
 				return err
 			}
-			_, err = io.WriteString(c.OutOrStdout(), text)
+			for _, warning := range result.Warnings {
+				c.PrintErrln("# Warning:", format.Line(warning))
+			}
+			_, err = io.WriteString(c.OutOrStdout(), result.YAML)
 			return err
 		},
 	}

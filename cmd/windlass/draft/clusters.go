@@ -36,7 +36,10 @@ func canary(planned []*fleetv1.WorkloadCluster, hosts observe.Hosts, labels []va
 	return byName(leastCritical(planned))
 }
 
-const onlyHosts = "none: true # each cluster runs Cluster API or the hub"
+const (
+	noCanaries = "none: true"
+	onlyHosts  = noCanaries + " # each cluster runs Cluster API or the hub"
+)
 
 func withoutHosts(clusters []*fleetv1.WorkloadCluster, hosts observe.Hosts) []*fleetv1.WorkloadCluster {
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })

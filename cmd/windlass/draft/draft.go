@@ -51,8 +51,11 @@ type draft struct {
 	Variables variables
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
 	Some, Canaries string
-	// Selection selects the clusters of one distribution. If it is empty, all are selected.
-	Selection string
+	// Clusters is the YAML of Selection. If it is empty, all are selected.
+	Selection selection
+	Clusters  string
+	// prefix tells the default names in a mixed fleet apart.
+	prefix string
 	// Suffix is set if the selection has only the clusters with the same image variables.
 	Suffix string
 	// Calendar is the name of an existing calendar, or an example.
@@ -76,8 +79,10 @@ type Request struct {
 // the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
 // policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
-	return ProbedPolicy(objects, namespace, name, now, func([]*fleetv1.WorkloadCluster) error { return nil })
+	return ProbedPolicy(objects, namespace, name, now, noProbe)
 }
+
+func noProbe([]*fleetv1.WorkloadCluster) error { return nil }
 
 // Probe returns an error unless the hub can run builtin Workloads in each of the clusters.
 type Probe func([]*fleetv1.WorkloadCluster) error
@@ -89,17 +94,30 @@ func ProbedPolicy(objects *files.Objects, namespace, name string, now time.Time,
 
 // Draft is ProbedPolicy for any request.
 func (r Request) Draft(objects *files.Objects, now time.Time, probe Probe) (string, error) {
+	result, err := r.Generate(objects, now, probe)
+	return result.YAML, err
+}
+
+// Result is a complete draft.
+type Result struct {
+	YAML string
+	// Warnings name the clusters that its policies omit.
+	Warnings []string
+}
+
+// Generate is Draft with its warnings.
+func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
 	checked := false // only a policy that names the check is probed
-	text, err := r.policies(objects, now, func(clusters []*fleetv1.WorkloadCluster) error {
+	result, err := r.policies(objects, now, func(clusters []*fleetv1.WorkloadCluster) error {
 		checked = true
 		return probe(clusters)
 	})
 	if check, exists := workloadsCheck(objects); err == nil && !exists && checked {
 		var b strings.Builder
 		err = policyTemplate.ExecuteTemplate(&b, "check", draft{Request: r, Check: check})
-		text += b.String()
+		result.YAML += b.String()
 	}
-	return text, err
+	return result, err
 }
 
 // workloadsCheck returns the name of a Check with builtin Workloads, or a free name for one.
@@ -116,53 +134,19 @@ func workloadsCheck(objects *files.Objects) (name string, exists bool) {
 	return name, false
 }
 
-func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (string, error) {
-	groups, name, write := byDistribution(objects.Clusters), r.Name, policyFor
-	if r.Follow {
-		write = (&follower{slices.Clone(objects.Catalogs)}).policies
-	}
-	if len(groups) <= 1 {
-		return write(objects, append(groups, distribution{})[0].provider, draft{Request: r}, now, probe)
-	}
-	var texts []string
-	var comments strings.Builder
-	var rejected error
-	for _, g := range groups {
-		some, d := *objects, draft{Request: r, Selection: g.selection(), Suffix: g.suffix}
-		if some.Clusters = g.clusters; name != "" {
-			d.Name = name + "-" + g.name()
-		}
-		if text, err := write(&some, g.provider, d, now, probe); err == nil {
-			texts = append(texts, text)
-		} else {
-			comments.WriteString(format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name+g.suffix, err))))
-			rejected = cmp.Or(rejected, err)
-		}
-	}
-	if len(texts) == 0 {
-		return "", rejected
-	}
-	return comments.String() + strings.Join(texts, "---\n"), nil
-}
-
-// policyFor completes the draft for the clusters of one distribution.
-func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time.Time, probe Probe) (string, error) {
+// policyFor completes the draft for the clusters of one group.
+func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
 	name, namespace, kubelets := d.Name, d.Namespace, count(objects.Clusters, kubeletsOf)
 	if supported := count(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported), kubeletsOf); len(supported) > 0 {
 		kubelets = supported
 	}
-	if len(kubelets) == 0 {
-		return "", hint.Error(func(flags string) string {
-			return fmt.Sprintf("the hub has not read any machine in namespace %s yet; run %s to find the cause", namespace,
-				hint.ForHub("windlass doctor", flags)+" -n "+namespace)
-		})
-	}
-	current, err := version.Parse(kubelets[0].name)
+	current, err := d.commonVersion(kubelets)
 	if err != nil {
-		return "", fmt.Errorf("the version that most machines run: %w", err)
+		return "", err
 	}
 	labels := slices.DeleteFunc(count(objects.Clusters, labelsOf), func(label valueCount) bool { return label.count == len(objects.Clusters) })
 	d.Members, d.Labels, d.Kubelets = list(count(objects.Clusters, memberOf)), list(labels), list(kubelets)
+	d.Clusters = d.Selection.text(objects.Clusters)
 	d.Some, d.Calendar = byName(objects.Clusters[0]), "nights"
 	if len(labels) > 0 {
 		d.Some = byLabel(labels[0])
@@ -189,6 +173,28 @@ func policyFor(objects *files.Objects, provider capi.Provider, d draft, now time
 	}
 	d.addCheck(objects, probe)
 	return d.text()
+}
+
+// commonVersion returns the version that most machines run. It skips those without one, as in a cluster that is still provisioning.
+func (d *draft) commonVersion(kubelets []valueCount) (version.Version, error) {
+	var invalid error
+	for _, kubelet := range kubelets {
+		v, err := version.Parse(kubelet.name)
+		if err == nil {
+			return v, nil
+		}
+		invalid = cmp.Or(invalid, err)
+	}
+	switch {
+	case d.Selection != selection{}:
+		return version.Version{}, errors.New("no machine reports a Kubernetes version yet; draft again once one is running")
+	case invalid != nil:
+		return version.Version{}, fmt.Errorf("the version that most machines run: %w", invalid)
+	}
+	return version.Version{}, hint.Error(func(flags string) string {
+		return fmt.Sprintf("the hub has not read any machine in namespace %s yet; run %s to find the cause", d.Namespace,
+			hint.ForHub("windlass doctor", flags)+" -n "+d.Namespace)
+	})
 }
 
 // addCheck adds the Workloads check if the registrations allow it.

@@ -35,7 +35,7 @@ type following struct {
 type follower struct{ catalogs []*fleetv1.VersionCatalog }
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
-func (f *follower) policies(objects *files.Objects, provider capi.Provider, d draft, now time.Time, probe Probe) (string, error) {
+func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
 	base := following{InPlace: slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace), MinAge: "72h"}
 	if provider.ChoosesPatch && !base.InPlace {
 		return "", fmt.Errorf("the %s provider ignores the patch number of a version; omit --follow to draft a minor upgrade", provider.Name)
@@ -44,14 +44,14 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d dr
 	catalog, exists := f.catalog(base.Source, provider, d.Suffix)
 	base.Catalog = catalog.Name
 	var texts []string
-	for _, s := range stagesOf(objects.Clusters, d, provider, base) {
+	for _, s := range stagesOf(objects.Clusters, *d, base) {
 		some := *objects
 		some.Clusters = s.clusters
-		text, err := policyFor(&some, provider, s.draft, now, probe)
+		text, err := policyFor(&some, provider, &s.draft, now, probe)
 		if err != nil {
 			return "", err
 		}
-		texts, d = append(texts, text), s.draft
+		texts, d = append(texts, text), &s.draft
 	}
 	if exists {
 		return strings.Join(texts, "---\n"), nil
@@ -90,8 +90,13 @@ func (f *follower) catalog(source fleetv1.VersionSource, provider capi.Provider,
 	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.VersionCatalogSpec{Source: source}}, false
 }
 
+// minorOf is empty for a cluster that is still provisioning.
 func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
-	return map[string]int{version.MinorOf(observe.OldestKubelet(wc)): 1}
+	oldest := observe.OldestKubelet(wc)
+	if _, err := version.Parse(oldest); err != nil {
+		return nil
+	}
+	return map[string]int{version.MinorOf(oldest): 1}
 }
 
 // chooseCanaries picks one in each minor version, among the clusters that a future patch could upgrade.

@@ -5,7 +5,6 @@ package draft
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -28,9 +27,9 @@ type stage struct {
 
 // stagesOf returns staging and production if a label suggests them, and otherwise one stage. Production has all other clusters, so
 // that one without the label is still patched.
-func stagesOf(clusters []*fleetv1.WorkloadCluster, d draft, provider capi.Provider, base following) []stage {
+func stagesOf(clusters []*fleetv1.WorkloadCluster, d draft, base following) []stage {
 	key, values := stageLabel(clusters)
-	staging, production, prefix := stage{draft: d}, stage{draft: d}, d.prefix(provider)
+	staging, production, prefix := stage{draft: d}, stage{draft: d}, d.prefix
 	for _, wc := range clusters {
 		if slices.Contains(values, wc.Labels[key]) {
 			staging.clusters = append(staging.clusters, wc)
@@ -49,8 +48,8 @@ func stagesOf(clusters []*fleetv1.WorkloadCluster, d draft, provider capi.Provid
 	staging.Name, staging.Following, production.Name, production.Following = prefix+"staging", new(base), prefix+"production", new(base)
 	staging.Following.MinAge, staging.Following.Stage = "24h", "They get each release before production."
 	production.Following.After, production.Following.Stage = staging.Name, "The clusters that are not in "+staging.Name+"."
-	staging.narrow(key, "In", values)
-	production.narrow(key, "NotIn", values)
+	staging.Selection = d.Selection.with(key, "In", values)
+	production.Selection = d.Selection.with(key, "NotIn", values)
 	return []stage{staging, production}
 }
 
@@ -71,17 +70,4 @@ func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []strin
 		}
 	}
 	return "", nil
-}
-
-// narrow adds a requirement to the selection of its distribution.
-func (s *stage) narrow(key, operator string, values []string) {
-	if strings.HasPrefix(s.Selection, "names:") {
-		s.Selection = byName(s.clusters...)
-		return
-	}
-	selection := fmt.Sprintf("selector:\n      matchExpressions: [{key: %q, operator: %s, values: [%s]}]", key, operator, strings.Join(values, ", "))
-	if s.Selection != "" {
-		selection += fmt.Sprintf("\n      matchLabels: {%s: %s}", fleetv1.DistributionLabel, s.clusters[0].Labels[fleetv1.DistributionLabel])
-	}
-	s.Selection = selection
 }

@@ -46,18 +46,10 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 func (d *draft) setTarget(provider capi.Provider, target string, inPlace bool) {
 	v, _ := version.Parse(target) // The caller has validated it.
 	minor := func(later int) string { return strings.TrimPrefix(v.Minor(later), "v") }
-	d.Name, d.Canaries = cmp.Or(d.prefix(provider), "k8s-")+strings.ReplaceAll(minor(0), ".", "-"), "none: true"
+	d.Name, d.Canaries = cmp.Or(d.prefix, "k8s-")+strings.ReplaceAll(minor(0), ".", "-"), noCanaries
 	if d.Channel, d.Next = minor(0)+"-classic/stable", minor(1)+"-classic/stable"; !inPlace {
 		d.Version, d.Provider = target, provider
 	}
-}
-
-// prefix tells the policies of a mixed fleet apart.
-func (d *draft) prefix(provider capi.Provider) string {
-	if d.Selection == "" {
-		return ""
-	}
-	return strings.ToLower(provider.Name) + d.Suffix + "-"
 }
 
 // newestPatch returns the newest release that a catalog offers or a cluster runs, of the minor version and distribution of another

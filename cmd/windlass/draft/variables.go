@@ -28,6 +28,8 @@ type variables struct {
 	Derived, All []string
 	// Values are the flags of windlass catalog add, and Fields the value of windlass register --variables.
 	Values, Fields string
+	// Partial means that some clusters lack one of the variables.
+	Partial bool
 }
 
 // draftVariables returns an entry for each variable that looks like a node image, and for each override with another value.
@@ -37,7 +39,9 @@ func draftVariables(clusters []*fleetv1.WorkloadCluster) (d variables) {
 	needsCatalog := map[string]bool{}
 	for _, ref := range refs {
 		lacks := func(wc *fleetv1.WorkloadCluster) bool { return !images.Has(wc.Status.Variables, ref.Field()) }
-		needsCatalog[ref.Field()] = needsCatalog[ref.Field()] || patterns[ref] == "" || slices.ContainsFunc(clusters, lacks)
+		partial := slices.ContainsFunc(clusters, lacks)
+		d.Partial = d.Partial || partial
+		needsCatalog[ref.Field()] = needsCatalog[ref.Field()] || patterns[ref] == "" || partial
 	}
 	var flags []string
 	for _, ref := range refs {
@@ -77,15 +81,33 @@ func imagePatterns(clusters []*fleetv1.WorkloadCluster) (refs []fleetv1.Variable
 	return slices.Compact(refs), patterns
 }
 
-// versionPattern replaces the version of a cluster in a value by a placeholder. It is empty if the value does not contain the version in that form.
+// versionPattern replaces the version of a cluster in a value by a placeholder. It is empty if the value does not contain the version in that form,
+// or also identifies one build of the image.
 func versionPattern(wc *fleetv1.WorkloadCluster, value string) string {
 	version := strings.ReplaceAll(images.Version(wc), "+", "-")
 	pattern := strings.ReplaceAll(value, version, "${version}")
 	pattern = strings.ReplaceAll(pattern, strings.TrimPrefix(version, "v"), "${version.number}")
-	if pattern == value || !images.HasVersion(wc, value) {
+	if pattern == value || !images.HasVersion(wc, value) || namesBuild(pattern) {
 		return ""
 	}
 	return pattern
+}
+
+var (
+	// buildDate matches a date or a timestamp, but not the release of an operating system, such as 2404 or al2023.
+	buildDate = regexp.MustCompile(`\d{6}|(^|[^[:alnum:]])v?20\d\d[-._](0[1-9]|1[0-2])|\d\d[-._]\d\d[-._]20[2-9]\d`)
+	// buildNumber matches a counter that has a name, or that directly follows the version.
+	buildNumber = regexp.MustCompile(`(?i)[-._+ ]((build|rev)[-._ ]?\d+|[br]\d+$)|\}[-._+]v?\d{1,3}$`)
+	// buildHash matches a commit or a digest.
+	buildHash = regexp.MustCompile(`(^|[^[:alnum:]])g?[0-9a-f]{7,}($|[^[:alnum:]])`)
+)
+
+// namesBuild reports whether a pattern has a part that the image of another version will not have. It skips the folders before the
+// version, which can have the ID of an account.
+func namesBuild(pattern string) bool {
+	before, _, _ := strings.Cut(pattern, "${version")
+	name := pattern[strings.LastIndex(before, "/")+1:]
+	return buildDate.MatchString(name) || buildNumber.MatchString(name) || buildHash.MatchString(name)
 }
 
 func entry(ref fleetv1.VariableRef, value string) string {

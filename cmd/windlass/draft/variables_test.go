@@ -37,15 +37,17 @@ func TestImageVariablesAreDrafted(t *testing.T) {
 		{"an ID", hub(with("a", "v1.33.4", [4]string{"amiID", "", "", "ami-1"}, [4]string{"flavor", "", "", "large"}))},
 		{"different names", hub(with("a", "v1.33.4", ubuntu), with("b", "v1.33.4", [4]string{"node", "os", "", "flatcar-v1.33.4"}))},
 		{"only in one cluster", hub(with("a", "v1.33.4", ubuntu), with("b", "v1.33.4"))},
+		{"an ID in one cluster", hub(with("a", "v1.33.4", [4]string{"amiID", "", "", "ami-1"}), with("b", "v1.33.4"))},
 		{"an invalid name", hub(with("a", "v1.33.4", [4]string{"x\npaused: image", "", "", "ami-1"}))},
 	} {
 		got, err := draft.Policy(c.hub, "fleet", "", now)
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
-		_, target, _ := strings.Cut(got, "this version.\n")
-		target, _, _ = strings.Cut(target, "    version:")
-		fmt.Fprintf(&all, "%s:\n%s", c.name, target)
+		for _, target := range strings.Split(got, "this version.\n")[1:] {
+			target, _, _ = strings.Cut(target, "    version:")
+			fmt.Fprintf(&all, "%s:\n%s", c.name, target)
+		}
 	}
 	golden.Fits(t, 80, all.String())
 	golden.Equal(t, "testdata/variables.txt", all.String())

@@ -17,7 +17,8 @@ spec:
   clusters:
     # They get each release before production.
     selector:
-      matchExpressions: [{key: "env", operator: In, values: [staging]}]
+      matchExpressions:
+      - {key: "env", operator: In, values: [staging]}
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-us/shop/us-3]
@@ -58,7 +59,8 @@ spec:
   clusters:
     # The clusters that are not in staging.
     selector:
-      matchExpressions: [{key: "env", operator: NotIn, values: [staging]}]
+      matchExpressions:
+      - {key: "env", operator: NotIn, values: [staging]}
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-eu/shop/eu-1]

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// writeFunc completes a draft for the clusters of the objects, and returns its YAML.
+type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time, Probe) (string, error)
+
+func (r Request) writer(objects *files.Objects) writeFunc {
+	if r.Follow {
+		return (&follower{slices.Clone(objects.Catalogs)}).policies
+	}
+	return policyFor
+}
+
+// policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
+func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+	var groups []group
+	for _, distribution := range byDistribution(objects.Clusters) {
+		groups = append(groups, r.split(distribution)...)
+	}
+	write := r.writer(objects)
+	if len(groups) <= 1 {
+		text, err := write(objects, append(groups, group{})[0].provider, &draft{Request: r}, now, probe)
+		return Result{YAML: text}, err
+	}
+	var texts, warnings []string
+	var comments strings.Builder
+	var listed []*fleetv1.WorkloadCluster
+	var rejected error
+	for i, qualifier := range r.qualifiers(objects, groups, now) {
+		g := groups[i]
+		text, err := write(g.only(objects), g.provider, r.draftFor(g, qualifier), now, probe)
+		switch {
+		case err == nil:
+			texts = append(texts, text)
+			if g.selection.ByName {
+				listed = append(listed, g.clusters...)
+			}
+		case qualifier == "":
+			return Result{}, err
+		default:
+			comments.WriteString(format.Wrap(format.Width, "# ", "# ", format.Line(fmt.Sprintf("No policy for %s: %v", g.provider.Name+g.suffix, err))))
+			warnings = append(warnings, fmt.Sprintf("the draft has no policy for %s: %v", paths(g.clusters), err))
+			rejected = cmp.Or(rejected, err)
+		}
+	}
+	if len(texts) == 0 {
+		return Result{}, rejected
+	}
+	if len(listed) > 0 {
+		warnings = append(warnings, "the draft lists "+paths(listed)+" by name, so it does not select future clusters like them; give the "+
+			"Clusters of each policy their own value of one label, and draft again")
+	}
+	hasControlPlane := func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil }
+	if unread := slices.DeleteFunc(slices.Clone(objects.Clusters), hasControlPlane); len(unread) > 0 {
+		warnings = append(warnings, "the draft may not cover "+paths(unread)+", for which the inventory has no control plane; draft again once it has one")
+	}
+	return Result{YAML: comments.String() + strings.Join(texts, "---\n"), Warnings: warnings}, nil
+}
+
+// qualifiers returns the part that each group adds to the name of its policy. One group of each distribution has the name that it would
+// have without the others, so that a script finds it.
+func (r Request) qualifiers(objects *files.Objects, groups []group, now time.Time) []string {
+	qualifiers := make([]string, len(groups))
+	for i, g := range groups {
+		qualifiers[i] = g.distribution() + g.suffix
+	}
+	if r.Follow && r.Name == "" {
+		return qualifiers
+	}
+	ranks := make([]rank, len(groups))
+	leads := map[string]int{}
+	for i, g := range groups {
+		ranks[i] = r.rankOf(objects, g, now)
+		lead, found := leads[g.distribution()]
+		if !found || ranks[i] > ranks[lead] {
+			leads[g.distribution()] = i
+		}
+	}
+	for _, i := range leads {
+		qualifiers[i] = groups[i].selection.distribution
+	}
+	if r.Name == "" && r.Target != "" { // The name follows from the version in any fleet.
+		best := slices.MinFunc(slices.Sorted(maps.Values(leads)), func(a, b int) int {
+			return cmp.Or(cmp.Compare(ranks[b], ranks[a]), largestFirst(groups[a], groups[b]))
+		})
+		qualifiers[best] = ""
+	}
+	return qualifiers
+}
+
+// rank is how well a group suits the commands that follow a draft.
+type rank uint8
+
+const (
+	getsNoPolicy rank = iota
+	getsNoCanary
+	getsCanary
+)
+
+func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
+	some := g.only(objects)
+	some.Policies = nil // The name is not final.
+	trial := r.draftFor(g, "")
+	_, err := r.writer(objects)(some, g.provider, trial, now, noProbe)
+	switch {
+	case err != nil:
+		return getsNoPolicy
+	case trial.Canaries == noCanaries, trial.Canaries == onlyHosts:
+		return getsNoCanary
+	}
+	return getsCanary
+}
+
+func (r Request) draftFor(g group, qualifier string) *draft {
+	d := &draft{Request: r, Selection: g.selection, Suffix: g.suffix}
+	if qualifier == "" {
+		return d
+	}
+	d.prefix = qualifier + "-"
+	if r.Name != "" {
+		d.Name = r.Name + "-" + qualifier
+	}
+	return d
+}
+
+// only returns the objects without the clusters of other groups.
+func (g group) only(objects *files.Objects) *files.Objects {
+	some := *objects
+	some.Clusters = g.clusters
+	return &some
+}
+
+func paths(clusters []*fleetv1.WorkloadCluster) string {
+	all := make([]string, len(clusters))
+	for i, wc := range clusters {
+		all[i] = wc.Path()
+	}
+	return policy.JoinNames(all)
+}

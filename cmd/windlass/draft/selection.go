@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// indent is that of the fields of a selector.
+const indent = "      "
+
+// selection is the draft of spec.clusters. The zero value selects all.
+type selection struct {
+	// ByName means that no label selects the clusters. The other fields then have no effect.
+	ByName bool
+	// Rest means that it has the clusters of its distribution that no other group has.
+	Rest bool
+
+	distribution string
+	// expressions are the items of matchExpressions, as YAML.
+	expressions string
+}
+
+// with adds a requirement. The values are YAML.
+func (s selection) with(key, operator string, values []string) selection {
+	expression := fmt.Sprintf("{key: %q, operator: %s, values: [%s]}", key, operator, strings.Join(values, ", "))
+	width := max(format.Width, len(indent+`  "",`+key)) // A longer word would be cut.
+	s.expressions += format.Wrap(width, indent+"- ", indent+"  ", expression)
+	return s
+}
+
+// text returns the YAML that selects the clusters; empty if it selects all.
+func (s selection) text(clusters []*fleetv1.WorkloadCluster) string {
+	label := fleetv1.DistributionLabel + ": " + s.distribution
+	switch {
+	case s.ByName:
+		return byName(clusters...)
+	case s.expressions == "" && s.distribution == "":
+		return ""
+	case s.expressions == "":
+		return byLabel(valueCount{name: label})
+	}
+	text := "selector:\n" + indent + "matchExpressions:\n" + s.expressions
+	if s.distribution != "" {
+		text += indent + "matchLabels: {" + label + "}"
+	}
+	return strings.TrimSpace(text)
+}
+
+// separate narrows the selections of two or more groups so that each cluster, also a future one, is in exactly one. Without a label that
+// tells them apart, they list their clusters.
+func separate(groups []group) {
+	// Cluster API sets the name label on each Cluster with a ClusterClass, and only those have variables.
+	keys := append([]string{capi.ClusterNameLabel}, slices.Sorted(maps.Keys(groups[1].clusters[0].Labels))...)
+	for _, key := range keys {
+		values, separates := valuesByGroup(groups, key)
+		if !separates {
+			continue
+		}
+		groups[0].selection = groups[0].selection.with(key, "NotIn", slices.Concat(values[1:]...))
+		groups[0].selection.Rest = true
+		for i := 1; i < len(groups); i++ {
+			groups[i].selection = groups[i].selection.with(key, "In", values[i])
+		}
+		return
+	}
+	for i := range groups {
+		groups[i].selection.ByName = true
+	}
+}
+
+// valuesByGroup returns the quoted values of a label in each group. It separates them if they share no value, and only clusters of the
+// first group lack it.
+func valuesByGroup(groups []group, key string) (values [][]string, separates bool) {
+	values = make([][]string, len(groups))
+	groupOf := map[string]int{"": 0}
+	for i, g := range groups {
+		for _, wc := range g.clusters {
+			value := wc.Labels[key]
+			switch owner, seen := groupOf[value]; {
+			case !seen:
+				groupOf[value] = i
+				values[i] = append(values[i], strconv.Quote(value))
+			case owner != i:
+				return nil, false
+			}
+		}
+	}
+	return values, true
+}
