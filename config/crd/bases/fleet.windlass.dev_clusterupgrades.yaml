@@ -8,7 +8,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "5"
+    fleet.windlass.dev/revision: "6"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -94,6 +94,11 @@ spec:
                 description: actionUID is the UID of that RolloutAction, whose name
                   may be used again.
                 maxLength: 128
+                type: string
+              artifact:
+                description: artifact is the version with the values that the cluster
+                  installs; see status.artifacts of the Rollout.
+                maxLength: 512
                 type: string
               canary:
                 description: canary is true if the cluster is a canary.
@@ -245,6 +250,12 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object
+              failures:
+                description: failures counts the failures of the cluster in earlier
+                  rollouts of the policy since its last success.
+                format: int32
+                minimum: 0
+                type: integer
               from:
                 description: from are the kubelet versions that its machines had at
                   planning, the oldest first; at most 5.
@@ -513,6 +524,11 @@ spec:
                 maxItems: 101
                 type: array
                 x-kubernetes-list-type: atomic
+              policyWave:
+                description: policyWave is the wave that the policy gives the cluster,
+                  if it runs in another one. The gates of both apply.
+                maxLength: 63
+                type: string
               position:
                 description: position in the plan, from 0.
                 format: int32
@@ -600,6 +616,10 @@ spec:
                   had one. Calendars with timeZoneFrom use it.
                 maxLength: 64
                 type: string
+              trial:
+                description: trial is true if the cluster was started as the first
+                  with its artifact. It then also has the gates of the canaries.
+                type: boolean
               upgrade:
                 description: upgrade settings of the policy, with every default filled
                   in.

@@ -17,7 +17,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=5"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=6"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Builtin",type=string,JSONPath=`.spec.builtin`
 // +kubebuilder:printcolumn:name="Timeout",type=string,JSONPath=`.spec.timeout`
@@ -274,7 +274,8 @@ type PolicyCheck struct {
 	// +required
 	// +kubebuilder:validation:Enum=BeforeWave;BeforeCluster;AfterCluster;Soak;Finally
 	At CheckPoint `json:"at"`
-	// waves limits the check to these waves, which may include canaries. Default: all.
+	// waves limits the check to these waves, which may include canaries. Their checks also apply to any cluster that is the first
+	// with a version or image. Default: all.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1

@@ -17,7 +17,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=cu,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=5"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=6"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.rollout.name`
 // +kubebuilder:selectablefield:JSONPath=`.spec.wave`
@@ -141,6 +141,25 @@ type ClusterUpgradeSpec struct {
 	// canary is true if the cluster is a canary.
 	// +required
 	Canary bool `json:"canary"`
+	// policyWave is the wave that the policy gives the cluster, if it runs in another one. The gates of both apply.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	PolicyWave string `json:"policyWave,omitempty"`
+
+	// artifact is the version with the values that the cluster installs; see status.artifacts of the Rollout.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Artifact string `json:"artifact,omitempty"`
+
+	// trial is true if the cluster was started as the first with its artifact. It then also has the gates of the canaries.
+	// +optional
+	Trial bool `json:"trial,omitempty"`
+
+	// failures counts the failures of the cluster in earlier rollouts of the policy since its last success.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Failures int32 `json:"failures,omitempty"`
+
 	// recheck is true if the cluster was at the target at planning, and had not passed the checks after its last upgrade.
 	// +optional
 	Recheck bool `json:"recheck,omitempty"`

@@ -36,13 +36,13 @@ type RolloutRecovery struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Reason string `json:"reason"`
-	// first lists the clusters that it has left failed or partially upgraded. They are upgraded before all others, one at a time.
+	// first lists the clusters that it has left failed or partially upgraded. They go first in their own waves.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=360
 	First []string `json:"first,omitempty"`
-	// blocked lists the clusters that could not start in it. They do not serve as canaries.
+	// blocked lists the clusters that could not start in it. Only earlier releases set it.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

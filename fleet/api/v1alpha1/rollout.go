@@ -12,7 +12,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=ro,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=5"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=6"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.policy.name`
 // +kubebuilder:selectablefield:JSONPath=`.status.phase`
@@ -240,6 +240,12 @@ type RolloutStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	Proven []ProvenVersion `json:"proven,omitempty"`
+	// artifacts are the versions and values that its clusters install. Only one cluster gets an artifact that has not passed.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=300
+	Artifacts []RolloutArtifact `json:"artifacts,omitempty"`
+
 	// failing lists up to 10 failed clusters, in plan order.
 	// +optional
 	// +listType=atomic
@@ -324,7 +330,7 @@ type RolloutPlan struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Ineligible int32 `json:"ineligible,omitempty"`
-	// standIn is the cluster that takes the place of the canaries, because none is available.
+	// standIn is the cluster that takes the place of the canaries, in a plan of an earlier release. See status.artifacts.
 	// +optional
 	// +kubebuilder:validation:MaxLength=360
 	StandIn string `json:"standIn,omitempty"`

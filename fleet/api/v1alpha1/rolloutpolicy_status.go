@@ -62,6 +62,12 @@ type RolloutPolicyStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=60
 	Verified []VerifiedVersion `json:"verified,omitempty"`
+	// artifacts is the evidence from its Rollouts, which outlives them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=300
+	Artifacts []PolicyArtifact `json:"artifacts,omitempty"`
+
 	// excluded are the blocked and withdrawn versions of the catalog. They stay excluded if that is deleted or replaced.
 	// +optional
 	// +listType=atomic

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "5"
+    fleet.windlass.dev/revision: "6"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -318,8 +318,9 @@ spec:
                           example workloads'
                         rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     waves:
-                      description: 'waves limits the check to these waves, which may
-                        include canaries. Default: all.'
+                      description: |-
+                        waves limits the check to these waves, which may include canaries. Their checks also apply to any cluster that is the first
+                        with a version or image. Default: all.
                       items:
                         maxLength: 63
                         type: string
@@ -1517,6 +1518,54 @@ spec:
           status:
             description: status is the observed state.
             properties:
+              artifacts:
+                description: artifacts is the evidence from its Rollouts, which outlives
+                  them.
+                items:
+                  description: PolicyArtifact is an artifact that a Rollout of a policy
+                    has tried.
+                  properties:
+                    cluster:
+                      description: cluster that tries it or has tried it, as <management
+                        cluster>/<namespace>/<name>.
+                      maxLength: 360
+                      type: string
+                    evidence:
+                      description: evidence is Passed once a cluster that the hub
+                        has upgraded to it has passed its checks and its soak.
+                      enum:
+                      - Untested
+                      - Passed
+                      - Failed
+                      type: string
+                    minor:
+                      description: minor version of that target, such as v1.33.
+                      maxLength: 64
+                      type: string
+                    name:
+                      description: name is the version with the values that apply
+                        to a cluster, such as "v1.33.7 with image=ami-0b7".
+                      maxLength: 512
+                      type: string
+                    number:
+                      description: number of that Rollout.
+                      format: int64
+                      type: integer
+                    target:
+                      description: target is a hash of the target of that Rollout,
+                        without its values.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - evidence
+                  - minor
+                  - name
+                  - number
+                  - target
+                  type: object
+                maxItems: 300
+                type: array
+                x-kubernetes-list-type: atomic
               behind:
                 description: |-
                   behind are the clusters that the policy selects, that are not at the target, and that its rollout will not upgrade. They

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "5"
+    fleet.windlass.dev/revision: "6"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -666,7 +666,7 @@ spec:
                     type: integer
                   standIn:
                     description: standIn is the cluster that takes the place of the
-                      canaries, because none is available.
+                      canaries, in a plan of an earlier release. See status.artifacts.
                     maxLength: 360
                     type: string
                   total:

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "5"
+    fleet.windlass.dev/revision: "6"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -114,7 +114,7 @@ spec:
                 properties:
                   blocked:
                     description: blocked lists the clusters that could not start in
-                      it. They do not serve as canaries.
+                      it. Only earlier releases set it.
                     items:
                       maxLength: 360
                       type: string
@@ -123,8 +123,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   first:
                     description: first lists the clusters that it has left failed
-                      or partially upgraded. They are upgraded before all others,
-                      one at a time.
+                      or partially upgraded. They go first in their own waves.
                     items:
                       maxLength: 360
                       type: string
@@ -678,6 +677,57 @@ spec:
                 maxItems: 20
                 type: array
                 x-kubernetes-list-type: atomic
+              artifacts:
+                description: artifacts are the versions and values that its clusters
+                  install. Only one cluster gets an artifact that has not passed.
+                items:
+                  description: RolloutArtifact is an artifact in one Rollout.
+                  properties:
+                    cluster:
+                      description: cluster that tries it or has tried it, as <management
+                        cluster>/<namespace>/<name>.
+                      maxLength: 360
+                      type: string
+                    evidence:
+                      description: evidence is Passed once a cluster that the hub
+                        has upgraded to it has passed its checks and its soak.
+                      enum:
+                      - Untested
+                      - Passed
+                      - Failed
+                      type: string
+                    name:
+                      description: name is the version with the values that apply
+                        to a cluster, such as "v1.33.7 with image=ami-0b7".
+                      maxLength: 512
+                      type: string
+                    soak:
+                      description: soak is set while a cluster other than a canary
+                        soaks with it.
+                      properties:
+                        elapsedSeconds:
+                          description: elapsedSeconds is the healthy time before the
+                            current period.
+                          format: int64
+                          minimum: 0
+                          type: integer
+                        since:
+                          description: since is the start of the current healthy period.
+                            It is absent while the health of a cluster is unknown.
+                          format: date-time
+                          type: string
+                        until:
+                          description: until is when the soak is over if nothing changes.
+                          format: date-time
+                          type: string
+                      type: object
+                  required:
+                  - evidence
+                  - name
+                  type: object
+                maxItems: 300
+                type: array
+                x-kubernetes-list-type: atomic
               caveat:
                 description: caveat is set if the policy in follow.after has verified
                   the version although a check did not pass.
@@ -829,8 +879,9 @@ spec:
                           example workloads'
                         rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
                     waves:
-                      description: 'waves limits the check to these waves, which may
-                        include canaries. Default: all.'
+                      description: |-
+                        waves limits the check to these waves, which may include canaries. Their checks also apply to any cluster that is the first
+                        with a version or image. Default: all.
                       items:
                         maxLength: 63
                         type: string
@@ -1075,7 +1126,7 @@ spec:
                     type: integer
                   standIn:
                     description: standIn is the cluster that takes the place of the
-                      canaries, because none is available.
+                      canaries, in a plan of an earlier release. See status.artifacts.
                     maxLength: 360
                     type: string
                   total:

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+// MaxArtifacts limits status.artifacts of a Rollout.
+const MaxArtifacts = 300
+
+// ArtifactEvidence is what a policy knows about an artifact.
+// +kubebuilder:validation:Enum=Untested;Passed;Failed
+type ArtifactEvidence string
+
+// The states of an artifact.
+const (
+	// ArtifactUntested means that only a canary, or the one cluster that tries it, may install it.
+	ArtifactUntested ArtifactEvidence = "Untested"
+	// ArtifactPassed means that the hub has upgraded a cluster to it, which has passed its checks and its soak.
+	ArtifactPassed ArtifactEvidence = "Passed"
+	// ArtifactFailed means that the cluster that tried it has failed.
+	ArtifactFailed ArtifactEvidence = "Failed"
+)
+
+// Artifact is what a cluster installs from a release, with the evidence about it.
+type Artifact struct {
+	// name is the version with the values that apply to a cluster, such as "v1.33.7 with image=ami-0b7".
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	Name string `json:"name"`
+
+	// evidence is Passed once a cluster that the hub has upgraded to it has passed its checks and its soak.
+	// +required
+	Evidence ArtifactEvidence `json:"evidence"`
+
+	// cluster that tries it or has tried it, as <management cluster>/<namespace>/<name>.
+	// +optional
+	// +kubebuilder:validation:MaxLength=360
+	Cluster string `json:"cluster,omitempty"`
+}
+
+// RolloutArtifact is an artifact in one Rollout.
+type RolloutArtifact struct {
+	Artifact `json:",inline"`
+
+	// soak is set while a cluster other than a canary soaks with it.
+	// +optional
+	Soak *WaveSoak `json:"soak,omitempty"`
+}
+
+// PolicyArtifact is an artifact that a Rollout of a policy has tried.
+type PolicyArtifact struct {
+	Artifact `json:",inline"`
+
+	// target is a hash of the target of that Rollout, without its values.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Target string `json:"target"`
+
+	// minor version of that target, such as v1.33.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Minor string `json:"minor"`
+
+	// number of that Rollout.
+	// +required
+	Number int64 `json:"number"`
+}
+
+// Artifact returns the entry of an artifact, or the zero value.
+func (s *RolloutStatus) Artifact(name string) Artifact {
+	for _, a := range s.Artifacts {
+		if a.Name == name {
+			return a.Artifact
+		}
+	}
+	return Artifact{}
+}
+
+// FailedArtifacts returns the artifacts that have failed in this Rollout, or that it omits because they had failed before.
+func (s *RolloutStatus) FailedArtifacts() (failed []Artifact) {
+	for _, a := range s.Artifacts {
+		if a.Evidence == ArtifactFailed {
+			failed = append(failed, a.Artifact)
+		}
+	}
+	return failed
+}
+
+// Gates reports whether a check applies to an upgrade: by the wave in which it runs, by the wave that the policy gives its
+// cluster, or because it goes first.
+func (c PolicyCheck) Gates(cu *ClusterUpgrade) bool {
+	goesFirst := cu.Spec.Canary || cu.Spec.Trial
+	return c.GatesWaveOf(cu) || goesFirst && c.AppliesTo(WaveCanaries)
+}
+
+// GatesWaveOf reports whether a check applies to an upgrade even if that does not go first.
+func (c PolicyCheck) GatesWaveOf(cu *ClusterUpgrade) bool {
+	return c.AppliesTo(cu.Spec.Wave) || cu.Spec.PolicyWave != "" && c.AppliesTo(cu.Spec.PolicyWave)
+}
