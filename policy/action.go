@@ -51,6 +51,8 @@ type Outcome struct {
 	Clusters []string
 	// Waves are the names of the waves whose soak ends.
 	Waves []string
+	// Trials are the artifacts whose trial passes, because its soak ends.
+	Trials []ArtifactState
 	// Retrying means that the rollout is halted, and continues automatically once the retried clusters have finished.
 	Retrying bool
 }
@@ -192,7 +194,7 @@ func (a *action) skip() Outcome {
 		switch {
 		case c.final() && c.Phase != Failed:
 			return "has ended: it is " + string(c.Phase)
-		case !a.isCanary(c) || a.canaryLeft():
+		case !a.inCanaryWave(c) || a.canaryLeft():
 			return ""
 		case c.retriable():
 			return "is the last canary that could still succeed: retry it, or cancel the rollout"
@@ -238,12 +240,13 @@ func (a *action) canaryLeft() bool {
 }
 
 func (a *action) resume() Outcome {
+	stopsArtifact := a.status.phase.continues() && a.artifacts.failed() != nil
 	switch {
 	case a.status.phase == PhasePaused:
 		return refuse("the rollout is paused, not halted: %s", a.status.message)
 	case a.status.phase.final():
 		return a.refuseEnded()
-	case a.status.phase != PhaseHalted:
+	case a.status.phase != PhaseHalted && !stopsArtifact:
 		return refuse("the rollout is not halted: it is %s", a.status.phase)
 	case a.Blocked != "":
 		return refuse("%s: cancel the rollout, or unblock the version", a.Blocked)
@@ -296,8 +299,20 @@ func (a *action) promote() Outcome {
 			o.Message += "; " + unhealthy.Path + " is not known to be healthy"
 		}
 	}
-	if len(o.Waves) == 0 {
+	var tried []string
+	for _, artifact := range a.artifacts.all {
+		if artifact.soakWait != nil {
+			o.Trials = append(o.Trials, artifact.ArtifactState)
+			tried = append(tried, artifact.Cluster)
+		}
+	}
+	switch {
+	case len(o.Waves) == 0 && len(tried) == 0:
 		return refuse("no wave is soaking")
+	case len(o.Waves) == 0:
+		o.Message = fmt.Sprintf("the soak of %s has ended; approvals, calendars and Freezes still apply", JoinNames(tried))
+	case len(tried) > 0:
+		o.Message += "; the soak of " + JoinNames(tried) + " has ended too"
 	}
 	return o
 }
@@ -320,6 +335,8 @@ func (a *action) upgradeNow() Outcome {
 		switch {
 		case c.final():
 			return "has ended: it is " + string(c.Phase)
+		case a.artifacts.of(c).failure != nil:
+			return "would get a release that has failed in " + a.artifacts.of(c).Cluster + ": retry that cluster, or resume the rollout"
 		// A cluster that is held or waits for a check or for its health is accepted, because the action may let it continue.
 		case c.InFlight() && c.intent() != Hold && !slices.Contains([]string{
 			ReasonChecking, ReasonCheckBlocked, ReasonCheckUnknown, ReasonClusterUnhealthy, ReasonHealthUnknown,

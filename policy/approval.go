@@ -64,7 +64,66 @@ func (s *rolloutSnapshot) unapproved(c *Cluster) *Waiting {
 	if c.Wave < 0 || c.Wave >= len(s.waves) {
 		return nil
 	}
-	_, why := s.approvals(s.waves[c.Wave].Wave, s.decisionTime)
+	w := &s.waves[c.Wave]
+	_, why := s.approvals(s.strictestGate(w), s.decisionTime)
+	if why != nil && why.Reason == ReasonAwaitingApproval && !s.wouldTry(c) {
+		_, why = s.approvals(w.Wave, s.decisionTime)
+	}
+	return why
+}
+
+// strictestGate returns a wave with the most approvals that one of its clusters needs: a trial needs as many as the canaries.
+func (s *rolloutSnapshot) strictestGate(w *wave) *Wave {
+	if s.Trials.Approvals <= w.Approvals {
+		return w.Wave
+	}
+	if w.gate == nil {
+		w.gate = w.Wave
+		if s.expectsTrial(w) {
+			w.gate = new(*w.Wave)
+			w.gate.Approvals = s.Trials.Approvals
+		}
+	}
+	return w.gate
+}
+
+// expectsTrial reports whether a cluster that was planned for a wave is a trial, or is likely to become one.
+func (s *rolloutSnapshot) expectsTrial(w *wave) bool {
+	triedEarlier := map[string]bool{}
+	for i := range s.Clusters {
+		switch c := &s.Clusters[i]; {
+		case c.Wave == w.index && c.Trial:
+			return true
+		case c.final() || !s.wouldTry(c):
+		case c.Wave == w.index && (!triedEarlier[c.Artifact] || c.Urgent != nil || c.Retries > 0):
+			return true
+		case c.Wave >= s.current && c.Wave < w.index:
+			triedEarlier[c.Artifact] = true
+		}
+	}
+	return false
+}
+
+// awaitedApproval returns a wait if no pending cluster of the current wave can start for lack of approvals.
+func (s *rolloutSnapshot) awaitedApproval() *Waiting {
+	w := s.wave()
+	_, why := s.approvals(s.strictestGate(w), s.decisionTime)
+	if why == nil || w.pending == 0 {
+		return nil
+	}
+	lacking := false
+	for _, c := range w.all() {
+		switch {
+		case !c.notStarted():
+		case s.unapproved(c) != nil:
+			lacking = true
+		case s.untried(c) == nil:
+			return nil
+		}
+	}
+	if !lacking {
+		return nil
+	}
 	return why
 }
 

@@ -125,7 +125,7 @@ func (s *rolloutSnapshot) uncheckedWave(c *Cluster) *Waiting {
 		return nil
 	}
 	if !w.ClosedAt.IsZero() { // All its clusters were deferred, and they catch up independently.
-		checks = slices.DeleteFunc(slices.Clone(checks), func(k Check) bool { return cmp.Or(k.Cluster, c.Path) != c.Path })
+		checks = checksOf(c, checks)
 	}
 	s.request(checks, BeforeWave)
 	check, found := Unpassed(checks, BeforeWave)
@@ -135,6 +135,11 @@ func (s *rolloutSnapshot) uncheckedWave(c *Cluster) *Waiting {
 	why := wait(ReasonWaitingForCheck, "wave %s waits: %s", w.Name, check.withCluster(check.Explain()))
 	why.NeedsPerson = check.Stuck()
 	return why
+}
+
+// checksOf returns the runs that check a cluster, or no cluster in particular.
+func checksOf(c *Cluster, checks []Check) []Check {
+	return slices.DeleteFunc(slices.Clone(checks), func(k Check) bool { return cmp.Or(k.Cluster, c.Path) != c.Path })
 }
 
 func (c Check) withCluster(text string) string {
@@ -198,7 +203,7 @@ func (s *rolloutSnapshot) requestChecks(phase Phase) (unfinished bool) {
 		if len(c.Checks) == 0 {
 			continue
 		}
-		if c.Wave >= 0 && c.Wave < s.current && !s.waves[c.Wave].soak.over && (phase.continues() || phase == PhasePaused) {
+		if s.soaks(c) && (phase.continues() || phase == PhasePaused) {
 			s.request(c.Checks, DuringSoak)
 		}
 		if !c.InFlight() && (c.final() || phase.final()) {

@@ -28,11 +28,22 @@ func (w *wave) deadlineClock(sc *scheduleCache) deadlineClock {
 }
 
 // measureDeadline determines whether time counts toward the deadline. It counts from the first start in the wave, while work
-// is allowed on at least one unfinished cluster. waveState also stops the clock if the whole rollout is stopped.
+// is allowed on at least one unfinished cluster and no trial soaks. waveState also stops the clock if the whole rollout is stopped.
 func (w *wave) measureDeadline(sc *scheduleCache) deadlineClock {
 	if w.Deadline <= 0 || w.isCatchUp || !w.started() {
 		return deadlineClock{}
 	}
+	clock := w.measureWorkTime(sc)
+	if w.trialSoaksSince.IsZero() {
+		return clock
+	}
+	if w.DeadlineClock.Since.IsZero() {
+		return deadlineClock{}
+	}
+	return deadlineClock{stopped: Earlier(clock.stopped, Later(w.DeadlineClock.Since, w.trialSoaksSince))}
+}
+
+func (w *wave) measureWorkTime(sc *scheduleCache) deadlineClock {
 	since := w.DeadlineClock.Since
 	runs := false
 	var times []workTime
@@ -135,7 +146,7 @@ func firstIdle(times []workTime, from, now time.Time) time.Time {
 
 // overdue reports whether the deadline of the wave has passed. The wave must be the current one.
 func (w *wave) overdue(sc *scheduleCache) bool {
-	if w.Deadline <= 0 || w.isCatchUp || w.final()+w.deferred == w.clusters {
+	if w.Deadline <= 0 || w.isCatchUp || w.final()+w.deferred+w.setAside == w.clusters {
 		return false
 	}
 	if clock := w.deadlineClock(sc); !clock.stopped.IsZero() {

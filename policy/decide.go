@@ -26,9 +26,10 @@ func Decide(f Fleet, now time.Time) Decision {
 		switch {
 		case !begins:
 			d.Waiting = s.stoppedWait(status, waits)
-		case d.Waiting == nil && len(starts) == 0:
-			d.Waiting = s.stuck(clusters)
+		case len(starts) == 0:
+			d.Waiting = s.idleWait(d.Waiting, clusters)
 		}
+		s.releaseCandidates()
 		d.MoreClusterWaits = max(0, len(clusters)-MaxClusterWaits)
 		d.ClusterWaits = clusters[:len(clusters)-d.MoreClusterWaits]
 		d.Held = append(d.Held, s.pendingClusterWaits(waits)...)
@@ -42,6 +43,7 @@ func Decide(f Fleet, now time.Time) Decision {
 	checking := s.requestChecks(status.phase)
 	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking
 	d.CheckRuns = s.runs
+	d.TrialChanges = s.trialChanges
 	d.Recheck = Earlier(s.recheck, s.poll)
 	return d
 }
@@ -53,6 +55,7 @@ func (s *rolloutSnapshot) decision(status state) Decision {
 		d.Current = w.Name
 	}
 	d.AwaitsHealthOf = s.awaitedHealth()
+	d.Artifacts = s.artifactStates()
 	return d
 }
 

@@ -21,6 +21,10 @@ type Decision struct {
 	Reason, Message string
 	// Intents are the changed intents to write, in plan order.
 	Intents []IntentChange
+	// TrialChanges has the new value of Cluster.Trial, by ID. The caller stores it in the same write as the intent.
+	TrialChanges map[string]bool
+	// Artifacts is the evidence to store.
+	Artifacts []ArtifactState
 	// Waves holds the state of each wave, in order.
 	Waves []WaveState
 	// Current is the name of the first incomplete wave. It is empty if all waves are complete.

@@ -9,6 +9,6 @@
 // cluster (invariant "Intent before effect"), and reports the rest as status. The invariants are listed in docs/laws.md.
 //
 // start.go lists the conditions for starting a cluster, and phase.go the rules that determine the phase of a rollout, both
-// in order of precedence. Each rule is implemented in the file named after its subject, such as approval.go, freeze.go or
-// soak.go.
+// in order of precedence. Each rule is implemented in the file named after its subject, such as approval.go, freeze.go,
+// soak.go or trial.go.
 package policy

@@ -82,7 +82,7 @@ func (s *rolloutSnapshot) currentWaveConditions(i int, status state) []Condition
 			continue
 		}
 		if why, _ := firstWait(checks, c); why == nil {
-			s.slots.start(c)
+			s.startCluster(c)
 		}
 	}
 	return all

@@ -55,7 +55,10 @@ func TestExplainListsEachConditionThatIsNotMet(t *testing.T) {
 		},
 		"an earlier wave is in progress": {
 			fleet: build(fleet(1, 1), func(f *policy.Fleet) { f.Waves[1].Approvals = 2 }), id: "c1",
-			want: []string{"earlier waves are complete: WaitingForWave", "its wave is approved: AwaitingApproval"},
+			want: []string{
+				"earlier waves are complete: WaitingForWave", "its wave is approved: AwaitingApproval",
+				"its release has passed a canary, or it goes first: WaitingForTrial",
+			},
 		},
 		"it is deferred": {
 			fleet: build(fleet(2, 1), concurrency(2), is(1, "Wait Deferred DeferredByOwner")), id: "c1",

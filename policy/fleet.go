@@ -53,6 +53,9 @@ type Fleet struct {
 	Proven map[string]string
 	// HasCanaries means that the policy has canaries, even if they needed no upgrade.
 	HasCanaries bool
+	// Trials are the gates of a cluster that is the first to install an artifact, and Artifacts is the stored evidence.
+	Trials    Trials
+	Artifacts []ArtifactState
 	// Recovers means that the policy has recovery: Automatic.
 	Recovers bool
 	// OnMovedHalt halts the rollout if a cluster reaches a version that no canary verified.
@@ -191,6 +194,8 @@ type Wave struct {
 	// Otherwise a missed deadline halts the rollout.
 	DeadlineContinue bool
 	// FirstAlone limits the wave to one cluster at a time until one has succeeded.
+	//
+	// Deprecated: The hub does not set it. Use Fleet.Trials.
 	FirstAlone bool
 	// ClosedAt is the stored completion time, or zero while the wave is open. Clusters that join or recover later move to the
 	// catch-up wave.
@@ -204,6 +209,14 @@ type Cluster struct {
 	ID, Path, Member string
 	// Wave is an index into Fleet.Waves.
 	Wave int
+	// Artifact names what the cluster installs: the version, with the values that apply to it.
+	Artifact string
+	// Trial means that it was started to try its artifact, so that it also has the gates of the canaries.
+	Trial bool
+	// Changed means that a node group may have been given the target.
+	Changed bool
+	// Failures counts its failures in the policy's earlier rollouts since its last success.
+	Failures int
 	// Intent is the intent that the hub last wrote. An empty value means Wait.
 	Intent Intent
 	// ReleasingSlot means that the upgrade controller has not yet confirmed a return to Wait, so the slot is still occupied

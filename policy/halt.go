@@ -46,7 +46,10 @@ func (f *Fleet) isCanary(c *Cluster) bool {
 func canaryUnsuccessful(s *rolloutSnapshot) *state {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !c.unsuccessful() || !s.isCanary(c) || s.endedBeforeResume(c) {
+		if !c.unsuccessful() || !s.isCanary(c) || s.endedBeforeResume(c) || s.isPassedOver(c) {
+			continue
+		}
+		if s.assignment.wave[i] == s.catchUp && s.isTolerated(c) {
 			continue
 		}
 		if c.Phase == Removed {
@@ -161,15 +164,19 @@ func verifiedVersionMismatch(c *Cluster, architecture, proven string) string {
 
 // verifiedVersions returns the newest version that the canaries reached for each architecture, once their wave is complete.
 // After a resume, it includes the versions that any cluster had reached by then. Stored versions are kept for architectures
-// without an upgraded canary.
+// without an upgraded canary, and a trial verifies those that have neither.
 func (f *Fleet) verifiedVersions(current int) map[string]string {
 	proven, reached := maps.Clone(f.Proven), map[string]string{}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if !f.countsAsEvidence(c) || !f.endedBeforeResume(c) && (!f.isCanary(c) || c.Wave >= current) {
+		verifies := f.endedBeforeResume(c) || f.isCanary(c) && c.Wave < current
+		if !f.countsAsEvidence(c) || !verifies && !c.Trial {
 			continue
 		}
 		for architecture, kubelet := range c.Versions {
+			if !verifies && cmp.Or(proven[architecture], reached[architecture]) != "" {
+				continue
+			}
 			if kubelet != reached[architecture] && version.Newer(kubelet, reached[architecture]) {
 				reached[architecture] = kubelet
 			}

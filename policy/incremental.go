@@ -11,7 +11,7 @@ import (
 
 // Incremental returns the decisions of Decide at a cost that depends on the changed clusters rather than on the fleet. It keeps
 // the snapshot of a decision up to date, and applies the same rules to it. The result for a cluster is reused until the cluster
-// or the cause of its wait changes. A window boundary, a failure, or a change of the phase or wave ends the Incremental, and
+// or the cause of its wait changes. A window boundary, a failure, a trial, or a change of the phase or wave ends the Incremental, and
 // the caller then uses Decide.
 type Incremental struct {
 	s     *rolloutSnapshot
@@ -37,7 +37,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 		return nil
 	}
 	s := newRolloutSnapshot(f, now)
-	if w := s.wave(); w == nil || w.Name != d.Current || s.isolated != nil || s.incomplete != nil {
+	if w := s.wave(); w == nil || w.Name != d.Current || s.isolated != nil || s.incomplete != nil || !s.hasStableEvidence() {
 		return nil
 	}
 	n := &Incremental{
@@ -61,6 +61,25 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	s.schedules.recheckAll()
 	return n
+}
+
+// hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.
+func (s *rolloutSnapshot) hasStableEvidence() bool {
+	if !slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !a.passed() }) {
+		return true
+	}
+	resumes := func(a *artifact) bool { return a.first != nil && s.resumesTrial(a.first) }
+	return s.soaking() == nil && len(s.Trials.Checks) == 0 && !slices.ContainsFunc(s.artifacts.all, resumes)
+}
+
+// affectsEvidence reports whether a change of a cluster can change which other clusters the start rule allows.
+func (s *rolloutSnapshot) affectsEvidence(i int) bool {
+	c := &s.Clusters[i]
+	a := s.artifacts.of(c)
+	if s.inCanaryWave(c) { // The wave blocks the others, so only the first canary changes the stored state.
+		return a.Name != "" && a.stored.Cluster == ""
+	}
+	return !s.isCleared(a)
 }
 
 // Changed records that the cluster with this index was modified.
@@ -127,6 +146,9 @@ func (n *Incremental) Decide(now time.Time) (d Decision, clusters []int, ok bool
 	d.Waiting = n.queue.start(starts)
 	d.Begins = s.waveStarts(starts)
 	for i := range starts {
+		if s.affectsEvidence(i) {
+			return d, nil, false
+		}
 		n.tally.slotted.set(i, true)
 		clusters = append(clusters, i)
 	}
@@ -144,8 +166,8 @@ func (n *Incremental) Decide(now time.Time) (d Decision, clusters []int, ok bool
 		d.Held = append(d.Held, n.queue.held()...)
 	}
 	d.ClusterWaits, d.MoreClusterWaits = n.clusterWaits()
-	if d.Waiting == nil && len(starts) == 0 {
-		d.Waiting = s.stuck(d.ClusterWaits)
+	if len(starts) == 0 {
+		d.Waiting = s.idleWait(d.Waiting, d.ClusterWaits)
 	}
 	s.schedules.recheckAll()
 	d.Waves[s.current].Waiting, d.Recheck = d.Waiting, Earlier(s.recheck, s.poll)
@@ -156,7 +178,7 @@ func (n *Incremental) Decide(now time.Time) (d Decision, clusters []int, ok bool
 func (n *Incremental) update(clusters []int) (state, bool) {
 	s := n.s
 	for _, i := range clusters {
-		if !n.tally.recount(i) {
+		if s.affectsEvidence(i) || !n.tally.recount(i) {
 			return state{}, false
 		}
 		if n.tally.updateSlots(i) {

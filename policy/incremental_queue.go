@@ -161,7 +161,7 @@ func (q *startQueue) start(starts map[int]bool) *Waiting {
 			continue
 		}
 		starts[i] = true
-		s.slots.start(&s.Clusters[i])
+		s.startCluster(&s.Clusters[i])
 		q.setPending(i, false)
 	}
 	return q.summary(starts)

@@ -15,9 +15,6 @@ type slots struct {
 	fleet *Fleet
 	// wave is the current wave, or nil if all are complete.
 	wave *wave
-	// firstRunsAlone means that no upgrade has succeeded yet, because the canaries were already at the target or earlier clusters were
-	// skipped. The first cluster then runs alone in their place.
-	firstRunsAlone bool
 	// taken counts this rollout's clusters in progress. unreachable counts those whose management cluster has been unreachable
 	// for longer than the grace period.
 	taken, unreachable int
@@ -139,7 +136,7 @@ func (s *slots) group(c *Cluster, limit int) string {
 func (s *slots) waveFull(*Cluster) *Waiting {
 	w := s.wave
 	most, taken := max(1, w.MaxConcurrency), s.taken-s.unreachable+s.fleet.OtherActive
-	if taken > 0 && (s.firstRunsAlone || w.FirstAlone && w.verified == 0) {
+	if taken > 0 && w.FirstAlone && w.verified == 0 {
 		return wait(ReasonMaxConcurrency, "wave %s continues when its first cluster has been upgraded", w.Name)
 	}
 	if !w.Canary {
@@ -162,7 +159,7 @@ func (s *slots) waveFull(*Cluster) *Waiting {
 // one more. One cluster may always start if none is in progress (invariant "Failure budget").
 func (s *slots) budgetReserved(*Cluster) *Waiting {
 	w, atRisk := s.wave, s.wave.atRisk+s.starting
-	if !s.fleet.ReserveBudget || atRisk == 0 || w.failed-w.failedBefore+atRisk+1 <= w.MaxFailures {
+	if !s.fleet.ReserveBudget || atRisk == 0 || w.countedFailures()+atRisk+1 <= w.MaxFailures {
 		return nil
 	}
 	return wait(ReasonBudgetReserved, "wave %s allows %s: %d failed, and %d in progress could fail", w.Name,

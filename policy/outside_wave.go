@@ -13,7 +13,7 @@ func (c *Cluster) urgent(now time.Time) bool {
 	return c.Urgent != nil && (now.Before(c.Urgent.Until) || c.InFlight())
 }
 
-// startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, and retried
+// startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, unfinished trials, and retried
 // clusters of a halted rollout. Limits, approvals, health and all other per-cluster conditions still apply. If a cluster
 // cannot start, the reason is added to waits under its index.
 func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, waits map[int]*Waiting) {
@@ -30,7 +30,7 @@ func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, wa
 			continue
 		}
 		starts[i] = true
-		s.slots.start(c)
+		s.startCluster(c)
 	}
 }
 
@@ -38,11 +38,19 @@ func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
 	if status.reason == ReasonRetrying {
 		return c.Retries > 0
 	}
+	if c.Trial && s.resumesTrial(c) {
+		return status.phase.continues()
+	}
 	if c.Urgent == nil || !status.phase.continues() {
 		return false
 	}
 	s.recheckAt(c.Urgent.Until)
 	return c.urgent(s.now)
+}
+
+// resumesTrial reports whether a trial can continue after its wave has closed. Later waves may be waiting for it.
+func (s *rolloutSnapshot) resumesTrial(c *Cluster) bool {
+	return c.Wave < s.current && !s.wave().isCatchUp && s.artifacts.of(c).first == c
 }
 
 // outsideWaveWait returns why a cluster cannot start outside its wave, or nil if it can.

@@ -85,6 +85,9 @@ func (d *Decision) patience(f *Fleet, reason string) time.Duration {
 	if i := slices.IndexFunc(d.Waves, func(w WaveState) bool { return w.Soaking }); reason == ReasonSoaking && i >= 0 {
 		return soakAttempts*f.Waves[i].Soak + Patience(ReasonSoakStopped)
 	}
+	if reason == ReasonSoaking && f.Trials.Enabled {
+		return soakAttempts*f.Trials.Soak + Patience(ReasonSoakStopped)
+	}
 	return Patience(reason)
 }
 

@@ -5,6 +5,7 @@ package policy
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -23,8 +24,9 @@ func (s *rolloutSnapshot) state() state {
 		versionBlocked,     // by the catalog
 		canaryUnsuccessful, // invariant "Canaries go first"
 		canaryTimedOut,     // invariant "Canaries go first"
-		overBudget,         // invariant "Failure budget"
 		soakCheckFailed,    // invariant "Continuous soak"
+		trialFailed,        // invariant "Canaries go first"
+		overBudget,         // invariant "Failure budget"
 		targetMoved,        // invariant "Canaries go first"
 		deadlineExceeded,   // invariant "Every level has a deadline"
 		nothingProven,      // invariant "Fixed membership"
@@ -114,6 +116,8 @@ func finished(s *rolloutSnapshot) *state {
 	switch left := sum.clusters - sum.final(); {
 	case sum.clusters == sum.newerThanTarget:
 		return s.nothingToDo()
+	case s.artifacts.failed() != nil:
+		return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, message + "; " + s.artifacts.failed().failure.Message}
 	case left > 0:
 		return &state{
 			PhaseCompletedWithFailures, ReasonClustersNotUpgraded,
@@ -124,6 +128,11 @@ func finished(s *rolloutSnapshot) *state {
 			PhaseCompletedWithFailures, ReasonFailuresWithinBudget,
 			fmt.Sprintf("%s, %d failed, and a user resumed the rollout despite %d of them", message, sum.failed,
 				sum.failedBefore),
+		}
+	case slices.ContainsFunc(s.waves, func(w wave) bool { return w.tolerated > 0 }):
+		return &state{
+			PhaseCompletedWithFailures, ReasonFailuresWithinBudget,
+			fmt.Sprintf("%s, %d failed; clusters that had failed before do not count against maxFailures", message, sum.failed),
 		}
 	case sum.failed > 0:
 		return &state{
@@ -178,8 +187,11 @@ func (s *rolloutSnapshot) progress() state {
 		return state{PhaseProgressing, why.Reason, why.Message}
 	}
 	// Missing approvals block only pending clusters. Clusters in progress continue.
-	if _, why := s.approvals(w.Wave, s.decisionTime); why != nil && w.pending > 0 {
+	if why := s.awaitedApproval(); why != nil {
 		return state{PhaseAwaitingApproval, why.Reason, why.Message}
+	}
+	if a := s.soakingTrial(); a != nil && s.slots.taken == 0 {
+		return state{PhaseProgressing, a.soakWait.Reason, a.soakWait.Message}
 	}
 	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return state{PhaseProgressing, why.Reason, why.Message}

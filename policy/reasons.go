@@ -43,7 +43,7 @@ var (
 // These reasons explain why a rollout is halted.
 var (
 	ReasonCanaryFailed = declare(OfRollout, "CanaryFailed", ByPerson,
-		"Halted: a canary failed or is ineligible. No other cluster was changed")
+		"Halted: a canary or a trial failed, or a canary is ineligible. With automatic recovery, other images may continue")
 	ReasonCanaryRemoved  = declare(OfRollout, "CanaryRemoved", ByPerson, "Halted: a canary no longer exists")
 	ReasonCanaryTimedOut = declare(OfRollout, "CanaryTimedOut", ByPerson,
 		"Halted: the canaries did not finish before their deadline")
@@ -61,7 +61,9 @@ var (
 
 // These reasons explain why the next cluster of a wave does not start.
 var (
-	ReasonWaitingForWave = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", Routine, Covered)
+	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", Routine, Covered)
+	ReasonWaitingForTrial = declare(OfRollout, "WaitingForTrial", ByEvent,
+		"another cluster [tries the version or image first](policy.md#whoever-goes-first-is-a-canary); the message names it", Routine, Covered)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
 		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", Routine, Covered)
 	ReasonBudgetReserved = declare(OfRollout, "BudgetReserved", ByEvent,
@@ -73,7 +75,7 @@ var (
 	ReasonNoSuccessYet = declare(OfRollout, "NoSuccessYet", ByEvent,
 		"no cluster of the wave has succeeded, so the next wave waits; check the clusters in the message", Covered)
 	ReasonCanaryDeferred = declare(OfRollout, "CanaryDeferred", ByPerson,
-		"a canary was deferred, so nothing else starts", Idle)
+		"a canary or a trial was deferred, and the other clusters wait for it", Idle)
 	ReasonPlanIncomplete = declare(OfRollout, "PlanIncomplete", ByPerson,
 		"a ClusterUpgrade of the plan was deleted, so limits cannot be counted: `windlass cancel`, then `windlass restart`")
 	ReasonMaxUnknown = declare(OfRollout, "MaxUnknown", ByEvent,
@@ -81,7 +83,7 @@ var (
 	ReasonHubIsolated = declare(OfRollout, "HubIsolated", ByEvent,
 		"more than half of the management clusters became unreachable at once, so the hub may be isolated", Covered)
 	ReasonSoaking = declare(OfRollout, "Soaking", AtInstant,
-		"the previous wave must stay healthy for its `soakDuration`. A soak that keeps restarting requires action", Idle)
+		"the previous wave or a trial must stay healthy for its `soakDuration`. A soak that keeps restarting requires action", Idle)
 	ReasonSoakStopped = declare(OfRollout, "SoakStopped", ByEvent,
 		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended); "+
 			"if it was removed, action is required", Idle)
@@ -206,7 +208,7 @@ var (
 		"it failed, was skipped or was left behind in the step to its current minor version")
 	ReasonNoVersion    = declare(OfIneligible, "NoVersion", NoWait, "the policy or its VersionCatalog has no release of the minor version")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
-		"it failed or was skipped in an earlier rollout of this target; `windlass restart` includes it")
+		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it")
 	ReasonOtherDistribution = declare(OfIneligible, "OtherDistribution", NoWait,
 		"`target.version` is not in the form of its distribution; the message has the right one")
 	ReasonPatchIgnored  = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch upgrade, which its provider would ignore")

@@ -29,6 +29,12 @@ type rolloutSnapshot struct {
 	incomplete, isolated *Waiting
 	// verified is the version that the canaries verified, by architecture.
 	verified map[string]string
+	// hasTrials means that the start rule applies to the artifacts.
+	hasTrials bool
+	artifacts artifacts
+	// trialChanges becomes Decision.TrialChanges, and awaitedByTrials a part of Decision.AwaitsHealthOf.
+	trialChanges    map[string]bool
+	awaitedByTrials []string
 	// runs are the names of the requested CheckRuns.
 	runs []string
 	// skipped caches skippedText.
@@ -47,7 +53,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	m := &decisionTime{now: now}
 	s := &rolloutSnapshot{
 		Fleet: f, decisionTime: m, waves: make([]wave, len(f.Waves)), assignment: waveAssignment{f.Clusters, make([]int, len(f.Clusters))},
-		catchUp: -1, isolated: hubIsolated(f.Members, f.Unreachable.Grace),
+		catchUp: -1, isolated: hubIsolated(f.Members, f.Unreachable.Grace), hasTrials: f.Trials.Enabled || f.HasCanaries,
 	}
 	s.schedules = &scheduleCache{decisionTime: m, fleet: &s.Fleet}
 	s.slots = slots{
@@ -68,16 +74,29 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 		s.incomplete = wait(ReasonPlanIncomplete, "a ClusterUpgrade of the plan is missing, so limits cannot be checked")
 	}
 	s.measureSoaks()
-	for s.current < len(s.waves) && s.complete() {
+	s.findArtifacts()
+	s.closeWaves(func(w *wave) bool { return w.Canary })
+	s.collectEvidence()
+	s.tolerateFailures()
+	s.closeWaves(func(w *wave) bool { return !w.Canary })
+	s.slots.wave = s.wave()
+	s.verified = s.verifiedVersions(s.current)
+	return s
+}
+
+// closeWaves advances past the complete waves of one kind.
+func (s *rolloutSnapshot) closeWaves(is func(*wave) bool) {
+	for s.wave() != nil && is(s.wave()) {
+		s.setAside()
+		if a := s.soakingTrial(); a != nil {
+			s.wave().trialSoaksSince = a.first.EndedAt
+		}
+		if !s.complete() {
+			return
+		}
 		s.moveToCatchUp()
 		s.current++
 	}
-	s.slots.wave = s.wave()
-	skipped := slices.ContainsFunc(s.waves[:s.current], func(w wave) bool { return w.skipped+w.gone > 0 })
-	s.slots.firstRunsAlone = (s.HasCanaries || skipped) && s.slots.wave != nil && !s.slots.wave.Canary &&
-		!slices.ContainsFunc(s.waves, func(w wave) bool { return w.verified > 0 })
-	s.verified = s.verifiedVersions(s.current)
-	return s
 }
 
 // wave returns the current wave, or nil if all are complete.

@@ -69,7 +69,7 @@ func (s *rolloutSnapshot) awaitedHealth() (names []string) {
 	for i := range s.waves {
 		names = append(names, s.waves[i].soak.awaited...)
 	}
-	return names
+	return append(names, s.awaitedByTrials...)
 }
 
 func (h *waveHealth) add(c *Cluster) {
@@ -207,45 +207,53 @@ func (h *waveHealth) interrupted(clock Clock, length time.Duration, now time.Tim
 func (s *rolloutSnapshot) soaking() *Waiting {
 	for i := range s.waves[:s.current] {
 		if w := &s.waves[i]; !w.soak.over {
-			return w.soaking()
+			return w.soak.waiting("wave "+w.Name, "its clusters", w.Soak, w.health.check)
 		}
 	}
 	return nil
 }
 
-func (w *wave) soaking() *Waiting {
-	s := &w.soak
+// soaks reports whether a cluster is in the soak of its wave or of its trial.
+func (s *rolloutSnapshot) soaks(c *Cluster) bool {
+	if a := s.artifacts.of(c); a.soakWait != nil && a.first == c {
+		return true
+	}
+	return c.Wave >= 0 && c.Wave < s.current && !s.waves[c.Wave].soak.over
+}
+
+// waiting describes an unfinished soak. subject and clusters are its names in messages, and check is the most severe one that
+// has not passed, if any.
+func (s *soak) waiting(subject, clusters string, length time.Duration, check Check) *Waiting {
 	var why *Waiting
 	switch {
-	case w.health.check.Name != "":
-		check := w.health.check
-		why = wait(ReasonSoakWaitsForCheck, "the soak of wave %s waits: %s", w.Name, check.withCluster(check.Explain()))
+	case check.Name != "":
+		why = wait(ReasonSoakWaitsForCheck, "the soak of %s waits: %s", subject, check.withCluster(check.Explain()))
 		why.Since, why.NeedsPerson = check.Since, check.Stuck()
 		return why
 	case len(s.awaited) > 0 || s.awaitsChecks:
-		why = wait(ReasonSoaking, "the soak of wave %s ends when the health of its clusters is confirmed", w.Name)
+		why = wait(ReasonSoaking, "the soak of %s ends when the health of %s is confirmed", subject, clusters)
 		why.Since = s.clock.Since
 		return why
 	case !s.until.IsZero():
-		why = wait(ReasonSoaking, "wave %s soaks until %s: its clusters must stay healthy for %s", w.Name,
-			formatTime(s.until), text.Duration(w.Soak))
+		why = wait(ReasonSoaking, "%s soaks until %s: %s must stay healthy for %s", subject,
+			formatTime(s.until), clusters, text.Duration(length))
 		why.Since, why.Until = s.clock.Since, s.until
 		return why
 	case s.stoppedBy == nil:
-		why = wait(ReasonSoakStopped, "wave %s cannot soak: none of its upgraded clusters is left", w.Name)
+		why = wait(ReasonSoakStopped, "%s cannot soak: none of its upgraded clusters is left", subject)
 		why.NeedsPerson = true
 		return why
 	case s.stoppedBy.Health == Unhealthy:
-		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of wave %s restarts when it recovers, and lasts %s",
-			s.stoppedBy.Path, w.Name, text.Duration(w.Soak))
+		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of %s restarts when it recovers, and lasts %s",
+			s.stoppedBy.Path, subject, text.Duration(length))
 	case s.stoppedBy.Removed:
-		why = wait(ReasonSoakStopped, "%s was deleted, moved or unregistered after its upgrade, so the soak of wave %s cannot finish",
-			s.stoppedBy.Path, w.Name)
+		why = wait(ReasonSoakStopped, "%s was deleted, moved or unregistered after its upgrade, so the soak of %s cannot finish",
+			s.stoppedBy.Path, subject)
 		why.NeedsPerson = true
 		return why
 	default:
-		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of wave %s is suspended until it is",
-			s.stoppedBy.Path, w.Name)
+		why = wait(ReasonSoakStopped, "the health of %s is not known: the soak of %s is suspended until it is",
+			s.stoppedBy.Path, subject)
 	}
 	why.Since = s.since
 	return why

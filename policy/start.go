@@ -3,6 +3,8 @@
 
 package policy
 
+import "slices"
+
 // start selects the clusters of the current wave that start now, in plan order, until no slot is free. It adds
 // cluster-specific reasons to waits by index, and returns the wait of the wave as a whole. The caller must have checked that
 // the rollout is neither halted nor paused.
@@ -23,7 +25,7 @@ func (s *rolloutSnapshot) start(starts map[int]bool, waits map[int]*Waiting) *Wa
 		switch {
 		case why == nil:
 			starts[i] = true
-			s.slots.start(c)
+			s.startCluster(c)
 		case blocks == wholeWave:
 			return why
 		case blocks == thisCluster:
@@ -100,11 +102,17 @@ func (s *rolloutSnapshot) startChecks() []check {
 		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},                   // across all policies
 		{"the limits of the policy have a free slot", s.slots.groupFull, sameLimit},                 // across all rollouts
 	}
+	if s.hasTrials || s.Recovers {
+		all = slices.Insert(all, 1, check{"its release has passed a canary, or it goes first", s.untried, sameLimit})
+	}
 	if s.hasHosts() {
 		all = append(all, check{"no cluster that manages it, or that it manages, is in progress", s.slots.hostConflict, thisCluster})
 	}
 	if len(s.WaveChecks) > 0 {
 		all = append(all, check{"the checks before its wave have passed", s.uncheckedWave, wholeWave})
+	}
+	if len(s.Trials.Checks) > 0 {
+		all = append(all, check{"if it goes first, the checks before the canaries have passed", s.uncheckedTrial, thisCluster})
 	}
 	return all
 }

@@ -84,26 +84,46 @@ func (s *rolloutSnapshot) delayed() *Waiting {
 	}
 	switch w := s.wave(); {
 	case w.Canary && w.deferred > 0:
-		return w.canaryDeferred(s.decisionTime)
+		return s.canaryDeferred()
 	case w.isCatchUp:
 		return s.catchUpOver(s.decisionTime)
 	}
 	return nil
 }
 
-// canaryDeferred returns the wait for the first deferred canary, which blocks all other starts
+// canaryDeferred returns the wait for the first deferred canary that is not passed over. It blocks all other starts
 // (invariant "Canaries go first").
-func (w *wave) canaryDeferred(m *decisionTime) *Waiting {
-	for _, c := range w.all() {
-		if c.Phase != Deferred {
+func (s *rolloutSnapshot) canaryDeferred() *Waiting {
+	for _, c := range s.wave().all() {
+		if c.Phase != Deferred || s.isPassedOver(c) {
 			continue
 		}
-		why := wait(ReasonCanaryDeferred, "canary %s is deferred, and nothing starts before it: %s", c.Path, c.lastError())
-		why.Since, why.Until = c.Since, m.reported(c).Until
-		why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable
+		why := s.deferredTrial(c, fmt.Sprintf("canary %s is deferred, and nothing starts before it", c.Path))
+		if at := s.passedOverAt(c); !at.IsZero() {
+			why.NeedsPerson = false
+			why.Until = Earlier(why.Until, at)
+			why.Message += "; another cluster takes its place if that lasts"
+		}
 		return why
 	}
 	return nil
+}
+
+// deferredTrial returns the wait for a deferred cluster that goes first.
+func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
+	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
+	why.Since, why.Until = c.Since, m.reported(c).Until
+	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable
+	return why
+}
+
+// idleWait returns the wait of a wave in which no cluster starts, given that of its pending clusters. If those only wait for a
+// trial, the reason of the trial says more.
+func (s *rolloutSnapshot) idleWait(pending *Waiting, waits []ClusterWait) *Waiting {
+	if pending != nil && pending.Reason != ReasonWaitingForTrial {
+		return pending
+	}
+	return cmp.Or(s.stuck(waits), pending)
 }
 
 // stuck returns why the current wave makes no progress although no start check has failed, or nil if it is progressing.
@@ -111,7 +131,7 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	if s.incomplete != nil {
 		return s.incomplete
 	}
-	if why := s.delayed(); why != nil {
+	if why := cmp.Or(s.delayed(), s.trialWait()); why != nil {
 		return why
 	}
 	w := s.wave()
@@ -164,6 +184,9 @@ type waitSummary struct {
 func (s *waitSummary) add(why *Waiting, clusters int) {
 	if s.first == nil {
 		s.first, s.counts = why, map[string]int{}
+	}
+	if s.first.Reason == ReasonWaitingForTrial && why.Reason != ReasonWaitingForTrial { // It may be the wait of the trial itself.
+		s.first = why
 	}
 	if !why.Until.IsZero() && (s.soonest == nil || why.Until.Before(s.soonest.Until)) {
 		s.soonest = why

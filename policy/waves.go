@@ -3,7 +3,10 @@
 
 package policy
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // wave is a Wave with the state derived from its clusters.
 type wave struct {
@@ -16,11 +19,17 @@ type wave struct {
 	// seen counts the existing clusters that were planned for the wave, and moved counts those that now belong to the catch-up
 	// wave.
 	seen, moved int
-	health      waveHealth
-	soak        soak
+	// setAside counts the pending clusters that the wave does not wait for, and tolerated the failures outside its budget.
+	setAside, tolerated int
+	health              waveHealth
+	soak                soak
 	// deadline, and the number of pending clusters that are individually frozen, are computed on first use.
 	deadline *deadlineClock
 	frozen   *int
+	// gate caches rolloutSnapshot.strictestGate.
+	gate *Wave
+	// trialSoaksSince is when a trial that the wave waits for has started its soak, or zero.
+	trialSoaksSince time.Time
 }
 
 // counts holds the number of a wave's clusters in each state. A new field must be added to counts.fields.
@@ -115,11 +124,14 @@ func (n *counts) final() int { return n.succeeded + n.failed + n.skipped + n.gon
 func (w *wave) started() bool { return w.startedInWave > 0 || !w.StartedAt.IsZero() }
 
 // overBudget reports whether the failures since the last resume exceed maxFailures.
-func (w *wave) overBudget() bool { return w.failed-w.failedBefore > w.MaxFailures }
+func (w *wave) overBudget() bool { return w.countedFailures() > w.MaxFailures }
+
+func (w *wave) countedFailures() int { return w.failed - w.failedBefore - w.tolerated }
 
 // completionRules decide whether the current wave is complete, so that the next one may start
 // (invariant "Fixed membership"). The first rule that applies wins.
 var completionRules = [...]func(s *rolloutSnapshot, w *wave) (complete, applies bool){
+	awaitsTrial,
 	func(s *rolloutSnapshot, w *wave) (bool, bool) { return w.isCatchUp && s.caughtUp(), w.isCatchUp },
 	func(_ *rolloutSnapshot, w *wave) (bool, bool) { return true, !w.ClosedAt.IsZero() },
 	func(s *rolloutSnapshot, w *wave) (bool, bool) {
@@ -141,7 +153,13 @@ func lacksEvidence(s *rolloutSnapshot, w *wave) (complete, applies bool) {
 }
 
 func canariesFinished(s *rolloutSnapshot, w *wave) (complete, applies bool) {
-	return w.Canary && w.ended(s.schedules) && w.succeeded+w.skipped+w.failedBefore+w.goneBefore == w.clusters, w.Canary
+	finished := func(c *Cluster) bool {
+		if c.unsuccessful() && s.endedBeforeResume(c) {
+			return true
+		}
+		return c.Phase == Succeeded || c.Phase == Skipped || s.isPassedOver(c)
+	}
+	return w.Canary && w.ended(s.schedules) && w.allMatch(finished), w.Canary
 }
 
 // complete reports whether the current wave is complete.
@@ -159,9 +177,12 @@ func (s *rolloutSnapshot) complete() bool {
 // by other means, or all are past the target, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
 // success, and so do failures within maxFailures. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
 func (s *rolloutSnapshot) passed(w *wave) bool {
+	if w.ended(s.schedules) && s.passesOverWave(w) {
+		return true
+	}
 	upgraded := slices.ContainsFunc(s.waves[:w.index], func(e wave) bool { return e.verified > 0 })
 	if ended := w.ended(s.schedules); !ended || w.failed > 0 {
-		return ended && upgraded && w.deferred == 0 && w.failed <= w.MaxFailures
+		return ended && upgraded && w.deferred == 0 && w.failed-w.tolerated <= w.MaxFailures
 	}
 	return s.passedWithoutFailures(w, upgraded || len(s.Proven) > 0)
 }
@@ -192,7 +213,7 @@ func (w *wave) ended(sc *scheduleCache) bool {
 	if w.seen < w.Planned {
 		return false
 	}
-	left := w.clusters - w.settled
+	left := w.clusters - w.settled - w.setAside
 	if left == 0 || len(sc.fleet.Freezes) == 0 {
 		return left == 0
 	}
@@ -229,15 +250,16 @@ func (w *wave) waitForWave() *Waiting {
 
 func (s *rolloutSnapshot) waveState(i int, phase Phase) WaveState {
 	w := &s.waves[i]
+	gate := s.strictestGate(w)
 	state := WaveState{
 		Name: w.Name, Phase: s.wavePhase(i, phase), Planned: w.Planned, Succeeded: w.succeeded, Failed: w.failed,
 		Active: w.active, Pending: w.pending, Skipped: w.skipped + w.gone, Deferred: w.deferred + w.moved,
-		Approvals: w.ApprovalsNeeded(), Closed: i < s.current, UpgradedElsewhere: w.succeeded - w.verified,
+		Approvals: gate.ApprovalsNeeded(), Closed: i < s.current, UpgradedElsewhere: w.succeeded - w.verified,
 	}
 	if w.isCatchUp {
 		state.Planned = w.clusters
 	}
-	state.ApprovedBy, _ = s.approvals(w.Wave, s.decisionTime)
+	state.ApprovedBy, _ = s.approvals(gate, s.decisionTime)
 	state.Approved = len(state.ApprovedBy)
 	if i < s.current {
 		state.SoakClock, state.SoakUntil, state.Soaking = w.soak.clock, w.soak.until, !w.soak.over

@@ -225,6 +225,17 @@ func promoteWave(f *policy.Fleet, e Event) {
 	for i := range f.Waves {
 		f.Waves[i].Promoted = f.Waves[i].Promoted || f.Waves[i].Name == e.Wave
 	}
+	f.Artifacts = slices.Clone(f.Artifacts)
+	for _, c := range f.Clusters {
+		if !c.Trial || c.Phase != policy.Succeeded || f.Waves[c.Wave].Name != e.Wave {
+			continue
+		}
+		for i, a := range f.Artifacts {
+			if a.Cluster == c.Path && a.Evidence == policy.EvidenceUntested {
+				f.Artifacts[i].Evidence = policy.EvidencePassed
+			}
+		}
+	}
 }
 
 // moveTarget changes the version that clusters get from now on.

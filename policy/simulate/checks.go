@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 // Checks pass at once, unless an event makes one fail in a cluster.
@@ -33,10 +34,22 @@ func setCheck(fails bool) func(*simulation, Event) {
 }
 
 // checksAt returns the results of the checks that events have set for a check point. reached is when the cluster reached that point.
-func (rc *rolloutCluster) checksAt(at policy.CheckPoint, reached time.Time) (all []policy.Check) {
+func (rc *rolloutCluster) checksAt(at policy.CheckPoint, reached time.Time) []policy.Check {
+	c := &rc.fleet.Clusters[rc.index]
+	passed := slices.ContainsFunc(rc.fleet.Artifacts, func(a policy.ArtifactState) bool {
+		return a.Name == c.Artifact && a.Evidence == policy.EvidencePassed
+	})
+	if c.Trial && at != policy.BeforeWave && (at != policy.DuringSoak || !passed) {
+		return rc.checksOfWaves(at, reached, rc.result.Wave, plan.CanaryWave)
+	}
+	return rc.checksOfWaves(at, reached, rc.result.Wave)
+}
+
+func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time, waves ...string) (all []policy.Check) {
+	applies := func(wave string) bool { return slices.Contains(waves, wave) }
 	for _, rule := range rc.fleet.CheckRules {
 		state, changed := rc.checks[rule.Name]
-		if !changed || rule.At != at || len(rule.Waves) > 0 && !slices.Contains(rule.Waves, rc.result.Wave) {
+		if !changed || rule.At != at || len(rule.Waves) > 0 && !slices.ContainsFunc(rule.Waves, applies) {
 			continue
 		}
 		c := policy.Check{Name: rule.Name, At: at, Cluster: rc.path, Result: policy.CheckPassed, Since: state.transitionTime, ObservedAt: rc.now, Done: true}
@@ -86,6 +99,7 @@ func (r *rollout) updateChecks() {
 		return
 	}
 	r.fleet.WaveChecks = map[string][]policy.Check{}
+	r.fleet.Trials.Checks = nil
 	for _, rc := range r.clusters {
 		c := &r.fleet.Clusters[rc.index]
 		if c.Checks = nil; len(rc.checks) == 0 || c.Wave < 0 || c.Wave >= len(r.fleet.Waves) {
@@ -93,8 +107,13 @@ func (r *rollout) updateChecks() {
 		}
 		wave := &r.fleet.Waves[c.Wave]
 		r.fleet.WaveChecks[wave.Name] = append(r.fleet.WaveChecks[wave.Name], rc.checksAt(policy.BeforeWave, r.in.From)...)
+		r.fleet.Trials.Checks = append(r.fleet.Trials.Checks, rc.checksOfWaves(policy.BeforeWave, r.in.From, plan.CanaryWave)...)
+		soaksSince := wave.ClosedAt
+		if c.Trial {
+			soaksSince = c.EndedAt
+		}
 		if c.Phase == policy.Succeeded {
-			c.Checks = rc.checksAt(policy.DuringSoak, wave.ClosedAt)
+			c.Checks = rc.checksAt(policy.DuringSoak, soaksSince)
 		}
 		if c.Phase == policy.Succeeded || c.Phase == policy.Failed {
 			c.Checks = append(c.Checks, rc.checksAt(policy.Finally, c.EndedAt)...)

@@ -6,6 +6,8 @@ package simulate
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -100,6 +102,8 @@ func (r *rollout) store(d policy.Decision) bool {
 		r.waves[i].update(state, r.now)
 	}
 	r.fleet.Proven = d.Proven
+	changed = changed || !slices.Equal(r.fleet.Artifacts, d.Artifacts)
+	r.fleet.Artifacts = d.Artifacts
 	if d.Missed != nil {
 		r.missed = d.Missed // only part of the decision while the wait is the same
 	}
@@ -135,6 +139,14 @@ func (c *WaveResult) update(state policy.WaveState, now time.Time) {
 
 // writeIntents writes the intents that change.
 func (r *rollout) writeIntents(d policy.Decision) {
+	for _, id := range slices.Sorted(maps.Keys(d.TrialChanges)) {
+		rc, trial := r.byID[id], d.TrialChanges[id]
+		r.fleet.Clusters[rc.index].Trial = trial
+		rc.result.Trial = trial
+		if len(rc.checks) > 0 {
+			r.queue.schedule(r.now, rc.reconcile)
+		}
+	}
 	for _, change := range d.Intents {
 		rc := r.byID[change.ID]
 		c := &r.fleet.Clusters[rc.index]

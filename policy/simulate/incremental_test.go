@@ -69,6 +69,37 @@ func TestIncrementalStepsGiveTheResultOfWholeDecisions(t *testing.T) {
 	}
 }
 
+func TestIncrementalStepsGiveTheSameTrials(t *testing.T) {
+	t.Parallel()
+	soaks := func(a policy.ArtifactState) bool { return !a.SoakUntil.IsZero() }
+	besideTrial := 0
+	for seed := range uint64(150) {
+		ins := []simulate.Input{variedScenario(seed)}
+		f, rng := &ins[0].Fleet, rand.New(rand.NewPCG(seed, 11))
+		f.Recovers = rng.IntN(3) > 0
+		f.Trials = policy.Trials{Enabled: true, Soak: time.Duration(rng.IntN(4)) * time.Hour}
+		for i := range f.Clusters {
+			f.Clusters[i].Artifact = []string{"a", "a", "b", "c"}[rng.IntN(4)]
+			f.Clusters[i].Failures = max(0, rng.IntN(12)-9)
+		}
+		var whole, incremental []decided
+		runWith(ins, func(in *simulate.Input) { in.Watch = func(s simulate.Step) { whole = appendDecided(whole, s) } })
+		runWith(ins, func(in *simulate.Input) {
+			in.Brief = true
+			in.Watch = func(s simulate.Step) {
+				incremental = appendDecided(incremental, s)
+				if s.Incremental && slices.ContainsFunc(s.Decision.Artifacts, soaks) {
+					besideTrial++
+				}
+			}
+		})
+		requireSame(t, seed, "decisions", whole, incremental)
+	}
+	if besideTrial < 50 {
+		t.Errorf("only %d steps were incremental while a trial soaked", besideTrial)
+	}
+}
+
 func countSituations(seen map[string]int, s simulate.Step) {
 	for name, occurs := range situations {
 		if s.Incremental && occurs(s) {

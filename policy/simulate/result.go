@@ -26,6 +26,8 @@ type Result struct {
 	Stopped string
 	// Proven is the version that the canaries verified, by architecture.
 	Proven map[string]string
+	// Artifacts is the final evidence.
+	Artifacts []policy.ArtifactState
 	// Peak is the highest number of clusters in progress. Decisions is how often policy.Decide ran.
 	Peak, Decisions int
 }
@@ -34,6 +36,8 @@ type Result struct {
 type ClusterResult struct {
 	// ID, Path, Member and Wave are copied from the plan.
 	ID, Path, Member, Wave string
+	// Trial means that it was the first to install its artifact, and is no canary.
+	Trial bool
 	// Spans are the times when machines were being upgraded. Spans without a pause between them are joined.
 	Spans []window.Span
 	// Began is when the first machine started. Ended is when the cluster reached a final phase. Zero means never.

@@ -68,6 +68,9 @@ func (s *simulation) addRollout(in Input) {
 			r.fleet.Waves[i].Approvals, r.fleet.Waves[i].MinApprovals = 0, 0
 		}
 	}
+	if in.Approved {
+		r.fleet.Trials.Approvals = 0
+	}
 	s.rollouts = append(s.rollouts, r)
 	s.queue.schedule(in.From, func() { r.needsDecision = true })
 	for name, m := range r.fleet.Members {
@@ -113,6 +116,7 @@ func clone(f policy.Fleet) policy.Fleet {
 	f.Freezes = slices.Clone(f.Freezes)
 	f.Approvals = slices.Clone(f.Approvals)
 	f.Limits, f.WaveChecks = slices.Clone(f.Limits), nil // checks pass unless an event fails them
+	f.Trials.Checks = nil
 	return f
 }
 

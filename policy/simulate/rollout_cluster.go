@@ -100,7 +100,7 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 		rc.granted = min(rc.workIndex+1, len(rc.planned))
 	}
 	rc.written = instructions{intent: c.Intent, notAfter: c.NotAfter, notAfterFor: rc.nextRole(c)}
-	rc.result = ClusterResult{ID: c.ID, Path: c.Path, Member: c.Member, Phase: c.Phase}
+	rc.result = ClusterResult{ID: c.ID, Path: c.Path, Member: c.Member, Phase: c.Phase, Trial: c.Trial}
 	if c.Wave >= 0 && c.Wave < len(r.fleet.Waves) {
 		rc.result.Wave = r.fleet.Waves[c.Wave].Name
 	}
@@ -185,6 +185,7 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	status.Phase, status.Reason, status.Message = step.Phase, step.Reason, step.Message
 	status.Until, status.NeedsPerson = step.WaitUntil, step.NeedsPerson
 	status.LastError, status.Settled = step.LastError, step.Settled
+	status.Changed = status.Changed || rc.granted > 0
 	status.Work, status.Health, status.HealthSince = rc.work, rc.health, rc.healthSince
 	if cluster.Final(status.Phase) && !cluster.Final(was.Phase) {
 		status.EndedAt, rc.result.Ended = rc.now, rc.now
@@ -223,6 +224,7 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 	c := &rc.fleet.Clusters[rc.index]
 	was := *c
 	*c = status
+	c.Trial = was.Trial
 	c.Wave, c.Intent, c.NotAfter, c.Rival, c.Groups = was.Wave, was.Intent, was.NotAfter, was.Rival, was.Groups
 	c.ReleasingSlot = was.ReleasingSlot && !released
 	rc.changed(rc.index)

@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"cmp"
+	"slices"
+	"time"
+)
+
+// Evidence is what a policy knows about an artifact: the version and the values that one cluster installs from a release.
+type Evidence string
+
+// These are the states of the evidence.
+const (
+	// EvidenceUntested means that only a canary, or the one cluster that tries the artifact, may install it.
+	EvidenceUntested Evidence = "Untested"
+	// EvidencePassed means that the hub has upgraded a cluster to it, which has passed its checks and its soak.
+	EvidencePassed Evidence = "Passed"
+	// EvidenceFailed means that the cluster that tried it has failed.
+	EvidenceFailed Evidence = "Failed"
+)
+
+// ArtifactState is the evidence about one artifact. The caller stores it between decisions.
+type ArtifactState struct {
+	// Name is the Cluster.Artifact of the clusters that install it.
+	Name     string
+	Evidence Evidence
+	// Cluster is the path of the cluster that tries it or has tried it. It is empty until that cluster has been changed.
+	Cluster string
+	// SoakClock is the progress of the soak of a trial. SoakUntil is when that ends if the cluster stays healthy.
+	SoakClock Clock
+	SoakUntil time.Time
+}
+
+// artifact is an ArtifactState with the state that is derived from its clusters.
+type artifact struct {
+	ArtifactState
+	stored ArtifactState
+	// first is the canary or the other cluster that tries the artifact, if there is one.
+	first *Cluster
+	// failure is set if its canary or its trial has failed.
+	failure *Waiting
+	// soakWait is set while a trial soaks. Canaries soak with their wave.
+	soakWait *Waiting
+	// installed means that the rollout has upgraded a cluster to it.
+	installed bool
+	// hasLastResort means that one of its clusters goes first only if no other can (see Fleet.isLastResort).
+	hasLastResort bool
+}
+
+func (a *artifact) passed() bool { return a.Evidence == EvidencePassed }
+
+// artifacts are those of a rollout, in the order of their first clusters.
+type artifacts struct {
+	all    []*artifact
+	byName map[string]*artifact
+}
+
+func (as *artifacts) of(c *Cluster) *artifact { return as.byName[c.Artifact] }
+
+func (as *artifacts) anyPassed() bool { return slices.ContainsFunc(as.all, (*artifact).passed) }
+
+// failed returns the first artifact whose canary or trial has failed, or nil.
+func (as *artifacts) failed() *artifact {
+	for _, a := range as.all {
+		if a.failure != nil {
+			return a
+		}
+	}
+	return nil
+}
+
+// add starts from the stored state of an artifact. Only a pass is kept, since a retry can undo a failure.
+func (as *artifacts) add(name string, stored []ArtifactState) *artifact {
+	a := &artifact{ArtifactState: ArtifactState{Name: name, Evidence: EvidenceUntested}}
+	if i := slices.IndexFunc(stored, func(s ArtifactState) bool { return s.Name == name }); i >= 0 {
+		a.stored = stored[i]
+	}
+	if a.stored.Evidence == EvidencePassed {
+		a.record(EvidencePassed, a.stored.Cluster)
+	}
+	as.all = append(as.all, a)
+	as.byName[name] = a
+	return a
+}
+
+func (a *artifact) record(evidence Evidence, cluster string) {
+	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: evidence, Cluster: cluster}
+}
+
+// reached reports whether this rollout or an earlier one may have put the artifact on a machine of the cluster.
+func (a *artifact) reached(c *Cluster) bool {
+	return c.Changed || c.Phase == Succeeded || a.stored.Cluster == c.Path
+}
+
+// findArtifacts lists the artifacts of the clusters with their stored evidence.
+func (s *rolloutSnapshot) findArtifacts() {
+	s.artifacts.byName = map[string]*artifact{}
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		a := s.artifacts.of(c)
+		if a == nil {
+			a = s.artifacts.add(c.Artifact, s.Artifacts)
+		}
+		a.installed = a.installed || s.countsAsEvidence(c)
+		a.hasLastResort = a.hasLastResort || s.isLastResort(c)
+	}
+}
+
+// collectEvidence updates the evidence from the clusters. It must be known by then whether the canaries' wave is complete.
+func (s *rolloutSnapshot) collectEvidence() {
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		switch a := s.artifacts.of(c); {
+		case s.assignment.wave[i] < 0, a.failure != nil:
+		case s.waves[s.assignment.wave[i]].Canary:
+			s.addCanary(a, c)
+		case a.passed():
+		case s.hasTrials:
+			s.addCandidate(a, c)
+		case s.countsAsEvidence(c) && s.hasSoaked(&s.waves[c.Wave]):
+			a.record(EvidencePassed, c.Path)
+		}
+	}
+	for _, a := range s.artifacts.all {
+		if a.Evidence != EvidenceUntested {
+			a.first = nil
+			a.soakWait = nil
+		}
+	}
+}
+
+// hasSoaked reports whether a wave is over, including its soak.
+func (s *rolloutSnapshot) hasSoaked(w *wave) bool {
+	closed := w.index < s.current || !w.ClosedAt.IsZero()
+	return w.soak.over && (closed || !w.Canary && w.ended(s.schedules))
+}
+
+// addCanary adds the evidence of a canary in its wave, which tries its artifact even if that has passed before.
+func (s *rolloutSnapshot) addCanary(a *artifact, c *Cluster) {
+	switch failure := s.trialFailure(a, c); {
+	case s.hasSoaked(&s.waves[c.Wave]):
+		if s.countsAsEvidence(c) && !a.passed() {
+			a.record(EvidencePassed, c.Path)
+		}
+	case failure != nil:
+		a.fail(c, failure)
+	case !a.passed() && s.canProvideEvidence(c) && !s.isPassedOver(c):
+		a.setFirst(c)
+	}
+}
+
+// addCandidate adds the evidence of any other cluster whose artifact has not passed.
+func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
+	if c.Urgent != nil && !c.Trial && s.Trials.Enabled && a.stored.Cluster != c.Path { // UpgradeNow has started it during the soak of another cluster.
+		return
+	}
+	if failure := s.trialFailure(a, c); c.Trial && failure != nil {
+		a.fail(c, failure)
+		return
+	}
+	switch {
+	case !s.canProvideEvidence(c):
+	case c.Phase == Succeeded && c.Trial:
+		s.soakTrial(a, c)
+	case c.Phase == Succeeded: // It has started before the rollout had trials.
+		a.record(EvidencePassed, c.Path)
+	case c.InFlight(), a.reached(c), c.Trial && s.Trials.CheckMissing:
+		a.setFirst(c)
+	}
+}
+
+// canProvideEvidence reports whether a cluster has succeeded or still can. One that was withdrawn can in the next rollout.
+func (f *Fleet) canProvideEvidence(c *Cluster) bool {
+	switch {
+	case c.Phase == Succeeded:
+		return f.countsAsEvidence(c)
+	case c.Phase == Skipped:
+		return !c.Skip && (f.Cancelled || f.Superseded || f.Stopped.final())
+	}
+	return !c.final()
+}
+
+func (a *artifact) setFirst(c *Cluster) {
+	if a.first == nil {
+		a.first = c
+	}
+	if a.reached(c) && (a.Cluster == "" || a.stored.Cluster == c.Path) {
+		a.Cluster = c.Path
+	}
+}
+
+func (a *artifact) fail(c *Cluster, failure *Waiting) {
+	a.record(EvidenceFailed, c.Path)
+	a.failure = failure
+}
+
+// trialFailure returns how a cluster that tries an artifact has failed, or nil. Resuming the rollout sets a failure aside.
+func (f *Fleet) trialFailure(a *artifact, c *Cluster) *Waiting {
+	if c.Phase == Succeeded {
+		check, found := Unpassed(c.Checks, DuringSoak)
+		if found && check.Result == CheckFailed && check.Done {
+			return wait(ReasonSoakCheckFailed, "%s tried %s, and during its soak %s", c.Path, a.label(), check)
+		}
+	}
+	switch {
+	case f.endedBeforeResume(c):
+	case c.Phase == Failed && c.Reason != ReasonMemberUnreachable:
+		return wait(ReasonCanaryFailed, "%s tried %s, and failed: %s", c.Path, a.label(), c.failureMessage())
+	case c.Phase == Removed && a.reached(c):
+		return wait(ReasonCanaryRemoved, "%s tried %s, and no longer exists", c.Path, a.label())
+	}
+	return nil
+}
+
+// soakTrial measures the soak of a trial that has succeeded (invariant "Continuous soak").
+func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster) {
+	var health waveHealth
+	health.add(c)
+	health.addSource(c, s.HealthAsOf)
+	progress := soak{over: true}
+	if s.Trials.Soak > 0 || health.checked {
+		progress = health.soak(s.decisionTime, a.stored.SoakClock, max(s.Trials.Soak, time.Second)) // Checks run at least once.
+	}
+	if progress.over {
+		a.record(EvidencePassed, c.Path)
+		return
+	}
+	a.first = c
+	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: EvidenceUntested, Cluster: c.Path, SoakClock: progress.clock, SoakUntil: progress.until}
+	a.soakWait = progress.waiting("the trial of "+a.label(), c.Path, s.Trials.Soak, health.check)
+	s.awaitedByTrials = append(s.awaitedByTrials, progress.awaited...)
+}
+
+// label returns the name of the artifact for messages.
+func (a *artifact) label() string { return cmp.Or(a.Name, "the target") }
+
+// artifactStates returns the evidence to store. It keeps that of artifacts whose clusters the plan omits.
+func (s *rolloutSnapshot) artifactStates() (states []ArtifactState) {
+	for _, a := range s.artifacts.all {
+		if a.Name != "" {
+			states = append(states, a.ArtifactState)
+		}
+	}
+	for _, stored := range s.Artifacts {
+		if s.artifacts.byName[stored.Name] == nil {
+			states = append(states, stored)
+		}
+	}
+	return states
+}

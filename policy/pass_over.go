@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"slices"
+	"time"
+)
+
+// With automatic recovery, one cluster or one artifact does not stop the others. The clusters that a wave does not wait for
+// keep their gates, and are upgraded in catch-up.
+
+const (
+	// passOverAfter is how long a rollout waits for a deferred canary or trial.
+	passOverAfter = 2 * time.Hour
+	// suspectAfter is the number of failures in a row after which the cluster is a likelier cause than the releases.
+	suspectAfter = 2
+)
+
+// isPassedOver reports whether the rollout continues without a canary.
+func (s *rolloutSnapshot) isPassedOver(c *Cluster) bool {
+	at := s.passedOverAt(c)
+	s.recheckAt(at)
+	return !at.IsZero() && !s.now.Before(at)
+}
+
+// passedOverAt returns when the rollout continues without a canary. It is zero if its artifact may be why it is unavailable,
+// or if no other cluster could take its place.
+func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
+	gone := c.Phase == Removed || c.Phase == Ineligible
+	switch {
+	case !s.Recovers, s.artifacts.of(c).reached(c):
+	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
+		return s.now
+	case c.Phase != Deferred, s.Trials.CheckMissing, s.isolated != nil:
+	case s.findCluster(func(other *Cluster) bool { return s.isAvailable(other) || other.hasStarted(other.InFlight()) }) != nil:
+		return s.deferredSince(c).Add(passOverAfter)
+	}
+	return time.Time{}
+}
+
+// deferredSince returns since when a deferred cluster has held up its wave. Hourly attempts restart the cluster's own time.
+func (s *rolloutSnapshot) deferredSince(c *Cluster) time.Time {
+	if c.Reason == ReasonCheckBlocked || ReasonIs(c.Reason, ShowsAtWork) {
+		return Earlier(c.Since, s.waves[c.Wave].StartedAt)
+	}
+	return c.Since
+}
+
+func (f *Fleet) findCluster(is func(*Cluster) bool) *Cluster {
+	for i := range f.Clusters {
+		if is(&f.Clusters[i]) {
+			return &f.Clusters[i]
+		}
+	}
+	return nil
+}
+
+// isAvailable reports whether a cluster only waits for its turn.
+func (s *rolloutSnapshot) isAvailable(c *Cluster) bool {
+	return c.awaitsStart() && !c.blocked() && s.Members[c.Member].Ready && !s.schedules.frozenIndividually(c.ID)
+}
+
+// isLastResort reports whether a cluster goes first only if no other can: its failure would say little about the artifact, or
+// would stop the controllers of other clusters.
+func (f *Fleet) isLastResort(c *Cluster) bool {
+	isHost := len(c.Manages) > 0 && f.Trials.Enabled
+	return f.Recovers && (isHost || c.Failures >= suspectAfter)
+}
+
+// betterCandidate returns a cluster that goes first in place of a last resort, or nil.
+func (s *rolloutSnapshot) betterCandidate(c *Cluster) *Cluster {
+	if !s.isLastResort(c) || c.Retries > 0 || c.urgent(s.now) {
+		return nil
+	}
+	return s.findCluster(func(other *Cluster) bool {
+		if other.Artifact != c.Artifact || s.isLastResort(other) {
+			return false
+		}
+		return s.isAvailable(other) || other.InFlight()
+	})
+}
+
+// isolatesArtifacts reports whether a problem with one artifact leaves the others running.
+func (s *rolloutSnapshot) isolatesArtifacts() bool { return s.Recovers && s.artifacts.anyPassed() }
+
+// isStalled reports whether the rollout continues without an artifact, because its trial is deferred.
+func (s *rolloutSnapshot) isStalled(a *artifact) bool {
+	if a.first.Phase != Deferred || !s.isolatesArtifacts() {
+		return false
+	}
+	at := s.deferredSince(a.first).Add(passOverAfter)
+	s.recheckAt(at)
+	return !s.now.Before(at)
+}
+
+// isSetAside reports whether a cluster waits for a trial that has no result before its wave ends.
+func (s *rolloutSnapshot) isSetAside(c *Cluster) bool {
+	switch a := s.artifacts.of(c); {
+	case s.isCleared(a), s.inCanaryWave(c), a.first == c:
+		return false
+	case a.failure != nil:
+		return s.isolatesArtifacts()
+	case a.first != nil:
+		return s.isStalled(a) || s.awaitsLaterWave(a.first)
+	}
+	better := s.betterCandidate(c)
+	return better != nil && better.Wave != s.current
+}
+
+// setAside finds the pending clusters that the current wave does not wait for.
+func (s *rolloutSnapshot) setAside() {
+	w := s.wave()
+	if w.isCatchUp || !slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !s.isCleared(a) }) {
+		return
+	}
+	for _, c := range w.all() {
+		if c.notStarted() && !s.schedules.frozenIndividually(c.ID) && s.isSetAside(c) {
+			w.setAside++
+		}
+	}
+}
+
+// isTolerated reports whether the failure of a cluster counts against no budget: it has stopped its own artifact, or the
+// cluster has failed before and the artifact works elsewhere.
+func (s *rolloutSnapshot) isTolerated(c *Cluster) bool {
+	if c.Phase != Failed || !s.Recovers || s.endedBeforeResume(c) {
+		return false
+	}
+	a := s.artifacts.of(c)
+	if c.Trial && a.failure != nil {
+		return s.isolatesArtifacts()
+	}
+	if !s.hasTrials {
+		return c.Failures > 0 && a.installed
+	}
+	return c.Failures > 0 && a.passed()
+}
+
+// tolerateFailures keeps tolerated failures out of the budgets of the waves, and failed trials out of their soaks.
+func (s *rolloutSnapshot) tolerateFailures() {
+	for i := range s.Clusters {
+		if in := s.assignment.wave[i]; in >= 0 && !s.waves[in].Canary && s.isTolerated(&s.Clusters[i]) {
+			s.waves[in].tolerated++
+		}
+	}
+	if s.artifacts.failed() == nil || !s.isolatesArtifacts() {
+		return
+	}
+	for i := range s.waves {
+		s.waves[i].health = waveHealth{}
+	}
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		if failedTrial := c.Trial && s.artifacts.of(c).failure != nil; !failedTrial && s.assignment.wave[i] >= 0 {
+			s.addHealth(c)
+		}
+	}
+	s.measureSoaks()
+}
+
+// passesOverWave reports whether the rollout continues after a wave that has ended without a success. The start rule then
+// protects the later waves.
+func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
+	switch {
+	case w.Canary:
+		return w.allMatch(s.isPassedOver)
+	case w.countedFailures() > 0:
+		return false
+	case w.setAside+w.tolerated > 0:
+		return true
+	case !s.Recovers || !s.Trials.Enabled || s.Trials.CheckMissing:
+		return false
+	}
+	return w.deferred > 0 && s.findCluster(s.isAvailable) != nil
+}

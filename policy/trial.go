@@ -1,0 +1,205 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"fmt"
+	"time"
+)
+
+// This file has the start rule (invariant "Canaries go first"): a cluster starts only if its artifact has passed, or if it is the
+// one cluster that tries it. artifact.go derives the evidence, and pass_over.go decides which clusters a wave does not wait for.
+
+// Trials are the gates of the policy's canaries, which any other cluster gets too if it is the first to install an artifact.
+type Trials struct {
+	// Enabled is false for canaries: {none: true}.
+	Enabled bool
+	// Soak is how long the cluster must stay healthy before others get the artifact.
+	Soak time.Duration
+	// Approvals is how many approvals its own wave needs at least.
+	Approvals int
+	// Checks are the BeforeWave runs of the canaries' checks, for all clusters or for one each.
+	Checks []Check
+	// CheckMissing means that a Check of the canaries does not exist, so that no other cluster would pass it either.
+	CheckMissing bool
+}
+
+// isCleared reports whether every cluster may install an artifact.
+func (s *rolloutSnapshot) isCleared(a *artifact) bool {
+	if s.hasTrials {
+		return a.passed()
+	}
+	return a.installed || !a.hasLastResort
+}
+
+// inCanaryWave reports whether a cluster is a canary whose wave is not complete.
+func (s *rolloutSnapshot) inCanaryWave(c *Cluster) bool { return s.isCanary(c) && c.Wave >= s.current }
+
+// wouldTry reports whether a cluster would be a trial if it started now.
+func (s *rolloutSnapshot) wouldTry(c *Cluster) bool {
+	a := s.artifacts.of(c)
+	if !s.hasTrials || a.Evidence != EvidenceUntested || s.inCanaryWave(c) {
+		return false
+	}
+	return a.first == nil || a.first == c
+}
+
+// untried is the start rule. It returns a wait unless the artifact of a cluster has passed, or the cluster may try it.
+func (s *rolloutSnapshot) untried(c *Cluster) *Waiting {
+	a := s.artifacts.of(c)
+	switch {
+	case s.isCleared(a), s.inCanaryWave(c), a.first == c:
+		return nil
+	case a.failure != nil:
+		return wait(ReasonWaitingForTrial, "%s has failed in %s", a.label(), a.Cluster)
+	case a.first != nil:
+		return s.waitForTrial(c, a)
+	}
+	if other := s.onlyTrial(); other != nil {
+		return s.waitForTrial(c, other)
+	}
+	if better := s.betterCandidate(c); better != nil {
+		return wait(ReasonWaitingForTrial, "%s tries %s first", better.Path, a.label())
+	}
+	return nil
+}
+
+// waitForTrial returns the wait of a cluster for the trial of an artifact. UpgradeNow does not wait for a soak.
+func (s *rolloutSnapshot) waitForTrial(c *Cluster, a *artifact) *Waiting {
+	if a.first.Phase == Succeeded && c.urgent(s.now) {
+		return nil
+	}
+	return wait(ReasonWaitingForTrial, "%s tries %s first", a.first.Path, a.label())
+}
+
+// onlyTrial returns the artifact that is being tried while none has passed. Until then, the release may be bad as a whole.
+func (s *rolloutSnapshot) onlyTrial() *artifact {
+	if s.artifacts.anyPassed() {
+		return nil
+	}
+	for _, a := range s.artifacts.all {
+		if a.first != nil && !s.awaitsLaterWave(a.first) {
+			return a
+		}
+	}
+	return nil
+}
+
+// awaitsLaterWave reports whether a cluster cannot continue before a later wave opens.
+func (s *rolloutSnapshot) awaitsLaterWave(c *Cluster) bool {
+	return c.Wave > s.current && !c.InFlight() && !c.final() && !c.urgent(s.now)
+}
+
+// uncheckedTrial returns a wait until a trial has passed the BeforeWave checks of the canaries. The cluster keeps the trial
+// meanwhile, so that the checks do not run for all candidates at once.
+func (s *rolloutSnapshot) uncheckedTrial(c *Cluster) *Waiting {
+	bypassed := c.urgent(s.now) && c.Urgent.Unchecked
+	if !s.wouldTry(c) || bypassed {
+		return nil
+	}
+	checks := checksOf(c, s.Trials.Checks)
+	s.request(checks, BeforeWave)
+	check, found := Unpassed(checks, BeforeWave)
+	if !found {
+		return nil
+	}
+	a := s.artifacts.of(c)
+	a.first = c
+	why := wait(ReasonWaitingForCheck, "the trial of %s waits: %s", a.label(), check.Explain())
+	why.NeedsPerson = check.Stuck()
+	return why
+}
+
+// startCluster counts a cluster that starts with this decision, and makes it the trial if its artifact needs one.
+func (s *rolloutSnapshot) startCluster(c *Cluster) {
+	s.slots.start(c)
+	a := s.artifacts.of(c)
+	switch {
+	case s.wouldTry(c):
+		a.first = c
+		s.markTrial(c, s.Trials.Enabled)
+	case !a.reached(c):
+		s.markTrial(c, false)
+	}
+}
+
+func (s *rolloutSnapshot) markTrial(c *Cluster, trial bool) {
+	if c.Trial == trial {
+		return
+	}
+	if s.trialChanges == nil {
+		s.trialChanges = map[string]bool{}
+	}
+	s.trialChanges[c.ID] = trial
+}
+
+// releaseCandidates removes the gates of a trial from clusters that could not start, once their artifact has passed elsewhere.
+func (s *rolloutSnapshot) releaseCandidates() {
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		if !c.Trial || c.final() || c.InFlight() {
+			continue
+		}
+		if a := s.artifacts.of(c); a.passed() && !a.reached(c) {
+			s.markTrial(c, false)
+		}
+	}
+}
+
+// trialFailed halts the rollout if a trial has failed, unless that stops only its own artifact.
+func trialFailed(s *rolloutSnapshot) *state {
+	a := s.artifacts.failed()
+	if a == nil || s.isolatesArtifacts() {
+		return nil
+	}
+	return s.halt(a.failure.Reason, "%s", a.failure.Message)
+}
+
+// awaitsTrial keeps a wave open until its trials have a result.
+func awaitsTrial(s *rolloutSnapshot, w *wave) (complete, applies bool) {
+	if w.Canary || !w.ClosedAt.IsZero() {
+		return false, false
+	}
+	for _, a := range s.artifacts.all {
+		switch {
+		case a.failure != nil && !s.isolatesArtifacts():
+			return false, true
+		case a.first == nil, a.first.Wave > w.index:
+		case a.soakWait != nil:
+			return false, true
+		case !w.isCatchUp && a.first.Wave == w.index && !s.isStalled(a):
+			return false, true
+		}
+	}
+	return false, false
+}
+
+// soakingTrial returns an artifact whose trial soaks, or nil. It prefers a soak that has no known end, and then the next to end.
+func (s *rolloutSnapshot) soakingTrial() (found *artifact) {
+	for _, a := range s.artifacts.all {
+		if a.soakWait != nil && (found == nil || a.soakWait.Until.Before(found.soakWait.Until)) {
+			found = a
+		}
+	}
+	return found
+}
+
+// trialWait returns what the trials are waiting for while the rollout has nothing else to do, or nil.
+func (s *rolloutSnapshot) trialWait() *Waiting {
+	if s.slots.taken > 0 || s.wave().Canary {
+		return nil
+	}
+	if a := s.soakingTrial(); a != nil {
+		return a.soakWait
+	}
+	for _, a := range s.artifacts.all {
+		if a.first != nil && a.first.Phase == Deferred && !s.awaitsLaterWave(a.first) {
+			return s.deferredTrial(a.first, fmt.Sprintf("%s tries %s, and is deferred", a.first.Path, a.label()))
+		}
+	}
+	if a := s.artifacts.failed(); a != nil {
+		return a.failure
+	}
+	return nil
+}
