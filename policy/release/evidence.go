@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// MaxEntries limits the length of a Ledger.
+const MaxEntries = 300
+
+// Entry is the evidence about one artifact.
+type Entry struct {
+	// Target identifies the target without its values. The same version is another artifact with another ClusterClass.
+	Target   string
+	Artifact string
+	Evidence policy.Evidence
+	// Cluster is the path of the cluster that has tried the artifact. If that is still untested, its trial is unfinished.
+	Cluster string
+	// Minor and Number identify the rollout that has reported this.
+	Minor  string
+	Number int64
+}
+
+// Ledger is the evidence of one policy, with the oldest entry first. An artifact without an entry is untested.
+type Ledger []Entry
+
+// Report is the evidence of one rollout that has a plan.
+type Report struct {
+	Target, Minor string
+	Number        int64
+	Artifacts     []policy.ArtifactState
+}
+
+// Find returns the entry of an artifact.
+func (l Ledger) Find(target, artifact string) Entry {
+	for _, e := range l {
+		if e.Target == target && e.Artifact == artifact {
+			return e
+		}
+	}
+	return Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested}
+}
+
+// With returns the ledger after the reports of some rollouts. Adding the same reports again changes nothing.
+func (l Ledger) With(reports []Report) Ledger {
+	next := slices.Clone(l)
+	for _, r := range slices.SortedFunc(slices.Values(reports), func(a, b Report) int { return cmp.Compare(a.Number, b.Number) }) {
+		next = slices.DeleteFunc(next, r.outdates)
+		for _, a := range r.Artifacts {
+			known := a.Evidence != policy.EvidenceUntested || a.Cluster != ""
+			if known && next.Find(r.Target, a.Name).Number < r.Number {
+				next = append(next, Entry{Target: r.Target, Artifact: a.Name, Evidence: a.Evidence, Cluster: a.Cluster, Minor: r.Minor, Number: r.Number})
+			}
+		}
+	}
+	slices.SortStableFunc(next, func(a, b Entry) int { return cmp.Compare(a.Number, b.Number) })
+	return next.bounded()
+}
+
+// outdates reports whether a report replaces an entry. A rollout lists the failed artifacts that its release still has, so any
+// other failure is forgotten: publishing that artifact again gives it a new trial.
+func (r Report) outdates(e Entry) bool {
+	if e.Number > r.Number || e.Minor != r.Minor {
+		return false
+	}
+	if e.Evidence != policy.EvidencePassed {
+		return true
+	}
+	return e.Target == r.Target && slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == e.Artifact })
+}
+
+// bounded drops the oldest passes first, which only costs another trial.
+func (l Ledger) bounded() Ledger {
+	for len(l) > MaxEntries {
+		oldest := max(0, slices.IndexFunc(l, func(e Entry) bool { return e.Evidence == policy.EvidencePassed }))
+		l = slices.Delete(l, oldest, oldest+1)
+	}
+	return l
+}

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package release identifies what clusters install, and keeps what a policy has learned about it from one rollout to the next.
+// Its functions are pure.
+//
+// A release is a version with its values, such as a node image for each region. An artifact is what one cluster installs from
+// it. policy.Decide gathers the evidence about the artifacts of one rollout, and a Ledger carries it to later ones.
+package release
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// MaxArtifactLength limits the name of an artifact.
+const MaxArtifactLength = 512
+
+// Artifact returns the name of a version with the values that apply to one cluster, such as "v1.33.7 with image=ami-0b7".
+// Different artifacts have different names, since no value contains a comma or an equals sign.
+func Artifact(version string, values map[string]string) string {
+	if len(values) == 0 {
+		return version
+	}
+	pairs := make([]string, 0, len(values))
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		pairs = append(pairs, name+"="+values[name])
+	}
+	name := version + " with " + strings.Join(pairs, ", ")
+	if len(name) <= MaxArtifactLength {
+		return name
+	}
+	hash := fmt.Sprintf("... (%x)", sha256.Sum256([]byte(name)))
+	return name[:MaxArtifactLength-len(hash)] + hash
+}
