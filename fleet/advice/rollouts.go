@@ -67,7 +67,11 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 		item, covered = s.stop(ro, why, failed)
 		items = append(items, item)
 	}
-	if failed = slices.DeleteFunc(failed, a.awaitsRetry); len(failed) > 0 && (!stopped || ro.Status.Phase != fleetv1.RolloutHalted) {
+	halted := stopped && stoppedByFailure(ro, why.Reason)
+	if !halted {
+		items = append(items, s.failedSoaks(ro)...)
+	}
+	if failed = slices.DeleteFunc(failed, a.awaitsRetry); len(failed) > 0 && !halted {
 		items = append(items, s.with(failed...).item(failureReason(failed[0]), s.clustersText(failed)+" failed", causes(failed)...))
 	}
 	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool { return waits(cu) && !slices.Contains(covered, cu.Status.Reason) })
@@ -96,6 +100,8 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	what, all, reason := "rollout "+s.label()+" waits", []Cause{{Why: why}}, why.Reason
 	if ro.Status.Phase == fleetv1.RolloutHalted {
 		what = "rollout " + s.label() + " is Halted"
+	}
+	if stoppedByFailure(ro, reason) {
 		byFailure := reason == policy.ReasonCanaryFailed || reason == policy.ReasonFailureBudgetExceeded
 		if !byFailure || len(failed) != 1 || why.Since.Before(failed[0].Status.Since) { // Otherwise its message describes the failure.
 			all = append(all, causes(failed)...)
@@ -121,7 +127,7 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 
 // blockers returns the clusters that a stopped rollout waits for: those that match the most specific description.
 func (a advisor) blockers(ro *fleetv1.Rollout, reason string) []*fleetv1.ClusterUpgrade {
-	if ro.Status.Phase == fleetv1.RolloutHalted && reason != policy.ReasonRetrying {
+	if stoppedByFailure(ro, reason) && reason != policy.ReasonRetrying {
 		return a.filter(ro, isFailed)
 	}
 	for _, is := range []func(*fleetv1.ClusterUpgrade) bool{
@@ -159,6 +165,9 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	} else if behind, unnamed, automatic := Behind(a.State, ro); !automatic {
 		behind = slices.DeleteFunc(behind, func(c Cause) bool { return s.isBrieflyUnhealthy(c) || s.wasJustUpgraded(c) })
 		left, more = append(left, slices.DeleteFunc(behind, s.awaitsNextRelease)...), unnamed
+	}
+	if reason == leftBehind {
+		left = a.withFailedArtifacts(ro, left)
 	}
 	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) }); len(left) == 0 {
 		return nil

@@ -58,12 +58,12 @@ var table = byReason(
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
 	// Rollouts. A stop also offers cancel, unless it is routine.
-	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, retry, act("continue with the canaries that have succeeded", "resume")),
+	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, retry, act("continue without it; if no canary has passed, another cluster goes first", "resume")),
 	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, retry, act("continue without the failed clusters", "resume")),
 	on(policy.ReasonNothingProven).offer(cancelForSuccessor, retry, act("continue without a cluster that this rollout has upgraded", "resume")),
 	on(policy.ReasonTargetMoved).offer(act("accept the new version and continue", "resume"), retry),
 	on(policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded).offer(cancelForSuccessor, act("restart the deadline and continue", "resume"), retry),
-	on(policy.ReasonCanaryRemoved).offer(act("continue with the other canaries", "resume"), retry),
+	on(policy.ReasonCanaryRemoved).offer(act("continue without it; if no canary has passed, another cluster goes first", "resume"), retry),
 	on(policy.ReasonSoakCheckFailed).offer(cancelForSuccessor, act("fix the cause, then repeat the soak", "resume"), promote),
 	on(policy.ReasonSoakWaitsForCheck).offer(checkRuns, promote),
 	on(policy.ReasonSoakStopped, policy.ReasonSoaking).offer(inspectSoakingCluster, act("end the soak without that cluster", "promote")),

@@ -35,7 +35,7 @@ func hasOldImage(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) b
 // inventoryDecides reports whether the versions in the inventory can show that nothing is left to do for a cluster. They show neither the
 // time of a refresh, nor the result of a check, nor a new machine template with the same version.
 func inventoryDecides(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	checked := slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster && c.AppliesTo(cu.Spec.Wave) })
+	checked := slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster && c.Gates(cu) })
 	sameVersion := observe.Traits(cu).WritesVersion && slices.Contains(cu.Spec.From, ro.Spec.Target.Version)
 	switch {
 	case ro.Spec.Target.RefreshedAfter != nil, cu.Status.Reason == policy.ReasonCheckFailed:

@@ -68,7 +68,10 @@ func (h Hub) Input(inv Inventory) (plan.Input, error) {
 		return BehindInput(h, inv)
 	}
 	inv.Upgrades = h.Upgrades
-	return h.PlanInput(inv)
+	in, err := h.PlanInput(inv)
+	h.applyEvidence(&in, inv)
+	h.putRepairsFirst(&in)
+	return in, err
 }
 
 // BehindInput returns the planner's input for a rollout of clusters that are behind. All selected clusters are placed
@@ -96,12 +99,23 @@ func (h Hub) behindInput(inv Inventory) (plan.Input, error) {
 	last.Percent, last.Rest = 0, true
 	in.Waves = []plan.WaveSpec{last}
 	in.Candidates = slices.DeleteFunc(in.Candidates, lacksValues)
+	h.applyEvidence(&in, inv)
 	failed := h.failedBefore()
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
 		in.Candidates[i].Unchecked = false // Otherwise each catch-up would repeat a check that an operator has overridden.
 	}
 	return in, nil
+}
+
+// policyWaves returns the waves that the policy gives the clusters of a rollout for those that are behind, by the name of their
+// WorkloadCluster. It returns nil for any other rollout.
+func (h Hub) policyWaves(inv Inventory) map[string]string {
+	if !h.Rollout.Spec.Behind {
+		return nil
+	}
+	in, _ := h.PlanInput(inv) // The policy has been planned.
+	return in.WaveNames()
 }
 
 // failedBefore returns the names of the WorkloadClusters to exclude: those that failed or were skipped in the previous

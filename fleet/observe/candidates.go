@@ -93,7 +93,6 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		}
 		c.AtTarget = c.AtTarget && !contradicted[wc.Name]
 		c.Unchecked, c.Manages = unchecked(wc, spec.Checks), len(hosts.Manages(wc))
-		c.Blocked = spec.Recovery == fleetv1.RecoveryAutomatic && cannotStart(wc, mc)
 		if c.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed); !c.AllowSingleControlPlane {
 			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, own))
 		}

@@ -103,11 +103,19 @@ func NoDrain(cu *fleetv1.ClusterUpgrade) bool {
 // at returns the runs of a cluster at one point.
 func (c Checks) at(point fleetv1.CheckPoint, cu *fleetv1.ClusterUpgrade, attempt string) (runs []*fleetv1.CheckRun) {
 	for _, rule := range c.Rules {
-		if rule.At == point && rule.AppliesTo(cu.Spec.Wave) {
+		if rule.At == point && c.gates(rule, cu) {
 			runs = append(runs, c.newRun(rule, cu.Spec.Wave, cu, attempt))
 		}
 	}
 	return runs
+}
+
+// gates reports whether a check applies to a cluster. The soak checks of the canaries end with the soak of a trial.
+func (c Checks) gates(rule fleetv1.PolicyCheck, cu *fleetv1.ClusterUpgrade) bool {
+	if rule.At == fleetv1.Soak && cu.Spec.Trial && c.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactPassed {
+		return rule.GatesWaveOf(cu)
+	}
+	return rule.Gates(cu)
 }
 
 // attemptOf returns an identifier that changes with each start and each retry of a cluster.
@@ -130,7 +138,7 @@ func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.
 	runs := c.at(fleetv1.BeforeCluster, cu, attemptOf(cu))
 	i := slices.IndexFunc(c.Rules, func(rule fleetv1.PolicyCheck) bool {
 		spec := c.Specs[rule.Name]
-		return spec != nil && spec.Builtin == fleetv1.BuiltinWorkloads && rule.AppliesTo(cu.Spec.Wave) &&
+		return spec != nil && spec.Builtin == fleetv1.BuiltinWorkloads && c.gates(rule, cu) &&
 			rule.At != fleetv1.BeforeWave && rule.At != fleetv1.BeforeCluster
 	})
 	if i >= 0 && granted.IsZero() { // A later baseline would include the damage done by the upgrade.
@@ -148,7 +156,7 @@ func (c Checks) duringSoak(cu *fleetv1.ClusterUpgrade) []*fleetv1.CheckRun {
 	for _, rule := range c.Rules {
 		outdated := rule.At == fleetv1.AfterCluster && c.revision(rule.Name) > 0 && !c.passed[checkOfUpgrade{rule.Name, cu.Name}]
 		listed := func(run *fleetv1.CheckRun) bool { return run.Spec.Check == rule.Name }
-		if outdated && rule.AppliesTo(cu.Spec.Wave) && !Bypasses(cu, fleetv1.BypassChecks, fleetv1.Instant(cu.Status.EndedAt)) && !slices.ContainsFunc(runs, listed) {
+		if outdated && c.gates(rule, cu) && !Bypasses(cu, fleetv1.BypassChecks, fleetv1.Instant(cu.Status.EndedAt)) && !slices.ContainsFunc(runs, listed) {
 			runs = append(runs, c.newRun(fleetv1.PolicyCheck{Name: rule.Name, At: fleetv1.Soak}, cu.Spec.Wave, cu, attempt))
 		}
 	}
@@ -172,19 +180,41 @@ func (c Checks) beforeWaves(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv1
 	for _, rule := range c.Rules {
 		for i := range c.Rollout.Status.Waves {
 			w := &c.Rollout.Status.Waves[i]
-			if rule.At != fleetv1.BeforeWave || !rule.AppliesTo(w.Name) || w.Name == fleetv1.WaveCatchUp {
-				continue
-			}
-			if spec := c.Specs[rule.Name]; spec == nil || !spec.NeedsCluster() {
-				runs = append(runs, c.newRun(rule, w.Name, nil, ""))
-				continue
-			}
-			for _, cu := range upgrades {
-				if needsWaveCheck(cu, w) {
-					runs = append(runs, c.newRun(rule, w.Name, cu, ""))
-				}
+			if rule.At == fleetv1.BeforeWave {
+				runs = append(runs, c.beforeWave(rule, w.Name, upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+					return needsWaveCheck(cu, w) && rule.GatesWaveOf(cu)
+				})...)
 			}
 		}
+	}
+	return runs
+}
+
+// beforeTrials returns the runs of the canaries' BeforeWave checks for the clusters that may become trials, unless their own
+// wave has the same check.
+func (c Checks) beforeTrials(upgrades []*fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
+	for _, rule := range c.Rules {
+		if rule.At == fleetv1.BeforeWave && rule.AppliesTo(fleetv1.WaveCanaries) {
+			runs = append(runs, c.beforeWave(rule, fleetv1.WaveCanaries, upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+				return !rule.GatesWaveOf(cu) && c.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
+			})...)
+		}
+	}
+	return runs
+}
+
+// beforeWave returns the runs of one check for the clusters that need it: one for each, or one for all.
+func (c Checks) beforeWave(
+	rule fleetv1.PolicyCheck, wave string, upgrades []*fleetv1.ClusterUpgrade, needs func(*fleetv1.ClusterUpgrade) bool,
+) (runs []*fleetv1.CheckRun) {
+	for _, cu := range upgrades {
+		if !needs(cu) {
+			continue
+		}
+		if spec := c.Specs[rule.Name]; spec == nil || !spec.NeedsCluster() {
+			return []*fleetv1.CheckRun{c.newRun(rule, wave, nil, "")}
+		}
+		runs = append(runs, c.newRun(rule, wave, cu, ""))
 	}
 	return runs
 }
@@ -226,7 +256,7 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 		var last *fleetv1.CheckRun
 		for _, run := range runs {
 			s := &run.Spec
-			belongs := s.Rollout != nil && s.Rollout.UID == cu.Spec.Rollout.UID && s.Wave == cu.Spec.Wave && cmp.Or(s.ClusterUpgrade, cu.Name) == cu.Name
+			belongs := concerns(s, cu)
 			if belongs && s.Check == rule.Name && s.At == rule.At && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
 				(last == nil || supersedes(run, last)) {
 				last = run
@@ -237,6 +267,19 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 		}
 	}
 	return latest
+}
+
+// concerns reports whether a run checks a cluster, or a wave whose gates the cluster has.
+func concerns(run *fleetv1.CheckRunSpec, cu *fleetv1.ClusterUpgrade) bool {
+	switch {
+	case run.Rollout == nil || run.Rollout.UID != cu.Spec.Rollout.UID:
+		return false
+	case run.ClusterUpgrade != "":
+		return run.ClusterUpgrade == cu.Name
+	case run.Wave == cu.Spec.Wave:
+		return true
+	}
+	return run.Wave == fleetv1.WaveCanaries && (cu.Spec.Trial || cu.Status.Reason == policy.ReasonWaitingForCheck)
 }
 
 // supersedes reports whether run is newer than other. It compares creation times first, because the Job of a stopped
@@ -254,6 +297,9 @@ func (b *builder) addChecks(f *policy.Fleet) {
 	for _, rule := range c.Rules {
 		timeout := cmp.Or(c.Specs[rule.Name], &fleetv1.CheckSpec{}).TimeoutOrDefault()
 		f.CheckRules = append(f.CheckRules, policy.CheckRule{Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves, Timeout: timeout})
+		if c.Specs[rule.Name] == nil && rule.At == fleetv1.BeforeCluster && rule.AppliesTo(fleetv1.WaveCanaries) {
+			f.Trials.CheckMissing = true
+		}
 	}
 	paths := map[string]string{}
 	for i, cu := range b.ownUpgrades {
@@ -261,6 +307,9 @@ func (b *builder) addChecks(f *policy.Fleet) {
 		for _, run := range c.afterEnd(cu) {
 			f.Clusters[i].Checks = append(f.Clusters[i].Checks, c.State(run, paths[cu.Name]))
 		}
+	}
+	for _, run := range c.beforeTrials(b.ownUpgrades) {
+		f.Trials.Checks = append(f.Trials.Checks, c.State(run, paths[run.Spec.ClusterUpgrade]))
 	}
 	f.WaveChecks = map[string][]policy.Check{}
 	for _, run := range c.beforeWaves(b.ownUpgrades) {
@@ -274,11 +323,18 @@ func RequestedRuns(h Hub, d policy.Decision) []*fleetv1.CheckRun {
 		return nil
 	}
 	c, ownUpgrades := h.RolloutChecks(), newBuilder(&h).ownUpgrades
-	runs, wanted := c.beforeWaves(ownUpgrades), set(d.CheckRuns)
+	runs, wanted := slices.Concat(c.beforeWaves(ownUpgrades), c.beforeTrials(ownUpgrades)), set(d.CheckRuns)
 	for _, cu := range ownUpgrades {
 		runs = append(runs, c.afterEnd(cu)...)
 	}
-	return slices.DeleteFunc(runs, func(run *fleetv1.CheckRun) bool { return !wanted[run.Name] })
+	var requested []*fleetv1.CheckRun
+	for _, run := range runs {
+		if wanted[run.Name] {
+			requested = append(requested, run)
+			delete(wanted, run.Name) // Trials share a run with the canaries.
+		}
+	}
+	return requested
 }
 
 // checkSettings returns the checks in the form that the plan digest covers.

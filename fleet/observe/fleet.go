@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
@@ -122,6 +123,8 @@ func Fleet(h Hub) policy.Fleet {
 		CatchUpFor:      fleetv1.DefaultCatchUpUntil,
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
+	f.Trials = b.trials(f.Waves)
+	f.Artifacts = artifactStates(ro)
 	f.Stopped, f.StoppedReason, f.StoppedMessage = stoppedPhase(ro)
 	if h.Policy != nil {
 		applySettings(&f, &h.Policy.Spec)
@@ -282,6 +285,7 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 	}
 	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
 	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
+	artifact := artifactNamer(b.hub.Rollout.Spec.Target)
 	for _, cu := range b.ownUpgrades {
 		wave, found := index[cu.Spec.Wave]
 		if !found {
@@ -289,6 +293,10 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		}
 		wc := b.recorded(cu)
 		c := clusterOf(cu, wave)
+		c.Changed = write.First(&cu.Status).Started()
+		if c.Artifact == "" { // An earlier release has planned it.
+			c.Artifact = artifact(wc, cu.Spec.Repository != nil)
+		}
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
@@ -326,6 +334,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 	c := policy.Cluster{
 		Until: until, NeedsPerson: cu.Status.Until == fleetv1.UntilAct,
 		ID: cu.Name, Path: cu.Path(), Member: cu.Spec.ManagementCluster, Wave: wave,
+		Artifact: cu.Spec.Artifact, Trial: cu.Spec.Trial, Failures: int(cu.Spec.Failures),
 		Intent: policy.Intent(cu.Spec.Intent), ReleasingSlot: releasingSlot(cu),
 		Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason, Message: cu.Status.Message,
 		Since: fleetv1.Instant(cu.Status.Since), LastError: cu.Status.LastError, Versions: Proven(cu.Status.Versions),

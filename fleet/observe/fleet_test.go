@@ -180,7 +180,7 @@ func TestFleetConvertsHubObjects(t *testing.T) {
 		PlanReason: "r", PlanMessage: "m",
 	}
 	cluster := func(id string, wave int, i policy.Intent) policy.Cluster {
-		return policy.Cluster{ID: id, Path: "mgmt-a/shop/" + id, Member: "mgmt-a", Wave: wave, Intent: i, Removed: true} // There is no inventory.
+		return policy.Cluster{ID: id, Path: "mgmt-a/shop/" + id, Member: "mgmt-a", Wave: wave, Artifact: "v1.33.9", Intent: i, Removed: true} // There is no inventory.
 	}
 	a, b := cluster("a", 0, policy.Run), cluster("b", 1, policy.Run)
 	a.Phase, a.Reason, a.Message, a.LastError, a.Settled = policy.Succeeded, "Proven", "m", "once", true
@@ -191,6 +191,7 @@ func TestFleetConvertsHubObjects(t *testing.T) {
 	c.Until, d.NeedsPerson = time.Date(2026, 12, 5, 2, 0, 0, 0, time.UTC), true
 	want := policy.Fleet{
 		Name: "ro", Committed: true, PlanReason: "r", PlanMessage: "m", Paused: true, HasCanaries: true, OnMovedHalt: true,
+		Trials:      policy.Trials{Enabled: true},
 		OtherActive: 1, Proven: map[string]string{"amd64": "v1.33.9"}, Clusters: []policy.Cluster{a, b, c, d},
 		Waves: []policy.Wave{
 			{Name: "canaries", Canary: true, Planned: 1, MaxConcurrency: 1, StartedAt: now},

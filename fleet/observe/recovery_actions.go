@@ -4,6 +4,7 @@
 package observe
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -12,13 +13,12 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
 )
 
 const (
 	// retryPatience is how long a cluster that has timed out may take to become healthy before that requires action.
 	retryPatience = time.Hour
-	// recoveryDelay is how long the hub may take for a recovery that is due.
-	recoveryDelay = 10 * time.Minute
 )
 
 // These are the names of the recorded recoveries.
@@ -99,10 +99,7 @@ func (h Hub) AwaitRecovery(w *policy.Waiting, now time.Time) *policy.Waiting {
 	}
 	next := *w
 	next.NeedsPerson, next.Until = false, time.Time{}
-	switch r, due := h.CanaryReplacement(); {
-	case r != nil && slices.Contains(lostCanary, w.Reason):
-		next.Until, next.Message = due.Add(recoveryDelay), w.Message+"; another cluster takes its place if that lasts"
-	case h.Rollout.Status.Phase == fleetv1.RolloutHalted:
+	if h.Rollout.Status.Phase == fleetv1.RolloutHalted || w.Reason == policy.ReasonCanaryFailed {
 		for _, cu := range h.timedOut() {
 			next.Until = policy.Earlier(next.Until, RetryExpectedBy(h.Policy, cu))
 		}
@@ -134,20 +131,64 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	if r := h.Rollout.Spec.Recovery; r != nil {
 		message := "rollout " + h.Rollout.Name + " supersedes it"
 		if len(r.First) > 0 {
-			message += ", and starts with " + policy.JoinNames(r.First)
+			message += ", and repairs " + policy.JoinNames(r.First)
 		}
 		record(supersededName, fleetv1.VerbRestart, r.Reason, message)
 	}
-	if standIn := value(s.Plan).StandIn; standIn != "" {
+	if standIn := cmp.Or(value(s.Plan).StandIn, h.standIn()); standIn != "" {
 		record(standInName, fleetv1.VerbUpgradeNow, "no canary is available", standIn+" goes first, with the soak and the checks of the canaries")
 	}
-	if h.Policy.RecoversAutomatically() && s.Phase == fleetv1.RolloutCatchingUp && s.Failed == 0 && s.Done > s.UpgradedElsewhere && s.Active == 0 {
+	unfailed := s.Failed == 0 && len(s.FailedArtifacts()) == 0
+	if h.Policy.RecoversAutomatically() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && s.Done > s.UpgradedElsewhere && s.Active == 0 {
 		record(verifiedName, fleetv1.VerbPromote, "all waves and soaks have ended without a failure", "the release counts as verified despite the deferred clusters")
 	}
 }
 
+// standIn returns the path of a trial in progress that takes the place of a missing or unavailable canary, if there is one.
+func (h Hub) standIn() string {
+	if !h.Policy.RecoversAutomatically() {
+		return ""
+	}
+	trial, passedOver := "", false
+	for _, cu := range h.Upgrades {
+		switch {
+		case cu.Spec.Rollout.UID != h.Rollout.UID:
+		case cu.Spec.Canary && cu.Status.Phase == fleetv1.UpgradeSucceeded:
+			return ""
+		case cu.Spec.Canary:
+			passedOver = true
+		case cu.Spec.Trial && cu.Status.Phase == fleetv1.UpgradeProgressing:
+			trial = cu.Path()
+		}
+	}
+	if trial != "" && (passedOver || len(h.AbsentCanaries()) > 0) {
+		return trial
+	}
+	return ""
+}
+
+// AbsentCanaries returns the canaries of the policy that match no selected cluster, as written.
+func (h Hub) AbsentCanaries() []string {
+	match, err := newMatcher(&h.Policy.Spec)
+	if err != nil {
+		return nil
+	}
+	selected := map[string]bool{}
+	var canaries []plan.Candidate
+	for _, wc := range match.selected(Inventory{Members: h.Members, Clusters: h.WorkloadClusters}) {
+		if path := wc.Path(); match.canary(wc, path) {
+			selected[path] = true
+			canaries = append(canaries, plan.Candidate{CanaryMatch: true})
+		}
+	}
+	return absentCanaries(h.Policy.Spec.Canaries, selected, canaries)
+}
+
 // verifiedAt returns when a Rollout has shown that its release works, apart from its checks; nil if it has not.
 func verifiedAt(s *fleetv1.RolloutStatus) *metav1.Time {
+	if len(s.FailedArtifacts()) > 0 {
+		return nil
+	}
 	if a := findRecovery(s, verifiedName); a != nil && s.Failed == 0 {
 		return &a.At
 	}

@@ -6,7 +6,7 @@ package observe
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -14,32 +14,58 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// cannotStart reports whether the inventory shows a reason for which the upgrade of a cluster would be deferred.
-func cannotStart(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
-	is, _ := health(wc, mc)
-	return is != policy.Healthy || meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
-}
-
-// planRecovery applies spec.recovery of a Rollout, which may be nil.
-func planRecovery(in *plan.Input, r *fleetv1.RolloutRecovery) {
-	if r == nil {
-		return
-	}
-	for i := range in.Candidates {
-		c := &in.Candidates[i]
-		if c.First = slices.Contains(r.First, c.Path); slices.Contains(r.Blocked, c.Path) {
-			in.StandIn = in.StandIn || c.CanaryMatch
-			c.Blocked, c.CanaryMatch = true, false
+// earlierFailures counts the failures of each cluster in the policy's rollouts since its last success, by the name of its
+// WorkloadCluster.
+func (h Hub) earlierFailures() map[string]int32 {
+	earlier := map[types.UID]*fleetv1.Rollout{}
+	for _, ro := range h.Rollouts {
+		if ro.Spec.Policy.UID == h.Policy.UID && ro.Spec.Number < h.Rollout.Spec.Number && ro.Status.Plan != nil {
+			earlier[ro.UID] = ro
 		}
 	}
+	failures, newest := map[string]int32{}, map[string]int64{}
+	for _, cu := range h.Upgrades {
+		ro, name := earlier[cu.Spec.Rollout.UID], cu.Spec.WorkloadCluster.Name
+		if ro != nil && ro.Spec.Number > newest[name] {
+			newest[name] = ro.Spec.Number
+			failures[name] = failuresAfter(ro, cu)
+		}
+	}
+	return failures
 }
 
-func isRecoveryWave(canary bool, name string) bool { return canary && name != fleetv1.WaveCanaries }
+func failuresAfter(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) int32 {
+	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
+	case cu.Spec.Skip:
+		return 0
+	case cu.Status.Phase == fleetv1.UpgradeFailed:
+		return cu.Spec.Failures + 1
+	case cu.Status.Phase != fleetv1.UpgradeSucceeded:
+		return cu.Spec.Failures
+	case artifact.Evidence == fleetv1.ArtifactFailed && artifact.Cluster == cu.Path(): // It has failed its soak.
+		return cu.Spec.Failures + 1
+	}
+	return 0
+}
 
-// addLimitsOfOwnWaves keeps a cluster that the hub has moved to the front from escaping the approvals or the soak of its own wave.
-// The plan does not record which wave that is, so the strictest applies. A stand-in has the soak of the canaries.
+// needsRepair reports whether an earlier rollout has left a cluster failed or partially upgraded.
+func (h Hub) needsRepair(path string, failures int32) bool {
+	return failures > 0 || slices.Contains(value(h.Rollout.Spec.Recovery).First, path)
+}
+
+// putRepairsFirst moves these clusters to the front of their waves.
+func (h Hub) putRepairsFirst(in *plan.Input) {
+	failures := h.earlierFailures()
+	for i := range in.Candidates {
+		c := &in.Candidates[i]
+		c.First = h.needsRepair(c.Path, failures[c.ID])
+	}
+}
+
+// addLimitsOfOwnWaves keeps the gates of a plan in which an earlier release has moved clusters to the front: into the wave
+// "recovery", or as a stand-in for the canaries. The plan does not record their own waves, so the strictest applies.
 func (b *builder) addLimitsOfOwnWaves(w *policy.Wave) {
-	recovers := isRecoveryWave(w.Canary, w.Name)
+	recovers := w.Name != fleetv1.WaveCanaries
 	if !recovers && value(b.hub.Rollout.Status.Plan).StandIn == "" {
 		return
 	}

@@ -78,7 +78,7 @@ func lastOfStep(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, minor int
 // minor version or are upgraded to it.
 func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
-	if planRecovery(&in, h.Rollout.Spec.Recovery); err != nil || !h.Rollout.Spec.Step {
+	if err != nil || !h.Rollout.Spec.Step {
 		return in, err
 	}
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(c, in.Target) })
@@ -89,7 +89,7 @@ func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 			c.Refusal, c.CanaryMatch = policy.Waiting{Reason: policy.ReasonEarlierStepUnfinished, Message: why}, false
 		}
 	}
-	in.NoCanaries = in.NoCanaries || !in.StandIn && !slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
+	in.NoCanaries = in.NoCanaries || !slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
 	return in, nil
 }
 

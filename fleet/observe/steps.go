@@ -58,9 +58,8 @@ type step struct {
 	open, needed bool
 	// newValues means that the catalog has replaced the values of its last Rollout.
 	newValues bool
-	// succession is set if a newer release supersedes its last Rollout. recheck is when that gets another canary.
+	// succession is set if a newer release supersedes its last Rollout.
 	succession *fleetv1.RolloutRecovery
-	recheck    time.Time
 }
 
 func (s *step) running() bool { return s.last != nil && s.last.Status.EndedAt == nil }
@@ -97,7 +96,7 @@ func NextSteps(s Series, now time.Time) Steps {
 		one.newValues, one.succession = s.hasNewValues(one), s.Succession(one.last)
 		s.decide(one, now)
 		one.needed = one.running() || slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return s.reaches(c, minor, steps) })
-		steps, d.Recheck = append(steps, one), policy.Earlier(d.Recheck, one.recheck)
+		steps = append(steps, one)
 	}
 	d.Start, d.Ineligible = s.choose(steps), s.ineligible(in.Candidates, steps, now)
 	for _, one := range steps {
@@ -224,13 +223,15 @@ func (s Series) decide(one *step, now time.Time) {
 	next, why := s.next(one, now)
 	one.Next, one.Reason, one.Message, one.NotBefore = next, why.Reason, why.Message, fleetv1.WholeSeconds(why.Until)
 	one.open, one.Behind = why.Reason != policy.ReasonNoVersion, s.behind(one.last)
+	qualifies := next != "" && why.Reason == ""
 	cancelled := one.Phase == fleetv1.RolloutCancelled
 	switch {
-	case one.busy() && s.recovers(one, now):
-	case one.busy() && next != "" && why.Reason == "":
+	case one.busy() && qualifies && one.succession != nil:
+		s.prepare(one, fleetv1.RolloutSpec{Target: s.Target(next), Recovery: one.succession})
+	case one.busy() && qualifies:
 		one.wait(policy.ReasonWaitingForStep, "rollout %s must end first", one.Rollout)
 	case one.busy():
-	case next != "" && why.Reason == "":
+	case qualifies:
 		s.prepare(one, fleetv1.RolloutSpec{Target: s.Target(next)})
 	case cancelled && next == "":
 		one.wait(policy.ReasonStepCancelled, "rollout %s was cancelled; windlass restart %[1]s -n %s upgrades to %s again", one.Rollout, s.Policy.Namespace, one.Version)

@@ -36,6 +36,7 @@ func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) 
 	h.Rollout = h.Rollout.DeepCopy()
 	h.Rollout.Status = status
 	all := Upgrades(h, inv, p)
+	h.Rollout.Status.Artifacts = h.inheritedArtifacts(all)
 	for _, cu := range h.Upgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID {
 			all = append(all, cu)
@@ -51,17 +52,27 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	byID, repos := ByName(inv.Clusters), indexRepositories(inv.Repositories)
 	var list []*fleetv1.ClusterUpgrade
 	last, undoes := int32(0), h.returnsToVerified()
+	failures, policyWaves, artifact := h.earlierFailures(), h.policyWaves(inv), artifactNamer(h.Rollout.Spec.Target)
+	newUpgrade := func(id, wave string) *fleetv1.ClusterUpgrade {
+		cu := upgradeOf(h, inv, repos, byID[id], wave)
+		cu.Spec.Artifact = artifact(byID[id], cu.Spec.Repository != nil)
+		cu.Spec.Failures = failures[id]
+		return cu
+	}
 	for _, w := range p.Waves {
 		for _, placed := range w.Clusters {
-			cu := upgradeOf(h, inv, repos, byID[placed.ID], w.Name)
+			cu := newUpgrade(placed.ID, w.Name)
+			if own := policyWaves[placed.ID]; own != w.Name {
+				cu.Spec.PolicyWave = own
+			}
 			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
-			cu.Spec.Repair = isRecoveryWave(w.Canary, w.Name) || undoes && hasVersion(byID[placed.ID], h.Rollout.Spec.Target.Version)
+			cu.Spec.Repair = h.needsRepair(placed.Path, cu.Spec.Failures) || undoes && hasVersion(byID[placed.ID], h.Rollout.Spec.Target.Version)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
 		}
 	}
 	for _, refused := range p.Ineligible {
-		cu := upgradeOf(h, inv, repos, byID[refused.ID], noWave)
+		cu := newUpgrade(refused.ID, noWave)
 		last++
 		cu.Spec.Position = last
 		cu.Spec.Ineligible = &fleetv1.Ineligible{Reason: refused.Reason, Message: fleetv1.Bound(refused.Message)}

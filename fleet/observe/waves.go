@@ -28,12 +28,8 @@ func (b *builder) waves() []policy.Wave {
 		list = append(list, b.wave(w, covered))
 	}
 	b.setMinApprovals(list)
-	if b.hub.Rollout.Spec.Behind && len(list) > 0 {
-		list[0].FirstAlone = true
-	}
-	first := slices.IndexFunc(list, func(w policy.Wave) bool { return w.Planned > 0 })
-	if p := b.hub.Policy; b.hub.Rollout.Spec.Step && first >= 0 && !list[0].Canary && p != nil && !value(p.Spec.Canaries.None) {
-		list[first].FirstAlone = true // None of the canaries has this minor version.
+	if b.hub.Rollout.Spec.Behind && len(list) > 0 && b.hub.Policy != nil {
+		b.addGatesOfPolicyWaves(&list[0])
 	}
 	if b.hub.Rollout.Status.Plan != nil {
 		list = append(list, b.catchUp(list))
@@ -73,6 +69,18 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 		}
 	}
 	return w
+}
+
+// addGatesOfPolicyWaves gives the only wave of a rollout for clusters that are behind the approvals and the soak of their own waves.
+func (b *builder) addGatesOfPolicyWaves(w *policy.Wave) {
+	spec := &b.hub.Policy.Spec
+	canaries := fleetv1.Wave{Name: fleetv1.WaveCanaries, Approval: spec.Canaries.Approval, SoakDuration: spec.Canaries.SoakDuration}
+	for _, own := range append([]fleetv1.Wave{canaries}, spec.Waves...) {
+		if slices.ContainsFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.PolicyWave == own.Name }) {
+			w.Approvals = max(w.Approvals, int(value(own.Approval).Count))
+			w.Soak = max(w.Soak, value(own.SoakDuration).Duration)
+		}
+	}
 }
 
 // setMinApprovals sets the minimum approvals of each wave to the highest minApprovals of its management clusters.

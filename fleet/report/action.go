@@ -50,6 +50,11 @@ func Acted(ro *fleetv1.Rollout, a *fleetv1.RolloutAction, o policy.Outcome, now 
 			s.Waves[i].PromotedAt = &at
 		}
 	}
+	for _, trial := range o.Trials {
+		if i := slices.IndexFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Name == trial.Name }); i >= 0 {
+			s.Artifacts[i].Artifact = fleetv1.Artifact{Name: trial.Name, Evidence: fleetv1.ArtifactPassed, Cluster: trial.Cluster}
+		}
+	}
 	return s
 }
 

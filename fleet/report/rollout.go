@@ -23,7 +23,7 @@ func Committed(s fleetv1.RolloutStatus, p plan.Plan, now time.Time) fleetv1.Roll
 	next := *s.DeepCopy()
 	next.Plan = &fleetv1.RolloutPlan{
 		Hash: p.Hash, CommittedAt: at, Patch: int32(p.Patch), Minor: int32(p.Minor),
-		AtTarget: int32(len(p.AtTarget)), Ineligible: int32(len(p.Ineligible)), StandIn: p.StandIn,
+		AtTarget: int32(len(p.AtTarget)), Ineligible: int32(len(p.Ineligible)),
 	}
 	next.Waves = nil
 	for _, w := range p.Waves {
@@ -44,6 +44,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	at := metav1.NewTime(now.Truncate(time.Second))
 	s.ObservedGeneration, s.Phase, s.Wave = ro.Generation, fleetv1.RolloutPhase(d.Phase), d.Current
 	s.Proven, s.RequestedBy = versions(d.Proven), requesters(f)
+	s.Artifacts = Artifacts(d.Artifacts)
 	s.Done, s.Active, s.Failed, s.Deferred, s.Skipped, s.UpgradedElsewhere = 0, 0, 0, 0, 0, 0
 	for i, w := range d.Waves {
 		if i < len(f.Waves) {
@@ -73,6 +74,17 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 		LastTransitionTime: at,
 	}, d.Phase == policy.PhaseSucceeded, working, stalled)
 	return s
+}
+
+// Artifacts converts the evidence of a decision, up to a limit.
+func Artifacts(states []policy.ArtifactState) (all []fleetv1.RolloutArtifact) {
+	for _, a := range states[:min(len(states), fleetv1.MaxArtifacts)] {
+		all = append(all, fleetv1.RolloutArtifact{
+			Artifact: fleetv1.Artifact{Name: a.Name, Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster},
+			Soak:     soakOf(a.SoakClock, a.SoakUntil),
+		})
+	}
+	return all
 }
 
 // requesters returns the users who have requested a rollout, up to a limit.

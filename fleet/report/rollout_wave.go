@@ -42,7 +42,7 @@ func reportWave(s *fleetv1.RolloutStatus, w policy.Wave, state policy.WaveState,
 	shown.MaxConcurrency, shown.MaxFailures = int32(w.MaxConcurrency), int32(w.MaxFailures)
 	setWaveProgress(shown, state, at)
 	setApprovals(shown, state)
-	setSoak(shown, state)
+	shown.Soak = soakOf(state.SoakClock, state.SoakUntil)
 	setDeadline(shown, w, state, at)
 	s.Done += shown.Succeeded
 	s.UpgradedElsewhere += int32(state.UpgradedElsewhere)
@@ -112,14 +112,12 @@ func setApprovals(s *fleetv1.WaveStatus, w policy.WaveState) {
 	}
 }
 
-// setSoak stores the soak clock in whole seconds, rounded up so that the soak never ends early.
-func setSoak(s *fleetv1.WaveStatus, w policy.WaveState) {
-	s.Soak = nil
-	if w.SoakClock != (policy.Clock{}) || !w.SoakUntil.IsZero() {
-		s.Soak = &fleetv1.WaveSoak{
-			ElapsedSeconds: int64(w.SoakClock.Elapsed / time.Second), Since: ceil(w.SoakClock.Since), Until: ceil(w.SoakUntil),
-		}
+// soakOf converts a soak clock to whole seconds, rounded up so that the soak never ends early.
+func soakOf(clock policy.Clock, until time.Time) *fleetv1.WaveSoak {
+	if clock == (policy.Clock{}) && until.IsZero() {
+		return nil
 	}
+	return &fleetv1.WaveSoak{ElapsedSeconds: int64(clock.Elapsed / time.Second), Since: ceil(clock.Since), Until: ceil(until)}
 }
 
 // setDeadline stores the clock of a wave's deadline. It runs only while the decision allows work.

@@ -66,9 +66,14 @@ func checkFailures(h observe.Hub) []fleetv1.CheckFailure {
 func overrideChecks(h observe.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o policy.Outcome, now time.Time) (all []fleetv1.CheckFailure, remark string) {
 	var paths []string
 	var bypassed []policy.Check
+	upgrades := observe.ByName(h.Upgrades)
 	for i := range f.Clusters {
 		if c := &f.Clusters[i]; c.Wave >= 0 {
-			if checks, overrides := overridden(c, f.Waves[c.Wave].Name, h.CheckRules(), a, o); overrides {
+			upgrade := *upgrades[c.ID]
+			if known := h.Rollout.Status.Artifact(c.Artifact); known.Evidence == fleetv1.ArtifactUntested && known.Cluster == "" {
+				upgrade.Spec.Trial = f.Trials.Enabled // It would go first.
+			}
+			if checks, overrides := overridden(c, &upgrade, h.CheckRules(), a, o); overrides {
 				paths, bypassed = append(paths, c.Path), append(bypassed, checks...)
 			}
 		}
@@ -81,15 +86,15 @@ func overrideChecks(h observe.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o p
 }
 
 // overridden reports whether the rollout no longer waits for the checks of a cluster after an action, and returns those without a result.
-func overridden(c *policy.Cluster, wave string, rules []fleetv1.PolicyCheck, a *fleetv1.RolloutAction, o policy.Outcome) (checks []policy.Check, is bool) {
+func overridden(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, rules []fleetv1.PolicyCheck, a *fleetv1.RolloutAction, o policy.Outcome) (checks []policy.Check, is bool) {
 	switch named := slices.Contains(a.Spec.Clusters, c.Path); {
-	case slices.Contains(o.Waves, wave):
+	case slices.Contains(o.Waves, cu.Spec.Wave), slices.ContainsFunc(o.Trials, func(t policy.ArtifactState) bool { return t.Cluster == c.Path }):
 		return slices.DeleteFunc(slices.Clone(c.Checks), func(k policy.Check) bool { return k.At != policy.DuringSoak || !k.Pending() }), true
 	case !named || !slices.Contains(a.Spec.Bypass, fleetv1.BypassChecks):
 		return nil, named && a.Spec.Verb == fleetv1.VerbSkip
 	}
 	for _, rule := range rules {
-		if rule.At == fleetv1.AfterCluster && rule.AppliesTo(wave) {
+		if rule.At == fleetv1.AfterCluster && rule.Gates(cu) {
 			checks = append(checks, policy.Check{Name: rule.Name, At: policy.AfterCluster, Cluster: c.Path})
 		}
 	}

@@ -68,13 +68,13 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 	if err != nil {
 		return false, err
 	}
-	status := report.Committed(ro.Status, p, pl.clock.Now())
-	made, err := pl.syncUpgrades(ctx, h, observe.Committed(*h, inv, p, status))
+	wanted := observe.Committed(*h, inv, p, report.Committed(ro.Status, p, pl.clock.Now()))
+	made, err := pl.syncUpgrades(ctx, h, wanted)
 	if err != nil || made {
 		return false, err
 	}
 	pl.backlog.of(ro).prediction = prediction{}
-	return true, pl.writer.writeStatus(ctx, ro, status)
+	return true, pl.writer.writeStatus(ctx, ro, wanted.Rollout.Status)
 }
 
 // missingInventory returns a message that lists the management clusters whose inventory is incomplete, or an empty

@@ -77,7 +77,7 @@ func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.Roll
 		return reconcile.Result{}, r.report(ctx, s, nil, &notReady{policy.ReasonInvalid, err.Error()}, nil)
 	}
 	newest, err := newestOf(ctx, r.Hub, p)
-	if err == nil && (!keepsRollout(s, newest) || successor(s, newest, r.Clock.Now()) != nil) {
+	if err == nil && (!keepsRollout(s, newest) || successor(s, newest) != nil) {
 		// The cache may lack the Rollout that was created last, so read from the API server before creating another.
 		newest, err = r.readLive(ctx, p)
 	}
@@ -273,6 +273,7 @@ func (r *PolicyReconciler) report(
 		all := append(slices.Clip(series.Rollouts), ro) // New values may have followed a Rollout before its success was reported.
 		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, observe.Verified(p, all)
 		s.Unverified = observe.Unverified(p, all)
+		s.Artifacts = observe.Artifacts(p, all)
 	}
 	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, s)
 	return client.IgnoreNotFound(err)

@@ -206,7 +206,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := r.finalizer().record(ctx, h, status); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
-	if report.Closes(ro.Status, status) {
+	if report.Closes(ro.Status, status) || evidenceChanged(&ro.Status, &status) {
 		if err := r.reportStatus(ctx, ro, status, f, d); err != nil {
 			return reconcile.Result{}, err
 		}
@@ -231,6 +231,13 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 func onlyDetailsChanged(was, is *fleetv1.RolloutStatus) bool {
 	return is.Phase == was.Phase && is.Wave == was.Wave && is.EndedAt == nil && slices.Equal(is.RequestedBy, was.RequestedBy) &&
 		len(is.CheckHistory.Failures) == len(was.CheckHistory.Failures)
+}
+
+// evidenceChanged reports whether an artifact has a new result, which is written before the starts that follow from it.
+func evidenceChanged(was, is *fleetv1.RolloutStatus) bool {
+	return slices.ContainsFunc(is.Artifacts, func(a fleetv1.RolloutArtifact) bool {
+		return a.Cluster != "" && a.Artifact != was.Artifact(a.Name)
+	})
 }
 
 // status returns the new status of the Rollout after a decision.
@@ -268,6 +275,7 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		spec.NotAfter = fleetv1.WholeSeconds(change.NotAfter)
 		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
 		spec.WindowEnd = windowEnd(cu)
+		spec.Trial = isTrial(cu, d)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.Upgrades {
@@ -277,7 +285,8 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		spec := cu.Spec
 		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
 		spec.Hold, spec.WindowEnd = held[cu.Name], windowEnd(cu)
-		if spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.NotAfterPool != cu.Spec.NotAfterPool ||
+		spec.Trial = isTrial(cu, d)
+		if spec.Trial != cu.Spec.Trial || spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.NotAfterPool != cu.Spec.NotAfterPool ||
 			spec.WindowEnd != cu.Spec.WindowEnd { // Most upgrades have no hold, and need no deep comparison.
 			wants = append(wants, desiredSpec{cu, spec})
 		}
@@ -292,6 +301,13 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		}
 	}
 	return stops, others
+}
+
+func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {
+	if trial, changes := d.TrialChanges[cu.Name]; changes {
+		return trial
+	}
+	return cu.Spec.Trial
 }
 
 // deadlineFor returns the role, and the MachinePool if any, for which notAfter is computed: those that start next.

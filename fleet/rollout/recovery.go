@@ -18,12 +18,9 @@ import (
 )
 
 // successor returns the Rollout that takes over from the current one of a policy with one version, or nil.
-func successor(s observe.Series, current *fleetv1.Rollout, now time.Time) *fleetv1.Rollout {
+func successor(s observe.Series, current *fleetv1.Rollout) *fleetv1.Rollout {
 	target, recovery := current.Spec.Target, s.Succession(current)
-	if recovery == nil || !s.ValuesChanged(target) {
-		recovery, _ = s.DueCanaryReplacement(current, now) // The policy is reconciled periodically.
-	}
-	if recovery == nil || s.WhyWithheld(target.Version).Reason != "" {
+	if recovery == nil || !s.ValuesChanged(target) || s.WhyWithheld(target.Version).Reason != "" {
 		return nil
 	}
 	target, _ = observe.PolicyTarget(s.Policy.Spec.Target, s.Catalog) // The caller has validated it.
@@ -34,7 +31,7 @@ func successor(s observe.Series, current *fleetv1.Rollout, now time.Time) *fleet
 
 // recoverOrKeep creates the successor of a Rollout if one is due, and reports whichever is current then.
 func (r *PolicyReconciler) recoverOrKeep(ctx context.Context, s observe.Series, current *fleetv1.Rollout) (reconcile.Result, error) {
-	if next := successor(s, current, r.Clock.Now()); next != nil {
+	if next := successor(s, current); next != nil {
 		if err := objects.Create(ctx, r.Hub, next); err != nil { // The name is deterministic, so a retry creates no duplicate.
 			return reconcile.Result{}, err
 		}

@@ -56,7 +56,7 @@ func uncheckedChanges(h observe.Hub, d policy.Decision, s *fleetv1.RolloutStatus
 	last, baselines := lastUpgrades(h.Upgrades), lastBaselines(h.CheckRuns)
 	for _, wc := range h.WorkloadClusters {
 		cu := last[wc.Name]
-		if cu == nil || cu.Spec.Rollout.UID != h.Rollout.UID || !history.Judges(s.Checks, cu.Spec.Wave) {
+		if cu == nil || cu.Spec.Rollout.UID != h.Rollout.UID || !history.JudgesUpgrade(s.Checks, cu) {
 			continue
 		}
 		current, marked := wc.Annotations[fleetv1.UncheckedAnnotation]

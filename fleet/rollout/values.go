@@ -13,9 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// readValues reads the objects that the values of a policy depend on. For a policy without a catalog or automatic recovery it reads nothing.
+// readValues reads the objects that the values of a policy depend on. For a policy without a catalog it reads nothing.
 func readValues(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy) (observe.Series, error) {
-	if p.Spec.Target.Catalog() == "" && !p.RecoversAutomatically() {
+	if p.Spec.Target.Catalog() == "" {
 		return observe.Series{Policy: p}, nil
 	}
 	return readSeries(ctx, hub, p)

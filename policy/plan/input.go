@@ -18,11 +18,13 @@ type Candidate struct {
 	ID, Path, Member string
 	// CanaryMatch is true if the policy names or selects the cluster as a canary.
 	CanaryMatch bool
-	// First means that it is upgraded before the canaries, because an earlier rollout has left it failed or partially upgraded.
+	// First means that it is upgraded first in its wave, because an earlier rollout has left it failed or partially upgraded.
 	First bool
-	// Blocked means that it is not expected to start, so that others are preferred as a stand-in for the canaries.
+	// Blocked means that it is not expected to start, which has no effect on the plan.
+	//
+	// Deprecated: policy.Decide chooses the cluster that goes first.
 	Blocked bool
-	// Manages counts the management clusters whose controllers it runs. With any, it goes last in its wave, and is no stand-in.
+	// Manages counts the management clusters whose controllers it runs. With any, it goes last in its wave.
 	Manages int
 	// WaveMatches are the indices of the waves that name or select it, ascending. Waves with a percentage and those with
 	// rest are not among them.
@@ -123,7 +125,7 @@ type Input struct {
 	Candidates []Candidate
 	// NoCanaries is true if the policy explicitly disables canaries.
 	NoCanaries bool
-	// StandIn lets the first eligible cluster take the place of the canaries if none of them would be upgraded.
+	// StandIn allows a plan without any of the canaries. policy.Decide then lets another cluster go first.
 	StandIn bool
 	// AbsentCanaries are the canaries of the policy that are not among the selected clusters, as written.
 	AbsentCanaries []string

@@ -16,6 +16,9 @@ type entry struct {
 	wave int
 }
 
+// planned reports whether a cluster is eligible and needs the upgrade.
+func (e *entry) planned() bool { return e.eligibility.reason == "" && (!e.AtTarget || e.Unchecked) }
+
 // entries sorts candidates by management cluster, then by path. Every list of entries has this order.
 func entries(candidates []Candidate) []*entry {
 	all := make([]entry, len(candidates))

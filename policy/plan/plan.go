@@ -35,7 +35,9 @@ type Plan struct {
 	// Skewed names the planned clusters whose workers are already newer than their control plane, with the versions. It is
 	// not part of the hash.
 	Skewed []string `json:"-"`
-	// StandIn is the path of the cluster that takes the place of the canaries, if any. It is not part of the hash.
+	// StandIn is always empty.
+	//
+	// Deprecated: policy.Decide chooses the cluster that goes first (see policy.Decision.TrialChanges).
 	StandIn string `json:"-"`
 	// Hash changes whenever the target, clusters, their order or the limits do.
 	Hash string
@@ -110,8 +112,8 @@ func Make(in Input) (Plan, error) {
 		return Plan{}, &Error{Reason: why.Reason, Message: why.Message}
 	}
 	p := planner{in: in}
-	others, err := p.addFirstWaves(all)
-	if err != nil {
+	canaries, others := in.splitCanaries(all)
+	if err := p.addCanaries(canaries); err != nil {
 		return Plan{}, err
 	}
 	left := others
@@ -131,7 +133,8 @@ func Make(in Input) (Plan, error) {
 // CheckUseful returns an *Error if the plan would upgrade nothing although clusters are not at the target. Such a plan is not
 // run, because it would wrongly report success.
 func (p Plan) CheckUseful() error {
-	if p.Patch+p.Minor > 0 || len(p.Ineligible) == 0 {
+	omitted := func(c Ineligible) bool { return c.Reason == policy.ReasonFailedBefore } // Only a rollout that has ended can be restarted.
+	if p.Patch+p.Minor > 0 || len(p.Ineligible) == 0 || slices.ContainsFunc(p.Ineligible, omitted) {
 		return nil
 	}
 	var refused []string
@@ -173,13 +176,16 @@ type planner struct {
 
 // addCanaries adds the first wave: one cluster at a time, and none may fail.
 func (p *planner) addCanaries(canaries []*entry) error {
+	if len(canaries) == 0 && (p.in.NoCanaries || p.in.StandIn) {
+		return nil
+	}
 	if len(canaries) == 0 {
 		return planError(policy.ReasonClusterNotFound, "no selected cluster is a canary: specify one, or set canaries: {none: true}")
 	}
 	var refused []string
 	why := ""
 	for _, e := range inPlanOrder(canaries) {
-		if e.eligibility.reason != "" {
+		if e.eligibility.reason != "" && e.eligibility.reason != policy.ReasonFailedBefore {
 			refused, why = append(refused, fmt.Sprintf("%s (%s)", e.Path, e.eligibility.reason)), cmp.Or(why, e.Path+": "+e.eligibility.message)
 		}
 	}
@@ -198,6 +204,27 @@ func (p *planner) addCanaries(canaries []*entry) error {
 	}
 	p.add(Wave{Name: CanaryWave, Canary: true}, WaveSpec{}, -1, canaries)
 	return nil
+}
+
+func (in Input) splitCanaries(all []*entry) (canaries, others []*entry) {
+	return partition(all, func(e *entry) bool { return e.CanaryMatch && !in.NoCanaries })
+}
+
+// WaveNames returns the wave to which the policy assigns each candidate, by ID.
+func (in Input) WaveNames() map[string]string {
+	names := make(map[string]string, len(in.Candidates))
+	canaries, left := in.splitCanaries(entries(in.Candidates))
+	for _, e := range canaries {
+		names[e.ID] = CanaryWave
+	}
+	for i, spec := range in.Waves {
+		var taken []*entry
+		taken, left = selectForWave(i, spec, left, len(in.Candidates)-len(canaries))
+		for _, e := range taken {
+			names[e.ID] = spec.Name
+		}
+	}
+	return names
 }
 
 // selectForWave picks the clusters of a wave from those that are left. The percentage refers to all clusters other than canaries.
@@ -233,7 +260,8 @@ func (p *planner) add(wave Wave, spec WaveSpec, index int, taken []*entry) {
 	}
 	wave.Planned = len(eligible)
 	wave.MaxConcurrency, wave.MaxFailures = spec.Counts(wave.Planned)
-	for _, e := range inPlanOrder(eligible) {
+	first, others := partition(inPlanOrder(eligible), func(e *entry) bool { return e.First })
+	for _, e := range slices.Concat(first, others) {
 		p.placed++
 		wave.Clusters = append(wave.Clusters, Cluster{ID: e.ID, Path: e.Path, Member: e.Member, Position: p.placed, Recheck: e.AtTarget})
 		if e.eligibility.skew != "" {

@@ -21,6 +21,8 @@ import (
 type Settings struct {
 	// Waves are in rollout order, starting with the canaries.
 	Waves []WaveSettings `json:"waves,omitempty"`
+	// Trials has the soak and the approvals of the canaries if the plan has no wave for them, because trials still get these.
+	Trials *TrialSettings `json:"trials,omitempty"`
 	// Limits apply across all waves. Their order is irrelevant.
 	Limits []LimitSettings `json:"limits,omitempty"`
 	// ReserveBudget mirrors policy.Fleet.ReserveBudget.
@@ -68,6 +70,12 @@ type WaveSettings struct {
 	Approvals        int           `json:"approvals,omitempty"`
 	Deadline         time.Duration `json:"deadline,omitempty"`
 	DeadlineContinue bool          `json:"deadlineContinue,omitempty"`
+}
+
+// TrialSettings mirror the fields of policy.Trials.
+type TrialSettings struct {
+	Soak      time.Duration `json:"soak,omitempty"`
+	Approvals int           `json:"approvals,omitempty"`
 }
 
 // LimitSettings are the settings of one policy.Limit.

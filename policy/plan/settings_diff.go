@@ -24,6 +24,7 @@ func Wider(covered, now Settings) []string {
 		return nil
 	}
 	d.waves()
+	d.trials()
 	d.limits()
 	d.calendars()
 	d.startConditions()
@@ -54,6 +55,20 @@ func (d *settingsDiff) waves() {
 		before, now := d.was.MaxUnknowns[i], d.is.MaxUnknowns[i]
 		d.addIf(now > before, "wave %s: maxUnknown %d, was %d", is.Name, now, before)
 	}
+}
+
+func (d *settingsDiff) trials() {
+	switch {
+	case d.was.Trials == nil:
+	case d.is.Trials == nil:
+		d.addIf(true, "the policy no longer has canaries")
+	default:
+		d.wave(d.was.Trials.asWave(), d.is.Trials.asWave())
+	}
+}
+
+func (t TrialSettings) asWave() WaveSettings {
+	return WaveSettings{Name: CanaryWave, Soak: t.Soak, Approvals: t.Approvals}
 }
 
 func (d *settingsDiff) wave(was, is WaveSettings) {

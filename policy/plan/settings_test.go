@@ -222,6 +222,10 @@ func TestWiderReportsEditsThatInvalidateAnApproval(t *testing.T) {
 		"no more clusters with a ClusterClass": {
 			covered: func(s *plan.Settings) { s.AllowManagedTopology = true }, edit: func(*plan.Settings) {},
 		},
+		"no more trials": {
+			covered: func(s *plan.Settings) { s.Trials = &plan.TrialSettings{} }, edit: func(*plan.Settings) {},
+			wider: []string{"the policy no longer has canaries"},
+		},
 		"a lower priority": {edit: func(s *plan.Settings) { s.Priority = -5 }},
 		"a higher priority": {
 			edit:  func(s *plan.Settings) { s.Priority = 6 },
@@ -267,6 +271,9 @@ func TestEverySettingAffectsTheDigestAndWidening(t *testing.T) {
 				walk(path+"."+v.Type().Field(i).Name, v.Field(i), base, now)
 			}
 			return
+		case reflect.Pointer:
+			walk(path, v.Elem(), base, now)
+			return
 		case reflect.Slice:
 			for i := range v.Len() {
 				walk(path+"[]", v.Index(i), base, now)
@@ -299,6 +306,7 @@ func TestEverySettingAffectsTheDigestAndWidening(t *testing.T) {
 	for _, s := range []*plan.Settings{&base, &now} {
 		s.Calendars[0].BySelector, s.AnyTime = true, true
 		s.Waves[2].Deadline = time.Hour
+		s.Trials = &plan.TrialSettings{}
 	}
 	walk("", reflect.ValueOf(&now).Elem(), base, &now)
 	if fields < 40 {

@@ -106,7 +106,7 @@ func TestAHostStandsInForNoCanary(t *testing.T) {
 		s.Canaries.Names, s.Waves = []string{path("gone")}, append([]fleetv1.Wave{{Name: "early", Names: []string{path("admin")}}}, s.Waves...)
 	})
 	f.wantSuccess()
-	if diff := cmp.Diff(path("eu"), f.rollout().Status.Plan.StandIn); diff != "" {
+	if diff := cmp.Diff(path("eu"), f.rollout().Status.Artifacts[0].Cluster); diff != "" {
 		t.Errorf("stand-in (-want +got):\n%s", diff)
 	}
 }

@@ -58,14 +58,14 @@ func TestACorrectedImageSupersedesAHaltOnlyWithAutomaticRecovery(t *testing.T) {
 	f.wantRecoveries(fleetv1.VerbRestart)
 }
 
-func TestAFailedClusterGoesFirstWithTheApprovalsOfItsOwnWave(t *testing.T) {
+func TestAFailedClusterTriesTheNextImageWithTheApprovalsOfItsOwnWave(t *testing.T) {
 	t.Parallel()
 	f := recoveringFleet(t, "good", automatic)
 	f.setValues(virtual.InitialVersion, "bad us", "good")
 	f.wantFleet(2*time.Hour, 1, "good", "bad+initial")
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} })
 	f.AddImage(mgmt, "worse", virtual.Image{NeverBoots: true})
-	f.setValues(virtual.InitialVersion, "worse")
+	f.setValues(virtual.InitialVersion, "worse us", "good")
 	f.wantFleet(time.Hour, 2, "good", "bad+initial")
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = nil })
 	f.wantFleet(time.Hour, 2, "good", "initial+worse")
@@ -96,27 +96,18 @@ func TestALateMachineIsRetriedOnceDespiteACrash(t *testing.T) {
 func TestAnotherClusterStandsInForACanaryThatHasNotStarted(t *testing.T) {
 	t.Parallel()
 	soak := func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration = minutes(600) }
-	for name, tc := range map[string]struct {
-		lose func(*fixture)
-		want []fleetv1.Verb
-	}{
-		"deleted before the plan": {func(f *fixture) { f.RemoveCluster(mgmt, "eu") }, []fleetv1.Verb{fleetv1.VerbUpgradeNow}},
-		"deleted after the plan": {
-			func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.RemoveCluster(mgmt, "eu") }) },
-			[]fleetv1.Verb{fleetv1.VerbRestart, fleetv1.VerbUpgradeNow},
-		},
-		"overtaken": {
-			func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.overtake("eu") }) },
-			[]fleetv1.Verb{fleetv1.VerbRestart, fleetv1.VerbUpgradeNow},
-		},
-		"unhealthy": {func(f *fixture) { f.breakNode("eu-md-1") }, []fleetv1.Verb{fleetv1.VerbRestart, fleetv1.VerbUpgradeNow}},
+	for name, lose := range map[string]func(*fixture){
+		"deleted before the plan": func(f *fixture) { f.RemoveCluster(mgmt, "eu") },
+		"deleted after the plan":  func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.RemoveCluster(mgmt, "eu") }) },
+		"overtaken":               func(f *fixture) { gitFixture{fixture: f}.planFrozen(func() { f.overtake("eu") }) },
+		"unhealthy":               func(f *fixture) { f.breakNode("eu-md-1") },
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := recoveringFleet(t, "good", automatic, soak)
-			tc.lose(f)
+			lose(f)
 			f.await(3*time.Hour, "us", "^Succeeded")
 			f.Run(time.Hour)
-			if f.wantRecoveries(tc.want...); ptr.Deref(f.rollout().Status.Waiting, fleetv1.Waiting{}).Reason != policy.ReasonSoaking {
+			if f.wantRecoveries(fleetv1.VerbUpgradeNow); ptr.Deref(f.rollout().Status.Waiting, fleetv1.Waiting{}).Reason != policy.ReasonSoaking {
 				t.Errorf("the stand-in has no soak: %+v", f.rollout().Status)
 			}
 		})

@@ -28,6 +28,11 @@ func Judges(rules []fleetv1.PolicyCheck, wave string) bool {
 	return slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return AfterUpgrade(r.At) && r.AppliesTo(wave) })
 }
 
+// JudgesUpgrade reports whether a cluster has a check that evaluates the result of its upgrade.
+func JudgesUpgrade(rules []fleetv1.PolicyCheck, cu *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return AfterUpgrade(r.At) && r.Gates(cu) })
+}
+
 // edit is a change of one check. The zero value means that there is none.
 type edit struct {
 	message string
@@ -57,6 +62,7 @@ func WithChecks(stored *fleetv1.RolloutStatus, rules []fleetv1.PolicyCheck, chec
 			}
 			if e.addsCondition {
 				restartSoak(s.Waves, uses)
+				restartTrials(s.Artifacts, uses)
 			}
 		}
 		if len(uses) > 0 {
@@ -134,5 +140,15 @@ func restartSoak(waves []fleetv1.WaveStatus, rules []fleetv1.PolicyCheck) {
 			}
 			return
 		}
+	}
+}
+
+// restartTrials resets the soaks of trials, if one of the rules checks the result of an upgrade.
+func restartTrials(artifacts []fleetv1.RolloutArtifact, rules []fleetv1.PolicyCheck) {
+	if !slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return AfterUpgrade(r.At) }) {
+		return
+	}
+	for i := range artifacts {
+		artifacts[i].Soak = nil
 	}
 }
