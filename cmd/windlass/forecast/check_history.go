@@ -43,7 +43,8 @@ func (s *seriesStep) overridden(promotion simulate.Event, results []simulate.Eve
 	for _, e := range results {
 		c, found := s.succeeded(e.Cluster)
 		inSoak := func(rule fleetv1.PolicyCheck) bool {
-			return rule.Name == e.Name && rule.At == fleetv1.Soak && rule.AppliesTo(c.Wave)
+			applies := rule.AppliesTo(c.Wave) || c.Trial && rule.AppliesTo(fleetv1.WaveCanaries)
+			return rule.Name == e.Name && rule.At == fleetv1.Soak && applies
 		}
 		if e.Kind == simulate.CheckFails && found && c.Wave == promotion.Wave && slices.ContainsFunc(s.Policy.Spec.Checks, inSoak) {
 			all = append(all, fleetv1.CheckFailure{

@@ -18,7 +18,7 @@ import (
 // checkWarnings names the checks of the policy whose result would be unknown, and all invalid Checks of its namespace.
 func (r *Rollout) checkWarnings() (warnings []string) {
 	warnings = invalidChecks(r.Hub.Checks)
-	specs := r.Hub.RolloutChecks().Specs
+	specs, mayTry := r.Hub.RolloutChecks().Specs, r.needTrials()
 	for _, rule := range r.Policy.Spec.Checks {
 		spec, lacking := specs[rule.Name], map[string]bool{}
 		if spec == nil {
@@ -27,7 +27,8 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 		}
 		needs := spec.NeedsAccess()
 		for _, cu := range r.Hub.Upgrades {
-			if name := cu.Spec.ManagementCluster; cu.Spec.Ineligible == nil && rule.AppliesTo(cu.Spec.Wave) && !r.Hub.Members[name].Spec.WorkloadAccess.Allows(needs) {
+			applies := rule.Gates(cu) || mayTry[cu.Spec.Artifact] && rule.AppliesTo(fleetv1.WaveCanaries)
+			if name := cu.Spec.ManagementCluster; cu.Spec.Ineligible == nil && applies && !r.Hub.Members[name].Spec.WorkloadAccess.Allows(needs) {
 				lacking[name] = true
 			}
 		}

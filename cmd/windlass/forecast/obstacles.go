@@ -55,6 +55,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 		}
 	}
 	o := r.Overview()
+	o.Trials = r.trials(t)
 	o.Warnings = append(o.Warnings, found.Lines()...)
 	return o
 }

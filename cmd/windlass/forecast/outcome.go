@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/fleet/report"
+
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -57,6 +59,7 @@ func (s *Series) finishSteps() {
 func (s *seriesStep) finish() {
 	t, status := s.simulation, &s.Hub.Rollout.Status
 	s.finished, status.Phase, status.Done, status.Proven = true, fleetv1.RolloutPhase(t.Phase), 0, nil
+	status.Artifacts = report.Artifacts(t.Artifacts)
 	if t.Phase != policy.PhaseHalted {
 		status.EndedAt = fleetv1.WholeSeconds(t.EndedAt)
 	} else {

@@ -36,6 +36,8 @@ type Overview struct {
 	Ineligible int `json:"ineligible"`
 	// Terms are the rules of each wave, in order.
 	Terms []Terms `json:"terms"`
+	// Trials are the clusters that go first with each artifact.
+	Trials []Trial `json:"trials,omitempty"`
 	// Limits apply to all waves together.
 	Limits []Limit `json:"limits,omitempty"`
 	// ReserveBudget is true if clusters in progress count as failures until they are done.

@@ -28,6 +28,9 @@ func (r *Rollout) recoveryWarnings() (all []string) {
 	for _, a := range status.Actions {
 		all = append(all, a.Reason+"; "+a.Message)
 	}
+	if absent := r.Hub.AbsentCanaries(); len(absent) > 0 {
+		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.canaries, so another cluster may go first")
+	}
 	return all
 }
 

@@ -94,8 +94,8 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	if err != nil {
 		return nil, err
 	}
-	hub.Upgrades = nil
 	hub = observe.Committed(hub, inv, made, report.Committed(hub.Rollout.Status, made, at))
+	hub.Upgrades = observe.OwnUpgrades(hub)
 	makeNamesUnique(hub.Upgrades)
 	r := newRollout(hub, at)
 	r.Plan = made

@@ -246,16 +246,18 @@ func (s *Series) startVersion(p *fleetv1.RolloutPolicy) error {
 		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
 	earlier := series.Rollouts
+	spec := fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, earlier)}
 	if n := len(earlier); n > 0 && observe.Wants(p, earlier[n-1].Spec) && !series.ValuesChanged(earlier[n-1].Spec.Target) {
 		if p != s.chosen() {
 			return nil
 		}
+		spec.Action = "restart"
 		s.notes = append(s.notes, fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", earlier[n-1].Name, earlier[n-1].Status.Phase))
 	}
 	if why := series.WhyWithheld(target.Version); why.Reason != "" {
 		return fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %s", p.Name, why.Reason, why.Message)
 	}
-	return s.start(p, rolloutOf(p, fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, earlier)}))
+	return s.start(p, rolloutOf(p, spec))
 }
 
 // versionStatus returns the status of a policy with one version.
@@ -265,7 +267,7 @@ func versionStatus(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) fleetv
 	}
 	return fleetv1.RolloutPolicyStatus{
 		ObservedGeneration: p.Generation, Rollout: rollouts[len(rollouts)-1].Name,
-		Verified: observe.Verified(p, rollouts), Unverified: observe.Unverified(p, rollouts),
+		Verified: observe.Verified(p, rollouts), Unverified: observe.Unverified(p, rollouts), Artifacts: observe.Artifacts(p, rollouts),
 		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
 	}
 }

@@ -34,6 +34,7 @@ func (p *printer) overview(h Overview) {
 				format.Plural(t.TakenBefore, "cluster"))
 		}
 	}
+	p.trials(h)
 	p.limits(h)
 	for _, c := range h.Calendars {
 		p.calendar(c)

@@ -94,7 +94,7 @@ func (r *Recording) needsStatus(step *simulate.Step) bool {
 // recordCluster records a cluster unless only its progress has changed, which the batches show.
 func (r *Recording) recordCluster(at time.Time, i int, c *policy.Cluster) {
 	was := r.clusters[i].last()
-	same := was.Phase == c.Phase && was.Reason == c.Reason && was.Intent == c.Intent && was.Settled == c.Settled && was.ReleasingSlot == c.ReleasingSlot &&
+	same := was.Trial == c.Trial && was.Changed == c.Changed && was.Phase == c.Phase && was.Reason == c.Reason && was.Intent == c.Intent && was.Settled == c.Settled && was.ReleasingSlot == c.ReleasingSlot &&
 		was.Health == c.Health && was.Until.Equal(c.Until) && (was.Message == c.Message || c.Phase == policy.Progressing) && slices.Equal(was.Checks, c.Checks)
 	if !same {
 		r.clusters[i].set(at, *c)

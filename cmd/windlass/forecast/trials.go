@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Trial is a cluster that is expected to be the first with a version or a node image.
+type Trial struct {
+	// Artifact is the version with the values that apply to the cluster.
+	Artifact string `json:"artifact"`
+	Cluster  string `json:"cluster"`
+	Wave     string `json:"wave"`
+	// Approvals and Soak are its gates. It also has the checks of the canaries.
+	Approvals int    `json:"approvals,omitempty"`
+	Soak      string `json:"soakDuration,omitempty"`
+}
+
+// trials returns the clusters that have gone first in a simulation, in plan order.
+func (r *Rollout) trials(t *Simulation) (all []Trial) {
+	for i, result := range t.Clusters {
+		c := &r.Fleet.Clusters[i]
+		first := slices.ContainsFunc(t.Artifacts, func(a policy.ArtifactState) bool { return a.Cluster == c.Path })
+		if !first || c.Wave < 0 {
+			continue
+		}
+		if wave := &r.Fleet.Waves[c.Wave]; result.Trial || wave.Canary {
+			all = append(all, Trial{
+				Artifact: c.Artifact, Cluster: c.Path, Wave: wave.Name,
+				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: format.Duration(r.Fleet.Trials.Soak),
+			})
+		}
+	}
+	return all
+}
+
+// needTrials returns the artifacts that have not passed, and that no canary gets.
+func (r *Rollout) needTrials() map[string]bool {
+	all := map[string]bool{}
+	for _, a := range r.Fleet.Artifacts {
+		all[a.Name] = r.Fleet.Trials.Enabled && a.Evidence != policy.EvidencePassed
+	}
+	for _, cu := range r.Hub.Upgrades {
+		if cu.Spec.Canary {
+			delete(all, cu.Spec.Artifact)
+		}
+	}
+	return all
+}
+
+// trials prints who goes first. It omits canaries that only try the version, which the waves show.
+func (p *printer) trials(h Overview) {
+	for _, t := range h.Trials {
+		switch {
+		case t.Wave != fleetv1.WaveCanaries:
+			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s tries %s first, in wave %s%s.", t.Cluster, t.Artifact, t.Wave, t.gates(h.Checks))))
+		case t.Artifact != h.Version:
+			p.wrapped("  ", "    ", format.Line(fmt.Sprintf("Canary %s tries %s.", t.Cluster, t.Artifact)))
+		}
+	}
+}
+
+func (t Trial) gates(checks []fleetv1.PolicyCheck) (text string) {
+	if t.Approvals > 0 {
+		text += ", after " + format.Plural(t.Approvals, "approval")
+	}
+	if slices.ContainsFunc(checks, func(c fleetv1.PolicyCheck) bool { return c.AppliesTo(fleetv1.WaveCanaries) }) {
+		text += ", with the checks of the canaries"
+	}
+	if t.Soak != "" {
+		text += ", and soaks for " + t.Soak
+	}
+	return text
+}
