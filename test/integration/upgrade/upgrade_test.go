@@ -40,7 +40,7 @@ var releases = map[string]struct {
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"94c51d1":  {install: installation.withHelm, oldCRD: "clusterupgrades", oldPolicy: "windlass-checkruns", clusterAPI: true},
 	"85c462b8": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true},
-	"2f033e3a": {install: installation.withHelm, clusterAPI: true, values: true, recovery: true},
+	"2f033e3a": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, recovery: true},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
