@@ -35,9 +35,12 @@ func imageSession(t *testing.T) *session {
 	e.Run(2 * time.Hour)
 	s := newSession(t, e)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))
-	s.write("guide.yaml", strings.NewReplacer("72h", "2h", "12h", "1h").Replace(patchingBlocks(t, "yaml")[0])) // Idle days are slow to run.
+	s.write("guide.yaml", shortWaits.Replace(patchingBlocks(t, "yaml")[0]))
 	return s
 }
+
+// shortWaits replaces the durations of the guide, because idle days are slow to run.
+var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h")
 
 func patchingBlocks(t *testing.T, language string) (blocks []string) {
 	t.Helper()
@@ -63,7 +66,7 @@ func TestThePatchingGuideWorks(t *testing.T) {
 	e.Create(objects.Catalogs[0], objects.Policies[0], objects.Policies[1])
 	follow(commands[1])
 	s.windlass("plan --policy production")
-	e.Run(4 * time.Hour)
+	e.Run(5 * time.Hour)
 	follow(commands[2])
 	s.windlass("status")
 	e.Run(time.Hour)
@@ -80,7 +83,7 @@ func TestThePatchingGuideWorks(t *testing.T) {
 	}
 	golden.Equal(t, "testdata/patching.txt", s.transcript.String())
 	for _, output := range patchingBlocks(t, "text") {
-		if !strings.Contains(s.transcript.String(), output) {
+		if !strings.Contains(s.transcript.String(), shortWaits.Replace(output)) {
 			t.Errorf("no command printed:\n%s", output)
 		}
 	}

@@ -198,7 +198,7 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 		}
 	}
 	if status.Phase != was.Phase || status.Reason != was.Reason {
-		status.Since = rc.now
+		status.Since = policy.Later(rc.now, rc.in.From) // A later step has not waited before it exists.
 		rc.lastChange, rc.idleDecisions = rc.now, 0
 		rc.logPhase(status)
 	}

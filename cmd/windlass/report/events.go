@@ -21,6 +21,7 @@ var events = map[string][]string{
 		policy.ReasonMemberUnreachable, policy.ReasonMaxUnknown, policy.ReasonHubIsolated, policy.ReasonRepositoryUnreachable, policy.ReasonProviderAbsent,
 		policy.ReasonEngineAbsent, policy.ReasonEngineSilent,
 	},
+	"trial":     {policy.ReasonWaitingForTrial},
 	"healthy":   {policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown, policy.ReasonSoakStopped},
 	"checked":   {policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonCheckBlocked, policy.ReasonChecking},
 	"verified":  {policy.ReasonNotVerified, policy.ReasonMachineNotProven, policy.ReasonVersionNotVerified, policy.ReasonNoSuccessYet},
