@@ -103,6 +103,8 @@ type Env struct {
 	tasks           queue
 	timers          []timer
 	writing         sync.Mutex
+	// history is nil until a judge is started.
+	history *history
 }
 
 type timer struct {
@@ -136,6 +138,7 @@ func (e *Env) Fork(t T) *Env {
 	clear(c.storages) // they refer to the objects that New created
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
 	c.responses, c.denials, c.Git = maps.Clone(e.responses), maps.Clone(e.denials), e.Git.fork()
+	c.history = e.history.fork(c)
 	c.triggerGitOps()
 	c.objects.each(c.triggerModels)
 	return c
@@ -164,6 +167,7 @@ func (e *Env) changed(server string, before, o client.Object) {
 	if e.Hub != nil {
 		e.Hub.trigger(k, known)
 	}
+	e.history.observe(before, o)
 	e.OnChange(before, o)
 }
 

@@ -32,7 +32,7 @@ const (
 )
 
 // Judge checks the invariants of docs/laws.md at each write of Windlass to one management cluster, and at each push or refresh for it. It
-// reads that cluster, Git and the nodes, and of the hub only the targets of Rollouts, the registered variables and requested retries.
+// reads that cluster, Git and the nodes, and derives the gates of each cluster from its policy, never from the wave in the hub's plan.
 type Judge struct {
 	// Closed returns what forbids a start at this instant, such as a closed window or a Freeze; empty if nothing does.
 	Closed func(Start) string
@@ -67,6 +67,9 @@ type writtenVersion struct {
 func (e *Env) StartJudge(managementCluster string) *Judge {
 	j := &Judge{env: e, server: managementCluster, Closed: func(Start) string { return "" }, written: map[types.UID]writtenVersion{}}
 	j.variables, j.started, j.committed = map[writtenVariable]time.Time{}, map[string]startedGroup{}, map[string]time.Time{}
+	if e.history == nil {
+		e.history = newHistory(e)
+	}
 	mc, next := e.members[managementCluster], e.OnRefresh
 	mc.judge = j
 	e.members[managementCluster] = mc
@@ -143,6 +146,7 @@ func (j *Judge) refresh(node, target string) {
 
 func (j *Judge) start(effect string, c clusterView, version string) {
 	holder, claimed := c.claim()
+	j.env.history.judgeChange(holder)
 	j.report(effect, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: version})}, finding{5, c.startsBesideHost()})
 	if c.paused() {
 		j.report(effect, finding{16, "a machine is released for its upgrade while the Cluster is paused"})

@@ -1,0 +1,278 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"maps"
+	"math"
+	"reflect"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// history is what the judges of all management clusters have seen on the hub. It outlives the objects, and a fork gets a copy.
+type history struct {
+	env *Env
+	// policies, rollouts and actions have the last state of each.
+	policies map[types.UID]*fleetv1.RolloutPolicy
+	rollouts map[types.UID]*fleetv1.Rollout
+	actions  map[types.UID]*fleetv1.RolloutAction
+	// targetEdits counts the edits of each policy's target.
+	targetEdits map[types.UID]int
+	// upgrades are in the order of their creation.
+	upgrades []*seenUpgrade
+	checks   map[checkKey]seenCheck
+}
+
+// seenUpgrade is one cluster in one Rollout.
+type seenUpgrade struct {
+	uid, rollout, policy, clusterUID types.UID
+	name, server, cluster            string
+
+	// These are fixed at planning.
+	labels         labels.Set
+	wave, artifact string
+	plannedWith    *fleetv1.RolloutPolicySpec
+	targetEdits    int
+
+	// admittedWith is the policy with which the hub has last let it start; nil if it never has.
+	admittedWith *fleetv1.RolloutPolicySpec
+	// trial means that it is not a canary, and was admitted to an artifact that had not passed.
+	trial bool
+	// changed means that Windlass has started one of its machines.
+	changed bool
+	// passed and soaked keep these results when the policy is edited.
+	passed, soaked bool
+
+	phase                         fleetv1.UpgradePhase
+	inProgress, upgradedElsewhere bool
+	// deferredAt is when it was first deferred.
+	admittedAt, deferredAt, succeededAt, failedAt time.Time
+}
+
+// checkKey identifies the runs of a check. upgrade is empty if it needs no cluster.
+type checkKey struct {
+	rollout        types.UID
+	upgrade, check string
+	at             fleetv1.CheckPoint
+}
+
+type seenCheck struct {
+	passed bool
+	// since is the time of its first run or its last failure, and passedFor the longest time from there to a pass.
+	since     time.Time
+	passedFor time.Duration
+}
+
+func newHistory(e *Env) *history {
+	h := &history{
+		env:         e,
+		policies:    map[types.UID]*fleetv1.RolloutPolicy{},
+		rollouts:    map[types.UID]*fleetv1.Rollout{},
+		actions:     map[types.UID]*fleetv1.RolloutAction{},
+		targetEdits: map[types.UID]int{},
+		checks:      map[checkKey]seenCheck{},
+	}
+	for _, p := range List[*fleetv1.RolloutPolicy](e) {
+		h.observePolicy(p)
+	}
+	return h
+}
+
+func (h *history) fork(e *Env) *history {
+	if h == nil {
+		return nil
+	}
+	c := &history{
+		env:         e,
+		policies:    maps.Clone(h.policies),
+		rollouts:    maps.Clone(h.rollouts),
+		actions:     maps.Clone(h.actions),
+		targetEdits: maps.Clone(h.targetEdits),
+		checks:      maps.Clone(h.checks),
+	}
+	for _, u := range h.upgrades {
+		c.upgrades = append(c.upgrades, new(*u))
+	}
+	return c
+}
+
+// observe is called after each write by any client.
+func (h *history) observe(before, after client.Object) {
+	if h == nil {
+		return
+	}
+	previous, _ := before.(*fleetv1.ClusterUpgrade)
+	switch o := after.(type) {
+	case nil:
+		if u := h.upgrade(before.GetUID()); u != nil {
+			u.inProgress = false
+		}
+	case *fleetv1.RolloutPolicy:
+		h.observePolicy(o)
+	case *fleetv1.Rollout:
+		h.observeRollout(o)
+	case *fleetv1.RolloutAction:
+		h.actions[o.UID] = o
+	case *fleetv1.CheckRun:
+		h.observeRun(o)
+	case *fleetv1.ClusterUpgrade:
+		if previous == nil {
+			h.observePlan(o)
+		} else {
+			h.observeUpgrade(previous, o)
+		}
+	}
+}
+
+func (h *history) observePolicy(p *fleetv1.RolloutPolicy) {
+	if previous := h.policies[p.UID]; previous != nil && previous.Generation != p.Generation {
+		for _, u := range h.upgrades {
+			u.passed = h.whyNotPassed(u) == ""
+			u.soaked = h.whyWaveNotSoaked(u) == ""
+		}
+		if !reflect.DeepEqual(previous.Spec.Target, p.Spec.Target) {
+			h.targetEdits[p.UID]++
+		}
+	}
+	h.policies[p.UID] = p
+}
+
+func (h *history) observeRollout(ro *fleetv1.Rollout) {
+	previous := h.rollouts[ro.UID]
+	h.rollouts[ro.UID] = ro
+	ends := previous != nil && previous.Status.EndedAt == nil && ro.Status.EndedAt != nil
+	if ends && ro.Status.Phase == fleetv1.RolloutSucceeded {
+		for _, u := range h.upgradesOf(ro.UID) {
+			h.judgeEnd(u)
+		}
+	}
+}
+
+func (h *history) observeRun(run *fleetv1.CheckRun) {
+	if run.Spec.Rollout == nil || run.Spec.RecordsBaseline {
+		return
+	}
+	k := checkKey{run.Spec.Rollout.UID, run.Spec.ClusterUpgrade, run.Spec.Check, run.Spec.At}
+	seen, found := h.checks[k]
+	if !found {
+		seen.since = h.env.Clock.Now()
+	}
+	switch observedAt := run.Status.ObservedAt; {
+	case observedAt == nil:
+	case run.Status.Result == fleetv1.CheckFailed:
+		seen.since = observedAt.Time
+	case run.Status.Result == fleetv1.CheckPassed:
+		seen.passed = true
+		seen.passedFor = max(seen.passedFor, observedAt.Sub(seen.since))
+		if run.Status.Done { // A Job runs once in a soak.
+			seen.passedFor = math.MaxInt64
+		}
+	}
+	h.checks[k] = seen
+}
+
+func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
+	ro := h.rollouts[cu.Spec.Rollout.UID]
+	cluster := h.env.objects.get(key{hubServer, "WorkloadCluster", cu.Namespace, cu.Spec.WorkloadCluster.Name})
+	if ro == nil || cluster == nil || h.policies[ro.Spec.Policy.UID] == nil {
+		return
+	}
+	u := &seenUpgrade{
+		uid: cu.UID, rollout: ro.UID, policy: ro.Spec.Policy.UID, clusterUID: cu.Spec.Cluster.UID,
+		name: cu.Name, server: cu.Spec.ManagementCluster, cluster: cu.Spec.Cluster.Name, labels: cluster.GetLabels(),
+	}
+	u.plannedWith = h.policyOf(u)
+	u.targetEdits = h.targetEdits[u.policy]
+	u.wave = u.ownWave()
+	u.artifact = u.artifactOf(ro.Spec.Target)
+	// A plan can change until it is committed.
+	h.upgrades = slices.DeleteFunc(h.upgrades, func(other *seenUpgrade) bool { return other.rollout == u.rollout && other.name == u.name })
+	h.upgrades = append(h.upgrades, u)
+}
+
+func (h *history) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {
+	u := h.upgrade(cu.UID)
+	if u == nil {
+		return
+	}
+	if !mayRun(cu) {
+		u.inProgress = false
+	} else if !mayRun(previous) {
+		u.inProgress = true
+		u.admittedAt = h.env.Clock.Now()
+		u.admittedWith = h.policyOf(u)
+		h.judgeAdmission(u)
+	}
+	if u.phase != cu.Status.Phase {
+		u.phase = cu.Status.Phase
+		u.upgradedElsewhere = cu.Status.Reason == "UpgradedElsewhere"
+		h.observePhase(u)
+	}
+}
+
+func (h *history) observePhase(u *seenUpgrade) {
+	switch u.phase {
+	case fleetv1.UpgradePending, fleetv1.UpgradeProgressing, fleetv1.UpgradeVerifying, fleetv1.UpgradeHolding:
+		return
+	case fleetv1.UpgradeSucceeded:
+		u.succeededAt = h.env.Clock.Now()
+		h.judgeSuccess(u)
+	case fleetv1.UpgradeFailed:
+		u.failedAt = h.env.Clock.Now()
+	case fleetv1.UpgradeDeferred:
+		u.deferredAt = earlier(u.deferredAt, h.env.Clock.Now())
+	case fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved:
+	}
+	u.inProgress = false
+}
+
+func mayRun(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Spec.Intent == fleetv1.IntentRun || cu.Spec.Intent == fleetv1.IntentHold
+}
+
+func (h *history) upgrade(uid types.UID) *seenUpgrade {
+	for _, u := range slices.Backward(h.upgrades) {
+		if u.uid == uid {
+			return u
+		}
+	}
+	return nil
+}
+
+func (h *history) upgradesOf(rollout types.UID) []*seenUpgrade {
+	return slices.DeleteFunc(slices.Clone(h.upgrades), func(u *seenUpgrade) bool { return u.rollout != rollout })
+}
+
+func (h *history) policyOf(u *seenUpgrade) *fleetv1.RolloutPolicySpec {
+	return &h.policies[u.policy].Spec
+}
+
+// actionsOn returns the actions of users on an upgrade or its whole Rollout, except those that were refused.
+func (h *history) actionsOn(u *seenUpgrade, verb fleetv1.Verb) (all []*fleetv1.RolloutAction) {
+	for _, a := range h.actions {
+		named := len(a.Spec.Clusters) == 0 || slices.Contains(a.Spec.Clusters, u.path())
+		if named && a.Spec.Verb == verb && a.Spec.Rollout == h.rollouts[u.rollout].Name && a.Status.Result != fleetv1.ActionRefused {
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+func (h *history) requested(u *seenUpgrade, verb fleetv1.Verb) bool {
+	return len(h.actionsOn(u, verb)) > 0
+}
+
+// requestedSince includes an action without a result, because the hub writes that after the effect.
+func (h *history) requestedSince(u *seenUpgrade, verb fleetv1.Verb, since time.Time) bool {
+	return slices.ContainsFunc(h.actionsOn(u, verb), func(a *fleetv1.RolloutAction) bool {
+		return a.Status.At == nil || !a.Status.At.Time.Before(since.Truncate(time.Second))
+	})
+}

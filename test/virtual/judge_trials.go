@@ -1,0 +1,207 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// canaryPatience is how long automatic recovery waits for a deferred canary.
+const canaryPatience = 2 * time.Hour
+
+// artifactOf identifies what the cluster installs from the target of a Rollout.
+func (u *seenUpgrade) artifactOf(t fleetv1.Target) string {
+	values := map[string]string{}
+	for _, v := range slices.Backward(t.Values) { // The first match wins.
+		if v.Clusters == nil || u.matches(v.Clusters) {
+			values[v.Name] = v.Value
+		}
+	}
+	installed, _ := json.Marshal(fleetv1.Target{
+		Version: t.Version, Channel: t.Channel, Revision: t.Revision, LocalPath: t.LocalPath, ClusterAPI: t.ClusterAPI, RefreshedAfter: t.RefreshedAfter,
+	})
+	return fmt.Sprint(string(installed), values)
+}
+
+// withArtifactOf returns the upgrades to the same artifact in all Rollouts of the policy.
+func (h *history) withArtifactOf(u *seenUpgrade) []*seenUpgrade {
+	return slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
+		return other.policy != u.policy || other.artifact != u.artifact
+	})
+}
+
+// whyNotPassed returns why an upgrade is not evidence for its artifact; empty if it is.
+func (h *history) whyNotPassed(u *seenUpgrade) string {
+	if u.passed {
+		return ""
+	}
+	if u.upgradedElsewhere && !h.hasArtifactFromHub(u) && !h.requestedSince(u, fleetv1.VerbResume, u.succeededAt) {
+		return "another client has upgraded " + u.cluster
+	}
+	waves := []string{canaryWave, u.wave}
+	return cmp.Or(h.whyNotSoaked(u, canaryWave, waves), h.lacksCheck(u, fleetv1.AfterCluster, waves))
+}
+
+// hasPassed reports whether any cluster has passed the artifact of an upgrade.
+func (h *history) hasPassed(u *seenUpgrade) bool {
+	return slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool { return h.whyNotPassed(other) == "" })
+}
+
+func (h *history) hasArtifactFromHub(u *seenUpgrade) bool {
+	return slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool { return other.clusterUID == u.clusterUID && other.changed })
+}
+
+// needsTrial reports whether a cluster that starts now is the one that tries its artifact.
+func (h *history) needsTrial(u *seenUpgrade) bool {
+	if u.isCanary() || u.plannedWith.Canaries.None != nil || h.hasPassed(u) {
+		return false
+	}
+	soaks := func(other *seenUpgrade) bool {
+		return other.rollout == u.rollout && other.phase == fleetv1.UpgradeSucceeded
+	}
+	return !h.requested(u, fleetv1.VerbUpgradeNow) || !slices.ContainsFunc(h.withArtifactOf(u), soaks)
+}
+
+// overtakesCanary finds a cluster that starts before a canary has finished.
+func (h *history) overtakesCanary(u *seenUpgrade) string {
+	if h.rollouts[u.rollout].Spec.Behind {
+		return ""
+	}
+	for _, canary := range h.upgradesOf(u.rollout) {
+		switch {
+		case canary == u, !canary.isCanary(), canary.phase == fleetv1.UpgradeSucceeded:
+		case u.isCanary():
+			if canary.inProgress && !h.hasPassed(u) {
+				return "canary " + canary.cluster + " is in progress too"
+			}
+		case !h.isPassedOver(canary) && !h.isDismissed(canary):
+			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
+		}
+	}
+	return ""
+}
+
+// isPassedOver reports whether automatic recovery may continue without a canary.
+func (h *history) isPassedOver(canary *seenUpgrade) bool {
+	if h.policyOf(canary).Recovery != fleetv1.RecoveryAutomatic || canary.phase == fleetv1.UpgradeFailed {
+		return false
+	}
+	if !canary.changed && h.isLost(canary) {
+		return true
+	}
+	waitedUntil := h.env.Clock.Now()
+	if canary.changed { // It may be catching up.
+		waitedUntil = canary.admittedAt
+	}
+	return !canary.deferredAt.IsZero() && waitedUntil.Sub(canary.deferredAt) >= canaryPatience-timeTolerance
+}
+
+// isLost reports whether a cluster is deleted, or past the target of an upgrade.
+func (h *history) isLost(u *seenUpgrade) bool {
+	cluster := h.env.Object(u.server, "Cluster", u.cluster)
+	if cluster == nil || deleting(cluster) || cluster.GetUID() != u.clusterUID {
+		return true
+	}
+	_, newest := h.env.VersionRange(u.server, u.cluster)
+	return CompareVersions(newest, h.rollouts[u.rollout].Spec.Target.Version) > 0
+}
+
+// isDismissed reports whether a user has let the rollout continue without a cluster.
+func (h *history) isDismissed(u *seenUpgrade) bool {
+	if h.requested(u, fleetv1.VerbSkip) {
+		return true
+	}
+	if u.phase == fleetv1.UpgradeFailed {
+		return h.requestedSince(u, fleetv1.VerbResume, u.failedAt)
+	}
+	return h.requestedSince(u, fleetv1.VerbResume, u.admittedAt) && h.isLost(u)
+}
+
+// joinsTrial finds a second cluster on an artifact that has not passed, and a second trial before any artifact has passed.
+func (h *history) joinsTrial(u *seenUpgrade) string {
+	if !u.trial || h.hasArtifactFromHub(u) {
+		return ""
+	}
+	for _, first := range h.withArtifactOf(u) {
+		if h.excludes(first, u) && !h.mayTryAgain(first, u) {
+			return "it is the second cluster on an artifact that has not passed: " + h.whyNotPassed(first)
+		}
+	}
+	if h.hasPassedArtifact(h.rollouts[u.rollout]) {
+		return ""
+	}
+	for _, first := range h.upgradesOf(u.rollout) {
+		duringSoak := first.phase == fleetv1.UpgradeSucceeded && h.requested(u, fleetv1.VerbUpgradeNow)
+		if first.trial && h.excludes(first, u) && !duringSoak {
+			return "it is a second trial, and no artifact has passed: " + h.whyNotPassed(first)
+		}
+	}
+	return ""
+}
+
+// excludes reports whether first is another cluster that has started to try its artifact.
+func (h *history) excludes(first, u *seenUpgrade) bool {
+	started := first.changed || first.inProgress
+	return started && first.clusterUID != u.clusterUID && !h.isDismissed(first)
+}
+
+func (h *history) hasPassedArtifact(ro *fleetv1.Rollout) bool {
+	return slices.ContainsFunc(h.upgrades, func(u *seenUpgrade) bool {
+		return u.policy == ro.Spec.Policy.UID && u.artifact == u.artifactOf(ro.Spec.Target) && h.whyNotPassed(u) == ""
+	})
+}
+
+// mayTryAgain reports whether a cluster may try an artifact that another one has not passed in an earlier Rollout.
+func (h *history) mayTryAgain(first, u *seenUpgrade) bool {
+	if first.rollout == u.rollout {
+		return false
+	}
+	if !first.changed || h.isLost(first) {
+		return true
+	}
+	requested := first.targetEdits != u.targetEdits
+	for _, ro := range h.rolloutsAfter(first) {
+		sameMinor := MinorsAhead(ro.Spec.Target.Version, h.rollouts[first.rollout].Spec.Target.Version) == 0
+		if !sameMinor && ro.Spec.Step {
+			continue
+		}
+		if first.artifactOf(ro.Spec.Target) != first.artifact { // It was replaced, and is offered again.
+			return true
+		}
+		requested = requested || ro.Spec.Action != ""
+	}
+	return requested && !h.mustTryAgain(first, u)
+}
+
+func (h *history) rolloutsAfter(u *seenUpgrade) (all []*fleetv1.Rollout) {
+	for _, ro := range h.rollouts {
+		if ro.Spec.Policy.UID == u.policy && ro.Spec.Number > h.rollouts[u.rollout].Spec.Number {
+			all = append(all, ro)
+		}
+	}
+	return all
+}
+
+// mustTryAgain reports whether the cluster that tried first is planned beside u, and has not failed twice in a row.
+func (h *history) mustTryAgain(first, u *seenUpgrade) bool {
+	failures := 0
+	for _, own := range h.upgrades {
+		switch {
+		case own.policy != first.policy, own.clusterUID != first.clusterUID:
+		case own.rollout == u.rollout:
+			return failures < 2 && own.phase != fleetv1.UpgradeIneligible && !h.isDismissed(own)
+		case !own.failedAt.IsZero():
+			failures++
+		case own.phase == fleetv1.UpgradeSucceeded:
+			failures = 0
+		}
+	}
+	return false
+}
