@@ -203,7 +203,7 @@ func (h *history) cutsSoakShort(u *seenUpgrade) string {
 		return ""
 	}
 	for _, other := range h.upgradesOf(u.rollout) {
-		if other.waveIndex() >= u.waveIndex() || !h.soaksWithWave(other) {
+		if other.waveIndex() >= u.waveIndex() || !h.soaksWithWave(other) || h.stopsOnlyItsArtifact(other) {
 			continue
 		}
 		if problem := h.whyWaveNotSoaked(other); problem != "" {
@@ -215,8 +215,26 @@ func (h *history) cutsSoakShort(u *seenUpgrade) string {
 
 // soaksWithWave reports whether a cluster has succeeded in its own wave. Catch-up has no soak.
 func (h *history) soaksWithWave(u *seenUpgrade) bool {
-	mayCatchUp := !u.deferredAt.IsZero() || waveOf(h.policyOf(u), u.wave).OnDeadline == fleetv1.OnDeadlineContinue
-	return u.changed && u.phase == fleetv1.UpgradeSucceeded && !mayCatchUp && !h.rollouts[u.rollout].Spec.Behind
+	return u.changed && u.phase == fleetv1.UpgradeSucceeded && !h.mayCatchUp(u) && !h.rollouts[u.rollout].Spec.Behind
+}
+
+// mayCatchUp reports whether the wave of a cluster had a reason to close without it.
+func (h *history) mayCatchUp(u *seenUpgrade) bool {
+	if u.wasDelayed() || waveOf(h.policyOf(u), u.wave).OnDeadline == fleetv1.OnDeadlineContinue {
+		return true
+	}
+	return slices.ContainsFunc(h.withArtifactOf(u), func(first *seenUpgrade) bool {
+		if !first.trial || first.rollout != u.rollout {
+			return false
+		}
+		return first.wasDelayed() || h.requested(first, fleetv1.VerbResume) || first.waveIndex() > u.waveIndex()
+	})
+}
+
+// wasDelayed reports whether a cluster was deferred, or has failed in a wave that can tolerate that.
+func (u *seenUpgrade) wasDelayed() bool {
+	failed := !u.failedAt.IsZero() && !u.isCanary()
+	return failed || !u.deferredAt.IsZero()
 }
 
 func (h *history) whyWaveNotSoaked(u *seenUpgrade) string {

@@ -59,6 +59,7 @@ func (f gateForger) plan(spec fleetv1.RolloutSpec, image string, clusters []stri
 		{Name: "image", Value: "regional", Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{"region": "ap"}}},
 		{Name: "image", Value: image},
 	}}
+	spec.Target.ClusterAPI = replaceWith("${values.image}").ClusterAPI
 	f.store(&fleetv1.Rollout{Spec: spec})
 	for _, wc := range virtual.List[*fleetv1.WorkloadCluster](f.Env) {
 		if slices.Contains(clusters, wc.Spec.Cluster.Name) {
@@ -183,6 +184,8 @@ func TestTheJudgeFindsMissingGates(t *testing.T) {
 		"another image passed":       {script: "plan eu, upgrade eu, hour, new-image us us2, start us, start us2", want: second},
 		"cancelled in the soak":      {script: "plan eu, upgrade eu, end Cancelled, hour, restart us us2, start us, start us2", want: second},
 		"failed in the last rollout": {script: "plan us, fail us, plan us2, start us2", want: second},
+		"a failed canary":            {settings: recovers, script: "plan eu ap, fail eu, start ap", want: "canary eu has not succeeded"},
+		"is omitted later":           {settings: recovers, script: "plan eu, fail eu, plan eu ap, start ap"},
 		"failed and skipped":         {script: "plan us us2, fail us, Skip us, start us2"},
 		"failed and deleted":         {script: "plan us, fail us, delete us, plan us2, start us2"},
 		"failed and offered again":   {script: "plan us, fail us, new-image us, plan us2, start us2"},

@@ -37,10 +37,11 @@ type seenUpgrade struct {
 	name, server, cluster            string
 
 	// These are fixed at planning.
-	labels         labels.Set
-	wave, artifact string
-	plannedWith    *fleetv1.RolloutPolicySpec
-	targetEdits    int
+	labels          labels.Set
+	wave, artifact  string
+	hasClass, inGit bool
+	plannedWith     *fleetv1.RolloutPolicySpec
+	targetEdits     int
 
 	// admittedWith is the policy with which the hub has last let it start; nil if it never has.
 	admittedWith *fleetv1.RolloutPolicySpec
@@ -65,7 +66,8 @@ type checkKey struct {
 }
 
 type seenCheck struct {
-	passed bool
+	// passed means that any run has passed, and failed that the latest result is a final failure.
+	passed, failed bool
 	// since is the time of its first run or its last failure, and passedFor the longest time from there to a pass.
 	since     time.Time
 	passedFor time.Duration
@@ -169,8 +171,10 @@ func (h *history) observeRun(run *fleetv1.CheckRun) {
 	case observedAt == nil:
 	case run.Status.Result == fleetv1.CheckFailed:
 		seen.since = observedAt.Time
+		seen.failed = run.Status.Done
 	case run.Status.Result == fleetv1.CheckPassed:
 		seen.passed = true
+		seen.failed = false
 		seen.passedFor = max(seen.passedFor, observedAt.Sub(seen.since))
 		if run.Status.Done { // A Job runs once in a soak.
 			seen.passedFor = math.MaxInt64
@@ -191,6 +195,10 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	}
 	u.plannedWith = h.policyOf(u)
 	u.targetEdits = h.targetEdits[u.policy]
+	if c := h.env.view(u.server, u.cluster); c.object != nil {
+		u.hasClass = specVersion(c.object) != ""
+		u.inGit = c.owner().IsDeclared()
+	}
 	u.wave = u.ownWave()
 	u.artifact = u.artifactOf(ro.Spec.Target)
 	// A plan can change until it is committed.

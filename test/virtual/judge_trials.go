@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -20,7 +21,8 @@ const canaryPatience = 2 * time.Hour
 func (u *seenUpgrade) artifactOf(t fleetv1.Target) string {
 	values := map[string]string{}
 	for _, v := range slices.Backward(t.Values) { // The first match wins.
-		if v.Clusters == nil || u.matches(v.Clusters) {
+		applies := v.Clusters == nil || u.matches(v.Clusters)
+		if applies && u.usesValue(t.ClusterAPI, v.Name) {
 			values[v.Name] = v.Value
 		}
 	}
@@ -28,6 +30,15 @@ func (u *seenUpgrade) artifactOf(t fleetv1.Target) string {
 		Version: t.Version, Channel: t.Channel, Revision: t.Revision, LocalPath: t.LocalPath, ClusterAPI: t.ClusterAPI, RefreshedAfter: t.RefreshedAfter,
 	})
 	return fmt.Sprint(string(installed), values)
+}
+
+// usesValue reports whether a value of the catalog can reach the cluster. Markers in Git may refer to any.
+func (u *seenUpgrade) usesValue(t *fleetv1.ClusterAPITarget, name string) bool {
+	patterns := fmt.Sprint(t.Templates)
+	if u.hasClass {
+		patterns = fmt.Sprint(t.ClusterClass, t.Variables)
+	}
+	return u.inGit || strings.Contains(patterns, "${values."+name+"}")
 }
 
 // withArtifactOf returns the upgrades to the same artifact in all Rollouts of the policy.
@@ -81,11 +92,33 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 			if canary.inProgress && !h.hasPassed(u) {
 				return "canary " + canary.cluster + " is in progress too"
 			}
-		case !h.isPassedOver(canary) && !h.isDismissed(canary):
+		case !h.isPassedOver(canary) && !h.isDismissed(canary) && !h.isOmitted(canary):
 			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
 		}
 	}
 	return ""
+}
+
+// hasFailed reports whether an upgrade has failed, or a check during its soak.
+func (h *history) hasFailed(u *seenUpgrade) bool {
+	for _, name := range h.requiredChecks(u, fleetv1.Soak, h.gatingWaves(u)) {
+		if h.checks[checkKey{u.rollout, u.name, name, fleetv1.Soak}].failed {
+			return true
+		}
+	}
+	return u.phase == fleetv1.UpgradeFailed
+}
+
+// isOmitted reports whether a Rollout omits a cluster whose artifact has failed in an earlier one.
+func (h *history) isOmitted(u *seenUpgrade) bool {
+	return u.admittedWith == nil && slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool {
+		return other.rollout != u.rollout && h.hasFailed(other) && h.rollouts[u.rollout].Spec.Action == ""
+	})
+}
+
+// stopsOnlyItsArtifact reports whether an upgrade is a failed trial after which the other artifacts continue.
+func (h *history) stopsOnlyItsArtifact(u *seenUpgrade) bool {
+	return u.trial && h.hasFailed(u) && h.policyOf(u).Recovery == fleetv1.RecoveryAutomatic && h.hasPassedArtifact(h.rollouts[u.rollout])
 }
 
 // isPassedOver reports whether automatic recovery may continue without a canary.
