@@ -127,11 +127,6 @@ func (f *randomFleet) judgeWaveStart(started *fleetv1.ClusterUpgrade) {
 	if i < 0 || started.Spec.Canary || !rollouts[i].Status.Waves[0].Canary || slices.Contains(f.canary.released, rollouts[i].UID) {
 		return
 	}
-	if !slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Spec.Rollout == started.Spec.Rollout && cu.Spec.Canary && cu.Spec.Cluster.Name == canaryName
-	}) && rollouts[i].Spec.Recovery != nil {
-		return // Another cluster has gone first.
-	}
 	is, cluster := rollouts[i], f.Object(mgmt, "Cluster", canaryName)
 	f.canary.released = append(f.canary.released, is.UID)
 	f.acceptWeakChecks()
