@@ -231,6 +231,8 @@ type Cluster struct {
 	NeedsPerson  bool
 	// LastError is the last error that k8sd or the engine reported.
 	LastError string
+	// Starts counts how often the cluster has started its checks.
+	Starts int
 	// Retries counts how often a user has retried the cluster.
 	Retries int
 	// Skip means that a user skipped the cluster.

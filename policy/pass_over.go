@@ -40,12 +40,13 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	return time.Time{}
 }
 
-// deferredSince returns since when a deferred cluster has held up its wave. Hourly attempts restart the cluster's own time.
+// deferredSince returns since when a cluster is deferred. After a failed Job it starts again every hour, which resets its own time.
 func (s *rolloutSnapshot) deferredSince(c *Cluster) time.Time {
-	if c.Reason == ReasonCheckBlocked || ReasonIs(c.Reason, ShowsAtWork) {
-		return Earlier(c.Since, s.waves[c.Wave].StartedAt)
+	if c.Reason != ReasonCheckBlocked || c.Starts < 2 {
+		return c.Since
 	}
-	return c.Since
+	firstAttempt := c.Since.Add(-time.Duration(c.Starts-1) * time.Hour)
+	return Later(firstAttempt, s.waves[c.Wave].StartedAt)
 }
 
 func (f *Fleet) findCluster(is func(*Cluster) bool) *Cluster {
