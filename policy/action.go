@@ -51,7 +51,7 @@ type Outcome struct {
 	Clusters []string
 	// Waves are the names of the waves whose soak ends.
 	Waves []string
-	// Trials are the artifacts whose trial passes, because its soak ends.
+	// Trials are the artifacts whose evidence changes: a promotion passes them, and a resume sets their failure aside.
 	Trials []ArtifactState
 	// Retrying means that the rollout is halted, and continues automatically once the retried clusters have finished.
 	Retrying bool
@@ -263,7 +263,17 @@ func (a *action) resume() Outcome {
 	default:
 		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths((*Cluster).retriable))
 	}
-	return Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
+	return a.resumed()
+}
+
+func (a *action) resumed() Outcome {
+	o := Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
+	for _, artifact := range a.artifacts.all {
+		if artifact.stored.Evidence == EvidenceFailed {
+			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Evidence: EvidenceUntested})
+		}
+	}
+	return o
 }
 
 func (a *action) cancel() Outcome {
@@ -302,7 +312,7 @@ func (a *action) promote() Outcome {
 	var tried []string
 	for _, artifact := range a.artifacts.all {
 		if artifact.soakWait != nil {
-			o.Trials = append(o.Trials, artifact.ArtifactState)
+			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Evidence: EvidencePassed, Cluster: artifact.Cluster})
 			tried = append(tried, artifact.Cluster)
 		}
 	}

@@ -204,6 +204,9 @@ func (f *Fleet) trialFailure(a *artifact, c *Cluster) *Waiting {
 		if found && check.Result == CheckFailed && check.Done {
 			return wait(ReasonSoakCheckFailed, "%s tried %s, and during its soak %s", c.Path, a.label(), check)
 		}
+		if a.stored.Evidence == EvidenceFailed && a.stored.Cluster == c.Path && found { // Its CheckRun was deleted, or not read.
+			return wait(ReasonSoakCheckFailed, "%s tried %s, and a check failed during its soak", c.Path, a.label())
+		}
 	}
 	switch {
 	case f.endedBeforeResume(c):

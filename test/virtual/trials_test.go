@@ -152,6 +152,15 @@ var trialScenarios = map[string]func(*fixture){
 		f.wantFleet(4*time.Hour, 3, "b", "b", "c", "c")
 		f.wantAdvice("^$")
 	},
+	"resume repeats a soak that has stopped one region": func(f *fixture) {
+		f.setImages("crashes us", "a")
+		f.wantFleet(3*time.Hour, 1, "a", "a", "crashes", initial)
+		f.wantAdvice("^SoakCheckFailed; .* resume [^;]*; [^;]* cancel [^;]*$")
+		f.SetWorkloads(mgmt, "us1", virtual.WorkloadsAvailable)
+		f.request("again", fleetv1.VerbResume)
+		f.wantFleet(time.Hour, 1, "a", "a", "crashes", initial)
+		f.wantFleet(90*time.Minute, 1, "a", "a", "crashes", "crashes")
+	},
 	"a failure outlives its Rollout, and a restart tries the same cluster": func(f *fixture) {
 		f.setImages("crashes us", "initial")
 		f.wantFleet(time.Hour, 1, initial, initial, "crashes", initial)
