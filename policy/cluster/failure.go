@@ -38,9 +38,12 @@ func (s *clusterSnapshot) workAllowed() bool {
 }
 
 // awaitsChecksBefore reports whether a BeforeCluster check has not passed, and this upgrade has no node group in progress.
+// One that awaits its verification counts as in progress: no check runs meanwhile, so only the deadline ends that wait.
 func (s *clusterSnapshot) awaitsChecksBefore() bool {
 	_, checking := policy.Unpassed(s.Checks, policy.BeforeCluster)
-	return checking && !slices.ContainsFunc(s.all, Owner.InProgress)
+	next, unfinished := s.planned.next()
+	verifying := unfinished && next.Upgraded()
+	return checking && !verifying && !slices.ContainsFunc(s.all, Owner.InProgress)
 }
 
 // recovered moves a failed cluster to Succeeded once it is at the target, regardless of who upgraded it. This also takes two

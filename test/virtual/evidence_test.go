@@ -257,6 +257,19 @@ func TestNodesThatClusterAPIDoesNotManageCountForVersionSkew(t *testing.T) {
 	f.wantUpgradedOnce()
 }
 
+func TestAnEditedCheckDoesNotSuspendTheDeadlineOfAVerification(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.K0s, ControlPlane: 1, Pools: []int{1}})
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+	f.CreateFromYAML(&fleetv1.Check{}, "{metadata: {name: ready}, spec: {builtin: Workloads}}")
+	f.apply(to(newVersion), checkIn(fleetv1.WaveCanaries, fleetv1.BeforeCluster, "ready"))
+	f.await(time.Hour, "eu", "^Progressing Upgrading")
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsUnreachable)
+	f.await(time.Hour, "eu", "^Progressing NotVerified")
+	virtual.Edit(f.Env, "ready", func(c *fleetv1.Check) { c.Spec.Builtin = fleetv1.BuiltinWebhooks })
+	f.await(2*time.Hour, "eu", "^Failed ProgressDeadlineExceeded")
+}
+
 func TestK0sWithoutKubeletsIsReplacedOnlyIfItsAPIServerCanBeRead(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.K0s, ControlPlane: 1})
