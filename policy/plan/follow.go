@@ -20,6 +20,8 @@ type Release struct {
 	Blocked   bool
 	// Verified is when the followed policy verified the release, or zero if it has not.
 	Verified time.Time
+	// Overridden explains why a rollout of the followed policy has succeeded without verifying the release, if one has.
+	Overridden string
 	// Confirmed is when its source was last read; zero if it does not depend on a source.
 	Confirmed time.Time
 	// Ahead means that only some architectures have it. It is never a target, but a channel installs it on those.
@@ -116,7 +118,7 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 		return policy.Waiting{Reason: policy.ReasonValueMissing, Message: r.Missing}
 	case r.Restored:
 	case f.After != "" && r.Verified.IsZero():
-		return policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: fmt.Sprintf("policy %s has not verified %s", f.After, r.label())}
+		return f.notVerified(r)
 	case now.Before(until):
 		return policy.Waiting{
 			Reason: policy.ReasonVersionTooNew, Until: until, Message: fmt.Sprintf("%s %s less than %s ago (minAge)", r.Version, event, text.Duration(f.MinAge)),
@@ -128,4 +130,12 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 		}
 	}
 	return policy.Waiting{}
+}
+
+func (f Following) notVerified(r Release) policy.Waiting {
+	message := fmt.Sprintf("policy %s has not verified %s", f.After, r.label())
+	if r.Overridden != "" {
+		message += ": " + r.Overridden
+	}
+	return policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: message}
 }

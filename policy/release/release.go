@@ -1,11 +1,18 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package release identifies what clusters install, and keeps what a policy has learned about it from one rollout to the next.
-// Its functions are pure.
+// Package release decides which rollout a policy starts next. Its functions are pure, and the hub, windlass plan and
+// windlass simulate all call them.
 //
 // A release is a version with its values, such as a node image for each region. An artifact is what one cluster installs from
 // it. policy.Decide gathers the evidence about the artifacts of one rollout, and a Ledger carries it to later ones.
+//
+// Start reading at Next. A policy has a step for each minor version, and Next decides in two passes:
+//
+//   - rules.go finds what each step would do on its own: start a rollout, supersede one, or wait.
+//   - order.go chooses the step that starts now, and tells the others what they wait for.
+//
+// input.go has the values that they read, and explain.go reports the releases and clusters that are left out.
 package release
 
 import (

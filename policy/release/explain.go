@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// explained returns the outcome of a step for the status. If it has nothing to start, that names a release which needs a user.
+func (s *step) explained() Outcome {
+	o := s.Outcome
+	hasNamedRollout := s.policy.Following == nil && s.Last.Name != ""
+	o.Relevant = s.needed || hasNamedRollout
+	if !s.needed && o.Reason == policy.ReasonStepCancelled {
+		o = o.waitingFor(policy.ReasonNoNewerVersion, "no cluster needs it")
+	}
+	missing := Offer{s.Last.Version, s.Last.MissingValues}
+	switch {
+	case s.Withdrawn.Version != "" && o.hasNothingNewer():
+		return o.showing(s.Withdrawn)
+	case missing.Waiting.Reason != "" && o.Next == "":
+		return o.showing(missing)
+	}
+	return o
+}
+
+func (o Outcome) hasNothingNewer() bool {
+	if o.Reason == "" {
+		return o.Next == ""
+	}
+	return o.Reason == policy.ReasonNoNewerVersion
+}
+
+func (o Outcome) showing(offer Offer) Outcome {
+	o.Next = offer.Version
+	return o.waitingFor(offer.Waiting.Reason, offer.Waiting.Message)
+}
+
+// ineligible describes the clusters that no rollout includes or reports.
+func (p *Policy) ineligible(steps []*step) (messages []string) {
+	rejected := p.rejections(steps)
+	for _, c := range p.Clusters {
+		if message := rejected[c.Path]; message != "" {
+			messages = append(messages, message)
+		} else if reason, message := withoutStep(c, steps); reason != "" {
+			messages = append(messages, reason+": "+c.Path+": "+message)
+		}
+	}
+	slices.Sort(messages)
+	return messages
+}
+
+// rejections returns why steps cannot upgrade clusters, by path. The lowest step wins.
+func (p *Policy) rejections(steps []*step) map[string]string {
+	underWay := func(s *step) bool { return s.Last.Running || s.Proposal != nil }
+	messages := map[string]string{}
+	for i, s := range slices.Backward(steps) {
+		moving := p.InventoryLags || slices.ContainsFunc(steps[:i], underWay)
+		if s.TakesMinorUpgrades && moving { // It would judge clusters by versions that they are about to leave.
+			continue
+		}
+		for _, c := range s.ineligible {
+			messages[c.Path] = c.Reason + ": " + c.Message
+		}
+	}
+	return messages
+}
+
+// withoutStep returns why no step has a version for a cluster. The reason is empty if one has.
+func withoutStep(c Cluster, steps []*step) (reason, message string) {
+	if c.Minor < 0 {
+		return policy.ReasonUnsupported, cmp.Or(c.Unsupported, "its versions have not been read")
+	}
+	nearest := slices.IndexFunc(steps, func(s *step) bool { return s.Minor >= c.Minor && !s.Unpublished })
+	switch {
+	case nearest >= 0 && steps[nearest].Minor == c.Minor:
+		return "", ""
+	case nearest < 0, !steps[nearest].TakesMinorUpgrades:
+		return policy.ReasonNoVersion, "the policy has no version of " + minorName(c.Minor)
+	case steps[nearest].Minor > c.Minor+1:
+		return policy.ReasonSkewTooWide, fmt.Sprintf("it runs %s, and the policy has no version of %s", minorName(c.Minor), minorName(c.Minor+1))
+	}
+	return "", ""
+}

@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// BehindPause is the minimum time between the end of a rollout and the start of one for clusters that are behind.
+const BehindPause = time.Hour
+
+// rule is one case of what a step does next.
+type rule struct {
+	name    string
+	applies func(*step) bool
+	decide  func(*step) result
+}
+
+// rules are in order of precedence. The first that applies wins.
+var rules = []rule{
+	{"an edited target starts at once", isEdited, startOffer},
+	{"a release supersedes a rollout that cannot continue", canSupersede, supersede},
+	{"a running rollout finishes first", isBusy, awaitRollout},
+	{"a release that qualifies starts", hasQualified, startOffer},
+	{"a cancelled release waits for a restart", isCancelled, awaitRestart},
+	{"clusters that are behind catch up", mayCatchUp, catchUp},
+}
+
+// result is the outcome of a rule, with the clusters that its release cannot upgrade.
+type result struct {
+	Outcome
+	ineligible []plan.Ineligible
+}
+
+// applyRules decides about a step without regard to the other steps.
+func (s *step) applyRules() result {
+	for _, r := range rules {
+		if r.applies(s) {
+			decided := r.decide(s)
+			decided.Rule = r.name
+			return decided
+		}
+	}
+	return result{Outcome: s.awaitOffer()}
+}
+
+// awaitOffer is the outcome if no rule applies: the step waits until a release qualifies.
+func (s *step) awaitOffer() Outcome {
+	waiting := s.offer.Waiting
+	if s.offer.Version == "" && waiting.Reason == "" && !s.Last.Running {
+		return Outcome{Reason: policy.ReasonNoNewerVersion, Message: "there is no newer version"}
+	}
+	return Outcome{Next: s.offer.Version, NotBefore: waiting.Until, Reason: waiting.Reason, Message: waiting.Message}
+}
+
+// isEdited does not require that the new target can start. The old one must stop, and the new rollout reports its own waits.
+func isEdited(s *step) bool { return s.TargetEdited }
+
+func hasQualified(s *step) bool { return s.offer.qualifies() }
+
+func startOffer(s *step) result { return s.propose(Start) }
+
+func canSupersede(s *step) bool {
+	return isBusy(s) && hasQualified(s) && s.policy.WhyStopped(s.Last) != ""
+}
+
+func supersede(s *step) result { return s.propose(Supersede) }
+
+// propose offers a rollout of the next release, if that would have something to do or to report.
+func (s *step) propose(action Action) result {
+	outcome := s.awaitOffer()
+	proposal := Proposal{Action: action, Version: s.offer.Version, Previous: s.Last.Name}
+	if !s.policy.OneVersion {
+		if preview := s.policy.Preview(proposal); !s.isUseful(preview) {
+			return result{outcome.waitingFor(policy.ReasonNoNewerVersion, "no cluster needs "+proposal.Version), preview.Ineligible}
+		}
+	}
+	outcome.Proposal = &proposal
+	return result{Outcome: outcome}
+}
+
+func (s *step) isUseful(preview Preview) bool {
+	// A return to the values that the clusters still have gets a rollout, because that ends a halt or a cancellation.
+	returns := s.Last.NewValues && preview.AtTarget
+	return preview.Upgrades > 0 || preview.Unplannable || returns
+}
+
+// isBusy reports whether the last rollout must end before another one starts (invariant "A release supersedes nothing").
+// New values do not wait for one without a plan, which may lack just these, nor for a cancelled one, which may wait for a
+// machine whose image does not boot.
+func isBusy(s *step) bool {
+	if !s.Last.Running {
+		return false
+	}
+	continues := s.Last.Planned && s.Last.Phase != policy.PhaseCancelled
+	return continues || !s.Last.NewValues
+}
+
+func awaitRollout(s *step) result {
+	outcome := s.awaitOffer()
+	if hasQualified(s) {
+		outcome = outcome.waitingFor(policy.ReasonWaitingForStep, "rollout "+s.Last.Name+" must end first")
+	}
+	return result{Outcome: outcome}
+}
+
+func isCancelled(s *step) bool { return s.Last.Phase == policy.PhaseCancelled && s.offer.Version == "" }
+
+func awaitRestart(s *step) result {
+	message := fmt.Sprintf("rollout %s was cancelled; %s upgrades to %s again", s.Last.Name, s.restartCommand(), s.Last.Version)
+	return result{Outcome: s.awaitOffer().waitingFor(policy.ReasonStepCancelled, message)}
+}
+
+func (s *step) restartCommand() string {
+	return "windlass restart " + s.Last.Name + " -n " + s.policy.Namespace
+}
+
+func mayCatchUp(s *step) bool {
+	last := s.Last
+	rested := !last.EndedAt.IsZero() && s.now.Sub(last.EndedAt) >= BehindPause
+	current := last.Offered && !last.NewValues
+	return s.policy.UpgradesBehind && last.completed() && rested && current
+}
+
+func catchUp(s *step) result {
+	outcome := s.awaitOffer()
+	proposal := Proposal{Action: CatchUp, Version: s.Last.Version, Previous: s.Last.Name}
+	preview := s.policy.Preview(proposal)
+	if preview.Upgrades == 0 {
+		return result{outcome, preview.Ineligible}
+	}
+	outcome.Proposal = &proposal
+	return result{Outcome: outcome}
+}

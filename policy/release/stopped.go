@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// standingStops are decisions of users, which a rollout that is in progress can wait for.
+var standingStops = []string{policy.ReasonFrozen, policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected}
+
+// WhyStopped returns why automatic recovery lets a newer release supersede a rollout, such as "was halted (CanaryFailed)". It is
+// empty if that release must wait for its end.
+func (p *Policy) WhyStopped(r Rollout) string {
+	switch {
+	case !p.Recovers, p.Paused:
+		return ""
+	case !r.Running, !r.Planned, r.Deleting:
+		return ""
+	case r.Phase == policy.PhaseHalted && r.RequiresAction:
+		return "was halted (" + r.Reason + ")"
+	case !r.isWorking(), slices.Contains(standingStops, r.Reason):
+		return ""
+	case r.onlyDeferredLeft():
+		return "had only deferred clusters left"
+	case r.RequiresAction:
+		return "could not continue (" + r.Reason + ")"
+	}
+	return ""
+}
+
+func (r Rollout) isWorking() bool {
+	return r.Phase == policy.PhaseProgressing || r.Phase == policy.PhaseCatchingUp
+}
+
+// onlyDeferredLeft is false while the clusters that have succeeded may still be in a soak.
+func (r Rollout) onlyDeferredLeft() bool {
+	soaked := r.Phase == policy.PhaseCatchingUp || r.Done == 0
+	return r.isWorking() && soaked && r.Deferred > 0 && r.Active == 0 && r.Pending == 0
+}
