@@ -170,26 +170,6 @@ func (f followedCatalog) newestUnblocked(minor int, last string) (v, why string)
 	return v, cmp.Or(f.blocked(v), f.withdrawn(v))
 }
 
-// explainExclusion reports a release that a step would start, also for clusters that are behind, if a user accepted it.
-func (s Series) explainExclusion(one *step) {
-	if s.Policy.Spec.Target.Follow == nil {
-		return
-	}
-	v, why := followedCatalog{s.Policy, s.Catalog}.newestUnblocked(one.minor, one.Version)
-	if v == "" && completed(one.Phase) && value(one.Behind).Count > 0 && !s.Catalog.Blocks(one.Version) {
-		if hold := value(s.hub(one.last).catalogHold()); hold.Reason == policy.ReasonVersionWithdrawn {
-			v, why = one.Version, hold.Message
-		}
-	}
-	if why == "" {
-		return
-	}
-	if one.Withdrawn = v; one.Reason == policy.ReasonNoNewerVersion || one.Reason == "" && one.Next == "" {
-		one.Next = v
-		one.wait(policy.ReasonVersionWithdrawn, "%s", why)
-	}
-}
-
 // Excluded returns status.excluded of the policy: the blocked and withdrawn versions of its catalog, and those of
 // earlier catalogs that the current one does not override.
 func (s Series) Excluded() []fleetv1.ExcludedVersion {

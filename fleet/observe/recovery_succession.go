@@ -10,51 +10,22 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // With spec.recovery: Automatic, a new Rollout takes over from one that cannot continue. Plans stay fixed, and the new one
 // passes all gates from the start.
 
-// whyStopped returns why a newer release supersedes a Rollout; empty if it must wait for its end.
-func (s Series) whyStopped(ro *fleetv1.Rollout) string {
-	if !mayRecover(s.Policy, ro) {
-		return ""
-	}
-	status, reason := &ro.Status, value(ro.Status.Waiting).Reason
-	switch {
-	case status.Phase == fleetv1.RolloutHalted && status.Until == fleetv1.UntilAct:
-		return "was halted (" + reason + ")"
-	case !isWorking(status), slices.Contains(standingStops, reason):
-	case onlyDeferredLeft(status):
-		return "had only deferred clusters left"
-	case status.Until == fleetv1.UntilAct:
-		return "could not continue (" + reason + ")"
-	}
-	return ""
-}
-
-// standingStops are decisions of users, which a rollout that is in progress can wait for.
-var standingStops = []string{policy.ReasonFrozen, policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected}
-
 func mayRecover(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
 	return p.RecoversAutomatically() && !p.Spec.Paused && ro != nil && ro.Status.Plan != nil && ro.Status.EndedAt == nil && ro.DeletionTimestamp.IsZero()
 }
 
-func isWorking(s *fleetv1.RolloutStatus) bool {
-	return s.Phase == fleetv1.RolloutProgressing || s.Phase == fleetv1.RolloutCatchingUp
-}
-
-// onlyDeferredLeft is false while the clusters that have succeeded may still be in a soak.
-func onlyDeferredLeft(s *fleetv1.RolloutStatus) bool {
-	pending := slices.ContainsFunc(s.Waves, func(w fleetv1.WaveStatus) bool { return w.Pending > 0 })
-	soaked := s.Phase == fleetv1.RolloutCatchingUp || s.Done == 0
-	return isWorking(s) && soaked && s.Deferred > 0 && s.Active == 0 && !pending
-}
-
 // Succession returns spec.recovery for a Rollout of a newer release that supersedes another one; nil if it must wait for that.
 func (s Series) Succession(ro *fleetv1.Rollout) *fleetv1.RolloutRecovery {
-	why := s.whyStopped(ro)
+	if ro == nil || s.Policy == nil {
+		return nil
+	}
+	p := s.releasePolicy()
+	why := p.WhyStopped(rolloutState(ro))
 	if why == "" {
 		return nil
 	}

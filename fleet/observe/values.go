@@ -155,3 +155,22 @@ func (s Series) Selected() []*fleetv1.WorkloadCluster {
 	}
 	return match.selected(s.Inventory)
 }
+
+// valuesSince returns when the values that a target uses last changed.
+func (s Series) valuesSince(t fleetv1.Target, now time.Time) (since time.Time) {
+	used := fleetv1.Fingerprints(t.Values)
+	for _, seen := range value(seenValues(s.Catalog, t.Version, now)) {
+		if slices.Contains(used, seen.Fingerprint) {
+			since = policy.Later(since, seen.Since.Time)
+		}
+	}
+	return since
+}
+
+// KnownSince returns since when the catalog has a version with its current values.
+func (s Series) KnownSince(v string, now time.Time) time.Time {
+	if s.Catalog == nil {
+		return now
+	}
+	return policy.Later(followedCatalog{catalog: s.Catalog}.seen(v).FirstSeen.Time, s.valuesSince(s.Target(v), now))
+}

@@ -6,12 +6,10 @@ package rollout
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -28,6 +26,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
+
+// behindInterval is how often the clusters that are behind are counted. Counting on every cluster change would be too
+// expensive.
+const behindInterval = time.Minute
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rolloutpolicies,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=rolloutpolicies/status,verbs=patch
@@ -63,9 +65,9 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 	return result, r.reportDenial(ctx, p, err)
 }
 
-// reconcileVersion compares the target of a single-version policy with that of its newest Rollout.
+// reconcileVersion creates the next Rollout of a policy with one version if that is due, and reports the current one.
 func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
-	s, err := readValues(ctx, r.Hub, p)
+	s, err := readSeries(ctx, r.Hub, p)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -76,47 +78,54 @@ func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.Roll
 	if err != nil {
 		return reconcile.Result{}, r.report(ctx, s, nil, &notReady{policy.ReasonInvalid, err.Error()}, nil)
 	}
-	newest, err := newestOf(ctx, r.Hub, p)
-	if err == nil && (!keepsRollout(s, newest) || successor(s, newest) != nil) {
-		// The cache may lack the Rollout that was created last, so read from the API server before creating another.
-		newest, err = r.readLive(ctx, p)
+	d := observe.NextVersion(s, r.Clock.Now())
+	if d.Start != nil || d.Current == nil { // The cache may lack the Rollout that was created last.
+		if err := r.readLive(ctx, &s); err != nil {
+			return reconcile.Result{}, client.IgnoreNotFound(err)
+		}
+		d = observe.NextVersion(s, r.Clock.Now())
 	}
-	if err != nil {
-		return reconcile.Result{}, client.IgnoreNotFound(err)
+	if d.Start != nil {
+		return r.startVersion(ctx, s, *d.Start)
 	}
-	if keepsRollout(s, newest) {
-		return r.recoverOrKeep(ctx, s, newest)
-	}
-	if why := withheld(s, newest); why != nil { // The labels of clusters can end this wait, and cause no event.
-		return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, s, nil, why, nil)
-	}
-	newest, why, err := r.next(ctx, p, newest, target)
-	if err != nil {
-		return reconcile.Result{}, err
-	}
-	if newest == nil {
-		return reconcile.Result{}, r.report(ctx, s, nil, why, nil)
-	}
-	return r.reconcileCurrent(ctx, s, newest)
+	return r.reportVersion(ctx, s, d)
 }
 
-// reconcileCurrent reports the current Rollout of a single-version policy, and upgrades the clusters that it has left behind.
-func (r *PolicyReconciler) reconcileCurrent(ctx context.Context, s observe.Series, ro *fleetv1.Rollout) (reconcile.Result, error) {
-	why, err := r.calendars(ctx, s.Policy)
-	if err != nil {
-		return reconcile.Result{}, err
-	}
-	held := withheld(s, ro)
-	if held == nil || held.reason == policy.ReasonValueMissing && !s.ValuesChanged(ro.Spec.Target) {
-		if ro, err = r.upgradeBehind(ctx, s.Policy, ro); err != nil {
+// startVersion creates a Rollout, unless an earlier policy of the same name has stopped its target.
+func (r *PolicyReconciler) startVersion(ctx context.Context, s observe.Series, spec fleetv1.RolloutSpec) (reconcile.Result, error) {
+	if spec.Number == 1 {
+		why, _, err := r.inherited(ctx, s.Policy, spec.Target)
+		if err != nil {
 			return reconcile.Result{}, err
 		}
+		if why != nil {
+			return reconcile.Result{}, r.report(ctx, s, nil, why, nil)
+		}
 	}
-	behind, err := r.behind(ctx, s.Policy, ro)
-	if err != nil {
+	ro, err := createRollout(ctx, r.Hub, s.Policy, spec)
+	if client.IgnoreAlreadyExists(err) != nil {
 		return reconcile.Result{}, err
 	}
-	return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, s, ro, cmp.Or(why, held), behind)
+	return r.reportVersion(ctx, s, observe.VersionStep{Current: ro})
+}
+
+// reportVersion reports a policy with one version. It does so periodically, because changes of clusters cause no event.
+func (r *PolicyReconciler) reportVersion(ctx context.Context, s observe.Series, d observe.VersionStep) (reconcile.Result, error) {
+	var why *notReady
+	if d.Withheld.Reason != "" {
+		why = &notReady{d.Withheld.Reason, d.Withheld.Message}
+	}
+	if d.Current == nil && why == nil { // It was deleted, and waits for a restart.
+		return reconcile.Result{}, r.report(ctx, s, nil, nil, nil)
+	}
+	if d.Current != nil {
+		invalid, err := r.calendars(ctx, s.Policy)
+		if err != nil {
+			return reconcile.Result{}, err
+		}
+		why = cmp.Or(invalid, why)
+	}
+	return reconcile.Result{RequeueAfter: behindInterval}, r.report(ctx, s, d.Current, why, d.Behind)
 }
 
 // checkInstallable returns an error if the hub's configuration forbids a target, regardless of the policy's author.
@@ -128,23 +137,6 @@ func (r *PolicyReconciler) checkInstallable(t fleetv1.Target) error {
 		return fmt.Errorf("spec.target: %w", err)
 	}
 	return nil
-}
-
-// next creates the next Rollout of a policy, unless its target was cancelled. In that case it returns no Rollout, and
-// either the reason, or nil if the policy's last Rollout was deleted.
-func (r *PolicyReconciler) next(
-	ctx context.Context, p *fleetv1.RolloutPolicy, newest *fleetv1.Rollout, target fleetv1.Target,
-) (*fleetv1.Rollout, *notReady, error) {
-	if cancelled(p, target) {
-		return nil, nil, nil
-	}
-	if newest == nil && p.Status.Number == 0 {
-		if why, _, err := r.inherited(ctx, p, target); why != nil || err != nil {
-			return nil, why, err
-		}
-	}
-	ro := newRollout(p, target, max(numberOf(newest), p.Status.Number)+1)
-	return ro, nil, objects.Create(ctx, r.Hub, ro) // The name is deterministic, so a retry creates no duplicate.
 }
 
 // calendars reports the first calendar of the policy that cannot be used, if any. With such a calendar the policy is
@@ -163,73 +155,24 @@ func (r *PolicyReconciler) calendars(ctx context.Context, p *fleetv1.RolloutPoli
 // notReady holds the reason and message of a policy's Ready=False condition.
 type notReady struct{ reason, message string }
 
-// readLive reads the newest Rollout and the policy's status without the cache.
-func (r *PolicyReconciler) readLive(ctx context.Context, p *fleetv1.RolloutPolicy) (*fleetv1.Rollout, error) {
+// readLive reads the Rollouts and the status of a policy without the cache.
+func (r *PolicyReconciler) readLive(ctx context.Context, s *observe.Series) (err error) {
 	live := &fleetv1.RolloutPolicy{}
-	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(p), live); err != nil {
-		return nil, fmt.Errorf("reading RolloutPolicy %s: %w", p.Name, err)
+	if err := r.Live.Get(ctx, client.ObjectKeyFromObject(s.Policy), live); err != nil {
+		return fmt.Errorf("reading RolloutPolicy %s: %w", s.Policy.Name, err)
 	}
-	p.Status = live.Status
-	return newestOf(ctx, r.Live, p)
-}
-
-// cancelled reports whether the last Rollout had this target and was deleted. That cancels it: only a Restart or a new
-// target starts another Rollout (invariant "Failure budget").
-func cancelled(p *fleetv1.RolloutPolicy, target fleetv1.Target) bool {
-	return p.Status.Number > 0 && p.Status.Rollout == Name(p, target, p.Status.Number)
-}
-
-func numberOf(ro *fleetv1.Rollout) int64 {
-	if ro == nil {
-		return 0
-	}
-	return ro.Spec.Number
-}
-
-func newRollout(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) *fleetv1.Rollout {
-	return &fleetv1.Rollout{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: p.Namespace, Name: Name(p, target, number),
-			Labels:      map[string]string{observe.PolicyLabel: p.Name},
-			Annotations: fleetv1.NotPruned(),
-			Finalizers:  []string{fleetv1.RolloutFinalizer},
-		},
-		Spec: fleetv1.RolloutSpec{
-			Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Target: target, Number: number, Step: p.Spec.Target.HasSteps(),
-		},
-	}
+	s.Policy.Status = live.Status
+	s.Rollouts, err = rolloutsOf(ctx, r.Live, s.Policy)
+	return err
 }
 
 // sameTarget reports whether two targets are the same. Both have their defaults filled in (see observe.Resolve).
 func sameTarget(a, b fleetv1.Target) bool { return equality.Semantic.DeepEqual(a, b) }
 
-// Name returns the name of a Rollout: the policy name, followed by 5 characters of a hash of the policy UID, the target
-// and the number.
-func Name(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) string {
-	text := fmt.Appendf(nil, "%s\x00%s\x00%s\x00%d", p.UID, observe.Text(target), target.Version, number)
-	target.Channel, target.Revision, target.LocalPath, target.Version = nil, nil, nil, ""
-	if rest, err := json.Marshal(target); err == nil && string(rest) != "{}" {
-		text = append(text, rest...) // Every other field also identifies the target.
-	}
-	sum := sha256.Sum256(text)
-	return p.Name + "-" + hex.EncodeToString(sum[:])[:5]
-}
-
 // rolloutsOf returns the Rollouts of a policy. A policy with another UID is another policy.
 func rolloutsOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) ([]*fleetv1.Rollout, error) {
 	all, err := objects.List[fleetv1.Rollout](ctx, c, client.InNamespace(p.Namespace), client.MatchingLabels{observe.PolicyLabel: p.Name})
 	return slices.DeleteFunc(all, func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }), err
-}
-
-// newestOf returns the newest Rollout of a policy, or nil.
-func newestOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) (newest *fleetv1.Rollout, err error) {
-	all, err := rolloutsOf(ctx, c, p)
-	for _, ro := range all {
-		if ro.Spec.Number > numberOf(newest) {
-			newest = ro
-		}
-	}
-	return newest, err
 }
 
 // report updates the policy status with whether it is accepted and planned. Progress is reported on the Rollout.

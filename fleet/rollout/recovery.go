@@ -10,35 +10,10 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 )
-
-// successor returns the Rollout that takes over from the current one of a policy with one version, or nil.
-func successor(s observe.Series, current *fleetv1.Rollout) *fleetv1.Rollout {
-	target, recovery := current.Spec.Target, s.Succession(current)
-	if recovery == nil || !s.ValuesChanged(target) || s.WhyWithheld(target.Version).Reason != "" {
-		return nil
-	}
-	target, _ = observe.PolicyTarget(s.Policy.Spec.Target, s.Catalog) // The caller has validated it.
-	ro := newRollout(s.Policy, target, current.Spec.Number+1)
-	ro.Spec.Recovery = recovery
-	return ro
-}
-
-// recoverOrKeep creates the successor of a Rollout if one is due, and reports whichever is current then.
-func (r *PolicyReconciler) recoverOrKeep(ctx context.Context, s observe.Series, current *fleetv1.Rollout) (reconcile.Result, error) {
-	if next := successor(s, current); next != nil {
-		if err := objects.Create(ctx, r.Hub, next); err != nil { // The name is deterministic, so a retry creates no duplicate.
-			return reconcile.Result{}, err
-		}
-		current = next
-	}
-	return r.reconcileCurrent(ctx, s, current)
-}
 
 // recoverOrDecide retries a cluster if that is due, and otherwise decides. As for a user's action, it writes the ClusterUpgrade first.
 func (r *Reconciler) recoverOrDecide(ctx context.Context, h observe.Hub) (reconcile.Result, error) {

@@ -21,7 +21,7 @@ func (r actionRunner) restart(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) && ro.UID != h.Rollout.UID }); i >= 0 {
 		return restarted(h.Rollouts[i]), nil // An earlier attempt created it, and the values may have changed since.
 	}
-	s, err := readValues(ctx, r.hub, policyByName(h))
+	s, err := readSeries(ctx, r.hub, policyByName(h))
 	if err != nil {
 		return "", err
 	}
@@ -37,16 +37,15 @@ func (r actionRunner) restart(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 func (r actionRunner) createRestarted(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64, a *fleetv1.RolloutAction,
 ) (message string, err error) {
-	ro := newRollout(p, target, number)
-	ro.Spec.Action = a.Name
-	if err = r.hub.Create(ctx, ro); apierrors.IsAlreadyExists(err) {
+	ro, err := createRollout(ctx, r.hub, p, fleetv1.RolloutSpec{Target: target, Number: number, Action: a.Name})
+	if apierrors.IsAlreadyExists(err) {
 		existing := &fleetv1.Rollout{}
 		if err = r.live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {
 			return "", refusedError(alreadyRestarted(existing))
 		}
 	}
 	if err != nil {
-		return "", fmt.Errorf("creating Rollout %s: %w", ro.Name, err)
+		return "", err
 	}
 	return restarted(ro), nil
 }
@@ -120,8 +119,9 @@ func (r actionRunner) restartDeleted(
 func (r actionRunner) restartStep(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
 ) (fleetv1.ActionResult, string, error) {
+	deleted := &fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: target, Number: p.Status.Number, Step: true}}
 	for _, ro := range rollouts {
-		if ro.Spec.Policy.UID == p.UID && observe.Supersedes(ro, newRollout(p, target, p.Status.Number)) && ro.Spec.Number > p.Status.Number {
+		if ro.Spec.Policy.UID == p.UID && observe.Supersedes(ro, deleted) && ro.Spec.Number > p.Status.Number {
 			return fleetv1.ActionRefused, alreadyRestarted(ro), nil
 		}
 	}
@@ -131,7 +131,7 @@ func (r actionRunner) restartStep(
 
 // restartable reports whether a name stands for a policy that has no Rollout for its target.
 func restartable(p *fleetv1.RolloutPolicy, target fleetv1.Target, name string) bool {
-	return p.DeletionTimestamp.IsZero() && (p.Status.Rollout == name && cancelled(p, target) || p.Name == name && p.WaitsForRestart())
+	return p.DeletionTimestamp.IsZero() && (p.Status.Rollout == name && observe.HadRollout(p, target) || p.Name == name && p.WaitsForRestart())
 }
 
 // createdFor reports whether a Rollout is the result of an action, and not of an earlier one with its name.

@@ -111,9 +111,8 @@ func (r *PolicyReconciler) startStep(ctx context.Context, s observe.Series, now 
 	if start == nil {
 		return nil
 	}
-	ro := newRollout(p, start.Target, start.Number)
-	ro.Spec.Behind, ro.Spec.Recovery = start.Behind, start.Recovery
-	return objects.Create(ctx, r.Hub, ro)
+	_, err = createRollout(ctx, r.Hub, p, *start)
+	return client.IgnoreAlreadyExists(err)
 }
 
 // followers returns requests for the policies that use a catalog or follow another policy.

@@ -245,19 +245,21 @@ func (s *Series) startVersion(p *fleetv1.RolloutPolicy) error {
 	if err != nil {
 		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
-	earlier := series.Rollouts
-	spec := fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, earlier)}
-	if n := len(earlier); n > 0 && observe.Wants(p, earlier[n-1].Spec) && !series.ValuesChanged(earlier[n-1].Spec.Target) {
-		if p != s.chosen() {
-			return nil
-		}
-		spec.Action = "restart"
-		s.notes = append(s.notes, fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", earlier[n-1].Name, earlier[n-1].Status.Phase))
+	d := observe.NextVersion(series, s.now)
+	ended := d.Current != nil && !series.ValuesChanged(d.Current.Spec.Target)
+	if ended && p != s.chosen() {
+		return nil
 	}
 	if why := series.WhyWithheld(target.Version); why.Reason != "" {
 		return fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %s", p.Name, why.Reason, why.Message)
 	}
-	return s.start(p, rolloutOf(p, spec))
+	if ended {
+		s.notes = append(s.notes, fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", d.Current.Name, d.Current.Status.Phase))
+	}
+	if ended || d.Start == nil {
+		d.Start = &fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, series.Rollouts), Action: "restart"}
+	}
+	return s.start(p, rolloutOf(p, *d.Start))
 }
 
 // versionStatus returns the status of a policy with one version.

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// createRollout is the only function that creates a Rollout. The name follows from the target and the number, so repeating a
+// request creates no duplicate: the error is then AlreadyExists, and the result has that name.
+func createRollout(ctx context.Context, hub client.Writer, p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) (*fleetv1.Rollout, error) {
+	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
+	spec.Step = p.Spec.Target.HasSteps()
+	ro := &fleetv1.Rollout{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace:   p.Namespace,
+			Name:        Name(p, spec.Target, spec.Number),
+			Labels:      map[string]string{observe.PolicyLabel: p.Name},
+			Annotations: fleetv1.NotPruned(),
+			Finalizers:  []string{fleetv1.RolloutFinalizer},
+		},
+		Spec: *spec.DeepCopy(), // The target may be that of a cached Rollout, and the response is decoded into it.
+	}
+	if err := hub.Create(ctx, ro); err != nil {
+		return ro, fmt.Errorf("creating Rollout %s: %w", ro.Name, err)
+	}
+	return ro, nil
+}
+
+// Name returns the name of a Rollout (see observe.RolloutName).
+func Name(p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64) string {
+	return observe.RolloutName(p, target, number)
+}
