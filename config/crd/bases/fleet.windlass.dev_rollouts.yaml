@@ -326,6 +326,16 @@ spec:
                         - message: 'target.follow.catalog: must be the name of a VersionCatalog,
                             for example upstream'
                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      maxMinorsBehind:
+                        description: |-
+                          maxMinorsBehind lets clusters climb until they are at most this many minor versions behind the newest one of the catalog,
+                          but not past upTo. With 1, they leave 1.33 when 1.35 is released. It requires minorUpgrade: Allow.
+                        format: int32
+                        type: integer
+                        x-kubernetes-validations:
+                        - message: 'target.follow.maxMinorsBehind: must be 0 to 10,
+                            for example 1'
+                          rule: self >= 0 && self <= 10
                       minAge:
                         description: |-
                           minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
@@ -339,8 +349,8 @@ spec:
                             && duration(self) <= duration('8760h')
                       upTo:
                         description: 'upTo is the highest minor version to which clusters
-                          climb, such as v1.35. It is required with minorUpgrade:
-                          Allow.'
+                          climb, such as v1.35. minorUpgrade: Allow requires it or
+                          maxMinorsBehind.'
                         maxLength: 8
                         type: string
                         x-kubernetes-validations:
@@ -575,10 +585,10 @@ spec:
                   rule: has(self.versions) || has(self.follow) || !has(self.channel)
                     || !self.channel.contains('${')
                 - fieldPath: .follow
-                  message: 'target.follow.upTo: must be set together with minorUpgrade:
-                    Allow, for example upTo: v1.35'
-                  rule: '!has(self.follow) || has(self.follow.upTo) == (has(self.minorUpgrade)
-                    && self.minorUpgrade == ''Allow'')'
+                  message: 'target.follow.upTo: it or maxMinorsBehind must be set
+                    together with minorUpgrade: Allow, for example upTo: v1.35'
+                  rule: '!has(self.follow) || (has(self.follow.upTo) || has(self.follow.maxMinorsBehind))
+                    == (has(self.minorUpgrade) && self.minorUpgrade == ''Allow'')'
                 - fieldPath: .versions
                   message: 'target.versions: must not skip a minor version with minorUpgrade:
                     Allow, for example [v1.32.11, v1.33.7, v1.34.2]'
@@ -687,6 +697,10 @@ spec:
                 items:
                   description: RolloutArtifact is an artifact in one Rollout.
                   properties:
+                    cancelled:
+                      description: cancelled is true if a user has cancelled its rollout.
+                        Only a restart installs it again.
+                      type: boolean
                     cluster:
                       description: cluster that tries it or has tried it, as <management
                         cluster>/<namespace>/<name>.

@@ -3,6 +3,8 @@
 
 package v1alpha1
 
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 // MaxArtifacts limits status.artifacts of a Rollout.
 const MaxArtifacts = 300
 
@@ -35,6 +37,10 @@ type Artifact struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=360
 	Cluster string `json:"cluster,omitempty"`
+
+	// cancelled is true if a user has cancelled its rollout. Only a restart installs it again.
+	// +optional
+	Cancelled bool `json:"cancelled,omitempty"`
 }
 
 // RolloutArtifact is an artifact in one Rollout.
@@ -55,14 +61,45 @@ type PolicyArtifact struct {
 	// +kubebuilder:validation:MaxLength=64
 	Target string `json:"target"`
 
-	// minor version of that target, such as v1.33.
+	// version of that target.
 	// +required
 	// +kubebuilder:validation:MaxLength=64
-	Minor string `json:"minor"`
+	Version string `json:"version"`
 
 	// number of that Rollout.
 	// +required
 	Number int64 `json:"number"`
+}
+
+// SuspensionState is how long a Suspension lasts.
+// +kubebuilder:validation:Enum=OnTrial;Suspended;Failed
+type SuspensionState string
+
+// Suspension is an artifact that the policies which follow this one do not install, even if it was verified.
+type Suspension struct {
+	// artifact is the version with the values of the cluster.
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	Artifact string `json:"artifact"`
+
+	// cluster that is the cause, as <management cluster>/<namespace>/<name>.
+	// +required
+	// +kubebuilder:validation:MaxLength=360
+	Cluster string `json:"cluster"`
+
+	// state is OnTrial until the cluster has been upgraded, and Suspended until it recovers. It is Failed if the cluster got
+	// another artifact or was deleted before that.
+	// +required
+	State SuspensionState `json:"state"`
+
+	// message describes the problem.
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	Message string `json:"message"`
+
+	// since is when it got this state.
+	// +required
+	Since metav1.Time `json:"since"`
 }
 
 // Artifact returns the entry of an artifact, or the zero value.

@@ -94,6 +94,10 @@ type CheckRunSpec struct {
 	// noDrain is true if the upgrade drains no node, so that disruption budgets do not matter.
 	// +optional
 	NoDrain bool `json:"noDrain,omitempty"`
+	// observes is true if the run continues after its rollout, until the policies that follow have the release. It has no final result.
+	// +optional
+	Observes bool `json:"observes,omitempty"`
+
 	// recordsBaseline is true if the run only records the state with which builtin Workloads compares later.
 	// +optional
 	RecordsBaseline bool `json:"recordsBaseline,omitempty"`

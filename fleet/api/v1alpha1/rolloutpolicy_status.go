@@ -68,6 +68,12 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=300
 	Artifacts []PolicyArtifact `json:"artifacts,omitempty"`
 
+	// suspensions are the artifacts that policies with this one in follow.after must not install.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	Suspensions []Suspension `json:"suspensions,omitempty"`
+
 	// excluded are the blocked and withdrawn versions of the catalog. They stay excluded if that is deleted or replaced.
 	// +optional
 	// +listType=atomic

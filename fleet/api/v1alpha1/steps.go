@@ -29,11 +29,17 @@ type Follow struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) <= duration('8760h')`,message="target.follow.minAge: must be a duration of up to 8760h, for example 72h"
 	MinAge *metav1.Duration `json:"minAge,omitempty"`
-	// upTo is the highest minor version to which clusters climb, such as v1.35. It is required with minorUpgrade: Allow.
+	// upTo is the highest minor version to which clusters climb, such as v1.35. minorUpgrade: Allow requires it or maxMinorsBehind.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^v1[.][0-9]{1,3}$')`,message="target.follow.upTo: must be a minor version, for example v1.35"
 	UpTo string `json:"upTo,omitempty"`
+
+	// maxMinorsBehind lets clusters climb until they are at most this many minor versions behind the newest one of the catalog,
+	// but not past upTo. With 1, they leave 1.33 when 1.35 is released. It requires minorUpgrade: Allow.
+	// +optional
+	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 10`,message="target.follow.maxMinorsBehind: must be 0 to 10, for example 1"
+	MaxMinorsBehind *int32 `json:"maxMinorsBehind,omitempty"`
 }
 
 // HasSteps reports whether a target has several versions, each of which gets its own Rollout.

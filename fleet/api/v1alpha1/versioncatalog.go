@@ -93,6 +93,14 @@ type VersionCatalogSpec struct {
 	// +listMapKey=version
 	// +kubebuilder:validation:MaxItems=200
 	Versions []ListedVersion `json:"versions,omitempty"`
+	// keepValuesFor is how long replaced values stay installable for policies that follow the catalog, so that an image can reach
+	// follow.minAge although a newer one was published. Default: replacing values recalls them.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) <= duration('8760h')`,message="spec.keepValuesFor: must be a duration of up to 8760h, for example 720h"
+	KeepValuesFor *metav1.Duration `json:"keepValuesFor,omitempty"`
+
 	// minors sets end-of-life dates, and overrides those of endOfLifeURL.
 	// +optional
 	// +listType=map
@@ -122,6 +130,14 @@ type ListedVersion struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Values *[]ReleaseValue `json:"values,omitempty"`
+
+	// blockedValues are current or replaced values, such as image=ami-0b7. No release with one of them starts, and its rollouts halt.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=320
+	// +kubebuilder:validation:items:Pattern=`^[A-Za-z][A-Za-z0-9]*=.+$`
+	BlockedValues *[]string `json:"blockedValues,omitempty"`
 }
 
 // CatalogMinor is the end of life of a minor version. It is reported, and forces nothing.
@@ -203,6 +219,12 @@ type SeenVersion struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Values *[]SeenValue `json:"values,omitempty"`
+
+	// history has its values over the last spec.keepValuesFor, the oldest first. The current ones come last.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	History *[]PublishedValues `json:"history,omitempty"`
 }
 
 // Reasons of the condition Ready of a VersionCatalog.

@@ -502,7 +502,7 @@ spec:
       + "; known fields: name, path, pool, value"'
   - expression: variables.spec_target_follow == ""
     messageExpression: '"spec.target.follow: unknown field " + variables.spec_target_follow
-      + "; known fields: after, catalog, minAge, upTo"'
+      + "; known fields: after, catalog, maxMinorsBehind, minAge, upTo"'
   - expression: variables.spec_target_values_each == ""
     messageExpression: '"spec.target.values[]: unknown field " + variables.spec_target_values_each
       + "; known fields: clusters, name, value"'
@@ -624,8 +624,8 @@ spec:
       ")).filter(s, s != "").join(", ") : ""'
     name: spec_target_clusterAPI_variables_each
   - expression: 'has(object.spec.target) && has(object.spec.target.follow) ? dyn(object.spec.target.follow).map(k,
-      !(k in ["after", "catalog", "minAge", "upTo"]), "\"" + k + "\"").join(", ")
-      : ""'
+      !(k in ["after", "catalog", "maxMinorsBehind", "minAge", "upTo"]), "\"" + k
+      + "\"").join(", ") : ""'
     name: spec_target_follow
   - expression: 'has(object.spec.target) && has(object.spec.target.values) ? object.spec.target.values.map(e0,
       dyn(e0).map(k, !(k in ["clusters", "name", "value"]), "\"" + k + "\"").join(",
@@ -707,7 +707,7 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      endOfLifeURL, minors, secretRef, source, url, versions"'
+      endOfLifeURL, keepValuesFor, minors, secretRef, source, url, versions"'
   - expression: variables.spec_minors_each == ""
     messageExpression: '"spec.minors[]: unknown field " + variables.spec_minors_each
       + "; known fields: endOfLife, minor"'
@@ -716,7 +716,7 @@ spec:
       + "; known fields: name"'
   - expression: variables.spec_versions_each == ""
     messageExpression: '"spec.versions[]: unknown field " + variables.spec_versions_each
-      + "; known fields: accepted, blocked, values, version"'
+      + "; known fields: accepted, blocked, blockedValues, values, version"'
   - expression: variables.spec_versions_each_values_each == ""
     messageExpression: '"spec.versions[].values[]: unknown field " + variables.spec_versions_each_values_each
       + "; known fields: clusters, name, value"'
@@ -729,8 +729,8 @@ spec:
       field " + variables.spec_versions_each_values_each_clusters_matchExpressions_each
       + "; known fields: key, operator, values"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "minors", "secretRef",
-      "source", "url", "versions"]), "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["endOfLifeURL", "keepValuesFor", "minors",
+      "secretRef", "source", "url", "versions"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.minors) ? object.spec.minors.map(e0, dyn(e0).map(k,
       !(k in ["endOfLife", "minor"]), "\"" + k + "\"").join(", ")).filter(s, s !=
@@ -740,8 +740,8 @@ spec:
       in ["name"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_secretRef
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, dyn(e0).map(k,
-      !(k in ["accepted", "blocked", "values", "version"]), "\"" + k + "\"").join(",
-      ")).filter(s, s != "").join(", ") : ""'
+      !(k in ["accepted", "blocked", "blockedValues", "values", "version"]), "\""
+      + k + "\"").join(", ")).filter(s, s != "").join(", ") : ""'
     name: spec_versions_each
   - expression: 'has(object.spec.versions) ? object.spec.versions.map(e0, has(e0.values)
       ? e0.values.map(e1, dyn(e1).map(k, !(k in ["clusters", "name", "value"]), "\""

@@ -128,6 +128,11 @@ spec:
                 description: noDrain is true if the upgrade drains no node, so that
                   disruption budgets do not matter.
                 type: boolean
+              observes:
+                description: observes is true if the run continues after its rollout,
+                  until the policies that follow have the release. It has no final
+                  result.
+                type: boolean
               recordsBaseline:
                 description: recordsBaseline is true if the run only records the state
                   with which builtin Workloads compares later.

@@ -774,6 +774,16 @@ spec:
                         - message: 'target.follow.catalog: must be the name of a VersionCatalog,
                             for example upstream'
                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      maxMinorsBehind:
+                        description: |-
+                          maxMinorsBehind lets clusters climb until they are at most this many minor versions behind the newest one of the catalog,
+                          but not past upTo. With 1, they leave 1.33 when 1.35 is released. It requires minorUpgrade: Allow.
+                        format: int32
+                        type: integer
+                        x-kubernetes-validations:
+                        - message: 'target.follow.maxMinorsBehind: must be 0 to 10,
+                            for example 1'
+                          rule: self >= 0 && self <= 10
                       minAge:
                         description: |-
                           minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
@@ -787,8 +797,8 @@ spec:
                             && duration(self) <= duration('8760h')
                       upTo:
                         description: 'upTo is the highest minor version to which clusters
-                          climb, such as v1.35. It is required with minorUpgrade:
-                          Allow.'
+                          climb, such as v1.35. minorUpgrade: Allow requires it or
+                          maxMinorsBehind.'
                         maxLength: 8
                         type: string
                         x-kubernetes-validations:
@@ -1028,10 +1038,10 @@ spec:
                   rule: has(self.versions) || has(self.follow) || !has(self.channel)
                     || !self.channel.contains('${')
                 - fieldPath: .follow
-                  message: 'target.follow.upTo: must be set together with minorUpgrade:
-                    Allow, for example upTo: v1.35'
-                  rule: '!has(self.follow) || has(self.follow.upTo) == (has(self.minorUpgrade)
-                    && self.minorUpgrade == ''Allow'')'
+                  message: 'target.follow.upTo: it or maxMinorsBehind must be set
+                    together with minorUpgrade: Allow, for example upTo: v1.35'
+                  rule: '!has(self.follow) || (has(self.follow.upTo) || has(self.follow.maxMinorsBehind))
+                    == (has(self.minorUpgrade) && self.minorUpgrade == ''Allow'')'
                 - fieldPath: .versions
                   message: 'target.versions: must not skip a minor version with minorUpgrade:
                     Allow, for example [v1.32.11, v1.33.7, v1.34.2]'
@@ -1525,6 +1535,10 @@ spec:
                   description: PolicyArtifact is an artifact that a Rollout of a policy
                     has tried.
                   properties:
+                    cancelled:
+                      description: cancelled is true if a user has cancelled its rollout.
+                        Only a restart installs it again.
+                      type: boolean
                     cluster:
                       description: cluster that tries it or has tried it, as <management
                         cluster>/<namespace>/<name>.
@@ -1537,10 +1551,6 @@ spec:
                       - Untested
                       - Passed
                       - Failed
-                      type: string
-                    minor:
-                      description: minor version of that target, such as v1.33.
-                      maxLength: 64
                       type: string
                     name:
                       description: name is the version with the values that apply
@@ -1556,12 +1566,16 @@ spec:
                         without its values.
                       maxLength: 64
                       type: string
+                    version:
+                      description: version of that target.
+                      maxLength: 64
+                      type: string
                   required:
                   - evidence
-                  - minor
                   - name
                   - number
                   - target
+                  - version
                   type: object
                 maxItems: 300
                 type: array
@@ -1807,6 +1821,49 @@ spec:
                   - minor
                   type: object
                 maxItems: 20
+                type: array
+                x-kubernetes-list-type: atomic
+              suspensions:
+                description: suspensions are the artifacts that policies with this
+                  one in follow.after must not install.
+                items:
+                  description: Suspension is an artifact that the policies which follow
+                    this one do not install, even if it was verified.
+                  properties:
+                    artifact:
+                      description: artifact is the version with the values of the
+                        cluster.
+                      maxLength: 512
+                      type: string
+                    cluster:
+                      description: cluster that is the cause, as <management cluster>/<namespace>/<name>.
+                      maxLength: 360
+                      type: string
+                    message:
+                      description: message describes the problem.
+                      maxLength: 512
+                      type: string
+                    since:
+                      description: since is when it got this state.
+                      format: date-time
+                      type: string
+                    state:
+                      description: |-
+                        state is OnTrial until the cluster has been upgraded, and Suspended until it recovers. It is Failed if the cluster got
+                        another artifact or was deleted before that.
+                      enum:
+                      - OnTrial
+                      - Suspended
+                      - Failed
+                      type: string
+                  required:
+                  - artifact
+                  - cluster
+                  - message
+                  - since
+                  - state
+                  type: object
+                maxItems: 100
                 type: array
                 x-kubernetes-list-type: atomic
               target:

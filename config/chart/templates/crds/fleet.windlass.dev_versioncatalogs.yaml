@@ -73,6 +73,17 @@ spec:
                 - message: 'spec.endOfLifeURL: must be an http or https URL without
                     a user or a query, for example https://endoflife.date/api/v1/products/kubernetes'
                   rule: self.matches('^https?://[^@/?# ]+(/[^?# ]*)?$')
+              keepValuesFor:
+                description: |-
+                  keepValuesFor is how long replaced values stay installable for policies that follow the catalog, so that an image can reach
+                  follow.minAge although a newer one was published. Default: replacing values recalls them.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.keepValuesFor: must be a duration of up to 8760h,
+                    for example 720h'
+                  rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                    && duration(self) <= duration('8760h')
               minors:
                 description: minors sets end-of-life dates, and overrides those of
                   endOfLifeURL.
@@ -147,6 +158,17 @@ spec:
                       description: blocked keeps policies from following it, and halts
                         its rollouts. A version without a build blocks all its builds.
                       type: boolean
+                    blockedValues:
+                      description: blockedValues are current or replaced values, such
+                        as image=ami-0b7. No release with one of them starts, and
+                        its rollouts halt.
+                      items:
+                        maxLength: 320
+                        pattern: ^[A-Za-z][A-Za-z0-9]*=.+$
+                        type: string
+                      maxItems: 64
+                      type: array
+                      x-kubernetes-list-type: set
                     values:
                       description: values of the release, such as its node images.
                         For each name, a cluster gets the first entry that matches
@@ -387,6 +409,99 @@ spec:
                       description: firstSeen is when the hub first saw it.
                       format: date-time
                       type: string
+                    history:
+                      description: history has its values over the last spec.keepValuesFor,
+                        the oldest first. The current ones come last.
+                      items:
+                        description: PublishedValues are the values that a version
+                          had during one period.
+                        properties:
+                          replacedAt:
+                            description: replacedAt is when it saw other values in
+                              their place.
+                            format: date-time
+                            type: string
+                          since:
+                            description: since is when the hub first saw them.
+                            format: date-time
+                            type: string
+                          values:
+                            description: values are a copy of those in spec.versions,
+                              where they were validated.
+                            items:
+                              description: PublishedValue is a ReleaseValue without
+                                validation rules, whose cost would exceed the budget
+                                of the CRD.
+                              properties:
+                                clusters:
+                                  description: clusters matches labels of WorkloadClusters.
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label
+                                        selector requirements. The requirements are
+                                        ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that
+                                              the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                name:
+                                  description: name of the value.
+                                  maxLength: 63
+                                  type: string
+                                value:
+                                  description: value, such as ami-0a1b2c3d.
+                                  maxLength: 253
+                                  type: string
+                              required:
+                              - name
+                              - value
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - since
+                        - values
+                        type: object
+                      maxItems: 100
+                      type: array
+                      x-kubernetes-list-type: atomic
                     offered:
                       description: offered is true if the source has it as the newest
                         release of its minor version, for at least one architecture.
