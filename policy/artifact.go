@@ -29,6 +29,8 @@ type ArtifactState struct {
 	Evidence Evidence
 	// Cluster is the path of the cluster that tries it or has tried it. It is empty until that cluster has been changed.
 	Cluster string
+	// Cancelled means that a user has cancelled its rollout.
+	Cancelled bool
 	// SoakClock is the progress of the soak of a trial. SoakUntil is when that ends if the cluster stays healthy.
 	SoakClock Clock
 	SoakUntil time.Time
@@ -241,10 +243,11 @@ func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster) {
 func (a *artifact) label() string { return cmp.Or(a.Name, "the target") }
 
 // artifactStates returns the evidence to store. It keeps that of artifacts whose clusters the plan omits.
-func (s *rolloutSnapshot) artifactStates() (states []ArtifactState) {
+func (s *rolloutSnapshot) artifactStates(phase Phase) (states []ArtifactState) {
 	for _, a := range s.artifacts.all {
-		if a.Name != "" {
-			states = append(states, a.ArtifactState)
+		if state := a.ArtifactState; state.Name != "" {
+			state.Cancelled = phase == PhaseCancelled && s.isCancelled(a)
+			states = append(states, state)
 		}
 	}
 	for _, stored := range s.Artifacts {
@@ -253,4 +256,14 @@ func (s *rolloutSnapshot) artifactStates() (states []ArtifactState) {
 		}
 	}
 	return states
+}
+
+// isCancelled reports whether the cancellation of a rollout concerns an artifact. After failures, it concerns only their
+// artifacts: users cancel such a rollout to let a corrected one start.
+func (s *rolloutSnapshot) isCancelled(a *artifact) bool {
+	failed := func(c *Cluster) bool { return c.Phase == Failed || s.artifacts.of(c).failure != nil }
+	if s.findCluster(failed) == nil {
+		return true
+	}
+	return s.findCluster(func(c *Cluster) bool { return c.Artifact == a.Name && failed(c) }) != nil
 }

@@ -55,7 +55,7 @@ func (s *rolloutSnapshot) decision(status state) Decision {
 		d.Current = w.Name
 	}
 	d.AwaitsHealthOf = s.awaitedHealth()
-	d.Artifacts = s.artifactStates()
+	d.Artifacts = s.artifactStates(status.phase)
 	return d
 }
 

@@ -91,6 +91,8 @@ var (
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
 		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it", Idle)
+	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
+		"paused, or not started: the release [has broken a cluster](releases.md#when-staging-breaks-later) of the policy in `follow.after`, or was cancelled there", Idle)
 	ReasonValueMissing = declare(OfRollout, "ValueMissing", ByPerson,
 		"not started: the release lacks a value for some clusters; add it with `windlass catalog add`", Idle)
 	ReasonCatalogUnavailable = declare(OfRollout, "CatalogUnavailable", ByPerson,

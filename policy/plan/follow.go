@@ -20,6 +20,10 @@ type Release struct {
 	Blocked   bool
 	// Verified is when the followed policy verified the release, or zero if it has not.
 	Verified time.Time
+	// Replaced identifies its values if the catalog has replaced and retained them. It is empty for the current ones.
+	Replaced string
+	// Suspended has a reason if the followed policy has evidence against it.
+	Suspended policy.Waiting
 	// Overridden explains why a rollout of the followed policy has succeeded without verifying the release, if one has.
 	Overridden string
 	// Confirmed is when its source was last read; zero if it does not depend on a source.
@@ -29,7 +33,7 @@ type Release struct {
 	// Missing describes the values that it lacks, and ValuesSince is when its values last changed.
 	Missing     string
 	ValuesSince time.Time
-	// NewValues means that the last rollout had this version with other values. Restored means that an earlier one has verified
+	// NewValues means that its values are newer than the last rollout, although its version is not. Restored means that an earlier one has verified
 	// the current ones, or that a user has accepted them, so that the release does not wait.
 	NewValues, Restored bool
 }
@@ -42,6 +46,9 @@ func (r Release) follows(last string) bool {
 func (r Release) label() string {
 	if r.ValuesSince.IsZero() {
 		return r.Version
+	}
+	if r.Replaced != "" {
+		return r.Version + " with its earlier values"
 	}
 	return r.Version + " with its current values"
 }
@@ -58,7 +65,13 @@ type Following struct {
 // Next returns the newest release after last that may start now. If there is none, it returns the one that is expected first,
 // and the reason for the wait. Both are empty if no release is left.
 func (f Following) Next(releases []Release, last string, now time.Time) (next string, why policy.Waiting) {
-	releases = slices.SortedFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
+	chosen, why := f.Choose(releases, last, now)
+	return chosen.Version, why
+}
+
+// Choose is Next for releases that may have the same version, of which the one with the newest values comes first.
+func (f Following) Choose(releases []Release, last string, now time.Time) (next Release, why policy.Waiting) {
+	releases = slices.SortedStableFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
 	var ahead []Release
 	all := releases
 	releases = slices.DeleteFunc(slices.Clone(all), func(r Release) bool { return r.Ahead })
@@ -67,15 +80,15 @@ func (f Following) Next(releases []Release, last string, now time.Time) (next st
 	}
 	for _, r := range releases {
 		if !r.follows(last) {
-			break
+			continue
 		}
 		switch w := f.waitForAll(r, ahead, now); {
 		case w.Reason == "":
-			return r.Version, w
+			return r, w
 		case r.Blocked && why.Reason == "":
 			why = w
-		case !r.Blocked && (next == "" || endsSooner(w, why)):
-			next, why = r.Version, w
+		case !r.Blocked && (next.Version == "" || endsSooner(w, why)):
+			next, why = r, w
 		}
 	}
 	return next, why
@@ -110,12 +123,17 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 	}
 	if f.MinAge > 0 && r.ValuesSince.After(since) {
 		since, event = r.ValuesSince, "got its current values"
+		if r.Replaced != "" {
+			event = "got its next values"
+		}
 	}
 	switch until := since.Add(f.MinAge); {
 	case r.Blocked:
 		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.Version + " is blocked, and there is no newer release"}
 	case r.Missing != "":
 		return policy.Waiting{Reason: policy.ReasonValueMissing, Message: r.Missing}
+	case r.Suspended.Reason != "":
+		return r.Suspended
 	case r.Restored:
 	case f.After != "" && r.Verified.IsZero():
 		return f.notVerified(r)

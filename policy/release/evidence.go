@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // MaxEntries limits the length of a Ledger.
@@ -21,19 +22,27 @@ type Entry struct {
 	Evidence policy.Evidence
 	// Cluster is the path of the cluster that has tried the artifact. If that is still untested, its trial is unfinished.
 	Cluster string
-	// Minor and Number identify the rollout that has reported this.
-	Minor  string
-	Number int64
+	// Cancelled means that a user has cancelled its rollout.
+	Cancelled bool
+	// Version and Number identify the rollout that has reported this.
+	Version string
+	Number  int64
 }
+
+// Cleared reports whether any cluster may install the artifact.
+func (e Entry) Cleared() bool { return e.Evidence == policy.EvidencePassed && !e.Cancelled }
+
+// Stopped reports whether only a restart installs the artifact again.
+func (e Entry) Stopped() bool { return e.Evidence == policy.EvidenceFailed || e.Cancelled }
 
 // Ledger is the evidence of one policy, with the oldest entry first. An artifact without an entry is untested.
 type Ledger []Entry
 
 // Report is the evidence of one rollout that has a plan.
 type Report struct {
-	Target, Minor string
-	Number        int64
-	Artifacts     []policy.ArtifactState
+	Target, Version string
+	Number          int64
+	Artifacts       []policy.ArtifactState
 }
 
 // Find returns the entry of an artifact.
@@ -52,9 +61,12 @@ func (l Ledger) With(reports []Report) Ledger {
 	for _, r := range slices.SortedFunc(slices.Values(reports), func(a, b Report) int { return cmp.Compare(a.Number, b.Number) }) {
 		next = slices.DeleteFunc(next, r.outdates)
 		for _, a := range r.Artifacts {
-			known := a.Evidence != policy.EvidenceUntested || a.Cluster != ""
+			known := a.Evidence != policy.EvidenceUntested || a.Cluster != "" || a.Cancelled
 			if known && next.Find(r.Target, a.Name).Number < r.Number {
-				next = append(next, Entry{Target: r.Target, Artifact: a.Name, Evidence: a.Evidence, Cluster: a.Cluster, Minor: r.Minor, Number: r.Number})
+				next = append(next, Entry{
+					Target: r.Target, Artifact: a.Name, Evidence: a.Evidence, Cluster: a.Cluster, Cancelled: a.Cancelled,
+					Version: r.Version, Number: r.Number,
+				})
 			}
 		}
 	}
@@ -62,14 +74,14 @@ func (l Ledger) With(reports []Report) Ledger {
 	return next.bounded()
 }
 
-// outdates reports whether a report replaces an entry. A rollout lists the failed artifacts that its release still has, so any
-// other failure is forgotten: publishing that artifact again gives it a new trial.
+// outdates reports whether a report replaces an entry. A rollout lists the stopped artifacts that its release still has, so any
+// other failure or cancellation is forgotten: publishing that artifact again gives it a new trial.
 func (r Report) outdates(e Entry) bool {
-	if e.Number > r.Number || e.Minor != r.Minor {
+	if e.Number > r.Number || version.MinorOf(e.Version) != version.MinorOf(r.Version) {
 		return false
 	}
-	if e.Evidence != policy.EvidencePassed {
-		return true
+	if !e.Cleared() {
+		return !version.Newer(e.Version, r.Version) // A new image of an older version leaves the newer one on offer.
 	}
 	return e.Target == r.Target && slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == e.Artifact })
 }
@@ -77,7 +89,7 @@ func (r Report) outdates(e Entry) bool {
 // bounded drops the oldest passes first, which only costs another trial.
 func (l Ledger) bounded() Ledger {
 	for len(l) > MaxEntries {
-		oldest := max(0, slices.IndexFunc(l, func(e Entry) bool { return e.Evidence == policy.EvidencePassed }))
+		oldest := max(0, slices.IndexFunc(l, Entry.Cleared))
 		l = slices.Delete(l, oldest, oldest+1)
 	}
 	return l

@@ -16,7 +16,7 @@ import (
 
 // report returns the report of a rollout of 1.33 from artifacts of the form "<name> <evidence> [<cluster>]".
 func report(number int64, artifacts ...string) release.Report {
-	r := release.Report{Target: "target", Minor: "v1.33", Number: number}
+	r := release.Report{Target: "target", Version: "v1.33.7", Number: number}
 	for _, a := range artifacts {
 		words := append(strings.Fields(a), "")
 		r.Artifacts = append(r.Artifacts, policy.ArtifactState{Name: words[0], Evidence: policy.Evidence(words[1]), Cluster: words[2]})
@@ -38,7 +38,8 @@ func TestALedgerKeepsEvidenceAcrossRollouts(t *testing.T) {
 			[]release.Report{report(1, "a Failed eu"), report(2, "b Passed us", "a Failed eu")}, []string{"b Passed", "a Failed"},
 		},
 		"a failure that was replaced":  {[]release.Report{report(1, "a Failed eu"), report(2, "b Untested")}, nil},
-		"another minor version":        {[]release.Report{report(1, "a Failed eu"), {Minor: "v1.34", Number: 2}}, []string{"a Failed"}},
+		"an older version":             {[]release.Report{report(1, "a Failed eu"), {Version: "v1.33.6", Number: 2}}, []string{"a Failed"}},
+		"another minor version":        {[]release.Report{report(1, "a Failed eu"), {Version: "v1.34.1", Number: 2}}, []string{"a Failed"}},
 		"only an older rollout exists": {[]release.Report{report(2, "a Failed eu"), report(1, "a Passed eu")}, []string{"a Failed"}},
 	} {
 		t.Run(name, func(t *testing.T) {

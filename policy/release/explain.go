@@ -19,7 +19,7 @@ func (s *step) explained() Outcome {
 	if !s.needed && o.Reason == policy.ReasonStepCancelled {
 		o = o.waitingFor(policy.ReasonNoNewerVersion, "no cluster needs it")
 	}
-	missing := Offer{s.Last.Version, s.Last.MissingValues}
+	missing := Offer{Version: s.Last.Version, Waiting: s.Last.MissingValues}
 	switch {
 	case s.Withdrawn.Version != "" && o.hasNothingNewer():
 		return o.showing(s.Withdrawn)

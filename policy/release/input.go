@@ -62,7 +62,9 @@ type Step struct {
 // Offer is a version, and why it cannot start yet. Either may be empty.
 type Offer struct {
 	Version string
-	Waiting policy.Waiting
+	// Replaced has the same meaning as in plan.Release.
+	Replaced string
+	Waiting  policy.Waiting
 }
 
 func (o Offer) qualifies() bool { return o.Version != "" && o.Waiting.Reason == "" }
@@ -86,7 +88,7 @@ type Rollout struct {
 
 	// NewValues means that the catalog has replaced the values of one of its clusters.
 	NewValues bool
-	// Offered means that the catalog has neither blocked nor withdrawn its version.
+	// Offered means that the catalog still has its version with its values, and that nothing blocks or suspends them.
 	Offered bool
 	// MissingValues names the clusters that were selected after its end, and lack a value.
 	MissingValues policy.Waiting

@@ -43,6 +43,8 @@ const (
 type Proposal struct {
 	Action  Action
 	Version string
+	// Replaced has the same meaning as in plan.Release.
+	Replaced string
 	// Previous is the name of the step's last rollout, if it has one.
 	Previous string
 }
@@ -114,8 +116,8 @@ func (s *step) nextOffer() Offer {
 		message := fmt.Sprintf("VersionCatalog %s has no release of %s", s.policy.Catalog, minorName(s.Minor))
 		return Offer{Waiting: policy.Waiting{Reason: policy.ReasonNoVersion, Message: message}}
 	case following != nil:
-		version, waiting := following.Next(s.Releases, s.Last.Version, s.now)
-		return Offer{version, waiting}
+		next, waiting := following.Choose(s.Releases, s.Last.Version, s.now)
+		return Offer{Version: next.Version, Replaced: next.Replaced, Waiting: waiting}
 	case s.Last.Name == "", s.Last.NewValues:
 		return s.Named
 	}

@@ -56,6 +56,7 @@ func newPatch(p *release.Policy) {
 
 func newImage(p *release.Policy) {
 	p.Steps[0].Last.NewValues = true
+	p.Steps[0].Last.Offered = false
 	p.Steps[0].Releases = append(p.Steps[0].Releases, plan.Release{Version: "v1.33.7", NewValues: true, ValuesSince: noon.Add(-time.Hour)})
 }
 
@@ -133,6 +134,7 @@ func TestAReleaseSupersedesARolloutThatCannotContinue(t *testing.T) {
 		"halted":                      {following(recovers, newPatch, halted), supersedes},
 		"a wait requires action":      {following(recovers, newPatch, running(policy.PhaseProgressing, policy.ReasonSoakStopped)), supersedes},
 		"only deferred clusters":      {following(recovers, newPatch, running(policy.PhaseCatchingUp, ""), upgraded, deferred), supersedes},
+		"its release was removed":     {following(recovers, newPatch, running(policy.PhasePaused, policy.ReasonVersionWithdrawn)), supersedes},
 		"not during a soak":           {following(recovers, newPatch, running(policy.PhaseProgressing, ""), upgraded, deferred), waits},
 		"not while a retry is due":    {following(recovers, newPatch, running(policy.PhaseHalted, "")), waits},
 		"not during a Freeze":         {following(recovers, newPatch, running(policy.PhaseProgressing, policy.ReasonFrozen)), waits},

@@ -12,7 +12,9 @@
 //   - rules.go finds what each step would do on its own: start a rollout, supersede one, or wait.
 //   - order.go chooses the step that starts now, and tells the others what they wait for.
 //
-// input.go has the values that they read, and explain.go reports the releases and clusters that are left out.
+// input.go has the values that they read, and explain.go reports the releases and clusters that are left out. Three files
+// keep what a decision needs to know about the past: evidence.go for a policy's own clusters, suspension.go for those of the
+// policy that it follows, and history.go for values that a catalog has replaced.
 package release
 
 import (
@@ -42,4 +44,17 @@ func Artifact(version string, values map[string]string) string {
 	}
 	hash := fmt.Sprintf("... (%x)", sha256.Sum256([]byte(name)))
 	return name[:MaxArtifactLength-len(hash)] + hash
+}
+
+// Contains reports whether a release has an artifact. pairs are its values as NAME=VALUE.
+func Contains(version string, pairs []string, artifact string) bool {
+	own, values, hasValues := strings.Cut(artifact, " with ")
+	if own != version || !hasValues {
+		return own == version
+	}
+	needed := strings.Split(values, ", ")
+	if len(artifact) == MaxArtifactLength { // The last value was cut off.
+		needed = needed[:len(needed)-1]
+	}
+	return !slices.ContainsFunc(needed, func(pair string) bool { return !slices.Contains(pairs, pair) })
 }

@@ -12,6 +12,9 @@ import (
 // standingStops are decisions of users, which a rollout that is in progress can wait for.
 var standingStops = []string{policy.ReasonFrozen, policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected}
 
+// lostRelease are the pauses of a rollout whose release may no longer be installed.
+var lostRelease = []string{policy.ReasonVersionWithdrawn, policy.ReasonVersionSuspended}
+
 // WhyStopped returns why automatic recovery lets a newer release supersede a rollout, such as "was halted (CanaryFailed)". It is
 // empty if that release must wait for its end.
 func (p *Policy) WhyStopped(r Rollout) string {
@@ -22,6 +25,8 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return ""
 	case r.Phase == policy.PhaseHalted && r.RequiresAction:
 		return "was halted (" + r.Reason + ")"
+	case r.Phase == policy.PhasePaused && slices.Contains(lostRelease, r.Reason):
+		return "could not continue (" + r.Reason + ")"
 	case !r.isWorking(), slices.Contains(standingStops, r.Reason):
 		return ""
 	case r.onlyDeferredLeft():
