@@ -72,6 +72,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 			return append(items, s.unverifiable(own, s.Series(after))...)
 		}
 		s.rollout = after.Status.Unverified[i].Rollout
+	case step.Reason == policy.ReasonVersionSuspended:
 	case step.Reason != policy.ReasonPaused && !withheld(step.Reason):
 		return items
 	}

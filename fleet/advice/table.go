@@ -52,6 +52,7 @@ var table = byReason(
 	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
 	on(policy.ReasonVersionWithdrawn).offer(setInCatalog("block it", "blocked"), setInCatalog("accept it, if it can still be installed", "accepted")),
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the rollout of the earlier policy with its checks", "restart"), acceptUnverified, edit),
+	on(policy.ReasonVersionSuspended).offer(inspectEarlierPolicy, acceptSuspended),
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),
 	on(policy.ReasonValueMissing).offer(addValues, edit),
 	on(policy.ReasonValueInvalid).offer(editCatalog("correct the value"), edit),

@@ -20,7 +20,7 @@ import (
 // unverifiable finds a release that the policy in follow.after is never going to verify.
 func (s subject) unverifiable(own, after observe.Series) []Item {
 	target := own.Target(s.version)
-	verified := slices.ContainsFunc(observe.Verified(after.Policy, after.Rollouts), matches(target))
+	verified := slices.ContainsFunc(after.VerifiedForFollowers(s.now), matches(target))
 	if verified || s.mayYetVerify(after) || s.leavesMinor(own.Policy) || !own.Needs(s.version) {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (s subject) mayYetVerify(after observe.Series) bool {
 func (s subject) leavesMinor(p *fleetv1.RolloutPolicy) bool {
 	return slices.ContainsFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool {
 		next := cmp.Or(step.Next, step.Version)
-		return isUnderWay(step) && version.LaterMinor(next, s.version) && observe.StepTarget(p.Spec.Target, next).MinorUpgrade == fleetv1.MinorUpgradeAllow
+		return isUnderWay(step) && version.LaterMinor(next, s.version) && s.Series(p).Target(next).MinorUpgrade == fleetv1.MinorUpgradeAllow
 	})
 }
 
@@ -82,15 +82,33 @@ func (s subject) partlyAtVersion(own observe.Series) (all []Cause) {
 	return all
 }
 
-// acceptUnverified is for a release that no restart of the earlier policy can verify. It keeps the entries of other minor versions.
+// acceptUnverified is for a release that no restart of the earlier policy can verify.
 func acceptUnverified(s subject) []Step {
+	return stepsIf(s.rollout == "", s.accept("if you know that it works, start it without verification and minAge")...)
+}
+
+func acceptSuspended(s subject) []Step {
+	return s.accept("if the release is not the cause, install it anyway")
+}
+
+// accept annotates the policy for the release of the subject. It keeps the entries of other minor versions.
+func (s subject) accept(when string) []Step {
 	p := s.ownPolicy()
+	target := s.Series(p).Target(s.version)
+	if s.rollout != "" {
+		target = s.ownRollout().Spec.Target
+	}
 	entries := slices.DeleteFunc(strings.Fields(p.Annotations[fleetv1.AcceptUnverifiedAnnotation]), func(entry string) bool {
 		return strings.HasPrefix(entry, version.MinorOf(s.version)+".")
 	})
-	value := strings.Join(append(entries, observe.ReleaseID(s.Series(p).Target(s.version))), " ")
-	return stepsIf(s.rollout == "", kubectl("if you know that it works, start it without verification and minAge", "annotate",
-		[]string{"rolloutpolicy", p.Name}, "--overwrite", fleetv1.AcceptUnverifiedAnnotation+"="+value)...)
+	value := strings.Join(append(entries, observe.ReleaseID(target)), " ")
+	return kubectl(when, "annotate", []string{"rolloutpolicy", p.Name}, "--overwrite", fleetv1.AcceptUnverifiedAnnotation+"="+value)
+}
+
+func inspectEarlierPolicy(s subject) []Step {
+	return stepsIf(s.follow().After != "", Step{
+		When: "publish a corrected release, or repair that cluster. See its policy", Verb: "status", Args: []string{s.follow().After}, ReadOnly: true,
+	})
 }
 
 // currentOf returns the current rollout of the subject's version in another policy, or nil.

@@ -124,6 +124,7 @@ func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
 			Clusters: in(s.WorkloadClusters, p.Namespace), Upgrades: in(s.ClusterUpgrades, p.Namespace),
 		},
 	}
+	series.Followers = observe.Followers(p.Name, in(s.Policies, p.Namespace))
 	if f := p.Spec.Target.Follow; f != nil {
 		series.After = s.Policy(p.Namespace, f.After)
 	}

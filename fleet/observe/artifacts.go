@@ -55,7 +55,8 @@ func ledger(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) release.Ledge
 	var stored release.Ledger
 	for _, a := range p.Status.Artifacts {
 		stored = append(stored, release.Entry{
-			Target: a.Target, Artifact: a.Name, Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Minor: a.Minor, Number: a.Number,
+			Target: a.Target, Artifact: a.Name, Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
+			Version: a.Version, Number: a.Number,
 		})
 	}
 	var reports []release.Report
@@ -72,7 +73,7 @@ func ledger(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) release.Ledge
 // After an edit of a Check it counts once the rollout is complete: otherwise a user could edit, cancel, and restore the Check.
 func evidenceOf(ro *fleetv1.Rollout) release.Report {
 	t, checks := ro.Spec.Target, &ro.Status.CheckHistory
-	r := release.Report{Target: targetID(t), Minor: minorName(minorNumber(t.Version)), Number: ro.Spec.Number, Artifacts: artifactStates(ro)}
+	r := release.Report{Target: targetID(t), Version: t.Version, Number: ro.Spec.Number, Artifacts: artifactStates(ro)}
 	edited := checks.EditCount > 0 && !completed(ro.Status.Phase)
 	for i, a := range r.Artifacts {
 		if a.Evidence == policy.EvidencePassed && (edited || history.Unverified(checks, a.Cluster) != "") {
@@ -85,20 +86,20 @@ func evidenceOf(ro *fleetv1.Rollout) release.Report {
 // Artifacts returns status.artifacts of a policy.
 func Artifacts(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) (all []fleetv1.PolicyArtifact) {
 	for _, e := range ledger(p, rollouts) {
-		all = append(all, fleetv1.PolicyArtifact{Artifact: artifactOf(e), Target: e.Target, Minor: e.Minor, Number: e.Number})
+		all = append(all, fleetv1.PolicyArtifact{Artifact: artifactOf(e), Target: e.Target, Version: e.Version, Number: e.Number})
 	}
 	return all
 }
 
 func artifactOf(e release.Entry) fleetv1.Artifact {
-	return fleetv1.Artifact{Name: e.Artifact, Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster}
+	return fleetv1.Artifact{Name: e.Artifact, Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster, Cancelled: e.Cancelled}
 }
 
 func artifactStates(ro *fleetv1.Rollout) (all []policy.ArtifactState) {
 	for _, a := range ro.Status.Artifacts {
 		soak := value(a.Soak)
 		all = append(all, policy.ArtifactState{
-			Name: a.Name, Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster,
+			Name: a.Name, Evidence: policy.Evidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled,
 			SoakClock: clockOf(soak.ElapsedSeconds, soak.Since), SoakUntil: fleetv1.Instant(soak.Until),
 		})
 	}
@@ -114,7 +115,7 @@ func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleet
 			continue
 		}
 		e := known.Find(target, cu.Spec.Artifact)
-		if cu.Spec.Ineligible != nil && e.Evidence != policy.EvidenceFailed {
+		if cu.Spec.Ineligible != nil && !e.Stopped() {
 			continue
 		}
 		if imported && e.Cluster == "" {
@@ -135,26 +136,30 @@ func (h Hub) verifiedWithoutArtifacts() bool {
 	})
 }
 
-// applyEvidence omits the clusters of failed artifacts from a plan, and lets unfinished trials continue. A user's restart or
+// applyEvidence omits the clusters of failed and cancelled artifacts from a plan, and lets unfinished trials continue. A user's restart or
 // edit of the target tries a failed artifact again.
 func (h Hub) applyEvidence(in *plan.Input, inv Inventory) {
 	spec := &h.Rollout.Spec
 	target := targetID(spec.Target)
 	open := slices.DeleteFunc(ledger(h.Policy, h.Rollouts), func(e release.Entry) bool {
-		return e.Target != target || e.Evidence == policy.EvidencePassed
+		return e.Target != target || e.Cleared()
 	})
-	if len(open) == 0 || value(h.Policy.Spec.Canaries.None) {
+	if len(open) == 0 {
 		return
 	}
+	hasTrials := !value(h.Policy.Spec.Canaries.None)
 	automatic := spec.Action == "" && (spec.Behind || len(spec.Target.Values) > 0)
 	clusters, repos, name := ByName(inv.Clusters), indexRepositories(inv.Repositories), artifactNamer(spec.Target)
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
 		switch e := open.Find(target, name(clusters[c.ID], repos.of(clusters[c.ID]) != nil)); {
-		case e.Evidence == policy.EvidenceFailed && automatic:
+		case e.Evidence == policy.EvidenceFailed && automatic && hasTrials:
 			c.AtTarget = false
 			c.Refusal = refusal(policy.ReasonFailedBefore, "%s has failed in %s; publish a correction, or restart the rollout to try it again", e.Artifact, e.Cluster)
-		case e.Cluster == c.Path:
+		case e.Cancelled && automatic:
+			c.AtTarget = false
+			c.Refusal = refusal(policy.ReasonFailedBefore, "a rollout of %s was cancelled; publish another image, or restart the rollout", e.Artifact)
+		case e.Cluster == c.Path && e.Evidence != policy.EvidencePassed && hasTrials:
 			c.Unchecked = true
 		}
 	}

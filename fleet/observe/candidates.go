@@ -100,10 +100,12 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		in.Candidates = append(in.Candidates, c)
 	}
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
-	if spec.Recovery == fleetv1.RecoveryAutomatic {
-		in.StandIn, in.AbsentCanaries = len(in.AbsentCanaries) > 0, nil
-	}
 	in.AbsentNames = absentNames(spec, selected)
+	if spec.Recovery == fleetv1.RecoveryAutomatic { // Clusters come and go without an edit of the policy.
+		in.StandIn = len(in.AbsentCanaries) > 0
+		in.AbsentCanaries = nil
+		in.AbsentNames = nil
+	}
 	return in, nil
 }
 

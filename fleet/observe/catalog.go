@@ -54,6 +54,17 @@ func (f followedCatalog) blocked(v string) string {
 	return ""
 }
 
+// blockedTarget returns why a version or one of its values is blocked, or an empty string if none is.
+func (f followedCatalog) blockedTarget(t fleetv1.Target) string {
+	if why := f.blocked(t.Version); why != "" || f.catalog == nil {
+		return why
+	}
+	if pair := f.catalog.BlockedValue(t.Version, t.Values); pair != "" {
+		return fmt.Sprintf("VersionCatalog %s blocks %s of %s", f.catalog.Name, pair, t.Version)
+	}
+	return ""
+}
+
 func (f followedCatalog) seen(v string) fleetv1.SeenVersion {
 	if i := slices.IndexFunc(f.catalog.Status.Versions, func(s fleetv1.SeenVersion) bool { return s.Version == v }); i >= 0 {
 		return f.catalog.Status.Versions[i]
@@ -202,7 +213,7 @@ func (h Hub) blocked() string {
 		return ""
 	}
 	f, own := followedCatalog{h.Policy, h.Catalog}, h.Rollout.Spec.Target.Version
-	if why := f.blocked(own); why != "" {
+	if why := f.blockedTarget(h.Rollout.Spec.Target); why != "" {
 		return why
 	}
 	for _, v := range f.inChannel(minorNumber(own)) {

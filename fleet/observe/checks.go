@@ -272,7 +272,7 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 // concerns reports whether a run checks a cluster, or a wave whose gates the cluster has.
 func concerns(run *fleetv1.CheckRunSpec, cu *fleetv1.ClusterUpgrade) bool {
 	switch {
-	case run.Rollout == nil || run.Rollout.UID != cu.Spec.Rollout.UID:
+	case run.Observes || run.Rollout == nil || run.Rollout.UID != cu.Spec.Rollout.UID:
 		return false
 	case run.ClusterUpgrade != "":
 		return run.ClusterUpgrade == cu.Name

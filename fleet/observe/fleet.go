@@ -106,7 +106,7 @@ func Fleet(h Hub) policy.Fleet {
 		Cancelled:       !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
 		Superseded:      h.Superseded,
 		Blocked:         h.blocked(),
-		CatalogHold:     h.catalogHold(),
+		CatalogHold:     cmp.Or(h.catalogHold(), h.stagingHold()),
 		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
 		Members:         b.members(),
 		OtherActive:     b.otherActive,

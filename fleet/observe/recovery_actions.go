@@ -184,9 +184,19 @@ func (h Hub) AbsentCanaries() []string {
 	return absentCanaries(h.Policy.Spec.Canaries, selected, canaries)
 }
 
+// AbsentNames returns the names in spec.clusters and spec.waves of the policy that match no selected cluster.
+func (h Hub) AbsentNames() []string {
+	selected := map[string]bool{}
+	for _, wc := range (Series{Policy: h.Policy, Inventory: Inventory{Members: h.Members, Clusters: h.WorkloadClusters}}).Selected() {
+		selected[wc.Path()] = true
+	}
+	return absentNames(&h.Policy.Spec, selected)
+}
+
 // verifiedAt returns when a Rollout has shown that its release works, apart from its checks; nil if it has not.
 func verifiedAt(s *fleetv1.RolloutStatus) *metav1.Time {
-	if len(s.FailedArtifacts()) > 0 {
+	cancelled := slices.ContainsFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Cancelled })
+	if cancelled || len(s.FailedArtifacts()) > 0 {
 		return nil
 	}
 	if a := findRecovery(s, verifiedName); a != nil && s.Failed == 0 {

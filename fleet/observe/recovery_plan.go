@@ -6,6 +6,8 @@ package observe
 import (
 	"slices"
 
+	"github.com/windlass-dev/windlass/policy/release"
+
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -48,9 +50,10 @@ func failuresAfter(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) int32 {
 	return 0
 }
 
-// needsRepair reports whether an earlier rollout has left a cluster failed or partially upgraded.
+// needsRepair reports whether an earlier rollout has left a cluster failed, broken or partially upgraded.
 func (h Hub) needsRepair(path string, failures int32) bool {
-	return failures > 0 || slices.Contains(value(h.Rollout.Spec.Recovery).First, path)
+	broken := slices.ContainsFunc(suspensions(h.Policy), func(s release.Suspension) bool { return s.Cluster == path && s.State == release.Suspended })
+	return broken || failures > 0 || slices.Contains(value(h.Rollout.Spec.Recovery).First, path)
 }
 
 // putRepairsFirst moves these clusters to the front of their waves.

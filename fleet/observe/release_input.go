@@ -5,7 +5,6 @@ package observe
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -94,9 +93,7 @@ func (s Series) releaseStep(status fleetv1.PolicyStep, now time.Time) release.St
 	}
 	published := s.ofOwnDistribution(followedCatalog{s.Policy, s.Catalog}.releases(minor))
 	step.Unpublished = len(published) == 0
-	for _, r := range s.withValues(published, step.Last, now) {
-		step.Releases = append(step.Releases, s.withVerification(r))
-	}
+	step.Releases = s.candidateReleases(published, status, step.Last, now)
 	step.Withdrawn = s.withdrawnRelease(status)
 	return step
 }
@@ -105,7 +102,8 @@ func (s Series) releaseStep(status fleetv1.PolicyStep, now time.Time) release.St
 func (s Series) lastRollout(ro *fleetv1.Rollout) release.Rollout {
 	r, h := rolloutState(ro), s.hub(ro)
 	r.NewValues = s.ValuesChanged(ro.Spec.Target)
-	r.Offered = h.blocked() == "" && h.catalogHold() == nil
+	recalled := r.NewValues && !s.retains(ro.Spec.Target)
+	r.Offered = !recalled && h.blocked() == "" && h.catalogHold() == nil && s.suspension(ro.Spec.Target).Reason == ""
 	return r
 }
 
@@ -132,41 +130,6 @@ func (s Series) namedVersion(minor int) release.Offer {
 		return release.Offer{Version: v, Waiting: waiting}
 	}
 	return release.Offer{Version: v}
-}
-
-// withValues adds the state of their values to the releases of a step, which start with the newest. It omits older ones that
-// no cluster needs, since they would hide why a newer one waits.
-func (s Series) withValues(releases []plan.Release, last release.Rollout, now time.Time) (kept []plan.Release) {
-	if !s.usesValues() {
-		return releases
-	}
-	for _, r := range releases {
-		r.NewValues = last.NewValues && r.Version == last.Version
-		if !r.NewValues && last.Version != "" && version.CompareReleases(r.Version, last.Version) <= 0 {
-			continue
-		}
-		in, target := s.input(r.Version), s.Target(r.Version)
-		if len(kept) > 0 && !r.NewValues && !in.HasWork() {
-			continue
-		}
-		_, missing := in.MissingValues()
-		r.Missing = missing.Message
-		r.ValuesSince = s.valuesSince(target, now)
-		r.Restored = r.NewValues && findTarget(Verified(s.Policy, s.Rollouts), target).Version != ""
-		kept = append(kept, r)
-	}
-	return kept
-}
-
-// withVerification adds the result of the policy in follow.after to a release.
-func (s Series) withVerification(r plan.Release) plan.Release {
-	target, after := s.Target(r.Version), &cmp.Or(s.After, &fleetv1.RolloutPolicy{}).Status
-	r.Verified = findTarget(after.Verified, target).At.Time
-	r.Restored = r.Restored || acceptsUnverified(s.Policy, target)
-	if v := findTarget(after.Unverified, target); v.Caveat != "" {
-		r.Overridden = fmt.Sprintf("%s. To check it again, run windlass restart %s -n %s", v.Caveat, v.Rollout, s.Policy.Namespace)
-	}
-	return r
 }
 
 // withdrawnRelease returns a release that a step would start, also for clusters that are behind, if a user accepted it.

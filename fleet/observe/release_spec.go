@@ -30,6 +30,10 @@ func (s Series) specOf(proposal *release.Proposal) *fleetv1.RolloutSpec {
 	} else {
 		spec.Target, _ = PolicyTarget(p.Spec.Target, s.Catalog) // The policy has been validated.
 	}
+	retained := followedCatalog{p, s.Catalog}.retained(spec.Target)
+	if i := indexOfValues(retained, proposal.Replaced); i >= 0 && proposal.Replaced != "" {
+		spec.Target = retained[i].target
+	}
 	switch proposal.Action {
 	case release.Start:
 	case release.Supersede:

@@ -37,11 +37,19 @@ func minorName(number int) string { return fmt.Sprint("v1.", number) }
 
 // StepTarget returns the target of the Rollout for one version of a policy, without values.
 func StepTarget(t fleetv1.Target, v string) fleetv1.Target {
-	if t.Follow != nil && minorNumber(v) > minorNumber(t.Follow.UpTo) {
+	if t.Follow != nil && !mayClimbTo(t.Follow, v) {
 		t.MinorUpgrade = ""
 	}
 	resolved, _ := Resolve(t.ForVersion(v)) // Resolve fails only without a version.
 	return resolved.WithValues(nil)
+}
+
+// mayClimbTo reports whether follow.upTo allows a minor upgrade to a version. follow.maxMinorsBehind also depends on the catalog.
+func mayClimbTo(f *fleetv1.Follow, v string) bool {
+	if f.UpTo == "" {
+		return f.MaxMinorsBehind != nil
+	}
+	return minorNumber(v) <= minorNumber(f.UpTo)
 }
 
 // Wants reports whether the target of a policy is, or includes, that of a Rollout. It ignores values, so that editing
@@ -51,6 +59,9 @@ func Wants(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) bool {
 	if !t.HasSteps() {
 		resolved, err := Resolve(t)
 		return err == nil && !spec.Step && sameExceptValues(resolved, spec.Target)
+	}
+	if value(t.Follow).MaxMinorsBehind != nil && spec.Target.MinorUpgrade == "" { // The catalog has decided that.
+		t.MinorUpgrade = ""
 	}
 	return spec.Step && (t.Follow != nil || slices.Contains(t.Versions, v)) && sameExceptValues(StepTarget(t, v), spec.Target)
 }
@@ -82,6 +93,7 @@ func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 		return in, err
 	}
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(c, in.Target) })
+	in.Candidates = slices.DeleteFunc(in.Candidates, h.hasLaterImage(inv))
 	unfinished := h.unfinishedEarlier()
 	for i := range in.Candidates {
 		c := &in.Candidates[i]

@@ -24,6 +24,10 @@ type Series struct {
 	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
 	Rollouts  []*fleetv1.Rollout
 	Inventory Inventory
+	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace if it has any.
+	Followers []*fleetv1.RolloutPolicy
+	Checks    []*fleetv1.Check
+	CheckRuns []*fleetv1.CheckRun
 }
 
 // Steps is the decision about a Series.
@@ -109,8 +113,9 @@ func (s Series) minors(clusters []plan.Candidate) (all []int) {
 	for _, v := range t.Versions {
 		all = append(all, minorNumber(v))
 	}
+	highest := s.highestMinor()
 	for _, c := range clusters {
-		for minor := minorOf(c); t.Follow != nil && minor >= 0 && minor <= max(minorOf(c), minorNumber(t.Follow.UpTo)) && !slices.Contains(all, minor); minor++ {
+		for minor := minorOf(c); t.Follow != nil && minor >= 0 && minor <= max(minorOf(c), highest) && !slices.Contains(all, minor); minor++ {
 			all = append(all, minor)
 		}
 	}
@@ -123,7 +128,25 @@ func (s Series) minors(clusters []plan.Candidate) (all []int) {
 }
 
 func (s Series) allowsMinorUpgradeTo(minor int) bool {
-	return StepTarget(s.Policy.Spec.Target, minorName(minor)+".0").MinorUpgrade == fleetv1.MinorUpgradeAllow
+	t := &s.Policy.Spec.Target
+	return t.MinorUpgrade == fleetv1.MinorUpgradeAllow && (t.Follow == nil || minor <= s.highestMinor())
+}
+
+// highestMinor returns the minor version up to which the clusters of a following policy climb; negative if they do not.
+func (s Series) highestMinor() int {
+	f := value(s.Policy.Spec.Target.Follow)
+	if f.MaxMinorsBehind == nil || s.Catalog == nil {
+		return minorNumber(f.UpTo)
+	}
+	newest := slices.IndexFunc(s.Catalog.Status.Versions, func(v fleetv1.SeenVersion) bool { return installable(s.Catalog, v) })
+	if newest < 0 {
+		return -1
+	}
+	highest := minorNumber(s.Catalog.Status.Versions[newest].Version) - int(*f.MaxMinorsBehind)
+	if f.UpTo != "" {
+		return min(highest, minorNumber(f.UpTo))
+	}
+	return highest
 }
 
 func completed(p fleetv1.RolloutPhase) bool {

@@ -79,14 +79,20 @@ func seenValues(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1.S
 
 // Target returns the target of a new Rollout of a version, with the current values of the catalog.
 func (s Series) Target(v string) fleetv1.Target {
-	return withValues(StepTarget(s.Policy.Spec.Target, v), s.Catalog)
+	t := StepTarget(s.Policy.Spec.Target, v)
+	if !s.allowsMinorUpgradeTo(minorNumber(v)) {
+		t.MinorUpgrade = ""
+	}
+	return withValues(t, s.Catalog)
 }
 
 func (s Series) usesValues() bool { return len(s.Policy.Spec.Target.ClusterAPI.ValueNames()) > 0 }
 
 // input returns the planner's input for a new Rollout of a version. An invalid policy has no candidates.
-func (s Series) input(v string) plan.Input {
-	in, _ := s.hub(&fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: s.Target(v), Step: s.Policy.Spec.Target.HasSteps()}}).Input(s.Inventory)
+func (s Series) input(v string) plan.Input { return s.inputFor(s.Target(v)) }
+
+func (s Series) inputFor(t fleetv1.Target) plan.Input {
+	in, _ := s.hub(&fleetv1.Rollout{Spec: fleetv1.RolloutSpec{Target: t, Step: s.Policy.Spec.Target.HasSteps()}}).Input(s.Inventory)
 	return in
 }
 
@@ -122,7 +128,7 @@ func (s Series) WhyWithheld(v string) policy.Waiting {
 	if s.Policy.Spec.Target.ValuesFrom == "" {
 		return policy.Waiting{}
 	}
-	if why := (followedCatalog{s.Policy, s.Catalog}).blocked(v); why != "" {
+	if why := (followedCatalog{s.Policy, s.Catalog}).blockedTarget(s.Target(v)); why != "" {
 		return refusal(policy.ReasonVersionBlocked, "%s", why)
 	}
 	_, why := s.MissingValues(v)
@@ -134,6 +140,8 @@ func (s Series) WhyWithheld(v string) policy.Waiting {
 func (s Series) RestartTarget(last fleetv1.Target) (target fleetv1.Target, whyNot string) {
 	current := withValues(last, s.Catalog)
 	switch {
+	case s.retains(last) && s.ValuesChanged(last):
+		return last, ""
 	case s.ValuesChanged(last):
 		return last, ValuesReplaced(s.Policy, last.Version)
 	case s.After != nil && findTarget(s.After.Status.Verified, current).Version == "":

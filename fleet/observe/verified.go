@@ -73,6 +73,9 @@ func verification(ro *fleetv1.Rollout, caveat string) fleetv1.VerifiedVersion {
 	if ro.Status.Done == 0 {
 		caveat = cmp.Or(caveat, "a restart accepted its values without upgrading a cluster")
 	}
+	if i := slices.IndexFunc(ro.Status.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Evidence == fleetv1.ArtifactUntested }); i >= 0 {
+		caveat = cmp.Or(caveat, "none of its available clusters had got "+ro.Status.Artifacts[i].Name)
+	}
 	if caveat != "" {
 		v.Rollout, v.Caveat = ro.Name, fleetv1.BoundTo(fleetv1.MaxText, caveat)
 	}

@@ -140,6 +140,7 @@ func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []
 	add := func(v string, isPublished bool) {
 		i := slices.IndexFunc(c.Status.Versions, func(old fleetv1.SeenVersion) bool { return old.Version == v })
 		entry := fleetv1.SeenVersion{Version: v, FirstSeen: *fleetv1.WholeSeconds(now), Published: isPublished || seen[v].Published, Values: seenValues(c, v, now)}
+		entry.History = valueHistory(c, v, now)
 		if i >= 0 {
 			old := c.Status.Versions[i]
 			entry.FirstSeen, entry.Offered, entry.Withdrawn = old.FirstSeen, old.Offered && entry.Published, old.Withdrawn

@@ -80,7 +80,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 func Artifacts(states []policy.ArtifactState) (all []fleetv1.RolloutArtifact) {
 	for _, a := range states[:min(len(states), fleetv1.MaxArtifacts)] {
 		all = append(all, fleetv1.RolloutArtifact{
-			Artifact: fleetv1.Artifact{Name: a.Name, Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster},
+			Artifact: fleetv1.Artifact{Name: a.Name, Evidence: fleetv1.ArtifactEvidence(a.Evidence), Cluster: a.Cluster, Cancelled: a.Cancelled},
 			Soak:     soakOf(a.SoakClock, a.SoakUntil),
 		})
 	}

@@ -55,7 +55,7 @@ func checkFailures(h observe.Hub) []fleetv1.CheckFailure {
 	var results []policy.Check
 	for _, run := range h.CheckRuns {
 		s := &run.Spec
-		if path, found := paths[s.ClusterUpgrade]; s.Rollout != nil && s.Rollout.UID == h.Rollout.UID && !s.RecordsBaseline && (found || s.ClusterUpgrade == "") {
+		if path, found := paths[s.ClusterUpgrade]; s.Rollout != nil && s.Rollout.UID == h.Rollout.UID && !s.RecordsBaseline && !s.Observes && (found || s.ClusterUpgrade == "") {
 			results = append(results, observe.RunState(run, path))
 		}
 	}
@@ -104,13 +104,13 @@ func overridden(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, rules []fleetv1.P
 // requestChecks requests the CheckRuns that a decision is waiting for, and stops the others.
 func (w writer) requestChecks(ctx context.Context, h observe.Hub, d policy.Decision) error {
 	existing := slices.DeleteFunc(slices.Clone(h.CheckRuns), func(run *fleetv1.CheckRun) bool {
-		return run.Spec.Rollout == nil || run.Spec.Rollout.UID != h.Rollout.UID || runs.IsOfUpgrade(run)
+		return run.Spec.Rollout == nil || run.Spec.Rollout.UID != h.Rollout.UID || runs.IsOfUpgrade(run) || run.Spec.Observes
 	})
 	return runs.Sync(ctx, w.hub, observe.RequestedRuns(h, d), existing)
 }
 
 func rolloutOfRun(_ context.Context, run *fleetv1.CheckRun) []reconcile.Request {
-	if run.Spec.Rollout == nil || runs.IsOfUpgrade(run) && run.Status.Result != fleetv1.CheckFailed { // Failures are recorded immediately.
+	if run.Spec.Rollout == nil || run.Spec.Observes || runs.IsOfUpgrade(run) && run.Status.Result != fleetv1.CheckFailed { // Failures are recorded immediately.
 		return nil
 	}
 	return []reconcile.Request{request(run.Namespace, run.Spec.Rollout.Name)}

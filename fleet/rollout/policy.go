@@ -68,6 +68,9 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 // reconcileVersion creates the next Rollout of a policy with one version if that is due, and reports the current one.
 func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	s, err := readSeries(ctx, r.Hub, p)
+	if err == nil {
+		err = reviewStaging(ctx, r.Hub, &s, r.Clock.Now())
+	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -214,7 +217,8 @@ func (r *PolicyReconciler) report(
 	if ro != nil {
 		setEffectiveValues(&s, ro)
 		all := append(slices.Clip(series.Rollouts), ro) // New values may have followed a Rollout before its success was reported.
-		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, observe.Verified(p, all)
+		series.Rollouts = all
+		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, series.VerifiedForFollowers(r.Clock.Now())
 		s.Unverified = observe.Unverified(p, all)
 		s.Artifacts = observe.Artifacts(p, all)
 	}

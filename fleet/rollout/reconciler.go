@@ -333,6 +333,9 @@ func controlsFingerprint(h observe.Hub) string {
 	if h.Catalog != nil {
 		all = append(all, fmt.Sprint(h.Catalog.UID, h.Catalog.ResourceVersion)) // Withdrawn releases are in the status.
 	}
+	for _, p := range h.Policies {
+		all = append(all, fmt.Sprint(p.Status.Suspensions))
+	}
 	for _, o := range h.Freezes {
 		add(o)
 	}

@@ -27,6 +27,9 @@ type Catalogs = catalog.Reconciler
 // reconcileSteps creates the next Rollout of a policy with several versions, or else reports its steps.
 func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	s, err := readSeries(ctx, r.Hub, p)
+	if err == nil {
+		err = reviewStaging(ctx, r.Hub, &s, r.Clock.Now())
+	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}

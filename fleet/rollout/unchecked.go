@@ -29,12 +29,8 @@ func (w writer) markUnchecked(ctx context.Context, h observe.Hub, d policy.Decis
 	}
 	changes := uncheckedChanges(h, d, s)
 	for _, change := range firstBatch(changes) {
-		next := change.cluster.DeepCopy()
-		if metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.UncheckedAnnotation, change.baseline); change.passed {
-			delete(next.Annotations, fleetv1.UncheckedAnnotation)
-		}
-		if err := w.hub.Patch(ctx, next, client.MergeFrom(change.cluster)); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("annotating WorkloadCluster %s: %w", next.Name, err)
+		if err := change.write(ctx, w.hub); err != nil {
+			return err
 		}
 	}
 	if len(changes) > batchSize && s.EndedAt != nil {
@@ -48,6 +44,17 @@ type uncheckedChange struct {
 	cluster  *fleetv1.WorkloadCluster
 	baseline string
 	passed   bool
+}
+
+func (change uncheckedChange) write(ctx context.Context, hub client.Writer) error {
+	next := change.cluster.DeepCopy()
+	if metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.UncheckedAnnotation, change.baseline); change.passed {
+		delete(next.Annotations, fleetv1.UncheckedAnnotation)
+	}
+	if err := hub.Patch(ctx, next, client.MergeFrom(change.cluster)); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("annotating WorkloadCluster %s: %w", next.Name, err)
+	}
+	return nil
 }
 
 // uncheckedChanges returns the changes of the clusters that this rollout was the last to upgrade or check, with removals last.

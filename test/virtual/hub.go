@@ -136,7 +136,7 @@ func (h *Hub) dropUnwatched(k key) {
 	ended := ro != nil && ro.Status.EndedAt != nil && ro.DeletionTimestamp.IsZero()
 	if t := h.env.tasks.running; t != nil && (ended || k.kind == "RolloutPolicy") {
 		maps.DeleteFunc(t.reads, func(read key, _ bool) bool {
-			return read.kind == "ClusterUpgrade" || ended && read.kind != "RolloutAction"
+			return read.kind == "ClusterUpgrade" || read.kind == "CheckRun" || ended && read.kind != "RolloutAction"
 		})
 	}
 }

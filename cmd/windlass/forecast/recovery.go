@@ -31,6 +31,9 @@ func (r *Rollout) recoveryWarnings() (all []string) {
 	if absent := r.Hub.AbsentCanaries(); len(absent) > 0 {
 		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.canaries, so another cluster may go first")
 	}
+	if absent := r.Hub.AbsentNames(); len(absent) > 0 {
+		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.clusters or spec.waves; check the spelling")
+	}
 	return all
 }
 

@@ -132,6 +132,7 @@ func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
 	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, p.Spec.Target.Catalog()), After: s.policy(f.After), Inventory: s.inv}
+	series.Followers = observe.Followers(p.Name, s.policies)
 	for _, ro := range s.rollouts {
 		if ro.Spec.Policy.Name == p.Name {
 			series.Rollouts = append(series.Rollouts, ro)
@@ -270,7 +271,8 @@ func versionStatus(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) fleetv
 	return fleetv1.RolloutPolicyStatus{
 		ObservedGeneration: p.Generation, Rollout: rollouts[len(rollouts)-1].Name,
 		Verified: observe.Verified(p, rollouts), Unverified: observe.Unverified(p, rollouts), Artifacts: observe.Artifacts(p, rollouts),
-		Conditions: []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
+		Suspensions: p.Status.Suspensions,
+		Conditions:  []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
 	}
 }
 
@@ -293,6 +295,7 @@ func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) observe.Hub 
 
 // start plans a Rollout and adds it as a step.
 func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
+	ro.CreationTimestamp = metav1.NewTime(s.now)
 	r, err := planned(s.hub(p, ro), s.inv, s.now)
 	if err == nil {
 		s.supersede(ro)

@@ -66,9 +66,12 @@ func (s subject) ownBaseline(ctx context.Context, hub client.Reader) (*fleetv1.B
 	return last.Baseline, err
 }
 
-// deleteRun deletes a run unless its cluster still refers to its baseline. The cache may not show that reference yet.
+// deleteRun deletes a run unless its cluster is still observed, or refers to its baseline. The cache may not show that reference yet.
 func (r *Reconciler) deleteRun(ctx context.Context, run *fleetv1.CheckRun) (time.Duration, error) {
 	if wc := (&fleetv1.WorkloadCluster{}); run.Status.Baseline != nil {
+		if observed, err := isObserved(ctx, r.Hub, run); observed || err != nil {
+			return ratelimit.MaxRequeue, err
+		}
 		err := r.Live.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.WorkloadCluster}, wc)
 		if client.IgnoreNotFound(err) != nil || wc.Annotations[fleetv1.UncheckedAnnotation] == run.Name {
 			return ratelimit.MaxRequeue, err

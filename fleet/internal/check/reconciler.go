@@ -154,6 +154,10 @@ func (r *Reconciler) demandFor(ctx context.Context, run *fleetv1.CheckRun) (*fle
 	if spec.Rollout == nil {
 		return nil, needed, nil
 	}
+	if spec.Observes {
+		demand, err := observationDemand(ctx, r.Hub, run)
+		return nil, demand, err
+	}
 	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: spec.Rollout.Name}, ro); client.IgnoreNotFound(err) != nil {
 		return nil, suspended, err
 	}
@@ -187,6 +191,9 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 	if err == nil && s.edited(ro) {
 		return errBusy
 	}
+	if err == nil && run.Spec.Observes && (s.spec.Job != nil || s.spec.Webhook != nil) {
+		err = errors.New("a Job or a webhook cannot observe a cluster")
+	}
 	if err == nil {
 		result, err = r.evaluate(ctx, s, now)
 	}
@@ -197,7 +204,11 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 		result = builtin.Unknown(err)
 	}
 	was := observe.RunState(run, s.path())
-	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, advance(run, result, s.spec.TimeoutOrDefault(), now), client.MergeFromWithOptimisticLock{})
+	next := advance(run, result, s.spec.TimeoutOrDefault(), now)
+	if run.Spec.Observes {
+		next = asObservation(&run.Status, next)
+	}
+	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, next, client.MergeFromWithOptimisticLock{})
 	if is := observe.RunState(run, s.path()); err == nil && ro != nil && is.Stuck() && !was.Stuck() {
 		r.notify(ro, is, now)
 	}
