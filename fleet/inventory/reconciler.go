@@ -25,6 +25,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/integers"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
@@ -136,20 +137,19 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	if err != nil {
 		return false, 0, fmt.Errorf("recording cluster %s: %w", w.Cluster.Key(), err)
 	}
-	if !maps.Equal(wc.Labels, labels) {
-		base := wc.DeepCopy()
-		wc.Labels = labels
-		if err := r.Hub.Patch(ctx, wc, client.MergeFrom(base)); err != nil {
-			return false, 0, fmt.Errorf("labeling %s: %w", key, err)
-		}
+	w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
+	status := Status(mc.Name, w)
+	metadata := wc.ObjectMeta.DeepCopy()
+	metadata.Labels = labels
+	integers.Record(metadata, w.Cluster, status.Variables)
+	if err := r.writeMetadata(ctx, wc, metadata); err != nil {
+		return false, 0, fmt.Errorf("labeling %s: %w", key, err)
 	}
 	upgrades, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),
 		client.MatchingFields{clusterField: string(ref.UID)}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return false, 0, err
 	}
-	w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
-	status := Status(mc.Name, w)
 	if status.ClaimedBy == "" && wc.Status.ClaimedBy != "" && slices.ContainsFunc(upgrades, isEnding) {
 		return false, ratelimit.Interval, nil
 	}
@@ -165,6 +165,16 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 		later = ratelimit.Soonest(later, expires.Sub(now))
 	}
 	return wrote, later, err
+}
+
+// writeMetadata writes the labels and annotations if they have changed.
+func (r *Reconciler) writeMetadata(ctx context.Context, wc *fleetv1.WorkloadCluster, next *metav1.ObjectMeta) error {
+	if maps.Equal(wc.Labels, next.Labels) && maps.Equal(wc.Annotations, next.Annotations) {
+		return nil
+	}
+	base := wc.DeepCopy()
+	wc.ObjectMeta = *next
+	return r.Hub.Patch(ctx, wc, client.MergeFrom(base))
 }
 
 // isEnding reports whether an upgrade that has released its claim has yet to write its final status, which

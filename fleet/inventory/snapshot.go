@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/fingerprint"
+	"github.com/windlass-dev/windlass/fleet/internal/integers"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
@@ -42,6 +43,7 @@ func Snapshot(
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)
+		integers.Record(&wc.ObjectMeta, w.Cluster, wc.Status.Variables)
 		wc.Status.TimeZone, wc.Status.ObservedTime = TimeZone(mc, c), &observed
 		for i := range wc.Status.Conditions {
 			wc.Status.Conditions[i].LastTransitionTime = observed

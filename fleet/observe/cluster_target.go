@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/integers"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
@@ -50,6 +51,19 @@ func VariableChanges(t fleetv1.Target, wc *fleetv1.WorkloadCluster) []fleetv1.Va
 	filled, _ := ClusterTarget(t, wc)
 	changes, _ := filled.ClusterAPI.VariableChanges(wc.Status.Variables)
 	return changes
+}
+
+// CheckVariableTypes returns the error with which the hub refuses changes that give an integer variable another kind of value.
+func CheckVariableTypes(wc *fleetv1.WorkloadCluster, changes []fleetv1.VariableChange) error {
+	for _, c := range changes {
+		if !integers.Has(wc, c.VariableRef) {
+			continue
+		}
+		if err := integers.Check(c); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // HasImages reports whether the inventory shows a cluster with the ClusterClass, the templates, the variables and the committed values

@@ -33,11 +33,29 @@ func (r *Rollout) obstacles(t *Simulation) []observe.Obstacles {
 
 // awaitObstacles gives clusters the wait that the hub would report.
 func (r *Rollout) awaitObstacles(at time.Time) {
+	clusters := observe.ByName(r.Hub.WorkloadClusters)
 	for i, found := range r.obstacles(nil) {
-		if c := &r.Fleet.Clusters[i]; found.Certain() != "" {
-			c.Phase, c.Reason, c.Message, c.Since, c.NeedsPerson = policy.Deferred, policy.ReasonKnownObstacle, found.Certain(), at, true
+		cu := r.Hub.Upgrades[i]
+		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], found); wait.Reason != "" {
+			c := &r.Fleet.Clusters[i]
+			c.Phase, c.Reason, c.Message, c.Since, c.NeedsPerson = policy.Deferred, wait.Reason, wait.Message, at, true
 		}
 	}
+}
+
+// certainWait returns why the hub would not start a planned upgrade. The reason is empty if it would.
+func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found observe.Obstacles) policy.Waiting {
+	if certain := found.Certain(); certain != "" {
+		return policy.Waiting{Reason: policy.ReasonKnownObstacle, Message: certain}
+	}
+	if wc == nil || cu.Spec.Ineligible != nil || cluster.Final(policy.ClusterPhase(cu.Status.Phase)) {
+		return policy.Waiting{}
+	}
+	changes, _ := cu.Spec.ClusterAPI.VariableChanges(wc.Status.Variables) // The planner reports the error.
+	if err := observe.CheckVariableTypes(wc, changes); err != nil {
+		return policy.Waiting{Reason: policy.ReasonVersionRefused, Message: err.Error()}
+	}
+	return policy.Waiting{}
 }
 
 // overviewOf is Overview with the warnings that need the expected times.
@@ -46,8 +64,8 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 	hosts, clusters := observe.NewHosts(r.Hub.Members), observe.ByName(r.Hub.WorkloadClusters)
 	for i, obstacles := range r.obstacles(t) {
 		cu := r.Hub.Upgrades[i]
-		if certain := obstacles.Certain(); certain != "" {
-			found.Add(cu.Path(), "the upgrade waits with "+policy.ReasonKnownObstacle+", because "+certain)
+		if wait := certainWait(cu, clusters[cu.Spec.WorkloadCluster.Name], obstacles); wait.Reason != "" {
+			found.Add(cu.Path(), "the upgrade waits with "+wait.Reason+", because "+wait.Message)
 		}
 		found.Add(cu.Path(), obstacles.Warnings()...)
 		if role := hosts.Role(clusters[cu.Spec.WorkloadCluster.Name]); role != "" && cu.Spec.Wave == fleetv1.WaveCanaries {

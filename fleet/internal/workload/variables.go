@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/integers"
 )
 
 // Variable returns a field, such as node.image, in the variable of the Cluster and in each override. Those that have no plain string
@@ -78,8 +79,11 @@ func (w *ClusterState) VariableChanges(t *fleetv1.ClusterAPITarget) ([]fleetv1.V
 	}
 	changes, err := t.VariableChanges(current)
 	for _, c := range changes {
-		if w.Cluster.HasInteger(c.Pool, c.Name, c.Path) && !capi.IsInteger(c.To) {
-			return nil, fmt.Errorf("variable %s is an integer, and would be %q: use a value such as 101", c.Label(), c.To)
+		if !w.Cluster.HasInteger(c.Pool, c.Name, c.Path) {
+			continue
+		}
+		if err := integers.Check(c); err != nil {
+			return nil, err
 		}
 	}
 	return changes, err
