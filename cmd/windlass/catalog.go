@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/catalog"
 )
 
@@ -21,6 +22,7 @@ func versionCatalogCommand(o *options) *cobra.Command {
 		Use: "add <catalog> <version>", Short: "List a release in a VersionCatalog, and set its values",
 		Long: "add sets the given values for the clusters that --selector matches, and keeps all other entries.\n" +
 			"A cluster gets the first entry that matches it, so a new entry goes before more general ones.\n" +
+			"It prints how many clusters each value applies to. If there are none, it warns and still succeeds.\n" +
 			"Several pipelines can run it at the same time. A blocked release stays blocked, and running rollouts keep their values.",
 		Example: "  windlass catalog add upstream v1.34.2 --value image=ubuntu-2404-20261201\n" +
 			"  windlass catalog add upstream v1.34.2 --value image=ami-0a1b2c3d -l region=eu-west-1",
@@ -32,7 +34,7 @@ func versionCatalogCommand(o *options) *cobra.Command {
 		Long: "Policies no longer follow the release, and its rollouts halt. A version without a build blocks all its builds.\n" +
 			"To unblock it, remove blocked from its entry in the VersionCatalog.",
 		Example: "  windlass catalog block upstream v1.34.2",
-	}, func() (catalog.Edit, error) { return catalog.Block, nil })
+	}, func() (catalog.Edit, error) { return catalog.Edit{Block: true}, nil })
 	command := &cobra.Command{
 		Use: "catalog", Short: "Add or block releases in a VersionCatalog",
 		// Without these, a misspelled subcommand would succeed in a pipeline.
@@ -66,14 +68,17 @@ func withCatalogEdit(o *options, command *cobra.Command, parse func() (catalog.E
 			return err
 		}
 		release := catalog.Release{Catalog: client.ObjectKey{Namespace: namespace, Name: args[0]}, Version: args[1]}
-		report, err := release.Apply(c.Context(), hub, edit, *dryRun == "server")
+		result, err := release.Apply(c.Context(), hub, edit, *dryRun == "server")
 		if apierrors.IsForbidden(err) {
 			return fmt.Errorf("%w; you need get and patch on versioncatalogs, as in the ClusterRole windlass-editor", err)
 		}
 		if err != nil {
 			return withAdvice(err)
 		}
-		_, err = io.WriteString(c.OutOrStdout(), report)
+		_, err = io.WriteString(c.OutOrStdout(), result.Report)
+		for _, warning := range result.Warnings {
+			c.PrintErr(format.Wrap(format.Width, "", "  ", "Warning: "+format.Line(warning)))
+		}
 		return err
 	}
 	return command

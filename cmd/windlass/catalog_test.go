@@ -35,9 +35,14 @@ func newCatalogHub(t *testing.T) catalogHub {
 }
 
 func (h catalogHub) run(ctx context.Context, line string) (code int, output string) {
-	var out strings.Builder
-	code = dependencies{hubClient: h}.run(ctx, strings.Fields("windlass catalog "+line), &out, &out)
-	return code, out.String()
+	code, stdout, stderr := h.streams(ctx, line)
+	return code, stdout + stderr
+}
+
+func (h catalogHub) streams(ctx context.Context, line string) (code int, stdout, stderr string) {
+	var out, errs strings.Builder
+	code = dependencies{hubClient: h}.run(ctx, strings.Fields("windlass catalog "+line), &out, &errs)
+	return code, out.String(), errs.String()
 }
 
 func (h catalogHub) entries(t *testing.T) string {
@@ -87,8 +92,9 @@ func TestCatalogCommandsKeepOtherEntries(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			h, code, output := newCatalogHub(t), 0, ""
 			for _, line := range tc.commands {
-				if code, output = h.run(t.Context(), line); code != exitOK {
-					t.Fatalf("%s: %s", line, output)
+				var stderr string
+				if code, output, stderr = h.streams(t.Context(), line); code != exitOK {
+					t.Fatalf("%s: %s", line, stderr)
 				}
 			}
 			if diff := cmp.Diff(tc.want, h.entries(t)); diff != "" || !strings.HasSuffix(output, tc.output+"\n") {
@@ -145,6 +151,33 @@ func TestCatalogCommandsNameTheMissingRole(t *testing.T) {
 	})}
 	if code, output := viewer.run(t.Context(), blockRelease); code != exitError || !strings.Contains(output, "windlass-editor") {
 		t.Errorf("exit %d: %s", code, output)
+	}
+}
+
+func TestCatalogAddSucceedsIfItCannotCountClusters(t *testing.T) {
+	for name, tc := range map[string]struct {
+		listErr error
+		want    string
+	}{
+		"no policy yet": {nil, "Warning: image=a applies to no cluster: no policy uses this catalog yet\n"},
+		"access only to the catalog": {
+			apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("rolloutpolicies").GroupResource(), "", errors.New("denied")),
+			"The clusters were not counted: that needs list on rolloutpolicies,\nmanagementclusters and workloadclusters.\n",
+		},
+		"a failed request": {errors.New("timeout"), "Warning: the clusters were not counted: listing RolloutPolicy objects: timeout\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			h := catalogHub{interceptor.NewClient(newCatalogHub(t), interceptor.Funcs{
+				List: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
+					return tc.listErr
+				},
+			})}
+			code, output := h.run(t.Context(), addImage+"a")
+			_, got, _ := strings.Cut(output, "→ a\n")
+			if diff := cmp.Diff([]string{tc.want, "v1.34.2 image=a"}, []string{got, h.entries(t)}); diff != "" || code != exitOK {
+				t.Errorf("exit %d; output and entries (-want +got):\n%s", code, diff)
+			}
+		})
 	}
 }
 

@@ -94,6 +94,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.Warnings = append(d.Warnings, advice.PossibleRollbacks(state, "")...)
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
+		d.catalogValues(state)
 		d.obstacles(state, cmp.Or(s.Clock, now))
 		d.repositories(state, s.fetched, own.HubFlags)
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -49,12 +50,8 @@ func (s *Series) Notes(fromFiles *files.Objects) []string {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")
 		}
-		for _, v := range c.Spec.Versions {
-			for _, note := range fleetv1.ShadowedValues(c.ValuesOf(v.Version)) {
-				if c.Name == s.chosen().Spec.Target.Catalog() {
-					notes = append(notes, "VersionCatalog "+c.Name+", "+v.Version+": "+note)
-				}
-			}
+		if c.Name == s.chosen().Spec.Target.Catalog() {
+			notes = append(notes, images.Unreached(c, s.objects)...)
 		}
 	}
 	return notes

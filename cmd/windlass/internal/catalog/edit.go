@@ -16,13 +16,21 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Edit changes the entry of a release, and describes each change.
-type Edit func(*fleetv1.ListedVersion) []string
+// Edit is a change to the entry of a release.
+type Edit struct {
+	Block  bool
+	values []fleetv1.ReleaseValue
+}
 
-// Block is the Edit that blocks a release.
-func Block(v *fleetv1.ListedVersion) []string {
-	v.Blocked = true
-	return nil
+// apply changes the entry, and describes each change of a value.
+func (e Edit) apply(v *fleetv1.ListedVersion) (lines []string) {
+	v.Blocked = v.Blocked || e.Block
+	for _, value := range e.values {
+		all, from := set(ptr.Deref(v.Values, nil), value)
+		v.Values = &all
+		lines = append(lines, describe(value, from))
+	}
+	return lines
 }
 
 var valueName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,31}$`)
@@ -31,37 +39,36 @@ var valueName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,31}$`)
 func SetValues(pairs []string, selector string) (Edit, error) {
 	clusters, err := parseSelector(selector)
 	if err != nil {
-		return nil, err
+		return Edit{}, err
 	}
 	if clusters != nil && len(pairs) == 0 {
-		return nil, errors.New("--selector requires --value, for example --value image=ami-0a1b2c3d")
+		return Edit{}, errors.New("--selector requires --value, for example --value image=ami-0a1b2c3d")
 	}
 	var values []fleetv1.ReleaseValue
 	for _, pair := range pairs {
 		name, value, _ := strings.Cut(pair, "=")
 		switch {
 		case !valueName.MatchString(name):
-			return nil, fmt.Errorf("--value %q must start with a name of up to 32 letters and digits, for example image=ami-0a1b2c3d", pair)
+			return Edit{}, fmt.Errorf("--value %q must start with a name of up to 32 letters and digits, for example image=ami-0a1b2c3d", pair)
 		case !fleetv1.IsPlainName(value):
-			return nil, fmt.Errorf("--value %q must end in a plain name of up to 253 letters, digits and - . _ : / @ +, with single spaces between words, for example image=ami-0a1b2c3d", pair)
+			return Edit{}, fmt.Errorf("--value %q must end in a plain name of up to 253 letters, digits and - . _ : / @ +, with single spaces between words, for example image=ami-0a1b2c3d", pair)
 		case slices.ContainsFunc(values, func(v fleetv1.ReleaseValue) bool { return v.Name == name }):
-			return nil, fmt.Errorf("--value %q repeats the name %s; run the command once for each --selector", pair, name)
+			return Edit{}, fmt.Errorf("--value %q repeats the name %s; run the command once for each --selector", pair, name)
 		}
 		values = append(values, fleetv1.ReleaseValue{Name: name, Value: value, Clusters: clusters})
 	}
-	return func(v *fleetv1.ListedVersion) (lines []string) {
-		for _, value := range values {
-			all, from := set(ptr.Deref(v.Values, nil), value)
-			v.Values, lines = &all, append(lines, describe(value, from))
-		}
-		return lines
-	}, nil
+	return Edit{values: values}, nil
+}
+
+// sameEntry reports whether two entries have the same name and equivalent selectors.
+func sameEntry(a, b fleetv1.ReleaseValue) bool {
+	return a.Name == b.Name && covers(a.Clusters, b.Clusters) && covers(b.Clusters, a.Clusters)
 }
 
 // set replaces the entry with the same name and selector, or adds one. Either goes before the entries that would hide it.
 func set(all []fleetv1.ReleaseValue, value fleetv1.ReleaseValue) (result []fleetv1.ReleaseValue, from string) {
 	hides := func(v fleetv1.ReleaseValue) bool { return v.Name == value.Name && covers(v.Clusters, value.Clusters) }
-	same := func(v fleetv1.ReleaseValue) bool { return hides(v) && covers(value.Clusters, v.Clusters) }
+	same := func(v fleetv1.ReleaseValue) bool { return sameEntry(v, value) }
 	first := slices.IndexFunc(all, hides)
 	if first < 0 {
 		return append(all, value), "(none)"

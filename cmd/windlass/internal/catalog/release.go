@@ -30,13 +30,22 @@ type Release struct {
 // conflicts has more attempts than a release has values, so that one pipeline for each value can run at the same time.
 var conflicts = wait.Backoff{Steps: 100, Duration: 10 * time.Millisecond, Jitter: 20}
 
-// Apply edits the release on the hub, and returns a report. After a concurrent change it starts again.
-func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun bool) (report string, err error) {
+// Result describes an edit that has succeeded.
+type Result struct {
+	Report string
+	// Warnings are about values that would not be installed.
+	Warnings []string
+}
+
+// Apply edits the release on the hub. After a concurrent change it starts again.
+func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun bool) (Result, error) {
 	note := ""
 	if dryRun {
 		hub, note = client.NewDryRunClient(hub), "Dry run: nothing was changed.\n"
 	}
-	err = retry.RetryOnConflict(conflicts, func() error {
+	var report string
+	var edited *fleetv1.VersionCatalog
+	err := retry.RetryOnConflict(conflicts, func() error {
 		var old fleetv1.VersionCatalog
 		if err := hub.Get(ctx, r.Catalog, &old); err != nil {
 			return err
@@ -45,6 +54,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 			return fmt.Errorf("it has unknown fields (%s); correct them, or use the CLI of the hub's release", strings.Join(old.Spec.Unknown, ", "))
 		}
 		c, lines := r.edited(&old, edit)
+		edited = c.DeepCopy()
 		if equality.Semantic.DeepEqual(old.Spec, c.Spec) {
 			report = r.report("unchanged", lines)
 			return nil
@@ -55,11 +65,12 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 	})
 	switch {
 	case apierrors.IsNotFound(err):
-		return "", fmt.Errorf("there is no VersionCatalog %q in namespace %s; create it, or choose another namespace with -n", r.Catalog.Name, r.Catalog.Namespace)
+		return Result{}, fmt.Errorf("there is no VersionCatalog %q in namespace %s; create it, or choose another namespace with -n", r.Catalog.Name, r.Catalog.Namespace)
 	case err != nil:
-		return "", fmt.Errorf("changing %s in VersionCatalog %s: %w", r.Version, r.Catalog, err)
+		return Result{}, fmt.Errorf("changing %s in VersionCatalog %s: %w", r.Version, r.Catalog, err)
 	}
-	return report + note, nil
+	counts, warnings := r.reach(ctx, hub, edited, edit.values)
+	return Result{Report: report + counts + note, Warnings: warnings}, nil
 }
 
 // edited returns a copy of the catalog with the edit, and describes the result.
@@ -70,7 +81,7 @@ func (r Release) edited(old *fleetv1.VersionCatalog, edit Edit) (c *fleetv1.Vers
 		i, c.Spec.Versions = len(c.Spec.Versions), append(c.Spec.Versions, fleetv1.ListedVersion{Version: r.Version})
 		lines = append(lines, "added to spec.versions")
 	}
-	lines = append(lines, edit(&c.Spec.Versions[i])...)
+	lines = append(lines, edit.apply(&c.Spec.Versions[i])...)
 	switch {
 	case old.Blocks(r.Version):
 		lines = append(lines, "blocked: true (unchanged)")

@@ -1,0 +1,243 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package images
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Usage relates the values of a VersionCatalog to the policies that use it, and to their clusters.
+type Usage struct {
+	catalog  *fleetv1.VersionCatalog
+	policies []*fleetv1.RolloutPolicy
+	selected map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster
+	// clusters are all of the catalog's namespace.
+	clusters []*fleetv1.WorkloadCluster
+}
+
+// UsageOf finds the users of a catalog among the policies, management clusters and clusters of some objects.
+func UsageOf(c *fleetv1.VersionCatalog, o *files.Objects) Usage {
+	u := Usage{catalog: c, selected: map[*fleetv1.RolloutPolicy][]*fleetv1.WorkloadCluster{}}
+	for _, p := range o.Policies {
+		if p.Spec.Target.Catalog() == c.Name && inNamespace(p, c.Namespace) {
+			u.policies = append(u.policies, p)
+			u.selected[p] = selected(p, o)
+		}
+	}
+	u.clusters = filter(o.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return inNamespace(wc, c.Namespace) })
+	return u
+}
+
+// Reach is the effect of one entry among the values of a release.
+type Reach struct {
+	// Clusters counts those that get the entry with the release, or have it already.
+	Clusters int
+
+	entry fleetv1.ReleaseValue
+	// cause and why explain a count of zero.
+	cause cause
+	why   string
+}
+
+type cause int
+
+const (
+	unused cause = iota + 1
+	unmatched
+	shadowed
+	otherVersion
+)
+
+// String describes the reach in a sentence.
+func (r Reach) String() string {
+	entry := r.entry.Name + "=" + r.entry.Value
+	if r.Clusters == 0 {
+		return entry + " applies to no cluster: " + r.why
+	}
+	return entry + " applies to " + text.Count(r.Clusters, "cluster")
+}
+
+// Reach returns the effect of the entry with an index among the values of a release.
+func (u Usage) Reach(release string, index int) Reach {
+	values := u.catalog.ValuesOf(release)
+	entry := values[index]
+	none := func(c cause, why string) Reach { return Reach{entry: entry, cause: c, why: why} }
+	policies := filter(u.policies, func(p *fleetv1.RolloutPolicy) bool {
+		return slices.Contains(p.Spec.Target.ClusterAPI.ValueNames(), entry.Name)
+	})
+	if len(policies) == 0 {
+		return none(unused, u.whyUnused(entry.Name))
+	}
+	clusters := filter(u.clusters, matcher(entry))
+	if len(clusters) == 0 {
+		return none(unmatched, u.whyUnmatched(entry))
+	}
+	for _, earlier := range values[:index] {
+		if earlier.Name == entry.Name {
+			clusters = slices.DeleteFunc(clusters, matcher(earlier))
+		}
+	}
+	if len(clusters) == 0 {
+		return none(shadowed, "each of its clusters matches an earlier entry of "+entry.Name)
+	}
+	isSelected, getsRelease := u.recipients(policies, release)
+	clusters = filter(clusters, func(wc *fleetv1.WorkloadCluster) bool { return isSelected[wc] })
+	if len(clusters) == 0 {
+		return none(unused, "no policy that uses "+entry.Name+" selects its clusters")
+	}
+	clusters = filter(clusters, func(wc *fleetv1.WorkloadCluster) bool { return getsRelease[wc] })
+	if len(clusters) == 0 {
+		return none(otherVersion, "no policy currently installs "+release+" in its clusters")
+	}
+	return Reach{entry: entry, Clusters: len(clusters)}
+}
+
+// Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster. Past and future releases
+// are not compared with the clusters.
+func Unreached(c *fleetv1.VersionCatalog, o *files.Objects) (warnings []string) {
+	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Values != nil })
+	if len(withValues) == 0 {
+		return nil
+	}
+	u := UsageOf(c, o)
+	for _, v := range withValues {
+		for _, finding := range u.unreached(v.Version) {
+			warnings = append(warnings, "VersionCatalog "+c.Name+", "+v.Version+": "+finding)
+		}
+	}
+	return warnings
+}
+
+func (u Usage) unreached(release string) []string {
+	values := u.catalog.ValuesOf(release)
+	findings := fleetv1.ShadowedValues(values)
+	if _, getsRelease := u.recipients(u.policies, release); len(getsRelease) == 0 {
+		return findings
+	}
+	reported := []cause{unused, unmatched}
+	if len(findings) == 0 { // Otherwise it would repeat them.
+		reported = append(reported, shadowed)
+	}
+	for i := range values {
+		if r := u.Reach(release, i); slices.Contains(reported, r.cause) {
+			findings = append(findings, r.String())
+		}
+	}
+	return findings
+}
+
+// Refusal describes the first cluster with a variable that cannot take its value of a release. It is empty if there is none.
+func (u Usage) Refusal(release string) string {
+	for _, p := range u.policies {
+		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
+		for _, wc := range u.selected[p] {
+			err := observe.CheckVariableTypes(wc, observe.VariableChanges(target, wc))
+			if err != nil && u.installs(p, release, wc) {
+				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)
+			}
+		}
+	}
+	return ""
+}
+
+type clusterSet map[*fleetv1.WorkloadCluster]bool
+
+// recipients returns the clusters that some policies select, and those of them in which they would install a release.
+func (u Usage) recipients(policies []*fleetv1.RolloutPolicy, release string) (isSelected, getsRelease clusterSet) {
+	isSelected, getsRelease = clusterSet{}, clusterSet{}
+	for _, p := range policies {
+		for _, wc := range u.selected[p] {
+			isSelected[wc] = true
+			if u.installs(p, release, wc) {
+				getsRelease[wc] = true
+			}
+		}
+	}
+	return isSelected, getsRelease
+}
+
+// installs reports whether a release is among the targets that a policy can have for a cluster.
+func (u Usage) installs(p *fleetv1.RolloutPolicy, release string, wc *fleetv1.WorkloadCluster) bool {
+	target, current := p.Spec.Target, observe.OldestKubelet(wc)
+	switch {
+	case current == "", version.Downgrades(current, release), u.catalog.Blocks(release):
+		return false
+	case version.LaterMinor(release, current) && observe.StepTarget(target, release).MinorUpgrade != fleetv1.MinorUpgradeAllow:
+		return false
+	}
+	return target.Follow != nil || target.Version == release || slices.Contains(target.Versions, release)
+}
+
+func (u Usage) whyUnused(name string) string {
+	if len(u.policies) == 0 {
+		return "no policy uses this catalog yet"
+	}
+	var used []string
+	for _, p := range u.policies {
+		used = append(used, p.Spec.Target.ClusterAPI.ValueNames()...)
+	}
+	if len(used) == 0 {
+		return "no policy uses " + name + "; refer to it as ${values." + name + "} in target.clusterAPI"
+	}
+	return "no policy uses " + name + "; those of this catalog use " + listOnce(used)
+}
+
+// whyUnmatched shows the values that the clusters have for the labels of a selector, which reveals a typo.
+func (u Usage) whyUnmatched(entry fleetv1.ReleaseValue) string {
+	if len(u.clusters) == 0 {
+		return "the namespace has none yet"
+	}
+	why := "none matches " + metav1.FormatLabelSelector(entry.Clusters)
+	requirements, _ := selectorOf(entry).Requirements()
+	for _, r := range requirements {
+		var existing []string
+		for _, wc := range u.clusters {
+			if value, found := wc.Labels[r.Key()]; found {
+				existing = append(existing, r.Key()+"="+value)
+			}
+		}
+		if len(existing) == 0 {
+			why += "; no cluster has the label " + r.Key()
+		} else {
+			why += "; the clusters have " + listOnce(existing)
+		}
+	}
+	return why
+}
+
+// selectorOf matches nothing for an invalid selector, which the status of the catalog reports.
+func selectorOf(entry fleetv1.ReleaseValue) labels.Selector {
+	if entry.Clusters == nil {
+		return labels.Everything()
+	}
+	selector, err := metav1.LabelSelectorAsSelector(entry.Clusters)
+	if err != nil {
+		return labels.Nothing()
+	}
+	return selector
+}
+
+func matcher(entry fleetv1.ReleaseValue) func(*fleetv1.WorkloadCluster) bool {
+	selector := selectorOf(entry)
+	return func(wc *fleetv1.WorkloadCluster) bool { return selector.Matches(labels.Set(wc.Labels)) }
+}
+
+func listOnce(words []string) string {
+	return policy.JoinNames(slices.Compact(slices.Sorted(slices.Values(words))))
+}
+
+func filter[T comparable](all []T, keep func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), func(item T) bool { return !keep(item) })
+}
