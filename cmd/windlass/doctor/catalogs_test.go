@@ -41,3 +41,19 @@ func TestCatalogsThatAreMissingOrNotReadyAreReported(t *testing.T) {
 		})
 	}
 }
+
+func TestUnreadEndOfLifeDatesAreOnlyAWarning(t *testing.T) {
+	for message, want := range map[string][]string{
+		"": nil,
+		"reading endOfLifeURL: status 503": {"VersionCatalog upstream: reading endOfLifeURL: status 503. Patching continues, " +
+			"but an end of life may go unreported; if this lasts, replace the URL with dates in spec.minors"},
+	} {
+		w, c := newFixture(t), &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "upstream"}}
+		set(&c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue, fleetv1.AvailableReason, message)
+		w.more = append(w.more, c)
+		got := w.diagnose(t)
+		if diff := cmp.Diff(want, got.Warnings); diff != "" || len(got.ToDo) > 0 {
+			t.Errorf("required: %v; warnings (-want +got):\n%s", got.ToDo, diff)
+		}
+	}
+}

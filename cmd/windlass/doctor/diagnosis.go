@@ -97,6 +97,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.catalogValues(state)
 		d.obstacles(state, cmp.Or(s.Clock, now))
 		d.repositories(state, s.fetched, own.HubFlags)
+		d.endOfLifeDates(state)
 	}
 	return *d
 }

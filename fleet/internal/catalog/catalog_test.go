@@ -127,9 +127,25 @@ func TestEachSourceFormatIsParsed(t *testing.T) {
 	})
 	s.want(pages{"/eol": `{"result": {"releases": [{"name": "1.35", "eolFrom": null}, {"name": "1.34", "eolFrom": "2026-10-27"}, {"name": "1.32", "eolFrom": "2026-02-28"}]}}`},
 		"v1.32.1@1 Available")
-	s.want(pages{"/eol": "<html>"}, "v1.32.1@1 SourceUnavailable reading endOfLifeURL: the response is not in the format of this source")
+	s.want(pages{"/eol": "<html>"}, "v1.32.1@1 Available reading endOfLifeURL: the response is not in the format of this source")
 	if got := []string{s.object.EndOfLife("v1.32"), s.object.EndOfLife("v1.34"), s.object.EndOfLife("v1.35")}; !cmp.Equal(got, []string{"2037-01-01", "2026-10-27", ""}) {
 		t.Errorf("end of life: %q", got)
+	}
+}
+
+func TestAFailingEndOfLifeURLDelaysNoRelease(t *testing.T) {
+	for response, want := range map[string]string{"abort": "the server is unreachable", "429": "the server returned status 429"} {
+		t.Run(response, func(t *testing.T) {
+			s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceK3s, URL: "$/channels", EndOfLifeURL: "$/eol"})
+			responses := channels("v1.34.1+k3s1")
+			responses["/eol"] = response
+			s.want(responses, "v1.34.1+k3s1@1 Available reading endOfLifeURL: "+want)
+			status := s.object.Status
+			got := fmt.Sprintf("%d failures, next read in %s", status.Failures, status.NextReadAt.Sub(s.clock.Now()))
+			if diff := cmp.Diff("0 failures, next read in 1h0m0s", got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
 	}
 }
 

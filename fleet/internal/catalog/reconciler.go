@@ -26,6 +26,9 @@ import (
 
 const minInterval, interval, maxInterval = 5 * time.Second, time.Hour, 24 * time.Hour
 
+// endOfLifeTimeout is short, because new releases are recorded only afterwards, and a firewall may drop each request.
+const endOfLifeTimeout = 10 * time.Second
+
 // Reconciler keeps VersionCatalogs up to date.
 type Reconciler struct {
 	// Hub reads from the cache.
@@ -113,6 +116,8 @@ func (r *Reconciler) read(ctx context.Context, c *fleetv1.VersionCatalog) (read 
 		read.newest, read.sourceErr = fetcher{r.Outbound, m.Endpoint}.newest(ctx, &c.Spec)
 	}
 	if url := c.Spec.EndOfLifeURL; url != "" {
+		ctx, cancel := context.WithTimeout(ctx, endOfLifeTimeout)
+		defer cancel()
 		read.minors, read.minorsErr = fetcher{r.Outbound, m.forEndOfLife(url)}.endOfLife(ctx, url)
 	}
 	return read

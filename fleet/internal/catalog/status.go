@@ -31,7 +31,7 @@ func (read readResult) status(c *fleetv1.VersionCatalog, started, now time.Time)
 	if c.Spec.WhyUnknown() == "" {
 		read.record(c, &s, started)
 	}
-	if read.sourceErr != nil || read.minorsErr != nil || read.newest.misplaced() != "" {
+	if read.sourceErr != nil || read.newest.misplaced() != "" {
 		s.Failures++
 		s.NextReadAt = fleetv1.WholeSeconds(now.Add(read.backoff(s.Failures)))
 	} else {
@@ -79,10 +79,10 @@ func (read readResult) reason(c *fleetv1.VersionCatalog, versions []fleetv1.Seen
 	case undecided >= 0:
 		return fleetv1.SourceWentBackwardsReason,
 			fmt.Sprintf("source %s has withdrawn %s; list it in spec.versions with blocked: true or accepted: true", c.Spec.Source, versions[undecided].Version)
-	case read.minorsErr != nil:
-		return fleetv1.SourceUnavailableReason, fmt.Sprintf("reading endOfLifeURL: %v", read.minorsErr)
 	case invalidSelector(c) != "":
 		return policy.ReasonInvalid, fleetv1.Bound(invalidSelector(c))
+	case read.minorsErr != nil: // No release depends on the dates.
+		return fleetv1.AvailableReason, fmt.Sprintf("reading endOfLifeURL: %v", read.minorsErr)
 	}
 	return fleetv1.AvailableReason, ""
 }
@@ -103,10 +103,8 @@ func invalidSelector(c *fleetv1.VersionCatalog) string {
 // backoff doubles with each failure up to the normal interval. A longer Retry-After takes precedence.
 func (read readResult) backoff(failures int32) time.Duration {
 	wait := min(minInterval<<min(max(failures-1, 0), 16), interval)
-	for _, err := range []error{read.sourceErr, read.minorsErr} {
-		if limited, is := errors.AsType[*statusError](err); is {
-			wait = max(wait, limited.retryAfter)
-		}
+	if limited, is := errors.AsType[*statusError](read.sourceErr); is {
+		wait = max(wait, limited.retryAfter)
 	}
 	return min(wait, maxInterval)
 }
