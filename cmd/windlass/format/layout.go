@@ -24,12 +24,17 @@ const (
 func Command(indent, command string) string {
 	var b strings.Builder
 	line, space := indent, ""
-	for _, word := range shellWords(printable(command)) {
+	words := shellWords(printable(command))
+	for i, word := range words {
 		if space != "" && columns(line+space+word)+len(` \`) > Width {
 			b.WriteString(line + " \\\n")
 			line, space = indent+"  ", ""
 		}
-		for open := rune(0); columns(line+space+word)+len(` \`) > Width; {
+		continuation := len(` \`)
+		if i == len(words)-1 {
+			continuation = 0
+		}
+		for open := rune(0); columns(line+space+word)+continuation > Width; {
 			head, tail := cut(word, Width-columns(line)-len(`'\`))
 			if open = openQuote(open, head); open == '\'' { // a backslash does not continue the line inside single quotes
 				head, tail, open = head+"'", "'"+tail, 0
