@@ -81,7 +81,8 @@ func Required(s *hubstate.State, now time.Time) []Item {
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
 		each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
-	return slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
+	return slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds),
+		each(s.Policies, a.endOfLife))
 }
 
 type advisor struct {

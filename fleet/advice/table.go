@@ -18,6 +18,7 @@ const (
 	leftBehind        = "LeftBehind"
 	partiallyUpgraded = "PartiallyUpgraded"
 	valuesNotVerified = "ValuesNotVerified"
+	endOfLife         = "EndOfLife"
 )
 
 var (
@@ -56,6 +57,7 @@ var table = byReason(
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),
 	on(policy.ReasonValueMissing).offer(addValues, edit),
 	on(policy.ReasonValueInvalid).offer(editCatalog("correct the value"), edit),
+	on(endOfLife).offer(leaveMinorVersions, editCatalog("set a later date in spec.minors, if your vendor supports it for longer")),
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
 	// Rollouts. A stop also offers cancel, unless it is routine.

@@ -20,6 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+const upstreamEndOfLife = "https://endoflife.date/api/v1/products/kubernetes"
+
 // following is the part of a draft that follows a catalog.
 type following struct {
 	Catalog, After, MinAge string
@@ -27,12 +29,18 @@ type following struct {
 	Source  fleetv1.VersionSource
 	Current string
 	InPlace bool
+	// EndOfLifeURL is empty if the vendor has its own dates. LacksDates means that the catalog exists, and has none.
+	EndOfLifeURL string
+	LacksDates   bool
 	// Stage is the comment of the selection, if the fleet is split into staging and production.
 	Stage string
 }
 
+// Minor returns the minor version that most machines run.
+func (f following) Minor() string { return version.MinorOf(f.Current) }
+
 // follower has the catalogs that exist or are already drafted.
-type follower struct{ catalogs []*fleetv1.VersionCatalog }
+type follower struct{ existing, drafted []*fleetv1.VersionCatalog }
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
 func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
@@ -41,8 +49,12 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 		return "", fmt.Errorf("the %s provider ignores the patch number of a version; omit --follow to draft a minor upgrade", provider.Name)
 	}
 	base.Source = sourceOf(provider, base.InPlace)
-	catalog, exists := f.catalog(base.Source, provider, d.Suffix)
+	if !observe.HasVendorSupport(provider) {
+		base.EndOfLifeURL = upstreamEndOfLife
+	}
+	catalog, exists := f.catalog(fleetv1.VersionCatalogSpec{Source: base.Source, EndOfLifeURL: base.EndOfLifeURL}, provider, d.Suffix)
 	base.Catalog = catalog.Name
+	base.LacksDates = exists && catalog.Spec.EndOfLifeURL == "" && len(catalog.Spec.Minors) == 0
 	var texts []string
 	for _, s := range stagesOf(objects.Clusters, *d, base) {
 		some := *objects
@@ -57,7 +69,7 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 		return strings.Join(texts, "---\n"), nil
 	}
 	var b strings.Builder
-	f.catalogs = append(f.catalogs, catalog)
+	f.drafted = append(f.drafted, catalog)
 	err := policyTemplate.ExecuteTemplate(&b, "catalog", d)
 	return strings.Join(texts, "---\n") + b.String(), err
 }
@@ -78,16 +90,21 @@ func sourceOf(provider capi.Provider, inPlace bool) fleetv1.VersionSource {
 }
 
 // catalog returns one with a source, or a new one with a free name. Clusters with other image variables need other values, and so
-// a catalog of their own.
-func (f *follower) catalog(source fleetv1.VersionSource, provider capi.Provider, suffix string) (c *fleetv1.VersionCatalog, exists bool) {
-	if i := slices.IndexFunc(f.catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Spec.Source == source }); i >= 0 && source != "" && suffix == "" {
-		return f.catalogs[i], true
+// a catalog of their own. A drafted catalog is shared only by distributions with the same end-of-life dates.
+func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provider, suffix string) (c *fleetv1.VersionCatalog, exists bool) {
+	all := slices.Concat(f.existing, f.drafted)
+	fits := func(c *fleetv1.VersionCatalog) bool {
+		otherDates := slices.Contains(f.drafted, c) && c.Spec.EndOfLifeURL != spec.EndOfLifeURL
+		return c.Spec.Source == spec.Source && !otherDates
 	}
-	name := strings.ToLower(cmp.Or(string(source), provider.Name)) + suffix
-	for slices.ContainsFunc(f.catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == name }) {
+	if i := slices.IndexFunc(all, fits); i >= 0 && spec.Source != "" && suffix == "" {
+		return all[i], true
+	}
+	name := strings.ToLower(cmp.Or(string(spec.Source), provider.Name)) + suffix
+	for slices.ContainsFunc(all, func(c *fleetv1.VersionCatalog) bool { return c.Name == name }) {
 		name += "-releases"
 	}
-	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.VersionCatalogSpec{Source: source}}, false
+	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: spec}, false
 }
 
 // minorOf is empty for a cluster that is still provisioning.

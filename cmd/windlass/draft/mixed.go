@@ -23,7 +23,7 @@ type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time, Probe) (st
 
 func (r Request) writer(objects *files.Objects) writeFunc {
 	if r.Follow {
-		return (&follower{slices.Clone(objects.Catalogs)}).policies
+		return (&follower{existing: objects.Catalogs}).policies
 	}
 	return policyFor
 }

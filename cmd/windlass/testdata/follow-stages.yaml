@@ -89,3 +89,7 @@ metadata:
 spec:
   # Read hourly. Without internet access, list the releases in versions instead.
   source: Kubernetes
+  # Action is required from 30 days before the end of life of a minor version.
+  endOfLifeURL: https://endoflife.date/api/v1/products/kubernetes
+  # With long-term support or without internet access, list the dates:
+  # minors: [{minor: v1.33, endOfLife: "YYYY-MM-DD"}]

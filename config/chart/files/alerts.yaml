@@ -40,7 +40,7 @@ groups:
   # cluster. An approval returns with each wave.
   - alert: WindlassActionRequired
     expr: >-
-      windlass_actions_required{reason!~"StopFailed|PoolHeld|ExpiresSoon|RenewalFailed"} > 0
+      windlass_actions_required{reason!~"StopFailed|PoolHeld|ExpiresSoon|RenewalFailed|EndOfLife"} > 0
       unless on (namespace, policy, reason) (windlass_rollout_needs_person == 1 or windlass_member_ready == 0)
       or count_over_time((windlass_actions_required{reason!="AwaitingApproval"} unless windlass_actions_required offset 1m)[1h:1m]) >= 2
     for: 1h
