@@ -60,6 +60,26 @@ func TestADraftThatFollowsPatchesStagingAndThenAllOthers(t *testing.T) {
 	s.prints("policy new --follow", "name: patches", "names: [mgmt-us/shop/us-3, mgmt-eu/shop/old]", "!after:")
 }
 
+func TestADraftUpgradesAClusterThatIsCreatedAfterItsRollout(t *testing.T) {
+	s := kubeadmSituation(t)
+	file := filepath.Join(s.files, "policy.yaml")
+	if err := os.WriteFile(file, []byte(s.prints("policy new --follow")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.kubectlApply(file)
+	s.Run(4 * 24 * time.Hour)
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "late", Kind: virtual.Kubeadm, ControlPlane: 3})
+	s.Run(time.Minute)
+	s.prints("versions", "v1.33.9 6 ", "v1.33.4 1 ")
+	s.Run(2 * time.Hour)
+	s.prints("versions", "v1.33.9 7 ")
+	s.Run(24 * time.Hour)
+	s.prints("status", "No action required")
+	if got := len(virtual.List[*fleetv1.Rollout](s.Env)); got != 2 {
+		t.Errorf("%d rollouts, want 2", got)
+	}
+}
+
 func TestADraftFollowsTheReleasesOfEachDistribution(t *testing.T) {
 	s := kubeadmSituation(t)
 	for kind, version := range map[string]string{virtual.RKE2: "v1.33.4+rke2r2", virtual.EKS: "", virtual.K0s: "", virtual.Canonical: ""} {

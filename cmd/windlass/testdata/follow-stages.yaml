@@ -34,6 +34,8 @@ spec:
     # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
+  # Also upgrade clusters that are created after a rollout; Report lists them.
+  catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
@@ -76,6 +78,8 @@ spec:
     # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
+  # Also upgrade clusters that are created after a rollout; Report lists them.
+  catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
