@@ -32,9 +32,12 @@ func versionCatalogCommand(o *options) *cobra.Command {
 	block := withCatalogEdit(o, &cobra.Command{
 		Use: "block <catalog> <version>", Short: "Block a release in a VersionCatalog",
 		Long: "Policies no longer follow the release, and its rollouts halt. A version without a build blocks all its builds.\n" +
-			"To unblock it, remove blocked from its entry in the VersionCatalog.",
-		Example: "  windlass catalog block upstream v1.34.2",
-	}, func() (catalog.Edit, error) { return catalog.Edit{Block: true}, nil })
+			"With --value, it blocks only the releases of the version that have this value, such as one node image.\n" +
+			"To unblock it, remove blocked or blockedValues from its entry in the VersionCatalog.",
+		Example: "  windlass catalog block upstream v1.34.2\n" +
+			"  windlass catalog block upstream v1.34.2 --value image=ami-0a1b2c3d",
+	}, func() (catalog.Edit, error) { return catalog.Block(values) })
+	block.Flags().StringArrayVar(&values, "value", nil, "A current or replaced value as NAME=VALUE; can be repeated. Default: the whole version")
 	command := &cobra.Command{
 		Use: "catalog", Short: "Add or block releases in a VersionCatalog",
 		// Without these, a misspelled subcommand would succeed in a pipeline.

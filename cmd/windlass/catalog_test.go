@@ -206,3 +206,28 @@ func TestPlanExplainsABadValue(t *testing.T) {
 		}
 	}
 }
+
+func TestCatalogBlockRecallsOneValue(t *testing.T) {
+	for arguments, tc := range map[string]struct{ output, blocked string }{
+		"v1.34.2 --value image=a": {"image=a: blocked", "image=a"},
+		"v1.34.2 --value image=b": {"image=b is neither a current nor a retained value", ""},
+		"v1.34.3 --value image=a": {"has no values", ""},
+		"v1.34.2 --value=":        {"must start with a name", ""},
+	} {
+		t.Run(arguments, func(t *testing.T) {
+			h := newCatalogHub(t)
+			h.run(t.Context(), "add up v1.34.2 --value image=a")
+			before := h.entries(t)
+			if _, output := h.run(t.Context(), "block up "+arguments); !strings.Contains(strings.Join(strings.Fields(output), " "), tc.output) {
+				t.Errorf("got %q, want %q", output, tc.output)
+			}
+			var c fleetv1.VersionCatalog
+			if err := h.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: "up"}, &c); err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff([]string{before, tc.blocked}, []string{h.entries(t), c.BlockedValue("v1.34.2", c.ValuesOf("v1.34.2"))}); diff != "" {
+				t.Errorf("versions and blocked value (-want +got):\n%s", diff)
+			}
+		})
+	}
+}

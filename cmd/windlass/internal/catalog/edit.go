@@ -20,6 +20,8 @@ import (
 type Edit struct {
 	Block  bool
 	values []fleetv1.ReleaseValue
+	// blockedValues have the form NAME=VALUE.
+	blockedValues []string
 }
 
 // apply changes the entry, and describes each change of a value.
@@ -29,6 +31,12 @@ func (e Edit) apply(v *fleetv1.ListedVersion) (lines []string) {
 		all, from := set(ptr.Deref(v.Values, nil), value)
 		v.Values = &all
 		lines = append(lines, describe(value, from))
+	}
+	for _, pair := range e.blockedValues {
+		if blocked := ptr.Deref(v.BlockedValues, nil); !slices.Contains(blocked, pair) {
+			v.BlockedValues = new(append(blocked, pair))
+		}
+		lines = append(lines, pair+": blocked")
 	}
 	return lines
 }

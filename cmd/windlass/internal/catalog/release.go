@@ -6,6 +6,7 @@ package catalog
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -53,6 +54,9 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		if len(old.Spec.Unknown) > 0 { // the patch would drop them
 			return fmt.Errorf("it has unknown fields (%s); correct them, or use the CLI of the hub's release", strings.Join(old.Spec.Unknown, ", "))
 		}
+		if len(edit.blockedValues) > 0 && len(old.ValuesOf(r.Version)) == 0 { // Listing the version would publish it.
+			return errors.New("that version has no values; correct it, or omit --value to block the whole version")
+		}
 		c, lines := r.edited(&old, edit)
 		edited = c.DeepCopy()
 		if equality.Semantic.DeepEqual(old.Spec, c.Spec) {
@@ -70,6 +74,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		return Result{}, fmt.Errorf("changing %s in VersionCatalog %s: %w", r.Version, r.Catalog, err)
 	}
 	counts, warnings := r.reach(ctx, hub, edited, edit.values)
+	warnings = append(warnings, r.unknownValues(edited, edit.blockedValues)...)
 	return Result{Report: report + counts + note, Warnings: warnings}, nil
 }
 
