@@ -105,7 +105,8 @@ func endOfSupport(c *fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster, minor 
 
 // leaves reports whether the policy is going to upgrade the clusters of a minor version to the next one.
 func (s subject) leaves(minor minorVersion) bool {
-	return minorOf(s.follow().UpTo) > minor && s.hasRelease(minor+1)
+	next := s.Series(s.ownPolicy()).Target((minor + 1).String() + ".0")
+	return next.MinorUpgrade == fleetv1.MinorUpgradeAllow && s.hasRelease(minor+1)
 }
 
 func (s subject) hasRelease(minor minorVersion) bool {
@@ -132,7 +133,7 @@ func leaveMinorVersions(s subject) (steps []Step) {
 		}
 	}
 	for _, p := range s.stages() {
-		if minorOf(p.Spec.Target.Follow.UpTo) < upTo {
+		if follow := p.Spec.Target.Follow; minorOf(follow.UpTo) < upTo || follow.MaxMinorsBehind != nil {
 			steps = append(steps, allowMinorUpgrades(p, upTo)...)
 		}
 	}
@@ -153,6 +154,9 @@ func allowMinorUpgrades(p *fleetv1.RolloutPolicy, upTo minorVersion) []Step {
 	object := []string{"rolloutpolicy", p.Name}
 	if channel := p.Spec.Target.Channel; channel != nil && !strings.Contains(*channel, "${") {
 		return kubectl("Put ${minor} into the channel, and set minorUpgrade: Allow and follow.upTo: "+upTo.String(), "edit", object)
+	}
+	if p.Spec.Target.Follow.MaxMinorsBehind != nil {
+		return kubectl("Lower follow.maxMinorsBehind until it and follow.upTo allow "+upTo.String(), "edit", object)
 	}
 	patch := fmt.Sprintf(`{"spec":{"target":{"minorUpgrade":"Allow","follow":{"upTo":%q}}}}`, upTo)
 	return kubectl(fmt.Sprintf("Let %s upgrade its clusters to %s, which cannot be undone", p.Name, upTo), "patch", object, "--type=merge", "-p", patch)
