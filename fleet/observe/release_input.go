@@ -84,7 +84,7 @@ func (s Series) releaseStep(status fleetv1.PolicyStep, now time.Time) release.St
 			NewValues: status.Values != Fingerprint(s.Target(status.Version)),
 		}
 	}
-	if completed(status.Phase) {
+	if completed(status.Phase) && !step.Last.NewValues { // New values report their own gaps.
 		_, step.Last.MissingValues = s.MissingValues(status.Version)
 	}
 	if s.Policy.Spec.Target.Follow == nil {
