@@ -131,7 +131,7 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	if r := h.Rollout.Spec.Recovery; r != nil {
 		message := "rollout " + h.Rollout.Name + " supersedes it"
 		if len(r.First) > 0 {
-			message += ", and repairs " + policy.JoinNames(r.First)
+			message += "; left unfinished: " + policy.JoinNames(r.First)
 		}
 		record(supersededName, fleetv1.VerbRestart, r.Reason, message)
 	}
