@@ -109,10 +109,11 @@ func (h *history) hasFailed(u *seenUpgrade) bool {
 	return u.phase == fleetv1.UpgradeFailed
 }
 
-// isOmitted reports whether a Rollout omits a cluster whose artifact has failed in an earlier one.
+// isOmitted reports whether a Rollout omits a cluster whose artifact has failed or was cancelled in an earlier one.
 func (h *history) isOmitted(u *seenUpgrade) bool {
 	return u.admittedWith == nil && slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool {
-		return other.rollout != u.rollout && h.hasFailed(other) && h.rollouts[u.rollout].Spec.Action == ""
+		stopped := h.hasFailed(other) || h.rollouts[other.rollout].Status.Phase == fleetv1.RolloutCancelled
+		return other.rollout != u.rollout && stopped && h.rollouts[u.rollout].Spec.Action == ""
 	})
 }
 
