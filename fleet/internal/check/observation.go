@@ -6,6 +6,7 @@ package check
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -36,11 +37,23 @@ func observationDemand(ctx context.Context, hub client.Reader, run *fleetv1.Chec
 	return needed, nil
 }
 
-// asObservation corrects the next status of such a run. It has no final result, and a restart of the hub is no recovery.
-func asObservation(was *fleetv1.CheckRunStatus, next fleetv1.CheckRunStatus) fleetv1.CheckRunStatus {
+// checkReadOnly refuses to observe with a Check that has been edited into one with effects.
+func (s subject) checkReadOnly() error {
+	if s.run.Spec.Observes && (s.spec.Job != nil || s.spec.Webhook != nil) {
+		return errors.New("a Job or a webhook cannot observe a cluster")
+	}
+	return nil
+}
+
+// asObservation corrects the next status of a run if it observes a cluster. It has no final result, and a restart of the hub is
+// no recovery. A user's run has no Rollout, and always ends.
+func asObservation(run *fleetv1.CheckRun, next fleetv1.CheckRunStatus) fleetv1.CheckRunStatus {
+	if !run.Spec.Observes || run.Spec.Rollout == nil {
+		return next
+	}
 	next.Done = false
-	if was.Result == next.Result {
-		next.Since = cmp.Or(was.Since, next.Since)
+	if run.Status.Result == next.Result {
+		next.Since = cmp.Or(run.Status.Since, next.Since)
 	}
 	return next
 }

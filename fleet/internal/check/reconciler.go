@@ -191,8 +191,8 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 	if err == nil && s.edited(ro) {
 		return errBusy
 	}
-	if err == nil && run.Spec.Observes && (s.spec.Job != nil || s.spec.Webhook != nil) {
-		err = errors.New("a Job or a webhook cannot observe a cluster")
+	if err == nil {
+		err = s.checkReadOnly()
 	}
 	if err == nil {
 		result, err = r.evaluate(ctx, s, now)
@@ -204,10 +204,7 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 		result = builtin.Unknown(err)
 	}
 	was := observe.RunState(run, s.path())
-	next := advance(run, result, s.spec.TimeoutOrDefault(), now)
-	if run.Spec.Observes {
-		next = asObservation(&run.Status, next)
-	}
+	next := asObservation(run, advance(run, result, s.spec.TimeoutOrDefault(), now))
 	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, next, client.MergeFromWithOptimisticLock{})
 	if is := observe.RunState(run, s.path()); err == nil && ro != nil && is.Stuck() && !was.Stuck() {
 		r.notify(ro, is, now)
