@@ -10,9 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/utils/ptr"
-
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -73,12 +70,12 @@ func (s subject) expiring() map[minorVersion]expiringClusters {
 	byMinor := map[minorVersion]expiringClusters{}
 	for _, wc := range s.Series(s.ownPolicy()).Selected() {
 		minor := minorOf(observe.OldestKubelet(wc))
-		end := endOfSupport(catalog, wc, minor)
+		end := observe.EndOfSupport(catalog, wc, minor.String())
 		if !s.isNear(end) || wc.Status.Unsupported != "" || s.leaves(minor) {
 			continue
 		}
 		supported := minor + 1
-		for s.isNear(endOfSupport(catalog, wc, supported)) {
+		for s.isNear(observe.EndOfSupport(catalog, wc, supported.String())) {
 			supported++
 		}
 		byMinor[minor] = expiringClusters{paths: append(byMinor[minor].paths, wc.Path()), end: end, supported: supported}
@@ -88,19 +85,6 @@ func (s subject) expiring() map[minorVersion]expiringClusters {
 
 func (a advisor) isNear(end time.Time) bool {
 	return !end.IsZero() && end.Sub(a.now) <= endOfLifeNotice
-}
-
-// endOfSupport returns the zero time if the catalog has no date that applies to the cluster.
-func endOfSupport(c *fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster, minor minorVersion) time.Time {
-	name := minor.String()
-	listed := slices.ContainsFunc(c.Spec.Minors, func(m fleetv1.CatalogMinor) bool { return m.Minor == name })
-	fromUpstream := !listed && strings.HasSuffix(strings.TrimSuffix(c.Spec.EndOfLifeURL, "/"), "/kubernetes")
-	provider := capi.ProviderOf(ptr.Deref(wc.Status.ControlPlane, fleetv1.OwnerStatus{}).Kind)
-	if fromUpstream && observe.HasVendorSupport(provider) {
-		return time.Time{}
-	}
-	end, _ := time.Parse(time.DateOnly, c.EndOfLife(name))
-	return end
 }
 
 // leaves reports whether the policy is going to upgrade the clusters of a minor version to the next one.

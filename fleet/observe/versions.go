@@ -57,19 +57,20 @@ func oldestKubelet(groups []fleetv1.OwnerStatus) (oldest string) {
 // FleetVersions groups clusters by version, the newest first.
 func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) []FleetVersion {
 	type kind struct {
-		namespace, version string
-		snap               bool
+		namespace, version, controlPlane string
+		snap                             bool
 	}
 	compared, groups := map[kind]FleetVersion{}, map[[3]string]FleetVersion{}
 	catalogs = slices.SortedFunc(slices.Values(catalogs), func(a, b *fleetv1.VersionCatalog) int { return strings.Compare(a.Name, b.Name) })
 	for _, wc := range clusters {
-		k := kind{wc.Namespace, cmp.Or(OldestKubelet(wc), unknown), SupportsInPlace(wc)}
+		k := kind{wc.Namespace, cmp.Or(OldestKubelet(wc), unknown), value(wc.Status.ControlPlane).Kind, SupportsInPlace(wc)}
 		v, found := compared[k]
 		if !found {
-			v = compare(FleetVersion{Namespace: k.namespace, Version: k.version}, catalogs, k.snap)
+			v = compare(FleetVersion{Namespace: k.namespace, Version: k.version}, catalogs, wc)
 			compared[k] = v
 		}
 		key := [3]string{v.Namespace, v.Version, v.Catalog}
+		v.EndOfLife = policy.Earlier(v.EndOfLife, groups[key].EndOfLife)
 		v.Clusters = groups[key].Clusters
 		v.Clusters = append(v.Clusters, wc.Path())
 		groups[key] = v
@@ -83,9 +84,9 @@ func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Vers
 }
 
 // compare compares a version with all catalogs that have its minor version and distribution, and names the one with the newest release.
-func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, snap bool) FleetVersion {
-	for _, c := range v.catalogs(catalogs, snap) {
-		end, _ := time.Parse(time.DateOnly, c.EndOfLife(version.MinorOf(v.Version)))
+func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster) FleetVersion {
+	for _, c := range v.catalogs(catalogs, SupportsInPlace(wc)) {
+		end := EndOfSupport(c, wc, version.MinorOf(v.Version))
 		v.Catalog, v.Blocked, v.EndOfLife = cmp.Or(v.Catalog, c.Name), v.Blocked || c.Blocks(v.Version), policy.Earlier(v.EndOfLife, end)
 		i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return v.related(seen) && installable(c, seen) })
 		if i < 0 || version.OnlyMinor(v.Version) {
