@@ -40,7 +40,7 @@ var (
 	waiting      = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
 	allowed      = metric("clusters_allowed", "Clusters of a rollout whose machines may start now.", "policy")
 	behind       = metric("clusters_behind", "Clusters that a policy selects and that are not at its target.", "policy")
-	lackingSince = metric("clusters_behind_since_timestamp_seconds", "Since when a cluster has lacked a patch release or an image that qualifies for a policy.", "policy")
+	lackingSince = metric("clusters_behind_since_timestamp_seconds", "Since when a cluster of a policy has lacked a published patch release or image.", "policy")
 	machines     = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase        = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
 	needsAction  = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")

@@ -5,93 +5,123 @@ package observe
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/base64"
 	"slices"
+	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// LackingSince returns the earliest time since which a cluster of the policy has lacked a release or an image that the policy has
-// started, or could have started. It is zero if no cluster lacks one.
+// Limits of status.lag. The shortest lags are omitted, and start to count when there is room.
+const (
+	maxLagGroups   = 100
+	maxLagClusters = 10000
+)
+
+// ClusterLag is a cluster that lacks a release.
+type ClusterLag struct {
+	release.Lag
+
+	Cluster *fleetv1.WorkloadCluster
+}
+
+// LackingSince returns the start of the longest lag among the clusters of the policy. It is zero if none lacks a release.
 func (s Series) LackingSince(now time.Time) (since time.Time) {
-	newestFirst := slices.SortedFunc(slices.Values(s.Rollouts), func(a, b *fleetv1.Rollout) int { return cmp.Compare(b.Spec.Number, a.Spec.Number) })
-	var offers []offer
-	for _, ro := range newestFirst {
-		if s.hub(ro).blocked() == "" {
-			offers = append(offers, offer{ro.Spec.Target, ro.CreationTimestamp.Time, ro.UID})
-		}
+	if lags := s.Lags(now); len(lags) > 0 {
+		return lags[0].Since
 	}
-	succeeded := map[[2]types.UID]bool{}
-	for _, cu := range s.Inventory.Upgrades {
-		if cu.Status.Phase == fleetv1.UpgradeSucceeded {
-			succeeded[[2]types.UID{cu.Spec.Rollout.UID, cu.Spec.WorkloadCluster.UID}] = true
-		}
-	}
-	qualified, repos := s.qualified(now), indexRepositories(s.Inventory.Repositories)
-	for _, wc := range s.Selected() {
-		c := laggingCluster{wc, s.oldestIncluded(wc), repos.of(wc) != nil, succeeded}
-		if first := policy.Earlier(c.firstLacked(offers), c.firstLacked(qualified)); !first.IsZero() {
-			since = policy.Earlier(since, policy.Later(first, wc.CreationTimestamp.Time))
-		}
-	}
-	return since
+	return time.Time{}
 }
 
-// offer is a target from the time at which it has qualified. rollout is empty for a release of the catalog.
-type offer struct {
-	target  fleetv1.Target
-	since   time.Time
-	rollout types.UID
+// Lags returns release.LagOf for the clusters of the policy that lack a release, with the longest lag first.
+func (s Series) Lags(now time.Time) (all []ClusterLag) {
+	recorded, installed := s.recordedLags(), s.installations()
+	lostCatalog := s.Policy.Spec.Target.Follow != nil && s.Catalog == nil
+	for _, group := range s.publicationsByMinor(now) {
+		var releases []release.Published
+		for _, p := range group.publications {
+			releases = append(releases, p.Published)
+		}
+		for _, wc := range group.clusters {
+			in := release.LagInput{
+				Kubelet: s.oldestIncluded(wc), Releases: releases,
+				Installed: func(i int) bool { return installed.has(wc, group.publications[i]) },
+				Artifact:  func(i int) string { return installed.artifact(wc, group.publications[i]) },
+				CreatedAt: policy.Later(wc.CreationTimestamp.Time, s.Policy.CreationTimestamp.Time),
+			}
+			lag := recorded[lagKey(wc)]
+			if recorded != nil {
+				in.Recorded = new(lag)
+			}
+			if in.Kubelet != "" && !version.OnlyMinor(in.Kubelet) && !lostCatalog {
+				lag = release.LagOf(in, now.Truncate(time.Second))
+			}
+			if !lag.Since.IsZero() {
+				lag.Since = lag.Since.UTC()
+				all = append(all, ClusterLag{lag, wc})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b ClusterLag) int {
+		return cmp.Or(a.Since.Compare(b.Since), cmp.Compare(a.Cluster.Name, b.Cluster.Name))
+	})
+	return all
 }
 
-// qualified returns the releases that have passed follow.after and follow.minAge, the newest first.
-func (s Series) qualified(now time.Time) (all []offer) {
-	follow := s.Policy.Spec.Target.Follow
-	if follow == nil || s.Catalog == nil {
+// LagStatus returns status.lag. Only a policy that follows a catalog has one, and an invalid policy keeps it.
+func (s Series) LagStatus(now time.Time) *fleetv1.PolicyLag {
+	if s.Policy.Spec.Target.Follow == nil {
 		return nil
 	}
-	for _, seen := range s.Catalog.Status.Versions {
-		target := s.Target(seen.Version)
-		verified := findTarget(value(s.After).Status.Verified, target).At.Time
-		since := policy.Later(s.KnownSince(seen.Version, now), verified).Add(value(follow.MinAge).Duration)
-		unverified := follow.After != "" && verified.IsZero()
-		if installable(s.Catalog, seen) && !unverified && !since.After(now) {
-			all = append(all, offer{target: target, since: since})
+	if _, err := newMatcher(&s.Policy.Spec); err != nil {
+		return s.Policy.Status.Lag
+	}
+	lags := s.Lags(now)
+	var distinct []release.Lag
+	keys := map[release.Lag][]string{}
+	for _, l := range lags[:min(len(lags), maxLagClusters)] {
+		if keys[l.Lag] == nil {
+			distinct = append(distinct, l.Lag)
+		}
+		keys[l.Lag] = append(keys[l.Lag], lagKey(l.Cluster))
+	}
+	status := &fleetv1.PolicyLag{}
+	for _, l := range distinct[:min(len(distinct), maxLagGroups)] {
+		status.Groups = append(status.Groups, fleetv1.LagGroup{
+			Since: metav1.NewTime(l.Since), Has: l.Has, Wants: l.Wants, Missed: int32(l.Missed), Clusters: strings.Join(keys[l], ","),
+		})
+	}
+	return status
+}
+
+// recordedLags returns status.lag by lagKey, or nil if the policy has none.
+func (s Series) recordedLags() map[string]release.Lag {
+	if s.Policy.Status.Lag == nil || s.Policy.Spec.Target.Follow == nil {
+		return nil
+	}
+	all := map[string]release.Lag{}
+	for _, g := range s.Policy.Status.Lag.Groups {
+		for key := range strings.SplitSeq(g.Clusters, ",") {
+			all[key] = release.Lag{Since: g.Since.Time, Has: g.Has, Wants: g.Wants, Missed: int(g.Missed)}
 		}
 	}
 	return all
 }
 
+// lagKey identifies a cluster in eight characters.
+func lagKey(wc *fleetv1.WorkloadCluster) string {
+	hash := sha256.Sum256([]byte(wc.Name))
+	return base64.RawURLEncoding.EncodeToString(hash[:6])
+}
+
 // oldestIncluded is OldestKubelet for the node groups that the policy upgrades.
 func (s Series) oldestIncluded(wc *fleetv1.WorkloadCluster) string {
 	return oldestKubelet(OwnersOf(wc, policy.Order(s.Policy.Spec.Upgrade.Settings().Order)))
-}
-
-type laggingCluster struct {
-	*fleetv1.WorkloadCluster
-	kubelet  string
-	declared bool
-	// succeeded has the UIDs of each Rollout and WorkloadCluster whose upgrade has succeeded.
-	succeeded map[[2]types.UID]bool
-}
-
-// firstLacked returns the time of the oldest offer for its minor version since the last one that a cluster has. The newest offer comes first.
-func (c laggingCluster) firstLacked(offers []offer) (first time.Time) {
-	for _, o := range offers {
-		v := o.target.Version
-		switch {
-		case version.OnlyMinor(c.kubelet), minorNumber(v) != minorNumber(c.kubelet):
-		case c.succeeded[[2]types.UID{o.rollout, c.UID}], version.Newer(c.kubelet, v):
-			return first
-		case !version.Newer(v, c.kubelet) && HasImages(o.target, c.WorkloadCluster, c.declared):
-			return first
-		default:
-			first = policy.Earlier(first, o.since)
-		}
-	}
-	return first
 }

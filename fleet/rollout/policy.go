@@ -221,6 +221,7 @@ func (r *PolicyReconciler) report(
 		s.Behind, s.Steps, s.Ineligible, s.Verified = behind, nil, nil, series.VerifiedForFollowers(r.Clock.Now())
 		s.Unverified = observe.Unverified(p, all)
 		s.Artifacts = observe.Artifacts(p, all)
+		s.Lag = nil
 	}
 	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, s)
 	return client.IgnoreNotFound(err)

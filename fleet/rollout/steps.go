@@ -50,7 +50,9 @@ func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.Rollou
 	} else if why != nil {
 		d.Problem = cmp.Or(d.Problem, policy.Waiting{Reason: why.reason, Message: why.message})
 	}
-	_, err = objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.Steps(s, d, now))
+	status := report.Steps(s, d, now)
+	status.Lag = s.LagStatus(now)
+	_, err = objects.WriteStatus(ctx, r.Hub, p, &p.Status, status)
 	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(d.Recheck, now))}, client.IgnoreNotFound(err)
 }
 

@@ -14,7 +14,8 @@
 //
 // input.go has the values that they read, and explain.go reports the releases and clusters that are left out. Three files
 // keep what a decision needs to know about the past: evidence.go for a policy's own clusters, suspension.go for those of the
-// policy that it follows, and history.go for values that a catalog has replaced.
+// policy that it follows, and history.go for values that a catalog has replaced. lag.go is the safety net: it measures
+// how long each cluster has lacked a release, whatever the cause.
 package release
 
 import (

@@ -118,7 +118,7 @@ groups:
     expr: time() - windlass_clusters_behind_since_timestamp_seconds > 21 * 86400
     labels: {severity: warning}
     annotations:
-      summary: A cluster of policy {{ $labels.policy }} in namespace {{ $labels.namespace }} has lacked a qualified release or image for three weeks
+      summary: A cluster of policy {{ $labels.policy }} in namespace {{ $labels.namespace }} has lacked a published release or image for three weeks
       description: "For the clusters and reasons, run: windlass status {{ $labels.policy }} -n {{ $labels.namespace }}"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#clusters-run-an-outdated-version
   - alert: WindlassEndOfLife

@@ -192,7 +192,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: fleet, policy: prod}
       exp_annotations:
-        summary: A cluster of policy prod in namespace fleet has lacked a qualified release or image for three weeks
+        summary: A cluster of policy prod in namespace fleet has lacked a published release or image for three weeks
         description: "For the clusters and reasons, run: windlass status prod -n fleet"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#clusters-run-an-outdated-version
 - name: panics of the hub, and of another controller

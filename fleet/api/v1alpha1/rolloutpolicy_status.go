@@ -74,6 +74,10 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=100
 	Suspensions []Suspension `json:"suspensions,omitempty"`
 
+	// lag records since when clusters have lacked a release, with target.follow.
+	// +optional
+	Lag *PolicyLag `json:"lag,omitempty"`
+
 	// excluded are the blocked and withdrawn versions of the catalog. They stay excluded if that is deleted or replaced.
 	// +optional
 	// +listType=atomic

@@ -1713,6 +1713,51 @@ spec:
                 required:
                 - count
                 type: object
+              lag:
+                description: lag records since when clusters have lacked a release,
+                  with target.follow.
+                properties:
+                  groups:
+                    description: groups are the clusters that lack a release, with
+                      the longest lag first.
+                    items:
+                      description: LagGroup is the clusters that have the same lag.
+                      properties:
+                        clusters:
+                          description: clusters has a short hash for each WorkloadCluster,
+                            separated by commas. windlass versions -o yaml lists their
+                            names.
+                          maxLength: 90000
+                          type: string
+                        has:
+                          description: has is the version that they run, with its
+                            values if those are known.
+                          maxLength: 512
+                          type: string
+                        missed:
+                          description: missed counts how often that was replaced before
+                            they got it.
+                          format: int32
+                          type: integer
+                        since:
+                          description: since is the oldest unblocked publication that
+                            they lack, or their selection if that is later.
+                          format: date-time
+                          type: string
+                        wants:
+                          description: wants is the newest version that has values
+                            for them, with those values.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - clusters
+                      - has
+                      - since
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               number:
                 description: number is the highest number that a Rollout of this policy
                   has had.
