@@ -81,8 +81,9 @@ func Required(s *hubstate.State, now time.Time) []Item {
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
 		each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
-	return slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds),
-		each(s.Policies, a.endOfLife))
+	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
+	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
+	return slices.Concat(listed, overdue, each(s.Policies, a.endOfLife))
 }
 
 type advisor struct {
@@ -107,6 +108,8 @@ type subject struct {
 	// clusters are the upgrades that have stopped.
 	clusters []*fleetv1.ClusterUpgrade
 	release  Step
+	// lagging is the path of the cluster with the longest lag.
+	lagging string
 }
 
 func (a advisor) subjectOf(o metav1.Object) subject {

@@ -58,7 +58,7 @@ func (h Hold) Effect() string {
 // HoldsOf returns the holds on a cluster that no upgrade is working on.
 func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (all []Hold) {
 	for _, h := range wc.Status.Holds {
-		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, PendingCommit: h.PendingCommit, Command: release(wc, h).Command("", "")}
+		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, PendingCommit: h.PendingCommit, Command: releaseStep(wc, h).Command("", "")}
 		if !h.PendingCommit {
 			hold.Version, hold.Variables = heldVersion(wc.Status, h), heldVariables(wc.Status)
 		}
@@ -70,8 +70,8 @@ func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (a
 	return all
 }
 
-// release returns the step that removes a hold by its value, which also works after a restore without managedFields.
-func release(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) Step {
+// releaseStep returns the step that removes a hold by its value, which also works after a restore without managedFields.
+func releaseStep(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) Step {
 	return Step{Verb: "cleanup", Flags: []string{"--member-context=…", "--hold=" + h.Kind + "/" + wc.Spec.Cluster.Namespace + "/" + h.Name}}
 }
 
@@ -120,7 +120,7 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 		s.rollout = "" // A restart would not include the cluster.
 	}
 	for i, h := range HoldsOf(wc, a.Catalogs) {
-		s.release = release(wc, wc.Status.Holds[i])
+		s.release = releaseStep(wc, wc.Status.Holds[i])
 		if s.release.When = "let Cluster API replace the machines now. "; h.PendingCommit {
 			s.release.When = "release the hold. "
 		}

@@ -17,6 +17,8 @@ const (
 	clusterFailed     = "ClusterFailed"
 	leftBehind        = "LeftBehind"
 	partiallyUpgraded = "PartiallyUpgraded"
+	patchOverdue      = "PatchOverdue"
+	imagesTooFrequent = "ImagesTooFrequent"
 	valuesNotVerified = "ValuesNotVerified"
 	endOfLife         = "EndOfLife"
 )
@@ -55,6 +57,8 @@ var table = byReason(
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the rollout of the earlier policy with its checks", "restart"), acceptUnverified, edit),
 	on(policy.ReasonVersionSuspended).offer(inspectEarlierPolicy, acceptSuspended),
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),
+	on(imagesTooFrequent).offer(keepValues),
+	on(patchOverdue).offer(explainLag, edit),
 	on(policy.ReasonValueMissing).offer(addValues, edit),
 	on(policy.ReasonValueInvalid).offer(editCatalog("correct the value"), edit),
 	on(endOfLife).offer(leaveMinorVersions, editCatalog("set a later date in spec.minors, if your vendor supports it for longer")),

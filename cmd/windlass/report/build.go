@@ -27,7 +27,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	}
 	r := Report{
 		APIVersion: APIVersion, Kind: Kind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
-		ManagementClusters: []ManagementCluster{}, Policies: x.policies(), Rollouts: []Rollout{},
+		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{},
 	}
 	required := advice.Required(s, now)
 	for _, ro := range s.Relevant() {
@@ -112,12 +112,17 @@ func (x *index) policyNames() []string {
 
 func (x *index) chosen(policy string) bool { return x.policy == "" || x.policy == policy }
 
-func (x *index) policies() []Policy {
+func (x *index) policies(now time.Time) []Policy {
 	list := []Policy{}
 	for _, p := range x.Policies {
-		if x.chosen(p.Name) {
-			list = append(list, policyOf(p, cmp.Or(x.Latest(p.Namespace, p.Name), &fleetv1.Rollout{}).Name))
+		if !x.chosen(p.Name) {
+			continue
 		}
+		entry := policyOf(p, cmp.Or(x.Latest(p.Namespace, p.Name), &fleetv1.Rollout{}).Name)
+		if p.Spec.Target.Follow != nil {
+			entry.LackingSince = fleetv1.WholeSeconds(x.Series(p).LackingSince(now))
+		}
+		list = append(list, entry)
 	}
 	slices.SortFunc(list, func(a, b Policy) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -46,6 +47,7 @@ func (p *page) nextVersions() {
 		rows = append(rows, format.Row{Cells: []string{n.Policy, cmp.Or(n.Next, n.Version, n.Minor), start, format.Line(n.Message)}})
 	}
 	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
+	p.lags()
 	for _, warning := range p.Warnings {
 		p.wrap("\n", "  ", "Warning: "+format.Line(warning)+".")
 	}
@@ -56,6 +58,22 @@ func (p *page) nextVersions() {
 				p.wrap("  ", "    ", format.Line(message))
 			}
 		}
+	}
+}
+
+// lags prints the patch lags of a day or more.
+func (p *page) lags() {
+	var lags []string
+	for _, entry := range p.Policies {
+		if entry.LackingSince == nil {
+			continue
+		}
+		if days := int(p.Time.Sub(entry.LackingSince.Time).Hours() / 24); days > 0 {
+			lags = append(lags, format.Plural(days, "day")+" in policy "+p.name(entry.Namespace, entry.Name))
+		}
+	}
+	if len(lags) > 0 {
+		p.wrap("\n", "  ", "Longest patch lag: "+strings.Join(lags, ", ")+".")
 	}
 }
 

@@ -154,6 +154,8 @@ type Policy struct {
 	Ineligible *fleetv1.IneligibleClusters `json:"ineligible,omitempty"`
 	// Catalog is the VersionCatalog that it follows, if any.
 	Catalog string `json:"catalog,omitempty"`
+	// LackingSince is the start of the longest patch lag among its clusters, with target.follow.
+	LackingSince *metav1.Time `json:"lackingSince,omitempty"`
 }
 
 // Rollout is one execution of a policy.

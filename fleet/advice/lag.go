@@ -1,0 +1,184 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// suggestedRetention is the least spec.keepValuesFor that a step suggests.
+const suggestedRetention = 30 * 24 * time.Hour
+
+// intendedWaits are the stops of users, and the waits for a maintenance window.
+var intendedWaits = []string{
+	policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected, policy.ReasonPaused, policy.ReasonClusterPaused, policy.ReasonOwnerPaused,
+	policy.ReasonDeferredByOwner, policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze,
+	policy.ReasonWindowClosed, policy.ReasonNotEnoughTimeLeft, policy.ReasonWindowEnded,
+}
+
+// overdue finds the clusters of a following policy whose lag nothing explains, not even one of the listed items.
+func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
+	s := a.subjectOf(p)
+	s.policyName = p.Name
+	if a.Catalog(p.Namespace, s.follow().Catalog) == nil || slices.ContainsFunc(listed, s.isStoppedBy) {
+		return nil
+	}
+	byReason, minAges := map[string][]observe.ClusterLag{}, s.minAges()
+	for _, l := range a.Series(p).Lags(a.now) {
+		if !l.Exceeds(minAges, a.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) {
+			continue
+		}
+		switch cause := l.Overdue(s.circumstances(l), a.now); {
+		case cause == release.Outpaced && len(p.Spec.Target.ClusterAPI.ValueNames()) > 0:
+			byReason[imagesTooFrequent] = append(byReason[imagesTooFrequent], l)
+		case cause != "":
+			byReason[patchOverdue] = append(byReason[patchOverdue], l)
+		}
+	}
+	for _, reason := range []string{imagesTooFrequent, patchOverdue} {
+		if lags := byReason[reason]; len(lags) > 0 {
+			items = append(items, s.overdueItem(reason, lags))
+		}
+	}
+	return items
+}
+
+// overdueItem describes lags, of which the longest comes first.
+func (s subject) overdueItem(reason string, lags []observe.ClusterLag) Item {
+	var paths []string
+	for _, l := range lags {
+		paths = append(paths, l.Cluster.Path())
+	}
+	message := "no rollout is bringing the newest release to " + policy.JoinNames(paths)
+	if reason == imagesTooFrequent {
+		message = fmt.Sprintf("VersionCatalog %s replaces each image before it qualifies for %s", s.catalogName(), policy.JoinNames(paths))
+	}
+	s.lagging = paths[0]
+	days := text.Count(int(s.now.Sub(lags[0].Since).Hours()/24), "day")
+	what := fmt.Sprintf("policy %s has left %s unpatched for %s", s.label(), text.Count(len(lags), "cluster"), days)
+	return s.item(reason, what, Cause{Why: action(reason, message, &metav1.Time{Time: lags[0].Since})})
+}
+
+// isStoppedBy reports whether an item is about the hub, the subject's policy, or one that it follows.
+func (s subject) isStoppedBy(item Item) bool {
+	return item.Kind == "Hub" || slices.ContainsFunc(s.stages(), func(p *fleetv1.RolloutPolicy) bool {
+		return item.Namespace == p.Namespace && item.Policy == p.Name
+	})
+}
+
+func isListed(wc *fleetv1.WorkloadCluster, items []Item) bool {
+	return slices.ContainsFunc(items, func(item Item) bool {
+		ofCluster := item.Kind == "WorkloadCluster" && item.Name == wc.Path()
+		ofManagementCluster := item.Kind == "ManagementCluster" && item.Name == wc.Spec.ManagementCluster
+		return item.Namespace == wc.Namespace && (ofCluster || ofManagementCluster)
+	})
+}
+
+func (s subject) minAges() (sum time.Duration) {
+	for _, p := range s.stages() {
+		sum += ptr.Deref(p.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+	}
+	return sum
+}
+
+// circumstances follows the wait of a cluster back through the policies that have yet to verify its release.
+func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
+	keep := s.Catalog(s.namespace, s.catalogName()).Spec.KeepValuesFor
+	c := release.Circumstances{MinAges: s.minAges()}
+	c.KeepsValues = keep != nil && keep.Duration >= c.MinAges
+	own := stepOf(s.ownPolicy(), l)
+	if cu := s.upgradeIn(own.Rollout, l.Cluster); isLeftOut(cu) {
+		c.Stopped = cu.Spec.Skip || slices.Contains(intendedWaits, cu.Status.Reason) || isStopped(s.ownPolicy(), l)
+		return c // The next release would not change that.
+	}
+	c.Unverified = own.Reason == policy.ReasonVersionNotVerified
+	c.Advancing = s.advances(s.ownPolicy(), own)
+	for _, p := range slices.Backward(s.stages()) {
+		step := stepOf(p, l)
+		ro := s.Rollout(p.Namespace, step.Rollout)
+		waits := ro != nil && slices.Contains(intendedWaits, waitOf(ro).Reason)
+		c.Stopped = c.Stopped || waits || isStopped(p, l)
+		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || s.advances(p, step)
+		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {
+			break
+		}
+	}
+	return c
+}
+
+// stepOf returns the step for the minor version of a cluster, or the zero value.
+func stepOf(p *fleetv1.RolloutPolicy, l observe.ClusterLag) fleetv1.PolicyStep {
+	for _, step := range p.Status.Steps {
+		if minorOf(step.Minor) == minorOf(l.Has) {
+			return step
+		}
+	}
+	return fleetv1.PolicyStep{}
+}
+
+func (a advisor) upgradeIn(rollout string, wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
+	for _, cu := range a.UpgradesOf(wc.Namespace, wc.Path()) {
+		if cu.Spec.Rollout.Name == rollout {
+			return cu
+		}
+	}
+	return nil
+}
+
+// isLeftOut reports whether a rollout continues without a cluster for a reason that lies in that cluster.
+func isLeftOut(cu *fleetv1.ClusterUpgrade) bool {
+	switch {
+	case cu == nil:
+		return false
+	case cu.Spec.Ineligible != nil:
+		return cu.Spec.Ineligible.Reason != policy.ReasonFailedBefore
+	}
+	return cu.Spec.Skip || cu.Status.Phase == fleetv1.UpgradeDeferred
+}
+
+// isStopped reports whether a user has paused a policy, or cancelled the release that a cluster lacks.
+func isStopped(p *fleetv1.RolloutPolicy, l observe.ClusterLag) bool {
+	cancelled := slices.ContainsFunc(p.Status.Artifacts, func(a fleetv1.PolicyArtifact) bool { return a.Cancelled && a.Name == l.Wants })
+	return p.Spec.Paused || cancelled || stepOf(p, l).Reason == policy.ReasonStepCancelled
+}
+
+// advances reports whether the rollout of a step, or one that the step waits for, has more than deferred clusters left. A rollout
+// that is stuck requires action itself. One that has just ended counts until its successor is due.
+func (a advisor) advances(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
+	return slices.ContainsFunc(p.Status.Steps, func(other fleetv1.PolicyStep) bool {
+		ro := a.Rollout(p.Namespace, other.Rollout)
+		awaited := other.Minor == step.Minor || step.Reason == policy.ReasonWaitingForStep
+		switch {
+		case ro == nil, !awaited:
+			return false
+		case ro.Status.EndedAt != nil:
+			return a.now.Sub(ro.Status.EndedAt.Time) < 2*release.BehindPause
+		}
+		return ro.Status.Phase != fleetv1.RolloutCatchingUp || ro.Status.Active > 0
+	})
+}
+
+func keepValues(s subject) []Step {
+	patch := fmt.Sprintf(`{"spec":{"keepValuesFor":%q}}`, text.Setting(max(suggestedRetention, s.minAges()+release.LagGrace)))
+	when := "set spec.keepValuesFor, so that replaced images stay installable until you block them"
+	return kubectl(when, "patch", []string{"versioncatalog", s.catalogName()}, "--type=merge", "-p", patch)
+}
+
+func explainLag(s subject) []Step {
+	return []Step{
+		{When: "see why the cluster with the longest lag is not upgraded", Verb: "explain", Args: []string{s.lagging}, ReadOnly: true},
+		{When: "see how far each release has come", Verb: "versions", ReadOnly: true},
+	}
+}
