@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -41,6 +42,7 @@ func versionsCommand(o *options) *cobra.Command {
 		Long: "versions groups clusters by their oldest kubelet, and compares each version with the first VersionCatalog that has\n" +
 			"releases of its minor version and distribution. Blocked releases do not count as newer.\n" +
 			"A cluster is also behind if the catalog has another node image for its version.\n" +
+			"For the policies on the hub that follow a catalog, it shows how far each release has come, and the patch lag.\n" +
 			"With --member-context, or files that contain an inventory, no hub is used. If a management cluster cannot be read,\n" +
 			"it prints the others and exits with code 1.",
 		Example: "  windlass versions\n  windlass versions --catalog upstream -o json\n" +
@@ -84,15 +86,19 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *files.Objects, n
 		return err
 	}
 	namespace = cmp.Or(namespace, given)
-	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
+	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace, With: hubstate.Rollouts})
+	if apierrors.IsForbidden(err) { // The statuses of the policies have most of the evidence.
+		s, err = hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace})
+	}
 	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
 		return withAdvice(err)
 	}
 	warn(c.ErrOrStderr(), inventory.Restrict(objects, namespace))
+	onHub := releaseReportOf(s, v.catalog, v.now())
 	inventory.ApplyCatalogs(objects, s.Catalogs, v.now())
 	objects.Clusters = s.WorkloadClusters
 	objects.Merge(&files.Objects{Members: s.ManagementClusters, Policies: s.Policies, Repositories: s.Repositories})
-	return v.print(c, objects, hint.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
+	return v.print(c, objects, onHub, hint.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
 }
 
 func (v *versionsOptions) direct(c *cobra.Command, fromFiles *files.Objects, namespace string) error {
@@ -111,11 +117,11 @@ func (v *versionsOptions) direct(c *cobra.Command, fromFiles *files.Objects, nam
 		return unread
 	}
 	inventory.ApplyCatalogs(objects, nil, v.now())
-	return errors.Join(v.print(c, objects, "specify its file with -f"), unread)
+	return errors.Join(v.print(c, objects, releaseReport{}, "specify its file with -f"), unread)
 }
 
 // print prints the comparison. ifMissing is the next step if --catalog does not exist.
-func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, ifMissing string) error {
+func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub releaseReport, ifMissing string) error {
 	catalogs := slices.DeleteFunc(objects.Catalogs, func(vc *fleetv1.VersionCatalog) bool { return cmp.Or(v.catalog, vc.Name) != vc.Name })
 	if v.catalog != "" && len(catalogs) == 0 {
 		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
@@ -123,10 +129,12 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, ifMiss
 	warn(c.ErrOrStderr(), catalogWarnings(catalogs))
 	objects.Catalogs = catalogs
 	all := struct {
+		releaseReport
+
 		Versions []fleetVersion `json:"versions"`
-	}{fleetVersions(objects)}
+	}{onHub, fleetVersions(objects)}
 	return format.Print(c.OutOrStdout(), v.output, all, func(out io.Writer) error {
-		_, err := io.WriteString(out, versionsTable(all.Versions, v.now())+imagesTable(all.Versions))
+		_, err := io.WriteString(out, versionsTable(all.Versions, v.now())+imagesTable(all.Versions)+onHub.releasesText(v.now())+onHub.lagsTable(v.now()))
 		return err
 	})
 }

@@ -54,7 +54,7 @@ type cluster struct {
 	Image         images.Status
 	Patch         patchLevel
 	NearEndOfLife bool
-	// Lag and Next are set only if it is behind, and Next only outside a rollout.
+	// Next is set only if it is behind outside a rollout.
 	Lag  lag
 	Next *nextVersion
 	// age is the index of its version in those of the fleet.
@@ -108,6 +108,7 @@ func newFleet(s *hubView, now time.Time) *fleet {
 		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key], Image: compared[wc]}
 	}
 	f.addReports(&s.report)
+	lags := s.lags(f, now)
 	hubRuns := s.report.Hub.Problem() == ""
 	for _, c := range f.byKey {
 		if c.Report == nil {
@@ -119,7 +120,7 @@ func newFleet(s *hubView, now time.Time) *fleet {
 		}
 		c.Patch = patchLevelOf(c, hubRuns && c.Report.Reachable == string(metav1.ConditionTrue))
 		c.State = stateOf(c.Progress, c.Health, c.Patch)
-		s.addLag(c, now)
+		s.addLag(c, lags[c.Object])
 		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
 		f.clusters = append(f.clusters, c)
 	}

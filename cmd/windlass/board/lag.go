@@ -21,10 +21,8 @@ type lag time.Duration
 
 func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
 
-func (s *hubView) addLag(c *cluster, now time.Time) {
-	if c.Patch == behind {
-		c.Lag = s.lagOf(c, now)
-	}
+func (s *hubView) addLag(c *cluster, l lag) {
+	c.Lag = l
 	if c.State != stateBehind {
 		return
 	}
@@ -33,32 +31,35 @@ func (s *hubView) addLag(c *cluster, now time.Time) {
 	}
 }
 
-// lagOf counts from when the hub first saw the oldest such release, or else the cluster.
-func (s *hubView) lagOf(c *cluster, now time.Time) lag {
-	var since time.Time
-	for _, catalog := range s.Catalogs {
-		for _, seen := range catalog.Status.Versions {
-			if catalog.Namespace == c.Namespace && !seen.Withdrawn && !catalog.Blocks(seen.Version) {
-				since = policy.Earlier(since, c.lacksSince(catalog.Name, seen))
+// lags returns the lag of each cluster in its policies. One without a following policy also lags behind the catalog that it is compared with.
+func (s *hubView) lags(f *fleet, now time.Time) map[*fleetv1.WorkloadCluster]lag {
+	all, followed := map[*fleetv1.WorkloadCluster]lag{}, map[*fleetv1.WorkloadCluster]bool{}
+	add := func(series observe.Series) {
+		for _, l := range series.Lags(now) {
+			all[l.Cluster] = max(all[l.Cluster], lag(now.Sub(l.Since)))
+		}
+	}
+	for _, p := range s.Policies {
+		series := s.Series(p)
+		add(series)
+		if p.Spec.Target.Follow != nil {
+			for _, wc := range series.Selected() {
+				followed[wc] = true
 			}
 		}
 	}
-	if since.IsZero() {
-		return 0
+	for _, catalog := range s.Catalogs {
+		p := &fleetv1.RolloutPolicy{}
+		p.Namespace = catalog.Namespace
+		p.Spec.Clusters.All = new(true)
+		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: catalog.Name}
+		series := s.Series(p)
+		series.Inventory.Clusters = slices.DeleteFunc(series.Inventory.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
+			return followed[wc] || f.byKey[clusterKey{wc.Namespace, wc.Path()}].Release.Catalog != catalog.Name
+		})
+		add(series)
 	}
-	return lag(max(0, now.Sub(policy.Later(since, c.Object.CreationTimestamp.Time))))
-}
-
-func (c *cluster) lacksSince(catalog string, seen fleetv1.SeenVersion) (since time.Time) {
-	switch runs := c.Release.Version; {
-	case seen.Version == runs && c.Image.Old && seen.Values != nil:
-		for _, value := range *seen.Values {
-			since = policy.Later(since, value.Since.Time)
-		}
-	case c.Release.PatchesBehind > 0 && catalog == c.Release.Catalog && version.Fits(seen.Version, runs) && version.CompareReleases(seen.Version, runs) > 0:
-		since = seen.FirstSeen.Time
-	}
-	return since
+	return all
 }
 
 // upcoming are the reasons of a next version that starts without an action.

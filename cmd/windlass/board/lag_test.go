@@ -39,6 +39,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 	p.Spec.Clusters.All = new(true)
 	p.Spec.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "images"}, ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: "${values.image}"}}
 	p.Status.Steps = []fleetv1.PolicyStep{{Minor: "v1.33", Next: "v1.33.22", NotBefore: new(day(3))}}
+	p.Status.Suspensions = []fleetv1.Suspension{{Artifact: "v1.33.22", Cluster: in.WorkloadClusters[0].Path(), State: "Suspended", Message: "<b>check</b> fails"}}
 	in.Policies = append(in.Policies, *p)
 	b, _ := newTest(t, in, append(others, catalog)...)
 	wantTexts(t, b, [][2]string{
@@ -49,6 +50,8 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/", "lag up to 20d"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
+		{"/versions", "v1.33.22 next Suspended 0 of"},
+		{"/versions", "<b>check</b> fails"},
 	}...)
 }
 

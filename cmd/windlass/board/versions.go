@@ -8,12 +8,14 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -23,8 +25,9 @@ import (
 
 // Limits of the versions page.
 const (
-	maxMinors  = 24
-	maxPatches = 16
+	maxMinors   = 24
+	maxPatches  = 16
+	maxReleases = 60
 )
 
 // versions is the page that compares the fleet with the catalogs.
@@ -32,6 +35,7 @@ type versions struct {
 	Clusters int
 	Shares   truncatedList[share]
 	Minors   truncatedList[minor]
+	Releases truncatedList[releaseRow]
 	Policies []nextVersion
 	Pager    pager
 	Catalogs truncatedList[catalog]
@@ -89,9 +93,34 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 		catalogs = append(catalogs, one)
 	}
 	page.Catalogs = first(catalogs, pageSize/2)
+	page.Releases = first(s.releaseRows(b.Now()), maxReleases)
 	var err error
 	page.Policies, page.Pager, err = paged(r, s.nextVersions(), pageSize)
 	return "Versions", page, err
+}
+
+// releaseRow is an artifact in one policy.
+type releaseRow struct {
+	releases.Progress
+	Values, Tone string
+	// Link is empty if the cluster that tried it no longer exists.
+	Link string
+}
+
+// releaseTones has the class of each state that is not neutral.
+var releaseTones = map[string]string{"OnTrial": "busy", "Passed": "good", "Suspended": "warn", "Cancelled": "warn", "Failed": "bad", "Blocked": "bad"}
+
+func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
+	for _, p := range releases.List(s.State, "", now) {
+		row := releaseRow{Progress: p, Tone: releaseTones[p.State]}
+		row.Policy = s.Qualify(p.Namespace, p.Policy)
+		_, row.Values, _ = strings.Cut(p.Artifact, " with ")
+		if c := s.fleet().byKey[clusterKey{p.Namespace, p.TriedIn}]; c != nil {
+			row.Link = c.Link()
+		}
+		all = append(all, row)
+	}
+	return all
 }
 
 // minors returns the minor versions of the fleet, the newest first.
@@ -110,7 +139,11 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 			policy.CompareBools(a.catalog == "", b.catalog == ""), cmp.Compare(a.catalog, b.catalog), cmp.Compare(a.newest, b.newest))
 	}) {
 		patches := groups[k]
-		m := minor{Name: k.minor, Catalog: k.catalog, Newest: k.newest, EndOfLife: patches[0].EndOfLife}
+		m := minor{Name: k.minor, Catalog: k.catalog, Newest: k.newest}
+		for _, p := range patches {
+			m.Clusters += len(p.Clusters)
+			m.EndOfLife = policy.Earlier(m.EndOfLife, p.EndOfLife)
+		}
 		if s.Namespace == "" {
 			m.Namespace = k.namespace
 		}
@@ -118,9 +151,6 @@ func (s *hubView) minors(now time.Time) (all []minor) {
 		m.Past = m.Near && m.EndOfLife.Before(now)
 		if k.newest != "" && !slices.ContainsFunc(patches, func(p patch) bool { return p.Version == k.newest }) {
 			patches = append(patches, patch{FleetVersion: observe.FleetVersion{Version: k.newest, Newest: k.newest}})
-		}
-		for _, p := range patches {
-			m.Clusters += len(p.Clusters)
 		}
 		slices.SortFunc(patches, func(a, b patch) int { return newestFirst(a.Version, b.Version) })
 		m.Patches = first(patches, maxPatches)
