@@ -251,6 +251,11 @@ func (a *action) resume() Outcome {
 	case a.Blocked != "":
 		return refuse("%s: cancel the rollout, or unblock the version", a.Blocked)
 	}
+	return a.resumeWave()
+}
+
+// resumeWave refuses to resume a wave that would halt again at once.
+func (a *action) resumeWave() Outcome {
 	switch w := a.wave(); {
 	case w == nil || w.succeeded > 0:
 	case w.Canary && w.paths((*Cluster).retriable) != "":
@@ -263,10 +268,6 @@ func (a *action) resume() Outcome {
 	default:
 		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths((*Cluster).retriable))
 	}
-	return a.resumed()
-}
-
-func (a *action) resumed() Outcome {
 	o := Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 	for _, artifact := range a.artifacts.all {
 		if artifact.stored.Evidence == EvidenceFailed {

@@ -75,7 +75,7 @@ func TestAClusterStartsOnlyIfItsArtifactHasPassedOrItTriesIt(t *testing.T) {
 		},
 		"UpgradeNow waits for the trial":    {build(fleet(0, 2), images("aa"), tries(0), is(0, "Run Progressing"), urgent), "Progressing WaitingForTrial"},
 		"UpgradeNow does not wait for soak": {build(fleet(0, 3), images("aaa"), tries(0), succeeds(0, -1), urgent), "c1"},
-		"the approvals of the canaries":     {build(fleet(0, 2), images("aa"), approval), "AwaitingApproval AwaitingApproval"},
+		"the approvals of the canaries":     {build(fleet(0, 2), images("aa"), approval), "AwaitingApproval AwaitingApproval"}, //nolint:dupword // the phase and the reason
 		"only the trial needs them":         {build(fleet(0, 2), images("ba"), approval, aPassed), "c1"},
 		"a deferred canary":                 {build(fleet(1, 2), images("aaa"), deferred(0, 9*time.Hour)), "Progressing CanaryDeferred"},
 		"a briefly deferred canary":         {build(fleet(1, 2), images("aaa"), recovers, deferred(0, time.Hour)), "Progressing CanaryDeferred"},

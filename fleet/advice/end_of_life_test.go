@@ -70,12 +70,12 @@ func TestWhenAnEndOfLifeRequiresAction(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := ""
+			var got []string
 			for _, item := range Required(expiringState(t, tc.change), now) {
 				words := item.Steps[0].Words()
-				got += words[0] + " " + words[len(words)-1]
+				got = append(got, words[0], words[len(words)-1])
 			}
-			if diff := cmp.Diff(tc.want, got); diff != "" {
+			if diff := cmp.Diff(tc.want, strings.Join(got, " ")); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

@@ -101,11 +101,8 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if ro.Status.Phase == fleetv1.RolloutHalted {
 		what = "rollout " + s.label() + " is Halted"
 	}
-	if stoppedByFailure(ro, reason) {
-		byFailure := reason == policy.ReasonCanaryFailed || reason == policy.ReasonFailureBudgetExceeded
-		if !byFailure || len(failed) != 1 || why.Since.Before(failed[0].Status.Since) { // Otherwise its message describes the failure.
-			all = append(all, causes(failed)...)
-		}
+	if stoppedByFailure(ro, reason) && !describes(why, failed) {
+		all = append(all, causes(failed)...)
 	}
 	s = s.with(s.blockers(ro, reason)...)
 	if slices.Contains(causedByCluster, reason) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
@@ -123,6 +120,12 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 		item.Steps = s.offer(item.Steps, act("cancel the rollout", "cancel"))
 	}
 	return item, []string{why.Reason, reason}
+}
+
+// describes reports whether the message of a stop already describes all failed clusters.
+func describes(why *Why, failed []*fleetv1.ClusterUpgrade) bool {
+	byFailure := why.Reason == policy.ReasonCanaryFailed || why.Reason == policy.ReasonFailureBudgetExceeded
+	return byFailure && len(failed) == 1 && !why.Since.Before(failed[0].Status.Since)
 }
 
 // blockers returns the clusters that a stopped rollout waits for: those that match the most specific description.

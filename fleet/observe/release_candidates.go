@@ -89,7 +89,7 @@ func (s Series) withEachValues(base plan.Release, current fleetv1.Target, in pla
 			missing[selectors] = lacking.Message
 		}
 		if i > 0 {
-			r.Replaced = cmp.Or(Fingerprint(values.target), "none")
+			r.Retained = cmp.Or(Fingerprint(values.target), "none")
 		}
 		r.Missing = missing[selectors]
 		r.ValuesSince = values.since

@@ -31,7 +31,7 @@ func (s Series) specOf(proposal *release.Proposal) *fleetv1.RolloutSpec {
 		spec.Target, _ = PolicyTarget(p.Spec.Target, s.Catalog) // The policy has been validated.
 	}
 	retained := followedCatalog{p, s.Catalog}.retained(spec.Target)
-	if i := indexOfValues(retained, proposal.Replaced); i >= 0 && proposal.Replaced != "" {
+	if i := indexOfValues(retained, proposal.Retained); i >= 0 && proposal.Retained != "" {
 		spec.Target = retained[i].target
 	}
 	switch proposal.Action {

@@ -20,8 +20,8 @@ type Release struct {
 	Blocked   bool
 	// Verified is when the followed policy verified the release, or zero if it has not.
 	Verified time.Time
-	// Replaced identifies its values if the catalog has replaced and retained them. It is empty for the current ones.
-	Replaced string
+	// Retained identifies its values if the catalog has replaced and retained them. It is empty for the current ones.
+	Retained string
 	// Suspended has a reason if the followed policy has evidence against it.
 	Suspended policy.Waiting
 	// Overridden explains why a rollout of the followed policy has succeeded without verifying the release, if one has.
@@ -47,7 +47,7 @@ func (r Release) label() string {
 	if r.ValuesSince.IsZero() {
 		return r.Version
 	}
-	if r.Replaced != "" {
+	if r.Retained != "" {
 		return r.Version + " with its earlier values"
 	}
 	return r.Version + " with its current values"
@@ -123,7 +123,7 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 	}
 	if f.MinAge > 0 && r.ValuesSince.After(since) {
 		since, event = r.ValuesSince, "got its current values"
-		if r.Replaced != "" {
+		if r.Retained != "" {
 			event = "got its next values"
 		}
 	}

@@ -62,8 +62,8 @@ type Step struct {
 // Offer is a version, and why it cannot start yet. Either may be empty.
 type Offer struct {
 	Version string
-	// Replaced has the same meaning as in plan.Release.
-	Replaced string
+	// Retained has the same meaning as in plan.Release.
+	Retained string
 	Waiting  policy.Waiting
 }
 

@@ -43,8 +43,8 @@ const (
 type Proposal struct {
 	Action  Action
 	Version string
-	// Replaced has the same meaning as in plan.Release.
-	Replaced string
+	// Retained has the same meaning as in plan.Release.
+	Retained string
 	// Previous is the name of the step's last rollout, if it has one.
 	Previous string
 }
@@ -117,7 +117,7 @@ func (s *step) nextOffer() Offer {
 		return Offer{Waiting: policy.Waiting{Reason: policy.ReasonNoVersion, Message: message}}
 	case following != nil:
 		next, waiting := following.Choose(s.Releases, s.Last.Version, s.now)
-		return Offer{Version: next.Version, Replaced: next.Replaced, Waiting: waiting}
+		return Offer{Version: next.Version, Retained: next.Retained, Waiting: waiting}
 	case s.Last.Name == "", s.Last.NewValues:
 		return s.Named
 	}

@@ -74,7 +74,7 @@ func supersede(s *step) result { return s.propose(Supersede) }
 // propose offers a rollout of the next release, if that would have something to do or to report.
 func (s *step) propose(action Action) result {
 	outcome := s.awaitOffer()
-	proposal := Proposal{Action: action, Version: s.offer.Version, Replaced: s.offer.Replaced, Previous: s.Last.Name}
+	proposal := Proposal{Action: action, Version: s.offer.Version, Retained: s.offer.Retained, Previous: s.Last.Name}
 	if !s.policy.OneVersion {
 		if preview := s.policy.Preview(proposal); !s.isUseful(preview) {
 			return result{outcome.waitingFor(policy.ReasonNoNewerVersion, "no cluster needs "+proposal.Version), preview.Ineligible}

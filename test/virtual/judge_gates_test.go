@@ -160,9 +160,9 @@ func TestTheJudgeFindsMissingGates(t *testing.T) {
 		"canaries, a soak and a wave": {script: "plan eu eu2 us us2, upgrade eu, upgrade eu2, hour, start us, start us2"},
 		"two canaries at once":        {script: "plan eu eu2, start eu, start eu2", want: "canary eu is in progress too"},
 		"before the canary":           {script: "plan eu us, start us", want: overtakes},
-		"a deferred canary":           {script: "plan eu us, defer eu, hour, hour, start us", want: overtakes},
+		"a deferred canary":           {script: "plan eu us, defer eu, hour, hour, start us", want: overtakes}, //nolint:dupword // two hours
 		"passed over too early":       {settings: recovers, script: "plan eu us, defer eu, hour, start us", want: overtakes},
-		"passed over":                 {settings: recovers, script: "plan eu us, defer eu, hour, hour, start us"},
+		"passed over":                 {settings: recovers, script: "plan eu us, defer eu, hour, hour, start us"}, //nolint:dupword // two hours
 		"a changed canary is deleted": {settings: recovers, script: "plan eu us, start eu, delete eu, start us", want: overtakes},
 		"no recorded start":           {script: "plan eu, change eu", want: "has not recorded its start"},
 

@@ -6,6 +6,7 @@ package images
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -199,7 +200,7 @@ func (u Usage) whyUnmatched(entry fleetv1.ReleaseValue) string {
 	if len(u.clusters) == 0 {
 		return "the namespace has none yet"
 	}
-	why := "none matches " + metav1.FormatLabelSelector(entry.Clusters)
+	parts := []string{"none matches " + metav1.FormatLabelSelector(entry.Clusters)}
 	requirements, _ := selectorOf(entry).Requirements()
 	for _, r := range requirements {
 		var existing []string
@@ -209,12 +210,12 @@ func (u Usage) whyUnmatched(entry fleetv1.ReleaseValue) string {
 			}
 		}
 		if len(existing) == 0 {
-			why += "; no cluster has the label " + r.Key()
+			parts = append(parts, "no cluster has the label "+r.Key())
 		} else {
-			why += "; the clusters have " + listOnce(existing)
+			parts = append(parts, "the clusters have "+listOnce(existing))
 		}
 	}
-	return why
+	return strings.Join(parts, "; ")
 }
 
 // selectorOf matches nothing for an invalid selector, which the status of the catalog reports.
