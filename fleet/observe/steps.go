@@ -8,11 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/policy/release"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Series is everything that the next Rollout of a policy with several versions, or with a catalog, depends on.

@@ -88,8 +88,10 @@ func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
 			follow, append(fleet{namesake}, large...), counts{"p": 1, "p-kubeadm-image": 500, "p-kubeadm-image-part2": 1}, "does not select future clusters",
 		},
 		"stages": {
-			follow, fleet{withID, provisioning, labeled(plain, "env", "prod"), labeled(kubeadm("qa", old, ""), "env", "qa")},
-			counts{"p-staging": 1, "p-production": 3, "p-kubeadm-image": 1}, "",
+			follow,
+			fleet{withID, provisioning, labeled(plain, "env", "prod"), labeled(kubeadm("qa", old, ""), "env", "qa")},
+			counts{"p-staging": 1, "p-production": 3, "p-kubeadm-image": 1},
+			"",
 		},
 		"no machines yet":      {follow, fleet{withID, provisioning}, counts{"p": 1}, "no policy for mgmt-eu/shop/new: no machine reports"},
 		"one is provisioning":  {follow, fleet{withID, plain, provisioning}, counts{"p": 3, "p-kubeadm-image": 1}, ""},
