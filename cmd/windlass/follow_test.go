@@ -92,6 +92,30 @@ func TestADraftFollowsTheReleasesOfEachDistribution(t *testing.T) {
 		`value: "${values.image}"`, "catalog add kubernetes-amiid <version>", "!minorUpgrade: Allow")
 }
 
+func TestADraftThatFollowsChecksWorkloadsOrNamesTheMissingAccess(t *testing.T) {
+	s := kubeadmSituation(t)
+	for _, name := range []string{"eu-1", "eu-2", "eu-3"} {
+		s.SetWorkloads("mgmt-eu", name, virtual.WorkloadsAvailable)
+	}
+	s.prints("policy new --follow", "# Warning: the hub has no workload access in mgmt-us,", "soakDuration: 4h", "!checks:")
+	for _, name := range []string{"us-1", "us-2", "us-3"} {
+		s.SetWorkloads("mgmt-us", name, virtual.WorkloadsAvailable)
+	}
+	s.prints("policy new --follow", "!Warning", "checks: - {name: workloads, at: AfterCluster} - {name: workloads, at: Soak, waves: [canaries]}")
+}
+
+func TestADraftKeepsReplacedImages(t *testing.T) {
+	s := kubeadmSituation(t)
+	s.prints("policy new --follow", "!keepValuesFor")
+	// It shares the catalog that is drafted for the kubeadm clusters.
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Talos, ControlPlane: 1, ImageVariable: "amiID"})
+	s.Run(time.Minute)
+	s.prints("policy new --follow", "catalog add kubernetes <version>", "keepValuesFor: 720h", "!Set keepValuesFor")
+	s.StopHub() // It would read the source.
+	s.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {source: Kubernetes}}")
+	s.prints("policy new --follow", "Set keepValuesFor: 720h in its catalog")
+}
+
 func TestADraftWithAFixedTarget(t *testing.T) {
 	s := kubeadmSituation(t)
 	s.prints("policy new", "version: v1.34.0", "no patch of it is known")

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -64,6 +65,9 @@ func policyCommand(o *options) *cobra.Command {
 			for _, warning := range result.Warnings {
 				c.PrintErrln("# Warning:", format.Line(warning))
 			}
+			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
+				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
+			}
 			_, err = io.WriteString(c.OutOrStdout(), result.YAML)
 			return err
 		},
@@ -73,6 +77,16 @@ func policyCommand(o *options) *cobra.Command {
 	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
 	command.AddCommand(generate)
 	return command
+}
+
+// warnOfWorkloadAccess names the registrations that keep a draft from checking workloads.
+func warnOfWorkloadAccess(c *cobra.Command, members []string) {
+	if len(members) == 0 {
+		return
+	}
+	warning := "Warning: the hub has no workload access in " + policy.JoinNames(members) + ", so the draft does not stop a release " +
+		"that breaks workloads. Register with --workload-access Read and --namespaces, and draft again (docs/checks.md)."
+	c.PrintErr(format.Wrap(format.Width, "# ", "# ", warning))
 }
 
 func checkDraftFlags(r draft.Request) error {

@@ -59,12 +59,16 @@ func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 	})
 }
 
-// mayReadWorkloads reports whether checks may read all clusters.
-func mayReadWorkloads(objects *files.Objects) bool {
+// withoutWorkloadAccess returns the management clusters whose registrations keep checks from reading some of the clusters.
+func withoutWorkloadAccess(objects *files.Objects) (names []string) {
 	members := count(objects.Clusters, memberOf)
-	return !slices.ContainsFunc(objects.Members, func(mc *fleetv1.ManagementCluster) bool {
-		return !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) && slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
-	})
+	for _, mc := range objects.Members {
+		hasClusters := slices.ContainsFunc(members, func(m valueCount) bool { return m.name == mc.Name })
+		if hasClusters && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
+			names = append(names, mc.Name)
+		}
+	}
+	return names
 }
 
 func byLabel(label valueCount) string { return "selector: {matchLabels: {" + label.name + "}}" }

@@ -103,6 +103,8 @@ type Result struct {
 	YAML string
 	// Warnings name the clusters that its policies omit.
 	Warnings []string
+	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.
+	WithoutWorkloadAccess []string
 }
 
 // Generate is Draft with its warnings.
@@ -117,6 +119,7 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 		err = policyTemplate.ExecuteTemplate(&b, "check", draft{Request: r, Check: check})
 		result.YAML += b.String()
 	}
+	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
 	return result, err
 }
 
@@ -199,7 +202,7 @@ func (d *draft) commonVersion(kubelets []valueCount) (version.Version, error) {
 
 // addCheck adds the Workloads check if the registrations allow it.
 func (d *draft) addCheck(objects *files.Objects, probe Probe) {
-	if !mayReadWorkloads(objects) {
+	if len(withoutWorkloadAccess(objects)) > 0 {
 		return
 	}
 	d.Check, _ = workloadsCheck(objects)

@@ -32,6 +32,8 @@ type following struct {
 	// EndOfLifeURL is empty if the vendor has its own dates. LacksDates means that the catalog exists, and has none.
 	EndOfLifeURL string
 	LacksDates   bool
+	// KeepsValues means that the catalog needs spec.keepValuesFor, and LacksHistory that it exists without that.
+	KeepsValues, LacksHistory bool
 	// Stage is the comment of the selection, if the fleet is split into staging and production.
 	Stage string
 }
@@ -40,7 +42,29 @@ type following struct {
 func (f following) Minor() string { return version.MinorOf(f.Current) }
 
 // follower has the catalogs that exist or are already drafted.
-type follower struct{ existing, drafted []*fleetv1.VersionCatalog }
+type follower struct {
+	existing, drafted []*fleetv1.VersionCatalog
+	// groups are those of the whole fleet.
+	groups []group
+}
+
+// ChecksSoak reports whether the check also runs throughout the soak of the canaries.
+func (d draft) ChecksSoak() bool { return d.Following != nil && d.Canaries != onlyHosts }
+
+// usesValues reports whether a policy for the clusters takes their node images from its catalog.
+func usesValues(clusters []*fleetv1.WorkloadCluster) bool {
+	if slices.ContainsFunc(clusters, observe.SupportsInPlace) {
+		return false
+	}
+	return draftVariables(slices.DeleteFunc(slices.Clone(clusters), unsupported)).Values != ""
+}
+
+// sharesValues reports whether any of the distributions that share the catalog of a source uses values.
+func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
+	return source != "" && slices.ContainsFunc(f.groups, func(g group) bool {
+		return g.suffix == "" && sourceOf(g.provider, false) == source && usesValues(g.clusters)
+	})
+}
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
 func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
@@ -55,6 +79,9 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 	catalog, exists := f.catalog(fleetv1.VersionCatalogSpec{Source: base.Source, EndOfLifeURL: base.EndOfLifeURL}, provider, d.Suffix)
 	base.Catalog = catalog.Name
 	base.LacksDates = exists && catalog.Spec.EndOfLifeURL == "" && len(catalog.Spec.Minors) == 0
+	needsHistory := usesValues(objects.Clusters)
+	base.KeepsValues = needsHistory || f.sharesValues(base.Source)
+	base.LacksHistory = needsHistory && slices.Contains(f.existing, catalog) && catalog.Spec.KeepValuesFor == nil
 	var texts []string
 	for _, s := range stagesOf(objects.Clusters, *d, base) {
 		some := *objects

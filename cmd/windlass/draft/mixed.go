@@ -23,17 +23,21 @@ type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time, Probe) (st
 
 func (r Request) writer(objects *files.Objects) writeFunc {
 	if r.Follow {
-		return (&follower{existing: objects.Catalogs}).policies
+		return (&follower{existing: objects.Catalogs, groups: r.groups(objects)}).policies
 	}
 	return policyFor
 }
 
-// policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
-func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
-	var groups []group
+func (r Request) groups(objects *files.Objects) (groups []group) {
 	for _, distribution := range byDistribution(objects.Clusters) {
 		groups = append(groups, r.split(distribution)...)
 	}
+	return groups
+}
+
+// policies drafts the policies of all groups. It fails if none gets one, or if the name that the user expects cannot be used.
+func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+	groups := r.groups(objects)
 	write := r.writer(objects)
 	if len(groups) <= 1 {
 		text, err := write(objects, append(groups, group{})[0].provider, &draft{Request: r}, now, probe)

@@ -1,3 +1,6 @@
+# Warning: the hub has no workload access in mgmt-eu, mgmt-us, so the draft does
+# not stop a release that breaks workloads. Register with --workload-access Read
+# and --namespaces, and draft again (docs/checks.md).
 # Clusters by management cluster: mgmt-us (1)
 # Machines by version: v1.33.4 (5)
 apiVersion: fleet.windlass.dev/v1alpha1
@@ -13,6 +16,8 @@ spec:
     # images, name them here first (docs/cluster-api.md#node-images).
     clusterAPI: {}
     # Whether minor version upgrades are allowed: Allow or Refuse.
+    # With Allow and follow.maxMinorsBehind: 1, clusters stay at most one minor
+    # version behind the newest one in the catalog.
     minorUpgrade: Refuse
   clusters:
     # They get each release before production.
@@ -23,7 +28,7 @@ spec:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-us/shop/us-3]
     # How long they must stay healthy before the first wave starts.
-    soakDuration: 30m
+    soakDuration: 4h
   # The other clusters. Add earlier waves such as {name: early, percent: 10}.
   waves:
   - name: rest
@@ -34,6 +39,8 @@ spec:
     # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
+  # Only nodes are checked. To stop a release that breaks workloads, register
+  # with --workload-access Read, and draft again (docs/checks.md).
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
@@ -57,6 +64,8 @@ spec:
     # images, name them here first (docs/cluster-api.md#node-images).
     clusterAPI: {}
     # Whether minor version upgrades are allowed: Allow or Refuse.
+    # With Allow and follow.maxMinorsBehind: 1, clusters stay at most one minor
+    # version behind the newest one in the catalog.
     minorUpgrade: Refuse
   clusters:
     # The clusters that are not in staging.
@@ -67,7 +76,7 @@ spec:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-eu/shop/eu-1]
     # How long they must stay healthy before the first wave starts.
-    soakDuration: 30m
+    soakDuration: 4h
   # The other clusters. Add earlier waves such as {name: early, percent: 10}.
   waves:
   - name: rest
@@ -78,6 +87,8 @@ spec:
     # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
+  # Only nodes are checked. To stop a release that breaks workloads, register
+  # with --workload-access Read, and draft again (docs/checks.md).
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.

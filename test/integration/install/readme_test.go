@@ -47,6 +47,7 @@ func checkout(ctx context.Context, member string) shell {
 	s.member, err = testEnv.Management(ctx, member)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(s.member.Stop)
+	s.member.WorkloadAccess = true
 	for _, name := range []string{"eu-1", "eu-2"} {
 		Expect(s.member.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1))).Error().NotTo(HaveOccurred())
 	}
@@ -116,6 +117,7 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 			file := filepath.Join(s.dir, "policy.yaml")
 			draft, err := os.ReadFile(file)
 			Expect(string(draft), err).To(ContainSubstring("source: Snap"))
+			Expect(string(draft)).To(ContainSubstring("\n  - {name: workloads, at: Soak"))
 			Expect(os.WriteFile(file, []byte(strings.Replace(string(draft), "source: Snap", "versions: [{version: v1.33.10}]", 1)), 0o600)).To(Succeed())
 		}
 		s.run(ctx, strings.Replace(line, "registry.example.com", memory.Listener.Addr().String(), 1))
