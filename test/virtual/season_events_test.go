@@ -6,59 +6,12 @@ package virtual_test
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
-
-// build is the node image of one week.
-type build struct {
-	at time.Time
-	// flaw is empty for a good one.
-	flaw string
-	// broken are the clusters that have got it with a flaw, or one of the flawed builds just before it.
-	broken map[string]bool
-}
-
-const neverBoots, breaksApplication = "never boots", "breaks the application"
-
-// publish adds the image of this week: with a new patch every four weeks, and from the middle of the season also for the next minor version.
-func (s *season) publish() {
-	n, b := len(s.builds), build{at: s.Clock.Now(), broken: map[string]bool{}}
-	afterFlaw := n > 0 && s.builds[n-1].flaw != ""
-	// A version whose only image never boots needs a person, so each is corrected before the next patch.
-	if correctable := n > 0 && n%4 != 3 && n < s.weeks-1; s.random != nil && correctable && (s.chance(0.15) || afterFlaw && s.random.IntN(3) == 0) {
-		b.flaw = []string{neverBoots, breaksApplication}[s.random.IntN(2)]
-	}
-	if afterFlaw {
-		b.broken = s.builds[n-1].broken
-	}
-	s.builds = append(s.builds, b)
-	s.note(fmt.Sprint("build ", n, " ", b.flaw))
-	for _, minor := range []string{"v1.33", "v1.34"}[:1+2*n/s.weeks] {
-		v := fmt.Sprint(minor, ".", 5+n/4)
-		image := fmt.Sprint(v, "-", n)
-		for _, member := range []string{"mgmt", "edge"} {
-			s.AddImage(member, image, virtual.Image{NeverBoots: b.flaw == neverBoots})
-		}
-		virtual.Edit(s.Env, "images", func(c *fleetv1.VersionCatalog) {
-			c.Spec.Versions = append(slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == v }),
-				fleetv1.ListedVersion{Version: v, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: image}}})
-		})
-	}
-}
-
-// buildOf returns the number of the build that a node runs; -1 before the first.
-func (s *season) buildOf(node string) int {
-	_, number, _ := strings.Cut(s.Node(node).Image, "-")
-	if n, err := strconv.Atoi(number); err == nil {
-		return n
-	}
-	return -1
-}
 
 func (s *season) chance(p float64) bool { return s.random.Float64() < p*s.pace }
 
@@ -106,22 +59,16 @@ func (s *season) drawDay(n int) {
 func (s *season) usable(tier string) []*seasonCluster {
 	now := s.Clock.Now()
 	return slices.DeleteFunc(slices.Clone(s.clusters), func(c *seasonCluster) bool {
-		return !strings.HasPrefix(c.tier, tier) || !c.exists.contains(now) || within(c.faults, now) || s.hasFlaw(c, neverBoots, breaksApplication)
+		return !strings.HasPrefix(c.tier, tier) || !c.exists.contains(now) || within(c.faults, now) || s.hasFlaw(c)
 	})
 }
 
-func (s *season) hasFlaw(c *seasonCluster, flaws ...string) bool {
-	return slices.ContainsFunc(s.nodesOf(c), func(node string) bool {
-		return s.buildOf(node) >= 0 && slices.Contains(flaws, s.builds[s.buildOf(node)].flaw)
-	})
-}
-
-// isOnTrial reports whether a cluster is being upgraded, or is the canary of a running rollout and has started. A lasting fault
+// isOnTrial reports whether a cluster is being upgraded, or goes first in a running rollout and has started. A lasting fault
 // or its deletion could then be caused by the release, and rightly stops that until a person has decided.
 func (s *season) isOnTrial(c *seasonCluster) bool {
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
-		started := slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.Write != nil })
-		return started && (cu.Spec.Canary || cu.Status.Phase != fleetv1.UpgradeSucceeded)
+		goesFirst := cu.Spec.Canary || cu.Spec.Trial
+		return hasStarted(cu) && (goesFirst || cu.Status.Phase != fleetv1.UpgradeSucceeded)
 	})
 }
 
@@ -211,7 +158,7 @@ func (s *season) sicken(c *seasonCluster) {
 func (s *season) addCopy(c *seasonCluster) {
 	node := s.nodesOf(c)[0]
 	if kubelet := s.NodeState(node).Kubelet; kubelet != "" && len(s.usable(c.tier)) <= s.production {
-		s.add(c.tier, kubelet, s.Node(node).Image)
+		s.add(c.tier, c.member, kubelet, s.Node(node).Image)
 	}
 }
 

@@ -36,39 +36,27 @@ func (s *season) closed(start virtual.Start) string {
 	return ""
 }
 
-// inspectNodes records which images the clusters have, and lets their applications follow.
-func (s *season) inspectNodes() {
-	for _, c := range s.clusters {
-		if !c.exists.contains(s.Clock.Now()) {
-			continue
-		}
-		oldest, workloads := len(s.builds), virtual.WorkloadsAvailable
-		for _, node := range s.nodesOf(c) {
-			n := s.buildOf(node)
-			if oldest = min(oldest, n); n >= 0 && s.builds[n].flaw != "" {
-				s.recordDamage(c, s.builds[n])
-			}
-		}
-		for len(c.got) <= oldest {
-			c.got = append(c.got, s.Clock.Now())
-		}
-		if s.hasFlaw(c, breaksApplication) {
-			workloads = virtual.WorkloadsBroken
-		}
-		if s.Workloads(c.member, c.name) != workloads {
-			s.SetWorkloads(c.member, c.name, workloads)
-		}
+// judgeInstallation is called when a cluster gets a bad image.
+func (s *season) judgeInstallation(c *seasonCluster, b *build) {
+	if c.tier == "production" && len(b.broken["staging"]) > 0 {
+		s.fail(fmt.Sprintf("%s gets an image that %s, and has broken %v", c.name, b.flaw, b.broken))
 	}
 }
 
-// recordDamage allows one cluster, since staging upgrades one at a time and tolerates no failure.
-func (s *season) recordDamage(c *seasonCluster, b build) {
-	if b.broken[c.name] = true; c.tier == "production" || len(b.broken) > 1 {
-		s.fail(fmt.Sprintf("an image that %s has reached %v", b.flaw, b.broken))
+// recordDamage allows one broken cluster in each tier, if the flaw shows within the soak.
+func (s *season) recordDamage(c *seasonCluster, b *build) {
+	if slices.Contains(b.broken[c.tier], c.name) {
+		return
+	}
+	s.note("  " + c.name + " is broken")
+	s.brokeAt = s.Clock.Now()
+	b.broken[c.tier] = append(b.broken[c.tier], c.name)
+	if len(b.broken[c.tier]) > 1 && b.delay < afterSoak {
+		s.fail(fmt.Sprintf("an image that %s has broken %v", b.flaw, b.broken))
 	}
 }
 
-// judge compares the required actions with the real need for a person: a lasting fault, or a bad image that is not corrected yet.
+// judge compares the required actions with the real need for a person: a lasting fault, or a cluster that an image has broken.
 func (s *season) judge() {
 	now := s.Clock.Now()
 	for _, j := range s.judges {
@@ -83,16 +71,39 @@ func (s *season) judge() {
 	items := advice.Required(state, now)
 	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.
 	for _, c := range s.clusters {
-		if within(c.faults, now) || s.builds[len(s.builds)-1].flaw != "" && s.hasFlaw(c, neverBoots, breaksApplication) {
-			if s.neededAt = now; s.hasWaitedForDays(c) && !regexp.MustCompile(`/`+c.name+`\b`).Match(listed) {
-				s.fail(fmt.Sprintf("%s needs a person, and is not in %s", c.name, listed))
-			}
+		if !within(c.faults, now) && !c.broken {
+			continue
+		}
+		s.neededAt = now
+		if s.hasWaitedForDays(c) && !regexp.MustCompile(`/`+c.name+`\b`).Match(listed) {
+			s.fail(fmt.Sprintf("%s needs a person, and is not in %s", c.name, listed))
 		}
 	}
-	if len(items) > 0 && now.Sub(s.neededAt) > 12*time.Hour {
-		s.fail(fmt.Sprintf("nothing needs a person, but action is required: %s", listed))
+	if len(items) > 0 {
+		s.recordAction(string(listed))
 	}
 	s.excuseStaging(now)
+}
+
+// recordAction counts a day with a required action. It is needless if nobody was needed at any of the times that it was required.
+func (s *season) recordAction(listed string) {
+	today := int(s.Clock.Since(s.lasts.from) / day)
+	unneededFor := s.Clock.Since(s.neededAt)
+	s.actionDays[today] = s.actionDays[today] || unneededFor == 0
+	if unneededFor > 12*time.Hour {
+		s.fail("nothing needs a person, but action is required: " + listed)
+	}
+}
+
+func (s *season) daysWithAction() (needed, needless int) {
+	for _, wasNeeded := range s.actionDays {
+		if wasNeeded {
+			needed++
+		} else {
+			needless++
+		}
+	}
+	return needed, needless
 }
 
 // hasWaitedForDays leaves time for the next window and for the patience of a wait, which a Freeze suspends.
@@ -129,7 +140,7 @@ func (s *season) waits(yield func(int, period) bool) {
 			if n < len(c.got) {
 				p.until = c.got[n]
 			}
-			if b.flaw == "" && c.exists.contains(b.at) && covered(c.faults, p) <= day && !yield(n, p) {
+			if !b.isBad() && c.exists.contains(b.at) && covered(c.faults, p) <= day && !yield(n, p) {
 				return
 			}
 		}
@@ -145,30 +156,23 @@ func (s *season) lags() (all []time.Duration) {
 	return all
 }
 
-// compareWith requires each build at most seven nights later than in the calm run.
-func (s *season) compareWith(calm *season) {
-	usual := map[int]time.Duration{}
-	for n, p := range calm.waits {
-		if usual[n] = max(usual[n], p.until.Sub(p.from)); usual[n] > week {
-			calm.fail(fmt.Sprintf("build %d has taken %s in the calm run", n, usual[n]))
-		}
+// judgeCalm requires each build within the two minAges and two nights for each tier. A frequent one also waits for its predecessor.
+func (s *season) judgeCalm() {
+	limit := 8 * day
+	if s.cadence < week {
+		limit += 3 * day
 	}
-	for n, p := range s.waits {
-		if late := p.until.Sub(p.from) - covered(slices.Concat(s.excused, s.withdrawn(n)), p) - usual[n]; late > week+6*time.Hour {
-			s.fail(fmt.Sprintf("build %d has reached a healthy cluster %s later than in the calm run", n, late))
-		}
+	if worst := slices.Max(s.lags()); worst > limit || len(s.actionDays) > 0 || len(s.recoveries) > 0 {
+		s.fail(fmt.Sprintf("the calm run has a lag of %s, actions on the days %v, and the recoveries %v", worst, s.actionDays, s.recoveries))
 	}
 }
 
-// withdrawn returns the weeks in which the catalog offered a bad image in place of a build that an excused period had held back.
-// The hub never starts an image that was replaced, since that is also how a bad one is recalled.
-func (s *season) withdrawn(n int) (all []period) {
-	offered := func(n int) period { return period{s.builds[n].at, s.builds[n].at.Add(week)} }
-	if covered(s.excused, offered(n)) == 0 {
-		return nil
+// compareWith requires each build at most seven nights later than in the calm run.
+func (s *season) compareWith(calm *season) {
+	usual := slices.Max(calm.lags())
+	for n, p := range s.waits {
+		if late := p.until.Sub(p.from) - covered(s.excused, p) - usual; late > week+6*time.Hour {
+			s.fail(fmt.Sprintf("build %d has reached a healthy cluster %s later than in the calm run", n, late))
+		}
 	}
-	for n++; n < len(s.builds) && n%4 != 0 && s.builds[n].flaw != ""; n++ {
-		all = append(all, offered(n))
-	}
-	return all
 }

@@ -1,0 +1,235 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// patchInterval is the time between two patch releases.
+const patchInterval = 4 * week
+
+// regions are also the names of the management clusters.
+var regions = []string{"eu", "us"}
+
+// pipeline is how node images are published.
+type pipeline struct {
+	cadence time.Duration
+	// regional means that each region has its own image.
+	regional bool
+}
+
+// pipelineOf returns each of the eight pipelines for any eight consecutive seeds.
+func pipelineOf(seed uint64) pipeline {
+	cadences := []time.Duration{patchInterval, week, day, week / 2}
+	return pipeline{cadence: cadences[seed%4], regional: (seed+seed/4)%2 == 1}
+}
+
+func (p pipeline) String() string {
+	return fmt.Sprintf("days=%g,regional=%t", days(p.cadence), p.regional)
+}
+
+// damage is what a bad image does to a cluster.
+type damage string
+
+const (
+	neverBoots        damage = "never boots"
+	breaksApplication damage = "breaks the application"
+	breaksWorkers     damage = "breaks the workers"
+)
+
+// flaw is the zero value for a good image.
+type flaw struct {
+	damage damage
+	// delay is the time from the upgrade until the damage.
+	delay time.Duration
+	// tier and region limit the damage to some clusters, unless they are empty.
+	tier, region string
+}
+
+// afterSoak is a delay that only the observation of staging can catch.
+const afterSoak = 8 * time.Hour
+
+var flaws = []flaw{
+	{damage: neverBoots},
+	{damage: breaksApplication},
+	{damage: breaksApplication, delay: 2 * time.Hour},
+	{damage: breaksWorkers, delay: 2 * time.Hour},
+	{damage: breaksApplication, delay: afterSoak},
+	{damage: breaksApplication, tier: "production"},
+	{damage: breaksApplication, delay: 2 * time.Hour, tier: "production"},
+	{damage: breaksWorkers, delay: 2 * time.Hour, tier: "production"},
+}
+
+func (f flaw) isBad() bool { return f.damage != "" }
+
+func (f flaw) affects(tier, region string) bool {
+	inTier := f.tier == "" || f.tier == tier
+	inRegion := f.region == "" || f.region == region
+	return f.isBad() && inTier && inRegion
+}
+
+func (f flaw) String() string {
+	if !f.isBad() {
+		return "is good"
+	}
+	return fmt.Sprintf("%s after %s (tier %q, region %q)", f.damage, f.delay, f.tier, f.region)
+}
+
+// build is one release: a version with its node images.
+type build struct {
+	flaw
+	at      time.Time
+	version string
+	// installed is when each cluster that the flaw affects has got it.
+	installed map[*seasonCluster]time.Time
+	// broken are the names of the clusters in which the flaw has shown, by tier.
+	broken map[string][]string
+}
+
+// publish adds a build to the catalog, and schedules the next one. A bad one is corrected within a week, for the same version.
+func (s *season) publish() {
+	b := build{at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
+	b.version = fmt.Sprint("v1.33.", 5+int(b.at.Sub(s.lasts.from)/patchInterval))
+	n := len(s.builds)
+	corrects := n > 0 && s.builds[n-1].isBad()
+	if corrects {
+		b.version = s.builds[n-1].version
+	}
+	b.flaw = s.drawFlaw(corrects)
+	s.builds = append(s.builds, b)
+	s.note(fmt.Sprint("build ", n, " of ", b.version, " ", b.flaw))
+
+	values := s.buildImages(n)
+	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) {
+		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == b.version })
+		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: b.version, Values: &values})
+	})
+	next := s.cadence - b.at.Sub(s.lasts.from)%s.cadence
+	if b.isBad() {
+		next = min(next, week)
+	}
+	if s.lasts.contains(b.at.Add(next)) {
+		s.After(next, s.publish)
+	}
+}
+
+// drawFlaw deals the flaws like cards, so that none is repeated before all have occurred.
+func (s *season) drawFlaw(corrects bool) flaw {
+	if s.random == nil || len(s.builds) == 0 {
+		return flaw{}
+	}
+	if s.badBuilds != nil {
+		return s.badBuilds[len(s.builds)]
+	}
+	// About one image in four weeks is bad, but at most every second one. A quarter of the corrections are bad too.
+	likelihood := min(0.5, s.pace*float64(s.cadence)/float64(patchInterval))
+	if corrects {
+		likelihood = 0.25
+	}
+	if s.random.Float64() >= likelihood {
+		return flaw{}
+	}
+	if len(s.undealt) == 0 {
+		s.undealt = s.random.Perm(len(flaws))
+	}
+	f := flaws[s.undealt[0]]
+	s.undealt = s.undealt[1:]
+	if s.regional && s.random.IntN(2) == 0 {
+		f.region = regions[s.random.IntN(len(regions))]
+	}
+	return f
+}
+
+// buildImages creates the images of a build, and returns their values for the catalog.
+func (s *season) buildImages(n int) (values []fleetv1.ReleaseValue) {
+	b := s.builds[n]
+	for _, region := range regions {
+		value := fleetv1.ReleaseValue{Name: "image", Value: fmt.Sprintf("ami-%03d", n)}
+		if s.regional {
+			value.Value = region + value.Value
+			value.Clusters = &metav1.LabelSelector{MatchLabels: map[string]string{"region": region}}
+		}
+		s.AddImage(region, value.Value, virtual.Image{NeverBoots: b.damage == neverBoots && b.affects("", region)})
+		values = append(values, value)
+	}
+	return slices.Compact(values)
+}
+
+// buildOf returns the number of the build that a node runs; -1 before the first.
+func (s *season) buildOf(node string) int {
+	_, number, _ := strings.Cut(s.Node(node).Image, "-")
+	if n, err := strconv.Atoi(number); err == nil {
+		return n
+	}
+	return -1
+}
+
+// badBuild returns the build of a node if its flaw affects the cluster, and otherwise nil.
+func (s *season) badBuild(c *seasonCluster, node string) *build {
+	if n := s.buildOf(node); n >= 0 && s.builds[n].affects(c.tier, c.member) {
+		return &s.builds[n]
+	}
+	return nil
+}
+
+func (s *season) hasFlaw(c *seasonCluster) bool {
+	return slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return s.badBuild(c, node) != nil })
+}
+
+// inspectNodes records which images the clusters have, and lets the bad ones take effect.
+func (s *season) inspectNodes() {
+	for _, c := range s.clusters {
+		c.broken = false
+		if !c.exists.contains(s.Clock.Now()) {
+			continue
+		}
+		oldest := len(s.builds)
+		for _, node := range s.nodesOf(c) {
+			oldest = min(oldest, s.buildOf(node))
+		}
+		for len(c.got) <= oldest {
+			c.got = append(c.got, s.Clock.Now())
+		}
+		s.applyFlaws(c)
+	}
+}
+
+func (s *season) applyFlaws(c *seasonCluster) {
+	workloads := virtual.WorkloadsAvailable
+	for _, node := range s.nodesOf(c) {
+		b := s.badBuild(c, node)
+		if b == nil {
+			continue
+		}
+		if b.installed[c].IsZero() {
+			b.installed[c] = s.Clock.Now()
+			s.judgeInstallation(c, b)
+			s.After(b.delay, s.inspectNodes)
+		}
+		if s.Clock.Since(b.installed[c]) < b.delay {
+			continue
+		}
+		c.broken = true
+		s.recordDamage(c, b)
+		switch {
+		case b.damage == breaksApplication:
+			workloads = virtual.WorkloadsBroken
+		case b.damage == breaksWorkers && strings.Contains(node, "-md-"):
+			s.setReady(node, false)
+		}
+	}
+	if s.Workloads(c.member, c.name) != workloads {
+		s.SetWorkloads(c.member, c.name, workloads)
+	}
+}
