@@ -73,6 +73,9 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		}
 		s.rollout = after.Status.Unverified[i].Rollout
 	case step.Reason == policy.ReasonVersionSuspended:
+		if s.awaitsRetryInStaging() {
+			return items
+		}
 	case step.Reason != policy.ReasonPaused && !withheld(step.Reason):
 		return items
 	}

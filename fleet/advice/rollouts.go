@@ -62,7 +62,10 @@ func (s subject) with(clusters ...*fleetv1.ClusterUpgrade) subject {
 func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	s, why := a.rolloutSubject(ro), waitOf(ro)
 	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
-	if stopped && !slices.Contains(requestFailures, why.Reason) {
+	switch {
+	case why.Reason == policy.ReasonVersionSuspended && s.awaitsRetryInStaging():
+		covered = append(covered, why.Reason)
+	case stopped && !slices.Contains(requestFailures, why.Reason):
 		var item Item
 		item, covered = s.stop(ro, why, failed)
 		items = append(items, item)

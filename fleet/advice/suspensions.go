@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	releases "github.com/windlass-dev/windlass/policy/release"
+)
+
+// awaitsRetryInStaging reports whether the policy in follow.after suspends releases only because of clusters that it retries.
+func (s subject) awaitsRetryInStaging() bool {
+	after := s.Policy(s.namespace, s.follow().After)
+	if after == nil {
+		return false
+	}
+	found := false
+	for _, suspension := range after.Status.Suspensions {
+		if releases.SuspensionState(suspension.State) != releases.Suspended {
+			continue
+		}
+		retried := func(cu *fleetv1.ClusterUpgrade) bool {
+			return cu.Spec.Artifact == suspension.Artifact && (s.awaitsRetry(cu) || s.isRetried(cu))
+		}
+		if !slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), retried) {
+			return false
+		}
+		found = true
+	}
+	return found
+}
+
+// isRetried reports whether the retry of a cluster, or the soak after it, is in progress.
+func (a advisor) isRetried(cu *fleetv1.ClusterUpgrade) bool {
+	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+	if ro == nil || cu.Spec.Retries == 0 {
+		return false
+	}
+	if cu.Status.Phase != fleetv1.UpgradeSucceeded {
+		unfinished := cu.TriedAgain() || !policy.ClusterPhase(cu.Status.Phase).Ended()
+		return unfinished && ro.Status.EndedAt == nil
+	}
+	soaks := ro.Status.EndedAt == nil && ro.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
+	// The suspension ends only when the checks that observe the cluster have passed.
+	return soaks || a.now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < releases.SuspendAfter
+}
