@@ -114,7 +114,7 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 			all = append(all, Cause{c.Cluster, &Why{Reason: reason, Since: c.Why.Since}}) // The rollout already shows the message.
 		}
 	}
-	item := s.item(reason, what, all...)
+	item := s.item(reason, what, append(all, s.deferredFor(ro, why.Reason)...)...)
 	item.Reason = why.Reason
 	if len(item.Steps) == 0 && ro.Status.Wave == fleetv1.WaveCanaries {
 		item.Steps = s.offer(nil, act("cancel it, then choose another canary in the policy", "cancel"))
@@ -129,6 +129,17 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 func describes(why *Why, failed []*fleetv1.ClusterUpgrade) bool {
 	byFailure := why.Reason == policy.ReasonCanaryFailed || why.Reason == policy.ReasonFailureBudgetExceeded
 	return byFailure && len(failed) == 1 && !why.Since.Before(failed[0].Status.Since)
+}
+
+// deferredFor returns the clusters that are deferred for the reason of their rollout, if there are several. Its message names one.
+func (a advisor) deferredFor(ro *fleetv1.Rollout, reason string) []Cause {
+	deferred := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Phase == fleetv1.UpgradeDeferred && cu.Status.Reason == reason
+	})
+	if len(deferred) <= 1 || ro.Status.Phase != fleetv1.RolloutCatchingUp || slices.Contains(routineStops, reason) {
+		return nil
+	}
+	return causes(deferred)
 }
 
 // blockers returns the clusters that a stopped rollout waits for: those that match the most specific description.
