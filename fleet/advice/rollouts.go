@@ -65,6 +65,8 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	switch {
 	case why.Reason == policy.ReasonVersionSuspended && s.awaitsRetryInStaging():
 		covered = append(covered, why.Reason)
+	case !stopped && ro.Status.Phase == fleetv1.RolloutHalted: // A retry is expected to end the halt.
+		covered = append(covered, policy.ReasonFailureBudgetExceeded, policy.ReasonCanaryFailed)
 	case stopped && !slices.Contains(requestFailures, why.Reason):
 		var item Item
 		item, covered = s.stop(ro, why, failed)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -36,4 +37,26 @@ func TestASlowMachineInStagingRequiresNoActionInProduction(t *testing.T) {
 			f.wantFleet(11*time.Hour-pause, 2, "a", "a", "a", "a")
 		})
 	}
+}
+
+func TestASlowMachineRequiresNoActionForTheClusterBesideIt(t *testing.T) {
+	t.Parallel()
+	f := trialFleet(t, "eu1", "eu2", "us1")
+	f.setImages("a")
+	f.Run(time.Hour)
+	f.NextBootTime = 40 * time.Minute
+	f.BootTime = 28 * time.Minute
+	f.DrainTime = 4 * time.Minute
+	halted := false
+	for range 180 {
+		f.Run(time.Minute)
+		f.wantAdvice("^$")
+		for _, name := range []string{"eu2", "us1"} {
+			halted = halted || f.upgrade(name).Status.Reason == policy.ReasonFailureBudgetExceeded
+		}
+	}
+	if !halted {
+		t.Error("the timeout has not halted the other cluster")
+	}
+	f.wantFleet(time.Hour, 1, "a", "a", "a")
 }
