@@ -159,7 +159,7 @@ const MaxCatalogVersions = 600
 
 // VersionCatalogStatus lists the releases that the hub has observed.
 type VersionCatalogStatus struct {
-	// conditions contains Ready, which is True if the last read of the sources succeeded.
+	// conditions contains Ready, which is True if the last read of the versions succeeded.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -288,7 +288,7 @@ spec:
             properties:
               conditions:
                 description: conditions contains Ready, which is True if the last
-                  read of the sources succeeded.
+                  read of the versions succeeded.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
