@@ -165,6 +165,40 @@ func needsUpgrade(wc *fleetv1.WorkloadCluster, declared bool, cu *fleetv1.Cluste
 	})
 }
 
+// upgradesAny reports whether a plan has a cluster that lacks the release. A plan also has the clusters that are merely unhealthy,
+// paused or scaling, since those cannot be verified to be at the target.
+func (h Hub) upgradesAny(p plan.Plan, inv Inventory) bool {
+	if p.Patch+p.Minor == 0 {
+		return false
+	}
+	clusters, repos := ByName(h.withVerifiedPools(inv).Clusters), indexRepositories(inv.Repositories)
+	for _, w := range p.Waves {
+		for _, c := range w.Clusters {
+			if wc := clusters[c.ID]; needsUpgrade(withoutTransientState(wc), repos.of(wc) != nil, nil, h) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// withoutTransientState returns a copy of a cluster without the kubelet versions of Machines that have no Node yet, and without the
+// counts of outdated machines, which the inventory also raises for a node group that is not ready and for a paused Cluster.
+func withoutTransientState(wc *fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster {
+	wc = wc.DeepCopy()
+	omit := func(o *fleetv1.OwnerStatus) {
+		if o != nil && !reportsNoVersions(*o) {
+			o.Outdated = 0
+			o.ByKubelet = slices.DeleteFunc(o.ByKubelet, func(v fleetv1.VersionCount) bool { return v.Name == unknown })
+		}
+	}
+	omit(wc.Status.ControlPlane)
+	for i := range wc.Status.Pools {
+		omit(&wc.Status.Pools[i])
+	}
+	return wc
+}
+
 // AffectsRollout reports whether a change of a WorkloadCluster can change a decision. Most changes only update probes
 // and times.
 func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {

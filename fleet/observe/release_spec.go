@@ -47,8 +47,12 @@ func (s Series) specOf(proposal *release.Proposal) *fleetv1.RolloutSpec {
 
 // preview implements release.Policy.Preview.
 func (s Series) preview(proposal release.Proposal) release.Preview {
-	in, _ := s.hub(&fleetv1.Rollout{Spec: *s.specOf(&proposal)}).Input(s.Inventory) // An invalid policy has no candidates.
+	h := s.hub(&fleetv1.Rollout{Spec: *s.specOf(&proposal)})
+	in, _ := h.Input(s.Inventory) // An invalid policy has no candidates.
 	planned, err := plan.Make(in)
+	if proposal.Action == release.CatchUp && !h.upgradesAny(planned, s.Inventory) {
+		return release.Preview{Ineligible: planned.Ineligible}
+	}
 	return release.Preview{
 		Upgrades:    planned.Patch + planned.Minor,
 		AtTarget:    len(planned.AtTarget) > 0 && planned.CheckUseful() == nil,

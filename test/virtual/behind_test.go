@@ -53,3 +53,21 @@ func TestAnOutdatedCountOfClustersBehindRequiresNoAction(t *testing.T) {
 		})
 	}
 }
+
+func TestAClusterThatHasTheReleaseStartsNoCatchUp(t *testing.T) {
+	t.Parallel()
+	for name, change := range map[string]func(*fixture){
+		"a machine joins":     func(f *fixture) { f.Owner(mgmt, "eu2").ScalePool(machineDeployment, "eu2-md", 3) },
+		"a node is not ready": func(f *fixture) { f.breakWorkers("eu2") },
+		"it is paused":        func(f *fixture) { f.Owner(mgmt, "eu2").SetPaused(true) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := trialFleet(t, "eu1", "eu2")
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
+			f.setImages("a")
+			f.wantFleet(5*time.Hour, 1, "a", "a")
+			change(f)
+			f.wantFleet(10*time.Minute, 1, "a", "a")
+		})
+	}
+}
