@@ -39,7 +39,32 @@ func (s *rolloutSnapshot) caughtUp() bool {
 	if s.soaking() != nil || s.incomplete != nil || s.StoppedReason == ReasonRetrying && s.retrying() != nil {
 		return false
 	}
-	return w.settled == w.clusters && w.deferred == 0 || s.catchUpOver(s.decisionTime) != nil && s.slots.taken == 0
+	if w.settled == w.clusters && w.deferred == 0 && s.awaitedRetry() == nil {
+		return true
+	}
+	return s.catchUpOver(s.decisionTime) != nil && s.slots.taken == 0
+}
+
+// RetryPatience is how long a cluster that has timed out may take to become healthy, and so to get its automatic retry.
+const RetryPatience = time.Hour
+
+// awaitedRetry returns a wait while the hub may still retry a cluster by itself, which it cannot once the rollout has ended.
+func (s *rolloutSnapshot) awaitedRetry() *Waiting {
+	if !s.Recovers || !s.wave().isCatchUp {
+		return nil
+	}
+	c := s.findCluster(func(c *Cluster) bool {
+		timedOut := c.Phase == Failed && c.Reason == ReasonProgressDeadlineExceeded
+		handled := c.Retries > 0 || c.Skip || s.endedBeforeResume(c)
+		return timedOut && !handled && s.now.Before(c.EndedAt.Add(RetryPatience))
+	})
+	if c == nil {
+		return nil
+	}
+	why := wait(ReasonCatchingUp, "%s has timed out; the hub retries it once if it becomes healthy", c.Path)
+	why.Until = c.EndedAt.Add(RetryPatience)
+	s.recheckAt(why.Until)
+	return why
 }
 
 // catchUpEnds returns when the catch-up wave stops starting clusters. It is zero if there is no limit or the preceding wave
@@ -65,6 +90,9 @@ func (f *Fleet) catchUpOver(m *decisionTime) *Waiting {
 // catchingUp is the state of a rollout whose waves are complete, while deferred clusters are upgraded.
 func (s *rolloutSnapshot) catchingUp() state {
 	w := &s.waves[s.catchUp]
+	if why := s.awaitedRetry(); why != nil && w.clusters == 0 {
+		return state{PhaseCatchingUp, why.Reason, why.Message}
+	}
 	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %d in progress, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.active, w.pending+w.deferred)
 	switch ends := s.catchUpEnds(); {
 	case ends.IsZero():

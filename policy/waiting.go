@@ -144,8 +144,11 @@ func (s *rolloutSnapshot) stuck(waits []ClusterWait) *Waiting {
 	if why := w.waitForFirstSuccess(s.schedules); why != nil {
 		return why
 	}
-	if len(waits) == 0 || w.active > w.held {
+	if w.active > w.held {
 		return nil
+	}
+	if len(waits) == 0 {
+		return s.awaitedRetry()
 	}
 	return waits[0].Waiting.withCluster(waits[0].Path)
 }

@@ -16,11 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-const (
-	// retryPatience is how long a cluster that has timed out may take to become healthy before that requires action.
-	retryPatience = time.Hour
-)
-
 // These are the names of the recorded recoveries.
 const (
 	supersededName, standInName, verifiedName = "recovery-supersede", "recovery-canary", "recovery-verify"
@@ -38,7 +33,7 @@ func RetryExpectedBy(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) time.
 	if !HasRetryLeft(p, cu) {
 		return time.Time{}
 	}
-	return fleetv1.Instant(cu.Status.EndedAt).Add(retryPatience)
+	return fleetv1.Instant(cu.Status.EndedAt).Add(policy.RetryPatience)
 }
 
 // timedOut returns the clusters with a retry left. There are none if anything else keeps the Rollout halted.

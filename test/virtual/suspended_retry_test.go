@@ -7,6 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/intstr"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -59,4 +61,31 @@ func TestASlowMachineRequiresNoActionForTheClusterBesideIt(t *testing.T) {
 		t.Error("the timeout has not halted the other cluster")
 	}
 	f.wantFleet(time.Hour, 1, "a", "a", "a")
+}
+
+func TestARolloutDoesNotEndBeforeItsAutomaticRetry(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		clusters    []string
+		maxFailures int32
+	}{
+		"the trial of a region":        {[]string{"eu1", "us1"}, 0},
+		"a failure within maxFailures": {[]string{"eu1", "eu2"}, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := trialFleet(t, tc.clusters...)
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxFailures = new(intstr.FromInt32(tc.maxFailures)) })
+			f.setImages("a")
+			f.Run(time.Hour)
+			f.NextBootTime = 50 * time.Minute
+			for range 60 {
+				f.Run(5 * time.Minute)
+				f.wantAdvice("^$")
+			}
+			f.wantFleet(2*time.Hour, 1, "a", "a")
+			if cu := f.upgrade(tc.clusters[1]); cu.Spec.Retries != 1 || cu.Status.Phase != fleetv1.UpgradeSucceeded {
+				t.Errorf("the cluster is %s after %d retries, want Succeeded after 1", cu.Status.Phase, cu.Spec.Retries)
+			}
+		})
+	}
 }
