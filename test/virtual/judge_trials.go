@@ -92,7 +92,8 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 			if canary.inProgress && !h.hasPassed(u) {
 				return "canary " + canary.cluster + " is in progress too"
 			}
-		case !h.isPassedOver(canary) && !h.isDismissed(canary) && !h.isOmitted(canary):
+		case h.isOmitted(canary), h.hasMissedPreviousStep(canary): // It does not get this release, so needsTrial applies.
+		case !h.isPassedOver(canary) && !h.isDismissed(canary):
 			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
 		}
 	}
@@ -114,6 +115,21 @@ func (h *history) isOmitted(u *seenUpgrade) bool {
 	return u.admittedWith == nil && slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool {
 		stopped := h.hasFailed(other) || h.rollouts[other.rollout].Status.Phase == fleetv1.RolloutCancelled
 		return other.rollout != u.rollout && stopped && h.rollouts[u.rollout].Spec.Action == ""
+	})
+}
+
+// hasMissedPreviousStep reports whether the step to the previous minor version has rightly continued without a canary.
+func (h *history) hasMissedPreviousStep(canary *seenUpgrade) bool {
+	step := h.rollouts[canary.rollout].Spec
+	if !step.Step || canary.admittedWith != nil {
+		return false
+	}
+	return slices.ContainsFunc(h.upgrades, func(earlier *seenUpgrade) bool {
+		if earlier.policy != canary.policy || earlier.clusterUID != canary.clusterUID || earlier.phase == fleetv1.UpgradeSucceeded {
+			return false
+		}
+		isPrevious := MinorsAhead(step.Target.Version, h.rollouts[earlier.rollout].Spec.Target.Version) == 1
+		return isPrevious && (h.isDismissed(earlier) || h.isPassedOver(earlier))
 	})
 }
 
