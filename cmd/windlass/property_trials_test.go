@@ -14,6 +14,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -187,6 +188,9 @@ func (f *trialFleet) finishWithGoodRelease() {
 		if !f.automatic {
 			f.cancelStopped(earlier)
 		}
+		if f.abandoned {
+			f.allowSkippedVersion()
+		}
 		return len(f.lagging()) == 0
 	})
 	if !reached {
@@ -201,6 +205,21 @@ func (f *trialFleet) cancelStopped(rollouts []*fleetv1.Rollout) {
 		i := slices.IndexFunc(item.Steps, func(step advice.Step) bool { return step.Verb == "cancel" })
 		if i >= 0 && slices.ContainsFunc(rollouts, func(ro *fleetv1.Rollout) bool { return ro.Name == item.Name }) {
 			f.take(item.Steps[i])
+		}
+	}
+}
+
+// allowSkippedVersion runs the command that status lists for a cluster which the operator has stopped before its workers.
+// Cluster API refuses any other version for it.
+func (f *trialFleet) allowSkippedVersion() {
+	for _, item := range f.listedStops() {
+		for _, c := range f.members {
+			advises := func(cause advice.Cause) bool {
+				return cause.Why != nil && strings.Contains(cause.Why.Message, c.name+" -n shop "+capi.SkipVersionCheckAnnotation+"=")
+			}
+			if slices.ContainsFunc(item.Causes, advises) {
+				f.Annotate(mgmt, "Cluster", c.name, map[string]string{capi.SkipVersionCheckAnnotation: ""})
+			}
 		}
 	}
 }
