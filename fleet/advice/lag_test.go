@@ -4,6 +4,7 @@
 package advice
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -70,11 +71,11 @@ func TestWhatExplainsALagOfEightDays(t *testing.T) {
 			if tc.change != nil {
 				tc.change(a.State)
 			}
-			got := ""
+			var got []string
 			for _, item := range a.overdue(a.Policies[0], []Item{tc.listed}) {
-				got += item.Reason
+				got = append(got, item.Reason)
 			}
-			if diff := cmp.Diff(tc.want, got); diff != "" {
+			if diff := cmp.Diff(tc.want, strings.Join(got, " ")); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
