@@ -46,6 +46,8 @@ type trialCluster struct {
 	unavailable bool
 	// interrupted means that this has happened during its upgrade.
 	interrupted bool
+	// stopped means that the operator has skipped it, or has ended a rollout.
+	stopped bool
 }
 
 type trialRelease struct {

@@ -165,6 +165,10 @@ func (f *trialFleet) take(step advice.Step) {
 			image.overrides = len(f.members)
 		}
 	}
+	for _, c := range f.members {
+		skipped := step.Verb == "skip" && strings.Contains(step.Command("", ""), "/"+c.name)
+		c.stopped = c.stopped || skipped || step.Verb == "cancel" || step.Verb == "restart"
+	}
 	f.abandoned = f.abandoned || step.Verb != "retry"
 	f.runCommand(step.Command("", ""))
 	f.advance(5 * time.Minute)
@@ -188,9 +192,7 @@ func (f *trialFleet) finishWithGoodRelease() {
 		if !f.automatic {
 			f.cancelStopped(earlier)
 		}
-		if f.abandoned {
-			f.allowSkippedVersion()
-		}
+		f.allowSkippedVersion()
 		return len(f.lagging()) == 0
 	})
 	if !reached {
@@ -217,7 +219,7 @@ func (f *trialFleet) allowSkippedVersion() {
 			advises := func(cause advice.Cause) bool {
 				return cause.Why != nil && strings.Contains(cause.Why.Message, c.name+" -n shop "+capi.SkipVersionCheckAnnotation+"=")
 			}
-			if slices.ContainsFunc(item.Causes, advises) {
+			if c.stopped && slices.ContainsFunc(item.Causes, advises) {
 				f.Annotate(mgmt, "Cluster", c.name, map[string]string{capi.SkipVersionCheckAnnotation: ""})
 			}
 		}
