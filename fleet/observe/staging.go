@@ -196,5 +196,5 @@ func (s Series) VerifiedForFollowers(now time.Time) []fleetv1.VerifiedVersion {
 			})
 		}
 	}
-	return verified[max(0, len(verified)-fleetv1.MaxVerified):]
+	return limitVerified(verified)
 }

@@ -24,7 +24,32 @@ func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.V
 			verified = append(verified, verification(ro, history.Caveat(h)))
 		}
 	}
-	return verified[max(0, len(verified)-fleetv1.MaxVerified):]
+	return limitVerified(verified)
+}
+
+// limitVerified drops the oldest entries beyond the limit, but keeps the last one of each minor version. It goes by time and
+// not by position, because a Rollout that still exists adds its dropped entry again.
+func limitVerified(all []fleetv1.VerifiedVersion) []fleetv1.VerifiedVersion {
+	surplus := len(all) - fleetv1.MaxVerified
+	if surplus <= 0 {
+		return all
+	}
+	slices.SortFunc(all, func(a, b fleetv1.VerifiedVersion) int {
+		return cmp.Or(a.At.Compare(b.At.Time), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Values, b.Values))
+	})
+	lastOfMinor := map[string]int{}
+	for i, v := range all {
+		lastOfMinor[version.MinorOf(v.Version)] = i
+	}
+	var kept []fleetv1.VerifiedVersion
+	for i, v := range all {
+		if surplus > 0 && lastOfMinor[version.MinorOf(v.Version)] != i {
+			surplus--
+			continue
+		}
+		kept = append(kept, v)
+	}
+	return kept[surplus:]
 }
 
 // Unverified returns the last versions that Verified omits because of their checks.
