@@ -14,10 +14,12 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -50,6 +52,9 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 		if len(s.builds[n].broken) == 0 {
 			t.Errorf("build %d %s, but has broken no cluster and so tests nothing", n, f)
 		}
+	}
+	if slices.ContainsFunc(virtual.List[*fleetv1.Rollout](s.Env), func(ro *fleetv1.Rollout) bool { return ro.Spec.Number == 1 }) {
+		t.Error("historyLimit has not deleted the first Rollout of each policy")
 	}
 	if len(s.recoveries) < 4 {
 		t.Errorf("got the recoveries %v, want one of each kind", s.recoveries)
@@ -231,6 +236,7 @@ func (s *season) nodesOf(c *seasonCluster) []string {
 // liveUntil lets time pass. While no cluster is in progress, the clock jumps to the next event, by two hours at most.
 func (s *season) liveUntil(end time.Time) {
 	for s.Clock.Now().Before(end) {
+		s.collectGarbage()
 		s.Run(20 * time.Second)
 		s.judge()
 		switch {
@@ -240,6 +246,16 @@ func (s *season) liveUntil(end time.Time) {
 			s.keepChecking()
 		default:
 			s.Jump(policy.Earlier(end, s.Clock.Now().Truncate(2*time.Hour).Add(2*time.Hour)))
+		}
+	}
+}
+
+// collectGarbage applies historyLimit, so that no decision can rely on a Rollout that a real hub has deleted.
+func (s *season) collectGarbage() {
+	collector := record.GarbageCollector{Hub: s.Operator(), Clock: s.Clock, KeepRecords: 365 * day}
+	for _, p := range virtual.List[*fleetv1.RolloutPolicy](s.Env) {
+		if _, err := collector.Reconcile(s.tb.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p)}); err != nil {
+			s.tb.Fatal(err)
 		}
 	}
 }
