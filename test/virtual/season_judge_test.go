@@ -76,7 +76,7 @@ func (s *season) judge() {
 		}
 		s.neededAt = now
 		if s.hasWaitedForDays(c) && !regexp.MustCompile(`/`+c.name+`\b`).Match(listed) {
-			s.fail(fmt.Sprintf("%s needs a person, and is not in %s", c.name, listed))
+			s.fail(fmt.Sprintf("%s requires action, and is not in %s", c.name, listed))
 		}
 	}
 	if len(items) > 0 {
@@ -85,13 +85,13 @@ func (s *season) judge() {
 	s.excuseStaging(now)
 }
 
-// recordAction counts a day with a required action. It is needless if nobody was needed at any of the times that it was required.
+// recordAction counts a day with a required action. It is needless if no cluster had a fault at any of the times that it was required.
 func (s *season) recordAction(listed string) {
 	today := int(s.Clock.Since(s.lasts.from) / day)
 	unneededFor := s.Clock.Since(s.neededAt)
 	s.actionDays[today] = s.actionDays[today] || unneededFor == 0
 	if unneededFor > 12*time.Hour {
-		s.fail("nothing needs a person, but action is required: " + listed)
+		s.fail("no cluster has a fault, but action is required: " + listed)
 	}
 }
 

@@ -94,7 +94,7 @@ func compareSeasons(tb testing.TB, size seasonSize, seed uint64) (s, calm *seaso
 	return s, calm
 }
 
-// season is a fleet with the policies of windlass policy new --follow, for which nobody runs a command.
+// season is a fleet with the policies of windlass policy new --follow, for which no user runs a command.
 type season struct {
 	*virtual.Env
 	seasonSize
