@@ -202,7 +202,8 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
-	// variables are the changes of variables that were planned.
+	// variables are the changes of variables that were planned. Without a ClusterClass, they are those of image fields in machine
+	// templates, and name is the field.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200

@@ -175,6 +175,15 @@ type ManagementClusterSpec struct {
 	// +kubebuilder:validation:items:MaxLength=128
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[-A-Za-z0-9_]+([.][-A-Za-z0-9_]+){0,6}$')`,message="spec.variables: each must be the name of a variable, followed by up to six keys inside it, for example amiID or node.image.name"
 	Variables []string `json:"variables,omitempty"`
+	// copyTemplates are the kinds of machine templates that the hub may copy with another node image, such as VSphereMachineTemplate.
+	// A kind outside the API group infrastructure.cluster.x-k8s.io is followed by a dot and its group. windlass register
+	// --copy-templates also grants the permissions there. Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=128
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[A-Z][A-Za-z0-9]*Template([.][-a-z0-9]+)*$')`,message="spec.copyTemplates: each must be the kind of a machine template, for example VSphereMachineTemplate"
+	CopyTemplates []string `json:"copyTemplates,omitempty"`
 	// webhookFields are the fields that a mutating webhook changes together with a version, such as label:example.com/release or
 	// variable:RELEASE_DATA. windlass register --webhook-fields also writes them into the admission policy there. Default: none.
 	// +optional

@@ -303,7 +303,7 @@ type RecordedCluster struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
-	// variables are the first planned changes of its variables, such as the node image.
+	// variables are the first planned changes of its variables or of the image fields in its machine templates.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4

@@ -268,6 +268,9 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	MachineTemplate string `json:"machineTemplate,omitempty"`
+	// kubeletSource is where its new machines get their kubelet. A hosted control plane has none.
+	// +optional
+	KubeletSource *KubeletSource `json:"kubeletSource,omitempty"`
 	// previousTemplate is the template that a MachineDeployment shared with the others before an unfinished upgrade changed it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

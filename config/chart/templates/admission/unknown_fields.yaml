@@ -344,7 +344,7 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      access, clusterAPI, engine, grant, kubeconfigSecretRef, maxConcurrentClusters,
+      access, clusterAPI, copyTemplates, engine, grant, kubeconfigSecretRef, maxConcurrentClusters,
       minApprovals, namespaces, policiesFrom, refresh, renewToken, variables, webhookFields,
       workloadAccess"'
   - expression: variables.spec_kubeconfigSecretRef == ""
@@ -354,10 +354,10 @@ spec:
     messageExpression: '"spec.policiesFrom: unknown field " + variables.spec_policiesFrom
       + "; known fields: from"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "engine",
-      "grant", "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals", "namespaces",
-      "policiesFrom", "refresh", "renewToken", "variables", "webhookFields", "workloadAccess"]),
-      "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "copyTemplates",
+      "engine", "grant", "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals",
+      "namespaces", "policiesFrom", "refresh", "renewToken", "variables", "webhookFields",
+      "workloadAccess"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'
@@ -493,7 +493,10 @@ spec:
       onMoved, refreshedAfter, revision, values, valuesFrom, version, versions"'
   - expression: variables.spec_target_clusterAPI == ""
     messageExpression: '"spec.target.clusterAPI: unknown field " + variables.spec_target_clusterAPI
-      + "; known fields: clusterClass, templates, values, variables"'
+      + "; known fields: clusterClass, images, templates, values, variables"'
+  - expression: variables.spec_target_clusterAPI_images_each == ""
+    messageExpression: '"spec.target.clusterAPI.images[]: unknown field " + variables.spec_target_clusterAPI_images_each
+      + "; known fields: field, kind, pool, value"'
   - expression: variables.spec_target_clusterAPI_templates == ""
     messageExpression: '"spec.target.clusterAPI.templates: unknown field " + variables.spec_target_clusterAPI_templates
       + "; known fields: controlPlane, mergePools, workers"'
@@ -610,9 +613,14 @@ spec:
       ") : ""'
     name: spec_target
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) ? dyn(object.spec.target.clusterAPI).map(k,
-      !(k in ["clusterClass", "templates", "values", "variables"]), "\"" + k + "\"").join(",
-      ") : ""'
+      !(k in ["clusterClass", "images", "templates", "values", "variables"]), "\""
+      + k + "\"").join(", ") : ""'
     name: spec_target_clusterAPI
+  - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) &&
+      has(object.spec.target.clusterAPI.images) ? object.spec.target.clusterAPI.images.map(e0,
+      dyn(e0).map(k, !(k in ["field", "kind", "pool", "value"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : ""'
+    name: spec_target_clusterAPI_images_each
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) &&
       has(object.spec.target.clusterAPI.templates) ? dyn(object.spec.target.clusterAPI.templates).map(k,
       !(k in ["controlPlane", "mergePools", "workers"]), "\"" + k + "\"").join(",

@@ -87,6 +87,21 @@ spec:
                 description: 'clusterAPI allows policies with target.clusterAPI to
                   have Cluster API replace machines there. Default: false.'
                 type: boolean
+              copyTemplates:
+                description: |-
+                  copyTemplates are the kinds of machine templates that the hub may copy with another node image, such as VSphereMachineTemplate.
+                  A kind outside the API group infrastructure.cluster.x-k8s.io is followed by a dot and its group. windlass register
+                  --copy-templates also grants the permissions there. Default: none.
+                items:
+                  maxLength: 128
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'spec.copyTemplates: each must be the kind of a machine
+                      template, for example VSphereMachineTemplate'
+                    rule: self.matches('^[A-Z][A-Za-z0-9]*Template([.][-a-z0-9]+)*$')
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: set
               engine:
                 default: Hub
                 description: |-

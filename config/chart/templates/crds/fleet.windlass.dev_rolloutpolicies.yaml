@@ -638,6 +638,55 @@ spec:
                             of a ClusterClass, for example quick-start-v2'
                           rule: self.replace('${version}', 'v1').replace('${version.number}',
                             '1').replace('${minor}', '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
+                      images:
+                        description: |-
+                          images are set together with the version in clusters without a ClusterClass. The hub copies the machine template of each node
+                          group, and changes only these fields. Its kind must be in spec.copyTemplates of the ManagementCluster. Default: unchanged.
+                        items:
+                          description: TemplateImage is a new value for an image field
+                            of machine templates.
+                          properties:
+                            field:
+                              description: |-
+                                field is the path of an existing string or integer below spec.template.spec, such as image.checksum or volumes[0].image.
+                                Default: the image field of the provider.
+                              maxLength: 128
+                              type: string
+                            kind:
+                              description: 'kind limits the entry to templates of
+                                one kind, such as Metal3MachineTemplate. Default:
+                                all kinds.'
+                              maxLength: 128
+                              type: string
+                            pool:
+                              description: |-
+                                pool limits the entry to control-plane, or to one MachineDeployment. Its name may omit that of the cluster, as gpu does for
+                                eu-1-gpu. Default: all node groups.
+                              maxLength: 63
+                              type: string
+                            value:
+                              description: value is a plain name or an integer. It
+                                can contain ${version}, ${version.number}, ${minor},
+                                ${pool} and ${values.NAME}.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - value
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                          x-kubernetes-validations:
+                          - message: 'target.clusterAPI.images[].value: must be a
+                              plain name, for example ami-0a1b2c3d'
+                            messageExpression: '''target.clusterAPI.images[].value:
+                              "'' + self.value + ''" must be a plain name, for example
+                              ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                            rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
+                              '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (-
+                              )?[A-Za-z0-9]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
+                        maxItems: 16
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
                       templates:
                         description: |-
                           templates names the machine templates that are set together with the version in clusters without a ClusterClass, for example
@@ -645,7 +694,7 @@ spec:
                         properties:
                           controlPlane:
                             description: 'controlPlane is the template of control
-                              plane machines, such as ubuntu-${version}. Default:
+                              plane machines, such as ${cluster}-${version}. Default:
                               unchanged.'
                             maxLength: 253
                             type: string
@@ -654,7 +703,8 @@ spec:
                                 must be the name of a machine template, for example
                                 ubuntu-v1.34.2 or ''ubuntu-${version}'''
                               rule: self.replace('${version}', 'v1').replace('${version.number}',
-                                '1').replace('${minor}', '1').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
+                                '1').replace('${minor}', '1').replace('${cluster}',
+                                'c').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                           mergePools:
                             description: |-
                               mergePools allows MachineDeployments of a cluster that have different templates to get the same one. Otherwise such a
@@ -671,7 +721,8 @@ spec:
                                 be the name of a machine template, for example ubuntu-v1.34.2,
                                 ''ubuntu-${version}'' or ''${pool}-${version}'''
                               rule: self.replace('${version}', 'v1').replace('${version.number}',
-                                '1').replace('${minor}', '1').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
+                                '1').replace('${minor}', '1').replace('${cluster}',
+                                'c').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
@@ -752,6 +803,11 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                    x-kubernetes-validations:
+                    - message: 'target.clusterAPI: images and templates are mutually
+                        exclusive; use images to let the hub copy the current templates,
+                        or templates to name existing ones'
+                      rule: '!has(self.images) || !has(self.templates)'
                   follow:
                     description: follow takes the versions from a VersionCatalog,
                       instead of version.

@@ -464,7 +464,7 @@ spec:
                       type: string
                     variables:
                       description: variables are the first planned changes of its
-                        variables, such as the node image.
+                        variables or of the image fields in its machine templates.
                       items:
                         description: VariableChange is the change of a string in the
                           variables of a Cluster.

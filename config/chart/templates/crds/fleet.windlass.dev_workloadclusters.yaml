@@ -289,6 +289,115 @@ spec:
                     maxLength: 63
                     minLength: 1
                     type: string
+                  kubeletSource:
+                    description: kubeletSource is where its new machines get their
+                      kubelet. A hosted control plane has none.
+                    properties:
+                      field:
+                        description: field of that object, such as spec.template.spec.ami.id.
+                        maxLength: 512
+                        type: string
+                      followedVersion:
+                        description: followedVersion is true if the node group has
+                          been upgraded without a change of its machine template.
+                        type: boolean
+                      images:
+                        description: 'images are the image fields of the machine template:
+                          those of its provider, and those that a policy names.'
+                        items:
+                          description: ImageField is a string or an integer in a machine
+                            template.
+                          properties:
+                            earlier:
+                              description: earlier are values that the node group
+                                shared with the others before the hub copied its template.
+                              items:
+                                maxLength: 253
+                                type: string
+                              maxItems: 2
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            field:
+                              description: field is its path below spec.template.spec,
+                                such as ami.id or volumes[0].image.
+                              maxLength: 128
+                              type: string
+                            integer:
+                              description: integer is true if the field is an integer.
+                              type: boolean
+                            role:
+                              description: role is Image or Checksum for the fields
+                                of a known provider.
+                              enum:
+                              - Image
+                              - Checksum
+                              type: string
+                            value:
+                              description: value is the current one. It is absent
+                                unless it is a plain name or an integer, because it
+                                may be secret.
+                              maxLength: 253
+                              type: string
+                          required:
+                          - field
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      invalidAnnotation:
+                        description: invalidAnnotation is a value of the annotation
+                          fleet.windlass.dev/kubelet-source that is ignored.
+                        maxLength: 512
+                        type: string
+                      object:
+                        description: object has the image or the script, as <kind>/<name>.
+                        maxLength: 512
+                        type: string
+                      settings:
+                        description: settings has FIELD=HASH for the other fields
+                          of the machine template, separated by commas. It is absent
+                          with a ClusterClass.
+                        maxLength: 1024
+                        type: string
+                      templateKind:
+                        description: templateKind is the kind of the machine template,
+                          in the form of spec.copyTemplates of a ManagementCluster.
+                        maxLength: 512
+                        type: string
+                      templateUnread:
+                        description: templateUnread is true if the machine template
+                          does not exist or could not be read.
+                        type: boolean
+                      type:
+                        description: type is Download, Lookup, Variable, Template,
+                          Script or Unknown.
+                        enum:
+                        - Download
+                        - Lookup
+                        - Variable
+                        - Template
+                        - Script
+                        - Unknown
+                        type: string
+                      unless:
+                        description: unless describes how new machines might get another
+                          version although the image or the script stays. It is absent
+                          if they cannot.
+                        maxLength: 512
+                        type: string
+                      variable:
+                        description: variable of the Cluster that names the image,
+                          for the type Variable.
+                        maxLength: 512
+                        type: string
+                      verifiedVersion:
+                        description: verifiedVersion is the last version that all
+                          its machines have run with the current machine template.
+                        maxLength: 128
+                        type: string
+                    required:
+                    - type
+                    type: object
                   machineTemplate:
                     description: machineTemplate is the name of the infrastructure
                       template for new machines.
@@ -668,6 +777,117 @@ spec:
                       maxLength: 63
                       minLength: 1
                       type: string
+                    kubeletSource:
+                      description: kubeletSource is where its new machines get their
+                        kubelet. A hosted control plane has none.
+                      properties:
+                        field:
+                          description: field of that object, such as spec.template.spec.ami.id.
+                          maxLength: 512
+                          type: string
+                        followedVersion:
+                          description: followedVersion is true if the node group has
+                            been upgraded without a change of its machine template.
+                          type: boolean
+                        images:
+                          description: 'images are the image fields of the machine
+                            template: those of its provider, and those that a policy
+                            names.'
+                          items:
+                            description: ImageField is a string or an integer in a
+                              machine template.
+                            properties:
+                              earlier:
+                                description: earlier are values that the node group
+                                  shared with the others before the hub copied its
+                                  template.
+                                items:
+                                  maxLength: 253
+                                  type: string
+                                maxItems: 2
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              field:
+                                description: field is its path below spec.template.spec,
+                                  such as ami.id or volumes[0].image.
+                                maxLength: 128
+                                type: string
+                              integer:
+                                description: integer is true if the field is an integer.
+                                type: boolean
+                              role:
+                                description: role is Image or Checksum for the fields
+                                  of a known provider.
+                                enum:
+                                - Image
+                                - Checksum
+                                type: string
+                              value:
+                                description: value is the current one. It is absent
+                                  unless it is a plain name or an integer, because
+                                  it may be secret.
+                                maxLength: 253
+                                type: string
+                            required:
+                            - field
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        invalidAnnotation:
+                          description: invalidAnnotation is a value of the annotation
+                            fleet.windlass.dev/kubelet-source that is ignored.
+                          maxLength: 512
+                          type: string
+                        object:
+                          description: object has the image or the script, as <kind>/<name>.
+                          maxLength: 512
+                          type: string
+                        settings:
+                          description: settings has FIELD=HASH for the other fields
+                            of the machine template, separated by commas. It is absent
+                            with a ClusterClass.
+                          maxLength: 1024
+                          type: string
+                        templateKind:
+                          description: templateKind is the kind of the machine template,
+                            in the form of spec.copyTemplates of a ManagementCluster.
+                          maxLength: 512
+                          type: string
+                        templateUnread:
+                          description: templateUnread is true if the machine template
+                            does not exist or could not be read.
+                          type: boolean
+                        type:
+                          description: type is Download, Lookup, Variable, Template,
+                            Script or Unknown.
+                          enum:
+                          - Download
+                          - Lookup
+                          - Variable
+                          - Template
+                          - Script
+                          - Unknown
+                          type: string
+                        unless:
+                          description: unless describes how new machines might get
+                            another version although the image or the script stays.
+                            It is absent if they cannot.
+                          maxLength: 512
+                          type: string
+                        variable:
+                          description: variable of the Cluster that names the image,
+                            for the type Variable.
+                          maxLength: 512
+                          type: string
+                        verifiedVersion:
+                          description: verifiedVersion is the last version that all
+                            its machines have run with the current machine template.
+                          maxLength: 128
+                          type: string
+                      required:
+                      - type
+                      type: object
                     machineTemplate:
                       description: machineTemplate is the name of the infrastructure
                         template for new machines.
