@@ -24,7 +24,7 @@ import (
 // Admit applies the permissions of Windlass and the webhook of Cluster API to a write. after is nil for a deletion.
 func (c *hooks) Admit(ctx context.Context, before, after client.Object) error {
 	old, is := before.(*unstructured.Unstructured)
-	if !is {
+	if !is || isMachineTemplate(old.GetKind()) {
 		return nil
 	}
 	next, _ := after.(*unstructured.Unstructured)

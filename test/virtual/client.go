@@ -62,7 +62,7 @@ func (c *hooks) connect() error {
 func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 	from := c.cache
 	if from == nil {
-		if err := c.connect(); err != nil {
+		if err := cmp.Or(c.connect(), c.authorizeRead(q)); err != nil {
 			return nil, 0, err
 		}
 		from = c.env.objects
@@ -71,6 +71,17 @@ func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 		c.env.tasks.read(queried(c.server, q))
 	}
 	return from[c.server][q.Kind], c.env.version, nil
+}
+
+func (c *hooks) authorizeRead(q fakeapi.Query) error {
+	switch denial := c.env.denials[c.server]; {
+	case c.process == nil:
+	case denial.Reads && denial.Kind == q.Kind:
+		return denial.errorFor(Write{Kind: q.Kind})
+	case q.Options != nil:
+		return c.env.members[c.server].authorize("lists", q.Kind, "")
+	}
+	return nil
 }
 
 // Write implements fakeapi.Hooks. It makes a write between two points at which a process can be killed.
@@ -84,10 +95,10 @@ func (c *hooks) Write(r fakeapi.Request, do func(client.Object) error) error {
 		return do(o)
 	}
 	write := Write{r.Verb, k.kind, k.name, string(r.Patch)}
-	if err := cmp.Or(c.connect(), c.env.denials[c.server].errorFor(write)); err != nil {
+	if err := cmp.Or(c.connect(), c.env.members[c.server].authorize(r.Verb, k.kind, k.name), c.env.denials[c.server].errorFor(write)); err != nil {
 		return err
 	}
-	if r.DryRun && r.Patch != nil {
+	if changesSpec := r.Patch != nil || isMachineTemplate(k.kind); r.DryRun && changesSpec {
 		return do(o)
 	}
 	return c.process.effect(r.Verb+" "+k.kind, k.name, func() error {
@@ -116,15 +127,24 @@ var restMapper = sync.OnceValue(func() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{
 		templateKind.GroupVersion(), configKind.GroupVersion(), Kinds.Cluster.GroupVersion(), kustomizationKind.GroupVersion(), helmReleaseKind.GroupVersion(),
 	})
-	for _, kind := range bootstrapKinds {
-		mapper.Add(configKind.GroupVersion().WithKind(kind), meta.RESTScopeNamespace)
-	}
-	mapper.Add(templateKind.GroupVersion().WithKind("AzureASOManagedMachinePool"), meta.RESTScopeNamespace)
-	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, kustomizationKind, helmReleaseKind} {
+	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, machineSetKind, classKind, kustomizationKind, helmReleaseKind} {
 		mapper.Add(kind, meta.RESTScopeNamespace)
 	}
-	return mapper
+	return providerMapper{mapper}
 })
+
+// providerMapper also maps any kind of an infrastructure or bootstrap provider, and KubeadmControlPlane.
+type providerMapper struct{ meta.RESTMapper }
+
+// RESTMapping implements meta.RESTMapper.
+func (m providerMapper) RESTMapping(gk schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
+	if gk.Group != templateKind.Group && gk.Group != configKind.Group && gk.Kind != Kubeadm {
+		return m.RESTMapper.RESTMapping(gk, versions...)
+	}
+	gvk := gk.WithVersion(templateKind.Version)
+	resource, _ := meta.UnsafeGuessKindToResource(gvk)
+	return &meta.RESTMapping{Resource: resource, GroupVersionKind: gvk, Scope: meta.RESTScopeNamespace}, nil
+}
 
 var scheme = sync.OnceValue(func() *runtime.Scheme {
 	s := runtime.NewScheme()

@@ -78,6 +78,7 @@ func (e *Env) reconcileCluster(k key) time.Duration {
 		next = earlier(next, g.reconcileMachines())
 		g.reportReplicas()
 	}
+	e.reconcileMachineSets(k, groups)
 	if e.version == revision && text(cluster, "spec", "topology", "version") != "" {
 		reason, message := e.reconcileTopology(cluster, groups)
 		c := condition("TopologyReconciled", message == "", reason, message)

@@ -171,13 +171,13 @@ func (e *Env) AddMachine(managementCluster, cluster, groupName string) string {
 func (g *group) addMachine(created time.Time) string {
 	e, counter := g.env, key{g.cluster.server, "machines", "", g.object.GetName()}
 	e.incarnations[counter]++
-	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), e.Object(g.cluster.server, templateKind.Kind, g.template())
-	n := Node{cluster: g.cluster, template: g.template(), kubelet: cmp.Or(text(image, "spec", "kubelet"), g.version())}
+	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), g.boot()
+	n := Node{cluster: g.cluster, template: g.template(), kubelet: cmp.Or(image.Kubelet, g.version())}
 	n.Image = e.imageOf(g.cluster.server, n.template)
 	if g.object.GetKind() == K0s {
 		n.kubelet = g.version() // it stands for k0s itself, which is downloaded
 	}
-	if !flag(image, "spec", "neverBoots") {
+	if !image.NeverBoots {
 		n.bootedAt = created.Add(e.BootTime)
 		if e.NextBootTime > 0 && slices.ContainsFunc(g.machines, g.outdated) {
 			n.bootedAt, e.NextBootTime = created.Add(e.NextBootTime), 0

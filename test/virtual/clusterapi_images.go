@@ -46,6 +46,9 @@ func (e *Env) imageVariable(server, class string) string {
 // topologyImage returns the node image that the class and the variables of a Cluster give a node group.
 func (e *Env) topologyImage(server string, cluster *unstructured.Unstructured, groupName string) (image string, patched bool) {
 	class := text(cluster, "spec", "topology", "classRef", "name")
+	if o := e.Object(server, classKind.Kind, class); o != nil && o.Object["realImage"] != nil {
+		return strings.ReplaceAll(text(o, "realImage"), "${version}", specVersion(cluster)), true
+	}
 	field := e.imageVariable(server, class)
 	if field == "" {
 		return class, false
@@ -53,10 +56,13 @@ func (e *Env) topologyImage(server string, cluster *unstructured.Unstructured, g
 	return cmp.Or(variablesOf(cluster)[effectiveVariable(cluster, topologyName(cluster.GetName(), groupName), field)], InitialImage), true
 }
 
-// imageOf returns the node image of a machine template.
+// imageOf returns the node image of a machine template; empty if its provider finds one for the version.
 func (e *Env) imageOf(server, template string) string {
-	if o := e.Object(server, templateKind.Kind, template); o != nil {
-		return cmp.Or(text(o, "realImage"), template)
+	if o := e.Object(server, templateKind.Kind, template); o != nil && text(o, "realImage") != "" {
+		return text(o, "realImage")
+	}
+	if t := e.machineTemplate(server, template); t.object != nil {
+		return t.value(t.image)
 	}
 	return template
 }
@@ -81,6 +87,10 @@ func (g *group) rotateTemplate(image string) string {
 }
 
 func (g *group) createTemplate(name, image string) {
+	if g.infrastructure() != nil {
+		Owner{g.env, g.cluster}.addTemplate(name, g.object.GetName(), image)
+		return
+	}
 	e, machine := g.env, fields{"diskSize": int64(100)}
 	switch e.setScalar(machine, image, "image"); e.TemplateShape {
 	case ImageInField:

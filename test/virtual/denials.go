@@ -20,6 +20,8 @@ type Denial struct {
 	Kind, Text string
 	// Code is the HTTP status: 403, 422 as for an admission policy without a reason, or 500 as for a webhook that is down. 0 denies nothing.
 	Code int32
+	// Reads makes the reads of that kind fail too, except from a cache.
+	Reads bool
 }
 
 // Deny replaces the Denial of a management cluster, or of the hub's own API server if the name is empty. Dry runs fail too.

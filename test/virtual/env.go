@@ -103,6 +103,10 @@ type Env struct {
 	tasks           queue
 	timers          []timer
 	writing         sync.Mutex
+	// infrastructures are by the name of the cluster. layouts are those of their templates, and images those that they can boot.
+	infrastructures map[string]*Infrastructure
+	layouts         []layout
+	images          map[string]Image
 	// history is nil until a judge is started.
 	history *history
 }
@@ -123,6 +127,7 @@ func New(t T, now time.Time) *Env {
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
 		repeats: map[string]repeat{}, responses: map[string]response{}, storages: map[string]*fakeapi.Storage{}, denials: map[string]Denial{},
+		infrastructures: map[string]*Infrastructure{}, images: map[string]Image{},
 	}
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
@@ -138,6 +143,9 @@ func (e *Env) Fork(t T) *Env {
 	clear(c.storages) // they refer to the objects that New created
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
 	c.responses, c.denials, c.Git = maps.Clone(e.responses), maps.Clone(e.denials), e.Git.fork()
+	c.infrastructures = maps.Clone(e.infrastructures)
+	c.layouts = e.layouts
+	c.images = maps.Clone(e.images)
 	c.history = e.history.fork(c)
 	c.triggerGitOps()
 	c.objects.each(c.triggerModels)

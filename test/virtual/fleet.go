@@ -51,6 +51,8 @@ type ManagementCluster struct {
 	OldPermissions bool
 	// Variables are those that Windlass may change, such as amiID or node.image.name.
 	Variables []string
+	// CopyTemplates are the kinds of machine templates that Windlass may list, create and delete.
+	CopyTemplates []string
 	// ClusterAPI is the installed release. Default: one without known obstacles.
 	ClusterAPI string
 	// Unreachable is the error of all requests from the hub; empty while it is reachable.
@@ -68,7 +70,7 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
-			Variables: mc.Variables,
+			Variables: mc.Variables, CopyTemplates: mc.CopyTemplates,
 		},
 	})
 	e.AddImage(name, InitialImage, Image{})
@@ -117,9 +119,12 @@ type Image struct {
 	BrokenClass bool
 }
 
-// AddImage creates a machine template and a ClusterClass that uses it, both with the same name.
+// AddImage publishes an image, and creates a machine template and a ClusterClass that uses it, both with the same name.
 func (e *Env) AddImage(managementCluster, name string, image Image) {
-	e.create(managementCluster, object(templateKind, name, nil, fields{"neverBoots": image.NeverBoots, "kubelet": image.Kubelet}))
+	e.PublishImage(name, image)
+	template := object(templateKind, name, nil, fields{"neverBoots": image.NeverBoots, "kubelet": image.Kubelet})
+	template.Object["realImage"] = name
+	e.create(managementCluster, template)
 	e.create(managementCluster, object(classKind, name, nil, fields{"broken": image.BrokenClass}))
 }
 
@@ -140,7 +145,10 @@ type Cluster struct {
 	Labels map[string]string
 	// ImageVariable gives it a ClusterClass whose node image is that variable, such as amiID or node.image.name.
 	ImageVariable string
-	// Image is the first value of that variable, or of a chart. Default: InitialImage.
+	// Infrastructure describes the machine templates of its control plane and MachineDeployments. Default: those of AddImage.
+	Infrastructure *Infrastructure
+	// Image is the first value of the variable, of a chart or of those templates. Default: InitialImage, or node-<version> with an
+	// Infrastructure.
 	Image string
 	// Overrides are its other values by the name in the topology, such as md2 or control-plane.
 	Overrides map[string]string
@@ -160,21 +168,10 @@ func initialTemplate() fields {
 // AddCluster creates a healthy cluster.
 func (e *Env) AddCluster(managementCluster string, c Cluster) {
 	c.Version, c.Class = cmp.Or(c.Version, InitialVersion), c.Class || c.ImageVariable != ""
+	e.addInfrastructure(&c)
 	c.Image = cmp.Or(c.Image, InitialImage)
 	kind := controlPlaneKind(cmp.Or(c.Kind, Canonical))
-	cp := object(kind, c.Name+"-cp", map[string]string{capi.ClusterNameLabel: c.Name}, fields{"version": c.Version})
-	model := providerModels[kind.Kind]
-	if !model.cloud {
-		e.must(unstructured.SetNestedField(cp.Object, int64(c.ControlPlane), "spec", "replicas"))
-	}
-	if model.template != "" {
-		e.must(unstructured.SetNestedField(cp.Object, initialTemplate(), strings.Split("spec."+model.template, ".")...))
-	}
-	if kind.Kind == K0s { // Only the workload cluster can verify this control plane.
-		e.must(unstructured.SetNestedField(cp.Object, "Recreate", "spec", "updateStrategy"))
-		e.SetWorkloads(managementCluster, c.Name, WorkloadsAvailable)
-	}
-	e.addGroup(managementCluster, c, cp)
+	e.addControlPlane(managementCluster, c, kind)
 	workers := fields{}
 	for _, of := range []struct {
 		kind                schema.GroupVersionKind
@@ -195,19 +192,37 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 			e.addGroup(managementCluster, c, pool)
 		}
 	}
-	spec := fields{"controlPlaneRef": fields{"apiGroup": kind.Group, "kind": kind.Kind, "name": cp.GetName()}}
+	spec := fields{"controlPlaneRef": fields{"apiGroup": kind.Group, "kind": kind.Kind, "name": c.Name + "-cp"}}
 	if c.Class {
 		spec["topology"] = fields{"classRef": fields{"name": InitialImage}, "version": c.Version, "workers": workers}
 	}
 	cluster := object(Kinds.Cluster, c.Name, c.Labels, spec)
 	if c.ImageVariable != "" {
 		e.addVariables(managementCluster, c, cluster)
+	} else if c.Class && c.Infrastructure != nil {
+		e.addInfrastructureClass(managementCluster, c, cluster)
 	}
 	cluster.Object["status"] = fields{"conditions": []any{connected()}}
 	e.declare(managementCluster, c, cluster)
 	e.create(managementCluster, cluster)
 	e.SettleModels()
 	e.probe(managementCluster)
+}
+
+func (e *Env) addControlPlane(managementCluster string, c Cluster, kind schema.GroupVersionKind) {
+	cp := object(kind, c.Name+"-cp", map[string]string{capi.ClusterNameLabel: c.Name}, fields{"version": c.Version})
+	model := providerModels[kind.Kind]
+	if !model.cloud {
+		e.must(unstructured.SetNestedField(cp.Object, int64(c.ControlPlane), "spec", "replicas"))
+	}
+	if model.template != "" {
+		e.must(unstructured.SetNestedField(cp.Object, initialTemplate(), strings.Split("spec."+model.template, ".")...))
+	}
+	if kind.Kind == K0s { // Only the workload cluster can verify this control plane.
+		e.must(unstructured.SetNestedField(cp.Object, "Recreate", "spec", "updateStrategy"))
+		e.SetWorkloads(managementCluster, c.Name, WorkloadsAvailable)
+	}
+	e.addGroup(managementCluster, c, cp)
 }
 
 func (c Cluster) pool(kind schema.GroupVersionKind, name string, replicas int) *unstructured.Unstructured {
@@ -228,6 +243,7 @@ func (e *Env) addGroup(managementCluster string, c Cluster, o *unstructured.Unst
 	if c.Git != NotInGit && !c.Class {
 		g.startFromChart(c.Image)
 	}
+	g.startWithInfrastructure(cmp.Or(c.Kind, Canonical), cmp.Or(c.Overrides[topologyName(c.Name, o.GetName())], c.Image))
 	e.create(managementCluster, o)
 	for len(g.machines) < g.replicas() {
 		g.addMachine(e.Clock.Now().Add(-24 * time.Hour))
@@ -245,14 +261,11 @@ func (e *Env) PinWorkers(managementCluster, pool, field, value string) {
 	e.SetBootstrap(managementCluster, pool, configKind.Kind, fields{field: value})
 }
 
-// SetBootstrap gives a MachineDeployment a bootstrap template of its name, of one of bootstrapKinds.
+// SetBootstrap gives a MachineDeployment a bootstrap template of its name.
 func (e *Env) SetBootstrap(managementCluster, pool, kind string, config map[string]any) {
-	e.create(managementCluster, object(configKind.GroupVersion().WithKind(kind), pool, nil, fields{"template": fields{"spec": config}}))
-	ref := fields{"apiGroup": configKind.Group, "kind": kind, "name": pool}
+	ref := e.addBootstrap(managementCluster, pool, kind, config)
 	e.SetField(managementCluster, "MachineDeployment", pool, ref, "spec", "template", "spec", "bootstrap", "configRef")
 }
-
-var bootstrapKinds = []string{configKind.Kind, "K0sWorkerConfigTemplate", "KThreesConfigTemplate", "KubeadmConfigTemplate"}
 
 // RemoveCluster deletes a cluster with all its objects at once.
 func (e *Env) RemoveCluster(managementCluster, name string) {
@@ -264,7 +277,12 @@ func (e *Env) RemoveCluster(managementCluster, name string) {
 			e.put(keyOf(managementCluster, o), nil)
 		}
 	}
-	for _, gvk := range append(Kinds.All(), schema.GroupVersionKind{Kind: instanceKind}) {
+	for _, o := range e.copies(managementCluster) {
+		if o.GetLabels()[copyLabel] == name {
+			e.put(keyOf(managementCluster, o), nil)
+		}
+	}
+	for _, gvk := range append(Kinds.All(), machineSetKind, schema.GroupVersionKind{Kind: instanceKind}) {
 		for _, o := range e.objectsOf(key{managementCluster, "Cluster", ClusterNamespace, name}, gvk.Kind) {
 			e.RemoveObject(managementCluster, gvk.Kind, o.GetName())
 		}

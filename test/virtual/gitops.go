@@ -228,7 +228,7 @@ func (o Owner) rendered(values map[string]string) *unstructured.Unstructured {
 // its earlier name again.
 func (g *group) chartTemplate(image string) string {
 	name := g.object.GetName() + "-" + checksum(image)
-	if g.env.Object(g.cluster.server, templateKind.Kind, name) == nil {
+	if g.env.imageOf(g.cluster.server, name) != image {
 		g.createTemplate(name, image)
 	}
 	return name

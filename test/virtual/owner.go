@@ -63,15 +63,17 @@ func (o Owner) SetPaused(paused bool) {
 	o.env.SetField(o.cluster.server, "Cluster", o.cluster.name, paused, "spec", "paused")
 }
 
-// AddPool adds a MachineDeployment or a MachinePool with the version of the control plane. With a ClusterClass, Cluster API creates it
-// when the control plane has the version of the topology.
+// AddPool adds a MachineDeployment or a MachinePool with the version of the control plane, and with an Infrastructure also its image.
+// With a ClusterClass, Cluster API creates it when the control plane has the version of the topology.
 func (o Owner) AddPool(kind, name string, replicas int) {
 	if !o.hasClass() {
-		c := Cluster{Name: o.cluster.name, Version: o.env.groupsOf(o.cluster)[0].version()}
+		controlPlane := o.env.groupsOf(o.cluster)[0]
+		c := Cluster{Name: o.cluster.name, Version: controlPlane.version()}
 		g := &group{env: o.env, cluster: o.cluster, object: c.pool(poolKinds[kind].gvk, name, replicas)}
 		if o.IsDeclared() {
 			g.startFromChart(valuesIn(o.env.Git.applied[o.cluster])["image"])
 		}
+		g.startWithInfrastructure(controlPlane.object.GetKind(), o.env.imageOf(o.cluster.server, controlPlane.template()))
 		o.env.create(o.cluster.server, g.object)
 		return
 	}
@@ -205,7 +207,9 @@ func (o Owner) createFromTopology(kind string, controlPlane *group) (pending boo
 		class := text(o.object(), "spec", "topology", "classRef", "name")
 		o.env.must(unstructured.SetNestedField(pool.Object, class, "spec", "template", "spec", "infrastructureRef", "name"))
 		if image, patched := o.env.topologyImage(o.cluster.server, o.object(), name); patched {
-			(&group{env: o.env, cluster: o.cluster, object: pool}).startWithImage(image)
+			g := &group{env: o.env, cluster: o.cluster, object: pool}
+			g.startWithImage(image)
+			g.startWithInfrastructure(controlPlane.object.GetKind(), image)
 		}
 		o.env.create(o.cluster.server, pool)
 	}
