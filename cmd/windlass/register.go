@@ -94,6 +94,8 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 		"All fields that a mutating webhook changes with a version, as label:KEY, annotation:KEY or variable:NAME, or '' for none. Default: none")
 	flags.StringSliceVar(&given.Variables, "variables", nil,
 		"All variables of Clusters that policies may change, such as amiID,node.image.name, or '' for none. Default: none")
+	flags.StringSliceVar(&given.CopyTemplates, "copy-templates", nil,
+		"All kinds of machine templates that the hub may copy with another node image, such as VSphereMachineTemplate, or '' for none. Default: none")
 	flags.StringSliceVar(&given.EnginePullSecrets, "engine-pull-secret", nil, "Secrets in windlass-system with which the agent's image is pulled")
 	flags.IntSliceVar(&given.EngineAPIPorts, "engine-api-ports", nil,
 		"Ports of the API server that the agent's NetworkPolicy opens to every destination. Default: 443,6443")

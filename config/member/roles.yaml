@@ -131,6 +131,12 @@ rules:
 - apiGroups: [bootstrap.cluster.x-k8s.io]
   resources: [kubeadmconfigs] # to find removed flags of MachinePools
   verbs: [get]
+- apiGroups: [cluster.x-k8s.io]
+  resources: [clusterclasses] # to find a fixed node image
+  verbs: [get]
+- apiGroups: [vmware.infrastructure.cluster.x-k8s.io]
+  resources: [vspheremachinetemplates] # likewise, in vSphere's supervisor mode
+  verbs: [get]
 # The rest is to check the GitOps tool before a commit.
 - apiGroups: [helm.toolkit.fluxcd.io]
   resources: [helmreleases]

@@ -36,6 +36,11 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 		}
 		return all
 	}
+	replacing := slices.Concat(optional("delete", "machines.cluster.x-k8s.io"), optional("get", machinePools), optional("get", bootstrapTemplates...),
+		optional("patch", read...), optional("get", "helmreleases.helm.toolkit.fluxcd.io", "kustomizations.kustomize.toolkit.fluxcd.io",
+			"gitrepositories.source.toolkit.fluxcd.io", "applications.argoproj.io"),
+		optional("get", "clusterclasses.cluster.x-k8s.io", "vspheremachinetemplates.vmware."+capi.InfrastructureGroup))
+	copied := []string{"awsmachinetemplates." + capi.InfrastructureGroup, "vmtemplates.example.com"}
 	drain := permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 	for name, c := range map[string]struct {
 		spec   fleetv1.ManagementClusterSpec
@@ -51,9 +56,12 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 		"clusterAPI: true": {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineHub, Refresh: fleetv1.RefreshProvider, ClusterAPI: true},
 			false,
-			slices.Concat(optional("delete", "machines.cluster.x-k8s.io"), optional("get", machinePools), optional("get", bootstrapTemplates...),
-				optional("patch", read...), optional("get", "helmreleases.helm.toolkit.fluxcd.io", "kustomizations.kustomize.toolkit.fluxcd.io",
-					"gitrepositories.source.toolkit.fluxcd.io", "applications.argoproj.io")),
+			replacing,
+		},
+		"copyTemplates": {
+			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, CopyTemplates: []string{"AWSMachineTemplate", "VMTemplate.example.com"}},
+			false,
+			slices.Concat(replacing, optional("get", copied...), optional("list", copied...), optional("create", copied...), optional("delete", copied...)),
 		},
 		"engine: Agent":           {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), false, nil},
 		"engine: Agent, to drain": {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), true, nil},

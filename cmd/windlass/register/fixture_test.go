@@ -76,7 +76,8 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		t.Fatal(err)
 	}
 	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: "cluster"}}
-	w.member = fakeapi.NewBuilder().WithScheme(scheme).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
+	w.member = fakeapi.NewBuilder().WithScheme(scheme).WithRESTMapper(servedTemplates()).WithObjects(kubeSystem).
+		WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
 	return w
 }
 

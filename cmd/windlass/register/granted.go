@@ -157,8 +157,13 @@ func (p *Registrar) checkGranted(ctx context.Context, old *fleetv1.ManagementClu
 
 func (m Member) unconfirmed(ctx context.Context, r Registration, given Settings) ([]string, error) {
 	granted, err := m.readGrants(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	copyFlags, err := m.missingCopyFlags(ctx, r, given, granted)
+	flags := append(granted.missingFlags(r, given), copyFlags...)
 	if err != nil || !r.hasAgent() {
-		return granted.missingFlags(r, given), err
+		return flags, err
 	}
 	var deployment appsv1.Deployment
 	var network networkingv1.NetworkPolicy
@@ -167,5 +172,5 @@ func (m Member) unconfirmed(ctx context.Context, r Registration, given Settings)
 			return nil, fmt.Errorf("reading the agent: %w", err)
 		}
 	}
-	return append(granted.missingFlags(r, given), missingAgentFlags(r, given, deployment.Spec.Template, network.Spec)...), nil
+	return append(flags, missingAgentFlags(r, given, deployment.Spec.Template, network.Spec)...), nil
 }

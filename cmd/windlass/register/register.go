@@ -74,11 +74,8 @@ func (p *Registrar) printf(text string, args ...any) {
 // Register creates the objects of a registration, first in the management cluster and then on the hub. Running it again
 // applies any changes and renews the token. old is the result of Hub.Find.
 func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster, o Options) error {
-	r, err := o.Registration(old)
+	r, err := p.registration(old, o.Settings)
 	if err != nil {
-		return err
-	}
-	if r.EngineImage, err = o.agentImage(r.Agent, p.EngineImage); err != nil {
 		return err
 	}
 	if p.Member != nil && o.HubOut == "" {
@@ -111,6 +108,18 @@ func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster
 		return p.incompleteError(r.Name, err)
 	}
 	return p.applyHubObjects(ctx, old, r, o, kubeconfig, expires)
+}
+
+// registration merges the settings, with the kinds of the management cluster and the agent image of this build.
+func (p *Registrar) registration(old *fleetv1.ManagementCluster, s Settings) (r Registration, err error) {
+	if s.CopyTemplates, err = p.resolveKinds(s.CopyTemplates, old.Spec.CopyTemplates); err != nil {
+		return r, err
+	}
+	if r, err = s.Registration(old); err != nil {
+		return r, err
+	}
+	r.EngineImage, err = s.agentImage(r.Agent, p.EngineImage)
+	return r, err
 }
 
 // applyHubObjects applies the hub's objects, or writes them to a file.
@@ -195,6 +204,9 @@ func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r
 	same.Spec.WorkloadAccess = r.Spec.WorkloadAccess // an upgrade may be waiting for it
 	if len(without(same.Spec.Variables, r.Spec.Variables)) == 0 {
 		same.Spec.Variables = r.Spec.Variables // likewise
+	}
+	if len(without(same.Spec.CopyTemplates, r.Spec.CopyTemplates)) == 0 {
+		same.Spec.CopyTemplates = r.Spec.CopyTemplates // likewise
 	}
 	same.Spec.WebhookFields = r.Spec.WebhookFields // likewise
 	dropsKind := slices.ContainsFunc(same.Agent.kinds(), func(kind string) bool { return !slices.Contains(r.Agent.kinds(), kind) })

@@ -73,7 +73,7 @@ func (r Registration) readsSecrets() bool {
 	return r.callsK8sd() || r.engineRunsInHub() && r.Drain || r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 }
 
-// roles returns the roles that the hub needs in namespaces with clusters. Their rules are in config/member/roles.yaml.
+// roles returns the roles that the hub needs in namespaces with clusters. Their rules are in config/member.
 func (r Registration) roles() []string {
 	roles := []string{readRole}
 	if r.Spec.Access == fleetv1.AccessUpgrade {
@@ -84,6 +84,9 @@ func (r Registration) roles() []string {
 	}
 	if r.replacesMachines() {
 		roles = append(roles, clusterAPIRole)
+	}
+	if r.copiesTemplates() {
+		roles = append(roles, copiesRole)
 	}
 	if r.callsK8sd() {
 		roles = append(roles, k8sdRole)
@@ -106,37 +109,40 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 		return nil, err
 	}
 	var objects, bindings []*unstructured.Unstructured
-	roles := r.roles()
 	for _, o := range manifests {
-		switch o.GetKind() {
-		case "ClusterRole":
-			if o.GetName() != account && !slices.Contains(roles, o.GetName()) {
-				continue
-			}
-		case "Role", "RoleBinding": // config/member/token.yaml
-			if !r.Spec.RenewToken {
-				continue
-			}
-		case "ClusterRoleBinding":
+		switch {
+		case o.GetKind() == "ClusterRoleBinding":
 			bindings = append(bindings, o)
-			for _, role := range roles {
+			for _, role := range r.roles() {
 				bindings = append(bindings, bind(o, role, r.Spec.Namespaces)...)
 			}
-			continue
-		case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
-			if r.Spec.Access != fleetv1.AccessUpgrade {
-				continue
-			}
+		case r.needs(o):
+			objects = append(objects, o)
 		}
-		objects = append(objects, o)
 	}
 	objects = slices.Concat(objects, bindings, agent)
 	for _, o := range objects {
-		if err := errors.Join(r.allowKinds(o), r.personalize(o), r.allowVariables(o)); err != nil {
+		if err := errors.Join(r.allowKinds(o), r.personalize(o), r.allowVariables(o), r.allowCopies(o)); err != nil {
 			return nil, err
 		}
 	}
 	return objects, nil
+}
+
+// needs reports whether the registration includes an object of config/member.
+func (r Registration) needs(o *unstructured.Unstructured) bool {
+	if o.GetName() == copiesRole {
+		return r.copiesTemplates()
+	}
+	switch o.GetKind() {
+	case "ClusterRole":
+		return o.GetName() == account || slices.Contains(r.roles(), o.GetName())
+	case "Role", "RoleBinding": // config/member/token.yaml
+		return r.Spec.RenewToken
+	case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding":
+		return r.Spec.Access == fleetv1.AccessUpgrade
+	}
+	return true
 }
 
 // bind gives another role to the subjects of a ClusterRoleBinding: in these namespaces, or everywhere if there are none.

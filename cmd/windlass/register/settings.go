@@ -28,6 +28,8 @@ type Settings struct {
 	Variables []string
 	// WebhookFields are the fields that may change together with a version, in the same way.
 	WebhookFields []string
+	// CopyTemplates are the kinds of machine templates that the hub may copy, in the same way.
+	CopyTemplates []string
 	// RenewToken lets the hub renew its token.
 	RenewToken *bool
 	// EngineImage, EnginePullSecrets and EngineAPIPorts set the fields of Agent. Nil keeps the current value.
@@ -68,14 +70,16 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 		r.Spec.Namespaces = s.Namespaces
 	}
 	r.Spec.ClusterAPI = ptr.Deref(s.ClusterAPI, r.Spec.ClusterAPI)
-	r.Spec.Variables, r.Spec.WebhookFields = givenOr(s.Variables, old.Spec.Variables), givenOr(s.WebhookFields, old.Spec.WebhookFields)
+	r.Spec.Variables = givenOr(s.Variables, old.Spec.Variables)
+	r.Spec.WebhookFields = givenOr(s.WebhookFields, old.Spec.WebhookFields)
+	r.Spec.CopyTemplates = givenOr(s.CopyTemplates, old.Spec.CopyTemplates)
 	r.Spec.WorkloadAccess = fleetv1.WorkloadAccess(cmp.Or(s.WorkloadAccess, string(old.Spec.WorkloadAccess)))
 	r.Drain = ptr.Deref(s.Drain, drains && keepsSecrets(old.Spec, r.Spec))
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
 	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r), s.checkVariables(r),
-		s.checkWebhookFields(r))
+		s.checkWebhookFields(r), s.checkCopyTemplates(r))
 }
 
 // keepsSecrets reports whether the hub keeps its access to Secrets after a change. It does not if the access may have been

@@ -37,6 +37,9 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	if r.replacesMachines() && len(r.Spec.Variables) > 0 {
 		lines = append(lines, "Policies may change these variables of its Clusters: "+strings.Join(r.Spec.Variables, ", ")+".")
 	}
+	if r.copiesTemplates() {
+		lines = append(lines, "The hub may copy these kinds of machine templates with another node image: "+strings.Join(r.Spec.CopyTemplates, ", ")+".")
+	}
 	if r.hasAgent() && len(r.Agent.ControlPlaneKinds)+len(r.Agent.SnapFolders) > 0 {
 		lines = append(lines, "The hub's own --control-plane-kinds and --snap-folders must include those of the agent; set them in the chart value args.")
 	}
