@@ -65,6 +65,10 @@ func Labels(managementCluster string, c capi.Cluster) map[string]string {
 	}
 	maps.DeleteFunc(labels, func(key, _ string) bool { return isToolKey(key) })
 	labels[ManagementClusterLabel] = managementCluster
+	class := strings.TrimRight(c.Class[:min(len(c.Class), validation.LabelValueMaxLength)], ".-")
+	if class != "" && len(validation.IsValidLabelValue(class)) == 0 {
+		labels[fleetv1.ClusterClassLabel] = class
+	}
 	if name := strings.ToLower(capi.ProviderOf(c.ControlPlaneRef.Kind).Name); name != "" && len(validation.IsValidLabelValue(name)) == 0 {
 		labels[fleetv1.DistributionLabel] = name
 	}

@@ -274,7 +274,7 @@ spec:
             x-kubernetes-validations:
             - message: 'spec: source or versions is required, for example source:
                 Kubernetes'
-              rule: has(self.source) || has(self.versions)
+              rule: has(self.source) || has(self.versions) || has(self.keepValuesFor)
             - fieldPath: .url
               message: 'spec.url: requires source, which is the format of the mirror,
                 for example source: Kubernetes'

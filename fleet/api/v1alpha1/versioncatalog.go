@@ -66,7 +66,7 @@ const (
 
 // VersionCatalogSpec defines the source of releases, and lists additional, blocked and accepted ones.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.source) || has(self.versions)`,message="spec: source or versions is required, for example source: Kubernetes"
+// +kubebuilder:validation:XValidation:rule=`has(self.source) || has(self.versions) || has(self.keepValuesFor)`,message="spec: source or versions is required, for example source: Kubernetes"
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.url)`,message="spec.url: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".url"
 // +kubebuilder:validation:XValidation:rule=`has(self.source) || !has(self.secretRef)`,message="spec.secretRef: requires source, which is the format of the mirror, for example source: Kubernetes",fieldPath=".secretRef"
 // +kubebuilder:validation:XValidation:rule=`!has(self.url) || !has(self.secretRef)`,message="spec.url: url and secretRef are mutually exclusive; put the address into the Secret, for example url: https://mirror.example.com/release",fieldPath=".url"

@@ -341,3 +341,6 @@ func ClusterPath(managementCluster string, cluster ObjectRef) string {
 
 // DistributionLabel of a WorkloadCluster is the name of its control plane provider in lower case, such as kubeadm, rke2 or eks.
 const DistributionLabel = "fleet.windlass.dev/distribution"
+
+// ClusterClassLabel of a WorkloadCluster is the name of its ClusterClass, cut to 63 characters. It is absent without one.
+const ClusterClassLabel = "fleet.windlass.dev/cluster-class"
