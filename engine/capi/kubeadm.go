@@ -37,6 +37,9 @@ const flagsField = "flags"
 // HasFlags reports whether a kind has a kubeadm configuration.
 func HasFlags(kind string) bool { return kubeadmSpecs[kind] != "" }
 
+// KubeadmSpec returns the path of the kubeadm configuration in a kind that has one.
+func KubeadmSpec(kind string) []string { return strings.Split(kubeadmSpecs[kind], ".") }
+
 // Flags returns the flags and feature gates that a control plane or a bootstrap config gives to new machines.
 func Flags(u *unstructured.Unstructured) (all []Flag) {
 	if !HasFlags(u.GetKind()) {

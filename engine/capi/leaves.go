@@ -35,6 +35,37 @@ func NamesImage(field string) bool {
 // Path returns the keys in the form images[0].name.
 func (l Leaf) Path() string { return strings.ReplaceAll(strings.Join(l.Keys, "."), ".[", "[") }
 
+// Leaves returns the strings and numbers below a path, with the keys that follow it.
+func Leaves(u *unstructured.Unstructured, path ...string) []Leaf {
+	last := len(path) - 1
+	return object{u.Object}.descend(path[:last]).leaves(path[last])
+}
+
+// SetLeaf changes the value of one of the Leaves below a path. A number must be an integer.
+func SetLeaf(u *unstructured.Unstructured, l Leaf, path ...string) {
+	keys := slices.Concat(path, l.Keys)
+	key, field := keys[len(keys)-1], keys[len(keys)-2]
+	outer := object{u.Object}.descend(keys[:len(keys)-2])
+	inner := outer.children(field)
+	inner.fields[key] = l.Value
+	if n, err := strconv.ParseInt(l.Value, 10, 64); l.Number && err == nil {
+		inner.fields[key] = n
+	}
+	list, _ := sliceAt(outer.fields, field) // children has copied the entries of a list.
+	for i := range list {
+		list[i] = inner.fields[indexKey(i)]
+	}
+}
+
+func (o object) descend(keys []string) object {
+	for _, key := range keys {
+		o = o.children(key)
+	}
+	return o
+}
+
+func indexKey(i int) string { return "[" + strconv.Itoa(i) + "]" }
+
 // leaves returns the strings and numbers in one field, sorted by their keys, which follow the given ones.
 func (o object) leaves(field string, keys ...string) (all []Leaf) {
 	switch v := o.fields[field].(type) {
@@ -60,7 +91,7 @@ func (o object) children(field string) object {
 	}
 	entries := object{new(unstructured.Unstructured).UnstructuredContent()}
 	for i, entry := range list {
-		entries.fields["["+strconv.Itoa(i)+"]"] = entry
+		entries.fields[indexKey(i)] = entry
 	}
 	return entries
 }

@@ -51,6 +51,8 @@ type Cluster struct {
 	Endpoint string
 	// Class is the name of its ClusterClass (spec.topology), or empty if it has none.
 	Class string
+	// ClassNamespace is empty if the ClusterClass is in the namespace of the Cluster.
+	ClassNamespace string
 	// TopologyVersion is the version that a ClusterClass gives to all its machines, or empty if it has no ClusterClass.
 	TopologyVersion string
 	// MachinePool is the name of the first MachinePool in spec.topology, if any.
@@ -259,7 +261,8 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 	return Cluster{
 		MachinePool: cmp.Or(machinePools...).Name, Variables: o.variables(), Endpoint: o.endpoint(),
 		Meta: metaOf(u), SpecPaused: o.is(true, "spec", "paused"), ControlPlaneRef: o.ref("spec", "controlPlaneRef"),
-		Class: class, TopologyVersion: o.text("spec", "topology", "version"),
+		ClassNamespace: cmp.Or(o.text("spec", "topology", "classRef", "namespace"), o.text("spec", "topology", "classNamespace")),
+		Class:          class, TopologyVersion: o.text("spec", "topology", "version"),
 		Pools:    append(o.topologyPools(poolsOfTopology, false), machinePools...),
 		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u), PoolsCoOwned: len(coOwned) > 0,
 		DesiredWorkers: orZero(cmp.Or(o.count("status", "workers", "desiredReplicas"), o.count("status", "v1beta2", "workers", "desiredReplicas"))),

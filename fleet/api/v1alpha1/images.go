@@ -38,6 +38,11 @@ func (t *ClusterAPITarget) ImageList() []TemplateImage {
 	return *t.Images
 }
 
+// ChangesTemplates reports whether a target has a node image for clusters without a ClusterClass.
+func (t *ClusterAPITarget) ChangesTemplates() bool {
+	return t.Templates != MachineTemplates{} || len(t.ImageList()) > 0
+}
+
 // WhyNotCopied returns why the hub may not copy machine templates of some kinds, with the fix, or "" if it may.
 func (mc *ManagementCluster) WhyNotCopied(kinds []string) string {
 	needed := slices.Clip(mc.Spec.CopyTemplates)

@@ -118,7 +118,7 @@ type ImageField struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Field string `json:"field"`
-	// value is the current one. It is absent unless it is a plain name or an integer, because it may be secret.
+	// value is the current one. Unless it is a plain name or an integer, it may be secret, and is replaced by a hash.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Value string `json:"value,omitempty"`

@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package nodeimage
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Group is a node group whose machine template can be copied.
+type Group struct {
+	// ID is Kind/Name.
+	ID string
+	// Pool is the value of ${pool}, and Name the whole name of a MachineDeployment.
+	Pool, Name string
+	Source     *fleetv1.KubeletSource
+}
+
+// NewGroup describes a node group of a cluster.
+func NewGroup(cluster, kind, name string, source *fleetv1.KubeletSource) Group {
+	g := Group{ID: kind + "/" + name, Pool: fleetv1.ControlPlanePool, Source: cmp.Or(source, &fleetv1.KubeletSource{TemplateUnread: true})}
+	if kind == "MachineDeployment" {
+		g.Pool = strings.TrimPrefix(name, cluster+"-")
+		g.Name = name
+	}
+	return g
+}
+
+// Groups returns those of a cluster in the inventory. With a ClusterClass it has none.
+func Groups(cluster string, s *fleetv1.WorkloadClusterStatus) (all []Group) {
+	if s.ClusterClass != "" || s.ControlPlane == nil {
+		return nil
+	}
+	for _, o := range append([]fleetv1.OwnerStatus{*s.ControlPlane}, s.Pools...) {
+		if o.MachineTemplate != "" {
+			all = append(all, NewGroup(cluster, o.Kind, o.Name, o.KubeletSource))
+		}
+	}
+	return all
+}
+
+// Change is a new value for a field in the machine template of a node group.
+type Change struct {
+	fleetv1.ImageField
+	Group Group
+	To    string
+	// shared means that the value comes from an entry for all node groups, and common is the value that they all have or had.
+	shared bool
+	common string
+}
+
+// ErrUnread is wrapped by the errors of Changes that may only mean that the inventory is incomplete.
+var ErrUnread = errors.New("its node image cannot be changed")
+
+func hasKind(image fleetv1.TemplateImage, kind string) bool {
+	short, _, _ := strings.Cut(kind, ".")
+	return image.Kind == "" || image.Kind == kind || image.Kind == short
+}
+
+// Uses reports whether an entry applies to the node group. One without a field adds no image to a template that needs none.
+func (g Group) Uses(image fleetv1.TemplateImage) bool {
+	s := g.Source
+	switch {
+	case !hasKind(image, s.TemplateKind) && s.TemplateKind != "":
+		return false
+	case image.Pool != "":
+		return image.Pool == g.Pool || image.Pool == g.Name
+	case image.Field != "", s.TemplateUnread, s.Image() != "":
+		return true
+	}
+	return !capi.InfrastructureOf(s.TemplateKind).Lookup
+}
+
+// Used returns the entries that apply to any of the node groups.
+func Used(images []fleetv1.TemplateImage, groups []Group) (used []fleetv1.TemplateImage) {
+	for _, image := range images {
+		if slices.ContainsFunc(groups, func(g Group) bool { return g.Uses(image) }) {
+			used = append(used, image)
+		}
+	}
+	return used
+}
+
+// Changes compares node groups with the images of a target, whose version and values are filled in. The error explains why they cannot
+// be applied. The changes of the other node groups are returned with it.
+func Changes(images []fleetv1.TemplateImage, groups []Group) (all []Change, err error) {
+	for _, g := range groups {
+		own, problem := g.values(images)
+		all = append(all, own...)
+		err = cmp.Or(err, problem)
+	}
+	for i := range all {
+		var problem error
+		all[i].common, problem = commonValue(all[i], all)
+		err = cmp.Or(err, problem)
+	}
+	return slices.DeleteFunc(all, func(c Change) bool { return c.To == c.Value }), err
+}
+
+// values returns the value of each field that an entry sets. An entry for the pool takes precedence, and then one for the kind.
+func (g Group) values(images []fleetv1.TemplateImage) (all []Change, err error) {
+	images = Used(images, []Group{g})
+	slices.SortStableFunc(images, func(a, b fleetv1.TemplateImage) int {
+		return cmp.Or(cmp.Compare(len(b.Pool), len(a.Pool)), cmp.Compare(len(b.Kind), len(a.Kind)))
+	})
+	for _, image := range images {
+		field, err := g.field(image)
+		if err != nil && image.Field == "" && slices.ContainsFunc(images, namesField) {
+			continue // The entry without a field is meant for other providers.
+		}
+		if err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(all, func(c Change) bool { return c.Field == field.Field }) {
+			continue
+		}
+		to := strings.ReplaceAll(image.Value, "${pool}", g.Pool)
+		all = append(all, Change{ImageField: field, Group: g, To: to, shared: image.Pool == "" && to == image.Value})
+	}
+	return all, g.check(all)
+}
+
+func namesField(image fleetv1.TemplateImage) bool { return image.Field != "" }
+
+// field returns the field that an entry sets.
+func (g Group) field(image fleetv1.TemplateImage) (fleetv1.ImageField, error) {
+	found := slices.DeleteFunc(slices.Clone(g.Source.Images), func(f fleetv1.ImageField) bool {
+		if image.Field == "" {
+			return f.Role != fleetv1.ImageRoleImage
+		}
+		return !matches(image.Field, f.Field)
+	})
+	switch {
+	case g.Source.TemplateUnread:
+		return fleetv1.ImageField{}, fmt.Errorf("the machine template of %s does not exist or cannot be read, so %w: create it, or register "+
+			"the management cluster again", g.ID, ErrUnread)
+	case len(found) == 1:
+		return found[0], nil
+	case len(found) > 1:
+		return fleetv1.ImageField{}, fmt.Errorf("the machine template of %s has several images: name one in target.clusterAPI.images, such as field: %s",
+			g.ID, found[0].Field)
+	case image.Field == "":
+		return fleetv1.ImageField{}, fmt.Errorf("the %s of %s has no known image field: name it in target.clusterAPI.images, such as field: image.name",
+			g.Source.TemplateKind, g.ID)
+	}
+	return fleetv1.ImageField{}, fmt.Errorf("the %s of %s has no string or integer in spec.template.spec.%s, so %w: correct that field in "+
+		"target.clusterAPI.images, or limit the entry with kind or pool", g.Source.TemplateKind, g.ID, image.Field, ErrUnread)
+}
+
+// check returns an error if a copy with these values would not work.
+func (g Group) check(values []Change) error {
+	checksum := slices.IndexFunc(g.Source.Images, func(f fleetv1.ImageField) bool { return f.Role == fleetv1.ImageRoleChecksum })
+	setsChecksum := slices.ContainsFunc(values, func(c Change) bool { return c.Role == fleetv1.ImageRoleChecksum })
+	for _, c := range values {
+		switch {
+		case !fleetv1.IsPlainName(c.To):
+			return fmt.Errorf("field %s of %s would be %q, which is not a plain name of up to 253 characters, such as ami-0a1b2c3d", c.Field, g.ID, c.To)
+		case c.Integer && !capi.IsInteger(c.To):
+			return fmt.Errorf("field %s of %s is an integer, and would be %q: use a value such as 101", c.Field, g.ID, c.To)
+		case c.Role == fleetv1.ImageRoleImage && c.To != c.Value && checksum >= 0 && !setsChecksum:
+			return fmt.Errorf("field %s of %s would change without its checksum: add an entry with kind: %s and field: %s to target.clusterAPI.images",
+				c.Field, g.ID, g.Source.TemplateKind, g.Source.Images[checksum].Field)
+		}
+	}
+	return nil
+}
+
+// commonValue returns a value that all node groups have that get the same one, or that they had before an unfinished upgrade.
+// Without one, the change would erase a difference such as that between Linux and Windows.
+func commonValue(c Change, all []Change) (string, error) {
+	if !c.shared {
+		return "", nil
+	}
+	common := c.history()
+	for _, other := range all {
+		if !other.shared || other.To != c.To {
+			continue
+		}
+		common = slices.DeleteFunc(common, func(value string) bool { return !slices.Contains(other.history(), value) })
+		if len(common) == 0 {
+			return "", fmt.Errorf("%s has the image %s, unlike %s, and both would get %s: put ${pool} into its value in target.clusterAPI.images, "+
+				"or add an entry with pool: %s", other.Group.ID, other.Value, c.Group.ID, c.To, other.Group.Pool)
+		}
+	}
+	return common[0], nil
+}
+
+func (c Change) history() []string { return append([]string{c.Value}, c.Earlier...) }
+
+// Of returns the changes of one node group.
+func Of(changes []Change, id string) []Change {
+	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return c.Group.ID != id })
+}
+
+// Recorded converts changes for a ClusterUpgrade. One that all of a number of node groups share is listed once, without a pool.
+func Recorded(changes []Change, groups int) (all []fleetv1.VariableChange) {
+	general := func(c Change) fleetv1.VariableChange {
+		return fleetv1.VariableChange{VariableRef: fleetv1.VariableRef{Name: c.Field}, From: c.Value, To: c.To}
+	}
+	count := map[fleetv1.VariableChange]int{}
+	for _, c := range changes {
+		count[general(c)]++
+	}
+	for _, c := range changes {
+		recorded := general(c)
+		if count[recorded] < groups {
+			recorded.Pool = fleetv1.BoundTo(validation.LabelValueMaxLength, c.Group.Pool)
+		}
+		if !slices.Contains(all, recorded) && len(all) < fleetv1.MaxVariables {
+			all = append(all, recorded)
+		}
+	}
+	return all
+}

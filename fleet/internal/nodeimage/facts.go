@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package nodeimage finds out where a node group gets its kubelet, and computes the copy of a machine template with another image.
+// It makes no requests.
+package nodeimage
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// Facts summarize an object that the hub does not watch. They are small enough to be kept between two reads.
+type Facts struct {
+	// Found is false if the object does not exist or was not read. Unread means the latter.
+	Found, Unread bool
+	// Flags are those of a kubeadm configuration.
+	Flags []capi.Flag
+	// Images are the image fields of a machine template or of an infrastructure pool.
+	Images []fleetv1.ImageField
+
+	settings string
+	script   script
+	// versioned are the kinds that a ClusterClass patches depending on the version, or anyKind.
+	versioned []string
+}
+
+const anyKind = "*"
+
+// Read summarizes an object, which is nil if it does not exist. named are the images of policies, whose fields are listed too.
+func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
+	switch {
+	case o == nil:
+		return Facts{}
+	case o.GetKind() == "ClusterClass":
+		return Facts{Found: true, versioned: versionedKinds(o)}
+	case capi.HasFlags(o.GetKind()):
+		return Facts{Found: true, Flags: capi.Flags(o), script: readScript(o)}
+	}
+	leaves := capi.Leaves(o, specPath(o.GetKind())...)
+	images := imageFields(o, leaves, named)
+	return Facts{Found: true, Images: images, settings: settings(leaves, images)}
+}
+
+// DependsOnVersion reports whether a patch of a ClusterClass may change the templates of a kind for another version.
+func (f Facts) DependsOnVersion(kind string) bool {
+	return slices.ContainsFunc(f.versioned, func(patched string) bool {
+		return patched == anyKind || patched == kind || patched == kind+"Template"
+	})
+}
+
+var builtinVersion = regexp.MustCompile(`(?s)builtin\b.*\bversion\b`)
+
+// versionedKinds considers each patch as a whole, since its enabledIf applies to all its definitions.
+func versionedKinds(class *unstructured.Unstructured) (kinds []string) {
+	leaves, versioned := capi.Leaves(class, "spec", "patches"), map[string]bool{}
+	for _, l := range leaves {
+		switch {
+		case len(l.Keys) < 2:
+		case l.Keys[1] == "external":
+			return []string{anyKind}
+		case builtinVersion.MatchString(l.Value):
+			versioned[l.Keys[0]] = true
+		}
+	}
+	for _, l := range leaves {
+		if strings.HasSuffix(l.Path(), ".selector.kind") && versioned[l.Keys[0]] {
+			kinds = append(kinds, l.Value)
+		}
+	}
+	return kinds
+}

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package nodeimage
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// These are the limits of ImageField.Field and KubeletSource.Settings.
+const maxField, maxSettings = 128, 1024
+
+var listIndex = regexp.MustCompile(`\[\d+\]`)
+
+// specPath returns where a template or a pool describes its machines.
+func specPath(kind string) []string {
+	if strings.HasSuffix(kind, "Pool") {
+		return []string{"spec"}
+	}
+	return []string{"spec", "template", "spec"}
+}
+
+func kindOf(o *unstructured.Unstructured) string {
+	return capi.TemplateKind(capi.Ref{Group: o.GroupVersionKind().Group, Kind: o.GetKind()})
+}
+
+// matches reports whether a path is a field, in which [] stands for any index.
+func matches(field, path string) bool {
+	if strings.Contains(field, "[]") {
+		path = listIndex.ReplaceAllString(path, "[]")
+	}
+	return field == path
+}
+
+// imageFields returns the fields of the provider, and then the named ones.
+func imageFields(o *unstructured.Unstructured, leaves []capi.Leaf, named []fleetv1.TemplateImage) (all []fleetv1.ImageField) {
+	kind, earlier := kindOf(o), recordOf(o).Earlier
+	add := func(field string, role fleetv1.ImageRole) {
+		for _, l := range leaves {
+			path := l.Path()
+			listed := slices.ContainsFunc(all, func(f fleetv1.ImageField) bool { return f.Field == path })
+			if matches(field, path) && l.Value != "" && !listed && path != "" && len(path) <= maxField {
+				all = append(all, imageField(l, role, earlier[path]))
+			}
+		}
+	}
+	provider := capi.InfrastructureOf(kind)
+	for _, field := range provider.Images {
+		if len(all) == 0 {
+			add(field, fleetv1.ImageRoleImage)
+		}
+	}
+	add(provider.Checksum, fleetv1.ImageRoleChecksum)
+	for _, image := range named {
+		if hasKind(image, kind) {
+			add(image.Field, "")
+		}
+	}
+	return all[:min(len(all), fleetv1.MaxImageFields)]
+}
+
+func imageField(l capi.Leaf, role fleetv1.ImageRole, earlier []string) fleetv1.ImageField {
+	f := fleetv1.ImageField{Field: l.Path(), Value: shown(l.Value), Integer: l.Number, Role: role}
+	for _, value := range earlier[:min(len(earlier), maxEarlier)] {
+		f.Earlier = append(f.Earlier, shown(value))
+	}
+	return f
+}
+
+var hiddenValue = regexp.MustCompile(`^\(hidden [0-9a-f]{8}\)$`)
+
+// shown replaces a value that may be secret, such as a signed URL, by a hash that still tells it from others.
+func shown(value string) string {
+	if fleetv1.IsPlainName(value) || hiddenValue.MatchString(value) {
+		return value
+	}
+	return fmt.Sprintf("(hidden %.4x)", sha256.Sum256([]byte(value)))
+}
+
+// settings returns the value of KubeletSource.Settings.
+func settings(leaves []capi.Leaf, images []fleetv1.ImageField) string {
+	content := map[string][]byte{}
+	for _, l := range leaves {
+		isImage := slices.ContainsFunc(images, func(f fleetv1.ImageField) bool { return f.Field == l.Path() })
+		if !isImage && len(l.Keys) > 0 {
+			content[l.Keys[0]] = fmt.Appendf(content[l.Keys[0]], "%q=%q\n", l.Path(), l.Value)
+		}
+	}
+	var text string
+	for _, field := range slices.Sorted(maps.Keys(content)) {
+		entry := fmt.Sprintf(",%s=%.3x", field, sha256.Sum256(content[field]))
+		if len(text)+len(entry) <= maxSettings {
+			text += entry
+		}
+	}
+	return strings.TrimPrefix(text, ",")
+}
+
+// DifferentSettings returns the fields other than the image in which some machine templates differ, sorted.
+func DifferentSettings(sources []*fleetv1.KubeletSource) (fields []string) {
+	count := map[string]int{}
+	for _, s := range sources {
+		for entry := range strings.SplitSeq(s.Settings, ",") {
+			count[entry]++
+		}
+	}
+	for entry, n := range count {
+		if field, _, found := strings.Cut(entry, "="); found && n < len(sources) {
+			fields = append(fields, field)
+		}
+	}
+	slices.Sort(fields)
+	return slices.Compact(fields)
+}

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package nodeimage
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+)
+
+// script describes what a kubeadm configuration runs before the node joins.
+type script struct {
+	// installs means that a command installs the kubelet. mayInstall also covers commands whose effect is not known.
+	installs, mayInstall bool
+	// versions has a field that mentions each version number, such as 1.34.2.
+	versions map[string]string
+}
+
+// scriptFields are the fields of a kubeadm configuration that can install software.
+var scriptFields = [...]string{"preKubeadmCommands", "bootCommands", "files", "ignition"}
+
+const installer = `\b(install|curl|wget|apt|apt-get|yum|t?dnf|zypper|snap|rpm|dpkg|oras)\b`
+
+var (
+	// VersionNumber matches a Kubernetes version without its v.
+	VersionNumber = regexp.MustCompile(`1\.[1-9]\d\.\d+`)
+	// ownFiles are the paths of a kubelet that is installed already.
+	ownFiles        = regexp.MustCompile(`/(etc|var/lib|var/log|run)/(\S*/)?kube(let|adm|rnetes)(/\S*|\.service\S*|\s|$)`)
+	installsKubelet = regexp.MustCompile(`(?i)` + installer + `[^\n;&|]*\bkubelet\b|\binstall[-_ ]?(kubernetes|k8s)\b|\bkubernetes-v?1\.\S*\.raw\b`)
+	runsInstaller   = regexp.MustCompile(`(?i)` + installer + `.*\b(kubernetes|kubeadm|k8s)\b|\b(curl|wget)\b.*\|.*\b(ba)?sh\b|\$\((curl|wget)\b.*\.sh\b|` +
+		`\b(ansible|puppet|salt-call|chef-client|sysext|sysupdate)\b`)
+	// program matches a command that runs a script, or a program outside the directories of the operating system.
+	program = regexp.MustCompile(`(?m)(?:^|&&|;)\s*(?:sudo +)?(?:(?:/usr)?(?:/bin/)?(?:ba)?sh +(?:-\w+ +)?)?["']?([-\w./]+\.sh\b|/(?:opt|usr/local|root|home|tmp)/[-\w./]+)`)
+)
+
+func readScript(o *unstructured.Unstructured) script {
+	s, spec := script{versions: map[string]string{}}, capi.KubeadmSpec(o.GetKind())
+	inline := inlineFiles(capi.Leaves(o, append(spec, "files")...))
+	for _, field := range scriptFields {
+		path := append(slices.Clip(spec), field)
+		for _, l := range capi.Leaves(o, path...) {
+			text := ownFiles.ReplaceAllString(strings.ReplaceAll(l.Value, "\\\n", " "), "\n")
+			s.installs = s.installs || installsKubelet.MatchString(text)
+			s.mayInstall = s.mayInstall || s.installs || runsInstaller.MatchString(text)
+			if strings.HasSuffix(field, "Commands") && runsUnknownProgram(l.Value, inline) {
+				s.mayInstall = true
+			}
+			for _, number := range VersionNumber.FindAllString(l.Value, -1) {
+				s.versions[number] = cmp.Or(s.versions[number], capi.Leaf{Keys: slices.Concat(path, l.Keys)}.Path())
+			}
+		}
+	}
+	return s
+}
+
+// inlineFiles returns the paths of the files whose content the configuration has as plain text.
+func inlineFiles(files []capi.Leaf) (paths []string) {
+	has := func(entry, key string) bool {
+		return slices.ContainsFunc(files, func(l capi.Leaf) bool { return slices.Equal(l.Keys, []string{entry, key}) })
+	}
+	for _, l := range files {
+		if len(l.Keys) == 2 && l.Keys[1] == "path" && has(l.Keys[0], "content") && !has(l.Keys[0], "encoding") {
+			paths = append(paths, l.Value)
+		}
+	}
+	return paths
+}
+
+func runsUnknownProgram(command string, inline []string) bool {
+	return slices.ContainsFunc(program.FindAllStringSubmatch(command, -1), func(match []string) bool { return !slices.Contains(inline, match[1]) })
+}
