@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 )
 
 // MissingTemplate describes the first machine template that a node group cannot switch to, and the fix. It returns
@@ -61,6 +63,18 @@ func (m Member) Config(ctx context.Context, namespace string, ref capi.Ref) (*un
 		return nil, fmt.Errorf("reading %s/%s: %w", ref.Kind, ref.Name, err)
 	}
 	return o, nil
+}
+
+// Facts reads an object like Config, and summarizes it. A missing permission is no error.
+func (m Member) Facts(ctx context.Context, namespace string, ref capi.Ref, named []fleetv1.TemplateImage) (nodeimage.Facts, error) {
+	switch o, err := m.Config(ctx, namespace, ref); {
+	case apierrors.IsForbidden(err):
+		return nodeimage.Facts{Unread: true}, nil
+	case err != nil:
+		return nodeimage.Facts{Unread: true}, err
+	default:
+		return nodeimage.Read(o, named), nil
+	}
 }
 
 // PinnedSnap returns the bootstrap template of a pool and its field that selects a snap regardless of the version. The field is empty if

@@ -21,6 +21,7 @@ func removedFlags(g member.Owner) []fleetv1.RemovedFlag {
 // withObstacleFacts adds the fields that package obstacle reads.
 func withObstacleFacts(w *member.World, g member.Owner, s fleetv1.OwnerStatus) fleetv1.OwnerStatus {
 	s.RemovedFlags, s.FlagsUnread = removedFlags(g), g.FlagsUnread()
+	s.KubeletSource = g.Source.DeepCopy()
 	inPlace := w.NotInPlace() == ""
 	for _, m := range w.MachinesOf(g) {
 		if inPlace && m.OSImage+m.Kernel != "" {

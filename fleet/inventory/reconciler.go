@@ -123,7 +123,9 @@ func (r *Reconciler) isOverLimit(
 func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus) (
 	wrote bool, later time.Duration, err error,
 ) {
-	want := newWorkloadCluster(mc, w.Cluster)
+	w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
+	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
+	addSourceLabels(want.Labels, &status)
 	ref, key, labels := want.Spec.Cluster, client.ObjectKeyFromObject(want), want.Labels
 	wc := &fleetv1.WorkloadCluster{}
 	err = r.Hub.Get(ctx, key, wc)
@@ -137,8 +139,8 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	if err != nil {
 		return false, 0, fmt.Errorf("recording cluster %s: %w", w.Cluster.Key(), err)
 	}
-	w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
-	status := Status(mc.Name, w)
+	keepSources(&status, &wc.Status, w.TopologyApplied())
+	addSourceLabels(labels, &status)
 	metadata := wc.ObjectMeta.DeepCopy()
 	metadata.Labels = labels
 	integers.Record(metadata, w.Cluster, status.Variables)
@@ -158,6 +160,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	keepFingerprints(&status, &wc.Status)
 	status.RunsHub = r.isHub(ctx, status.Fingerprints) || status.RunsHub
 	addDurations(&status, upgrades)
+	AddSourceHistory(&status, &wc.Status, upgrades)
 	now := r.Clock.Now()
 	expires := addStability(&status, &wc.Status, w, now)
 	wrote, later, err = r.writeStatus(ctx, wc, status)

@@ -20,6 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/fingerprint"
 	"github.com/windlass-dev/windlass/fleet/internal/integers"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
@@ -39,10 +40,11 @@ func Snapshot(
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
 		w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
 		store.findPins(w.Owners)
-		w.ReadFlags(store.flags)
+		w.ReadUnwatched(store.facts)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)
+		addSourceLabels(wc.Labels, &wc.Status)
 		integers.Record(&wc.ObjectMeta, w.Cluster, wc.Status.Variables)
 		wc.Status.TimeZone, wc.Status.ObservedTime = TimeZone(mc, c), &observed
 		for i := range wc.Status.Conditions {
@@ -133,12 +135,8 @@ func (s store) findPins(groups []workload.NodeGroup) {
 	}
 }
 
-func (s store) flags(g workload.NodeGroup) ([]capi.Flag, bool) {
-	config := s.byName[storeKey{schema.GroupKind{Group: g.Kubeadm.Group, Kind: g.Kubeadm.Kind}, g.Namespace, g.Kubeadm.Name}]
-	if config == nil {
-		return nil, false
-	}
-	return capi.Flags(config), true
+func (s store) facts(namespace string, ref capi.Ref) nodeimage.Facts {
+	return nodeimage.Read(s.byName[storeKey{schema.GroupKind{Group: ref.Group, Kind: ref.Kind}, namespace, ref.Name}], nil)
 }
 
 // Get returns a control plane.

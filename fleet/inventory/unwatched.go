@@ -5,16 +5,19 @@ package inventory
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -31,13 +34,16 @@ func nextRead(now time.Time, soon bool) time.Time {
 type reading struct {
 	tool    toolReading
 	configs map[capi.Ref]configReading
+	// named are the image fields of policies at that time.
+	named []fleetv1.TemplateImage
+	// generation is that of the ManagementCluster, with which permissions can change.
+	generation int64
 	// next is when the first is read again; zero for never.
 	next time.Time
 }
 
 type configReading struct {
-	flags []capi.Flag
-	found bool
+	facts nodeimage.Facts
 	next  time.Time
 }
 
@@ -57,29 +63,60 @@ func (t *readings) swap(req mcreconcile.Request, is reading) reading {
 	return previous
 }
 
-// readUnwatched adds the flags of workers to a cluster. It returns status.gitOps, and when to call it again; 0 for never.
+// readUnwatched adds the flags of workers and the sources of kubelets to a cluster. It returns status.gitOps, and when to call it
+// again; 0 for never.
 func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *member.World) (*fleetv1.GitOpsStatus, time.Duration) {
 	last, d, now := r.unwatched.swap(req, reading{}), drive.Member{Client: m.Cluster.GetClient(), Live: m.Cluster.GetAPIReader()}, r.Clock.Now()
-	is := reading{tool: r.readTool(ctx, last.tool, d, mc, w.Cluster), configs: map[capi.Ref]configReading{}}
-	if is.next = is.tool.next; mc.Spec.ClusterAPI {
-		w.ReadFlags(func(g member.Owner) ([]capi.Flag, bool) {
-			config := last.configs[g.Kubeadm]
-			if !now.Before(config.next) {
-				config = readConfig(ctx, d, g, now)
-			}
-			is.configs[g.Kubeadm], is.next = config, policy.Earlier(is.next, config.next)
-			return config.flags, config.found
-		})
+	is := reading{
+		tool: r.readTool(ctx, last.tool, d, mc, w.Cluster), configs: map[capi.Ref]configReading{}, named: r.namedImages(ctx, mc), generation: mc.Generation,
 	}
+	is.next = is.tool.next
+	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
+	w.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
+		if !mc.Spec.ClusterAPI {
+			return nodeimage.Facts{Unread: true}
+		}
+		config := last.configs[ref]
+		if changed || !now.Before(config.next) {
+			facts, err := d.Facts(ctx, namespace, ref, is.named)
+			if err == nil || !config.facts.Found {
+				config.facts = facts
+			}
+			config.next = nextRead(now, err != nil || hasRemovedFlags(w, ref, facts.Flags))
+		}
+		is.configs[ref] = config
+		is.next = policy.Earlier(is.next, config.next)
+		return config.facts
+	})
 	r.unwatched.swap(req, is)
 	return is.tool.status.DeepCopy(), max(0, is.next.Sub(now))
 }
 
-func readConfig(ctx context.Context, d drive.Member, g member.Owner, now time.Time) configReading {
-	o, err := d.Config(ctx, g.Namespace, g.Kubeadm)
-	if o == nil {
-		return configReading{next: nextRead(now, err != nil && !apierrors.IsForbidden(err))}
+// hasRemovedFlags reports whether a user has to change the bootstrap config of workers.
+func hasRemovedFlags(w *member.World, config capi.Ref, flags []capi.Flag) bool {
+	return slices.ContainsFunc(w.Owners, func(g member.Owner) bool {
+		g.Flags = flags
+		return !g.ControlPlane && g.Kubeadm == config && len(removedFlags(g)) > 0
+	})
+}
+
+// namedImages returns the fields that policies name in the kinds that the hub may copy. Other fields of templates may be secret.
+func (r *Reconciler) namedImages(ctx context.Context, mc *fleetv1.ManagementCluster) (named []fleetv1.TemplateImage) {
+	if len(mc.Spec.CopyTemplates) == 0 {
+		return nil
 	}
-	g.Flags = capi.Flags(o)
-	return configReading{g.Flags, true, nextRead(now, len(removedFlags(g)) > 0)}
+	policies, _ := objects.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, mc.Namespace) // A cached read fails only when the hub stops.
+	fields := map[string]bool{}
+	for _, p := range policies {
+		for _, image := range p.Spec.Target.ClusterAPI.ImageList() {
+			fields[image.Field] = true
+		}
+	}
+	delete(fields, "")
+	for _, field := range slices.Sorted(maps.Keys(fields)) {
+		for _, kind := range mc.Spec.CopyTemplates {
+			named = append(named, fleetv1.TemplateImage{Kind: kind, Field: field})
+		}
+	}
+	return named
 }

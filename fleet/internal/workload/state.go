@@ -13,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -49,12 +50,16 @@ type NodeGroup struct {
 	ReadyReplicas int32
 	// Template is the machine template.
 	Template capi.Template
+	// InfrastructurePool takes its place in a MachinePool.
+	InfrastructurePool capi.Ref
+	// Source is nil before ReadUnwatched.
+	Source *fleetv1.KubeletSource
 	// Bootstrap is the name of a MachineDeployment's bootstrap template, and BootstrapRef the whole reference.
 	Bootstrap    string
 	BootstrapRef capi.Ref
 	// ConfigHash is copied from capi.ControlPlane.
 	ConfigHash string
-	// Kubeadm is the object with its kubeadm configuration, if it has one. Workers have its Flags only after ReadFlags, which sets FlagsRead.
+	// Kubeadm is the object with its kubeadm configuration, if it has one. Workers have its Flags only after ReadUnwatched, which sets FlagsRead.
 	Kubeadm   capi.Ref
 	Flags     []capi.Flag
 	FlagsRead bool

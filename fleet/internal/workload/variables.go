@@ -59,10 +59,10 @@ func VariableFields(t *fleetv1.ClusterAPITarget) (fields []string) {
 // VariableChanges returns the strings that differ from a target. The error explains why the target cannot be written.
 func (w *ClusterState) VariableChanges(t *fleetv1.ClusterAPITarget) ([]fleetv1.VariableChange, error) {
 	switch {
-	case len(t.VariableList()) == 0, w.Cluster.Class == "" && t.Templates != fleetv1.MachineTemplates{}:
+	case len(t.VariableList()) == 0, w.Cluster.Class == "" && t.ChangesTemplates():
 		return nil, nil
 	case w.Cluster.Class == "":
-		return nil, errors.New("the Cluster has no ClusterClass, so variables cannot change its node image: set target.clusterAPI.templates")
+		return nil, errors.New("the Cluster has no ClusterClass, so variables cannot change its node image: set target.clusterAPI.images")
 	}
 	var current []fleetv1.ClusterVariable
 	for _, field := range VariableFields(t) {

@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package workload
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+)
+
+func kubeadmOnly(ref capi.Ref) capi.Ref {
+	if !capi.HasFlags(ref.Kind) {
+		return capi.Ref{}
+	}
+	return ref
+}
+
+// FlagsUnread reports whether the group has a kubeadm configuration that was not read.
+func (o NodeGroup) FlagsUnread() bool { return o.Kubeadm.Name != "" && !o.FlagsRead }
+
+// ReadFlags adds the flags of workers. Other modules can reach it through member.World.
+//
+// Deprecated: The inventory reads them together with the machine templates.
+func (w *ClusterState) ReadFlags(read func(NodeGroup) (flags []capi.Flag, found bool)) {
+	w.Owners = slices.Clone(w.Owners)
+	for i, g := range w.Owners {
+		if g.FlagsUnread() {
+			w.Owners[i].Flags, w.Owners[i].FlagsRead = read(g)
+		}
+	}
+}
+
+// ReadUnwatched adds the flags of workers and the sources of kubelets, from objects that the hub does not watch. It reads each of them
+// once, and modifies no copy of the state.
+func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) nodeimage.Facts) {
+	known := map[capi.Ref]nodeimage.Facts{}
+	object := func(namespace string, ref capi.Ref) nodeimage.Object {
+		if _, found := known[ref]; !found && ref.Name != "" {
+			known[ref] = read(namespace, ref)
+		}
+		return nodeimage.Object{Ref: ref, Facts: known[ref]}
+	}
+	c := &w.Cluster
+	w.Owners = slices.Clone(w.Owners)
+	for i := range w.Owners {
+		g := &w.Owners[i]
+		if g.Hosted() && g.Template.Name == "" {
+			continue
+		}
+		in := nodeimage.NodeGroup{
+			Distribution: w.Provider().Name, Version: g.Version, Variables: w.variablesOf(*g),
+			Stated:   cmp.Or(g.Annotations[fleetv1.KubeletSourceAnnotation], c.Annotations[fleetv1.KubeletSourceAnnotation]),
+			Template: object(g.Namespace, cmp.Or(g.Template.Ref, g.InfrastructurePool)),
+			Kubeadm:  object(g.Namespace, g.Kubeadm),
+			Class:    object(cmp.Or(c.ClassNamespace, c.Namespace), capi.Ref{Group: capi.Group, Kind: "ClusterClass", Name: c.Class}),
+		}
+		g.Source = nodeimage.Source(in)
+		if g.FlagsUnread() {
+			g.Flags = in.Kubeadm.Flags
+			g.FlagsRead = in.Kubeadm.Found
+		}
+	}
+}
+
+// variablesOf returns the strings in the variables and overrides that apply to a node group.
+func (w *ClusterState) variablesOf(g NodeGroup) (all []fleetv1.ClusterVariable) {
+	for _, v := range w.Cluster.Variables {
+		for _, path := range slices.Sorted(maps.Keys(v.Strings)) {
+			ref := fleetv1.VariableRef{Name: v.Name, Path: path, Pool: v.Pool}
+			if effective := w.effective(g, ref.Field()); effective.VariableRef == ref {
+				all = append(all, effective)
+			}
+		}
+	}
+	return all
+}

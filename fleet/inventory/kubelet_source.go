@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inventory
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// labelOrder has the sources that need the most for a new version first.
+var labelOrder = [...]fleetv1.KubeletSourceType{
+	fleetv1.KubeletScript, fleetv1.KubeletVariable, fleetv1.KubeletTemplate, fleetv1.KubeletUnknown, fleetv1.KubeletLookup, fleetv1.KubeletDownload,
+}
+
+// addSourceLabels sets the labels that follow from the sources of a cluster's kubelets.
+func addSourceLabels(labels map[string]string, s *fleetv1.WorkloadClusterStatus) {
+	first, provider := len(labelOrder), ""
+	for _, o := range ownersOf(*s) {
+		if o.KubeletSource != nil {
+			first = min(first, max(0, slices.Index(labelOrder[:], o.KubeletSource.Type)))
+			provider = cmp.Or(provider, strings.ToLower(capi.InfrastructureOf(o.KubeletSource.TemplateKind).Name))
+		}
+	}
+	if first < len(labelOrder) {
+		labels[fleetv1.KubeletSourceLabel] = strings.ToLower(string(labelOrder[first]))
+	}
+	if provider != "" && len(validation.IsValidLabelValue(provider)) == 0 {
+		labels[fleetv1.InfrastructureLabel] = provider
+	}
+}
+
+// sameTemplate returns the previous source of a node group if it still has that machine template, and otherwise nil.
+func sameTemplate(o fleetv1.OwnerStatus, previous *fleetv1.WorkloadClusterStatus) *fleetv1.KubeletSource {
+	for _, before := range ownersOf(*previous) {
+		if before.Kind == o.Kind && before.Name == o.Name && before.MachineTemplate == o.MachineTemplate && o.KubeletSource != nil {
+			return before.KubeletSource
+		}
+	}
+	return nil
+}
+
+// keepSources keeps the labels and images of a cluster while a template cannot be read, or has yet to get the new value of a variable.
+func keepSources(next, previous *fleetv1.WorkloadClusterStatus, topologyApplied bool) {
+	for _, o := range ownersOf(*next) {
+		switch before := sameTemplate(o, previous); {
+		case before == nil:
+		case o.KubeletSource.TemplateUnread && !before.TemplateUnread, before.Type == fleetv1.KubeletVariable && !topologyApplied:
+			before.DeepCopyInto(o.KubeletSource)
+		}
+	}
+}
+
+// AddSourceHistory records which node groups have got a new kubelet although their image has stayed. upgrades may be nil. They
+// show that for the time before the first source was recorded.
+func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []*fleetv1.ClusterUpgrade) {
+	recorded := slices.ContainsFunc(ownersOf(*previous), func(o fleetv1.OwnerStatus) bool { return o.KubeletSource.Image() != "" })
+	for _, o := range ownersOf(*next) {
+		s := o.KubeletSource
+		if s.Image() == "" || !nodeimage.IsFixed(s) || s.Type == fleetv1.KubeletScript {
+			continue
+		}
+		if before := sameTemplate(o, previous); before.Image() == s.Image() {
+			s.FollowedVersion = before.FollowedVersion
+			s.VerifiedVersion = before.VerifiedVersion
+		} else if !recorded {
+			s.FollowedVersion = slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return changedOnlyVersion(cu, o) })
+		}
+		if o.Outdated == 0 && len(o.ByKubelet) == 1 && version.Same(o.ByKubelet[0].Name, o.Version) {
+			s.FollowedVersion = s.FollowedVersion || version.Newer(o.Version, cmp.Or(s.VerifiedVersion, o.Version))
+			s.VerifiedVersion = o.Version
+		}
+	}
+}
+
+// changedOnlyVersion reports whether an upgrade has given the machines of a node group their current version without a new image.
+func changedOnlyVersion(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus) bool {
+	t := cu.Spec.ClusterAPI
+	if t == nil || *t != (fleetv1.ClusterAPITarget{}) || cu.Spec.Repository != nil || cu.Status.Reason != policy.ReasonProven {
+		return false
+	}
+	return len(o.ByKubelet) > 0 && slices.ContainsFunc(cu.Spec.Owners, func(p fleetv1.UpgradeOwner) bool {
+		return p.Kind == o.Kind && p.Name == o.Name && version.Same(p.Version, o.Version)
+	})
+}
