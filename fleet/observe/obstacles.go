@@ -42,9 +42,10 @@ func (all Obstacles) texts(warnings bool) (texts []string) {
 func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade, now time.Time) PlannedUpgrade {
 	u := PlannedUpgrade{
 		Cluster: &wc.Status, Management: cmp.Or(mc, &fleetv1.ManagementCluster{}), Groups: OwnersOf(wc, policy.ControlPlaneFirst), Now: now,
-		InPlace: wc.Status.NotInPlace == "",
+		InPlace: wc.Status.NotInPlace == "", Name: wc.Spec.Cluster.Name,
 	}
 	if cu != nil && len(cu.Spec.Owners) > 0 {
+		u.ClusterAPI = cu.Spec.ClusterAPI
 		u.Groups = OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order))
 		u.Target, u.InPlace, u.Declared = cu.Spec.Owners[0].Version, !Traits(cu).WritesVersion, cu.Spec.Repository != nil
 	}

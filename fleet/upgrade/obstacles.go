@@ -9,17 +9,16 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // findObstacle sets Observation.Obstacle from the node groups that have not been given the target.
@@ -28,22 +27,21 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	if len(ids) == 0 || hubobserve.Bypasses(cu, fleetv1.BypassObstacles, now) {
 		return nil
 	}
-	mc, state := &fleetv1.ManagementCluster{}, s.State
-	err := client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}, mc))
-	state.ReadFlags(func(g workload.NodeGroup) ([]capi.Flag, bool) {
-		if !slices.Contains(ids, g.ID()) || !version.LaterMinor(s.Groups[0].Version, g.Version) {
-			return nil, false
-		}
-		config, readErr := s.Writer.Config(ctx, g.Namespace, g.Kubeadm)
-		if config != nil {
-			return capi.Flags(config), true
-		}
-		if !apierrors.IsForbidden(readErr) {
+	mc, recorded, state := &fleetv1.ManagementCluster{}, &fleetv1.WorkloadCluster{}, s.State
+	err := cmp.Or(
+		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}, mc)),
+		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, recorded)))
+	if hubobserve.Traits(cu).WritesVersion && state.Lacks(s.Groups[0].Version) {
+		state.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
+			facts, readErr := s.Writer.Facts(ctx, namespace, ref, cu.Spec.ClusterAPI.ImageList())
 			err = cmp.Or(err, readErr)
-		}
-		return nil, false
-	})
-	u := hubobserve.UpgradeOf(&fleetv1.WorkloadCluster{Status: inventory.Status("", state)}, mc, cu, now)
+			return facts
+		})
+	}
+	state.RegisteredVariables = workload.VariableFields(cu.Spec.ClusterAPI)
+	current := &fleetv1.WorkloadCluster{Spec: fleetv1.WorkloadClusterSpec{Cluster: cu.Spec.Cluster}, Status: inventory.Status("", state)}
+	inventory.AddSourceHistory(&current.Status, &recorded.Status, nil)
+	u := hubobserve.UpgradeOf(current, mc, cu, now)
 	u.Groups = slices.DeleteFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return !slices.Contains(ids, g.Kind+"/"+g.Name) })
 	s.Observation.Obstacle = hubobserve.FindObstacles(u).Certain()
 	return err

@@ -5,6 +5,7 @@
 package obstacle
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -15,12 +16,16 @@ import (
 
 // Upgrade is the planned upgrade of one cluster.
 type Upgrade struct {
+	// Name is that of the Cluster.
+	Name       string
 	Cluster    *fleetv1.WorkloadClusterStatus
 	Management *fleetv1.ManagementCluster
 	// Groups are the node groups that have yet to get the target.
 	Groups []fleetv1.OwnerStatus
 	// Target is a version, a minor version for any of its patches, or empty if no upgrade is planned.
 	Target string
+	// ClusterAPI has the node image of the target. It may be nil, and may have placeholders.
+	ClusterAPI *fleetv1.ClusterAPITarget
 	// InPlace means that the machines are kept. Declared means that the target is committed to Git.
 	InPlace, Declared bool
 	// Start is the expected start, or zero if that is not known.
@@ -85,7 +90,7 @@ func (s subject) finding(m match) fleetv1.Finding {
 		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: m.unknown, Warning: true}
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
-	f := fleetv1.Finding{Object: m.object, Problem: m.text + ", " + fill(s.rule.effect), Fix: fill(s.rule.fix), Warning: !s.rule.certain}
+	f := fleetv1.Finding{Object: m.object, Problem: m.text + ", " + fill(s.rule.effect), Fix: fill(cmp.Or(m.fix, s.rule.fix)), Warning: !s.rule.certain}
 	if len(s.rule.from) > 0 && !has(s.earliestTarget(), s.rule.from) {
 		m.unless = "the patch is older than " + strings.Join(s.rule.from, ", ")
 	}

@@ -49,6 +49,11 @@ var rules = [...]rule{
 		source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
 	},
 	{
+		fact: fixedKubelet, certain: true, effect: "so new machines would not run ${target}",
+		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
+	},
+	{fact: unknownKubelet},
+	{
 		// Neither the cgroup version nor failCgroupV1 is in nodeInfo, so this is never certain.
 		from:   []string{"v1.35.0"},
 		fact:   system(`^Ubuntu (1\d|20)\.|^Debian GNU/Linux (9|10)\b|^(CentOS|Red Hat|Rocky|AlmaLinux|Oracle)\D* [78]\b|^Amazon Linux 2\b|kernel [34]\.`),

@@ -1,0 +1,138 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package obstacle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+const stateSource = "annotate the Cluster or its node group with " + fleetv1.KubeletSourceAnnotation + "=Download"
+
+// fixedKubelet finds an image or a script that stays while the version changes.
+func fixedKubelet(s subject) []match {
+	source := s.group.KubeletSource
+	if !nodeimage.IsFixed(source) || !s.needsNewKubelet() || s.changesSource() {
+		return nil
+	}
+	m := match{object: cmp.Or(source.Object, s.id()), text: "has a fixed node image", unless: cmp.Or(s.mayFollowVersion(), source.Unless)}
+	if source.Type == fleetv1.KubeletScript {
+		m.text = "installs Kubernetes " + s.group.Version
+	} else if source.Image() != "" {
+		m.text = "has the fixed node image " + source.Image()
+	}
+	if source.Field != "" {
+		m.text += " in " + source.Field
+	}
+	m.fix = s.kubeletFix() + " (if they get it in another way, " + stateSource + ")"
+	return []match{m}
+}
+
+func unknownKubelet(s subject) []match {
+	switch source := s.group.KubeletSource; {
+	case source == nil:
+	case source.InvalidAnnotation != "":
+		return []match{{
+			object: "the annotation " + fleetv1.KubeletSourceAnnotation, text: fmt.Sprintf("is ignored, because it is %q", source.InvalidAnnotation),
+			unknown: "set it to Download, Lookup, Variable, Template or Script",
+		}}
+	case source.Type != fleetv1.KubeletUnknown, source.TemplateKind == "", !s.needsNewKubelet(), s.changesSource():
+	case source.TemplateUnread:
+		return []match{{object: "its " + source.TemplateKind, text: "was not read, and may have a fixed node image", unknown: "see docs/obstacles.md#unknown-facts"}}
+	default:
+		return []match{{
+			object: "its " + source.TemplateKind, text: "has no known image field, so new machines may keep the old kubelet",
+			unknown: "give the policy a node image (docs/node-images.md), or " + stateSource,
+		}}
+	}
+	return nil
+}
+
+// needsNewKubelet reports whether the version is still to be written, and nothing shows that the current image has it.
+func (s subject) needsNewKubelet() bool {
+	written := s.group.Version
+	if s.Cluster.ClusterClass != "" && s.Cluster.ControlPlane != nil { // A deferred pool has the templates of the previous topology.
+		written = s.Cluster.ControlPlane.Version
+	}
+	if s.InPlace || s.Target == "" || version.Fits(written, s.Target) || version.LaterMinor(written, s.Target) {
+		return false
+	}
+	hasTarget := func(kubelet fleetv1.VersionCount) bool { return version.Fits(kubelet.Name, s.Target) }
+	return !version.Fits(s.versionInImage(), s.Target) && !slices.ContainsFunc(s.group.ByKubelet, hasTarget)
+}
+
+func (s subject) versionInImage() string {
+	return nodeimage.VersionNumber.FindString(s.group.KubeletSource.Image())
+}
+
+// changesSource reports whether the target gives the node group another image or script, or is refused with a message of its own.
+func (s subject) changesSource() bool {
+	t := cmp.Or(s.ClusterAPI, &fleetv1.ClusterAPITarget{})
+	switch {
+	case s.Declared && len(t.MarkedValues()) > 0:
+		return true
+	case s.Cluster.ClusterClass != "":
+		return cmp.Or(t.ClusterClass, s.Cluster.ClusterClass) != s.Cluster.ClusterClass || s.changesVariable(t)
+	case s.group.KubeletSource.Type == fleetv1.KubeletScript, s.group.MachineTemplate == "":
+		return false
+	}
+	names := t.Templates.ForCluster(s.Name)
+	name := names.ForPool(s.group.Name)
+	if s.isControlPlane() {
+		name = names.ControlPlane
+	}
+	changes, err := nodeimage.Changes(t.ImageList(), []nodeimage.Group{nodeimage.NewGroup(s.Name, s.group.Kind, s.group.Name, s.group.KubeletSource)})
+	return len(changes) > 0 || err != nil || cmp.Or(name, s.group.MachineTemplate) != s.group.MachineTemplate
+}
+
+// changesVariable accepts any change, from which the class may derive the image, unless the image is the value of another variable.
+func (s subject) changesVariable(t *fleetv1.ClusterAPITarget) bool {
+	changes, err := t.VariableChanges(s.Cluster.Variables)
+	image := s.group.KubeletSource.Image()
+	if image != "" && slices.ContainsFunc(s.Cluster.Variables, func(v fleetv1.ClusterVariable) bool { return v.Value == image }) {
+		changes = slices.DeleteFunc(changes, func(c fleetv1.VariableChange) bool { return c.From != image })
+	}
+	return len(changes) > 0 || err != nil
+}
+
+// mayFollowVersion describes what the cluster shows against a fixed kubelet; empty if nothing does.
+func (s subject) mayFollowVersion() string {
+	source := s.group.KubeletSource
+	followed := func(o fleetv1.OwnerStatus) bool {
+		return o.KubeletSource != nil && o.KubeletSource.FollowedVersion && o.KubeletSource.Image() == source.Image()
+	}
+	newerThanImage := func(kubelet fleetv1.VersionCount) bool { return version.Newer(kubelet.Name, s.versionInImage()) }
+	switch {
+	case s.Declared:
+		return "the commit changes that too"
+	case source.Type == fleetv1.KubeletScript:
+	case slices.ContainsFunc(s.Cluster.Pools, followed), followed(*cmp.Or(s.Cluster.ControlPlane, s.group)):
+		return "they get their kubelet as in an earlier upgrade, which kept that image"
+	case s.versionInImage() != "" && s.group.Outdated == 0 && slices.ContainsFunc(s.group.ByKubelet, newerThanImage):
+		return "they get their kubelet like the current ones, which are newer than that image"
+	}
+	return ""
+}
+
+func (s subject) kubeletFix() string {
+	switch source := s.group.KubeletSource; {
+	case s.Declared:
+		return "check that a marker in Git changes it"
+	case source.Type == fleetv1.KubeletScript:
+		return "let the hub commit it to Git with a marker (docs/gitops.md), or change it together with the version yourself"
+	case source.Variable != "":
+		return "give variable " + source.Variable + " a new value in target.clusterAPI.variables"
+	case s.Cluster.ClusterClass != "":
+		return "take the image from a variable, or name a ClusterClass with the new image in target.clusterAPI.clusterClass"
+	case s.group.Kind == capi.MachinePoolKind:
+		return "change it together with the version of " + s.id() + " yourself, or exclude that pool"
+	}
+	return "set an image for that version in target.clusterAPI.images"
+}
