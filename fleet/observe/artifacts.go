@@ -28,10 +28,16 @@ func artifactNamer(t fleetv1.Target) func(wc *fleetv1.WorkloadCluster, declared 
 		switch {
 		case wc == nil, len(all) == 0:
 			return t.Version
+		case declared && replacement.Images != nil:
+			own := replacement
+			own.Images = usedImages(t.ClusterAPI, wc)
+			used = own.ValueNames()
 		case declared:
 			used = all
 		case wc.Status.ClusterClass != "":
 			used = withClass
+		case replacement.Images != nil:
+			used = (&fleetv1.ClusterAPITarget{Images: usedImages(t.ClusterAPI, wc)}).ValueNames()
 		}
 		values := make(map[string]string, len(used))
 		for _, name := range used {

@@ -109,9 +109,9 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 	return in, nil
 }
 
-// valuesHash returns plan.Target.Values, through which an approval covers the variables and the values.
+// valuesHash returns plan.Target.Values, through which an approval covers the variables, the images and the values.
 func valuesHash(t fleetv1.Target) string {
-	if len(t.Values)+len(t.ClusterAPI.VariableList()) == 0 {
+	if len(t.Values)+len(t.ClusterAPI.VariableList())+len(t.ClusterAPI.ImageList()) == 0 {
 		return ""
 	}
 	return plan.ContentHash(fleetv1.Target{ClusterAPI: t.ClusterAPI, Values: t.Values})

@@ -144,6 +144,9 @@ func imageNames(wc *fleetv1.WorkloadCluster) string {
 	}
 	for _, o := range OwnersOf(wc, policy.ControlPlaneFirst) {
 		names = append(names, o.MachineTemplate)
+		for _, f := range value(o.KubeletSource).Images {
+			names = append(names, f.Value)
+		}
 	}
 	return strings.Join(names, "\n")
 }

@@ -18,15 +18,16 @@ import (
 // ClusterTarget fills the values of a cluster into the target of a Rollout, and returns the names of those that are missing. A cluster needs
 // no value for a field that does not apply to it.
 func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv1.Target, missing []string) {
-	if len(t.ClusterAPI.MarkedValues()) > 0 {
+	if t.ClusterAPI != nil {
 		t.ClusterAPI = new(*t.ClusterAPI)
+		t.ClusterAPI.Templates = t.ClusterAPI.Templates.ForCluster(wc.Spec.Cluster.Name)
 		t.ClusterAPI.Values = nil
 	}
 	if filled, missing = t.ForCluster(wc.Labels); len(missing) > 0 {
 		if wc.Status.ClusterClass != "" {
 			t.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: t.ClusterAPI.ClusterClass, Variables: t.ClusterAPI.Variables}
-		} else if namesTemplates(t.ClusterAPI) {
-			t.ClusterAPI = &fleetv1.ClusterAPITarget{Templates: t.ClusterAPI.Templates}
+		} else if t.ClusterAPI.ChangesTemplates() {
+			t.ClusterAPI = &fleetv1.ClusterAPITarget{Templates: t.ClusterAPI.Templates, Images: usedImages(t.ClusterAPI, wc)}
 		}
 		filled, missing = t.ForCluster(wc.Labels)
 	}
@@ -41,16 +42,13 @@ func targetFor(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) (fi
 	return ClusterTarget(t, wc)
 }
 
-func namesTemplates(t *fleetv1.ClusterAPITarget) bool {
-	return t.Templates != fleetv1.MachineTemplates{}
-}
-
-// VariableChanges returns the changes that the target of a Rollout makes to the variables of a cluster. It returns none if a value is
+// VariableChanges returns the changes that the target of a Rollout makes to the variables or image fields of a cluster. It returns none if a value is
 // missing, the cluster is refused, or the inventory lacks a variable.
 func VariableChanges(t fleetv1.Target, wc *fleetv1.WorkloadCluster) []fleetv1.VariableChange {
 	filled, _ := ClusterTarget(t, wc)
-	changes, _ := filled.ClusterAPI.VariableChanges(wc.Status.Variables)
-	return changes
+	variables, _ := filled.ClusterAPI.VariableChanges(wc.Status.Variables)
+	images, _ := ImageChanges(filled.ClusterAPI, wc)
+	return append(variables, images...)
 }
 
 // CheckVariableTypes returns the error with which the hub refuses changes that give an integer variable another kind of value.
@@ -74,11 +72,11 @@ func HasImages(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) boo
 }
 
 func hasValues(wc *fleetv1.WorkloadCluster, filled fleetv1.Target) bool {
-	return hasVariables(wc, filled.ClusterAPI) && hasCommitted(wc, filled.ClusterAPI, valuesByName(filled))
+	return hasVariables(wc, filled.ClusterAPI) && hasTemplateImages(wc, filled.ClusterAPI) && hasCommitted(wc, filled.ClusterAPI, valuesByName(filled))
 }
 
 func hasVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) bool {
-	if len(t.VariableList()) == 0 || wc.Status.ClusterClass == "" && namesTemplates(t) {
+	if len(t.VariableList()) == 0 || wc.Status.ClusterClass == "" && t.ChangesTemplates() {
 		return true
 	}
 	changes, err := t.VariableChanges(wc.Status.Variables)
@@ -98,7 +96,7 @@ func candidateFor(
 	hidden := unregistered(wc, mc, filled.ClusterAPI)
 	c.MissingValues, c.Refusal = missing, cmp.Or(c.Refusal, withoutClass(wc, filled.ClusterAPI))
 	if len(missing) == 0 {
-		c.Refusal = cmp.Or(c.Refusal, variableRefusal(wc, filled.ClusterAPI, hidden))
+		c.Refusal = cmp.Or(c.Refusal, variableRefusal(wc, filled.ClusterAPI, hidden), imageRefusal(wc, filled.ClusterAPI))
 	}
 	if len(missing) == 0 && len(t.Values) > 0 {
 		c.Refusal = cmp.Or(c.Refusal, invalidName(filled.ClusterAPI))
@@ -120,10 +118,10 @@ func unregistered(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, t 
 }
 
 func withoutClass(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) policy.Waiting {
-	if wc.Status.ClusterClass != "" || len(t.VariableList()) == 0 || namesTemplates(t) {
+	if wc.Status.ClusterClass != "" || len(t.VariableList()) == 0 || t.ChangesTemplates() {
 		return policy.Waiting{}
 	}
-	return refusal(policy.ReasonVariableRefused, "it has no ClusterClass and therefore no variables, so it would keep its node image: set target.clusterAPI.templates")
+	return refusal(policy.ReasonVariableRefused, "it has no ClusterClass and therefore no variables, so it would keep its node image: set target.clusterAPI.images")
 }
 
 // variableRefusal leaves the decision to the upgrade if a variable cannot be seen until it is registered.
@@ -149,6 +147,11 @@ func invalidName(t *fleetv1.ClusterAPITarget) policy.Waiting {
 	for _, v := range t.VariableList() {
 		if len(v.Value) > validation.DNS1123SubdomainMaxLength {
 			return refusal(policy.ReasonValueInvalid, "variable %s would be longer than 253 characters: correct the value in the VersionCatalog", v.Label())
+		}
+	}
+	for i, image := range t.ImageList() {
+		if len(image.Value) > validation.DNS1123SubdomainMaxLength {
+			return refusal(policy.ReasonValueInvalid, "target.clusterAPI.images[%d] would be longer than 253 characters: correct the value in the VersionCatalog", i)
 		}
 	}
 	return policy.Waiting{}

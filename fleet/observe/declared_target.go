@@ -14,7 +14,7 @@ import (
 )
 
 // DeclaredTarget is ClusterTarget for a cluster that Git declares. Markers decide what changes there, so the result only has
-// expectations: a ClusterClass and variables, and in clusterAPI.values the names of the values that the inventory does not show.
+// expectations: a ClusterClass, variables and images, and in clusterAPI.values the names of the values that the inventory does not show.
 // Its values are the cluster's own. The target must have clusterAPI.
 func DeclaredTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv1.Target, missing []string) {
 	expected, hasClass := &fleetv1.ClusterAPITarget{}, wc.Status.ClusterClass != ""
@@ -24,6 +24,9 @@ func DeclaredTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleet
 	var own []fleetv1.ReleaseValue
 	var unseen []string
 	seen := expected.ValueNames()
+	t.ClusterAPI = new(*t.ClusterAPI)
+	t.ClusterAPI.Images = usedImages(t.ClusterAPI, wc)
+	expected.Images = t.ClusterAPI.Images
 	for _, name := range t.ClusterAPI.ValueNames() {
 		v, found := fleetv1.ValueFor(t.Values, name, wc.Labels)
 		if found {

@@ -178,7 +178,7 @@ func (e workEstimator) machinesLeft(
 // changesImage reports whether an upgrade may replace the machines of a node group regardless of their version.
 func changesImage(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus, wc *fleetv1.WorkloadCluster) bool {
 	t := fleetv1.Target{ClusterAPI: cu.Spec.ClusterAPI}
-	return NewTemplate(&wc.Status, o, Target(t)) != "" || wc.Status.ClusterClass != "" && !HasImages(t, wc, false) ||
+	return getsTemplate(t, wc, o) || wc.Status.ClusterClass != "" && !HasImages(t, wc, false) ||
 		cu.Spec.Repository != nil && !hasCommitted(wc, t.ClusterAPI, cu.Spec.Repository.Values)
 }
 

@@ -168,11 +168,19 @@ func CommonTemplate(pools []fleetv1.OwnerStatus) (name string, found bool) {
 // NewTemplate returns the machine template to which a target moves a node group, or an empty string if the group keeps
 // its own.
 func NewTemplate(s *fleetv1.WorkloadClusterStatus, o fleetv1.OwnerStatus, t plan.Target) string {
+	if name := namedTemplate(s, o, t); name != o.MachineTemplate {
+		return name
+	}
+	return ""
+}
+
+// namedTemplate returns the machine template that a target names for a node group; empty if there is none.
+func namedTemplate(s *fleetv1.WorkloadClusterStatus, o fleetv1.OwnerStatus, t plan.Target) string {
 	name := fleetv1.MachineTemplates{Workers: t.WorkerTemplate}.ForPool(o.Name)
 	if cp := s.ControlPlane; cp != nil && cp.Kind == o.Kind && cp.Name == o.Name {
 		name = t.ControlPlaneTemplate
 	}
-	if s.ClusterClass != "" || name == o.MachineTemplate || o.Kind == capi.MachinePoolKind || o.Hosted && o.MachineTemplate == "" {
+	if s.ClusterClass != "" || o.Kind == capi.MachinePoolKind || o.Hosted && o.MachineTemplate == "" {
 		return ""
 	}
 	return name

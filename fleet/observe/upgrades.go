@@ -112,7 +112,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 			role = fleetv1.RoleControlPlane
 		}
 		planned := fleetv1.UpgradeOwner{Kind: o.Kind, Name: o.Name, Role: role, Target: Text(target), Version: target.Version}
-		if NewTemplate(&wc.Status, o, Target(target)) != "" {
+		if repo == nil && getsTemplate(target, wc, o) {
 			planned.PreviousTemplate = o.MachineTemplate
 		}
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)

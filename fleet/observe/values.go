@@ -39,6 +39,15 @@ func checkValues(t fleetv1.Target, c *fleetv1.VersionCatalog) error {
 			return fmt.Errorf("spec.target.clusterAPI.variables[%d]: %s is listed twice; remove one entry, or give it another pool", i, v.Label())
 		}
 	}
+	images := t.ClusterAPI.ImageList()
+	for i, image := range images {
+		same := func(other fleetv1.TemplateImage) bool {
+			return other.Field == image.Field && other.Kind == image.Kind && other.Pool == image.Pool
+		}
+		if slices.ContainsFunc(images[:i], same) {
+			return fmt.Errorf("spec.target.clusterAPI.images[%d]: %q has the field, kind and pool of an earlier entry; remove one, or give it another pool", i, image.Value)
+		}
+	}
 	if used := t.ClusterAPI.ValueNames(); len(used) > 0 && t.Catalog() == "" {
 		return fmt.Errorf("spec.target.clusterAPI: ${values.%s} requires a VersionCatalog; set target.follow, or for example target.valuesFrom: upstream", used[0])
 	}

@@ -83,19 +83,21 @@ func notAfterRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
 func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *clusterSnapshot {
-	return observeDeclared(cu, reach, w, d, nil)
+	return observeDeclared(cu, reach, w, d, nil, method.Templates{})
 }
 
 // observeAgain returns a new snapshot with another state of the cluster.
 func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
-	return observeDeclared(s.Object, s.reach, w, s.Writer, s.Repository)
+	return observeDeclared(s.Object, s.reach, w, s.Writer, s.Repository, s.Templates)
 }
 
-// observeDeclared is observe for a cluster that may have a repository.
-func observeDeclared(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member, repository *method.Repository) *clusterSnapshot {
+// observeDeclared is observe for a cluster that may have a repository or images.
+func observeDeclared(
+	cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member, repository *method.Repository, templates method.Templates,
+) *clusterSnapshot {
 	w.WorkloadAccess = reach.WorkloadAccess
 	s := &clusterSnapshot{reach: reach, method: registry.For(cu), Upgrade: method.Upgrade{
-		Object: cu, Groups: owners(cu, w), State: w, Writer: d, Repository: repository,
+		Object: cu, Groups: owners(cu, w), State: w, Writer: d, Repository: repository, Templates: templates,
 		Engine: method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
 	}}
 	s.Observation = cluster.Observation{

@@ -270,7 +270,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 			reach.Ready, reach.Message = false, err.Error()
 		}
 	}
-	return r.complete(ctx, observe(cu, reach, d.View(w), d), ro)
+	return r.complete(ctx, observe(cu, reach, d.View(w), d).withTemplates(ctx, mc), ro)
 }
 
 // complete adds everything to a snapshot that is not in the cache of its management cluster.
@@ -294,7 +294,7 @@ func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleet
 		s.refuseUnreadPools()
 		err = cmp.Or(err, s.findObstacle(ctx, r.Hub, r.Clock.Now()))
 	}
-	return s, err
+	return s, cmp.Or(err, s.templateError(r.Clock.Now()))
 }
 
 // decide returns the next step, with everything that is reported about it.

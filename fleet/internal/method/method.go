@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -72,8 +73,19 @@ type Upgrade struct {
 	Observation cluster.Observation
 	Engine      Engine
 	Writer      drive.Member
+	// Templates is empty unless the target has images.
+	Templates Templates
 	// Repository is nil unless Git declares the cluster, or did at planning.
 	Repository *Repository
+}
+
+// Templates has the current machine templates of a cluster.
+type Templates struct {
+	// Read lacks those that do not exist or could not be read. Err is the first error of a read that may succeed later.
+	Read map[capi.Ref]*unstructured.Unstructured
+	Err  error
+	// Registration decides which kinds may be copied.
+	Registration *fleetv1.ManagementCluster
 }
 
 // Repository describes the ClusterRepository of a cluster, and the last read of its files.

@@ -11,9 +11,11 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -41,6 +43,9 @@ func announcedInGit(u method.Upgrade) bool {
 // declaredStatus summarizes the cluster, with the version that Git declares for the control plane.
 func declaredStatus(u method.Upgrade) *fleetv1.WorkloadClusterStatus {
 	u.State.RegisteredVariables = workload.VariableFields(u.Object.Spec.ClusterAPI)
+	if images := u.Object.Spec.ClusterAPI.ImageList(); len(images) > 0 {
+		u.State.ReadUnwatched(func(_ string, ref capi.Ref) nodeimage.Facts { return nodeimage.Read(u.Templates.Read[ref], images) })
+	}
 	s := inventory.Status("", u.State.WithoutDeletedPools())
 	if s.ControlPlane != nil && s.ClusterClass != "" {
 		s.ControlPlane.Version = u.State.Cluster.TopologyVersion

@@ -4,6 +4,7 @@
 package replace
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -47,6 +48,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 		if c.Missing == "" && lacksNewTemplates(u) {
 			c.Missing, c.Restores = "no node group has a new template", true
 		}
+		c.Missing = cmp.Or(c.Missing, missingImage(u))
 	}
 	observeRevert(u, c)
 	return c
@@ -95,6 +97,16 @@ func missingInSpecs(u method.Upgrade) string {
 		return err.Error()
 	} else if len(changes) > 0 {
 		return fmt.Sprintf("variable %s is %s", changes[0].Label(), changes[0].From)
+	}
+	return ""
+}
+
+// missingImage describes a node group whose machine template lacks an image of the target; empty if there is none.
+func missingImage(u method.Upgrade) string {
+	for _, g := range u.State.Owners {
+		if (group{NodeGroup: g, upgrade: u}).lacksImages() {
+			return "the machine template of " + g.ID() + " lacks the new image"
+		}
 	}
 	return ""
 }

@@ -100,3 +100,17 @@ func unseenValues(ctx context.Context, u method.Upgrade) (string, error) {
 	}
 	return "; the value itself was not seen in the templates of " + policy.JoinNames(unseen), nil
 }
+
+// emptyPools returns a suffix for the message of a success that names the pools in which no machine could show the kubelet.
+func emptyPools(u method.Upgrade) string {
+	var empty []string
+	for _, o := range u.Observation.Owners {
+		if o.Present && !o.Gone && o.Role == cluster.Workers && o.Replicas == 0 {
+			empty = append(empty, o.ID())
+		}
+	}
+	if len(empty) == 0 {
+		return ""
+	}
+	return "; updated but not verified, for lack of machines: " + policy.JoinNames(empty)
+}

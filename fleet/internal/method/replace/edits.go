@@ -14,6 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -27,7 +28,7 @@ func (Method) Edits(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fle
 	if err := marker.Compare(markers, append(specs, revertedVersions(markers, cu, specs)...), versionToCommit(cu, wc)); err != nil {
 		return nil, err
 	}
-	if err := checkImage(markers, edits, cu.Spec.ClusterAPI, wc); err != nil {
+	if err := checkImage(markers, edits, cu, wc); err != nil {
 		return nil, fmt.Errorf("%s: %w", markers[0].Path, err)
 	}
 	return edits, cmp.Or(marker.CheckEdits(edits), checkMachinePools(edits, cu.Spec.ClusterAPI, wc))
@@ -65,13 +66,11 @@ func versionToCommit(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClusterStat
 }
 
 // checkImage refuses edits after which the cluster would keep a class, a variable or a value that the target changes.
-func checkImage(markers []marker.Marker, edits []marker.Edit, t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadClusterStatus) error {
+func checkImage(markers []marker.Marker, edits []marker.Edit, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClusterStatus) error {
+	t := cu.Spec.ClusterAPI
 	if names := t.MarkedValues(); len(names) > 0 && !slices.ContainsFunc(markers, marker.Marker.UsesValues) {
 		return fmt.Errorf("no marker uses a value of the release, so the cluster would keep its node image; add \"# windlass: ${values.%s}\" "+
 			"to the line of the image", names[0])
-	}
-	if wc.ClusterClass == "" {
-		return nil
 	}
 	sets := func(value string) bool { // A chart may add a prefix or a suffix.
 		return slices.ContainsFunc(edits, func(e marker.Edit) bool {
@@ -80,13 +79,19 @@ func checkImage(markers []marker.Marker, edits []marker.Edit, t *fleetv1.Cluster
 		})
 	}
 	const advice = "mark its line, or if Git has that value, check that the GitOps tool applies it"
-	if t.ClusterClass != "" && t.ClusterClass != wc.ClusterClass && !sets(t.ClusterClass) {
+	if wc.ClusterClass != "" && t.ClusterClass != "" && t.ClusterClass != wc.ClusterClass && !sets(t.ClusterClass) {
 		return fmt.Errorf("no marker changes the ClusterClass from %s to %s; %s", wc.ClusterClass, t.ClusterClass, advice)
 	}
 	changes, _ := t.VariableChanges(wc.Variables) // The plan and Inspect report the error.
 	for _, c := range changes {
 		if !sets(c.To) {
 			return fmt.Errorf("no marker changes variable %s from %s to %s; %s", c.Label(), c.From, c.To, advice)
+		}
+	}
+	images, _ := nodeimage.Changes(t.ImageList(), nodeimage.Groups(cu.Spec.Cluster.Name, wc)) // The plan and Observe report the error.
+	for _, c := range images {
+		if !sets(c.To) {
+			return fmt.Errorf("no marker changes the image of %s from %s to %s; %s", c.Group.ID, c.Value, c.To, advice)
 		}
 	}
 	return nil

@@ -125,7 +125,7 @@ func recreatesSingleNode(g group, s controlPlaneSpec) string {
 
 // restartsDespiteTemplate covers k0smotron up to 2.0.3, which restarts the machines for a new version even if the template changes too.
 func restartsDespiteTemplate(g group, _ controlPlaneSpec) string {
-	if !g.RestartsInPlace || g.newTemplate().Name == "" || g.versionWritten() || g.upgrade.AllowsSingleControlPlane() {
+	if !g.RestartsInPlace || !g.changesTemplate() || g.versionWritten() || g.upgrade.AllowsSingleControlPlane() {
 		return ""
 	}
 	return g.ID() + " has updateStrategy InPlace and fewer than 3 machines, and may be unavailable during the upgrade despite its new " +

@@ -35,7 +35,7 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 	if err != nil {
 		return o, err
 	}
-	o.Replacement.Kept += unseen
+	o.Replacement.Kept += unseen + emptyPools(u)
 	switch {
 	case cluster.Final(o.Phase), needsNoDryRun(&o) && o.Replacement.Obstruction == "":
 	case o.Replacement.Reverted != "":
@@ -75,7 +75,7 @@ func refusal(ctx context.Context, u method.Upgrade) (string, error) {
 		return "", nil
 	}
 	for _, check := range [...]func(context.Context, method.Upgrade, []group) (string, error){
-		unmetPrecondition, missingTemplate, missingLater, refusalOfWrite, refusalOfHolds,
+		unmetPrecondition, missingTemplate, refusalOfCopies, missingLater, refusalOfWrite, refusalOfHolds,
 	} {
 		if why, err := check(ctx, u, outdated); err != nil || why != "" {
 			return why, err

@@ -51,7 +51,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 			rolling = append(rolling, g)
 		}
 	}
-	o.Refused = unheldReach(u, o.Owners)
+	o.Refused = cmp.Or(unheldReach(u, o.Owners), imageRefusal(u, o.Owners))
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
 	o.Replacement.Blocker = findBlocker(&u.State, rolling)
 	if len(rolling) > 0 {
@@ -83,7 +83,7 @@ func topologyPending(state *workload.ClusterState, o *cluster.Observation) bool 
 // adjustLimits applies the settings that depend on the shape of a node group.
 func (g group) adjustLimits(o *cluster.Observation) {
 	u := g.upgrade
-	if g.RestartsInPlace && g.newTemplate().Name == "" {
+	if g.RestartsInPlace && !g.changesTemplate() {
 		o.AllowSingleControlPlane = u.AllowsSingleControlPlane()
 	}
 	switch {
@@ -217,7 +217,7 @@ func (g group) templateSince() time.Time {
 			return fleetv1.Instant(commit.AppliedAt)
 		}
 		return g.observed.GrantedAt
-	case !g.ControlPlane || g.planned.PreviousTemplate == "" || g.newTemplate().Name != "":
+	case !g.ControlPlane || g.planned.PreviousTemplate == "" || g.changesTemplate():
 		return time.Time{}
 	case !g.observed.GrantedAt.IsZero(): // by a release that did not store templateSince
 		return g.observed.GrantedAt
@@ -227,10 +227,13 @@ func (g group) templateSince() time.Time {
 
 // imageWritten reports whether the group has the ClusterClass and the variables, or the machine template, of the target.
 func (g group) imageWritten() bool {
-	return g.newTemplate().Name == "" && !changesClass(g.upgrade) && variablesWritten(g.upgrade) && !awaitsCommit(g.upgrade)
+	return !g.changesTemplate() && !changesClass(g.upgrade) && variablesWritten(g.upgrade) && !awaitsCommit(g.upgrade)
 }
 
-// newTemplate is the machine template that the group still has to get; it has no name if there is none. With a ClusterClass, templates
+// changesTemplate reports whether the group still has to get a named machine template, or a copy of its own.
+func (g group) changesTemplate() bool { return g.newTemplate().Name != "" || g.lacksImages() }
+
+// newTemplate is the named machine template that the group still has to get; it has no name if there is none. With a ClusterClass, templates
 // come from the class.
 func (g group) newTemplate() capi.Template {
 	t, names := g.Template, g.upgrade.Object.Spec.ClusterAPI.Templates
@@ -248,7 +251,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	r := cluster.GroupReplacement{
 		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
 		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(), ChangesVariables: state.HasPreviousMachines(g.NodeGroup),
-		ChangesTemplate: g.ControlPlane && g.newTemplate().Name != "", TemplateSince: g.templateSince(),
+		ChangesTemplate: g.ControlPlane && g.upgrade.Repository == nil && g.changesTemplate(), TemplateSince: g.templateSince(),
 	}
 	if g.Summary != nil {
 		r.RollsOut, r.ChangesVersion, r.Stalled = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0, g.Summary.Stalled

@@ -51,4 +51,4 @@ func (g group) unverifiableBuild(cause string) string {
 	return fmt.Sprintf("%s changes only the build of %s, which its nodes do not report, and %s", g.observed.Version, g.ID(), cause)
 }
 
-func (g group) getsNewMachines() bool { return g.Recreates || g.newTemplate().Name != "" }
+func (g group) getsNewMachines() bool { return g.Recreates || g.changesTemplate() }

@@ -64,7 +64,7 @@ func (Method) Start(ctx context.Context, u method.Upgrade, of workload.NodeGroup
 	if len(pools) > 1 && !g.ControlPlane && u.Object.Spec.ClusterAPI.Templates.SharedByPools() {
 		wanted.PreviousTemplate, _ = observe.CommonTemplate(pools)
 	}
-	return u.Writer.Replace(ctx, u.State.Cluster, g.writable(), wanted)
+	return g.writeTarget(ctx, wanted)
 }
 
 // Stop defers a pool in spec.topology while the version is not there yet. Later, Cluster API may propagate the version at any moment,
