@@ -333,9 +333,9 @@ spec:
                               - Checksum
                               type: string
                             value:
-                              description: value is the current one. It is absent
-                                unless it is a plain name or an integer, because it
-                                may be secret.
+                              description: value is the current one. Unless it is
+                                a plain name or an integer, it may be secret, and
+                                is replaced by a hash.
                               maxLength: 253
                               type: string
                           required:
@@ -823,9 +823,9 @@ spec:
                                 - Checksum
                                 type: string
                               value:
-                                description: value is the current one. It is absent
-                                  unless it is a plain name or an integer, because
-                                  it may be secret.
+                                description: value is the current one. Unless it is
+                                  a plain name or an integer, it may be secret, and
+                                  is replaced by a hash.
                                 maxLength: 253
                                 type: string
                             required:
