@@ -174,6 +174,7 @@ func (g *group) addMachine(created time.Time) string {
 	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), g.boot()
 	n := Node{cluster: g.cluster, template: g.template(), kubelet: cmp.Or(image.Kubelet, g.version())}
 	n.Image = e.imageOf(g.cluster.server, n.template)
+	e.incarnations[g.boots(n.Image)]++
 	if g.object.GetKind() == K0s {
 		n.kubelet = g.version() // it stands for k0s itself, which is downloaded
 	}

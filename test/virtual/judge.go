@@ -85,7 +85,7 @@ func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) st
 			return g.object.GetName() + " " + problem
 		}
 	}
-	return cmp.Or(c.variableObstacle(target), c.gitObstacle())
+	return cmp.Or(c.variableObstacle(target), c.imageObstacle(target), c.gitObstacle())
 }
 
 func (c clusterView) obstacleIn(g *group, target fleetv1.Target) string {

@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"fmt"
 	"maps"
 	"math"
 	"reflect"
@@ -29,6 +30,9 @@ type history struct {
 	// upgrades are in the order of their creation.
 	upgrades []*seenUpgrade
 	checks   map[checkKey]seenCheck
+	// copies are the machine templates that Windlass has created, and replacedFor has the target for which a node group last left one.
+	copies      map[types.UID]bool
+	replacedFor map[string]fleetv1.Target
 }
 
 // seenUpgrade is one cluster in one Rollout.
@@ -40,8 +44,10 @@ type seenUpgrade struct {
 	labels          labels.Set
 	wave, artifact  string
 	hasClass, inGit bool
-	plannedWith     *fleetv1.RolloutPolicySpec
-	targetEdits     int
+	// imagePatterns are the entries of target.clusterAPI.images that reach its node groups.
+	imagePatterns string
+	plannedWith   *fleetv1.RolloutPolicySpec
+	targetEdits   int
 
 	// admittedWith is the policy with which the hub has last let it start; nil if it never has.
 	admittedWith *fleetv1.RolloutPolicySpec
@@ -81,6 +87,8 @@ func newHistory(e *Env) *history {
 		actions:     map[types.UID]*fleetv1.RolloutAction{},
 		targetEdits: map[types.UID]int{},
 		checks:      map[checkKey]seenCheck{},
+		copies:      map[types.UID]bool{},
+		replacedFor: map[string]fleetv1.Target{},
 	}
 	for _, p := range List[*fleetv1.RolloutPolicy](e) {
 		h.observePolicy(p)
@@ -99,6 +107,8 @@ func (h *history) fork(e *Env) *history {
 		actions:     maps.Clone(h.actions),
 		targetEdits: maps.Clone(h.targetEdits),
 		checks:      maps.Clone(h.checks),
+		copies:      maps.Clone(h.copies),
+		replacedFor: maps.Clone(h.replacedFor),
 	}
 	for _, u := range h.upgrades {
 		c.upgrades = append(c.upgrades, new(*u))
@@ -198,6 +208,9 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	if c := h.env.view(u.server, u.cluster); c.object != nil {
 		u.hasClass = specVersion(c.object) != ""
 		u.inGit = c.owner().IsDeclared()
+		for _, g := range c.groups {
+			u.imagePatterns += fmt.Sprint(c.imagePatterns(g, ro.Spec.Target))
+		}
 	}
 	u.wave = u.ownWave()
 	u.artifact = u.artifactOf(ro.Spec.Target)

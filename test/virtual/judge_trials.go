@@ -34,7 +34,7 @@ func (u *seenUpgrade) artifactOf(t fleetv1.Target) string {
 
 // usesValue reports whether a value of the catalog can reach the cluster. Markers in Git may refer to any.
 func (u *seenUpgrade) usesValue(t *fleetv1.ClusterAPITarget, name string) bool {
-	patterns := fmt.Sprint(t.Templates)
+	patterns := fmt.Sprint(t.Templates, u.imagePatterns)
 	if u.hasClass {
 		patterns = fmt.Sprint(t.ClusterClass, t.Variables)
 	}

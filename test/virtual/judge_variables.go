@@ -41,8 +41,14 @@ func patternFor(t fleetv1.Target, at variableAt) (pattern string) {
 			pattern = v.Value
 		}
 	}
+	return expand(pattern, cmp.Or(at.pool, "default"), t)
+}
+
+// expand fills in a pool and the version of a target.
+func expand(pattern, pool string, t fleetv1.Target) string {
+	version := strings.ReplaceAll(t.Version, "+", "-")
 	minor := strings.TrimPrefix(t.Version[:max(strings.LastIndex(strings.Split(t.Version, "+")[0], "."), 0)], "v")
-	return strings.NewReplacer("${pool}", cmp.Or(at.pool, "default"), "${version}", strings.ReplaceAll(t.Version, "+", "-"), "${minor}", minor).Replace(pattern)
+	return strings.NewReplacer("${pool}", pool, "${version}", version, "${version.number}", strings.TrimPrefix(version, "v"), "${minor}", minor).Replace(pattern)
 }
 
 // wantedImage returns the node image that a target gives a node group; empty if it names none.
@@ -63,15 +69,25 @@ func (c clusterView) wantedImage(g *group, t fleetv1.Target) string {
 		return class
 	case g.isMachinePool():
 		return ""
-	case g.isControlPlane():
-		return c.fill(t.ClusterAPI.Templates.ControlPlane, t)
 	}
-	return strings.ReplaceAll(c.fill(t.ClusterAPI.Templates.Workers, t), "${pool}", name)
+	return c.imageWithoutClass(g, t)
+}
+
+func (c clusterView) imageWithoutClass(g *group, t fleetv1.Target) string {
+	if hasImages(t) {
+		return c.fill(c.imagePattern(g, t), t)
+	}
+	template := t.ClusterAPI.Templates.Workers
+	if g.isControlPlane() {
+		template = t.ClusterAPI.Templates.ControlPlane
+	}
+	template = expand(strings.ReplaceAll(template, "${cluster}", c.name), g.object.GetName(), t)
+	return c.env.imageOf(c.server, c.fill(template, t))
 }
 
 // oldVariables describes the variables and overrides that differ from a target.
 func (c clusterView) oldVariables(t fleetv1.Target) (problems []string) {
-	if hasVariables(t) && specVersion(c.object) == "" && t.ClusterAPI.Templates == (fleetv1.MachineTemplates{}) && !c.isChart() {
+	if hasVariables(t) && !hasImages(t) && specVersion(c.object) == "" && t.ClusterAPI.Templates == (fleetv1.MachineTemplates{}) && !c.isChart() {
 		return []string{"it has no ClusterClass, and keeps its image"}
 	}
 	for at, value := range variablesOf(c.object) {
@@ -135,8 +151,7 @@ func (c clusterView) claimedTarget() (fleetv1.Target, bool) {
 	return fleetv1.Target{}, false
 }
 
-// writesUnknownValue finds a change of a variable that is not registered, or to a value that the Rollout does not have. Any entry of
-// a name is accepted, since labels may have changed after the plan.
+// writesUnknownValue finds a change of a variable that is not registered, or to a value that the Rollout does not have.
 func (w judgedWrite) writesUnknownValue() string {
 	after := variablesOf(w.after)
 	for _, at := range changedVariables(variablesOf(w.before), after) {
@@ -144,17 +159,22 @@ func (w judgedWrite) writesUnknownValue() string {
 		if mc == nil || !slices.Contains(mc.Spec.Variables, at.field) {
 			return fmt.Sprintf("it changes variable %s, which is not registered", at)
 		}
-		t, found := w.was.claimedTarget()
-		pattern := regexp.QuoteMeta(patternFor(t, at))
-		for _, v := range t.Values {
-			reference := regexp.QuoteMeta("${values." + v.Name + "}")
-			pattern = strings.ReplaceAll(pattern, reference, "("+regexp.QuoteMeta(v.Value)+"|"+reference+")")
-		}
-		if found && !regexp.MustCompile("^"+pattern+"$").MatchString(after[at]) {
+		if t, found := w.was.claimedTarget(); found && !fits(patternFor(t, at), after[at], t) {
 			return fmt.Sprintf("it sets variable %s to %q, which its Rollout does not have", at, after[at])
 		}
 	}
 	return ""
+}
+
+// fits reports whether the values of a target can fill a pattern so. Any entry of a name is accepted, since labels may have changed
+// after the plan.
+func fits(pattern, filled string, t fleetv1.Target) bool {
+	pattern = regexp.QuoteMeta(pattern)
+	for _, v := range t.Values {
+		reference := regexp.QuoteMeta("${values." + v.Name + "}")
+		pattern = strings.ReplaceAll(pattern, reference, "("+regexp.QuoteMeta(v.Value)+"|"+reference+")")
+	}
+	return regexp.MustCompile("^" + pattern + "$").MatchString(filled)
 }
 
 // writtenVariable is a variable that an upgrade has written.
@@ -186,10 +206,10 @@ func (j *Judge) replacing(c clusterView, groupName string) bool {
 	return moves && j.started[groupName] == startedGroup{holder.String(), c.env.imageOf(c.server, wanted.template)}
 }
 
-// breaksOrder finds a pool that a rollout with variables or through Git starts before the control plane has finished, or beside another pool.
+// breaksOrder finds a pool that a rollout with variables, images or Git starts before the control plane has finished, or beside another pool.
 func (j *Judge) breaksOrder(w judgedWrite) string {
 	c := w.is
-	if t, _ := w.was.claimedTarget(); !hasVariables(t) && !c.owner().IsDeclared() {
+	if t, _ := w.was.claimedTarget(); !hasVariables(t) && !hasImages(t) && !c.owner().IsDeclared() {
 		return ""
 	}
 	holder, _ := w.was.claim()

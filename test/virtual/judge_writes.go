@@ -43,7 +43,7 @@ type Judge struct {
 	server string
 	// written is the last version that Windlass has written to each object.
 	written map[types.UID]writtenVersion
-	// variables has when each was last written, and started the last start of each node group in a rollout with variables.
+	// variables has when each was last written, and started the last start of each node group in a rollout with variables or images.
 	variables map[writtenVariable]time.Time
 	started   map[string]startedGroup
 	// committed is the time of the last commit of each upgrade.
@@ -84,7 +84,12 @@ func (e *Env) StartJudge(managementCluster string) *Judge {
 func (e *Env) judged(k key, late bool, write func() error) error {
 	j := e.members[k.server].judge
 	before, found := e.objects.get(k).(*unstructured.Unstructured)
-	if j == nil || j.env != e || !found {
+	switch {
+	case j == nil, j.env != e:
+		return write()
+	case isMachineTemplate(k.kind):
+		return j.writeTemplate(k, late, write)
+	case !found:
 		return write()
 	}
 	was := j.view(cmp.Or(before.GetLabels()[clusterNameLabel], k.name))
@@ -125,7 +130,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 	}
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
-	j.report(effect, finding{16, w.replacesExcluded()})
+	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}

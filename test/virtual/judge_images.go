@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"cmp"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func hasImages(t fleetv1.Target) bool { return t.ClusterAPI != nil && t.ClusterAPI.Images != nil }
+
+func (g *group) machineTemplate() machineTemplate {
+	return g.env.machineTemplate(g.cluster.server, g.template())
+}
+
+// imagePatterns returns the entries of a target for the fields of a node group's template, still with their references to values. An
+// entry for its pool takes precedence, and then one for its kind.
+func (c clusterView) imagePatterns(g *group, t fleetv1.Target) map[string]string {
+	if !hasImages(t) || g.infrastructure() == nil || specVersion(c.object) != "" {
+		return nil
+	}
+	patterns, template, pool := map[string]string{}, g.machineTemplate(), topologyName(c.name, g.object.GetName())
+	generalFirst := func(a, b fleetv1.TemplateImage) int {
+		return cmp.Or(cmp.Compare(a.Pool, b.Pool), cmp.Compare(a.Kind, b.Kind))
+	}
+	for _, entry := range slices.SortedFunc(slices.Values(*t.ClusterAPI.Images), generalFirst) {
+		field := cmp.Or(entry.Field, template.image)
+		forPool := slices.Contains([]string{"", pool, g.object.GetName()}, entry.Pool)
+		if forPool && cmp.Or(entry.Kind, template.kind) == template.kind && template.value(field) != "" {
+			patterns[field] = expand(entry.Value, pool, t)
+		}
+	}
+	return patterns
+}
+
+func (c clusterView) imagePattern(g *group, t fleetv1.Target) string {
+	return c.imagePatterns(g, t)[g.machineTemplate().image]
+}
+
+// imageObstacle returns why the images of a target cannot be applied by copies; empty if they can.
+func (c clusterView) imageObstacle(t fleetv1.Target) string {
+	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return c.imagePattern(g, t) == "" || g.excluded() })
+	for _, g := range groups {
+		switch {
+		case c.owner().IsDeclared(), g.image() == c.wantedImage(g, t):
+		case !slices.Contains(c.env.members[c.server].CopyTemplates, g.infrastructure().Kind):
+			return "its kind of template is not registered"
+		case c.imagePattern(g, t) == c.imagePattern(groups[0], t) && !groups[0].hasHad(g.image()):
+			return g.object.GetName() + " would lose its own image"
+		}
+	}
+	return ""
+}
+
+func (g *group) image() string { return g.env.imageOf(g.cluster.server, g.template()) }
+
+// boots is the counter of the group's machines with an image.
+func (g *group) boots(image string) key { return key{"", "boots", image, g.object.GetName()} }
+
+func (g *group) hasHad(image string) bool {
+	return g.image() == image || g.env.incarnations[g.boots(image)] > 0
+}
