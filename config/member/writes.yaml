@@ -40,8 +40,9 @@ spec:
       request.resource.group == "cluster.x-k8s.io" ? o.?spec.?template.?spec.?version : o.?spec.?version).orValue("")))
   - name: exempt
     expression: 'variables.versions[0] != variables.versions[1] ? dyn(variables.webhookFields) : dyn([])'
+  # A map of the new object can be null after a server-side apply has removed its last key.
   - name: labels # as they were and as they are
-    expression: '[oldObject, object].map(o, dyn("labels" in o.metadata ? o.metadata.labels : {}))'
+    expression: '[oldObject, object].map(o, dyn("labels" in o.metadata && o.metadata.labels != null ? o.metadata.labels : {}))'
   - name: changedLabels
     expression: >-
       (variables.labels[1].filter(k, !(k in variables.labels[0]) || variables.labels[0][k] != variables.labels[1][k]) +
@@ -49,7 +50,7 @@ spec:
   - name: before
     expression: '"annotations" in oldObject.metadata ? oldObject.metadata.annotations : {}'
   - name: after
-    expression: '"annotations" in object.metadata ? object.metadata.annotations : {}'
+    expression: '"annotations" in object.metadata && object.metadata.annotations != null ? object.metadata.annotations : {}'
   # The verb replace on clusters also allows setting the version, the ClusterClass and the machine template, and pausing or
   # deferring a pool.
   - name: replaces
@@ -93,8 +94,9 @@ spec:
     expression: >-
       [0, 1].all(o, variables.workers[o].all(list, list in variables.workers[1 - o] && variables.workers[o][list].all(p,
       variables.workers[1 - o][list].exists(q, p.name == q.name && p.all(k, k != "metadata" ? k in q && (k == "variables" || p[k] == q[k]) :
-      p[k].all(part, p[k][part].all(key, part == "annotations" && key == "topology.cluster.x-k8s.io/defer-upgrade" ||
-      k in q && part in q[k] && key in q[k][part] && p[k][part][key] == q[k][part][key] ||
+      p[k] == null || p[k].all(part, p[k][part] == null || p[k][part].all(key,
+      part == "annotations" && key == "topology.cluster.x-k8s.io/defer-upgrade" ||
+      k in q && q[k] != null && part in q[k] && q[k][part] != null && key in q[k][part] && p[k][part][key] == q[k][part][key] ||
       (part == "labels" ? "label:" : "annotation:") + string(key) in variables.exempt)))))))
   - name: topologies # as it was and as it is
     expression: '[oldObject, object].map(o, "topology" in o.spec ? o.spec.topology : {})'

@@ -225,8 +225,8 @@ spec:
   - expression: 'variables.versions[0] != variables.versions[1] ? dyn(variables.webhookFields)
       : dyn([])'
     name: exempt
-  - expression: '[oldObject, object].map(o, dyn("labels" in o.metadata ? o.metadata.labels
-      : {}))'
+  - expression: '[oldObject, object].map(o, dyn("labels" in o.metadata && o.metadata.labels
+      != null ? o.metadata.labels : {}))'
     name: labels
   - expression: (variables.labels[1].filter(k, !(k in variables.labels[0]) || variables.labels[0][k]
       != variables.labels[1][k]) + variables.labels[0].filter(k, !(k in variables.labels[1]))).map(k,
@@ -235,8 +235,8 @@ spec:
   - expression: '"annotations" in oldObject.metadata ? oldObject.metadata.annotations
       : {}'
     name: before
-  - expression: '"annotations" in object.metadata ? object.metadata.annotations :
-      {}'
+  - expression: '"annotations" in object.metadata && object.metadata.annotations !=
+      null ? object.metadata.annotations : {}'
     name: after
   - expression: authorizer.group("cluster.x-k8s.io").resource("clusters").namespace(request.namespace).check("replace").allowed()
     name: replaces
@@ -277,10 +277,11 @@ spec:
   - expression: '[0, 1].all(o, variables.workers[o].all(list, list in variables.workers[1
       - o] && variables.workers[o][list].all(p, variables.workers[1 - o][list].exists(q,
       p.name == q.name && p.all(k, k != "metadata" ? k in q && (k == "variables" ||
-      p[k] == q[k]) : p[k].all(part, p[k][part].all(key, part == "annotations" &&
-      key == "topology.cluster.x-k8s.io/defer-upgrade" || k in q && part in q[k] &&
-      key in q[k][part] && p[k][part][key] == q[k][part][key] || (part == "labels"
-      ? "label:" : "annotation:") + string(key) in variables.exempt)))))))'
+      p[k] == q[k]) : p[k] == null || p[k].all(part, p[k][part] == null || p[k][part].all(key,
+      part == "annotations" && key == "topology.cluster.x-k8s.io/defer-upgrade" ||
+      k in q && q[k] != null && part in q[k] && q[k][part] != null && key in q[k][part]
+      && p[k][part][key] == q[k][part][key] || (part == "labels" ? "label:" : "annotation:")
+      + string(key) in variables.exempt)))))))'
     name: onlyDeferred
   - expression: '[oldObject, object].map(o, "topology" in o.spec ? o.spec.topology
       : {})'

@@ -38,6 +38,7 @@ maxConcurrentClusters: 3
 minApprovals: 1
 clusterAPI: true
 variables: [amiID, node.image.name]
+copyTemplates: [AWSMachineTemplate]
 policiesFrom: {from: Same}`},
 		"RolloutPolicy": {`
 target: {channel: 1.33-classic/stable, version: v1.33.9, minorUpgrade: Allow, onMoved: Halt, refreshedAfter: "2026-12-01T00:00:00Z"}
@@ -82,7 +83,10 @@ anyTime: true`, `
 target:
   version: v1.34.2
   valuesFrom: upstream
-  clusterAPI: {values: [chart], variables: [{name: node, path: image.name, pool: gpu, value: "${values.image}"}]}
+  clusterAPI:
+    values: [chart]
+    variables: [{name: node, path: image.name, pool: gpu, value: "${values.image}"}]
+    images: [{kind: AWSMachineTemplate, field: ami.id, pool: gpu, value: "${values.image}"}]
 clusters: {all: true}
 canaries: {none: true}
 waves: [{name: rest, rest: true}]

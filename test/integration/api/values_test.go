@@ -77,3 +77,35 @@ var _ = DescribeTable("the variables of a ManagementCluster", func(ctx SpecConte
 	Entry(nil, `[a.b.c.d.e.f.g.h]`, "up to six keys"),
 	Entry(nil, `[amiID, amiID]`, "Duplicate value"),
 )
+
+var _ = DescribeTable("a target with images or templates", func(ctx SpecContext, fields, refusal string) {
+	expectValidation(ctx, object("RolloutPolicy", minimalPolicy, "target: {channel: null, follow: {catalog: a}, clusterAPI: {"+fields+"}}"), refusal)
+},
+	Entry(nil, `images: [{value: "${values.image}"}], variables: [{name: a, value: b}]`, ""),
+	Entry(nil, `images: [{value: "9001"}, {pool: gpu, value: "/vm/${pool}-${minor}-${version}"}]`, ""),
+	Entry(nil, `images: [{value: "https://example.com/a.img"}, {kind: Metal3MachineTemplate, field: image.checksum, value: 0a1b}]`, ""),
+	Entry(nil, `images: [{field: "volumes[0].containerDisk.image", value: "example.com/node:${version}"}]`, ""),
+	Entry("the longest list", "images: ["+strings.Repeat("{value: "+strings.Repeat("a", 253)+"}, ", 16)+"]", ""),
+	Entry("a longer list", "images: ["+strings.Repeat("{value: a}, ", 17)+"]", "at most 16 items"),
+	Entry(nil, `images: []`, "at least 1 items"),
+	Entry(nil, `images: [{field: ami.id}]`, "images[0].value: Required value"),
+	Entry(nil, `images: [{value: ""}]`, `images[].value: "" must be a plain name`),
+	Entry(nil, `images: [{value: "a;b"}]`, `"a;b" must be a plain name`),
+	Entry(nil, `images: [{value: "${value.image}"}]`, `"${value.image}" must be a plain name`),
+	Entry(nil, `images: [{value: a, path: ami.id}]`, `unknown field "path"`),
+	Entry(nil, `images: [{value: a}], templates: {workers: b}`, "images and templates are mutually exclusive"),
+	Entry(nil, `templates: {controlPlane: "${cluster}-${version}", workers: "${cluster}-${pool}-${values.image}"}`, ""),
+	Entry(nil, `templates: {controlPlane: "${cluster.name}"}`, "controlPlane: must be the name of a machine template"),
+	Entry(nil, `templates: {workers: "${cluster}-"}`, "workers: must be the name of a machine template"),
+	Entry(nil, `clusterClass: "${cluster}"`, "must be the name of a ClusterClass"),
+)
+
+var _ = DescribeTable("the copied kinds of a ManagementCluster", func(ctx SpecContext, kinds, refusal string) {
+	expectValidation(ctx, object("ManagementCluster", minimalManagementCluster, "copyTemplates: "+kinds), refusal)
+},
+	Entry(nil, `[Metal3MachineTemplate, VSphereMachineTemplate.vmware.infrastructure.cluster.x-k8s.io]`, ""),
+	Entry(nil, `["*"]`, "for example VSphereMachineTemplate"),
+	Entry(nil, `[awsmachinetemplates]`, "must be the kind of a machine template"),
+	Entry(nil, `[AWSMachine]`, "must be the kind of a machine template"),
+	Entry(nil, `[AWSMachineTemplate, AWSMachineTemplate]`, "Duplicate value"),
+)

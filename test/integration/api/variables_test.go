@@ -90,14 +90,20 @@ func registerFields(ctx context.Context, name string, variables, webhookFields [
 	r := register.Registration{Name: name, Identity: register.Identity{Suffix: "-" + name}, Spec: fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Namespaces: []string{versionedNamespace}, Variables: variables, WebhookFields: webhookFields,
 	}}
+	c, o := allow(ctx, r), createTopology(ctx, topology)
+	Eventually(tryTopology).WithArguments(ctx, c, o, topologyWith("old-url", "x")).Should(MatchError(ContainSubstring(variablesRefused)))
+	return c
+}
+
+// allow applies the objects of a registration until the end of the spec, and returns its client.
+func allow(ctx context.Context, r register.Registration) client.Client {
+	GinkgoHelper()
 	Expect(register.Member{Client: hub}.Allow(ctx, r)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) error { // This removes its admission policies.
 		r.Spec.Access = fleetv1.AccessReadOnly
 		return register.Member{Client: hub}.Allow(ctx, r)
 	})
-	c, o := as(memberAccount+r.Identity.Suffix), createTopology(ctx, topology)
-	Eventually(tryTopology).WithArguments(ctx, c, o, topologyWith("old-url", "x")).Should(MatchError(ContainSubstring(variablesRefused)))
-	return c
+	return as(memberAccount + r.Identity.Suffix)
 }
 
 // keyVariablesByName gives the list of variables the type that it has in Cluster API's CRD.
