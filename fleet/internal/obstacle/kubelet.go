@@ -31,7 +31,7 @@ func fixedKubelet(s subject) []match {
 	if source.Field != "" {
 		m.text += " in " + source.Field
 	}
-	m.fix = s.kubeletFix() + " (if they get it in another way, " + stateSource + ")"
+	m.fix = s.kubeletFix()
 	return []match{m}
 }
 

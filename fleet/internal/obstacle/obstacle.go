@@ -5,7 +5,6 @@
 package obstacle
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -89,8 +88,8 @@ func (s subject) finding(m match) fleetv1.Finding {
 	if m.unknown != "" {
 		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: m.unknown, Warning: true}
 	}
-	fill := strings.NewReplacer("${target}", s.Target, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
-	f := fleetv1.Finding{Object: m.object, Problem: m.text + ", " + fill(s.rule.effect), Fix: fill(cmp.Or(m.fix, s.rule.fix)), Warning: !s.rule.certain}
+	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
+	f := fleetv1.Finding{Object: m.object, Problem: m.text + ", " + fill(s.rule.effect), Fix: fill(s.rule.fix), Warning: !s.rule.certain}
 	if len(s.rule.from) > 0 && !has(s.earliestTarget(), s.rule.from) {
 		m.unless = "the patch is older than " + strings.Join(s.rule.from, ", ")
 	}

@@ -23,7 +23,7 @@ type rule struct {
 	releases []string
 	// certain makes the cluster wait. Other rules give a warning.
 	certain bool
-	// effect continues the sentence of the fact. It and fix can contain ${target} and ${releases}.
+	// effect continues the sentence of the fact. It and fix can contain ${target}, ${releases}, and the ${fix} of the fact.
 	effect, fix string
 	// source is the primary source.
 	source string
@@ -50,6 +50,7 @@ var rules = [...]rule{
 	},
 	{
 		fact: fixedKubelet, certain: true, effect: "so new machines would not run ${target}",
+		fix:    "${fix} (if they get it in another way, " + stateSource + ")",
 		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
 	},
 	{fact: unknownKubelet},
