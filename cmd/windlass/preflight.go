@@ -6,7 +6,9 @@ package main
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -69,10 +71,10 @@ func preflightCommand(o *options) *cobra.Command {
 }
 
 func (p *preflightOptions) runs(objects *files.Objects, where string) (runs []*preflight.Run, err error) {
-	members := observe.ByName(objects.Members)
+	fleet := preflight.NewFleet(objects)
 	clusters, err := p.selected(objects.Clusters, where)
 	for _, wc := range clusters {
-		p.addObstacles(wc, observe.UpgradeOf(wc, members[wc.Spec.ManagementCluster], nil, p.now()))
+		p.addObstacles(wc, fleet.Upgrade(wc, p.now()))
 		runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, "")...)
 	}
 	return runs, err
@@ -94,8 +96,10 @@ func (p *preflightOptions) offline(c *cobra.Command, policy []string) error {
 	warn(c.ErrOrStderr(), objects.Notes)
 	switch {
 	case err != nil:
-	case len(policy)+len(objects.Policies) > 0:
-		_, err = p.runsOfPolicy(objects, cmp.Or(policy...), "")
+	case len(policy) > 0:
+		_, err = p.runsOfPolicies(objects, policy, "")
+	case len(objects.Policies) > 0:
+		_, err = p.runsOfPolicies(objects, slices.Sorted(maps.Keys(observe.ByName(objects.Policies))), "")
 	default:
 		_, err = p.runs(objects, "the inventory")
 	}
@@ -116,7 +120,7 @@ func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 	}
 	var runs []*preflight.Run
 	if len(policy) > 0 {
-		runs, err = p.runsOfPolicy(objects, policy[0], namespace)
+		runs, err = p.runsOfPolicies(objects, policy, namespace)
 	} else {
 		runs, err = p.runs(objects, "namespace "+namespace)
 	}
@@ -126,31 +130,69 @@ func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 	return p.onHub(c, hub, namespace, p.suffix(), runs)
 }
 
-// runsOfPolicy checks each cluster that a policy would upgrade for the last version that it would get.
-func (p *preflightOptions) runsOfPolicy(objects *files.Objects, policy, namespace string) (runs []*preflight.Run, err error) {
+// checkedUpgrade is the upgrade for which a cluster is checked.
+type checkedUpgrade struct {
+	observe.PlannedUpgrade
+	noDrain bool
+	// budgets is the result of budgetsCheck.
+	budgets string
+}
+
+// runsOfPolicies checks each cluster that some policies would upgrade.
+func (p *preflightOptions) runsOfPolicies(objects *files.Objects, policies []string, namespace string) (runs []*preflight.Run, err error) {
+	upgrades := map[string][]checkedUpgrade{}
+	for _, policy := range policies {
+		own, err := p.upgradesOf(objects, policy, namespace)
+		if err != nil {
+			return nil, err
+		}
+		for name, u := range own {
+			upgrades[name] = append(upgrades[name], u)
+		}
+	}
+	planned := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return len(upgrades[wc.Name]) == 0 })
+	planned, err = p.selected(planned, "the plan of policy "+strings.Join(policies, ", "))
+	for _, wc := range planned {
+		for _, u := range upgrades[wc.Name] {
+			p.addObstacles(wc, u.PlannedUpgrade)
+			runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: cmp.Or(p.to, u.Target), NoDrain: u.noDrain}, u.budgets)...)
+		}
+	}
+	return runs, err
+}
+
+// upgradesOf returns the last upgrade that a policy plans for each cluster, by name. If it has no release to install, those are the
+// upgrades to the next patch.
+func (p *preflightOptions) upgradesOf(objects *files.Objects, policy, namespace string) (map[string]checkedUpgrade, error) {
 	rollouts, err := forecast.Rollouts(objects, policy, namespace, p.now())
 	if err != nil {
 		return nil, err
 	}
-	specs, budgets := map[string]fleetv1.CheckRunSpec{}, map[string]string{}
-	members, upgrades := observe.ByName(objects.Members), map[string]*fleetv1.ClusterUpgrade{}
+	if len(rollouts) == 0 {
+		return p.nextPatches(objects, observe.ByName(objects.Policies)[policy]), nil
+	}
+	members, clusters, upgrades := observe.ByName(objects.Members), observe.ByName(objects.Clusters), map[string]checkedUpgrade{}
 	for _, r := range rollouts {
 		checks := r.Hub.RolloutChecks()
 		for _, cu := range r.Hub.Upgrades {
-			if cu.Spec.Ineligible == nil {
-				specs[cu.Spec.WorkloadCluster.Name] = fleetv1.CheckRunSpec{To: cmp.Or(p.to, r.Hub.Rollout.Spec.Target.Version), NoDrain: observe.NoDrain(cu)}
-				upgrades[cu.Spec.WorkloadCluster.Name] = cu
-				budgets[cu.Spec.WorkloadCluster.Name] = budgetsCheck(checks, cu.Spec.Wave)
+			if wc := clusters[cu.Spec.WorkloadCluster.Name]; cu.Spec.Ineligible == nil {
+				u := observe.UpgradeOf(wc, members[wc.Spec.ManagementCluster], cu, p.now())
+				upgrades[wc.Name] = checkedUpgrade{u, observe.NoDrain(cu), budgetsCheck(checks, cu.Spec.Wave)}
 			}
 		}
 	}
-	planned := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return specs[wc.Name].To == "" })
-	planned, err = p.selected(planned, "the plan of policy "+policy)
-	for _, wc := range planned {
-		p.addObstacles(wc, observe.UpgradeOf(wc, members[wc.Spec.ManagementCluster], upgrades[wc.Name], p.now()))
-		runs = append(runs, preflight.Readiness(wc, specs[wc.Name], budgets[wc.Name])...)
+	return upgrades, nil
+}
+
+func (p *preflightOptions) nextPatches(objects *files.Objects, following *fleetv1.RolloutPolicy) map[string]checkedUpgrade {
+	fleet, upgrades := preflight.NewFleet(objects), map[string]checkedUpgrade{}
+	budgets := budgetsCheck(observe.NewChecks(nil, following.Spec.Checks, objects.Checks, nil), "")
+	for _, wc := range objects.Clusters {
+		if u, found := fleet.NextPatch(following.Name, wc, p.now()); found {
+			upgrades[wc.Name] = checkedUpgrade{u, u.InPlace && following.Spec.Upgrade.Settings().Drain == nil, budgets}
+		}
 	}
-	return runs, err
+	return upgrades
 }
 
 // budgetsCheck returns the name of the first Check of a wave that exempts budgets, if there is one.

@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -126,13 +127,13 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 	if v.catalog != "" && len(catalogs) == 0 {
 		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
 	}
-	warn(c.ErrOrStderr(), catalogWarnings(catalogs))
+	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs), unmaintained(catalogs, v.now())...))
 	objects.Catalogs = catalogs
 	all := struct {
 		releaseReport
 
 		Versions []fleetVersion `json:"versions"`
-	}{onHub, fleetVersions(objects)}
+	}{onHub, fleetVersions(objects, v.now())}
 	return format.Print(c.OutOrStdout(), v.output, all, func(out io.Writer) error {
 		_, err := io.WriteString(out, versionsTable(all.Versions, v.now())+imagesTable(all.Versions)+onHub.releasesText(v.now())+onHub.lagsTable(v.now()))
 		return err
@@ -154,6 +155,20 @@ func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 		}
 		if c.Spec.EndOfLifeURL != "" && len(c.Status.Minors) == 0 {
 			warnings = append(warnings, fmt.Sprintf("VersionCatalog %s has no dates from endOfLifeURL, which only a hub reads; only spec.minors is used", c.Name))
+		}
+	}
+	return warnings
+}
+
+// unmaintained warns of the catalogs without a source that cannot show that a cluster is current.
+func unmaintained(catalogs []*fleetv1.VersionCatalog, now time.Time) (warnings []string) {
+	const consequence = ", so newer patches are unknown; see docs/releases.md#catalogs-without-a-source"
+	for _, c := range catalogs {
+		switch since := observe.StaleSince(c, now); {
+		case c.Spec.Source == "" && len(c.Status.Versions) == 0:
+			warnings = append(warnings, "VersionCatalog "+c.Name+" has no source and no release"+consequence)
+		case !since.IsZero():
+			warnings = append(warnings, "VersionCatalog "+c.Name+" has had no new release since "+since.UTC().Format(time.DateOnly)+consequence)
 		}
 	}
 	return warnings

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
@@ -30,12 +31,12 @@ type imageGroup struct {
 }
 
 // fleetVersions groups the clusters of one namespace by version, and then by image.
-func fleetVersions(objects *files.Objects) (all []fleetVersion) {
+func fleetVersions(objects *files.Objects, now time.Time) (all []fleetVersion) {
 	byPath := map[string]images.Status{}
 	for wc, status := range images.Compare(objects) {
 		byPath[wc.Path()] = status
 	}
-	for _, v := range observe.FleetVersions(objects.Clusters, objects.Catalogs) {
+	for _, v := range observe.FleetVersionsAt(objects.Clusters, objects.Catalogs, now) {
 		var groups []imageGroup
 		index := map[images.Status]int{}
 		for _, path := range v.Clusters {

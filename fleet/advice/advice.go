@@ -83,7 +83,7 @@ func Required(s *hubstate.State, now time.Time) []Item {
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
 	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
-	return slices.Concat(listed, overdue, each(s.Policies, a.endOfLife))
+	return slices.Concat(listed, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
 }
 
 type advisor struct {

@@ -24,7 +24,7 @@ type Hold struct {
 	Command string `json:"command"`
 	// Version is installed by Cluster API once the hold is released. It is empty if unknown.
 	Version string `json:"version,omitempty"`
-	// Variables lists the variables that are installed with it, such as the node image.
+	// Variables lists the variables or the node image that are installed with it.
 	Variables string `json:"variables,omitempty"`
 	// BlockedBy is a VersionCatalog that blocks that version.
 	BlockedBy string `json:"blockedBy,omitempty"`
@@ -60,7 +60,8 @@ func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (a
 	for _, h := range wc.Status.Holds {
 		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, PendingCommit: h.PendingCommit, Command: releaseStep(wc, h).Command("", "")}
 		if !h.PendingCommit {
-			hold.Version, hold.Variables = heldVersion(wc.Status, h), heldVariables(wc.Status)
+			hold.Version = heldVersion(wc.Status, h)
+			hold.Variables = heldImages(wc.Status, h)
 		}
 		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Namespace == wc.Namespace && c.Blocks(hold.Version) }); i >= 0 {
 			hold.BlockedBy = catalogs[i].Name
@@ -93,8 +94,14 @@ func heldVersion(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 	return ""
 }
 
-func heldVariables(s fleetv1.WorkloadClusterStatus) string {
+// heldImages lists the variables of the workers, or without a ClusterClass the image in the machine template of the held pool.
+func heldImages(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 	var all []string
+	for _, pool := range s.Pools {
+		if image := pool.KubeletSource.Image(); image != "" && s.ClusterClass == "" && pool.Kind == h.Kind && pool.Name == h.Name {
+			all = append(all, "the image "+image)
+		}
+	}
 	for _, v := range s.Variables {
 		if v.Pool != fleetv1.ControlPlanePool {
 			all = append(all, v.Label()+"="+v.Value)

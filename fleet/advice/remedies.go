@@ -111,26 +111,6 @@ func register(when string, flags ...string) remedy {
 	}
 }
 
-// grantAccess names all variables if the registration lacks one of the target's, because the flag replaces the list.
-func grantAccess(s subject) []Step {
-	flags := []string{"--access=Upgrade"}
-	if mc, ro := s.ManagementCluster(s.namespace, s.member), s.Rollout(s.namespace, s.rollout); mc != nil && ro != nil {
-		if needed := neededVariables(mc, ro.Spec.Target); len(needed) > len(mc.Spec.Variables) {
-			flags = append(flags, "--cluster-api", "--variables="+strings.Join(needed, ","))
-		}
-	}
-	return register("grant the hub the access that the message names", flags...)(s)
-}
-
-func neededVariables(mc *fleetv1.ManagementCluster, t fleetv1.Target) []string {
-	all := slices.Clone(mc.Spec.Variables)
-	for _, v := range t.ClusterAPI.VariableList() {
-		all = append(all, v.Field())
-	}
-	slices.Sort(all)
-	return slices.Compact(all)
-}
-
 func pods(subject) []Step { return kubectl("check its pods", "get", []string{"pods"}) }
 
 func diagnose(s subject) []Step {

@@ -41,7 +41,7 @@ func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string)
 func firstVersions(s observe.Series) []string {
 	all := []string{s.Policy.Spec.Target.Version}
 	for _, step := range s.Policy.Status.Steps {
-		if step.Reason != policy.ReasonValueMissing {
+		if !lacksValues(s, step.Next) {
 			all = append(all, step.Version, step.Next)
 		}
 	}
@@ -49,6 +49,14 @@ func firstVersions(s observe.Series) []string {
 	return slices.DeleteFunc(slices.Compact(all), func(v string) bool {
 		return v == "" || slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Spec.Target.Version == v && ro.Status.StartedAt != nil })
 	})
+}
+
+func lacksValues(s observe.Series, v string) bool {
+	if v == "" {
+		return false
+	}
+	names, _ := s.MissingValues(v)
+	return len(names) > 0
 }
 
 // withOtherImage returns the clusters whose control plane has a version, but not the values that the policy is going to install with it.

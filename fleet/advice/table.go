@@ -21,6 +21,7 @@ const (
 	imagesTooFrequent = "ImagesTooFrequent"
 	valuesNotVerified = "ValuesNotVerified"
 	endOfLife         = "EndOfLife"
+	catalogStale      = "CatalogStale"
 )
 
 var (
@@ -57,6 +58,7 @@ var table = byReason(
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the rollout of the earlier policy with its checks", "restart"), acceptUnverified, edit),
 	on(policy.ReasonVersionSuspended).offer(inspectEarlierPolicy, acceptSuspended),
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),
+	on(catalogStale).offer(addRelease),
 	on(imagesTooFrequent).offer(keepValues),
 	on(patchOverdue).offer(explainLag, edit),
 	on(policy.ReasonValueMissing).offer(addValues, edit),
@@ -90,7 +92,8 @@ var table = byReason(
 	on(policy.ReasonWaitingForCheck).offer(checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
-	on(policy.ReasonVersionRefused, policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer,
+	on(policy.ReasonVersionRefused).offer(allowCopies, edit, editCluster, skip),
+	on(policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer,
 		policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonStarting, policy.ReasonReadingRepository, policy.ReasonWindowUnknown, policy.ReasonStaleOwnerRelease, policy.ReasonCleaningUp).offer(
 		inspectCluster, hubLog, skip),

@@ -24,6 +24,14 @@ func (s subject) unverifiable(own, after observe.Series) []Item {
 	if verified || s.mayYetVerify(after) || s.leavesMinor(own.Policy) || !own.Needs(s.version) {
 		return nil
 	}
+	if _, missing := own.MissingValues(s.version); missing.Reason != "" { // It has to be complete before it can be verified or accepted.
+		return s.itemsFor(action(missing.Reason, missing.Message, nil), "policy "+s.label()+" does not start "+s.version)
+	}
+	return s.notVerified(own, after, target)
+}
+
+// notVerified explains why the policy in follow.after does not verify a release.
+func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) []Item {
 	reason, why := policy.ReasonVersionNotVerified, "policy "+after.Policy.Name+" has no rollout that could verify it, and is not going to start one"
 	switch last := s.currentOf(after); {
 	case last != nil && last.Status.Phase != fleetv1.RolloutSucceeded:

@@ -118,11 +118,8 @@ func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) b
 func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
 	series := observe.Series{
 		Policy: p, Catalog: s.Catalog(p.Namespace, p.Spec.Target.Catalog()),
-		Rollouts: slices.DeleteFunc(in(s.Rollouts, p.Namespace), func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }),
-		Inventory: observe.Inventory{
-			Members: observe.ByName(in(s.ManagementClusters, p.Namespace)), Repositories: in(s.Repositories, p.Namespace),
-			Clusters: in(s.WorkloadClusters, p.Namespace), Upgrades: in(s.ClusterUpgrades, p.Namespace),
-		},
+		Rollouts:  slices.DeleteFunc(in(s.Rollouts, p.Namespace), func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }),
+		Inventory: s.Inventory(p.Namespace),
 	}
 	series.Followers = observe.Followers(p.Name, in(s.Policies, p.Namespace))
 	if f := p.Spec.Target.Follow; f != nil {
@@ -130,3 +127,14 @@ func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
 	}
 	return series
 }
+
+// Inventory returns the objects of a namespace that a plan depends on.
+func (s *State) Inventory(namespace string) observe.Inventory {
+	return observe.Inventory{
+		Members: observe.ByName(in(s.ManagementClusters, namespace)), Repositories: in(s.Repositories, namespace),
+		Clusters: in(s.WorkloadClusters, namespace), Upgrades: in(s.ClusterUpgrades, namespace),
+	}
+}
+
+// ChecksIn returns the Checks of a namespace.
+func (s *State) ChecksIn(namespace string) []*fleetv1.Check { return in(s.Checks, namespace) }

@@ -26,10 +26,10 @@ func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool 
 		(!observe.Traits(cu).WritesVersion || hasBuild(cu, wc) && !hasOldImage(ro.Spec.Target, wc, cu.Spec.Repository != nil))
 }
 
-// hasOldImage reports whether a cluster lacks the variables or values of a target, and has not moved on to a newer version.
+// hasOldImage reports whether a cluster lacks the variables, images or values of a target, and has not moved on to a newer version.
 func hasOldImage(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) bool {
 	newer := wc.Status.ControlPlane != nil && version.CompareReleases(wc.Status.ControlPlane.Version, t.Version) > 0
-	return len(t.Values)+len(t.ClusterAPI.VariableList()) > 0 && !newer && !observe.HasImages(t, wc, declared)
+	return len(t.Values)+len(t.ClusterAPI.VariableList())+len(t.ClusterAPI.ImageList()) > 0 && !newer && !observe.HasImages(t, wc, declared)
 }
 
 // inventoryDecides reports whether the versions in the inventory can show that nothing is left to do for a cluster. They show neither the

@@ -31,6 +31,9 @@ func (s Series) candidateReleases(versions []plan.Release, status fleetv1.Policy
 		if !follows {
 			continue
 		}
+		if r.Version != last.Version && len(retained) == 0 && s.bringsNothing(target) {
+			continue
+		}
 		r.NewValues = last.Version != "" && version.CompareReleases(r.Version, last.Version) <= 0
 		in := s.inputFor(target)
 		newest := len(all) == 0 && !r.NewValues && !omitsArtifacts(in)
@@ -39,6 +42,16 @@ func (s Series) candidateReleases(versions []plan.Release, status fleetv1.Policy
 		}
 	}
 	return all
+}
+
+// bringsNothing reports whether a release has no values, and the clusters already run its version. They need no image for it.
+func (s Series) bringsNothing(t fleetv1.Target) bool {
+	if len(t.Values) > 0 {
+		return false
+	}
+	missing, _ := s.inputFor(t).MissingValues()
+	t.ClusterAPI = &fleetv1.ClusterAPITarget{}
+	return len(missing) > 0 && !s.inputFor(t).HasWork()
 }
 
 func omitsArtifacts(in plan.Input) bool {

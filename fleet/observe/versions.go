@@ -31,6 +31,8 @@ type FleetVersion struct {
 	PatchesBehind int       `json:"patchesBehind"`
 	Blocked       bool      `json:"blocked,omitempty"`
 	EndOfLife     time.Time `json:"endOfLife,omitzero"`
+	// Stale means that Newest is unknown, because the catalog has had no new release for months.
+	Stale bool `json:"stale,omitempty"`
 }
 
 // OldestKubelet returns the oldest version that a machine of a cluster runs, or an empty string if none is known. It
@@ -54,8 +56,13 @@ func oldestKubelet(groups []fleetv1.OwnerStatus) (oldest string) {
 	return oldest
 }
 
-// FleetVersions groups clusters by version, the newest first.
+// FleetVersions is FleetVersionsAt without regard to the age of the catalogs.
 func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) []FleetVersion {
+	return FleetVersionsAt(clusters, catalogs, time.Time{})
+}
+
+// FleetVersionsAt groups clusters by version, the newest first. A stale catalog can show that they are behind, but not that they are current.
+func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, now time.Time) []FleetVersion {
 	type kind struct {
 		namespace, version, controlPlane string
 		snap                             bool
@@ -66,7 +73,7 @@ func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Vers
 		k := kind{wc.Namespace, cmp.Or(OldestKubelet(wc), unknown), value(wc.Status.ControlPlane).Kind, SupportsInPlace(wc)}
 		v, found := compared[k]
 		if !found {
-			v = compare(FleetVersion{Namespace: k.namespace, Version: k.version}, catalogs, wc)
+			v = compare(FleetVersion{Namespace: k.namespace, Version: k.version}, catalogs, wc, now)
 			compared[k] = v
 		}
 		key := [3]string{v.Namespace, v.Version, v.Catalog}
@@ -84,7 +91,8 @@ func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Vers
 }
 
 // compare compares a version with all catalogs that have its minor version and distribution, and names the one with the newest release.
-func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster) FleetVersion {
+func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster, now time.Time) FleetVersion {
+	stale := false
 	for _, c := range v.catalogs(catalogs, SupportsInPlace(wc)) {
 		end := EndOfSupport(c, wc, version.MinorOf(v.Version))
 		v.Catalog, v.Blocked, v.EndOfLife = cmp.Or(v.Catalog, c.Name), v.Blocked || c.Blocks(v.Version), policy.Earlier(v.EndOfLife, end)
@@ -92,10 +100,14 @@ func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, wc *fleetv1.Wor
 		if i < 0 || version.OnlyMinor(v.Version) {
 			continue
 		}
-		if newest := c.Status.Versions[i].Version; v.Newest == "" || version.CompareReleases(newest, v.Newest) > 0 {
+		switch newest := c.Status.Versions[i].Version; {
+		case version.CompareReleases(newest, v.Version) <= 0 && !StaleSince(c, now).IsZero():
+			stale = true
+		case v.Newest == "", version.CompareReleases(newest, v.Newest) > 0:
 			v.Catalog, v.Newest = c.Name, newest
 		}
 	}
+	v.Stale = stale && v.Newest == ""
 	if v.Newest != "" && version.CompareReleases(v.Newest, v.Version) > 0 {
 		v.PatchesBehind = max(1, patchNumber(v.Newest)-patchNumber(v.Version))
 	}

@@ -87,18 +87,28 @@ func (f Following) Choose(releases []Release, last string, now time.Time) (next 
 			return r, w
 		case r.Blocked && why.Reason == "":
 			why = w
-		case !r.Blocked && (next.Version == "" || endsSooner(w, why)):
+		case !r.Blocked && (next.Version == "" || comesFirst(r, w, next, why)):
 			next, why = r, w
 		}
 	}
 	return next, why
 }
 
-// endsSooner reports whether one wait is expected to end before another one. Missing values may never be added.
-func endsSooner(a, b policy.Waiting) bool {
-	if b.Reason == policy.ReasonValueMissing {
-		return a.Reason != b.Reason
+// comesFirst reports whether a waiting release is reported rather than another one. Missing values may never be added, so a
+// complete release comes first. Among the others, one whose values are due does.
+func comesFirst(r Release, w policy.Waiting, other Release, otherWait policy.Waiting) bool {
+	complete, otherComplete := r.Missing == "", other.Missing == ""
+	switch {
+	case complete != otherComplete:
+		return complete
+	case otherWait.Reason == policy.ReasonValueMissing:
+		return false
 	}
+	return w.Reason == policy.ReasonValueMissing || endsSooner(w, otherWait)
+}
+
+// endsSooner reports whether one wait is expected to end before another one.
+func endsSooner(a, b policy.Waiting) bool {
 	return !a.Until.IsZero() && (b.Until.IsZero() || a.Until.Before(b.Until))
 }
 
@@ -116,7 +126,20 @@ func (f Following) waitForAll(r Release, ahead []Release, now time.Time) policy.
 	return longest
 }
 
+// wait reports missing values as the reason only when nothing else is left, because an image is built after its release.
 func (f Following) wait(r Release, now time.Time) policy.Waiting {
+	w := f.waitExceptForValues(r, now)
+	switch {
+	case r.Blocked, r.Missing == "":
+		return w
+	case w.Reason == "":
+		return policy.Waiting{Reason: policy.ReasonValueMissing, Message: r.Missing}
+	}
+	w.Message += "; " + r.Missing + " yet"
+	return w
+}
+
+func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting {
 	since, event := r.FirstSeen, "was first seen"
 	if f.After != "" {
 		since, event = policy.Later(r.FirstSeen, r.Verified), "was verified by policy "+f.After
@@ -130,8 +153,6 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 	switch until := since.Add(f.MinAge); {
 	case r.Blocked:
 		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.Version + " is blocked, and there is no newer release"}
-	case r.Missing != "":
-		return policy.Waiting{Reason: policy.ReasonValueMissing, Message: r.Missing}
 	case r.Suspended.Reason != "":
 		return r.Suspended
 	case r.Restored:

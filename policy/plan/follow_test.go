@@ -21,6 +21,10 @@ func TestFollowingSelectsTheNewestEligibleRelease(t *testing.T) {
 	after := plan.Following{MinAge: 72 * time.Hour, After: "staging"}
 	channel := plan.Following{MinAge: 72 * time.Hour, OnlyNewest: true}
 	old, young := plan.Release{Version: "v1.34.9", FirstSeen: ago(5)}, plan.Release{Version: "v1.34.10", FirstSeen: ago(1)}
+	unbuilt := func(r plan.Release) plan.Release {
+		r.Missing = "it has no image"
+		return r
+	}
 	for name, c := range map[string]struct {
 		following  plan.Following
 		releases   releases
@@ -35,6 +39,12 @@ func TestFollowingSelectsTheNewestEligibleRelease(t *testing.T) {
 		"a later build":                             {aged, releases{{Version: "v1.34.9+rke2r1"}, {Version: "v1.34.9+rke2r2"}}, "v1.34.9+rke2r1", "v1.34.9+rke2r2 "},
 		"not verified":                              {after, releases{old, young}, "", "v1.34.10 VersionNotVerified"},
 		"minAge counts from verification":           {after, releases{{Version: "v1.34.9", FirstSeen: ago(9), Verified: ago(1)}, young}, "", "v1.34.9 VersionTooNew until 12"},
+		"no value is due before minAge":             {aged, releases{unbuilt(young)}, "", "v1.34.10 VersionTooNew until 12"},
+		"no value is due before verification":       {after, releases{unbuilt(old)}, "", "v1.34.9 VersionNotVerified"},
+		"a value is due after minAge":               {aged, releases{unbuilt(old)}, "", "v1.34.9 ValueMissing"},
+		"a due value stays due":                     {aged, releases{unbuilt(old), unbuilt(young)}, "", "v1.34.9 ValueMissing"},
+		"a newer release makes a value needless":    {aged, releases{unbuilt(old), young}, "", "v1.34.10 VersionTooNew until 12"},
+		"an accepted release needs its value":       {after, releases{unbuilt(plan.Release{Version: "v1.34.9", Restored: true})}, "", "v1.34.9 ValueMissing"},
 		"a channel has only its newest":             {channel, releases{old, young}, "", "v1.34.10 VersionTooNew until 12"},
 		"a channel with a blocked release":          {channel, releases{old, {Version: "v1.34.10", Blocked: true}}, "", " NoNewerVersion"},
 	} {

@@ -101,7 +101,7 @@ func rolloutLink(namespace, name string) string {
 func newFleet(s *hubView, now time.Time) *fleet {
 	objects := s.WorkloadClusters
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
-	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts)
+	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts, now)
 	compared := images.Compare(&files.Objects{Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories})
 	for _, wc := range objects {
 		key := clusterKey{wc.Namespace, wc.Path()}
@@ -203,7 +203,7 @@ func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
 }
 
 // releasesOf compares each cluster with a catalog. If none has its minor version, the targets of rollouts are the known releases, and Catalog is empty.
-func releasesOf(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, rollouts []report.Rollout) map[clusterKey]*observe.FleetVersion {
+func releasesOf(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, rollouts []report.Rollout, now time.Time) map[clusterKey]*observe.FleetVersion {
 	releases := make(map[clusterKey]*observe.FleetVersion, len(clusters))
 	add := func(versions []observe.FleetVersion) {
 		for i := range versions {
@@ -212,7 +212,7 @@ func releasesOf(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Version
 			}
 		}
 	}
-	add(observe.FleetVersions(clusters, catalogs))
+	add(observe.FleetVersionsAt(clusters, catalogs, now))
 	others := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return releases[clusterKey{wc.Namespace, wc.Path()}].Catalog != ""
 	})

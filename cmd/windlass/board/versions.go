@@ -73,7 +73,7 @@ func (n nextVersion) isNone() bool { return n.Next == "" && n.Reason != policy.R
 // catalog is the state of a VersionCatalog.
 type catalog struct {
 	Name, Source, Newest string
-	// Problem is nil unless its source could not be read.
+	// Problem is nil unless its source could not be read, or it is stale.
 	Problem *metav1.Condition
 }
 
@@ -86,6 +86,9 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 		one := catalog{Name: s.Qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
 		if len(c.Status.Versions) > 0 {
 			one.Newest = c.Status.Versions[0].Version
+		}
+		if since := observe.StaleSince(c, b.Now()); !since.IsZero() {
+			one.Problem = &metav1.Condition{LastTransitionTime: metav1.NewTime(since), Message: "it has no source, and has had no new release"}
 		}
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
 			one.Problem = ready

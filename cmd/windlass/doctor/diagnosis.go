@@ -96,6 +96,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.clusters(state, own.HubFlags)
 		d.catalogValues(state)
 		d.obstacles(state, cmp.Or(s.Clock, now))
+		d.nextReleases(state, cmp.Or(s.Clock, now))
 		d.repositories(state, s.fetched, own.HubFlags)
 		d.endOfLifeDates(state)
 	}

@@ -57,13 +57,17 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	if len(in.WorkloadClusters) == 0 {
 		return
 	}
+	missing := findMissingAccess(in)
 	for _, wc := range in.WorkloadClusters {
 		policies := slices.DeleteFunc(slices.Clone(in.Policies), func(p *fleetv1.RolloutPolicy) bool { return !in.Selects(p, wc) })
 		writesVersion := func(p *fleetv1.RolloutPolicy) bool { return observe.Target(p.Spec.Target).Traits().WritesVersion }
 		if wc.Status.GitOpsManager != "" && slices.ContainsFunc(policies, writesVersion) && in.RepositoryOf(wc) == nil {
 			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
 		}
-		why := notUpgradedReason(in, wc, policies, hubFlags)
+		why := missing.reason(in, wc, policies, hubFlags)
+		if why.Reason == "" {
+			why = notUpgradedReason(in, wc, policies, hubFlags)
+		}
 		if why.Reason == "" {
 			continue
 		}

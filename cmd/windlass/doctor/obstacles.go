@@ -5,8 +5,11 @@ package doctor
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -31,6 +34,20 @@ func (d *Diagnosis) obstacles(in *hubstate.State, now time.Time) {
 		}
 	}
 	d.Warnings = append(d.Warnings, shorten(found.Lines(), "warnings are about known obstacles")...)
+}
+
+// nextReleases warns of what the policies would run into, before a rollout shows it.
+func (d *Diagnosis) nextReleases(in *hubstate.State, now time.Time) {
+	var found []string
+	for _, p := range in.Policies {
+		series := in.Series(p)
+		unplanned := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return nextUpgrade(in, wc) != nil })
+		found = append(found, upcoming.Obstacles(series, unplanned, now)...)
+		for _, merge := range upcoming.Merges(series) {
+			found = append(found, "policy "+in.Qualify(p.Namespace, p.Name)+": "+format.Line(merge))
+		}
+	}
+	d.Warnings = append(d.Warnings, shorten(found, "warnings are about the next releases")...)
 }
 
 // nextUpgrade returns an upgrade of a cluster that has yet to start, or nil.

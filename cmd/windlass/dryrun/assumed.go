@@ -4,53 +4,116 @@
 package dryrun
 
 import (
-	"fmt"
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
-	utilversion "k8s.io/apimachinery/pkg/util/version"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// assumeReleases gives each new catalog whose source only a hub would read the next patch of each minor version in the fleet. It returns a
+// assumeReleases gives each new catalog without releases those that its policies would install next, with example values. It returns a
 // note for each.
-func assumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog) string {
+func assumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hubFlags string) string {
 	var notes strings.Builder
 	for _, c := range objects.Catalogs {
-		if c.Spec.Source == "" || len(c.Spec.Versions)+len(c.Status.Versions) > 0 || observe.ByName(stored)[c.Name] != nil {
+		if len(c.Spec.Versions)+len(c.Status.Versions) > 0 || observe.ByName(stored)[c.Name] != nil {
 			continue
 		}
-		next := nextPatches(objects.Clusters, c.Spec.Source)
-		for _, v := range next {
-			c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: v})
+		usage := images.UsageOf(c, objects)
+		for _, v := range nextVersions(usage, c.Spec.Source) {
+			c.Spec.Versions = append(c.Spec.Versions, exampleRelease(usage, v))
 		}
-		if len(next) > 0 {
+		if len(c.Spec.Versions) > 0 {
+			notes.WriteString(assumption(c, hubFlags) + "\n")
 			c.Spec.Source = "" // The note replaces the warning about it.
-			notes.WriteString(format.Wrap(format.Width, "", "", fmt.Sprintf("Only a hub reads the releases of VersionCatalog %s. As an example, "+
-				"this plan assumes %s.", c.Name, strings.Join(next, ", "))) + "\n")
 		}
 	}
 	return notes.String()
 }
 
+// assumption describes the assumed releases of a catalog, and how it gets real ones.
+func assumption(c *fleetv1.VersionCatalog, hubFlags string) string {
+	var versions []string
+	for _, v := range c.Spec.Versions {
+		versions = append(versions, v.Version)
+	}
+	cause, duty := "Only a hub reads the releases of VersionCatalog "+c.Name, ""
+	if c.Spec.Source == "" {
+		cause, duty = "VersionCatalog "+c.Name+" has no source and no release", " Nothing is upgraded until you add a release:"
+	}
+	newest := versions[len(versions)-1]
+	add := advice.Step{Verb: "catalog add", Args: []string{c.Name, newest}, Namespace: c.Namespace}
+	for _, value := range c.ValuesOf(newest) {
+		add.Flags = append(add.Flags, "--value", value.Name+"=…")
+		duty = " A real release waits until you add its values:"
+	}
+	note := format.Wrap(format.Width, "", "", cause+". As an example, this plan assumes "+strings.Join(versions, ", ")+"."+duty)
+	if duty == "" {
+		return note
+	}
+	return note + format.Command("  ", add.Command("", hubFlags))
+}
+
+// nextVersions returns the versions that policies name, and the next patches of the clusters that follow the catalog.
+func nextVersions(usage images.Usage, source fleetv1.VersionSource) (versions []string) {
+	var following []*fleetv1.WorkloadCluster
+	for _, p := range usage.Policies() {
+		switch t := p.Spec.Target; {
+		case t.Follow != nil:
+			following = append(following, usage.Selected(p)...)
+		case t.Version != "":
+			versions = append(versions, t.Version)
+		default:
+			versions = append(versions, t.Versions...)
+		}
+	}
+	versions = append(versions, nextPatches(following, source)...)
+	slices.Sort(versions)
+	return slices.Compact(versions)
+}
+
 var firstBuilds = map[fleetv1.VersionSource]string{fleetv1.SourceRKE2: "+rke2r1", fleetv1.SourceK3s: "+k3s1"}
 
 func nextPatches(clusters []*fleetv1.WorkloadCluster, source fleetv1.VersionSource) []string {
-	byMinor := map[uint]string{}
+	byMinor := map[string]string{}
 	for _, wc := range clusters {
 		runs := observe.OldestKubelet(wc)
-		if v, err := utilversion.ParseSemantic(runs); err == nil {
-			next := fmt.Sprintf("v%d.%d.%d%s", v.Major(), v.Minor(), v.Patch()+1, firstBuilds[source])
-			if version.SameDistribution(next, runs) && version.Newer(next, byMinor[v.Minor()]) {
-				byMinor[v.Minor()] = next
+		next := upcoming.NextPatch(runs)
+		if next == "" {
+			continue
+		}
+		if number, _, _ := strings.Cut(next, "+"); source != "" {
+			next = number + firstBuilds[source]
+		}
+		if minor := version.MinorOf(next); version.SameDistribution(next, runs) && version.Newer(next, byMinor[minor]) {
+			byMinor[minor] = next
+		}
+	}
+	return slices.Collect(maps.Values(byMinor))
+}
+
+// exampleRelease has one value for each name. An integer takes precedence, since a string field accepts it too.
+func exampleRelease(usage images.Usage, v string) fleetv1.ListedVersion {
+	byName := map[string]fleetv1.ReleaseValue{}
+	for _, p := range usage.Policies() {
+		for _, value := range upcoming.WithExampleValues(p.Spec.Target.ForVersion(v), usage.Selected(p)...).Values {
+			if !capi.IsInteger(byName[value.Name].Value) {
+				byName[value.Name] = value
 			}
 		}
 	}
-	return slices.Sorted(maps.Values(byMinor))
+	release := fleetv1.ListedVersion{Version: v}
+	if len(byName) > 0 {
+		release.Values = new(slices.SortedFunc(maps.Values(byName), func(a, b fleetv1.ReleaseValue) int { return cmp.Compare(a.Name, b.Name) }))
+	}
+	return release
 }

@@ -37,7 +37,9 @@ func (c Common) forecast(r request) (o forecast.SeriesSummary, err error) {
 		return o, err
 	}
 	defer func() { c.warn("", s.Notes(r.fromFiles)) }()
-	s.HubFlags, s.Zone = c.HubFlags, r.zone
+	s.HubFlags = c.HubFlags
+	s.Zone = r.zone
+	s.Siblings = r.fromFiles.Policies
 	s.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
 	if r.events != "" {
 		if r.in.Events, err = s.ReadEvents(r.events); err != nil {

@@ -209,7 +209,8 @@ func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 	path := edited(t, readOnly, b+"Available", b+"UpgradeNotPermitted, message: may not patch machines")
 	const missing = "\n" +
 		"The hub is not yet allowed to upgrade 2 management clusters of this plan:\n" +
-		"  mgmt-a: spec.access is ReadOnly; set it to Upgrade to allow upgrades\n" +
+		"  mgmt-a: its registration lacks --access=Upgrade\n" +
+		"    windlass register mgmt-a -n fleet --member-context=… --access=Upgrade\n" +
 		"  mgmt-b: may not patch machines\n"
 	for command, run := range map[string]func(path string) string{
 		"plan":     func(path string) string { return planned(t, dryrun.Plan{Common: common(path)}) },

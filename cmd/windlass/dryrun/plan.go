@@ -45,10 +45,10 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		return err
 	}
 	if cmp.Or(p.Output, "text") == "text" { // Programs get no assumed releases.
-		_, _ = io.WriteString(out, assumeReleases(objects, stored))
+		_, _ = io.WriteString(out, assumeReleases(objects, stored, p.HubFlags))
 	}
 	if len(names) > 1 {
-		fromFiles = files.Objects{} // an object that one policy ignores may apply to another
+		fromFiles = files.Objects{Policies: fromFiles.Policies} // an object that one policy ignores may apply to another
 	}
 	var errs []error
 	for i, name := range names {
@@ -75,9 +75,9 @@ func addInventory(objects *files.Objects, name *string, hub func(namespace strin
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range objects.Catalogs { // An applied file has the releases that the hub has read.
-		if stored := observe.ByName(inventory.Catalogs)[c.Name]; stored != nil && stored.Spec.Source == c.Spec.Source && len(c.Status.Versions) == 0 {
-			c.Status.Versions = stored.Status.Versions
+	for _, c := range objects.Catalogs {
+		if stored := observe.ByName(inventory.Catalogs)[c.Name]; stored != nil {
+			keepReleases(c, stored)
 		}
 	}
 	if objects.Merge(inventory); len(objects.Policies) == 0 {
@@ -85,6 +85,16 @@ func addInventory(objects *files.Objects, name *string, hub func(namespace strin
 			"with --namespace")
 	}
 	return inventory.Catalogs, nil
+}
+
+// keepReleases gives the catalog of a file the releases that applying it keeps: those that the hub has read, and those of catalog add.
+func keepReleases(c, stored *fleetv1.VersionCatalog) {
+	if stored.Spec.Source == c.Spec.Source && len(c.Status.Versions) == 0 {
+		c.Status.Versions = stored.Status.Versions
+	}
+	if c.Spec.Versions == nil {
+		c.Spec.Versions = stored.Spec.Versions
+	}
 }
 
 func (p Plan) readFiles() (*files.Objects, error) {

@@ -4,8 +4,11 @@
 package forecast
 
 import (
+	"errors"
+	"slices"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -58,6 +61,17 @@ func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found 
 	return policy.Waiting{}
 }
 
+// unreadImage warns of an image field that the inventory lacks. The hub plans such a cluster, and reads its template before it starts.
+func unreadImage(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) string {
+	if wc == nil || cu.Spec.Ineligible != nil {
+		return ""
+	}
+	if _, err := observe.ImageChanges(cu.Spec.ClusterAPI, wc); errors.Is(err, observe.ErrImageUnread) {
+		return "unless the inventory is only incomplete, " + err.Error()
+	}
+	return ""
+}
+
 // overviewOf is Overview with the warnings that need the expected times.
 func (r *Rollout) overviewOf(t *Simulation) Overview {
 	var found warnings.ByText
@@ -68,6 +82,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 			found.Add(cu.Path(), "the upgrade waits with "+wait.Reason+", because "+wait.Message)
 		}
 		found.Add(cu.Path(), obstacles.Warnings()...)
+		found.Add(cu.Path(), unreadImage(cu, clusters[cu.Spec.WorkloadCluster.Name]))
 		if role := hosts.Role(clusters[cu.Spec.WorkloadCluster.Name]); role != "" && cu.Spec.Wave == fleetv1.WaveCanaries {
 			found.Add(cu.Path(), "this canary runs "+role+", so its failure could stop the upgrades and the repair of other clusters: choose another canary")
 		}
@@ -76,4 +91,22 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 	o.Trials = r.trials(t)
 	o.Warnings = append(o.Warnings, found.Lines()...)
 	return o
+}
+
+// upcoming returns the warnings about the next release of the policy that none of its steps has shown.
+func (s *Series) upcoming() []string {
+	series, planned := s.seriesOf(s.chosen()), map[string]bool{}
+	for _, step := range s.steps {
+		for _, cu := range step.Hub.Upgrades {
+			if step.Policy == s.chosen() {
+				planned[cu.Spec.WorkloadCluster.Name] = true
+			}
+		}
+	}
+	others := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return planned[wc.Name] })
+	found := upcoming.Obstacles(series, others, s.now)
+	if len(planned) == 0 {
+		found = append(found, upcoming.Merges(series)...)
+	}
+	return found
 }

@@ -60,6 +60,8 @@ type Overview struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Missing lists the unmet prerequisites of the rollout. The forecast assumes that they are met.
 	Missing []Missing `json:"missing,omitempty"`
+	// Register has the commands that grant a hub the access, if the inventory is not that of a hub.
+	Register []string `json:"register,omitempty"`
 }
 
 // Terms are the rules of a wave.

@@ -131,11 +131,14 @@ var replacementWarnings = [...]struct {
 func (r *Rollout) warnings() []string {
 	clusters := r.replaced()
 	all := slices.Concat(r.recoveryWarnings(), r.checkWarnings(), r.partialUpgrades(), unsetVariables(clusters))
+	var direct []*fleetv1.WorkloadCluster
 	for _, one := range r.writtenDirectly() {
+		direct = append(direct, one.cluster)
 		if wc := one.cluster; wc.Status.GitOpsManager != "" {
 			all = append(all, observe.GitOpsWarning(wc))
 		}
 	}
+	all = append(all, observe.TemplateMerges(r.Hub.Rollout.Spec.Target, direct)...)
 	for _, w := range replacementWarnings {
 		var paths []string
 		for _, one := range clusters {

@@ -56,6 +56,8 @@ type Rollout struct {
 type Missing struct {
 	ManagementCluster string `json:"managementCluster"`
 	Message           string `json:"message"`
+	// Command grants the access, if the registration lacks it.
+	Command string `json:"command,omitempty"`
 }
 
 // New plans a new rollout of a policy at a point in time. The name may be empty if there is only one policy. The Freezes
@@ -134,7 +136,7 @@ func assumeUpgradeAccess(members map[string]policy.Member, hub observe.Hub) []Mi
 	for _, name := range slices.Sorted(maps.Keys(members)) {
 		m := members[name]
 		if !m.Upgrade && planned[name] {
-			missing = append(missing, Missing{name, hub.Members[name].WhyReadOnly(hub.Rollout.Spec.Target.ClusterAPI)})
+			missing = append(missing, Missing{ManagementCluster: name, Message: hub.Members[name].WhyReadOnly(hub.Rollout.Spec.Target.ClusterAPI)})
 		}
 		m.Upgrade = true
 		members[name] = m

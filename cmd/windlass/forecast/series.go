@@ -29,6 +29,8 @@ type Series struct {
 	Progress func(done, total int)
 	// Zone is the time zone in which ReadEvents reads times without an offset; nil means UTC.
 	Zone *time.Location
+	// Siblings are the policies that are applied together with this one.
+	Siblings []*fleetv1.RolloutPolicy
 
 	objects      *files.Objects
 	hubNamespace string

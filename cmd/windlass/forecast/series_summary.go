@@ -35,6 +35,11 @@ type SeriesSummary struct {
 	Versions map[string]int `json:"versions"`
 	// Warnings name the checks that cannot pass. The times assume that they do.
 	Warnings []string `json:"warnings,omitempty"`
+	// Upcoming describes what the next release would run into in the clusters that no step includes.
+	Upcoming []string `json:"upcoming,omitempty"`
+	// Missing and Register are as in Overview, for all steps and for later releases.
+	Missing  []Missing `json:"missing,omitempty"`
+	Register []string  `json:"register,omitempty"`
 
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
@@ -65,6 +70,9 @@ type StepSummary struct {
 
 func (s *Series) summary() SeriesSummary {
 	o := SeriesSummary{Policy: s.chosen().Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
+	needed := s.registrations()
+	o.Missing = needed.missing
+	o.Register = needed.assumed
 	for _, step := range s.steps {
 		if !step.finished {
 			s.updateInventory(step)
@@ -85,8 +93,9 @@ func (s *Series) summary() SeriesSummary {
 		} else {
 			one.Simulation = new(step.Summary(t))
 		}
-		o.Steps = append(o.Steps, one)
+		o.Steps = append(o.Steps, one.with(needed))
 	}
+	o.Upcoming = s.upcoming()
 	o.Warnings, o.patched = s.unusableChecks(), s.isPatched(s.chosen())
 	for _, p := range s.policies {
 		o.addStatus(p)
@@ -95,6 +104,22 @@ func (s *Series) summary() SeriesSummary {
 		o.Versions[cmp.Or(observe.OldestKubelet(wc), "unknown")]++
 	}
 	return o
+}
+
+// with returns a copy of the step that reports some registrations.
+func (s StepSummary) with(r registrations) StepSummary {
+	overview := &Overview{}
+	switch {
+	case s.Plan != nil:
+		s.Plan = new(*s.Plan)
+		overview = &s.Plan.Overview
+	case s.Simulation != nil:
+		s.Simulation = new(*s.Simulation)
+		overview = &s.Simulation.Overview
+	}
+	overview.Missing = r.missing
+	overview.Register = r.assumed
+	return s
 }
 
 // isPatched reports whether a policy is ready, has a version for its clusters, and none of them lacks a release that qualifies.
@@ -177,7 +202,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	for i, s := range o.Steps {
 		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
 		p.line("STEP %d: %s", i+1, s.release())
-		_ = s.Text(&p.b, zone) // writing to a strings.Builder does not fail
+		_ = s.with(registrations{}).Text(&p.b, zone) // They are printed once, below. A strings.Builder does not fail.
 		p.line("")
 	}
 	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)
@@ -191,7 +216,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 			failures = append(failures, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
 	}
-	p.list("WARNINGS", o.Warnings)
+	p.list("WARNINGS", slices.Concat(o.Warnings, o.Upcoming))
 	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)
 	p.list("INELIGIBLE", o.Ineligible)
@@ -200,6 +225,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	}
 	p.line("")
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
+	p.missing(o.Missing, o.Register)
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

@@ -57,18 +57,6 @@ func (p *printer) overview(h Overview) {
 	p.line("")
 }
 
-// missing prints the unmet prerequisites of the rollout.
-func (p *printer) missing(h Overview) {
-	if len(h.Missing) == 0 {
-		return
-	}
-	p.line("")
-	p.line("The hub is not yet allowed to upgrade %s of this plan:", format.Plural(len(h.Missing), "management cluster"))
-	for _, m := range h.Missing {
-		p.wrapped("  ", "    ", m.ManagementCluster+": "+m.Message)
-	}
-}
-
 // String formats the rules of a wave as text.
 func (t Terms) String() string {
 	words := []string{fmt.Sprintf("%d at once", t.MaxConcurrency)}

@@ -19,18 +19,26 @@ import (
 type VariableChange struct {
 	fleetv1.VariableChange `json:",inline"`
 
+	// InTemplate means that Name is not a variable, but an image field of the machine templates.
+	InTemplate bool `json:"inTemplate,omitempty"`
 	// Clusters are their paths.
 	Clusters []string `json:"clusters"`
 }
 
 func (r *Rollout) variableChanges() (all []VariableChange) {
-	index := map[fleetv1.VariableChange]int{}
+	type key struct {
+		change     fleetv1.VariableChange
+		inTemplate bool
+	}
+	index := map[key]int{}
 	for _, one := range r.replaced() {
 		for _, c := range images.Planned(one.upgrade, one.cluster) {
-			if _, found := index[c]; !found {
-				index[c], all = len(all), append(all, VariableChange{VariableChange: c})
+			k := key{c, one.cluster.Status.ClusterClass == ""}
+			if _, found := index[k]; !found {
+				index[k] = len(all)
+				all = append(all, VariableChange{VariableChange: c, InTemplate: k.inTemplate})
 			}
-			all[index[c]].Clusters = append(all[index[c]].Clusters, one.cluster.Path())
+			all[index[k]].Clusters = append(all[index[k]].Clusters, one.cluster.Path())
 		}
 	}
 	return all
@@ -39,11 +47,15 @@ func (r *Rollout) variableChanges() (all []VariableChange) {
 func (p *printer) variables(changes []VariableChange) {
 	const maxListed = 20
 	for _, c := range changes[:min(len(changes), maxListed)] {
-		p.wrapped("  ", "    ", format.Line(fmt.Sprintf("Variable %s changes from %s to %s in %s.",
-			c.Label(), cmp.Or(c.From, "an unknown value"), c.To, policy.JoinNames(c.Clusters))))
+		subject := "Variable"
+		if c.InTemplate {
+			subject = "Machine template field"
+		}
+		p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s %s changes from %s to %s in %s.",
+			subject, c.Label(), cmp.Or(c.From, "an unknown value"), c.To, policy.JoinNames(c.Clusters))))
 	}
 	if more := len(changes) - maxListed; more > 0 {
-		p.line("  Use -o json to see %s.", format.Plural(more, "more variable change"))
+		p.line("  Use -o json to see %s.", format.Plural(more, "more change"))
 	}
 }
 

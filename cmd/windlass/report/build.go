@@ -55,6 +55,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	r.Fleet = sum(r, clusters)
+	r.Fleet.Unselected = x.unselected()
 	if f := &r.Fleet; r.Hub.Problem() != "" {
 		f.Healthy, f.Unhealthy, f.Unknown = 0, 0, f.WorkloadClusters
 	}

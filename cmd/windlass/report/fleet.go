@@ -39,6 +39,20 @@ func (x *index) others(shown []Rollout) []Cluster {
 	return list
 }
 
+// unselected counts the clusters that no policy selects, unless the report is about one policy.
+func (x *index) unselected() int {
+	if x.policy != "" {
+		return 0
+	}
+	selected := map[*fleetv1.WorkloadCluster]bool{}
+	for _, p := range x.Policies {
+		for _, wc := range x.Series(p).Selected() {
+			selected[wc] = true
+		}
+	}
+	return len(x.WorkloadClusters) - len(selected)
+}
+
 // covered returns the management clusters of a report's rollouts, and the report's existing clusters without duplicates.
 func covered(r Report) (members map[key]bool, clusters []*Cluster) {
 	members, clusters = map[key]bool{}, pointers(r.OtherClusters)

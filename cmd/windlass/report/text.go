@@ -79,7 +79,7 @@ func (p *page) table(title, header string, rows []format.Row) {
 	}
 }
 
-// head writes a two-line summary of required actions, upgrade progress and cluster health.
+// head writes a summary of required actions, upgrade progress and cluster health.
 func (p *page) head() {
 	things := hint.Summary(len(p.Required))
 	if p.Hub.Problem() != "" {
@@ -99,6 +99,9 @@ func (p *page) head() {
 	}
 	at := p.Time.UTC().Format("2006-01-02 15:04Z")
 	p.wrap("", "", fmt.Sprintf("%s, %s: %s, %s", at, where, format.Plural(f.WorkloadClusters, "cluster"), health))
+	if f.Unselected > 0 && len(p.Policies) > 0 {
+		p.wrap("", "", "Not selected by any policy: "+format.Plural(f.Unselected, "cluster")+".")
+	}
 }
 
 // progress sums up the rollouts that have not ended, or those of the policy.

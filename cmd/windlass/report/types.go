@@ -63,6 +63,8 @@ type Fleet struct {
 	Healthy          int `json:"healthy"`
 	Unhealthy        int `json:"unhealthy"`
 	Unknown          int `json:"unknown"`
+	// Unselected counts the clusters that no policy selects. It is absent in the report of a policy.
+	Unselected int `json:"unselected,omitempty"`
 	// Upgrades counts clusters of the current rollouts as their status does.
 	Upgrades Upgrades `json:"upgrades"`
 	// Machines counts all machines. The next fields count them by release and kubelet version in descending order, with

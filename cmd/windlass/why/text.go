@@ -60,6 +60,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		p.printf("")
 		p.printf("It is declared by ClusterRepository %s.", c.repository)
 	}
+	p.b.WriteString(c.sources)
 	for _, item := range c.required {
 		p.printf("")
 		p.printf("Action required: %s.", item.What)

@@ -44,6 +44,8 @@ type Cluster struct {
 
 	// repository locates the cluster in Git. It is empty unless a ClusterRepository declares it.
 	repository string
+	// sources is the table of its node groups.
+	sources string
 	// policies describes the next steps of the policies that select the cluster.
 	policies []string
 	// required are the actions for it that InRollout does not have.
@@ -82,7 +84,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	path := wc.Path()
 	c := Cluster{
 		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
-		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc),
+		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc), sources: images.Sources(wc),
 	}
 	image := images.Compare(&files.Objects{
 		Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,

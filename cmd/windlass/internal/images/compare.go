@@ -5,6 +5,7 @@ package images
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -26,7 +27,7 @@ type Status struct {
 	Newest string `json:"newest,omitempty"`
 	// Old means that some machines do not have Newest.
 	Old bool `json:"old,omitempty"`
-	// Unknown means that the inventory lacks a variable that a policy sets, or that no rollout has verified the values in Git.
+	// Unknown means that the inventory lacks a variable or an image that a policy sets, or that no rollout has verified the values in Git.
 	Unknown bool `json:"unknown,omitempty"`
 }
 
@@ -34,12 +35,12 @@ type Status struct {
 func Compare(o *files.Objects) map[*fleetv1.WorkloadCluster]Status {
 	all := map[*fleetv1.WorkloadCluster]Status{}
 	policies := slices.DeleteFunc(slices.Clone(o.Policies), func(p *fleetv1.RolloutPolicy) bool {
-		return len(p.Spec.Target.ClusterAPI.VariableList())+len(p.Spec.Target.ClusterAPI.ValueNames()) == 0
+		return len(wantedValues(p.Spec.Target.ClusterAPI))+len(p.Spec.Target.ClusterAPI.ValueNames()) == 0
 	})
 	slices.SortFunc(policies, func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) })
 	for _, wc := range o.Clusters {
 		if slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return inNamespace(p, wc.Namespace) }) {
-			all[wc] = Status{Image: join(valuesOf(Variables(wc)))}
+			all[wc] = Status{Image: join(currentImages(wc))}
 		} else {
 			all[wc] = byCatalog(wc, o.Catalogs)
 		}
@@ -96,6 +97,9 @@ func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []
 }
 
 func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
+	if wc.Status.ClusterClass == "" && len(t.ClusterAPI.ImageList()) > 0 {
+		return byImages(wc, t.ClusterAPI)
+	}
 	wanted, upgraded := t.ClusterAPI.VariableList(), wc.DeepCopy()
 	if wc.Status.ClusterClass == "" {
 		wanted = nil
@@ -110,6 +114,23 @@ func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
 		s.Newest, s.Old = join(valuesOf(wanted)), true
 	default:
 		s.Old = !slices.Equal(before, after) || len(after) > 0 && hasOldMachines(wc)
+	}
+	return s
+}
+
+// byImages compares the machine templates of a cluster without a ClusterClass.
+func byImages(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) Status {
+	upgraded := wc.DeepCopy()
+	observe.ApplyImages(t, upgraded)
+	s := Status{Image: join(templateImages(wc)), Newest: join(templateImages(upgraded))}
+	switch changes, refusal := observe.ImageChanges(t, wc); {
+	case errors.Is(refusal, observe.ErrImageUnread):
+		s.Unknown = true
+	case refusal != nil:
+		s.Newest = join(wantedValues(&fleetv1.ClusterAPITarget{Images: t.Images}))
+		s.Old = true
+	case s.Newest != "":
+		s.Old = len(changes) > 0 || hasOldMachines(wc)
 	}
 	return s
 }
@@ -154,7 +175,7 @@ func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []
 
 // byCatalog compares a cluster with the DefaultValue of each catalog. It is up to date if it has one of them.
 func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Status {
-	current := valuesOf(Variables(wc))
+	current := currentImages(wc)
 	s := Status{Image: join(current)}
 	for _, c := range catalogs {
 		newest, found := fleetv1.ValueFor(c.ValuesOf(Version(wc)), DefaultValue, wc.Labels)
@@ -173,6 +194,15 @@ func hasOldMachines(wc *fleetv1.WorkloadCluster) bool {
 func valuesOf(variables []fleetv1.ClusterVariable) (all []string) {
 	for _, v := range variables {
 		all = append(all, v.Value)
+	}
+	return all
+}
+
+// wantedValues returns the values of the variables and the images of a target.
+func wantedValues(t *fleetv1.ClusterAPITarget) []string {
+	all := valuesOf(t.VariableList())
+	for _, image := range t.ImageList() {
+		all = append(all, image.Value)
 	}
 	return all
 }

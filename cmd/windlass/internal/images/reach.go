@@ -4,6 +4,7 @@
 package images
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,6 +41,12 @@ func UsageOf(c *fleetv1.VersionCatalog, o *files.Objects) Usage {
 	u.clusters = filter(o.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return inNamespace(wc, c.Namespace) })
 	return u
 }
+
+// Policies returns those that use the catalog.
+func (u Usage) Policies() []*fleetv1.RolloutPolicy { return u.policies }
+
+// Selected returns the clusters of one of them.
+func (u Usage) Selected(p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster { return u.selected[p] }
 
 // Reach is the effect of one entry among the values of a release.
 type Reach struct {
@@ -102,7 +109,22 @@ func (u Usage) Reach(release string, index int) Reach {
 	if len(clusters) == 0 {
 		return none(otherVersion, "no policy currently installs "+release+" in its clusters")
 	}
+	clusters = filter(clusters, func(wc *fleetv1.WorkloadCluster) bool {
+		return slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return takesValue(wc, p.Spec.Target, entry.Name) })
+	})
+	if len(clusters) == 0 {
+		return none(unused, "target.clusterAPI.images changes no machine template of its clusters")
+	}
 	return Reach{entry: entry, Clusters: len(clusters)}
+}
+
+// takesValue is false for a value of images that do not apply to a cluster, as with a ClusterClass or an image lookup.
+func takesValue(wc *fleetv1.WorkloadCluster, t fleetv1.Target, name string) bool {
+	if len(t.ClusterAPI.ImageList()) == 0 || slices.Contains(t.ClusterAPI.MarkedValues(), name) {
+		return true
+	}
+	_, needed := observe.ClusterTarget(t, wc)
+	return slices.Contains(needed, name)
 }
 
 // Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster. Past and future releases
@@ -139,18 +161,27 @@ func (u Usage) unreached(release string) []string {
 	return findings
 }
 
-// Refusal describes the first cluster with a variable that cannot take its value of a release. It is empty if there is none.
+// Refusal describes the first cluster with a variable or an image field that cannot take its value of a release. It is empty if there is none.
 func (u Usage) Refusal(release string) string {
 	for _, p := range u.policies {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
 		for _, wc := range u.selected[p] {
-			err := observe.CheckVariableTypes(wc, observe.VariableChanges(target, wc))
-			if err != nil && u.installs(p, release, wc) {
+			if err := CheckValues(target, wc); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)
 			}
 		}
 	}
 	return ""
+}
+
+// CheckValues returns why the hub would not write the values of a target to a cluster, such as a name to an integer.
+func CheckValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
+	if filled, missing := observe.ClusterTarget(t, wc); len(missing) == 0 {
+		if _, err := observe.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, observe.ErrImageUnread) {
+			return err
+		}
+	}
+	return observe.CheckVariableTypes(wc, observe.VariableChanges(t, wc))
 }
 
 type clusterSet map[*fleetv1.WorkloadCluster]bool

@@ -28,16 +28,16 @@ func Values(values []fleetv1.ReleaseValue) (all []string) {
 	return all
 }
 
-// Label returns a short text that distinguishes Rollouts of one version. It is empty for a target without values and variables. If it
+// Label returns a short text that distinguishes Rollouts of one version. It is empty for a target without values, variables and images. If it
 // omits some of them, it ends in a hash of all.
 func Label(t fleetv1.Target) string {
 	var names []string
 	for _, v := range t.Values {
 		names = append(names, v.Value)
 	}
-	for _, v := range t.ClusterAPI.VariableList() {
-		if !strings.Contains(v.Value, "${values.") {
-			names = append(names, v.Value)
+	for _, value := range wantedValues(t.ClusterAPI) {
+		if !strings.Contains(value, "${values.") {
+			names = append(names, value)
 		}
 	}
 	if unique := distinct(names); len(unique) > 2 {
@@ -55,7 +55,7 @@ func (s Status) Why() string {
 	return "behind " + s.Newest
 }
 
-// Changes formats changes of variables, such as "amiID from ami-1 to ami-2".
+// Changes formats changes of variables or image fields, such as "amiID from ami-1 to ami-2".
 func Changes(changes []fleetv1.VariableChange) string {
 	all := make([]string, 0, len(changes))
 	for _, c := range changes {

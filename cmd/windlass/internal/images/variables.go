@@ -56,10 +56,10 @@ func Has(variables []fleetv1.ClusterVariable, field string) bool {
 	return slices.ContainsFunc(variables, func(v fleetv1.ClusterVariable) bool { return v.Field() == field })
 }
 
-// Planned returns the changes of variables in an upgrade. From is empty for a variable that the inventory lacks, because it is not registered.
+// Planned returns the changes of variables or image fields in an upgrade. From is empty for a variable that the inventory lacks, because it is not registered.
 func Planned(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []fleetv1.VariableChange {
 	if wc.Status.ClusterClass == "" {
-		return nil
+		return cu.Spec.Variables
 	}
 	changes, current := slices.Clone(cu.Spec.Variables), slices.Clone(wc.Status.Variables)
 	for _, v := range cu.Spec.ClusterAPI.VariableList() {
@@ -82,21 +82,16 @@ func Target(cu *fleetv1.ClusterUpgrade, of fleetv1.Target) plan.Target {
 	return observe.Target(of)
 }
 
-// Apply gives a simulated cluster the variables, the ClusterClass and the machine templates of an upgrade, and the values of its commit.
+// Apply gives a simulated cluster the variables, the images, the ClusterClass and the machine templates of an upgrade, and the values of its commit.
 func Apply(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
 	s, t := &wc.Status, Target(cu, fleetv1.Target{})
 	if r := cu.Spec.Repository; r != nil {
 		wc.Annotations = labels.Merge(wc.Annotations, labels.Set{fleetv1.CommittedValuesAnnotation: r.ValuesText()})
 	}
-	s.Variables = slices.Clone(s.Variables)
-	for _, c := range Planned(cu, wc) {
-		if i := slices.IndexFunc(s.Variables, func(v fleetv1.ClusterVariable) bool { return v.VariableRef == c.VariableRef }); i >= 0 {
-			s.Variables[i].Value = c.To
-		} else {
-			s.Variables = append(s.Variables, fleetv1.ClusterVariable{VariableRef: c.VariableRef, Value: c.To})
-		}
-	}
-	if s.ClusterClass != "" {
+	if s.ClusterClass == "" {
+		observe.ApplyImages(cu.Spec.ClusterAPI, wc)
+	} else {
+		s.Variables = withChanges(s.Variables, Planned(cu, wc))
 		s.ClusterClass = cmp.Or(t.ClusterClass, s.ClusterClass)
 	}
 	if cp := s.ControlPlane; cp != nil {
@@ -105,4 +100,16 @@ func Apply(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
 	for i, o := range s.Pools {
 		s.Pools[i].MachineTemplate = cmp.Or(observe.NewTemplate(s, o, t), o.MachineTemplate)
 	}
+}
+
+func withChanges(variables []fleetv1.ClusterVariable, changes []fleetv1.VariableChange) []fleetv1.ClusterVariable {
+	variables = slices.Clone(variables)
+	for _, c := range changes {
+		if i := slices.IndexFunc(variables, func(v fleetv1.ClusterVariable) bool { return v.VariableRef == c.VariableRef }); i >= 0 {
+			variables[i].Value = c.To
+		} else {
+			variables = append(variables, fleetv1.ClusterVariable{VariableRef: c.VariableRef, Value: c.To})
+		}
+	}
+	return variables
 }

@@ -66,6 +66,9 @@ func ApplyCatalogs(objects *files.Objects, stored []*fleetv1.VersionCatalog, now
 	for _, c := range objects.Catalogs {
 		if i := slices.IndexFunc(stored, func(other *fleetv1.VersionCatalog) bool { return other.Name == c.Name }); i >= 0 {
 			c.Status = stored[i].Status
+			if c.Spec.Versions == nil { // Applying the file keeps those of catalog add.
+				c.Spec.Versions = stored[i].Spec.Versions
+			}
 		}
 		c.Status.Versions = observe.WithListed(c, nil, now)
 	}

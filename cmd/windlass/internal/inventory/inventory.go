@@ -14,8 +14,8 @@ import (
 	"sync"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -32,6 +32,9 @@ type Source struct {
 
 // Collect reads all sources concurrently. The result has those that could be read, and the error names the others.
 func Collect(ctx context.Context, sources []Source, namespace string, now time.Time) (*files.Objects, error) {
+	if len(validation.IsDNS1123Label(namespace)) > 0 {
+		return &files.Objects{}, fmt.Errorf("--namespace %q is not the name of a namespace, such as fleet", namespace)
+	}
 	found, errs := make([]files.Objects, len(sources)), make([]error, len(sources))
 	var group sync.WaitGroup
 	for i, name := range Names(sources) {
@@ -71,37 +74,12 @@ func (s Source) collect(ctx context.Context, mc *fleetv1.ManagementCluster, now 
 		notes = append(notes, "it has no Cluster")
 	}
 	inventory.DescribeInstallation(&mc.Status, objects)
-	mc.Spec.Variables = variableFields(into.Clusters)
+	allowImages(mc, into.Clusters)
 	into.Members = append(into.Members, mc)
 	for _, note := range notes {
 		into.Notes = append(into.Notes, s.Label+": "+note)
 	}
 	return nil
-}
-
-// managementCluster returns a registration that allows both upgrade methods, so that a plan shows the full effect of a policy.
-func managementCluster(name, namespace string, now time.Time) *fleetv1.ManagementCluster {
-	mc := &fleetv1.ManagementCluster{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-	mc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))
-	mc.Spec.KubeconfigSecretRef.Name, mc.Spec.Access, mc.Spec.ClusterAPI = name, fleetv1.AccessUpgrade, true
-	mc.Status.Conditions = []metav1.Condition{{
-		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: "Available", LastTransitionTime: metav1.NewTime(now),
-		Message: "read by windlass inventory",
-	}}
-	return mc
-}
-
-// variableFields returns the variables of the clusters, as many as a registration can allow.
-func variableFields(clusters []*fleetv1.WorkloadCluster) (fields []string) {
-	const most = 16
-	for _, wc := range clusters {
-		for _, v := range wc.Status.Variables {
-			if len(fields) < most && !slices.Contains(fields, v.Field()) {
-				fields = append(fields, v.Field())
-			}
-		}
-	}
-	return fields
 }
 
 var notInLabel = regexp.MustCompile(`[^a-z0-9]+`)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/memory"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -57,7 +58,7 @@ func table(objects *files.Objects) string {
 	for _, mc := range objects.Members {
 		details.WriteString("  " + mc.Name + ": Cluster API " + cmp.Or(mc.Status.ClusterAPIRelease, "of an unknown release") + "\n")
 	}
-	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows)
+	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows) + images.Sources(objects.Clusters...)
 	if details.Len() > 0 {
 		page += "\nDETAILS\n" + details.String()
 	}

@@ -68,7 +68,48 @@ func (l *lister) listAll(ctx context.Context) error {
 		}
 	}
 	l.listInstallation(ctx)
-	return l.listConfigs(ctx)
+	if err := l.listConfigs(ctx); err != nil {
+		return err
+	}
+	l.listImages(ctx)
+	return nil
+}
+
+// listImages adds the objects that name node images. The inventory is useful without them, as when a provider's webhook is down.
+func (l *lister) listImages(ctx context.Context) {
+	const consequence = "their node images are unknown"
+	for _, kind := range imageKinds(l.objects) {
+		if hasKind(l.objects, kind) {
+			continue
+		}
+		if err := l.listOptional(ctx, kind, consequence); err != nil {
+			l.notes = append(l.notes, err.Error()+"; "+consequence)
+		}
+	}
+}
+
+// imageKinds returns the kinds of the ClusterClasses, machine templates and infrastructure pools that the objects refer to.
+func imageKinds(objects []*unstructured.Unstructured) (kinds []schema.GroupKind) {
+	controlPlanes := controlPlaneKinds(objects)
+	for _, o := range objects {
+		var ref capi.Ref
+		switch {
+		case isKind(o, "Cluster") && capi.ParseCluster(o).Class != "":
+			ref = capi.Ref{Group: capi.Group, Kind: "ClusterClass"}
+		case isKind(o, "MachineDeployment"), isKind(o, capi.MachinePoolKind):
+			ref = capi.ParseMachinePool(o).Infrastructure // both kinds have the same template
+		case slices.Contains(controlPlanes, o.GroupVersionKind().GroupKind()):
+			ref = capi.ParseControlPlane(o).Template.Ref
+		}
+		if kind := (schema.GroupKind{Group: ref.Group, Kind: ref.Kind}); ref.Group != "" && !slices.Contains(kinds, kind) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
+
+func hasKind(objects []*unstructured.Unstructured, kind schema.GroupKind) bool {
+	return slices.ContainsFunc(objects, func(o *unstructured.Unstructured) bool { return o.GroupVersionKind().GroupKind() == kind })
 }
 
 // listInstallation adds the objects with the release of Cluster API, and the Nodes of the control plane. Both are optional.
@@ -164,7 +205,8 @@ func controlPlaneKinds(objects []*unstructured.Unstructured) []schema.GroupKind 
 	return kinds
 }
 
-const dumpCommand = "kubectl --context=… get clusters.cluster.x-k8s.io,machinedeployments,machinepools,machines,<control plane resources> -A -o yaml"
+const dumpCommand = "kubectl --context=… get clusters.cluster.x-k8s.io,machinedeployments,machinepools,machines,clusterclasses," +
+	"<control plane, bootstrap and machine template resources> -A -o yaml"
 
 // Dump is a source that reads a file or directory with the output of kubectl get.
 func Dump(path string, stdin io.Reader) Source {
@@ -199,7 +241,7 @@ func Dump(path string, stdin io.Reader) Source {
 func missingKinds(objects []*unstructured.Unstructured) []string {
 	var notes []string
 	for _, kind := range append(controlPlaneKinds(objects), schema.GroupKind{Group: capi.Group, Kind: "Machine"}) {
-		if !slices.ContainsFunc(objects, func(o *unstructured.Unstructured) bool { return o.GroupVersionKind().GroupKind() == kind }) {
+		if !hasKind(objects, kind) {
 			notes = append(notes, fmt.Sprintf("it has no %s objects, so the inventory is incomplete; include them in: %s", kind.Kind, dumpCommand))
 		}
 	}

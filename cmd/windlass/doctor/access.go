@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package doctor
+
+import (
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// missingAccess has the command for each management cluster whose registration lacks something that a policy needs.
+type missingAccess map[*fleetv1.ManagementCluster]advice.Step
+
+func findMissingAccess(s *hubstate.State) missingAccess {
+	byNamespace := map[string][]*fleetv1.RolloutPolicy{}
+	for _, p := range s.Policies {
+		byNamespace[p.Namespace] = append(byNamespace[p.Namespace], p)
+	}
+	missing := missingAccess{}
+	for namespace, policies := range byNamespace {
+		for _, step := range advice.MissingAccess(policies, s.Inventory(namespace), s.ChecksIn(namespace)) {
+			missing[s.ManagementCluster(namespace, step.Args[0])] = step
+		}
+	}
+	return missing
+}
+
+// reason returns why the registration keeps the policies of a cluster from upgrading it. The reason is empty if it does not.
+func (m missingAccess) reason(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies []*fleetv1.RolloutPolicy, hubFlags string) Clusters {
+	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
+	step, found := m[mc]
+	if !found {
+		return Clusters{}
+	}
+	own := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
+	if repo := s.RepositoryOf(wc); repo != nil {
+		own.Repositories = append(own.Repositories, repo)
+	}
+	if len(advice.MissingAccess(policies, own, s.ChecksIn(wc.Namespace))) == 0 {
+		return Clusters{}
+	}
+	return Clusters{Reason: policy.ReasonAccessReadOnly, Message: "management cluster " + mc.Name + ": " + step.When, Command: step.Command("", hubFlags)}
+}

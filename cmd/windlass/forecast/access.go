@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// registrations is what the management clusters must allow for a forecast to come true.
+type registrations struct {
+	missing []Missing
+	// assumed are the commands that register those of an inventory without a hub.
+	assumed []string
+}
+
+// registrations also covers releases that are not published yet. A command includes the needs of the Siblings, because its flags
+// replace those of an earlier one.
+func (s *Series) registrations() (r registrations) {
+	inv, checks := s.inv, inNamespaces(s.objects.Checks, s.chosen().Namespace)
+	inv.Members = unregistered(inv.Members)
+	own := map[string]string{}
+	for _, step := range advice.MissingAccess(s.policies, inv, checks) {
+		own[step.Args[0]] = step.When
+	}
+	for _, step := range advice.MissingAccess(slices.Concat(s.policies, inNamespaces(s.Siblings, s.chosen().Namespace)), inv, checks) {
+		switch name, command := step.Args[0], step.Command("", s.HubFlags); {
+		case own[name] == "", !s.mayUpgradeIn(name):
+		case offline.IsOffline(inv.Members[name]):
+			r.assumed = append(r.assumed, command)
+		default:
+			r.missing = append(r.missing, Missing{ManagementCluster: name, Message: own[name], Command: command})
+		}
+	}
+	for _, step := range s.steps {
+		for _, m := range step.Missing {
+			listed := slices.ContainsFunc(r.missing, func(other Missing) bool { return other.ManagementCluster == m.ManagementCluster })
+			if !listed && own[m.ManagementCluster] == "" {
+				r.missing = append(r.missing, m)
+			}
+		}
+	}
+	return r
+}
+
+// unregistered removes the access that an inventory without a hub has made up.
+func unregistered(members map[string]*fleetv1.ManagementCluster) map[string]*fleetv1.ManagementCluster {
+	members = maps.Clone(members)
+	for name, mc := range members {
+		if offline.IsOffline(mc) {
+			members[name] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta, Status: mc.Status}
+		}
+	}
+	return members
+}
+
+// mayUpgradeIn reports whether the policy follows releases, or has planned an upgrade in a management cluster.
+func (s *Series) mayUpgradeIn(member string) bool {
+	return s.chosen().Spec.Target.Follow != nil || slices.ContainsFunc(s.inv.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.ManagementCluster == member && cu.Spec.Ineligible == nil
+	})
+}
+
+// missing prints the unmet prerequisites of a forecast, and the registrations that it assumes.
+func (p *printer) missing(missing []Missing, assumed []string) {
+	if len(missing) > 0 {
+		p.line("\nThe hub is not yet allowed to upgrade %s of this plan:", format.Plural(len(missing), "management cluster"))
+	}
+	for _, m := range missing {
+		p.wrapped("  ", "    ", m.ManagementCluster+": "+m.Message)
+		if m.Command != "" {
+			p.b.WriteString(format.Command("    ", m.Command))
+		}
+	}
+	if len(assumed) > 0 {
+		p.line("\nA hub needs at least this access:")
+	}
+	for _, command := range assumed {
+		p.b.WriteString(format.Command("  ", command))
+	}
+}

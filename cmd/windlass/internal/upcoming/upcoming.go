@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package upcoming predicts what a policy does with a release that is not published yet.
+package upcoming
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	utilversion "k8s.io/apimachinery/pkg/util/version"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// NextPatch returns the patch after a version, with the same build suffix. It is empty for a version without a patch.
+func NextPatch(current string) string {
+	v, err := utilversion.ParseSemantic(current)
+	if err != nil {
+		return ""
+	}
+	return strings.TrimSuffix(fmt.Sprintf("v%d.%d.%d+%s", v.Major(), v.Minor(), v.Patch()+1, v.BuildMetadata()), "+")
+}
+
+// WithExampleValues returns a target with a made-up value for each one that it uses: a name, or an integer where a cluster needs one.
+func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) fleetv1.Target {
+	const firstInteger = 99990
+	t.Values = nil
+	for i, name := range t.ClusterAPI.ValueNames() {
+		t.Values = append(t.Values, fleetv1.ReleaseValue{Name: name, Value: strconv.Itoa(firstInteger + i)})
+	}
+	refuses := func(wc *fleetv1.WorkloadCluster) bool { return images.CheckValues(t, wc) != nil }
+	accepting := slices.DeleteFunc(slices.Clone(clusters), refuses)
+	for i, integer := range t.Values {
+		t.Values[i].Value = "example-" + strings.ToLower(integer.Name)
+		if slices.ContainsFunc(accepting, refuses) {
+			t.Values[i] = integer
+		}
+	}
+	return t
+}
+
+// Upgrade describes how a policy would upgrade a cluster to its next patch.
+func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) observe.PlannedUpgrade {
+	u := observe.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
+	u.Groups = observe.OwnersOf(wc, policy.Order(s.Policy.Spec.Upgrade.Settings().Order))
+	u.InPlace = !observe.Target(s.Policy.Spec.Target).Traits().WritesVersion
+	if u.InPlace {
+		u.Target = NextPatch(observe.OldestKubelet(wc))
+		return u
+	}
+	u.Target = NextPatch(images.Version(wc))
+	u.Declared = observe.RepositoryOf(s.Inventory.Repositories, wc) != nil
+	forCluster := observe.ClusterTarget
+	if u.Declared {
+		forCluster = observe.DeclaredTarget
+	}
+	filled, _ := forCluster(WithExampleValues(s.Policy.Spec.Target.ForVersion(u.Target), wc), wc)
+	u.ClusterAPI = filled.ClusterAPI
+	return u
+}
+
+// Obstacles describes what a following policy would run into with the next patch of some of its clusters.
+func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.Time) []string {
+	if s.Policy.Spec.Target.Follow == nil {
+		return nil
+	}
+	var found warnings.ByText
+	when := "with the next release of policy " + s.Policy.Name + ", "
+	for _, wc := range clusters {
+		u := Upgrade(s, wc, now)
+		if u.Target == "" || wc.Status.Unsupported != "" {
+			continue
+		}
+		if _, err := observe.ImageChanges(u.ClusterAPI, wc); err != nil {
+			found.Add(wc.Path(), when+"the upgrade is refused, because "+err.Error())
+		}
+		obstacles := causedByTarget(u)
+		if certain := obstacles.Certain(); certain != "" {
+			found.Add(wc.Path(), when+"the upgrade waits with "+policy.ReasonKnownObstacle+", because "+certain)
+		}
+		for _, warning := range obstacles.Warnings() {
+			found.Add(wc.Path(), when+warning)
+		}
+	}
+	return found.Lines()
+}
+
+// causedByTarget omits the obstacles that a cluster also has without an upgrade.
+func causedByTarget(u observe.PlannedUpgrade) observe.Obstacles {
+	all := observe.FindObstacles(u)
+	u.Target = ""
+	anyway := observe.FindObstacles(u)
+	return slices.DeleteFunc(all, func(f fleetv1.Finding) bool { return slices.Contains(anyway, f) })
+}
+
+// Merges warns of the clusters that a policy would give one machine template. It skips those that Git declares.
+func Merges(s observe.Series) []string {
+	clusters := s.Selected()
+	declarations := observe.Declarations(s.Inventory.Repositories, clusters)
+	direct := slices.DeleteFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return declarations[wc.Name].Repository != nil })
+	return observe.TemplateMerges(withNewestValues(s), direct)
+}
+
+// withNewestValues returns the target of a policy. Its values may give each cluster another template.
+func withNewestValues(s observe.Series) fleetv1.Target {
+	t := s.Policy.Spec.Target
+	if !t.HasSteps() {
+		return s.Target(t.Version)
+	}
+	for _, v := range cmp.Or(s.Catalog, &fleetv1.VersionCatalog{}).Status.Versions {
+		if values := s.Catalog.ValuesOf(v.Version); len(values) > 0 {
+			return t.WithValues(values)
+		}
+	}
+	return t
+}

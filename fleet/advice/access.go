@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// MissingAccess returns one windlass register command for each management cluster whose registration lacks something that the policies
+// of a namespace need, now or with a later release. Its only argument is the name of the management cluster.
+func MissingAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, checks []*fleetv1.Check) (steps []Step) {
+	needed := neededAccess(policies, inv, checks)
+	for _, name := range slices.Sorted(maps.Keys(needed)) {
+		mc := inv.Members[name]
+		if lacking := needed[name].lacking(mc); len(lacking) > 0 {
+			steps = append(steps, Step{
+				When: "its registration lacks " + strings.Join(lacking, ", "),
+				Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
+				Flags: append([]string{"--member-context=…"}, needed[name].flags(mc, inv.Clusters)...),
+			})
+		}
+	}
+	return steps
+}
+
+// access is what upgrades need from the registration of a management cluster, besides --access=Upgrade.
+type access struct {
+	clusterAPI       bool
+	variables, kinds []string
+	workloads        []fleetv1.WorkloadAccess
+}
+
+// neededAccess has an entry for each management cluster in which a policy selects a cluster.
+func neededAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, checks []*fleetv1.Check) map[string]access {
+	needed, declarations := map[string]access{}, observe.Declarations(inv.Repositories, inv.Clusters)
+	for _, p := range policies {
+		target, workloads := p.Spec.Target.ClusterAPI, workloadAccess(p, observe.ByName(checks))
+		for _, wc := range (observe.Series{Policy: p, Inventory: inv}).Selected() {
+			a := needed[wc.Spec.ManagementCluster].with(target)
+			a.workloads = union(a.workloads, workloads...)
+			if declarations[wc.Name].Repository == nil {
+				a.kinds = union(a.kinds, observe.CopiedKinds(target, wc)...)
+			}
+			needed[wc.Spec.ManagementCluster] = a
+		}
+	}
+	return needed
+}
+
+// workloadAccess omits the checks of single waves, whose clusters only a plan knows.
+func workloadAccess(p *fleetv1.RolloutPolicy, checks map[string]*fleetv1.Check) (levels []fleetv1.WorkloadAccess) {
+	for _, rule := range p.Spec.Checks {
+		if check := checks[rule.Name]; check != nil && len(rule.Waves) == 0 {
+			levels = append(levels, check.Spec.NeedsAccess())
+		}
+	}
+	return levels
+}
+
+// with adds what a target needs for any cluster. It is nil for an in-place upgrade.
+func (a access) with(t *fleetv1.ClusterAPITarget) access {
+	a.clusterAPI = a.clusterAPI || observe.Method(t).Traits().WritesVersion
+	for _, v := range t.VariableList() {
+		a.variables = union(a.variables, v.Field())
+	}
+	return a
+}
+
+// lacking returns the names of the flags that a registration lacks.
+func (a access) lacking(mc *fleetv1.ManagementCluster) (names []string) {
+	if mc.Spec.Access != fleetv1.AccessUpgrade {
+		names = append(names, "--access=Upgrade")
+	}
+	if a.clusterAPI && !mc.Spec.ClusterAPI {
+		names = append(names, "--cluster-api")
+	}
+	for _, flag := range a.extensions(mc) {
+		name, _, _ := strings.Cut(flag, "=")
+		names = append(names, name)
+	}
+	return names
+}
+
+// flags returns those that grant the access, and revoke none.
+func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadCluster) []string {
+	flags := []string{"--access=Upgrade"}
+	if a.clusterAPI {
+		flags = append(flags, "--cluster-api")
+	}
+	flags = append(flags, a.extensions(mc)...)
+	getsSecrets := a.missingLevel(mc) != "" && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+	if getsSecrets && len(mc.Spec.Namespaces) == 0 { // register grants access to Secrets only with this flag.
+		flags = append(flags, "--namespaces="+strings.Join(namespacesOf(mc, clusters), ","))
+	}
+	return flags
+}
+
+// extensions returns the flags with a value that a registration lacks. A list includes the current entries, which it replaces.
+func (a access) extensions(mc *fleetv1.ManagementCluster) (flags []string) {
+	if all := union(mc.Spec.Variables, a.variables...); len(all) > len(mc.Spec.Variables) {
+		flags = append(flags, "--variables="+strings.Join(all, ","))
+	}
+	if all := union(mc.Spec.CopyTemplates, a.kinds...); len(all) > len(mc.Spec.CopyTemplates) {
+		flags = append(flags, "--copy-templates="+strings.Join(all, ","))
+	}
+	if level := a.missingLevel(mc); level != "" {
+		flags = append(flags, "--workload-access="+string(level))
+	}
+	return flags
+}
+
+// missingLevel returns the highest workload access that is needed, unless the registration has it.
+func (a access) missingLevel(mc *fleetv1.ManagementCluster) fleetv1.WorkloadAccess {
+	for _, level := range []fleetv1.WorkloadAccess{fleetv1.WorkloadAccessRunJobs, fleetv1.WorkloadAccessRead} {
+		if slices.Contains(a.workloads, level) && !mc.Spec.WorkloadAccess.Allows(level) {
+			return level
+		}
+	}
+	return ""
+}
+
+func namespacesOf(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadCluster) (namespaces []string) {
+	for _, wc := range clusters {
+		if wc.Spec.ManagementCluster == mc.Name {
+			namespaces = append(namespaces, wc.Spec.Cluster.Namespace)
+		}
+	}
+	return union(namespaces)
+}
+
+// union returns a sorted list without duplicates.
+func union[T ~string](list []T, more ...T) []T {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(list, more))))
+}
+
+// grantAccess grants all that the policy needs, so that the cluster does not wait for the next flag afterwards.
+func grantAccess(s subject) []Step {
+	mc := s.ManagementCluster(s.namespace, s.member)
+	if mc == nil {
+		return nil
+	}
+	inv := s.Inventory(s.namespace)
+	needed := neededAccess([]*fleetv1.RolloutPolicy{s.ownPolicy()}, inv, s.ChecksIn(s.namespace))[mc.Name]
+	flags := needed.with(s.ownRollout().Spec.Target.ClusterAPI).flags(mc, inv.Clusters)
+	return register("grant the hub the access that the message names", flags...)(s)
+}
+
+// allowCopies is grantAccess for the first cluster whose machine templates the hub may not copy.
+func allowCopies(s subject) []Step {
+	for _, cu := range s.clusters {
+		wc, mc := s.ClusterOf(cu), s.ManagementCluster(s.namespace, cu.Spec.ManagementCluster)
+		if wc != nil && mc != nil && cu.Spec.Repository == nil && mc.WhyNotCopied(observe.CopiedKinds(cu.Spec.ClusterAPI, wc)) != "" {
+			return grantAccess(s.with(cu))
+		}
+	}
+	return nil
+}

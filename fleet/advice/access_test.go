@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+const demandingFleet = `
+policy:
+  spec:
+    target: {clusterAPI: {variables: [{name: amiID, value: a}], images: [{value: "${values.image}"}]}}
+    checks: [{name: workloads, at: AfterCluster}]
+cluster:
+  spec: {cluster: {namespace: shop}}
+  status:
+    holds: [{kind: MachineDeployment, name: md}]
+    pools:
+    - kind: MachineDeployment
+      name: md
+      version: v1.33.9
+      machineTemplate: md
+      kubeletSource: {type: Template, templateKind: VSphereMachineTemplate, images: [{field: template, value: node-b, role: Image}]}
+`
+
+func TestOneCommandGrantsAllMissingAccess(t *testing.T) {
+	const (
+		start   = "--member-context=… --access=Upgrade --cluster-api"
+		granted = "access: Upgrade, clusterAPI: true, variables: [amiID], copyTemplates: [VSphereMachineTemplate]"
+	)
+	checks := []*fleetv1.Check{{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}}}
+	for name, tc := range map[string]struct{ registration, want string }{
+		"read-only":           {"", start + " --variables=amiID --copy-templates=VSphereMachineTemplate --workload-access=Read --namespaces=shop"},
+		"complete":            {granted + ", workloadAccess: RunJobs", ""},
+		"namespaces are kept": {granted + ", namespaces: [shop, lab]", start + " --workload-access=Read"},
+		"lists are extended": {
+			"workloadAccess: Read, variables: [image], copyTemplates: [GCPMachineTemplate]",
+			start + " --variables=amiID,image --copy-templates=GCPMachineTemplate,VSphereMachineTemplate",
+		},
+	} {
+		s := expiringState(t, demandingFleet)
+		if err := yaml.Unmarshal([]byte("{"+tc.registration+"}"), &s.ManagementClusters[0].Spec); err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		for _, step := range MissingAccess(s.Policies, s.Inventory(""), checks) {
+			got += strings.Join(step.Flags, " ")
+		}
+		if diff := cmp.Diff(tc.want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
+func TestAHoldNamesTheImageOfItsMachineTemplate(t *testing.T) {
+	hold := HoldsOf(expiringState(t, demandingFleet).WorkloadClusters[0], nil)[0]
+	if diff := cmp.Diff("Releasing the hold installs v1.33.9 with the image node-b", hold.Effect()); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// staleCatalog finds a catalog that policies follow and that nobody maintains. Their clusters have no patch lag that would show it.
+func (a advisor) staleCatalog(c *fleetv1.VersionCatalog) []Item {
+	since := observe.StaleSince(c, a.now)
+	if since.IsZero() {
+		return nil
+	}
+	var followers []string
+	for _, p := range a.Policies {
+		if f := p.Spec.Target.Follow; f != nil && !p.Spec.Paused && a.Catalog(p.Namespace, f.Catalog) == c {
+			followers = append(followers, p.Name)
+		}
+	}
+	if len(followers) == 0 {
+		return nil
+	}
+	slices.Sort(followers)
+	s := a.subjectOf(c)
+	why := action(catalogStale, "it has no source, so the clusters of "+policy.JoinNames(followers)+" get only the releases that you add", &metav1.Time{Time: since})
+	return s.itemsFor(why, "VersionCatalog "+s.label()+" has had no new release since "+since.UTC().Format(time.DateOnly))
+}
+
+// addRelease is for a subject that is a catalog.
+func addRelease(s subject) []Step {
+	var names []string
+	for _, p := range s.Policies {
+		if p.Namespace == s.namespace && p.Spec.Target.Catalog() == s.name {
+			names = append(names, p.Spec.Target.ClusterAPI.ValueNames()...)
+		}
+	}
+	step := Step{When: "add the newest release of each minor version", Verb: "catalog add", Args: []string{s.name, "v1.…"}}
+	for _, name := range union(names) {
+		step.Flags = append(step.Flags, "--value", name+"=…")
+	}
+	return []Step{step}
+}
