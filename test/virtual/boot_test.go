@@ -13,7 +13,11 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-const vsphereKind, firstImage = "VSphereMachineTemplate", "node-" + virtual.InitialVersion
+const (
+	vsphereKind = "VSphereMachineTemplate"
+	awsKind     = "AWSMachineTemplate"
+	firstImage  = "node-" + virtual.InitialVersion
+)
 
 // vsphere gives each node group a setting of its own.
 func vsphere() *virtual.Infrastructure {
@@ -56,7 +60,7 @@ func derivedByClass(c *virtual.Cluster) {
 }
 
 func foundByProvider(c *virtual.Cluster) {
-	c.Infrastructure = &virtual.Infrastructure{Kind: "AWSMachineTemplate", Spec: "{instanceType: m5.large}"}
+	c.Infrastructure = &virtual.Infrastructure{Kind: awsKind, Spec: "{instanceType: m5.large}"}
 }
 
 func fixedInScript(c *virtual.Cluster) {

@@ -127,7 +127,7 @@ var restMapper = sync.OnceValue(func() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{
 		templateKind.GroupVersion(), configKind.GroupVersion(), Kinds.Cluster.GroupVersion(), kustomizationKind.GroupVersion(), helmReleaseKind.GroupVersion(),
 	})
-	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, machineSetKind, classKind, kustomizationKind, helmReleaseKind} {
+	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, Kinds.MachineSet, classKind, kustomizationKind, helmReleaseKind} {
 		mapper.Add(kind, meta.RESTScopeNamespace)
 	}
 	return providerMapper{mapper}

@@ -19,8 +19,6 @@ import (
 
 const copyLabel = "windlass.dev/copy-for"
 
-var machineSetKind = Kinds.Cluster.GroupVersion().WithKind("MachineSet")
-
 // RegisterTemplates sets the kinds of machine templates that Windlass may copy, in its role and in the ManagementCluster.
 func (e *Env) RegisterTemplates(managementCluster string, kinds ...string) {
 	mc := e.members[managementCluster]
@@ -68,18 +66,18 @@ func (e *Env) reconcileMachineSets(cluster key, groups []*group) {
 		for _, m := range g.machines {
 			template := text(m, "spec", "infrastructureRef", "name")
 			name := g.object.GetName() + "-" + checksum(template)
-			if needed[name] = true; e.Object(cluster.server, machineSetKind.Kind, name) != nil {
+			if needed[name] = true; e.Object(cluster.server, Kinds.MachineSet.Kind, name) != nil {
 				continue
 			}
 			ref := fields{"apiGroup": templateKind.Group, "kind": g.infrastructure().Kind, "name": template}
 			labels := map[string]string{capi.ClusterNameLabel: cluster.name, capi.DeploymentNameLabel: g.object.GetName()}
 			spec := fields{"clusterName": cluster.name, "template": fields{"spec": fields{"infrastructureRef": ref}}}
-			e.create(cluster.server, object(machineSetKind, name, labels, spec))
+			e.create(cluster.server, object(Kinds.MachineSet, name, labels, spec))
 		}
 	}
-	for _, set := range e.objectsOf(cluster, machineSetKind.Kind) {
+	for _, set := range e.objectsOf(cluster, Kinds.MachineSet.Kind) {
 		if !needed[set.GetName()] {
-			e.RemoveObject(cluster.server, machineSetKind.Kind, set.GetName())
+			e.RemoveObject(cluster.server, Kinds.MachineSet.Kind, set.GetName())
 		}
 	}
 }

@@ -282,7 +282,7 @@ func (e *Env) RemoveCluster(managementCluster, name string) {
 			e.put(keyOf(managementCluster, o), nil)
 		}
 	}
-	for _, gvk := range append(Kinds.All(), machineSetKind, schema.GroupVersionKind{Kind: instanceKind}) {
+	for _, gvk := range append(Kinds.All(), schema.GroupVersionKind{Kind: instanceKind}) {
 		for _, o := range e.objectsOf(key{managementCluster, "Cluster", ClusterNamespace, name}, gvk.Kind) {
 			e.RemoveObject(managementCluster, gvk.Kind, o.GetName())
 		}

@@ -45,6 +45,8 @@ func (c clusterView) imageObstacle(t fleetv1.Target) string {
 	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return c.imagePattern(g, t) == "" || g.excluded() })
 	for _, g := range groups {
 		switch {
+		case g.bootFrom(c.wantedImage(g, t)).NeverBoots, g.boot().NeverBoots:
+			return g.object.GetName() + " has or would get an image that does not boot"
 		case c.owner().IsDeclared(), g.image() == c.wantedImage(g, t):
 		case !slices.Contains(c.env.members[c.server].CopyTemplates, g.infrastructure().Kind):
 			return "its kind of template is not registered"
