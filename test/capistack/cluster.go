@@ -41,6 +41,7 @@ type ClusterSpec struct {
 	MoreWorkers int32
 	// Image gives the ClusterClass the variable node, whose keys image and size become annotations of each new DevMachine.
 	// MoreImage overrides it in the second pool. An image whose name ends in -broken does not boot.
+	// Without a ClusterClass, Image is backend.docker.customImage of the machine template.
 	Image, MoreImage string
 	// PoolWorkers are the Nodes of a MachinePool, <name>-mp, which has no Machines. They join after Cluster has returned.
 	PoolWorkers int32

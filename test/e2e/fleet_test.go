@@ -41,8 +41,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass"))
 		engineImage = words[len(words)-1]
 		canary, other = connect("eu-1"), connect("eu-2")
-		Expect(run(register + " --access Upgrade --cluster-api --variables image --workload-access RunJobs --namespaces shop")).
-			To(ContainSubstring("2 clusters, 6 machines"))
+		Expect(run(register + " --access Upgrade --cluster-api --variables image --copy-templates SandboxMachineTemplate" +
+			" --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
 		Expect(run("windlass policy new | windlass plan -f -")).To(ContainSubstring("It selects 2 clusters"))
 		// Only eu-2 has an image variable, so each cluster gets its own policy.
 		Expect(run("windlass policy new --follow | kubectl apply --dry-run=server -f -")).
@@ -68,16 +68,22 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 
 		run("windlass watch minor --until-done")
 		first, second := canary.takeHistory(), other.takeHistory()
-		for _, h := range []history{first, second} {
-			h.expectUpgrade(sandbox.Initial, sandbox.NextMinor)
-			Expect(h.survivors()).To(BeEmpty())
-		}
+		second.expectUpgrade(sandbox.Initial, sandbox.NextMinor)
+		Expect(second.survivors()).To(BeEmpty())
+		first.expectImages(sandbox.Initial, sandbox.NextMinor, "os-"+sandbox.NextMinor, "worker-"+sandbox.NextMinor)
 		unfinished := first.with(func(n node) bool { return n.Version == sandbox.Initial })
 		started := second.with(func(n node) bool { return n.Version == sandbox.NextMinor })
 		Expect(started[0].Time).To(BeTemporally(">", unfinished[len(unfinished)-1].Time), "the wave must follow the canary")
 		for _, c := range []*cluster{canary, other} {
 			Expect(run(c.kubectl + "get events --field-selector involvedObject.kind=Job,reason=Completed -o name")).NotTo(BeEmpty())
 		}
+	})
+
+	It("has copied the template of the cluster without a ClusterClass once for each image", func() {
+		const templates = "kubectl get -n shop sandboxmachinetemplates "
+		copies := run(templates + "-l windlass.dev/copy-for -o 'jsonpath={.items[*].spec.template.spec.image}'")
+		Expect(strings.Fields(copies)).To(ConsistOf("os-"+sandbox.NextMinor, "worker-"+sandbox.NextMinor))
+		Expect(run(templates + "eu-1 -o 'jsonpath={.spec.template.spec.image}'")).To(Equal("os-jan"))
 	})
 
 	It("finds a budget that allows no eviction", func() {
@@ -115,7 +121,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	})
 
 	It("has replaced all machines for the new image of the same version", func() {
-		other.takeHistory().expectImages(sandbox.NextMinor, "os-feb", "worker-feb")
+		other.takeHistory().expectImages(sandbox.NextMinor, sandbox.NextMinor, "os-feb", "worker-feb")
 	})
 
 	It("has served the application throughout", func() {
@@ -127,7 +133,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		Eventually(canary.failedCalls).ShouldNot(BeEmpty())
 	})
 
-	It("leaves nothing after the README's removal", func() {
+	It("leaves only the templates in use after the README's removal", func() {
 		readme, err := os.ReadFile("README.md")
 		Expect(err).NotTo(HaveOccurred())
 		run(string(regexp.MustCompile("(?m)^windlass unregister [^`]+").Find(readme)))
@@ -135,8 +141,10 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		for _, kubectl := range []string{"kubectl ", canary.kubectl, other.kubectl} {
 			kinds := kubectl + "api-resources --verbs list -o name | grep -v '^events\\|^componentstatuses\\|^endpoints$' | paste -sd,"
 			const fields = `{.kind} {.metadata.namespace}/{.metadata.name} {.metadata.labels} {.metadata.annotations} {.metadata.finalizers}`
-			// The test has labeled the CronJob. Cluster API removes the annotations that it has copied to MachineSets.
-			eventually(kubectl + "get -A $(" + kinds + `) -o 'jsonpath={range .items[*]}` + fields + `{"\n"}{end}' | sed -n '/^CronJob/d; /windlass/p'`).
+			// The test has labeled the CronJob, and eu-1 needs its templates.
+			const kept = `/^CronJob/d; /^SandboxMachineTemplate shop.eu-1-wl-/d`
+			// Cluster API removes the annotations that it has copied to MachineSets.
+			eventually(kubectl + "get -A $(" + kinds + `) -o 'jsonpath={range .items[*]}` + fields + `{"\n"}{end}' | sed -n '` + kept + `; /windlass/p'`).
 				WithTimeout(time.Minute).Should(BeEmpty())
 		}
 	})

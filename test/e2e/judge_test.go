@@ -51,10 +51,14 @@ func (h history) expectUpgrade(from, to string) {
 	}
 }
 
-// expectImages requires that all nodes were replaced at the same version, and the control plane first.
-func (h history) expectImages(version, controlPlane, workers string) {
+// expectImages requires that all nodes were replaced by nodes with these images and a version, and the control plane first.
+func (h history) expectImages(from, to, controlPlane, workers string) {
 	GinkgoHelper()
-	h.expectUpgrade(version, version)
+	h.expectUpgrade(from, to)
+	if from != to {
+		Expect(h.with(func(n node) bool { return (n.Version == to) != (n.Image == controlPlane || n.Image == workers) })).
+			To(BeEmpty(), "the image and the version must change together")
+	}
 	Expect(h.survivors()).To(BeEmpty())
 	worker := And(HaveField("Worker", true), HaveField("Image", workers))
 	Expect(h[len(h)-1].Nodes).To(ConsistOf(HaveField("Image", controlPlane), worker, worker))

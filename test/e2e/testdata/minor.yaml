@@ -14,7 +14,13 @@ apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
 metadata: {name: minor, namespace: fleet}
 spec:
-  target: {version: v1.34.0, minorUpgrade: Allow, clusterAPI: {}}
+  target:
+    version: v1.34.0
+    minorUpgrade: Allow
+    clusterAPI:
+      images: # for eu-1, which has no ClusterClass
+      - {field: image, value: "os-${version}"}
+      - {field: image, pool: workers, value: "worker-${version}"}
   clusters: {all: true}
   canaries: {names: [mgmt-a/shop/eu-1], soakDuration: 5s}
   waves: [{name: rest, rest: true}]

@@ -6,7 +6,9 @@ package capi_test
 import (
 	"context"
 	"fmt"
+	"os/exec"
 	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -123,7 +125,10 @@ var _ = Describe("a node image in a ClusterClass variable", Ordered, func() {
 })
 
 // imageHub is a hub that rolls out node images. Its catalog and its policy have the same name.
-type imageHub struct{ *fleet.Fleet }
+type imageHub struct {
+	*fleet.Fleet
+	cli string
+}
 
 func inHub() metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "images"} }
 
@@ -143,7 +148,20 @@ func startImageHub(ctx context.Context, namespaces ...string) imageHub {
 		g.Expect(hub.Hub.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: stack.Name}, mc)).To(Succeed())
 		g.Expect(meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%v", mc.Status.Conditions)
 	}).Should(Succeed())
-	return imageHub{hub}
+	cli, err := hub.World.Build(ctx, "windlass")
+	Expect(err).NotTo(HaveOccurred())
+	return imageHub{hub, cli}
+}
+
+// windlass runs a command that must succeed, as the hub's administrator.
+func (h imageHub) windlass(ctx context.Context, args ...string) string {
+	GinkgoHelper()
+	cmd := exec.CommandContext(ctx, h.cli, append(args, "--namespace", env.HubNamespace)...)
+	cmd.Env = []string{"KUBECONFIG=" + kubeconfigFile(h.Server), "HOME=" + GinkgoT().TempDir()}
+	out, err := cmd.CombinedOutput()
+	GinkgoWriter.Printf("$ windlass %s\n%s", strings.Join(args, " "), out)
+	Expect(err).NotTo(HaveOccurred())
+	return string(out)
 }
 
 // publish sets the images of the catalog's only version.

@@ -82,7 +82,8 @@ func describeMachines(ctx context.Context, cluster string) (all []string) {
 		Expect(stack.Client.Get(ctx, client.ObjectKey{Namespace: cluster, Name: ref.Name}, infrastructure)).To(Succeed())
 		Expect(m.Status.NodeInfo).NotTo(BeNil(), "machine %s has no Node", m.Name)
 		node := infrastructure.GetAnnotations()
-		all = append(all, strings.Join([]string{groupName(&m), m.Status.NodeInfo.KubeletVersion, node["size"], node["image"]}, " "))
+		image, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "backend", "docker", "customImage")
+		all = append(all, strings.Join([]string{groupName(&m), m.Status.NodeInfo.KubeletVersion, node["size"], cmp.Or(image, node["image"])}, " "))
 	}
 	return all
 }

@@ -8,7 +8,6 @@ import (
 	_ "embed"
 	"fmt"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
@@ -180,7 +179,6 @@ var _ = Describe("a fleet that Git partly declares", Ordered, func() {
 type repositoryHub struct {
 	imageHub
 	git *gitserver.Server
-	cli string // path of the binary
 }
 
 // startRepositoryHub returns when the hub has found the three clusters healthy.
@@ -191,8 +189,6 @@ func startRepositoryHub(ctx context.Context) repositoryHub {
 	hub := startImageHub(ctx, charted, classed, direct)
 	Expect(hub.AddRepository(ctx, "values", git.SSH, fileOf("${cluster.name}"), map[string]string{"gitops": "helm"})).To(Succeed())
 	Expect(hub.AddRepository(ctx, "manifests", git.HTTPS, "clusters/${cluster.name}", map[string]string{"gitops": "flux"})).To(Succeed())
-	cli, err := hub.World.Build(ctx, "windlass")
-	Expect(err).NotTo(HaveOccurred())
 	for _, spec := range specs {
 		Expect(stack.Await(ctx, spec)).To(Succeed())
 	}
@@ -204,7 +200,7 @@ func startRepositoryHub(ctx context.Context) repositoryHub {
 			g.Expect(meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)).To(BeTrue(), "%s: %v", wc.Name, wc.Status.Conditions)
 		}
 	}).Should(Succeed())
-	return repositoryHub{hub, git, cli}
+	return repositoryHub{hub, git}
 }
 
 // createMixedFleet creates each cluster with its own tool, and does not wait for their machines.
@@ -292,15 +288,4 @@ func (h repositoryHub) plan(ctx context.Context, p *fleetv1.RolloutPolicy) strin
 	file := filepath.Join(GinkgoT().TempDir(), "policy.yaml")
 	Expect(os.WriteFile(file, text, 0o600)).To(Succeed())
 	return h.windlass(ctx, "plan", "-f", file)
-}
-
-// windlass runs a command that must succeed, as the hub's administrator.
-func (h repositoryHub) windlass(ctx context.Context, args ...string) string {
-	GinkgoHelper()
-	cmd := exec.CommandContext(ctx, h.cli, append(args, "--namespace", env.HubNamespace)...)
-	cmd.Env = []string{"KUBECONFIG=" + kubeconfigFile(h.Server), "HOME=" + GinkgoT().TempDir()}
-	out, err := cmd.CombinedOutput()
-	GinkgoWriter.Printf("$ windlass %s\n%s", strings.Join(args, " "), out)
-	Expect(err).NotTo(HaveOccurred())
-	return string(out)
 }

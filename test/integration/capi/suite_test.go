@@ -43,6 +43,7 @@ const (
 	rollout = "rollout"
 	sick    = "sick"
 	imaged  = "imaged"
+	copied  = "copied"
 )
 
 func clusters() []capistack.ClusterSpec {
@@ -57,6 +58,7 @@ func clusters() []capistack.ClusterSpec {
 			Namespace: imaged, Name: imaged, Version: oldVersion, ControlPlane: 1, Workers: 1, MoreWorkers: 1,
 			ClusterClass: true, Image: "base-jan", MoreImage: "gpu-jan",
 		},
+		{Namespace: copied, Name: copied, Version: oldVersion, ControlPlane: 1, Workers: 1, Image: "base-jan"},
 	}
 }
 
