@@ -54,7 +54,7 @@ func assumption(c *fleetv1.VersionCatalog, hubFlags string) string {
 	add := advice.Step{Verb: "catalog add", Args: []string{c.Name, newest}, Namespace: c.Namespace}
 	for _, value := range c.ValuesOf(newest) {
 		add.Flags = append(add.Flags, "--value", value.Name+"=…")
-		duty = " A real release waits until you add its values:"
+		duty = " The values are made up too. A real release waits until you add them:"
 	}
 	note := format.Wrap(format.Width, "", "", cause+". As an example, this plan assumes "+strings.Join(versions, ", ")+"."+duty)
 	if duty == "" {

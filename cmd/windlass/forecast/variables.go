@@ -49,7 +49,7 @@ func (p *printer) variables(changes []VariableChange) {
 	for _, c := range changes[:min(len(changes), maxListed)] {
 		subject := "Variable"
 		if c.InTemplate {
-			subject = "Machine template field"
+			subject = "Image field"
 		}
 		p.wrapped("  ", "    ", format.Line(fmt.Sprintf("%s %s changes from %s to %s in %s.",
 			subject, c.Label(), cmp.Or(c.From, "an unknown value"), c.To, policy.JoinNames(c.Clusters))))
