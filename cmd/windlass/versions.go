@@ -127,13 +127,13 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 	if v.catalog != "" && len(catalogs) == 0 {
 		return errors.New("--catalog " + v.catalog + " does not exist; " + ifMissing)
 	}
-	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs), unmaintained(catalogs, v.now())...))
 	objects.Catalogs = catalogs
 	all := struct {
 		releaseReport
 
 		Versions []fleetVersion `json:"versions"`
 	}{onHub, fleetVersions(objects, v.now())}
+	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs), unmaintained(catalogs, all.Versions, v.now())...))
 	return format.Print(c.OutOrStdout(), v.output, all, func(out io.Writer) error {
 		_, err := io.WriteString(out, versionsTable(all.Versions, v.now())+imagesTable(all.Versions)+onHub.releasesText(v.now())+onHub.lagsTable(v.now()))
 		return err
@@ -161,14 +161,18 @@ func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 }
 
 // unmaintained warns of the catalogs without a source that cannot show that a cluster is current.
-func unmaintained(catalogs []*fleetv1.VersionCatalog, now time.Time) (warnings []string) {
+func unmaintained(catalogs []*fleetv1.VersionCatalog, fleet []fleetVersion, now time.Time) (warnings []string) {
 	const consequence = ", so newer patches are unknown; see docs/releases.md#catalogs-without-a-source"
 	for _, c := range catalogs {
+		isBehind := func(v fleetVersion) bool { return v.Catalog == c.Name && v.PatchesBehind > 0 }
 		switch since := observe.StaleSince(c, now); {
-		case c.Spec.Source == "" && len(c.Status.Versions) == 0:
+		case c.Spec.Source != "":
+		case len(c.Status.Versions) == 0:
 			warnings = append(warnings, "VersionCatalog "+c.Name+" has no source and no release"+consequence)
 		case !since.IsZero():
 			warnings = append(warnings, "VersionCatalog "+c.Name+" has had no new release since "+since.UTC().Format(time.DateOnly)+consequence)
+		case c.CreationTimestamp.IsZero() && !slices.ContainsFunc(fleet, isBehind):
+			warnings = append(warnings, "VersionCatalog "+c.Name+" has no source, and its file does not show its age"+consequence)
 		}
 	}
 	return warnings

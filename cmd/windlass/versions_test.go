@@ -80,3 +80,22 @@ func TestVersionsReadsFilesAndManagementClusters(t *testing.T) {
 	}
 	golden.Equal(t, "testdata/versions.txt", s.transcript.String())
 }
+
+func TestVersionsDoesNotTrustAnUnmaintainedCatalog(t *testing.T) {
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.saveInventory()
+	const listed = "{versions: [{version: v1.33.4}]}"
+	for spec, want := range map[string][]string{
+		"{keepValuesFor: 720h}": {"has no source and no release", "v1.33.4 1 - unknown"},
+		listed:                  {"does not show its age"},
+		listed + "\nstatus: {versions: [{version: v1.33.4, firstSeen: '2026-01-01T00:00:00Z'}]}": {"no new release since 2026-01-01", "v1.33.4 1 - unknown"},
+	} {
+		s.write("catalog.yaml", strings.Replace(emptyCatalogFile, "{source: Kubernetes}", spec, 1))
+		out := s.windlass("versions -f ./fleet.yaml -f ./catalog.yaml")
+		for _, phrase := range want {
+			if !mentions(out, phrase) {
+				t.Errorf("%s: the output lacks %q:\n%s", spec, phrase, out)
+			}
+		}
+	}
+}
