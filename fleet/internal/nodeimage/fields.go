@@ -42,7 +42,7 @@ func matches(field, path string) bool {
 	return field == path
 }
 
-// imageFields returns the fields of the provider, and then the named ones.
+// imageFields returns the fields of the provider and the named ones. For an unknown provider, it adds those that look like an image.
 func imageFields(o *unstructured.Unstructured, leaves []capi.Leaf, named []fleetv1.TemplateImage) (all []fleetv1.ImageField) {
 	kind, earlier := kindOf(o), recordOf(o).Earlier
 	add := func(field string, role fleetv1.ImageRole) {
@@ -64,6 +64,11 @@ func imageFields(o *unstructured.Unstructured, leaves []capi.Leaf, named []fleet
 	for _, image := range named {
 		if hasKind(image, kind) {
 			add(image.Field, "")
+		}
+	}
+	for _, l := range leaves {
+		if provider.Kind == "" && capi.NamesImage(l.Path()) {
+			add(l.Path(), "")
 		}
 	}
 	return all[:min(len(all), fleetv1.MaxImageFields)]

@@ -127,3 +127,10 @@ func TestSourceHidesASignedURL(t *testing.T) {
 		t.Errorf("the image is %q", s.Image())
 	}
 }
+
+func TestAnUnknownProviderShowsOnlyLikelyImages(t *testing.T) {
+	got := nodeimage.Read(template(t, "OtherMachine", "{disk: {imageID: a}, password: b}"), nil).Images
+	if diff := cmp.Diff([]fleetv1.ImageField{{Field: "disk.imageID", Value: "a"}}, got); diff != "" {
+		t.Error(diff)
+	}
+}
