@@ -87,7 +87,7 @@ func TestADraftFollowsTheReleasesOfEachDistribution(t *testing.T) {
 	}
 	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Kubeadm, ControlPlane: 1, ImageVariable: "amiID"})
 	s.Run(time.Minute)
-	s.prints("policy new --follow", "source: RKE2", "source: Snap", "channel: ${minor}-classic/stable", "versions: [{version: v1.33.4+k0s.0}]",
+	s.prints("policy new --follow", "source: RKE2", "source: Snap", "channel: ${minor}-classic/stable", "catalog add k0s <version>", "!versions:",
 		"No policy for EKS", "# Warning: the draft has no policy for mgmt-eu/shop/"+strings.ToLower(virtual.EKS),
 		`value: "${values.image}"`, "catalog add kubernetes-amiid <version>", "!minorUpgrade: Allow")
 }
@@ -108,7 +108,7 @@ func TestADraftKeepsReplacedImages(t *testing.T) {
 	s := kubeadmSituation(t)
 	s.prints("policy new --follow", "!keepValuesFor")
 	// It shares the catalog that is drafted for the kubeadm clusters.
-	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Talos, ControlPlane: 1, ImageVariable: "amiID"})
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "ami", Kind: virtual.Talos, ControlPlane: 1, ImageVariable: "amiID", Image: "offline-v1.33.4"})
 	s.Run(time.Minute)
 	s.prints("policy new --follow", "catalog add kubernetes <version>", "keepValuesFor: 720h", "!Set keepValuesFor")
 	s.StopHub() // It would read the source.

@@ -30,8 +30,8 @@ func policyCommand(o *options) *cobra.Command {
 	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
 		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
-			"the rest. A mixed fleet gets one policy for each distribution, and more where image variables require that.\n" +
-			"A warning on standard error names the clusters that get no policy.\n" +
+			"the rest. A mixed fleet gets one policy for each distribution, and for each source of node images.\n" +
+			"Standard error names the clusters that it does not patch, and the register and catalog add commands that it needs.\n" +
 			"With --follow it installs each patch release, in staging first if the labels suggest that. With --version it installs that\n" +
 			"version. Otherwise it targets the current snap channel, or the newest known patch of the next minor version.\n" +
 			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +
@@ -48,6 +48,7 @@ func policyCommand(o *options) *cobra.Command {
 				return err
 			}
 			request.Namespace, request.Name = namespace, strings.Join(args, "")
+			request.HubFlags = hubFlags(c)
 			result, err := request.Generate(objects, o.now(), func(clusters []*fleetv1.WorkloadCluster) error {
 				err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
 				if len(paths) == 0 {
@@ -67,6 +68,10 @@ func policyCommand(o *options) *cobra.Command {
 			}
 			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
 				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
+			}
+			for _, step := range result.Steps {
+				c.PrintErr(format.Wrap(format.Width, "# ", "# ", format.Line(step.Reason)+":"))
+				c.PrintErrln("#  ", format.Line(step.Command))
 			}
 			_, err = io.WriteString(c.OutOrStdout(), result.YAML)
 			return err

@@ -6,12 +6,10 @@ package draft
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -20,11 +18,11 @@ import (
 // maxNames is the limit of clusters.names.
 const maxNames = 500
 
-// group has clusters that one policy can upgrade, since their versions have the same form, and their node images are in the same variables.
+// group has clusters that one policy can upgrade, since their versions have the same form, and their node images are in the same place.
 type group struct {
 	provider capi.Provider
 	clusters []*fleetv1.WorkloadCluster
-	// suffix tells the groups of one provider apart. It is empty if there is only one.
+	// suffix tells the groups of one provider apart. It is empty if the group has the whole distribution.
 	suffix    string
 	selection selection
 }
@@ -54,16 +52,22 @@ func byDistribution(clusters []*fleetv1.WorkloadCluster) []group {
 	return all
 }
 
-// split returns the groups of a distribution. The first one also selects future clusters, if a label allows that.
+// setsImages reports whether the draft for some clusters sets their node images. Without flags, scripts expect one policy that can
+// be planned at once, so it does only if a variable would keep the old version.
+func (r Request) setsImages(clusters []*fleetv1.WorkloadCluster) bool {
+	return r.Follow || r.Target != "" || slices.ContainsFunc(clusters, hasVersionInVariable)
+}
+
+// split returns the groups of a distribution.
 func (r Request) split(distribution group) []group {
-	groups := distribution.byVariables()
-	setsVariables := slices.ContainsFunc(groups, func(g group) bool { return len(draftVariables(g.clusters).Derived) > 0 })
-	// Without flags, scripts expect one policy, so it is not split into equal ones.
-	worthSplitting := r.Follow || r.Target != "" || setsVariables
-	if len(groups) == 1 || !worthSplitting || slices.ContainsFunc(distribution.clusters, observe.SupportsInPlace) {
+	if !r.setsImages(distribution.clusters) || slices.ContainsFunc(distribution.clusters, observe.SupportsInPlace) {
 		return distribution.withinLimit()
 	}
-	separate(groups)
+	groups := distribution.bySource()
+	// An entry of images would also apply to a future cluster of another provider, so it always needs a selector.
+	if len(groups) == 1 && len(imagesFor(distribution.clusters).Images) == 0 {
+		return distribution.withinLimit()
+	}
 	var all []group
 	for _, g := range groups {
 		all = append(all, g.withinLimit()...)
@@ -87,36 +91,4 @@ func (g group) withinLimit() (all []group) {
 	return all
 }
 
-// byVariables splits the clusters by their image variables, because a policy refuses a cluster that lacks one of its variables.
-// The group without variables comes first, or else the largest.
-func (g group) byVariables() (all []group) {
-	groups := map[string][]*fleetv1.WorkloadCluster{}
-	for _, wc := range g.clusters {
-		fields := imageFields(wc)
-		groups[fields] = append(groups[fields], wc)
-	}
-	used := map[string]int{}
-	for _, fields := range slices.Sorted(maps.Keys(groups)) {
-		suffix := "-" + cmp.Or(firstWord.FindString(strings.ToLower(fields)), "other")
-		if used[suffix]++; used[suffix] > 1 {
-			suffix += strconv.Itoa(used[suffix])
-		}
-		all = append(all, group{g.provider, groups[fields], suffix, g.selection})
-	}
-	if len(groups[""]) == 0 {
-		slices.SortStableFunc(all, largestFirst)
-	}
-	return all
-}
-
 func largestFirst(a, b group) int { return cmp.Compare(len(b.clusters), len(a.clusters)) }
-
-var firstWord = regexp.MustCompile(`[a-z]{1,15}`)
-
-func imageFields(wc *fleetv1.WorkloadCluster) string {
-	fields := map[string]bool{}
-	for _, v := range images.Variables(wc) {
-		fields[v.Field()] = true
-	}
-	return strings.Join(slices.Sorted(maps.Keys(fields)), ",")
-}

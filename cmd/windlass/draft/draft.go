@@ -47,8 +47,11 @@ type draft struct {
 	Guessed bool
 	// Following is nil for a fixed target.
 	Following *following
-	// Variables are set together with Version.
-	Variables variables
+	// Images are set together with the version, and TargetComment explains them.
+	Images        nodeImages
+	TargetComment string
+	// Catalog has the releases or their values.
+	Catalog string
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
 	Some, Canaries string
 	// Clusters is the YAML of Selection. If it is empty, all are selected.
@@ -56,8 +59,8 @@ type draft struct {
 	Clusters  string
 	// prefix tells the default names in a mixed fleet apart.
 	prefix string
-	// Suffix is set if the selection has only the clusters with the same image variables.
-	Suffix string
+	// suffix is that of the group.
+	suffix string
 	// Calendar is the name of an existing calendar, or an example.
 	Calendar string
 	// Check is the name of a Check with builtin Workloads; empty if the hub may not read all clusters.
@@ -73,9 +76,11 @@ type Request struct {
 	Follow bool
 	// Target is a fixed version, or empty.
 	Target string
+	// HubFlags select the hub in the commands of Steps. They may be empty.
+	HubFlags string
 }
 
-// Policy writes a policy for each distribution and set of image variables among the clusters of a namespace, which windlass plan accepts as it is. The target is
+// Policy writes a policy for each distribution and source of node images among the clusters of a namespace, which windlass plan accepts as it is. The target is
 // the newest patch of the version that most machines run or, where all clusters have that, the next minor version. Without a name a
 // policy is named after it. A distribution for which nothing can be planned gets a comment with the reason.
 func Policy(objects *files.Objects, namespace, name string, now time.Time) (string, error) {
@@ -101,11 +106,16 @@ func (r Request) Draft(objects *files.Objects, now time.Time, probe Probe) (stri
 // Result is a complete draft.
 type Result struct {
 	YAML string
-	// Warnings name the clusters that its policies omit.
+	// Warnings name the clusters that its policies omit or cannot upgrade.
 	Warnings []string
+	// Steps are needed besides applying it.
+	Steps []Step
 	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.
 	WithoutWorkloadAccess []string
 }
+
+// Step is a command with the reason for running it.
+type Step struct{ Reason, Command string }
 
 // Generate is Draft with its warnings.
 func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
@@ -119,7 +129,12 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 		err = policyTemplate.ExecuteTemplate(&b, "check", draft{Request: r, Check: check})
 		result.YAML += b.String()
 	}
+	if err != nil {
+		return Result{}, err
+	}
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
+	register, err := r.registrations(objects, result.YAML)
+	result.Steps = slices.Concat(register, result.Steps)
 	return result, err
 }
 
@@ -165,6 +180,8 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 		return "", err
 	}
 	d.Name = cmp.Or(name, d.Name)
+	d.Catalog = cmp.Or(d.Catalog, d.Name+"-images")
+	d.TargetComment = d.explainTarget(objects.Clusters)
 	if slices.ContainsFunc(objects.Policies, func(p *fleetv1.RolloutPolicy) bool { return p.Name == d.Name }) {
 		return "", hint.Error(func(flags string) string {
 			return fmt.Sprintf("namespace %s already has a RolloutPolicy %s; choose another name: %s", namespace, d.Name,
@@ -241,6 +258,7 @@ func (d draft) parse() (*fleetv1.RolloutPolicy, error) {
 
 // plan returns the clusters that the policy would upgrade, in order.
 func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadCluster, error) {
+	d.Images = nodeImages{} // Their values are not published yet.
 	p, err := d.parse()
 	if err != nil {
 		return nil, err

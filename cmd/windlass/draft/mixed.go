@@ -23,9 +23,9 @@ type writeFunc func(*files.Objects, capi.Provider, *draft, time.Time, Probe) (st
 
 func (r Request) writer(objects *files.Objects) writeFunc {
 	if r.Follow {
-		return (&follower{existing: objects.Catalogs, groups: r.groups(objects)}).policies
+		return (&follower{existing: objects.Catalogs, withValues: imageCatalogs(objects), groups: r.groups(objects)}).policies
 	}
-	return policyFor
+	return fixedPolicy
 }
 
 func (r Request) groups(objects *files.Objects) (groups []group) {
@@ -40,19 +40,26 @@ func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (R
 	groups := r.groups(objects)
 	write := r.writer(objects)
 	if len(groups) <= 1 {
-		text, err := write(objects, append(groups, group{})[0].provider, &draft{Request: r}, now, probe)
-		return Result{YAML: text}, err
+		g := append(groups, group{})[0]
+		d := r.draftFor(g, "")
+		text, err := write(objects, g.provider, d, now, probe)
+		result := Result{YAML: text}
+		result.addNotes(d, g)
+		return result, err
 	}
+	var result Result
 	var texts, warnings []string
 	var comments strings.Builder
 	var listed []*fleetv1.WorkloadCluster
 	var rejected error
 	for i, qualifier := range r.qualifiers(objects, groups, now) {
 		g := groups[i]
-		text, err := write(g.only(objects), g.provider, r.draftFor(g, qualifier), now, probe)
+		d := r.draftFor(g, qualifier)
+		text, err := write(g.only(objects), g.provider, d, now, probe)
 		switch {
 		case err == nil:
 			texts = append(texts, text)
+			result.addNotes(d, g)
 			if g.selection.ByName {
 				listed = append(listed, g.clusters...)
 			}
@@ -75,13 +82,16 @@ func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (R
 	if unread := slices.DeleteFunc(slices.Clone(objects.Clusters), hasControlPlane); len(unread) > 0 {
 		warnings = append(warnings, "the draft may not cover "+paths(unread)+", for which the inventory has no control plane; draft again once it has one")
 	}
-	return Result{YAML: comments.String() + strings.Join(texts, "---\n"), Warnings: warnings}, nil
+	result.YAML = comments.String() + strings.Join(texts, "---\n")
+	result.Warnings = append(result.Warnings, warnings...)
+	return result, nil
 }
 
 // qualifiers returns the part that each group adds to the name of its policy. One group of each distribution has the name that it would
 // have without the others, so that a script finds it.
 func (r Request) qualifiers(objects *files.Objects, groups []group, now time.Time) []string {
 	qualifiers := make([]string, len(groups))
+	mixed := len(byDistribution(objects.Clusters)) > 1
 	for i, g := range groups {
 		qualifiers[i] = g.distribution() + g.suffix
 	}
@@ -98,7 +108,10 @@ func (r Request) qualifiers(objects *files.Objects, groups []group, now time.Tim
 		}
 	}
 	for _, i := range leads {
-		qualifiers[i] = groups[i].selection.distribution
+		qualifiers[i] = ""
+		if mixed {
+			qualifiers[i] = groups[i].distribution()
+		}
 	}
 	if r.Name == "" && r.Target != "" { // The name follows from the version in any fleet.
 		best := slices.MinFunc(slices.Sorted(maps.Values(leads)), func(a, b int) int {
@@ -126,14 +139,17 @@ func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
 	switch {
 	case err != nil:
 		return getsNoPolicy
-	case trial.Canaries == noCanaries, trial.Canaries == onlyHosts:
+	case trial.Canaries == noCanaries, trial.Canaries == onlyHosts, hasFixedKubelet(leastCritical(g.clusters)):
 		return getsNoCanary
 	}
 	return getsCanary
 }
 
 func (r Request) draftFor(g group, qualifier string) *draft {
-	d := &draft{Request: r, Selection: g.selection, Suffix: g.suffix}
+	d := &draft{Request: r, Selection: g.selection, suffix: g.suffix}
+	if r.setsImages(g.clusters) {
+		d.Images = imagesFor(g.clusters)
+	}
 	if qualifier == "" {
 		return d
 	}

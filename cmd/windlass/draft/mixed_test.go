@@ -75,12 +75,12 @@ func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
 	}{
 		"an image ID":                     {named, fleet{withID, plain}, counts{"p": 3}, ""},
 		"no name":                         {draft.Request{}, fleet{withID, plain}, counts{"k8s-1-34": 3}, ""},
-		"a derived image":                 {named, fleet{derived, plain}, counts{"p": 2, "p-kubeadm-image": 1}, ""},
+		"an image with the version":       {named, fleet{derived, plain}, counts{"p": 2, "p-kubeadm-image": 1}, ""},
 		"two distributions":               {named, fleet{derived, plain, snap}, counts{"p-canonical": 1, "p-kubeadm": 2, "p-kubeadm-image": 1}, ""},
 		"follow":                          {follow, fleet{withID, plain}, counts{"p": 2, "p-kubeadm-image": 1}, ""},
 		"follow without a name":           {draft.Request{Follow: true}, fleet{withID, plain}, counts{"kubeadm-other-patches": 2, "kubeadm-image-patches": 1}, ""},
 		"a version":                       {fixed, fleet{withID, plain}, counts{"k8s-1-33": 2, "kubeadm-image-1-33": 1}, ""},
-		"a version for two distributions": {fixed, fleet{withID, derived, snap}, counts{"k8s-1-33": 3, "canonical-1-33": 1}, ""},
+		"a version for two distributions": {fixed, fleet{withID, derived, snap}, counts{"k8s-1-33": 3, "canonical-1-33": 1}, "different images (ami-1"},
 		"a group that has the version":    {fixed, fleet{withID, kubeadm("done", "v1.33.9", "")}, counts{"k8s-1-33": 1, "kubeadm-other-1-33": 2}, ""},
 		"another label":                   {follow, fleet{labeled(withID, "cloud", "true"), namesake}, counts{"p": 2, "p-kubeadm-image": 1}, ""},
 		"501 clusters":                    {follow, append(fleet{plain}, large...), counts{"p": 2, "p-kubeadm-image": 501}, ""},
@@ -118,23 +118,13 @@ func TestAMixedFleetKeepsItsNameAndOmitsNoClusterInSilence(t *testing.T) {
 	}
 }
 
-func TestAnImageThatNamesItsBuildComesFromTheCatalog(t *testing.T) {
-	const published = "${values.image}"
-	for image, want := range map[string]string{
-		"debian-v1.33.4-20251104":          published,
-		"2025-11-04-debian-v1.33.4":        published,
-		"debian-1.33.4-1762214400":         published,
-		"debian-v1.33.4-3fa9c1e":           published,
-		"debian-v1.33.4-build.17":          published,
-		"debian-v1.33.4-2":                 published,
-		"ubuntu-2004-kube-v1.33.4":         "ubuntu-2004-kube-${version}",
-		"v1.33.4-ubuntu-24.04-amd64":       "${version}-ubuntu-24.04-amd64",
-		"al2023-1.33.4-x86_64":             "al2023-${version.number}-x86_64",
-		"projects/123456789012/os-v1.33.4": "projects/123456789012/os-${version}",
-	} {
-		policies, _ := generate(t, draft.Request{Follow: true}, kubeadm("eu", "v1.33.4", image))
-		if diff := cmp.Diff(want, policies[0].Spec.Target.ClusterAPI.VariableList()[0].Value); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", image, diff)
+func TestAnImageIsNeverDerivedFromTheVersion(t *testing.T) {
+	for _, image := range []string{"debian-v1.33.4-20251104", "ubuntu-2004-kube-v1.33.4", "1.33.4", "projects/123456789012/os-v1.33.4"} {
+		for _, request := range []draft.Request{{}, {Follow: true}, {Target: "v1.33.9"}} {
+			policies, _ := generate(t, request, kubeadm("eu", "v1.33.4", image))
+			if diff := cmp.Diff("${values.image}", policies[0].Spec.Target.ClusterAPI.VariableList()[0].Value); diff != "" {
+				t.Errorf("%s, %+v (-want +got):\n%s", image, request, diff)
+			}
 		}
 	}
 }

@@ -22,17 +22,24 @@ const indent = "      "
 type selection struct {
 	// ByName means that no label selects the clusters. The other fields then have no effect.
 	ByName bool
-	// Rest means that it has the clusters of its distribution that no other group has.
-	Rest bool
 
 	distribution string
-	// expressions are the items of matchExpressions, as YAML.
-	expressions string
+	// labels and expressions are the other items of matchLabels and those of matchExpressions, as YAML.
+	labels, expressions string
+}
+
+// withLabel adds an item to matchLabels.
+func (s selection) withLabel(key, value string) selection {
+	s.labels += fmt.Sprintf("%s  %s: %q\n", indent, key, value)
+	return s
 }
 
 // with adds a requirement. The values are YAML.
 func (s selection) with(key, operator string, values []string) selection {
 	expression := fmt.Sprintf("{key: %q, operator: %s, values: [%s]}", key, operator, strings.Join(values, ", "))
+	if len(values) == 0 {
+		expression = fmt.Sprintf("{key: %q, operator: %s}", key, operator)
+	}
 	width := max(format.Width, len(indent+`  "",`+key)) // A longer word would be cut.
 	s.expressions += format.Wrap(width, indent+"- ", indent+"  ", expression)
 	return s
@@ -44,14 +51,20 @@ func (s selection) text(clusters []*fleetv1.WorkloadCluster) string {
 	switch {
 	case s.ByName:
 		return byName(clusters...)
-	case s.expressions == "" && s.distribution == "":
+	case s.labels+s.expressions == "" && s.distribution == "":
 		return ""
-	case s.expressions == "":
+	case s.labels+s.expressions == "":
 		return byLabel(valueCount{name: label})
 	}
-	text := "selector:\n" + indent + "matchExpressions:\n" + s.expressions
 	if s.distribution != "" {
-		text += indent + "matchLabels: {" + label + "}"
+		s = s.withLabel(fleetv1.DistributionLabel, s.distribution)
+	}
+	text := "selector:\n"
+	if s.labels != "" {
+		text += indent + "matchLabels:\n" + s.labels
+	}
+	if s.expressions != "" {
+		text += indent + "matchExpressions:\n" + s.expressions
 	}
 	return strings.TrimSpace(text)
 }
@@ -59,15 +72,15 @@ func (s selection) text(clusters []*fleetv1.WorkloadCluster) string {
 // separate narrows the selections of two or more groups so that each cluster, also a future one, is in exactly one. Without a label that
 // tells them apart, they list their clusters.
 func separate(groups []group) {
-	// Cluster API sets the name label on each Cluster with a ClusterClass, and only those have variables.
-	keys := append([]string{capi.ClusterNameLabel}, slices.Sorted(maps.Keys(groups[1].clusters[0].Labels))...)
+	// The labels that the hub derives come first, because they also place future clusters.
+	keys := []string{fleetv1.InfrastructureLabel, fleetv1.ClusterClassLabel, capi.ClusterNameLabel}
+	keys = append(keys, slices.Sorted(maps.Keys(groups[1].clusters[0].Labels))...)
 	for _, key := range keys {
 		values, separates := valuesByGroup(groups, key)
 		if !separates {
 			continue
 		}
 		groups[0].selection = groups[0].selection.with(key, "NotIn", slices.Concat(values[1:]...))
-		groups[0].selection.Rest = true
 		for i := 1; i < len(groups); i++ {
 			groups[i].selection = groups[i].selection.with(key, "In", values[i])
 		}

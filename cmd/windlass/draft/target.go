@@ -5,6 +5,7 @@ package draft
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -27,7 +28,6 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 		known := newestPatch(objects, first, now)
 		targets, d.Guessed = []string{cmp.Or(known, first)}, known == ""
 	}
-	d.Variables = draftVariables(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported))
 	var rejected error
 	for _, target := range targets {
 		d.setTarget(provider, target, inPlace)
@@ -38,6 +38,9 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 			return nil
 		}
 		rejected = cmp.Or(rejected, err)
+	}
+	if scope := managedScope[provider.Name]; scope != "" && provider.ChoosesPatch && rejected != nil {
+		return fmt.Errorf("%s: %w", scope, rejected)
 	}
 	return rejected
 }

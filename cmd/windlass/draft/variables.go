@@ -5,117 +5,97 @@ package draft
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
-// maxVariables is the limit of target.clusterAPI.variables.
-const maxVariables = 16
+var (
+	// settable matches the fields that a policy can set. Their names are untrusted.
+	settable = regexp.MustCompile(`^[-\w]+(\.[-\w]+){0,6}$`)
+	// versionField matches a variable such as kubeletVersion.
+	versionField = regexp.MustCompile(`(?i)^(kubernetes|kubelet|kube|k8s)[-_.]?version$`)
+)
 
-// settable matches the fields that a policy can set. Their names are untrusted.
-var settable = regexp.MustCompile(`^[-\w]+(\.[-\w]+){0,6}$`)
-
-// variables is the draft of target.clusterAPI.variables.
-type variables struct {
-	// Derived are the entries whose values follow from the version. All adds those that need values from a catalog.
-	Derived, All []string
-	// Values are the flags of windlass catalog add, and Fields the value of windlass register --variables.
-	Values, Fields string
-	// Partial means that some clusters lack one of the variables.
-	Partial bool
-}
-
-// draftVariables returns an entry for each variable that looks like a node image, and for each override with another value.
-func draftVariables(clusters []*fleetv1.WorkloadCluster) (d variables) {
-	refs, patterns := imagePatterns(clusters)
-	refs = refs[:min(len(refs), maxVariables)]
-	needsCatalog := map[string]bool{}
-	for _, ref := range refs {
-		lacks := func(wc *fleetv1.WorkloadCluster) bool { return !images.Has(wc.Status.Variables, ref.Field()) }
-		partial := slices.ContainsFunc(clusters, lacks)
-		d.Partial = d.Partial || partial
-		needsCatalog[ref.Field()] = needsCatalog[ref.Field()] || patterns[ref] == "" || partial
+// imageVariables returns the variables of a cluster that must change with its version.
+func imageVariables(wc *fleetv1.WorkloadCluster) (all []fleetv1.ClusterVariable) {
+	source := kubeletSource(wc)
+	if source == fromScript || source == fromTemplate {
+		return nil
 	}
-	var flags []string
-	for _, ref := range refs {
-		value := patterns[ref]
-		if !needsCatalog[ref.Field()] {
-			d.Derived = append(d.Derived, entry(ref, value))
-		} else {
-			name := images.DefaultValue
-			if len(flags) > 0 {
-				name += strconv.Itoa(len(flags) + 1)
-			}
-			value, flags = "${values."+name+"}", append(flags, "--value "+name+"=…")
+	for _, v := range withSourceVariables(images.Variables(wc), wc) {
+		changes := source != fromDownload || images.HasVersion(wc, v.Value)
+		if changes && settable.MatchString(v.Field()) {
+			all = append(all, v)
 		}
-		d.All = append(d.All, entry(ref, value))
 	}
-	d.Values, d.Fields = strings.Join(flags, " "), strings.Join(slices.Sorted(maps.Keys(needsCatalog)), ",")
-	return d
+	return all
 }
 
-// imagePatterns returns the variables that need an entry. A pattern is empty unless it gives the value of all clusters from their versions.
-func imagePatterns(clusters []*fleetv1.WorkloadCluster) (refs []fleetv1.VariableRef, patterns map[fleetv1.VariableRef]string) {
-	patterns = map[fleetv1.VariableRef]string{}
+// withSourceVariables adds the variables that the hub has recognized only by finding their value in a machine template.
+func withSourceVariables(all []fleetv1.ClusterVariable, wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
+	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		s := o.KubeletSource
+		if s == nil || s.Variable == "" || images.Has(all, s.Variable) {
+			continue
+		}
+		listed := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool { return v.Field() != s.Variable })
+		if len(listed) == 0 { // The inventory lists it once it is registered.
+			name, path, _ := strings.Cut(s.Variable, ".")
+			listed = append(listed, fleetv1.ClusterVariable{VariableRef: fleetv1.VariableRef{Name: name, Path: path}, Value: s.Image()})
+		}
+		all = append(all, listed...)
+	}
+	return all
+}
+
+func hasVersionInVariable(wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(imageVariables(wc), func(v fleetv1.ClusterVariable) bool { return images.HasVersion(wc, v.Value) })
+}
+
+// addVariables adds an entry for each image variable, and for each override with another value.
+func (n *nodeImages) addVariables(clusters []*fleetv1.WorkloadCluster) {
+	var refs []fleetv1.VariableRef
+	current := map[fleetv1.VariableRef][]currentImage{}
 	for _, wc := range clusters {
-		for _, v := range images.Variables(wc) {
-			pattern := versionPattern(wc, v.Value)
-			if earlier, found := patterns[v.VariableRef]; found && earlier != pattern {
-				pattern = ""
-			}
+		for _, v := range imageVariables(wc) {
+			current[v.VariableRef] = append(current[v.VariableRef], currentImage{v.Value, images.Version(wc)})
 			general := v
-			general.Pool, patterns[v.VariableRef] = "", pattern
-			if settable.MatchString(v.Field()) && (v.Pool == "" || !slices.Contains(wc.Status.Variables, general)) {
+			general.Pool = ""
+			if v.Pool == "" || !slices.Contains(wc.Status.Variables, general) {
 				refs = append(refs, v.VariableRef)
 			}
 		}
 	}
 	slices.SortFunc(refs, func(a, b fleetv1.VariableRef) int { return cmp.Compare(a.Label(), b.Label()) })
-	return slices.Compact(refs), patterns
+	refs = slices.Compact(refs)
+	for _, ref := range refs[:min(len(refs), maxEntries)] {
+		value := versionPlaceholder(ref, current[ref])
+		if value == "" {
+			value = n.addValue(images.DefaultValue, current[ref])
+		}
+		n.Variables = append(n.Variables, entry([][2]string{{"name", ref.Name}, {"path", ref.Path}, {"pool", ref.Pool}, {"value", value}}))
+	}
 }
 
-// versionPattern replaces the version of a cluster in a value by a placeholder. It is empty if the value does not contain the version in that form,
-// or also identifies one build of the image.
-func versionPattern(wc *fleetv1.WorkloadCluster, value string) string {
-	version := strings.ReplaceAll(images.Version(wc), "+", "-")
-	pattern := strings.ReplaceAll(value, version, "${version}")
-	pattern = strings.ReplaceAll(pattern, strings.TrimPrefix(version, "v"), "${version.number}")
-	if pattern == value || !images.HasVersion(wc, value) || namesBuild(pattern) {
+// versionPlaceholder is empty unless a variable is the Kubernetes version itself. The name of an image is never derived from the
+// version, because that image may not have been built.
+func versionPlaceholder(ref fleetv1.VariableRef, current []currentImage) string {
+	if !versionField.MatchString(ref.Field()) || len(distinct(current)) > 1 {
 		return ""
 	}
-	return pattern
-}
-
-var (
-	// buildDate matches a date or a timestamp, but not the release of an operating system, such as 2404 or al2023.
-	buildDate = regexp.MustCompile(`\d{6}|(^|[^[:alnum:]])v?20\d\d[-._](0[1-9]|1[0-2])|\d\d[-._]\d\d[-._]20[2-9]\d`)
-	// buildNumber matches a counter that has a name, or that directly follows the version.
-	buildNumber = regexp.MustCompile(`(?i)[-._+ ]((build|rev)[-._ ]?\d+|[br]\d+$)|\}[-._+]v?\d{1,3}$`)
-	// buildHash matches a commit or a digest.
-	buildHash = regexp.MustCompile(`(^|[^[:alnum:]])g?[0-9a-f]{7,}($|[^[:alnum:]])`)
-)
-
-// namesBuild reports whether a pattern has a part that the image of another version will not have. It skips the folders before the
-// version, which can have the ID of an account.
-func namesBuild(pattern string) bool {
-	before, _, _ := strings.Cut(pattern, "${version")
-	name := pattern[strings.LastIndex(before, "/")+1:]
-	return buildDate.MatchString(name) || buildNumber.MatchString(name) || buildHash.MatchString(name)
-}
-
-func entry(ref fleetv1.VariableRef, value string) string {
-	var fields []string
-	for _, f := range [][2]string{{"name", ref.Name}, {"path", ref.Path}, {"pool", ref.Pool}, {"value", value}} {
-		if f[1] != "" {
-			fields = append(fields, fmt.Sprintf("%s: %q", f[0], f[1]))
-		}
+	switch first := current[0]; {
+	case strings.Contains(first.version, "+"): // The placeholders replace it.
+		return ""
+	case first.value == first.version:
+		return "${version}"
+	case "v"+first.value == first.version:
+		return "${version.number}"
 	}
-	return "- {" + strings.Join(fields, ", ") + "}"
+	return ""
 }

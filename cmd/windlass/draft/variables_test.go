@@ -5,6 +5,7 @@ package draft_test
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -30,10 +31,11 @@ func TestImageVariablesAreDrafted(t *testing.T) {
 		name string
 		hub  *files.Objects
 	}{
-		{"derived from the version", hub(
+		{"names with the version", hub(
 			with("a", "v1.33.4", ubuntu, [4]string{"node", "os", "gpu", "gpu-v1.33.4"}, [4]string{"node", "os", "md", ubuntu[3]}),
 			with("b", "v1.33.5", [4]string{"node", "os", "", "ubuntu-v1.33.5"}),
 		)},
+		{"the version itself", hub(with("a", "v1.33.4", [4]string{"kubeletVersion", "", "", "1.33.4"}))},
 		{"an ID", hub(with("a", "v1.33.4", [4]string{"amiID", "", "", "ami-1"}, [4]string{"flavor", "", "", "large"}))},
 		{"different names", hub(with("a", "v1.33.4", ubuntu), with("b", "v1.33.4", [4]string{"node", "os", "", "flatcar-v1.33.4"}))},
 		{"only in one cluster", hub(with("a", "v1.33.4", ubuntu), with("b", "v1.33.4"))},
@@ -44,12 +46,12 @@ func TestImageVariablesAreDrafted(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
-		for _, target := range strings.Split(got, "this version.\n")[1:] {
+		for _, target := range strings.Split(got, "  target:\n")[1:] {
 			target, _, _ = strings.Cut(target, "    version:")
 			fmt.Fprintf(&all, "%s:\n%s", c.name, target)
 		}
 	}
-	golden.Fits(t, 80, all.String())
+	golden.Fits(t, 80, regexp.MustCompile(`.*catalog add.*`).ReplaceAllString(all.String(), "")) // A command stays on one line.
 	golden.Equal(t, "testdata/variables.txt", all.String())
 }
 

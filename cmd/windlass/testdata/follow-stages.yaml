@@ -12,8 +12,8 @@ spec:
   target:
     # Each patch of a cluster's minor version, minAge after its release.
     follow: {catalog: kubernetes, minAge: 24h}
-    # Cluster API replaces the machines. If Kubernetes is part of your node
-    # images, name them here first (docs/cluster-api.md#node-images).
+    # Cluster API replaces the machines. Their provider or ClusterClass looks up
+    # the image of the version. If there is none, the first cluster fails.
     clusterAPI: {}
     # Whether minor version upgrades are allowed: Allow or Refuse.
     # With Allow and follow.maxMinorsBehind: 1, clusters stay at most one minor
@@ -60,8 +60,8 @@ spec:
   target:
     # Each patch of a cluster's minor version, minAge after staging verified it.
     follow: {catalog: kubernetes, after: staging, minAge: 72h}
-    # Cluster API replaces the machines. If Kubernetes is part of your node
-    # images, name them here first (docs/cluster-api.md#node-images).
+    # Cluster API replaces the machines. Their provider or ClusterClass looks up
+    # the image of the version. If there is none, the first cluster fails.
     clusterAPI: {}
     # Whether minor version upgrades are allowed: Allow or Refuse.
     # With Allow and follow.maxMinorsBehind: 1, clusters stay at most one minor

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// A drafted catalog never declares spec.versions, because kubectl apply would replace the list that windlass catalog add maintains.
+
+// fixedPolicy drafts a policy for one version, and a catalog for its node images if it needs one.
+func fixedPolicy(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
+	text, err := policyFor(objects, provider, d, now, probe)
+	exists := slices.ContainsFunc(objects.Catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Name == d.Catalog })
+	if err != nil || exists || len(d.Images.Values) == 0 {
+		return text, err
+	}
+	var b strings.Builder
+	err = policyTemplate.ExecuteTemplate(&b, "images", d)
+	return text + b.String(), err
+}
+
+// imageCatalogs returns the catalogs from which existing policies take the images of machine templates.
+func imageCatalogs(objects *files.Objects) (all []*fleetv1.VersionCatalog) {
+	catalogs := observe.ByName(objects.Catalogs)
+	for _, p := range objects.Policies {
+		if c := catalogs[p.Spec.Target.Catalog()]; c != nil && len(p.Spec.Target.ClusterAPI.ImageList()) > 0 {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// sharesValues reports whether any of the distributions that share the catalog of a source uses values.
+func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
+	return source != "" && slices.ContainsFunc(f.groups, func(g group) bool {
+		return g.suffix == "" && sourceOf(g.provider, false) == source && len(imagesFor(g.clusters).Values) > 0
+	})
+}
+
+// catalog returns one with a source, or a new one with a free name. Clusters with other images need other values, and so a catalog
+// of their own. A drafted catalog is shared only by distributions with the same end-of-life dates.
+func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provider, d *draft) (c *fleetv1.VersionCatalog, exists bool) {
+	all := slices.Concat(f.existing, f.drafted)
+	fits := func(c *fleetv1.VersionCatalog) bool {
+		otherDates := slices.Contains(f.drafted, c) && c.Spec.EndOfLifeURL != spec.EndOfLifeURL
+		return c.Spec.Source == spec.Source && !otherDates && !slices.Contains(f.withValues, c)
+	}
+	if i := slices.IndexFunc(all, fits); i >= 0 && spec.Source != "" && d.suffix == "" {
+		return all[i], true
+	}
+	name := strings.ToLower(cmp.Or(string(spec.Source), provider.Name)) + d.suffix
+	if len(d.Images.Images) > 0 {
+		name = "images"
+		if len(f.groups) > 1 {
+			name += d.suffix
+		}
+	}
+	for slices.ContainsFunc(all, func(c *fleetv1.VersionCatalog) bool { return c.Name == name }) {
+		name += "-releases"
+	}
+	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: spec}, false
+}

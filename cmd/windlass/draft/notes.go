@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// managedScope describes what is and is not patched in a managed service.
+var managedScope = map[string]string{
+	"EKS": "AWS patches the control plane of EKS itself, but not its nodes. Windlass upgrades only their minor version, so they keep " +
+		"their kubelet and image until you replace them",
+	"AKS": "Windlass sets the Kubernetes version of the control plane and the node pools of AKS. It does not update node images " +
+		"between versions; the node OS upgrade channel of AKS does that",
+}
+
+// CatalogAdd returns the command that publishes a release.
+func (d draft) CatalogAdd(hubFlags string) string {
+	command := hint.ForHub("windlass catalog add", hubFlags) + " " + d.Catalog + " " + cmp.Or(d.Version, "<version>") + " -n " + d.Namespace
+	words := []string{command}
+	for _, v := range d.Images.Values {
+		words = append(words, "--value", v.name+"=…")
+	}
+	return strings.Join(words, " ")
+}
+
+// explainTarget returns the comment of target.clusterAPI.
+func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
+	text := "Cluster API replaces the machines. "
+	switch source := commonSource(clusters); {
+	case managedScope[d.Provider.Name] != "":
+		text = managedScope[d.Provider.Name] + "."
+	case len(d.Images.Images) > 0:
+		text += "The hub copies the machine template of each node group, and changes only its image."
+	case len(d.Images.Variables) > 0:
+		text += "These variables change together with the version."
+	case len(imagesFor(clusters).Values) > 0:
+		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
+	case slices.ContainsFunc(clusters, hasFixedKubelet):
+		text += "This policy cannot change the image or the script that has their kubelet (docs/node-images.md#troubleshooting)."
+	case source == fromDownload:
+		text += "They download Kubernetes, and keep their operating system image."
+	case source == fromLookup:
+		text += "Their provider or ClusterClass looks up the image of the version. If there is none, the first cluster fails."
+	default:
+		text += "If Kubernetes is part of your node images, name them here first (docs/node-images.md)."
+	}
+	return strings.TrimSuffix(format.Wrap(format.Width, "    # ", "    # ", text), "\n")
+}
+
+// commonSource is empty unless all clusters have the same kubelet source.
+func commonSource(clusters []*fleetv1.WorkloadCluster) string {
+	source := kubeletSource(clusters[0])
+	if slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool { return kubeletSource(wc) != source }) {
+		return ""
+	}
+	return source
+}
+
+// addNotes adds what the user has to do before the policies of a group upgrade its clusters.
+func (r *Result) addNotes(d *draft, g group) {
+	if slices.ContainsFunc(g.clusters, observe.SupportsInPlace) {
+		return
+	}
+	manual := d.Follow && sourceOf(g.provider, false) == ""
+	switch {
+	case len(d.Images.Values) > 0:
+		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
+	case manual:
+		r.Steps = append(r.Steps, Step{
+			"The hub cannot read the releases of " + g.provider.Name + ". To patch " + paths(g.clusters) + ", add each one", d.CatalogAdd(d.HubFlags),
+		})
+	}
+	for _, v := range d.Images.Values {
+		if len(v.current) > 1 {
+			r.Warnings = append(r.Warnings, fmt.Sprintf("the value %s of catalog %s replaces different images (%s); to keep them apart, "+
+				"run catalog add for each, with a label of its clusters such as -l region=eu", v.name, d.Catalog, policy.JoinNames(v.current)))
+		}
+	}
+	fixed := slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return !hasFixedKubelet(wc) })
+	if len(fixed) > 0 {
+		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/node-images.md#troubleshooting)")
+	}
+}
+
+func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != "" }
+
+// whyFixed describes the first node group whose kubelet no draft can change, with the fix; empty if there is none.
+func whyFixed(wc *fleetv1.WorkloadCluster) string {
+	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		s := o.KubeletSource
+		if s == nil || s.FollowedVersion || isCopied(wc, o) {
+			continue
+		}
+		place := strings.TrimPrefix(s.Field+" of "+cmp.Or(s.Object, o.Name), " of ")
+		var problem, fix string
+		switch {
+		case s.Type == fleetv1.KubeletScript:
+			problem = "the Kubernetes version is fixed in " + place
+			fix = "let the hub commit it to Git with a marker, or change it together with the version yourself"
+		case s.Type != fleetv1.KubeletTemplate, kubeletSource(wc) == fromScript:
+			continue
+		case wc.Status.ClusterClass != "":
+			problem = "ClusterClass " + wc.Status.ClusterClass + " fixes the node image in " + place
+			fix = "take it from a variable and draft again, or name a new class in target.clusterAPI.clusterClass"
+		case o.Kind == capi.MachinePoolKind:
+			problem = "the node image is fixed in " + place
+			fix = "the hub does not change the image of a MachinePool"
+		default:
+			problem = "the node image is fixed in " + place
+			fix = "name its field in target.clusterAPI.images"
+		}
+		if s.Unless != "" {
+			problem += ", unless " + s.Unless
+		}
+		return problem + "; " + fix
+	}
+	return ""
+}

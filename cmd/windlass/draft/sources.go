@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// bySource splits a distribution by where its clusters get their kubelet. A policy starts only when all its clusters have their
+// values, so this keeps a missing image from delaying clusters that do not need it.
+func (g group) bySource() []group {
+	sources := groupBy(g.clusters, kubeletSource)
+	var own []group
+	var taken []string
+	for _, source := range []string{fromVariable, fromTemplate, fromScript} {
+		if len(sources[source]) == 0 {
+			continue
+		}
+		taken = append(taken, source)
+		part := g
+		part.clusters = sources[source]
+		part.selection = g.selection.withLabel(fleetv1.KubeletSourceLabel, source)
+		switch source {
+		case fromVariable:
+			own = append(own, part.byVariables()...)
+		case fromTemplate:
+			own = append(own, part.byInfrastructure()...)
+		default:
+			part.suffix = "-script"
+			own = append(own, part)
+		}
+	}
+	rest := g
+	rest.clusters = slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return slices.Contains(taken, kubeletSource(wc)) })
+	if len(taken) > 0 {
+		rest.selection = g.selection.with(fleetv1.KubeletSourceLabel, "NotIn", taken)
+	}
+	all := append(rest.byVariables(), own...)
+	used := map[string]int{}
+	for i, part := range all {
+		if used[part.suffix]++; used[part.suffix] > 1 {
+			all[i].suffix += strconv.Itoa(used[part.suffix])
+		}
+	}
+	return all
+}
+
+// byInfrastructure splits clusters whose image is in a template. Those with a ClusterClass get no copy, and form one group.
+func (g group) byInfrastructure() (all []group) {
+	const inClass = "class"
+	groups := groupBy(g.clusters, func(wc *fleetv1.WorkloadCluster) string {
+		if wc.Status.ClusterClass != "" {
+			return inClass
+		}
+		return wc.Labels[fleetv1.InfrastructureLabel]
+	})
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		s := g.selection.with(fleetv1.ClusterClassLabel, "DoesNotExist", nil)
+		switch name {
+		case inClass:
+			s = g.selection.with(fleetv1.ClusterClassLabel, "Exists", nil)
+		case "":
+			s = s.with(fleetv1.InfrastructureLabel, "DoesNotExist", nil)
+		default:
+			s = s.withLabel(fleetv1.InfrastructureLabel, name)
+		}
+		s.distribution = g.distribution() // The image of another one has other binaries.
+		all = append(all, group{g.provider, groups[name], "-" + cmp.Or(alphanumeric.FindString(name), fromTemplate), s})
+	}
+	return all
+}
+
+// byVariables splits the clusters by their image variables, because a policy refuses a cluster that lacks one of its variables.
+// The group without variables comes first, or else the largest.
+func (g group) byVariables() (all []group) {
+	groups := groupBy(g.clusters, imageFields)
+	for _, fields := range slices.Sorted(maps.Keys(groups)) {
+		suffix := "-" + cmp.Or(firstWord.FindString(strings.ToLower(fields)), "other")
+		all = append(all, group{g.provider, groups[fields], suffix, g.selection})
+	}
+	if len(groups[""]) == 0 {
+		slices.SortStableFunc(all, largestFirst)
+	}
+	if len(all) > 1 {
+		separate(all)
+	}
+	return all
+}
+
+var firstWord = regexp.MustCompile(`[a-z]{1,15}`)
+
+// imageFields lists the image variables of a cluster with its provider, since no two providers share an image.
+func imageFields(wc *fleetv1.WorkloadCluster) string {
+	fields := map[string]bool{}
+	for _, v := range imageVariables(wc) {
+		fields[v.Field()+" "+wc.Labels[fleetv1.InfrastructureLabel]] = true
+	}
+	return strings.Join(slices.Sorted(maps.Keys(fields)), ",")
+}
+
+func groupBy(clusters []*fleetv1.WorkloadCluster, key func(*fleetv1.WorkloadCluster) string) map[string][]*fleetv1.WorkloadCluster {
+	groups := map[string][]*fleetv1.WorkloadCluster{}
+	for _, wc := range clusters {
+		k := key(wc)
+		groups[k] = append(groups[k], wc)
+	}
+	return groups
+}
