@@ -91,6 +91,18 @@ func TestCommandsFollowAnImageIntoMachineTemplates(t *testing.T) {
 	golden.Equal(t, "testdata/template-images.txt", s.transcript.String())
 }
 
+func TestAFixedImageIsListedUntilThePolicyHasOne(t *testing.T) {
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.env.RegisterTemplates(mgmt, vSphere)
+	s.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.9"})
+	s.addPolicy("prod", replaceTarget, "clusters: {all: true}", oneWave)
+	s.expect(time.Hour, "NoSuccessYet: edit describe skip upgrade-now cancel")
+	virtual.Edit(s.env, "prod", func(p *fleetv1.RolloutPolicy) {
+		p.Spec.Target.ClusterAPI.Images = &[]fleetv1.TemplateImage{{Value: "node-b"}}
+	})
+	s.expect(time.Hour)
+}
+
 func TestTheNextReleaseIsPredictedBeforeItIsPublished(t *testing.T) {
 	script := withTemplate("eu-1", "HCloudMachineTemplate", `{imageName: "${image}"}`, "ubuntu")
 	script.Infrastructure.Commands = []string{"apt-get install kubelet=1.33.4-1.1"}

@@ -97,7 +97,7 @@ var table = byReason(
 		policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonStarting, policy.ReasonReadingRepository, policy.ReasonWindowUnknown, policy.ReasonStaleOwnerRelease, policy.ReasonCleaningUp).offer(
 		inspectCluster, hubLog, skip),
-	on(policy.ReasonKnownObstacle).offer(inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
+	on(policy.ReasonKnownObstacle).offer(setImage, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
 	on(policy.ReasonControlPlaneStuck).offer(repairControlPlane, skip),
 	on(policy.ReasonStopFailed).offer(pauseCluster, inspectAdmission),
 	on(policy.ReasonRequestFailed).offer(inspectAdmission, register("restore the hub's RBAC permissions")),

@@ -4,7 +4,10 @@
 package advice
 
 import (
+	"slices"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // addValues sets the values that a version lacks, for all clusters without an entry.
@@ -19,6 +22,28 @@ func addValues(s subject) []Step {
 		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
 	return stepsIf(len(names) > 0, step)
+}
+
+// setImage opens the policy if a cluster waits because its node image would stay.
+func setImage(s subject) []Step {
+	applies := s.policyName != "" && slices.ContainsFunc(s.clusters, s.keepsImage)
+	return stepsIf(applies, kubectl("give the policy a node image", "edit", []string{"rolloutpolicy", s.policyName})...)
+}
+
+// keepsImage reports whether an obstacle of an upgrade is due to an image that a policy can change.
+func (a advisor) keepsImage(cu *fleetv1.ClusterUpgrade) bool {
+	wc := a.ClusterOf(cu)
+	if wc == nil {
+		return false
+	}
+	u := observe.UpgradeOf(wc.DeepCopy(), a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
+	withImages := observe.FindObstacles(u).Certain()
+	for i, group := range u.Groups {
+		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript && group.MachineTemplate != "" {
+			u.Groups[i].KubeletSource = nil
+		}
+	}
+	return observe.FindObstacles(u).Certain() != withImages
 }
 
 // awaitCurrentValues leads to the rollout that follows one whose values the catalog has replaced or lost.

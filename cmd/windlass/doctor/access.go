@@ -11,6 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+const readOnlyMessage = "the hub has read-only access to management cluster "
+
 // missingAccess has the command for each management cluster whose registration lacks something that a policy needs.
 type missingAccess map[*fleetv1.ManagementCluster]advice.Step
 
@@ -42,5 +44,9 @@ func (m missingAccess) reason(s *hubstate.State, wc *fleetv1.WorkloadCluster, po
 	if len(advice.MissingAccess(policies, own, s.ChecksIn(wc.Namespace))) == 0 {
 		return Clusters{}
 	}
-	return Clusters{Reason: policy.ReasonAccessReadOnly, Message: "management cluster " + mc.Name + ": " + step.When, Command: step.Command("", hubFlags)}
+	message := "management cluster " + mc.Name + ": " + step.When
+	if mc.Spec.Access != fleetv1.AccessUpgrade {
+		message = readOnlyMessage + mc.Name
+	}
+	return Clusters{Reason: policy.ReasonAccessReadOnly, Message: message, Command: step.Command("", hubFlags)}
 }

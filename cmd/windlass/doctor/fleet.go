@@ -115,7 +115,7 @@ func notUpgradedReason(s *hubstate.State, wc *fleetv1.WorkloadCluster, policies 
 		return Clusters{}
 	case mc.Spec.Access != fleetv1.AccessUpgrade:
 		return Clusters{
-			Reason: policy.ReasonAccessReadOnly, Message: "the hub has read-only access to management cluster " + mc.Name,
+			Reason: policy.ReasonAccessReadOnly, Message: readOnlyMessage + mc.Name,
 			Command: hint.ForHub("windlass register", hubFlags) + " " + mc.Name + " -n " + mc.Namespace + " --member-context=… --access=Upgrade",
 		}
 	case wc.Status.Unsupported != "":

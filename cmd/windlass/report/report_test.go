@@ -212,9 +212,10 @@ func TestFleetTotalsCountTheObservedState(t *testing.T) {
 		}},
 		"without a policy every recorded cluster counts once": {overview(), report.Fleet{
 			ManagementClusters: 2, Reachable: 2, WorkloadClusters: 5, Healthy: 5, Machines: 25,
-			Upgrades:  report.Upgrades{Done: 1, Total: 4, Active: 1},
-			ByRelease: counts(oldRelease, 17, report.Count{Name: newRelease, Count: 8}),
-			ByKubelet: counts(oldKubelet, 17, report.Count{Name: newKubelet, Count: 8}),
+			Unselected: 5, // The policy has no spec.clusters.
+			Upgrades:   report.Upgrades{Done: 1, Total: 4, Active: 1},
+			ByRelease:  counts(oldRelease, 17, report.Count{Name: newRelease, Count: 8}),
+			ByKubelet:  counts(oldKubelet, 17, report.Count{Name: newKubelet, Count: 8}),
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
