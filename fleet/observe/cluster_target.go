@@ -18,7 +18,7 @@ import (
 // ClusterTarget fills the values of a cluster into the target of a Rollout, and returns the names of those that are missing. A cluster needs
 // no value for a field that does not apply to it.
 func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv1.Target, missing []string) {
-	if t.ClusterAPI != nil {
+	if Method(t.ClusterAPI).Traits().WritesVersion {
 		t.ClusterAPI = new(*t.ClusterAPI)
 		t.ClusterAPI.Templates = t.ClusterAPI.Templates.ForCluster(wc.Spec.Cluster.Name)
 		t.ClusterAPI.Values = nil
