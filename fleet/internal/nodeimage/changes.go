@@ -53,7 +53,7 @@ type Change struct {
 	fleetv1.ImageField
 	Group Group
 	To    string
-	// shared means that the value comes from an entry for all node groups, and common is the value that they all have or had.
+	// shared means that the value comes from an entry for all node groups, and common is the result of commonValue.
 	shared bool
 	common string
 }
@@ -174,24 +174,40 @@ func (g Group) check(values []Change) error {
 	return nil
 }
 
-// commonValue returns a value that all node groups have that get the same one, or that they had before an unfinished upgrade.
-// Without one, the change would erase a difference such as that between Linux and Windows.
+// commonValue returns a value that a node group shares with those that get the same one, or shared before an unfinished upgrade.
+// Unless such values connect them all, the change would erase a difference such as that between Linux and Windows.
 func commonValue(c Change, all []Change) (string, error) {
 	if !c.shared {
 		return "", nil
 	}
-	common := c.history()
-	for _, other := range all {
-		if !other.shared || other.To != c.To {
-			continue
-		}
-		common = slices.DeleteFunc(common, func(value string) bool { return !slices.Contains(other.history(), value) })
-		if len(common) == 0 {
-			return "", fmt.Errorf("%s has the image %s, unlike %s, and both would get %s: put ${pool} into its value in target.clusterAPI.images, "+
-				"or add an entry with pool: %s", other.Group.ID, other.Value, c.Group.ID, c.To, other.Group.Pool)
-		}
+	peers := slices.DeleteFunc(slices.Clone(all), func(other Change) bool { return !other.shared || other.To != c.To })
+	if others := unconnected(c, peers); len(others) > 0 {
+		return "", fmt.Errorf("%s has the image %s, unlike %s, and both would get %s: put ${pool} into its value in target.clusterAPI.images, "+
+			"or add an entry with pool: %s", others[0].Group.ID, others[0].Value, c.Group.ID, c.To, others[0].Group.Pool)
 	}
-	return common[0], nil
+	count := map[string]int{}
+	for _, peer := range peers {
+		count[peer.Value]++
+	}
+	count[c.Value]-- // It is about to leave that value.
+	return slices.MaxFunc(c.history(), func(a, b string) int { return cmp.Compare(count[a], count[b]) }), nil
+}
+
+// unconnected returns the changes to which no chain of shared values leads from the first.
+func unconnected(first Change, all []Change) []Change {
+	rest, values := slices.Clone(all), first.history()
+	for i := 0; i < len(values); i++ {
+		var next []Change
+		for _, c := range rest {
+			if slices.Contains(c.history(), values[i]) {
+				values = append(values, c.history()...)
+			} else {
+				next = append(next, c)
+			}
+		}
+		rest = next
+	}
+	return rest
 }
 
 func (c Change) history() []string { return append([]string{c.Value}, c.Earlier...) }

@@ -64,8 +64,25 @@ func (s subject) needsNewKubelet() bool {
 	if s.InPlace || s.Target == "" || version.Fits(written, s.Target) || version.LaterMinor(written, s.Target) {
 		return false
 	}
-	hasTarget := func(kubelet fleetv1.VersionCount) bool { return version.Fits(kubelet.Name, s.Target) }
-	return !version.Fits(s.versionInImage(), s.Target) && !slices.ContainsFunc(s.group.ByKubelet, hasTarget)
+	return !version.Fits(s.versionInImage(), s.Target) && !slices.ContainsFunc(s.sameImage(), s.runsTarget)
+}
+
+func (s subject) runsTarget(o fleetv1.OwnerStatus) bool {
+	return slices.ContainsFunc(o.ByKubelet, func(kubelet fleetv1.VersionCount) bool { return version.Fits(kubelet.Name, s.Target) })
+}
+
+// sameImage returns the node group, and the others that take their kubelet from the same image.
+func (s subject) sameImage() []fleetv1.OwnerStatus {
+	all, source := []fleetv1.OwnerStatus{*s.group}, s.group.KubeletSource
+	if source.Image() == "" || source.Type == fleetv1.KubeletScript || s.Cluster.ControlPlane == nil {
+		return all
+	}
+	for _, o := range append([]fleetv1.OwnerStatus{*s.Cluster.ControlPlane}, s.Cluster.Pools...) {
+		if o.KubeletSource.Image() == source.Image() && o.KubeletSource.Type == source.Type {
+			all = append(all, o)
+		}
+	}
+	return all
 }
 
 func (s subject) versionInImage() string {
@@ -88,8 +105,11 @@ func (s subject) changesSource() bool {
 	if s.isControlPlane() {
 		name = names.ControlPlane
 	}
-	changes, err := nodeimage.Changes(t.ImageList(), []nodeimage.Group{nodeimage.NewGroup(s.Name, s.group.Kind, s.group.Name, s.group.KubeletSource)})
-	return len(changes) > 0 || err != nil || cmp.Or(name, s.group.MachineTemplate) != s.group.MachineTemplate
+	changes, err := nodeimage.Changes(t.ImageList(), nodeimage.Groups(s.Name, s.Cluster))
+	getsImage := slices.ContainsFunc(changes, func(c nodeimage.Change) bool {
+		return c.Group.ID == s.id() || c.To == s.group.KubeletSource.Image() // It may have the new image already.
+	})
+	return getsImage || err != nil || cmp.Or(name, s.group.MachineTemplate) != s.group.MachineTemplate
 }
 
 // changesVariable accepts any change, from which the class may derive the image, unless the image is the value of another variable.
@@ -105,15 +125,13 @@ func (s subject) changesVariable(t *fleetv1.ClusterAPITarget) bool {
 // mayFollowVersion describes what the cluster shows against a fixed kubelet; empty if nothing does.
 func (s subject) mayFollowVersion() string {
 	source := s.group.KubeletSource
-	followed := func(o fleetv1.OwnerStatus) bool {
-		return o.KubeletSource != nil && o.KubeletSource.FollowedVersion && o.KubeletSource.Image() == source.Image()
-	}
+	followed := func(o fleetv1.OwnerStatus) bool { return o.KubeletSource.FollowedVersion }
 	newerThanImage := func(kubelet fleetv1.VersionCount) bool { return version.Newer(kubelet.Name, s.versionInImage()) }
 	switch {
 	case s.Declared:
 		return "the commit changes that too"
 	case source.Type == fleetv1.KubeletScript:
-	case slices.ContainsFunc(s.Cluster.Pools, followed), followed(*cmp.Or(s.Cluster.ControlPlane, s.group)):
+	case slices.ContainsFunc(s.sameImage(), followed):
 		return "they get their kubelet as in an earlier upgrade, which kept that image"
 	case s.versionInImage() != "" && s.group.Outdated == 0 && slices.ContainsFunc(s.group.ByKubelet, newerThanImage):
 		return "they get their kubelet like the current ones, which are newer than that image"
