@@ -358,3 +358,45 @@ func TestEachClusterGetsTheTemplatesOfItsName(t *testing.T) {
 	f.wantUpgradedOnce()
 	f.wantNodeImages("eu-small", "eu-large", "us-small", "us-large")
 }
+
+func TestAPoolKeepsItsOwnImageIfTheOthersHaveThatOfTheTarget(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, func(c *virtual.Cluster) { c.Overrides = map[string]string{"md2": "windows"} })
+	f.apply(withImages(virtual.InitialVersion, firstImage), noCanaries)
+	f.wantRefusal("MachineDeployment/eu-md2 has the image windows")
+	f.wantUntouched()
+}
+
+func TestACancelledUndoCanBeRestarted(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t)
+	f.apply(f.built(virtual.InitialVersion, "a"))
+	f.wantSuccess()
+	for _, image := range []string{"b", "c", "b", firstImage} {
+		f.Created = nil
+		f.retarget(f.built(virtual.InitialVersion, image))
+		f.awaitStart("-md-")
+		f.cancelAndRestart()
+		f.wantSuccess()
+	}
+}
+
+func TestAnExcludedPoolKeepsItsCopyUntilItIsIncluded(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, func(c *virtual.Cluster) { c.Infrastructure.Shared = "common" })
+	f.apply(f.built(virtual.InitialVersion, "a"))
+	f.wantSuccess()
+	f.Owner(mgmt, "eu").Exclude("MachineDeployment", "eu-md2", virtual.Exclusion{})
+	f.Run(time.Minute)
+	for _, image := range []string{"b", "c", "d"} {
+		f.retarget(f.built(newVersion, image))
+		f.wantSuccess()
+	}
+	f.wantNodeImages("d", "a")
+	f.wantCopies("common", "common", "common")
+
+	f.Annotate(mgmt, "MachineDeployment", "eu-md2", nil, fleetv1.ExcludeAnnotation)
+	f.Run(time.Minute)
+	f.retarget(f.built(newVersion, "e"))
+	f.wantSuccess()
+}

@@ -165,3 +165,16 @@ func TestARevertedReferenceIsWrittenAgainOnlyByARetry(t *testing.T) {
 	f.wantSuccess()
 	f.wantCopiedInOrder("new")
 }
+
+func TestARevertedVersionIsWrittenAgainByARetryWithTheSameCopy(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t)
+	f.apply(f.built(newVersion, "new"))
+	f.awaitStart("-md-")
+	f.SetField(mgmt, "MachineDeployment", "eu-md", virtual.InitialVersion, "spec", "template", "spec", "version")
+	f.await(time.Minute, "eu", "^Failed ChangedByOther")
+	f.Run(time.Hour)
+	f.request("again", fleetv1.VerbRetry, "eu")
+	f.wantSuccess()
+	f.wantCopiedInOrder("new")
+}

@@ -116,3 +116,22 @@ func TestACopyHasNotFollowedAVersion(t *testing.T) {
 	f.retarget(to(newVersion))
 	f.wantObstacle("VSphereMachineTemplate/eu-cp-wl-")
 }
+
+func TestAnImageRepairsAVersionThatItsOwnerWroteWithoutOne(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t)
+	if err := f.Owner(mgmt, "eu").Upgrade(newVersion); err != nil {
+		t.Fatal(err)
+	}
+	f.Run(time.Hour)
+	f.apply(f.built(newVersion, "new"))
+	f.wantSuccess()
+}
+
+func TestTheCurrentImageIsNoImageForANewVersion(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t)
+	f.apply(withImages(newVersion, firstImage))
+	f.wantObstacle("VSphereMachineTemplate/eu-cp")
+	f.wantUntouched()
+}
