@@ -107,7 +107,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
 		advisedAt: map[string]time.Time{},
 	}
-	f.replace = *onlyValues || *onlyGit || !f.oneIn(3, "in place")
+	f.replace = *onlyValues || *onlyCopies || *onlyGit || !f.oneIn(3, "in place")
 	f.builds = f.replace && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
@@ -324,7 +324,7 @@ func (f *randomFleet) repair() {
 		f.setChecks(false)
 	}
 	if f.pipeline.field != "" {
-		f.registerVariable()
+		f.registerImages()
 	}
 	f.endStops()
 	if f.Hub == nil {

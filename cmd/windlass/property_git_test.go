@@ -31,7 +31,7 @@ func (f *randomFleet) drawMarkers(c *virtual.Cluster) {
 		return
 	}
 	if c.Git = virtual.MarkVersion; f.pipeline.field != "" {
-		if c.Git = virtual.MarkVersionAndImage; f.oneIn(2, "chart") {
+		if c.Git = virtual.MarkVersionAndImage; c.Infrastructure != nil || f.oneIn(2, "chart") {
 			c.Class, c.ImageVariable, c.Overrides = false, "", nil
 		}
 	}

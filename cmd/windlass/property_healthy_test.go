@@ -50,7 +50,7 @@ func TestAFleetWithoutFaultsNeverRequiresAction(t *testing.T) {
 func newHealthyFleet(t *rapid.T) *healthyFleet {
 	f := &healthyFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4}
 	f.images, f.climbs = f.oneIn(2, "images"), !f.oneIn(3, "only patches")
-	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
+	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})
 	f.add("staging", "staging", virtual.InitialVersion)
 	f.add("production", "production", virtual.InitialVersion)
 	f.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.20.0}]}}")
@@ -68,7 +68,7 @@ func newHealthyFleet(t *rapid.T) *healthyFleet {
 func (f *healthyFleet) follow(name, rules string) {
 	target := "clusterAPI: {}"
 	if f.images {
-		target = "clusterAPI: {variables: [{name: amiID, value: '${values.image}'}]}"
+		target = "clusterAPI: " + imageOrVariable
 	}
 	if f.climbs {
 		target, rules = target+", minorUpgrade: Allow", rules+", upTo: v1.34"
@@ -81,9 +81,13 @@ func (f *healthyFleet) follow(name, rules string) {
 }
 
 func (f *healthyFleet) add(name, tier, version string) {
-	f.AddCluster(mgmt, virtual.Cluster{
-		Name: name, Version: version, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID", Labels: map[string]string{"tier": tier},
-	})
+	c := virtual.Cluster{Name: name, Version: version, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, Labels: map[string]string{"tier": tier}}
+	if f.images {
+		c = f.withImageSource(c)
+	} else {
+		c.ImageVariable = "amiID"
+	}
+	f.AddCluster(mgmt, c)
 }
 
 // addCluster adds one with an old patch of the minor version that the policies end at.
@@ -111,8 +115,10 @@ func (f *healthyFleet) publishImage() {
 	virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) {
 		for _, minor := range []string{"v1.33", "v1.34"} {
 			v := fmt.Sprint(minor, ".", f.patch)
+			image := fmt.Sprint(v, "-", f.builds)
+			f.PublishImage(image, virtual.Image{Kubelet: v})
 			c.Spec.Versions = append(slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == v }),
-				fleetv1.ListedVersion{Version: v, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: fmt.Sprint(v, "-", f.builds)}}})
+				fleetv1.ListedVersion{Version: v, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: image}}})
 		}
 	})
 }

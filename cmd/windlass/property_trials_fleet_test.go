@@ -67,7 +67,7 @@ func newTrialFleet(t *rapid.T) *trialFleet {
 	f := &trialFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, releases: map[string]*trialRelease{}}
 	f.BootTime = 20 * time.Second
 	f.DrainTime = 5 * time.Second
-	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}})
+	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})
 	f.judge = f.StartJudge(mgmt)
 	waves := []string{"canaries", oneOf(f.randomFleet, "wave", "early", "rest"), "rest"}
 	for range oneOf(f.randomFleet, "more clusters", 0, 0, 1, 2) {
@@ -93,10 +93,10 @@ func (f *trialFleet) add(c *trialCluster) {
 	f.note("cluster %s on %s in %s", c.name, c.minor, c.region)
 	f.members = append(f.members, c)
 	f.releases[c.minor] = &trialRelease{patch: 4, images: map[string]string{}}
-	f.AddCluster(mgmt, virtual.Cluster{
-		Name: c.name, Version: c.minor + ".4", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID",
+	f.AddCluster(mgmt, f.withImageSource(virtual.Cluster{
+		Name: c.name, Version: c.minor + ".4", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1},
 		Labels: map[string]string{"region": c.region, "wave": c.wave},
-	})
+	}))
 	f.SetWorkloads(mgmt, c.name, virtual.WorkloadsAvailable)
 }
 
@@ -110,7 +110,7 @@ func (f *trialFleet) drawPolicy() {
 		return gates("", "", ", soakDuration: 3m") + oneOf(f.randomFleet, "limits", "", ", maxConcurrency: 3", ", maxConcurrency: 3, maxFailures: 2")
 	}
 	manifest := fmt.Sprintf(`{metadata: {name: k8s}, spec: {recovery: %s, clusters: {all: true}, anyTime: true, change: {requestedBy: jane},
-		target: {follow: {catalog: upstream}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}}, upgrade: {machine: {timeout: 10m}},
+		target: {follow: {catalog: upstream}, clusterAPI: `+imageOrVariable+`}, upgrade: {machine: {timeout: 10m}},
 		canaries: {selector: {matchLabels: {wave: canaries}}%s},
 		waves: [{name: early, selector: {matchLabels: {wave: early}}%s}, {name: rest, rest: true%s}],
 		checks: [%s]}}`, recovery, gates("", ", soakDuration: 6m", ", soakDuration: 6m"), wave(), wave(), strings.Join(f.drawWaveChecks(), ", "))

@@ -18,12 +18,14 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var onlyValues = flag.Bool("only-values", false, "draw only fleets whose node image is a variable in the property test")
+var onlyValues = flag.Bool("only-values", false, "draw only fleets whose node image is a value in the property test")
 
 // imagePipeline builds the images of a fleet whose node image is a variable.
 type imagePipeline struct {
 	// field is that variable; empty in other fleets.
 	field string
+	// copies means that most clusters have the image in their machine templates instead.
+	copies bool
 	imageNames
 	built int
 	// published are the values that each version has had, oldest first.
@@ -44,10 +46,11 @@ var (
 )
 
 func (f *randomFleet) drawPipeline() {
-	if !f.replace || !*onlyValues && !f.oneIn(3, "variables") {
+	if drawn := *onlyValues || *onlyCopies || f.oneIn(2, "images"); !f.replace || !drawn {
 		return
 	}
 	f.pipeline = imagePipeline{field: oneOf(f, "variable", "amiID", "node.image.name", "config.a.b.c.image.name"), published: map[string][][]fleetv1.ReleaseValue{}}
+	f.pipeline.copies = *onlyCopies || f.oneIn(2, "copies")
 	f.pipeline.imageNames = oneOf(f, "images", plainImages, plainImages, spacedImages, numericImages)
 	f.AddImage(mgmt, numericImages.bad, virtual.Image{NeverBoots: true})
 	f.TemplateShape = oneOf(f, "templates", virtual.ImageInField, virtual.ImageInList)
@@ -56,18 +59,27 @@ func (f *randomFleet) drawPipeline() {
 	}
 	f.note("images %+v in templates of shape %d", f.pipeline.imageNames, f.TemplateShape)
 	if f.oneIn(10, "unregistered") {
-		f.note("the variable is not registered")
+		f.note("neither the variable nor templates are registered")
 		return
 	}
-	f.registerVariable()
+	f.registerImages()
 }
 
-func (f *randomFleet) registerVariable() { f.RegisterVariables(mgmt, f.pipeline.field) }
+func (f *randomFleet) registerImages() {
+	f.RegisterVariables(mgmt, f.pipeline.field)
+	if f.pipeline.copies {
+		f.RegisterTemplates(mgmt, copiedKinds...)
+	}
+}
 
 func (f *randomFleet) drawVariables(c *virtual.Cluster) {
 	c.Image = f.pipeline.initial
 	c.Labels = map[string]string{"region": oneOf(f, "region", "north", "south")}
-	if c.Class = !f.oneIn(8, "no class"); !c.Class {
+	if f.pipeline.copies && !f.oneIn(4, "a class beside copies") {
+		f.drawInfrastructure(c)
+		return
+	}
+	if c.Class = f.pipeline.copies || !f.oneIn(8, "no class"); !c.Class {
 		return
 	}
 	if !f.oneIn(6, "keeps its MachinePools") { // with which it is refused
@@ -86,7 +98,7 @@ func (f *randomFleet) drawVariables(c *virtual.Cluster) {
 func (f *randomFleet) useVariable(t *fleetv1.Target) {
 	const image = "${values.image}"
 	v := fleetv1.ClusterVariable{Value: oneOf(f, "value", image, image, image, image+"-${pool}", image+"-${pool}", "ubuntu-${version}")}
-	if f.git || f.pipeline.imageNames == numericImages { // as in the markers, or as the type requires
+	if f.git || f.pipeline.copies || f.pipeline.imageNames == numericImages { // as in the markers, as it is published, or as the type requires
 		v.Value = image
 	}
 	v.Name, v.Path, _ = strings.Cut(f.pipeline.field, ".")
@@ -99,7 +111,9 @@ func (f *randomFleet) useVariable(t *fleetv1.Target) {
 		v.Pool, v.Value = "md", image+"-gpu"
 		all = append(all, v)
 	}
-	if f.pipeline.imageNames != spacedImages && f.oneIn(2, "templates") {
+	if f.pipeline.copies {
+		useCopies(t.ClusterAPI)
+	} else if f.pipeline.imageNames != spacedImages && f.oneIn(2, "templates") {
 		t.ClusterAPI.Templates = fleetv1.MachineTemplates{ControlPlane: image, Workers: image}
 	}
 	if f.createCatalog(); t.Follow != nil {
@@ -116,6 +130,8 @@ func (f *randomFleet) useVariable(t *fleetv1.Target) {
 func (f *randomFleet) buildImage(region string) fleetv1.ReleaseValue {
 	f.pipeline.built++
 	v := fleetv1.ReleaseValue{Name: "image", Value: fmt.Sprint(f.pipeline.prefix, f.pipeline.built)}
+	f.PublishImage(v.Value+"-gpu", virtual.Image{})
+	f.PublishImage(strings.ReplaceAll(v.Value, " ", "-"), virtual.Image{}) // as addMissingValues spells it
 	if f.AddImage(mgmt, v.Value, virtual.Image{}); f.oneIn(8, "bad image") {
 		v.Value = f.pipeline.bad
 	}

@@ -160,7 +160,7 @@ func (s *season) buildImages(n int) (values []fleetv1.ReleaseValue) {
 			value.Value = region + value.Value
 			value.Clusters = &metav1.LabelSelector{MatchLabels: map[string]string{"region": region}}
 		}
-		s.AddImage(region, value.Value, virtual.Image{NeverBoots: b.damage == neverBoots && b.affects("", region)})
+		s.AddImage(region, value.Value, virtual.Image{Kubelet: b.version, NeverBoots: b.damage == neverBoots && b.affects("", region)})
 		values = append(values, value)
 	}
 	return slices.Compact(values)

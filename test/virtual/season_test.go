@@ -31,6 +31,8 @@ const day, week = 24 * time.Hour, 7 * 24 * time.Hour
 type seasonSize struct {
 	weeks, staging, production int
 	pace                       float64
+	// copies puts the image into machine templates instead of a ClusterClass variable.
+	copies bool
 	// badBuilds has the flaws by the number of their build. If it is nil, they are drawn.
 	badBuilds map[int]flaw
 }
@@ -39,8 +41,23 @@ func days(d time.Duration) float64 { return d.Hours() / 24 }
 
 func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 	t.Parallel()
+	shortSeason(t, false)
+}
+
+func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
+	t.Parallel()
+	s := shortSeason(t, true)
+	for _, region := range regions {
+		if copies := s.Copies(region); len(copies) == 0 || len(copies) > 4*len(s.Objects(region, "Cluster")) {
+			t.Errorf("%s has the copies %q, want some, and at most two for each node group", region, copies)
+		}
+	}
+}
+
+func shortSeason(t *testing.T, copies bool) *season {
+	t.Helper()
 	const twiceWeeklyByRegion = 3
-	size := seasonSize{weeks: 8, staging: 2, production: 3, pace: 1.5, badBuilds: map[int]flaw{
+	size := seasonSize{weeks: 8, staging: 2, production: 3, pace: 1.5, copies: copies, badBuilds: map[int]flaw{
 		1:  {damage: breaksApplication, delay: afterSoak},
 		3:  {damage: breaksApplication, delay: 2 * time.Hour, tier: "production"},
 		5:  {damage: neverBoots},
@@ -61,6 +78,7 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 	}
 	needed, needless := s.daysWithAction()
 	t.Logf("%d upgrades; action was required on %d days with need and on %d without", s.upgrades, needed, needless)
+	return s
 }
 
 // BenchmarkSeason reports the figures of docs/benchmarks.md.
@@ -163,7 +181,7 @@ func liveSeason(tb testing.TB, size seasonSize, images pipeline, random *rand.Ra
 
 func (s *season) setUp() {
 	for _, name := range regions {
-		s.AddManagementCluster(name, virtual.ManagementCluster{Variables: []string{"amiID"}})
+		s.AddManagementCluster(name, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{awsKind}})
 		j := s.StartJudge(name)
 		j.Closed = s.closed
 		s.judges = append(s.judges, j)
@@ -216,10 +234,15 @@ func (s *season) applyDraft() {
 func (s *season) add(tier, region, version, image string) {
 	c := &seasonCluster{name: fmt.Sprint(tier, len(s.clusters)), member: region, tier: tier, exists: period{from: s.Clock.Now()}}
 	s.clusters = append(s.clusters, c)
-	s.AddCluster(c.member, virtual.Cluster{
+	cluster := virtual.Cluster{
 		Name: c.name, Version: version, Image: image, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID",
 		Labels: map[string]string{"tier": tier, "region": region},
-	})
+	}
+	if s.copies {
+		cluster.ImageVariable = ""
+		cluster.Infrastructure = &virtual.Infrastructure{Kind: awsKind, Spec: `{ami: {id: "${image}"}, iamInstanceProfile: "${group}"}`}
+	}
+	s.AddCluster(c.member, cluster)
 	s.SetWorkloads(c.member, c.name, virtual.WorkloadsAvailable)
 }
 
