@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
@@ -94,6 +95,9 @@ func (p *preflightOptions) offline(c *cobra.Command, policy []string) error {
 	}
 	objects, err := files.Read(c.InOrStdin(), p.paths...)
 	warn(c.ErrOrStderr(), objects.Notes)
+	if slices.ContainsFunc(objects.Policies, func(rp *fleetv1.RolloutPolicy) bool { return rp.Spec.Target.ValuesFrom != "" }) {
+		c.PrintErr(dryrun.AssumeReleases(objects, nil, "")) // Such a policy has no plan without its values.
+	}
 	switch {
 	case err != nil:
 	case len(policy) > 0:

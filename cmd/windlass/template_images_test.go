@@ -164,8 +164,12 @@ func TestPreflightFailsAFixedImageOnlyIfThePolicyKeepsIt(t *testing.T) {
 	}{
 		"no policy":                  {"", result{exitOK, true}},
 		"a version without an image": {policyFile("prod", replaceTarget, "clusters: {all: true}"), result{exitFinding, true}},
-		"releases without an image":  {policyFile("prod", followsVersions, "clusters: {all: true}"), result{exitFinding, true}},
-		"releases with an image":     {policyFile("prod", followsImages, "clusters: {all: true}"), result{exitOK, false}},
+		"a version that waits for its image": {
+			policyFile("prod", "target: {version: v1.33.9, valuesFrom: images, clusterAPI: {images: [{value: '${values.image}'}]}}", "clusters: {all: true}"),
+			result{exitOK, false},
+		},
+		"releases without an image": {policyFile("prod", followsVersions, "clusters: {all: true}"), result{exitFinding, true}},
+		"releases with an image":    {policyFile("prod", followsImages, "clusters: {all: true}"), result{exitOK, false}},
 	} {
 		s.write("policy.yaml", emptyCatalogFile+c.policy)
 		code, out, errs := windlass(t, "preflight", "-f", filepath.Join(s.dir, "fleet.yaml"), "-f", filepath.Join(s.dir, "policy.yaml"))

@@ -20,9 +20,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// assumeReleases gives each new catalog without releases those that its policies would install next, with example values. It returns a
+// AssumeReleases gives each new catalog without releases those that its policies would install next, with example values. It returns a
 // note for each.
-func assumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hubFlags string) string {
+func AssumeReleases(objects *files.Objects, stored []*fleetv1.VersionCatalog, hubFlags string) string {
 	var notes strings.Builder
 	for _, c := range objects.Catalogs {
 		if len(c.Spec.Versions)+len(c.Status.Versions) > 0 || observe.ByName(stored)[c.Name] != nil {

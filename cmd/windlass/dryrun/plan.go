@@ -45,18 +45,22 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		return err
 	}
 	if cmp.Or(p.Output, "text") == "text" { // Programs get no assumed releases.
-		_, _ = io.WriteString(out, assumeReleases(objects, stored, p.HubFlags))
+		_, _ = io.WriteString(out, AssumeReleases(objects, stored, p.HubFlags))
 	}
 	if len(names) > 1 {
 		fromFiles = files.Objects{Policies: fromFiles.Policies} // an object that one policy ignores may apply to another
 	}
 	var errs []error
+	var register []string
 	for i, name := range names {
 		if p.Policy = name; i > 0 {
 			_, _ = io.WriteString(out, "\n")
 		}
-		errs = append(errs, p.print(out, objects, &fromFiles, from, zone))
+		commands, err := p.print(out, objects, &fromFiles, from, zone)
+		errs = append(errs, err)
+		register = append(register, commands...)
 	}
+	_, _ = io.WriteString(out, forecast.RegisterText(register))
 	return errors.Join(errs...)
 }
 
@@ -122,16 +126,24 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 	return names
 }
 
-func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) error {
+// print omits the register commands from text and returns them, so that they are printed once for all policies.
+func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) (register []string, err error) {
 	r := request{objects: objects, fromFiles: fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
 	o, err := p.forecast(r)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, step := range o.Steps {
 		if p.Inspect != nil {
 			p.Inspect(step.Plan.Repositories)
 		}
 	}
-	return p.printForecast(out, r, o)
+	if cmp.Or(p.Output, "text") == "text" {
+		register = o.Register
+		o.Register = nil
+		for _, step := range o.Steps {
+			step.Plan.Register = nil
+		}
+	}
+	return register, p.printForecast(out, r, o)
 }

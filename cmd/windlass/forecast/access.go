@@ -6,6 +6,7 @@ package forecast
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
@@ -78,10 +79,17 @@ func (p *printer) missing(missing []Missing, assumed []string) {
 			p.b.WriteString(format.Command("    ", m.Command))
 		}
 	}
-	if len(assumed) > 0 {
-		p.line("\nA hub needs at least this access:")
+	p.b.WriteString(RegisterText(assumed))
+}
+
+// RegisterText formats the commands of Overview.Register, without duplicates.
+func RegisterText(commands []string) string {
+	if len(commands) == 0 {
+		return ""
 	}
-	for _, command := range assumed {
-		p.b.WriteString(format.Command("  ", command))
+	var b strings.Builder
+	for _, command := range slices.Compact(slices.Sorted(slices.Values(commands))) {
+		b.WriteString(format.Command("  ", command))
 	}
+	return "\nA hub needs at least this access:\n" + b.String()
 }
