@@ -36,7 +36,11 @@ func TestTheReadmePlansWithoutAHub(t *testing.T) {
 	for line := range strings.Lines(strings.TrimSpace(strings.Split(section, "```")[1])) {
 		command, file, _ := strings.Cut(strings.Replace(line, "--member-context mgmt-eu", "-f "+source, 1), ">")
 		code, out, errs := windlass(t, strings.Fields(command)[1:]...)
-		if code != exitOK || errs != "" {
+		notes := ""
+		if strings.HasPrefix(command, "windlass policy new") {
+			notes = "# Allow these upgrades in mgmt-eu:\n#   windlass register mgmt-eu -n fleet --member-context=… --access=Upgrade --cluster-api\n"
+		}
+		if code != exitOK || errs != notes {
 			t.Fatalf("%s: exit code %d: %s", line, code, errs)
 		}
 		if last = out; file != "" {
