@@ -233,3 +233,12 @@ func TestCommandsAcceptAnInventoryWithVariablesThatNoPolicyCanSet(t *testing.T) 
 		}
 	}
 }
+
+func TestExplainShowsTheImageWithoutAHub(t *testing.T) {
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.saveInventory()
+	code, out, errs := windlass(t, "explain", "eu-1", "-f", filepath.Join(s.dir, "fleet.yaml"))
+	if code != 0 || !strings.Contains(out, "VSphereMachineTemplate/eu-1-cp") {
+		t.Errorf("exit code %d:\n%s%s", code, out, errs)
+	}
+}
