@@ -86,6 +86,9 @@ func (e *Env) reconcileCluster(k key) time.Duration {
 		e.setStatus(k.server, cluster, fields{"conditions": []any{c, connected()}})
 	}
 	for _, g := range groups {
+		if e.version == revision && flag(cluster, "healthCheck") {
+			next = earlier(next, g.checkHealth(groups[0]))
+		}
 		if e.version == revision && !e.NoScaling { // each write triggers the next step
 			g.scale(groups[0])
 		}

@@ -108,10 +108,12 @@ func where(all []*unstructured.Unstructured, is func(*unstructured.Unstructured)
 func (g *group) scale(controlPlane *group) {
 	leaving, alive := where(g.machines, deleting)
 	old, current := where(alive, g.outdated)
-	ready, notReady := where(alive, g.ready)
+	ready, notReady := where(alive, g.available)
 	broken, _ := where(notReady, g.outdated)
 	switch now := g.env.Clock.Now(); {
 	case g.paused():
+	case g.dropsStuckMachine(old, notReady):
+		g.env.delete(g.cluster.server, old[0])
 	case g.isControlPlane() && len(notReady)+len(leaving) > 0: // its preflight checks fail, even for an outdated machine
 	case flag(g.object, "spec", "paused"):
 		g.scalePaused(old, current, now)
@@ -120,7 +122,7 @@ func (g *group) scale(controlPlane *group) {
 	case len(broken) > 0:
 		g.env.delete(g.cluster.server, broken[0])
 	case len(ready) > g.replicas():
-		g.env.delete(g.cluster.server, append(old, current...)[0])
+		g.env.delete(g.cluster.server, append(g.sickFirst(old), current...)[0])
 	case !g.isControlPlane() && controlPlane.upgrading():
 	case g.maxUnavailable() > 0:
 		g.scaleWithoutSurge(old, len(ready), now)
@@ -172,7 +174,7 @@ func (g *group) addMachine(created time.Time) string {
 	e, counter := g.env, key{g.cluster.server, "machines", "", g.object.GetName()}
 	e.incarnations[counter]++
 	name, image := g.object.GetName()+"-"+strconv.Itoa(e.incarnations[counter]), g.boot()
-	n := Node{cluster: g.cluster, template: g.template(), kubelet: cmp.Or(image.Kubelet, g.version())}
+	n := Node{cluster: g.cluster, template: g.template(), kubelet: cmp.Or(image.Kubelet, g.version()), neverReady: image.NeverReady}
 	n.Image = e.imageOf(g.cluster.server, n.template)
 	e.incarnations[g.boots(n.Image)]++
 	if g.object.GetKind() == K0s {
@@ -242,6 +244,9 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 			"phase": "Running", "nodeRef": fields{"name": m.GetName()}, "nodeInfo": fields{"kubeletVersion": node.Kubelet, "architecture": "amd64"},
 		}
 		conditions = append(conditions, condition("NodeReady", node.Ready, "", ""), condition("NodeHealthy", node.Ready, "", ""))
+	}
+	if g.object.GetKind() == Kubeadm && g.available(m) {
+		conditions = append(conditions, condition("EtcdMemberHealthy", true, "", ""))
 	}
 	if deleting(m) {
 		message := "Drain not completed yet (started at " + text(m, "metadata", "deletionTimestamp") + "):\n* Pod default/web: "

@@ -113,6 +113,8 @@ func (e *Env) probe(name string) {
 type Image struct {
 	// NeverBoots means that its machines get no Node.
 	NeverBoots bool
+	// NeverReady means that their Nodes stay NotReady, while etcd and the API server work.
+	NeverReady bool
 	// Kubelet is the version that its machines run, regardless of their spec. Defaults to the version in their spec.
 	Kubelet string
 	// BrokenClass means that its ClusterClass cannot be reconciled.
@@ -122,7 +124,7 @@ type Image struct {
 // AddImage publishes an image, and creates a machine template and a ClusterClass that uses it, both with the same name.
 func (e *Env) AddImage(managementCluster, name string, image Image) {
 	e.PublishImage(name, image)
-	template := object(templateKind, name, nil, fields{"neverBoots": image.NeverBoots, "kubelet": image.Kubelet})
+	template := object(templateKind, name, nil, fields{"neverBoots": image.NeverBoots, "neverReady": image.NeverReady, "kubelet": image.Kubelet})
 	template.Object["realImage"] = name
 	e.create(managementCluster, template)
 	e.create(managementCluster, object(classKind, name, nil, fields{"broken": image.BrokenClass}))

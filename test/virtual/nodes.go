@@ -74,6 +74,9 @@ type Node struct {
 	bootedAt time.Time
 	kubelet  string
 	changes  []snapChange
+	// neverReady is copied from its Image. unhealthySince is the record of a MachineHealthCheck.
+	neverReady     bool
+	unhealthySince time.Time
 }
 
 // Request is a request to refresh a node.
@@ -102,7 +105,7 @@ func (n Node) at(t time.Time, restart time.Duration) NodeState {
 	if n.bootedAt.IsZero() || t.Before(n.bootedAt) {
 		return NodeState{}
 	}
-	s := NodeState{Kubelet: n.kubelet, Ready: !n.NotReady}
+	s := NodeState{Kubelet: n.kubelet, Ready: !n.NotReady && !n.neverReady}
 	for _, c := range n.changes {
 		switch {
 		case t.Before(c.endsAt):
