@@ -210,7 +210,7 @@ func (g *group) reconcileMachines() (next time.Time) {
 	for _, m := range g.machines {
 		node := e.nodes[m.GetName()]
 		if deleting(m) && node.DisruptionBudget == "" {
-			drained := m.GetDeletionTimestamp().Add(e.DrainTime)
+			drained := m.GetDeletionTimestamp().Add(cmp.Or(node.DrainTime, e.DrainTime))
 			if !now.Before(drained) {
 				e.RemoveObject(g.cluster.server, m.GetKind(), m.GetName())
 				continue

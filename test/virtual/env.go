@@ -59,6 +59,9 @@ type Settings struct {
 	Releases map[string]string
 	// Distort changes the status that Cluster API or a provider is about to write, if it is set.
 	Distort func(kind, name string, status map[string]any)
+	// SkipIdlePolls makes months cheaper. The inventory stops polling a cluster an hour after its last change, and a policy notices a
+	// changed WorkloadCluster only at its next poll, as in a real hub.
+	SkipIdlePolls bool
 	// User is the name under which Operator is authenticated.
 	User string
 }

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/netip"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -125,7 +126,11 @@ func (h *Hub) trigger(k key, o client.Object) {
 	}
 	for _, controller := range [...]string{"inventory", "orphans"} {
 		h.env.tasks.add(taskID{controller, k}, func() (reconcile.Result, error) {
-			return h.remote[controller].Reconcile(context.Background(), member.Request(member.Name(Namespace, k.server), name))
+			result, err := h.remote[controller].Reconcile(context.Background(), member.Request(member.Name(Namespace, k.server), name))
+			if h.env.SkipIdlePolls && controller == "inventory" && h.env.Clock.Since(h.env.tasks.running.triggeredAt) > time.Hour {
+				result.RequeueAfter = 0
+			}
+			return result, err
 		})
 	}
 }
@@ -136,6 +141,9 @@ func (h *Hub) dropUnwatched(k key) {
 	ended := ro != nil && ro.Status.EndedAt != nil && ro.DeletionTimestamp.IsZero()
 	if t := h.env.tasks.running; t != nil && (ended || k.kind == "RolloutPolicy") {
 		maps.DeleteFunc(t.reads, func(read key, _ bool) bool {
+			if h.env.SkipIdlePolls && read.kind == "WorkloadCluster" {
+				return true
+			}
 			return read.kind == "ClusterUpgrade" || read.kind == "CheckRun" || ended && read.kind != "RolloutAction"
 		})
 	}

@@ -62,6 +62,8 @@ type Node struct {
 	// NotReady keeps the Node from being ready. DisruptionBudget is the name of a budget that blocks its drain.
 	NotReady         bool
 	DisruptionBudget string
+	// DrainTime replaces that of the Settings, if it is set.
+	DrainTime time.Duration
 
 	// Image is the machine template that it was created from, or the value of the variable in that template.
 	Image string

@@ -19,6 +19,9 @@ type task struct {
 	queued   bool
 	due      time.Time
 	failures int
+	// polls means that only its timer has queued it. triggeredAt is when it last ran for another reason.
+	polls       bool
+	triggeredAt time.Time
 }
 
 type taskID struct {
@@ -48,6 +51,7 @@ func (q *queue) add(id taskID, run func() (reconcile.Result, error)) {
 }
 
 func (q *queue) enqueue(t *task) {
+	t.polls = false
 	if !t.queued {
 		t.queued, q.ready = true, append(q.ready, t)
 	}
@@ -62,7 +66,7 @@ func (q *queue) read(k key) {
 // wake enqueues the tasks that have read one of these keys.
 func (q *queue) wake(keys ...key) {
 	for _, t := range q.all {
-		if !t.queued && slices.ContainsFunc(keys, func(k key) bool { return t.reads[k] }) {
+		if slices.ContainsFunc(keys, func(k key) bool { return t.reads[k] }) {
 			q.enqueue(t)
 		}
 	}
@@ -81,10 +85,13 @@ func (q *queue) remove(of func(controller string) bool) {
 
 // work runs the first task that is ready and allowed. It returns nil if there is none.
 func (q *queue) work(now func() time.Time, allowed func(controller string) bool) (*task, error) {
+	start := now()
 	for _, t := range q.all {
-		if !t.due.IsZero() && !t.due.After(now()) {
+		if !t.due.IsZero() && !t.due.After(start) {
 			t.due = time.Time{}
+			polls := !t.queued
 			q.enqueue(t)
+			t.polls = polls
 		}
 	}
 	i := slices.IndexFunc(q.ready, func(t *task) bool { return allowed(t.id.controller) })
@@ -94,6 +101,9 @@ func (q *queue) work(now func() time.Time, allowed func(controller string) bool)
 	t := q.ready[i]
 	q.ready, q.running, t.queued = slices.Delete(q.ready, i, i+1), t, false
 	clear(t.reads)
+	if !t.polls {
+		t.triggeredAt = start
+	}
 	result, err := t.run()
 	q.running = nil
 	if t.failures++; err != nil {
