@@ -42,7 +42,7 @@ func (s *rolloutSnapshot) caughtUp() bool {
 	if w.settled == w.clusters && w.deferred == 0 && s.awaitedRetry() == nil {
 		return true
 	}
-	return s.catchUpOver(s.decisionTime) != nil && s.slots.taken == 0
+	return s.catchUpOver() != nil && s.slots.taken == 0
 }
 
 // RetryPatience is how long a cluster that has timed out may take to become healthy, and so to get its automatic retry.
@@ -69,19 +69,19 @@ func (s *rolloutSnapshot) awaitedRetry() *Waiting {
 
 // catchUpEnds returns when the catch-up wave stops starting clusters. It is zero if there is no limit or the preceding wave
 // is still open.
-func (f *Fleet) catchUpEnds() time.Time {
-	last := len(f.Waves) - 2
-	if f.CatchUpFor <= 0 || last < 0 || f.Waves[last].ClosedAt.IsZero() {
+func (s *rolloutSnapshot) catchUpEnds() time.Time {
+	last := len(s.Waves) - 2
+	if s.CatchUpFor <= 0 || last < 0 || s.Waves[last].ClosedAt.IsZero() {
 		return time.Time{}
 	}
-	return f.Waves[last].ClosedAt.Add(f.CatchUpFor)
+	return s.afterRareWindows(s.Waves[last].ClosedAt.Add(s.CatchUpFor))
 }
 
 // catchUpOver returns a wait if the catch-up period has expired, and nil otherwise.
-func (f *Fleet) catchUpOver(m *decisionTime) *Waiting {
-	ends := f.catchUpEnds()
-	m.recheckAt(ends)
-	if ends.IsZero() || m.now.Before(ends) {
+func (s *rolloutSnapshot) catchUpOver() *Waiting {
+	ends := s.catchUpEnds()
+	s.recheckAt(ends)
+	if ends.IsZero() || s.now.Before(ends) {
 		return nil
 	}
 	return wait(ReasonCatchingUp, "catch-up ended at %s: clusters in progress continue, no other starts", formatTime(ends))
@@ -96,7 +96,7 @@ func (s *rolloutSnapshot) catchingUp() state {
 	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %d in progress, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.active, w.pending+w.deferred)
 	switch ends := s.catchUpEnds(); {
 	case ends.IsZero():
-	case s.catchUpOver(s.decisionTime) != nil:
+	case s.catchUpOver() != nil:
 		message += "; no more may start since " + formatTime(ends)
 	default:
 		message += "; they may start until " + formatTime(ends)

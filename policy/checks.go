@@ -39,6 +39,8 @@ type CheckRule struct {
 	// Waves names the waves in which the check runs. If empty, it runs in all waves.
 	Waves   []string
 	Timeout time.Duration
+	// ReadOnly means that it is neither a Job nor a webhook.
+	ReadOnly bool
 }
 
 // Check is the state of the current run of a check.
@@ -54,6 +56,8 @@ type Check struct {
 	Since, ObservedAt time.Time
 	// Running means that an Unknown result is expected to change, Overdue that its timeout has passed, and Done that it is final.
 	Running, Overdue, Done bool
+	// GraceUntil is set while its failure may still be forgiven. It is neither Overdue nor Done meanwhile.
+	GraceUntil time.Time
 }
 
 // Pending reports whether a first result is expected.
@@ -88,6 +92,8 @@ func (c Check) Explain() string {
 		return fmt.Sprintf("%s. To run it again, delete CheckRun %s", c, c.Run)
 	case c.Pending():
 		return c.String()
+	case !c.GraceUntil.IsZero():
+		return fmt.Sprintf("%s. The rollout continues if it passes by %s", c, formatTime(c.GraceUntil))
 	}
 	return c.String() + ". It is repeated until it passes"
 }

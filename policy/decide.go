@@ -56,6 +56,7 @@ func (s *rolloutSnapshot) decision(status state) Decision {
 	}
 	d.AwaitsHealthOf = s.awaitedHealth()
 	d.Artifacts = s.artifactStates(status.phase)
+	d.SupersedableUntil = s.supersedableUntil(status.phase)
 	return d
 }
 
@@ -68,6 +69,11 @@ func (s *rolloutSnapshot) stoppedWait(status state, waits map[int]*Waiting) *Wai
 		return s.incomplete
 	}
 	w := wait(status.reason, "%s", status.message)
+	if hold := s.CatalogHold; hold != nil && status.reason == ReasonVersionSuspended && s.now.Before(hold.Until) {
+		s.recheckAt(hold.Until)
+		w.Until = hold.Until
+		w.NeedsPerson = false
+	}
 	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked(waits))
 	return w
 }
@@ -93,6 +99,9 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 		return nil
 	}
 	want, until, why := s.schedules.nextIntent(status, c, starts)
+	if want == Hold && s.yieldsSlot(c) {
+		want, until = Wait, time.Time{}
+	}
 	if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
 		*changes = append(*changes, IntentChange{c.ID, want, until})
 	}

@@ -48,6 +48,8 @@ type Decision struct {
 	// Missed is the last maintenance window in which no waiting cluster started, if any. It stays the same until the next window
 	// opens or the wait changes, so callers should report each Span only once.
 	Missed *Missed
+	// SupersedableUntil is set while the remaining clusters wait for a distant window, and a successor would reach them in time.
+	SupersedableUntil time.Time
 	// Ended means that the rollout has ended and was cleaned up in all reachable management clusters. No further decision is
 	// needed.
 	Ended bool

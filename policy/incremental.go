@@ -46,7 +46,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if c.Urgent != nil {
+		if c.Urgent != nil || s.usesRareWindow(c) {
 			return nil
 		}
 		if c.InFlight() || s.reportsWait(i, true) {
@@ -65,6 +65,9 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 
 // hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.
 func (s *rolloutSnapshot) hasStableEvidence() bool {
+	if len(s.inGrace) > 0 {
+		return false
+	}
 	if !slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !a.passed() }) {
 		return true
 	}
@@ -75,6 +78,9 @@ func (s *rolloutSnapshot) hasStableEvidence() bool {
 // affectsEvidence reports whether a change of a cluster can change which other clusters the start rule allows.
 func (s *rolloutSnapshot) affectsEvidence(i int) bool {
 	c := &s.Clusters[i]
+	if s.rare[c] || !s.graceUntil(c).IsZero() {
+		return true
+	}
 	a := s.artifacts.of(c)
 	if s.inCanaryWave(c) { // The wave blocks the others, so only the first canary changes the stored state.
 		return a.Name != "" && a.stored.Cluster == ""

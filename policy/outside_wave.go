@@ -13,9 +13,9 @@ func (c *Cluster) urgent(now time.Time) bool {
 	return c.Urgent != nil && (now.Before(c.Urgent.Until) || c.InFlight())
 }
 
-// startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, unfinished trials, and retried
-// clusters of a halted rollout. Limits, approvals, health and all other per-cluster conditions still apply. If a cluster
-// cannot start, the reason is added to waits under its index.
+// startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, unfinished trials,
+// clusters in a rare window, and retried clusters of a halted rollout. Limits, approvals, health and all other per-cluster
+// conditions still apply. If a cluster cannot start, the reason is added to waits under its index.
 func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, waits map[int]*Waiting) {
 	if s.wave() == nil {
 		return
@@ -37,6 +37,9 @@ func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, wa
 func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
 	if status.reason == ReasonRetrying {
 		return c.Retries > 0
+	}
+	if s.usesRareWindow(c) {
+		return status.phase.continues()
 	}
 	if c.Trial && s.resumesTrial(c) {
 		return status.phase.continues()

@@ -33,6 +33,8 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	case !s.Recovers, s.artifacts.of(c).reached(c):
 	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
 		return s.now
+	case c.notStarted() && s.hasDistantWindow(c) && !s.Trials.CheckMissing:
+		return s.now
 	case c.Phase != Deferred, s.Trials.CheckMissing, s.isolated != nil:
 	case s.findCluster(func(other *Cluster) bool { return s.isAvailable(other) || other.hasStarted(other.InFlight()) }) != nil:
 		return s.deferredSince(c).Add(passOverAfter)
@@ -60,7 +62,7 @@ func (f *Fleet) findCluster(is func(*Cluster) bool) *Cluster {
 
 // isAvailable reports whether a cluster only waits for its turn.
 func (s *rolloutSnapshot) isAvailable(c *Cluster) bool {
-	return c.awaitsStart() && !c.blocked() && s.Members[c.Member].Ready && !s.schedules.frozenIndividually(c.ID)
+	return c.awaitsStart() && !c.blocked() && s.Members[c.Member].Ready && !s.schedules.frozenIndividually(c.ID) && !s.hasDistantWindow(c)
 }
 
 // isLastResort reports whether a cluster goes first only if no other can: its failure would say little about the artifact, or
@@ -113,11 +115,15 @@ func (s *rolloutSnapshot) isSetAside(c *Cluster) bool {
 // setAside finds the pending clusters that the current wave does not wait for.
 func (s *rolloutSnapshot) setAside() {
 	w := s.wave()
-	if w.isCatchUp || !slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !s.isCleared(a) }) {
+	mayWait := len(s.rare) > 0 || slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !s.isCleared(a) })
+	if w.isCatchUp || !mayWait {
 		return
 	}
 	for _, c := range w.all() {
-		if c.notStarted() && !s.schedules.frozenIndividually(c.ID) && s.isSetAside(c) {
+		if !c.notStarted() || s.schedules.frozenIndividually(c.ID) {
+			continue
+		}
+		if s.isSetAside(c) || s.hasDistantWindow(c) {
 			w.setAside++
 		}
 	}

@@ -35,6 +35,10 @@ type rolloutSnapshot struct {
 	// trialChanges becomes Decision.TrialChanges, and awaitedByTrials a part of Decision.AwaitsHealthOf.
 	trialChanges    map[string]bool
 	awaitedByTrials []string
+	// inGrace has a wait for each artifact after which a check has failed and may be forgiven.
+	inGrace map[string]*Waiting
+	// rare has the clusters whose windows the waves do not wait for.
+	rare map[*Cluster]bool
 	// runs are the names of the requested CheckRuns.
 	runs []string
 	// skipped caches skippedText.
@@ -73,6 +77,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	if slices.Contains(s.assignment.wave, -1) || slices.ContainsFunc(s.waves, missing) {
 		s.incomplete = wait(ReasonPlanIncomplete, "a ClusterUpgrade of the plan is missing, so limits cannot be checked")
 	}
+	s.findRareWindows()
 	s.measureSoaks()
 	s.findArtifacts()
 	s.closeWaves(func(w *wave) bool { return w.Canary })
@@ -80,6 +85,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	s.tolerateFailures()
 	s.closeWaves(func(w *wave) bool { return !w.Canary })
 	s.slots.wave = s.wave()
+	s.findChecksInGrace()
 	s.verified = s.verifiedVersions(s.current)
 	return s
 }

@@ -105,6 +105,9 @@ func (s *rolloutSnapshot) startChecks() []check {
 	if s.hasTrials || s.Recovers {
 		all = slices.Insert(all, 1, check{"its release has passed a canary, or it goes first", s.untried, sameLimit})
 	}
+	if len(s.inGrace) > 0 {
+		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsCheckInGrace, sameLimit})
+	}
 	if s.hasHosts() {
 		all = append(all, check{"no cluster that manages it, or that it manages, is in progress", s.slots.hostConflict, thisCluster})
 	}

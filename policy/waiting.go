@@ -86,7 +86,7 @@ func (s *rolloutSnapshot) delayed() *Waiting {
 	case w.Canary && w.deferred > 0:
 		return s.canaryDeferred()
 	case w.isCatchUp:
-		return s.catchUpOver(s.decisionTime)
+		return s.catchUpOver()
 	}
 	return nil
 }

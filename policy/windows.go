@@ -45,6 +45,8 @@ type schedule struct {
 	verdicts map[workUnit]startVerdict
 	// longest is the length of the longest window within a year. It is computed on first use.
 	longest time.Duration
+	// rare caches isRare.
+	rare *bool
 	// rechecked is set by recheckBoundaries.
 	rechecked bool
 }

@@ -11,7 +11,8 @@ import (
 	releases "github.com/windlass-dev/windlass/policy/release"
 )
 
-// awaitsRetryInStaging reports whether the policy in follow.after suspends releases only because of clusters that it retries.
+// awaitsRetryInStaging reports whether the policy in follow.after suspends releases only because of clusters that it retries,
+// or whose checks may still be forgiven.
 func (s subject) awaitsRetryInStaging() bool {
 	after := s.Policy(s.namespace, s.follow().After)
 	if after == nil {
@@ -25,7 +26,8 @@ func (s subject) awaitsRetryInStaging() bool {
 		retried := func(cu *fleetv1.ClusterUpgrade) bool {
 			return cu.Spec.Artifact == suspension.Artifact && (s.awaitsRetry(cu) || s.isRetried(cu))
 		}
-		if !slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), retried) {
+		inGrace := s.now.Before(fleetv1.Instant(suspension.GraceUntil))
+		if !inGrace && !slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), retried) {
 			return false
 		}
 		found = true

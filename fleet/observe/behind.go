@@ -71,6 +71,7 @@ func (h Hub) Input(inv Inventory) (plan.Input, error) {
 	in, err := h.PlanInput(inv)
 	h.applyEvidence(&in, inv)
 	h.putRepairsFirst(&in)
+	h.addLags(&in)
 	return in, err
 }
 

@@ -245,7 +245,7 @@ func RunState(run *fleetv1.CheckRun, path string) policy.Check {
 	return policy.Check{
 		Name: cmp.Or(run.Spec.Check, string(run.Spec.Builtin)), Run: run.Name, At: policy.CheckPoint(run.Spec.At), Cluster: path,
 		Result: policy.CheckResult(s.Result), Message: s.Message, Running: s.Running, Overdue: s.Overdue, Done: s.Done,
-		Since: fleetv1.Instant(s.Since), ObservedAt: fleetv1.Instant(s.ObservedAt),
+		Since: fleetv1.Instant(s.Since), ObservedAt: fleetv1.Instant(s.ObservedAt), GraceUntil: graceOfRun(s),
 	}
 }
 
@@ -296,7 +296,9 @@ func (b *builder) addChecks(f *policy.Fleet) {
 	}
 	for _, rule := range c.Rules {
 		timeout := cmp.Or(c.Specs[rule.Name], &fleetv1.CheckSpec{}).TimeoutOrDefault()
-		f.CheckRules = append(f.CheckRules, policy.CheckRule{Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves, Timeout: timeout})
+		f.CheckRules = append(f.CheckRules, policy.CheckRule{
+			Name: rule.Name, At: policy.CheckPoint(rule.At), Waves: rule.Waves, Timeout: timeout, ReadOnly: c.Specs[rule.Name].IsReadOnly(),
+		})
 		if c.Specs[rule.Name] == nil && rule.At == fleetv1.BeforeCluster && rule.AppliesTo(fleetv1.WaveCanaries) {
 			f.Trials.CheckMissing = true
 		}

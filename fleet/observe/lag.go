@@ -15,6 +15,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -56,7 +57,7 @@ func (s Series) Lags(now time.Time) (all []ClusterLag) {
 				Artifact:  func(i int) string { return installed.artifact(wc, group.publications[i]) },
 				CreatedAt: policy.Later(wc.CreationTimestamp.Time, s.Policy.CreationTimestamp.Time),
 			}
-			lag := recorded[lagKey(wc)]
+			lag := recorded[lagKey(wc.Name)]
 			if recorded != nil {
 				in.Recorded = new(lag)
 			}
@@ -90,7 +91,7 @@ func (s Series) LagStatus(now time.Time) *fleetv1.PolicyLag {
 		if keys[l.Lag] == nil {
 			distinct = append(distinct, l.Lag)
 		}
-		keys[l.Lag] = append(keys[l.Lag], lagKey(l.Cluster))
+		keys[l.Lag] = append(keys[l.Lag], lagKey(l.Cluster.Name))
 	}
 	status := &fleetv1.PolicyLag{}
 	for _, l := range distinct[:min(len(distinct), maxLagGroups)] {
@@ -115,9 +116,20 @@ func (s Series) recordedLags() map[string]release.Lag {
 	return all
 }
 
+// addLags lets the planner order each wave by lag, if the policy recovers automatically.
+func (h Hub) addLags(in *plan.Input) {
+	if !h.Policy.RecoversAutomatically() {
+		return
+	}
+	recorded := Series{Policy: h.Policy}.recordedLags()
+	for i := range in.Candidates {
+		in.Candidates[i].LagSince = recorded[lagKey(in.Candidates[i].ID)].Since
+	}
+}
+
 // lagKey identifies a cluster in eight characters.
-func lagKey(wc *fleetv1.WorkloadCluster) string {
-	hash := sha256.Sum256([]byte(wc.Name))
+func lagKey(workloadCluster string) string {
+	hash := sha256.Sum256([]byte(workloadCluster))
 	return base64.RawURLEncoding.EncodeToString(hash[:6])
 }
 

@@ -133,6 +133,9 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	if standIn := cmp.Or(value(s.Plan).StandIn, h.standIn()); standIn != "" {
 		record(standInName, fleetv1.VerbUpgradeNow, "no canary is available", standIn+" goes first, with the soak and the checks of the canaries")
 	}
+	for _, a := range h.forgivenChecks(s) {
+		record(a.Name, fleetv1.VerbRetry, a.Reason, "another failure there with this release is final")
+	}
 	unfailed := s.Failed == 0 && len(s.FailedArtifacts()) == 0
 	if h.Policy.RecoversAutomatically() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && s.Done > s.UpgradedElsewhere && s.Active == 0 {
 		record(verifiedName, fleetv1.VerbPromote, "all waves and soaks have ended without a failure", "the release counts as verified despite the deferred clusters")

@@ -115,11 +115,25 @@ func rolloutState(ro *fleetv1.Rollout) release.Rollout {
 		Planned: status.Plan != nil, Deleting: !ro.DeletionTimestamp.IsZero(),
 		Reason: value(status.Waiting).Reason, RequiresAction: status.Until == fleetv1.UntilAct,
 		Done: int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred),
+		StartedAt: fleetv1.Instant(status.StartedAt), SupersedableUntil: fleetv1.Instant(status.SupersedableUntil),
+		WaitingSince: waitingSince(status), WaitingUntil: fleetv1.Instant(value(status.Waiting).Until),
 	}
 	for i := range status.Waves {
 		r.Pending += int(status.Waves[i].Pending)
 	}
 	return r
+}
+
+// waitingSince returns the start of a Rollout's wait. Neither the retries of deferred clusters nor a soak that keeps
+// restarting move it.
+func waitingSince(status *fleetv1.RolloutStatus) (since time.Time) {
+	if status.Phase != fleetv1.RolloutCatchingUp && !status.IsOverdue(policy.ReasonSoaking) {
+		return fleetv1.Instant(value(status.Waiting).Since)
+	}
+	for i := range status.Waves {
+		since = policy.Later(since, fleetv1.Instant(status.Waves[i].ClosedAt))
+	}
+	return since
 }
 
 // namedVersion returns the entry of target.versions for a minor version.

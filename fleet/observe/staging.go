@@ -84,6 +84,7 @@ func (s Series) Staging(now time.Time) (result Staging) {
 		result.Suspensions = append(result.Suspensions, fleetv1.Suspension{
 			Artifact: next.Artifact, Cluster: next.Cluster, State: fleetv1.SuspensionState(next.State),
 			Message: fleetv1.BoundTo(fleetv1.MaxText, next.Message), Since: metav1.NewTime(next.Since.Truncate(time.Second)),
+			GraceUntil: fleetv1.WholeSeconds(next.GraceUntil),
 		})
 	}
 	return result
@@ -117,6 +118,9 @@ func (s Series) installation(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) re
 		c.Problem = "rollout " + ro.Name + " was cancelled"
 	case artifact.Evidence == fleetv1.ArtifactFailed && artifact.Cluster == c.Cluster:
 		c.Problem = "its soak has failed"
+	case verifiedAt(&ro.Status) != nil && !graceOfUpgrade(cu).IsZero():
+		c.Problem = "a check fails after its upgrade"
+		c.GraceUntil = graceOfUpgrade(cu)
 	case phase == fleetv1.UpgradeSucceeded && (!cu.Spec.Trial || artifact.Evidence == fleetv1.ArtifactPassed):
 		c.SucceededAt = fleetv1.Instant(cu.Status.EndedAt)
 	default:
@@ -130,8 +134,7 @@ func (s Series) installation(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) re
 func (c Checks) observing(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
 	listed := map[string]bool{}
 	for _, rule := range c.Rules {
-		spec := c.Specs[rule.Name]
-		readOnly := spec != nil && spec.Job == nil && spec.Webhook == nil
+		readOnly := c.Specs[rule.Name].IsReadOnly()
 		overridden := slices.ContainsFunc(c.Rollout.Status.CheckHistory.Failures, func(f fleetv1.CheckFailure) bool {
 			return f.Name == rule.Name && f.Cluster == cu.Path() && !f.PassedLater
 		})
@@ -152,6 +155,7 @@ func withChecks(c release.Installation, checks Checks, runs []*fleetv1.CheckRun)
 		c.Unknown = c.Unknown || state.Result != policy.CheckPassed
 		if state.Result == policy.CheckFailed {
 			c = withProblem(c, state.String(), state.Since)
+			c.GraceUntil = policy.Earlier(c.GraceUntil, state.GraceUntil)
 		}
 	}
 	return c

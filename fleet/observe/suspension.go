@@ -17,6 +17,7 @@ func suspensions(p *fleetv1.RolloutPolicy) (all []release.Suspension) {
 	for _, s := range p.Status.Suspensions {
 		all = append(all, release.Suspension{
 			Artifact: s.Artifact, Cluster: s.Cluster, State: release.SuspensionState(s.State), Message: s.Message, Since: s.Since.Time,
+			GraceUntil: fleetv1.Instant(s.GraceUntil),
 		})
 	}
 	return all

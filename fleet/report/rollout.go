@@ -60,6 +60,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	setMissed(&s, d.Missed)
 	listClusters(&s, f)
 	listDeferred(&s, f, d)
+	s.SupersedableUntil = fleetv1.WholeSeconds(d.SupersedableUntil)
 	s.NextCheckTime = fleetv1.WholeSeconds(d.Recheck)
 	if s.StartedAt == nil && (len(d.Intents) > 0 || s.Active > 0) {
 		s.StartedAt = &at

@@ -20,6 +20,8 @@ type Candidate struct {
 	CanaryMatch bool
 	// First means that it is upgraded first in its wave, because an earlier rollout has left it failed or partially upgraded.
 	First bool
+	// LagSince is since when it has lacked a release, if that is known. Within a wave, the longest lag goes first.
+	LagSince time.Time
 	// Blocked means that it is not expected to start, which has no effect on the plan.
 	//
 	// Deprecated: policy.Decide chooses the cluster that goes first.

@@ -6,6 +6,8 @@ package plan
 import (
 	"cmp"
 	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // entry is a candidate with its eligibility and wave.
@@ -51,6 +53,18 @@ func inPlanOrder(sorted []*entry) []*entry {
 		queues = slices.DeleteFunc(queues, func(queue []*entry) bool { return len(queue) == 0 })
 	}
 	slices.SortStableFunc(ordered, func(a, b *entry) int { return cmp.Compare(a.Manages, b.Manages) })
+	return ordered
+}
+
+// byLag moves the clusters that have lacked a release for longest to the front. Clusters that manage others stay last.
+func byLag(ordered []*entry) []*entry {
+	slices.SortStableFunc(ordered, func(a, b *entry) int {
+		return cmp.Or(
+			cmp.Compare(a.Manages, b.Manages),
+			policy.CompareBools(a.LagSince.IsZero(), b.LagSince.IsZero()),
+			a.LagSince.Compare(b.LagSince),
+		)
+	})
 	return ordered
 }
 

@@ -260,7 +260,7 @@ func (p *planner) add(wave Wave, spec WaveSpec, index int, taken []*entry) {
 	}
 	wave.Planned = len(eligible)
 	wave.MaxConcurrency, wave.MaxFailures = spec.Counts(wave.Planned)
-	first, others := partition(inPlanOrder(eligible), func(e *entry) bool { return e.First })
+	first, others := partition(byLag(inPlanOrder(eligible)), func(e *entry) bool { return e.First })
 	for _, e := range slices.Concat(first, others) {
 		p.placed++
 		wave.Clusters = append(wave.Clusters, Cluster{ID: e.ID, Path: e.Path, Member: e.Member, Position: p.placed, Recheck: e.AtTarget})

@@ -85,6 +85,10 @@ type Rollout struct {
 	RequiresAction bool
 	// Done, Active, Pending and Deferred count its clusters.
 	Done, Active, Pending, Deferred int
+	// StartedAt is when its first cluster started. WaitingSince and WaitingUntil bound its wait, where they are known.
+	StartedAt, WaitingSince, WaitingUntil time.Time
+	// SupersedableUntil has the same meaning as in policy.Decision.
+	SupersedableUntil time.Time
 
 	// NewValues means that the catalog has replaced the values of one of its clusters.
 	NewValues bool

@@ -55,7 +55,8 @@ func (p *Policy) inStartOrder(steps []*step) []*step {
 
 // blocksOthers reports whether the other steps of a sequence wait for the rollout of this one.
 func (s *step) blocksOthers() bool {
-	idle := s.policy.WhyStopped(s.Last) != "" && s.Last.onlyDeferredLeft()
+	onlyLateLeft := s.Last.onlyDeferredLeft() || !s.Last.SupersedableUntil.IsZero()
+	idle := s.policy.WhyStopped(s.Last) != "" && onlyLateLeft
 	return s.Last.Running && !idle
 }
 

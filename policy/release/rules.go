@@ -66,7 +66,7 @@ func hasQualified(s *step) bool { return s.offer.qualifies() }
 func startOffer(s *step) result { return s.propose(Start) }
 
 func canSupersede(s *step) bool {
-	return isBusy(s) && hasQualified(s) && s.policy.WhyStopped(s.Last) != ""
+	return isBusy(s) && hasQualified(s) && s.givesWay()
 }
 
 func supersede(s *step) result { return s.propose(Supersede) }
@@ -105,6 +105,10 @@ func awaitRollout(s *step) result {
 	outcome := s.awaitOffer()
 	if hasQualified(s) {
 		outcome = outcome.waitingFor(policy.ReasonWaitingForStep, "rollout "+s.Last.Name+" must end first")
+		if from := s.Last.supersedableFrom(); s.policy.WhyStopped(s.Last) != "" && s.now.Before(from) {
+			outcome.Message = "rollout " + s.Last.Name + " may still continue, and is superseded if it does not"
+			outcome.NotBefore = from
+		}
 	}
 	return result{Outcome: outcome}
 }

@@ -5,6 +5,7 @@ package release
 
 import (
 	"slices"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -31,6 +32,8 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return ""
 	case r.onlyDeferredLeft():
 		return "had only deferred clusters left"
+	case !r.SupersedableUntil.IsZero():
+		return "had only clusters with a distant maintenance window left"
 	case r.RequiresAction:
 		return "could not continue (" + r.Reason + ")"
 	}
@@ -45,4 +48,31 @@ func (r Rollout) isWorking() bool {
 func (r Rollout) onlyDeferredLeft() bool {
 	soaked := r.Phase == policy.PhaseCatchingUp || r.Done == 0
 	return r.isWorking() && soaked && r.Deferred > 0 && r.Active == 0 && r.Pending == 0
+}
+
+// A successor starts again with the canaries. If every short fault let it, a long rollout would never reach its last wave.
+// A rollout therefore waits for a share of the time that it has run, up to a limit.
+const (
+	patienceDivisor = 10
+	maxPatience     = 24 * time.Hour
+)
+
+// supersedableFrom returns until when a rollout that has stopped may still continue by itself. It is zero if it cannot.
+func (r Rollout) supersedableFrom() time.Time {
+	onlyWindows := !r.SupersedableUntil.IsZero() && r.Deferred == 0
+	switch {
+	case r.Reason == policy.ReasonVersionSuspended && !r.WaitingUntil.IsZero():
+		return r.WaitingUntil
+	case r.Phase == policy.PhaseHalted, r.Reason == policy.ReasonVersionWithdrawn, onlyWindows:
+		return time.Time{}
+	case r.Done == 0, r.StartedAt.IsZero(), r.WaitingSince.IsZero():
+		return time.Time{}
+	}
+	return r.WaitingSince.Add(min(r.WaitingSince.Sub(r.StartedAt)/patienceDivisor, maxPatience))
+}
+
+// givesWay reports whether a newer release may supersede the last rollout now.
+func (s *step) givesWay() bool {
+	tooLate := !s.Last.SupersedableUntil.IsZero() && !s.now.Before(s.Last.SupersedableUntil)
+	return s.policy.WhyStopped(s.Last) != "" && !tooLate && !s.now.Before(s.Last.supersedableFrom())
 }

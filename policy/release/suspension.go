@@ -36,6 +36,8 @@ type Suspension struct {
 	State             SuspensionState
 	Message           string
 	Since             time.Time
+	// GraceUntil is set while the cause is a check that may still be forgiven.
+	GraceUntil time.Time
 }
 
 // Installation is the artifact that a staging cluster was last given.
@@ -48,6 +50,8 @@ type Installation struct {
 	// Problem is why the cluster is worse than before, if it is. It counts SuspendAfter after ProblemSince, or at once without that.
 	Problem      string
 	ProblemSince time.Time
+	// GraceUntil is set while a failed check may still be forgiven.
+	GraceUntil time.Time
 	// Unknown means that the absence of a problem shows nothing.
 	Unknown bool
 }
@@ -64,7 +68,7 @@ func Review(stored []Suspension, clusters []Installation, now time.Time) (all []
 		switch {
 		case known:
 		case c.Problem != "" && now.Sub(c.ProblemSince) >= SuspendAfter:
-			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: Suspended, Message: c.Problem, Since: now})
+			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: Suspended, Message: c.Problem, Since: now, GraceUntil: c.GraceUntil})
 		case c.OnTrial && !slices.ContainsFunc(all, c.causes):
 			all = append(all, Suspension{Artifact: c.Artifact, Cluster: c.Cluster, State: OnTrial, Message: "it is being upgraded", Since: now})
 		}
@@ -79,6 +83,9 @@ func (c Installation) causes(s Suspension) bool {
 // reviewed returns a stored suspension in its next state, and whether it lasts.
 func (s Suspension) reviewed(clusters []Installation, now time.Time) (next Suspension, lasts bool) {
 	cause := slices.IndexFunc(clusters, func(c Installation) bool { return c.causes(s) })
+	if cause < 0 || !now.Before(s.GraceUntil) {
+		s.GraceUntil = time.Time{}
+	}
 	switch {
 	case s.State == OnTrial:
 		return s, cause >= 0 && clusters[cause].OnTrial
@@ -102,5 +109,5 @@ func (s Suspension) Waiting(after string) policy.Waiting {
 		return policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: s.Artifact + " has failed in " + where + ": " + s.Message}
 	case Suspended:
 	}
-	return policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: where + " got " + s.Artifact + ", and " + s.Message}
+	return policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: where + " got " + s.Artifact + ", and " + s.Message, Until: s.GraceUntil}
 }

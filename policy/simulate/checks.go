@@ -27,6 +27,9 @@ func setCheck(fails bool) func(*simulation, Event) {
 			if c.checks == nil {
 				c.checks = map[string]checkState{}
 			}
+			if !fails && c.checks[e.Name].fails {
+				c.checkRecoveredAt = s.now
+			}
 			c.checks[e.Name] = checkState{fails, s.now, cmp.Or(e.Text, "simulated failure")}
 		})(s, e)
 		s.checksChanged = true
@@ -60,10 +63,29 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 			if !reached.IsZero() && !c.Overdue {
 				rc.wakeAt(deadline)
 			}
+			if c.Done && at != policy.Finally && rule.ReadOnly && rc.fleet.Recovers {
+				c = rc.withGrace(c, deadline.Add(-rule.Timeout))
+			}
 		}
 		all = append(all, c)
 	}
 	return all
+}
+
+// withGrace keeps a check that has failed since a time from being final, if that is the first outage of the cluster.
+func (rc *rolloutCluster) withGrace(c policy.Check, since time.Time) policy.Check {
+	if rc.graceUntil.IsZero() {
+		rc.graceUntil = since.Add(policy.CheckGrace)
+	}
+	forgivenBefore := rc.checkRecoveredAt.After(rc.graceUntil.Add(-policy.CheckGrace)) && !rc.checkRecoveredAt.After(since)
+	if forgivenBefore || !rc.now.Before(rc.graceUntil) {
+		return c
+	}
+	rc.wakeAt(rc.graceUntil)
+	c.GraceUntil = rc.graceUntil
+	c.Done = false
+	c.Overdue = false
+	return c
 }
 
 // wakeAt reconciles the cluster and decides about its rollout when the timeout of a check passes.

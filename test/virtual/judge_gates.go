@@ -112,7 +112,7 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 	if !u.changed { // Otherwise it continues after a retry or a deferral.
 		u.trial = h.needsTrial(u)
 		h.report(u, "starts", finding{7, h.overtakesCanary(u)}, finding{7, h.joinsTrial(u)}, finding{8, h.cutsSoakShort(u)})
-		h.report(u, "starts", finding{24, h.lacksCheck(u, fleetv1.BeforeWave, h.gatingWaves(u))})
+		h.report(u, "starts", finding{24, h.lacksCheck(u, fleetv1.BeforeWave, h.gatingWaves(u))}, finding{24, h.spreadsDespiteCheck(u)})
 	}
 	h.report(u, "starts", finding{7, h.lacksApprovals(u)})
 }
@@ -231,10 +231,10 @@ func (h *history) mayCatchUp(u *seenUpgrade) bool {
 	})
 }
 
-// wasDelayed reports whether a cluster was deferred, or has failed in a wave that can tolerate that.
+// wasDelayed reports whether a cluster was deferred, had a distant window, or has failed in a wave that can tolerate that.
 func (u *seenUpgrade) wasDelayed() bool {
 	failed := !u.failedAt.IsZero() && !u.isCanary()
-	return failed || !u.deferredAt.IsZero()
+	return failed || !u.deferredAt.IsZero() || u.hadDistantWindow
 }
 
 func (h *history) whyWaveNotSoaked(u *seenUpgrade) string {

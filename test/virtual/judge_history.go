@@ -57,6 +57,8 @@ type seenUpgrade struct {
 	changed bool
 	// passed and soaked keep these results when the policy is edited.
 	passed, soaked bool
+	// hadDistantWindow means that it has waited for a rare window that was more than a day away.
+	hadDistantWindow bool
 
 	phase                         fleetv1.UpgradePhase
 	inProgress, upgradedElsewhere bool
@@ -160,6 +162,7 @@ func (h *history) observePolicy(p *fleetv1.RolloutPolicy) {
 func (h *history) observeRollout(ro *fleetv1.Rollout) {
 	previous := h.rollouts[ro.UID]
 	h.rollouts[ro.UID] = ro
+	h.noteDistantWindows(ro)
 	ends := previous != nil && previous.Status.EndedAt == nil && ro.Status.EndedAt != nil
 	if ends && ro.Status.Phase == fleetv1.RolloutSucceeded {
 		for _, u := range h.upgradesOf(ro.UID) {
@@ -172,6 +175,7 @@ func (h *history) observeRun(run *fleetv1.CheckRun) {
 	if run.Spec.Rollout == nil || run.Spec.RecordsBaseline {
 		return
 	}
+	h.judgeGrace(run)
 	k := checkKey{run.Spec.Rollout.UID, run.Spec.ClusterUpgrade, run.Spec.Check, run.Spec.At}
 	seen, found := h.checks[k]
 	if !found {

@@ -146,6 +146,9 @@ func (h *history) isPassedOver(canary *seenUpgrade) bool {
 	if !canary.changed && h.isLost(canary) {
 		return true
 	}
+	if canary.hadDistantWindow {
+		return !canary.changed || h.hasPassed(canary)
+	}
 	waitedUntil := h.env.Clock.Now()
 	if canary.changed { // It may be catching up.
 		waitedUntil = canary.admittedAt

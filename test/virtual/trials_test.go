@@ -140,7 +140,7 @@ var trialScenarios = map[string]func(*fixture){
 			s.Waves = slices.Insert(s.Waves, 0, fleetv1.Wave{Name: "us", Names: []string{path("us1"), path("us2")}, SoakDuration: minutes(30)})
 		})
 		f.setImages("crashes us", "a")
-		f.wantFleet(4*time.Hour, 1, "a", "a", "crashes", initial)
+		f.wantFleet(6*time.Hour, 1, "a", "a", "crashes", initial)
 		f.wantAdvice("^SoakCheckFailed; mgmt/shop/us1 tried")
 		f.setImages("crashes us", "b")
 		f.wantFleet(4*time.Hour, 2, "b", "b", "crashes", initial)
@@ -154,7 +154,7 @@ var trialScenarios = map[string]func(*fixture){
 	},
 	"resume repeats a soak that has stopped one region": func(f *fixture) {
 		f.setImages("crashes us", "a")
-		f.wantFleet(3*time.Hour, 1, "a", "a", "crashes", initial)
+		f.wantFleet(5*time.Hour, 1, "a", "a", "crashes", initial)
 		f.wantAdvice("^SoakCheckFailed; .* resume [^;]*; [^;]* cancel [^;]*$")
 		f.SetWorkloads(mgmt, "us1", virtual.WorkloadsAvailable)
 		f.request("again", fleetv1.VerbResume)
@@ -163,7 +163,7 @@ var trialScenarios = map[string]func(*fixture){
 	},
 	"a failure outlives its Rollout, and a restart tries the same cluster": func(f *fixture) {
 		f.setImages("crashes us", "initial")
-		f.wantFleet(time.Hour, 1, initial, initial, "crashes", initial)
+		f.wantFleet(3*time.Hour, 1, initial, initial, "crashes", initial)
 		f.Delete(f.rollout())
 		f.Run(5 * time.Minute)
 		f.setImages("crashes us", "a")

@@ -37,11 +37,12 @@ func (r *Rollout) recoveryWarnings() (all []string) {
 	return all
 }
 
-// watchStandstills makes a simulation record them. Without events and blocked clusters there are none, and it stays fast.
+// watchStandstills makes a simulation record them. Without events, blocked clusters and rare windows there are none, and it stays fast.
 func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.Input {
 	s.standstills = nil
 	blocked := slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.Health != policy.Healthy || c.Phase == policy.Deferred })
-	if !s.Policy.RecoversAutomatically() || !events && !blocked {
+	mayStand := events || blocked || in.Fleet.HasRareWindows(s.At)
+	if !s.Policy.RecoversAutomatically() || !mayStand {
 		return in
 	}
 	others := in.Watch
@@ -60,7 +61,7 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 	d := step.Decision
 	active := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Active > 0 })
 	deferred := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Deferred > 0 })
-	stands := !active && (deferred || d.Waiting != nil && d.Waiting.NeedsPerson)
+	stands := !active && (deferred || !d.SupersedableUntil.IsZero() || d.Waiting != nil && d.Waiting.NeedsPerson)
 	if n := len(s.standstills); d.Ended || !stands && (n == 0 || s.standstills[n-1].clusters == nil) {
 		return
 	}

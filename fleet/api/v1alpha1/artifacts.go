@@ -100,6 +100,10 @@ type Suspension struct {
 	// since is when it got this state.
 	// +required
 	Since metav1.Time `json:"since"`
+
+	// graceUntil is set while the cause is a check that may still be forgiven. No action is required until then.
+	// +optional
+	GraceUntil *metav1.Time `json:"graceUntil,omitempty"`
 }
 
 // Artifact returns the entry of an artifact, or the zero value.

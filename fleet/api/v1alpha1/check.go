@@ -115,6 +115,9 @@ func (s *CheckSpec) TimeoutOrDefault() time.Duration {
 	return s.Timeout.Duration
 }
 
+// IsReadOnly reports whether a Check exists, and can be repeated without an effect.
+func (s *CheckSpec) IsReadOnly() bool { return s != nil && s.Job == nil && s.Webhook == nil }
+
 // NeedsCluster reports whether the check cannot run for a wave as a whole.
 func (s *CheckSpec) NeedsCluster() bool {
 	if p := s.Prometheus; p != nil {

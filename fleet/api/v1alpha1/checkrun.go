@@ -169,6 +169,12 @@ type CheckRunStatus struct {
 	// done is true if the result is final.
 	// +optional
 	Done bool `json:"done,omitempty"`
+	// graceUntil is until when automatic recovery waits for a failed check to pass again.
+	// +optional
+	GraceUntil *metav1.Time `json:"graceUntil,omitempty"`
+	// forgivenAt is when the check passed again. A later failure in the cluster is final.
+	// +optional
+	ForgivenAt *metav1.Time `json:"forgivenAt,omitempty"`
 	// job is the Job of the run, from before its creation until it is deleted.
 	// +optional
 	Job *CheckJob `json:"job,omitempty"`
@@ -183,6 +189,11 @@ type CheckRunStatus struct {
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
+}
+
+// InGrace reports whether the check has failed, and may still be forgiven.
+func (s *CheckRunStatus) InGrace() bool {
+	return s.ForgivenAt == nil && s.ObservedAt.Before(s.GraceUntil)
 }
 
 // Finding is a problem in a workload cluster.

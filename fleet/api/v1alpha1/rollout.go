@@ -274,6 +274,10 @@ type RolloutStatus struct {
 	// eta is the expected completion of the last wave, if it is known.
 	// +optional
 	ETA *metav1.Time `json:"eta,omitempty"`
+	// supersedableUntil is set while the remaining clusters wait for a distant maintenance window. A rollout that starts before
+	// this time is expected to reach them in that window.
+	// +optional
+	SupersedableUntil *metav1.Time `json:"supersedableUntil,omitempty"`
 	// nextCheckTime is when the rollout is next reconciled if nothing changes.
 	// +optional
 	NextCheckTime *metav1.Time `json:"nextCheckTime,omitempty"`

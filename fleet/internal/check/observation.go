@@ -39,7 +39,7 @@ func observationDemand(ctx context.Context, hub client.Reader, run *fleetv1.Chec
 
 // checkReadOnly refuses to observe with a Check that has been edited into one with effects.
 func (s subject) checkReadOnly() error {
-	if s.run.Spec.Observes && (s.spec.Job != nil || s.spec.Webhook != nil) {
+	if s.run.Spec.Observes && !s.spec.IsReadOnly() {
 		return errors.New("a Job or a webhook cannot observe a cluster")
 	}
 	return nil

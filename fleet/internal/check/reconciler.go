@@ -203,13 +203,27 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 	case err != nil:
 		result = builtin.Unknown(err)
 	}
+	return r.report(ctx, s, ro, result, now)
+}
+
+// report stores the result of an evaluation.
+func (r *Reconciler) report(ctx context.Context, s subject, ro *fleetv1.Rollout, result builtin.Result, now time.Time) error {
+	run := s.run
 	was := observe.RunState(run, s.path())
-	next := asObservation(run, advance(run, result, s.spec.TimeoutOrDefault(), now))
-	_, err = objects.WriteStatus(ctx, r.Hub, run, &run.Status, next, client.MergeFromWithOptimisticLock{})
-	if is := observe.RunState(run, s.path()); err == nil && ro != nil && is.Stuck() && !was.Stuck() {
-		r.notify(ro, is, now)
+	next, err := withGrace(ctx, r.Hub, s, advance(run, result, s.spec.TimeoutOrDefault(), now))
+	if err != nil {
+		return err
 	}
-	return err
+	if _, err := objects.WriteStatus(ctx, r.Hub, run, &run.Status, asObservation(run, next), client.MergeFromWithOptimisticLock{}); err != nil {
+		return err
+	}
+	switch is := observe.RunState(run, s.path()); {
+	case ro != nil && is.Stuck() && !was.Stuck():
+		r.notify(ro, is, now)
+	case run.Spec.Observes && is.Result == policy.CheckPassed && !was.GraceUntil.IsZero():
+		return r.notifyForgiven(ctx, s)
+	}
+	return nil
 }
 
 func (r *Reconciler) notify(ro *fleetv1.Rollout, c policy.Check, now time.Time) {

@@ -1940,6 +1940,11 @@ spec:
                       description: cluster that is the cause, as <management cluster>/<namespace>/<name>.
                       maxLength: 360
                       type: string
+                    graceUntil:
+                      description: graceUntil is set while the cause is a check that
+                        may still be forgiven. No action is required until then.
+                      format: date-time
+                      type: string
                     message:
                       description: message describes the problem.
                       maxLength: 512

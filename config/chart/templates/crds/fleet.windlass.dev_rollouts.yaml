@@ -1264,6 +1264,12 @@ spec:
                 description: startedAt is when the first cluster was started.
                 format: date-time
                 type: string
+              supersedableUntil:
+                description: |-
+                  supersedableUntil is set while the remaining clusters wait for a distant maintenance window. A rollout that starts before
+                  this time is expected to reach them in that window.
+                format: date-time
+                type: string
               total:
                 description: total counts the clusters of the plan.
                 format: int32
