@@ -156,6 +156,8 @@ func (a *action) retry() Outcome {
 	}
 	ids, refused := a.selectClusters(func(c *Cluster) string {
 		switch {
+		case c.RolledBack:
+			return rolledBackText
 		case c.Phase == Failed:
 			return ""
 		case c.Reason != ReasonPushRejected:
@@ -192,6 +194,8 @@ func (a *action) skip() Outcome {
 			suffix = cmp.Or(suffix, "; a machine that is being upgraded finishes first")
 		}
 		switch {
+		case a.artifacts.of(c).undoneBy(c):
+			return rolledBackText
 		case c.final() && c.Phase != Failed:
 			return "has ended: it is " + string(c.Phase)
 		case !a.inCanaryWave(c) || a.canaryLeft():
@@ -248,6 +252,8 @@ func (a *action) resume() Outcome {
 		return a.refuseEnded()
 	case a.status.phase != PhaseHalted && !stopsArtifact:
 		return refuse("the rollout is not halted: it is %s", a.status.phase)
+	case a.undoneArtifact() != nil:
+		return refuse("%s %s", a.undoneArtifact().label(), rolledBackText)
 	case a.Blocked != "":
 		return refuse("%s: cancel the rollout, or unblock the version", a.Blocked)
 	}
@@ -270,7 +276,7 @@ func (a *action) resumeWave() Outcome {
 	}
 	o := Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 	for _, artifact := range a.artifacts.all {
-		if artifact.stored.Evidence == EvidenceFailed {
+		if artifact.stored.Evidence == EvidenceFailed && !artifact.undone {
 			o.Trials = append(o.Trials, ArtifactState{Name: artifact.Name, Evidence: EvidenceUntested})
 		}
 	}

@@ -44,6 +44,8 @@ type artifact struct {
 	first *Cluster
 	// failure is set if its canary or its trial has failed.
 	failure *Waiting
+	// undone means that this failure is final, because the cluster is rolled back.
+	undone bool
 	// soakWait is set while a trial soaks. Canaries soak with their wave.
 	soakWait *Waiting
 	// installed means that the rollout has upgraded a cluster to it.
@@ -116,6 +118,8 @@ func (s *rolloutSnapshot) collectEvidence() {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		switch a := s.artifacts.of(c); {
+		case a.undoneBy(c):
+			a.undo(c)
 		case s.assignment.wave[i] < 0, a.failure != nil:
 		case s.waves[s.assignment.wave[i]].Canary:
 			s.addCanary(a, c)

@@ -237,6 +237,8 @@ type Cluster struct {
 	Retries int
 	// Skip means that a user skipped the cluster.
 	Skip bool
+	// RolledBack means that another rollout returns the cluster to its previous image, or has done so.
+	RolledBack bool
 	// Urgent is set if an UpgradeNow action named the cluster.
 	Urgent *Urgent
 	// Action is the name of the last action that was applied to the cluster.

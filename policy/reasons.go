@@ -55,6 +55,8 @@ var (
 		"Halted: a wave did not finish before its deadline")
 	ReasonNothingProven = declare(OfRollout, "NothingProven", ByPerson,
 		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that")
+	ReasonRolledBack = declare(OfRollout, "RolledBack", ByEvent,
+		"an image has failed, and the clusters that it has broken are [rolled back](recovery.md#a-bad-image-is-undone); the next release supersedes the rollout", Covered, Idle)
 	ReasonRetrying = declare(OfRollout, "Retrying", ByEvent,
 		"Halted: only retried clusters run; the rollout continues when they succeed", Covered)
 )

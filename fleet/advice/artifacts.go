@@ -19,7 +19,7 @@ func stoppedByFailure(ro *fleetv1.Rollout, reason string) bool {
 
 // failedSoaks returns an item for each trial that has failed after its upgrade, while the rollout continues with other artifacts.
 func (s subject) failedSoaks(ro *fleetv1.Rollout) (items []Item) {
-	for _, cu := range s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+	for _, cu := range s.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Trial && cu.Status.Phase == fleetv1.UpgradeSucceeded
 	}) {
 		if why := artifactFailure(ro, cu, policy.ReasonSoakCheckFailed); why != nil {
@@ -33,7 +33,7 @@ func (s subject) failedSoaks(ro *fleetv1.Rollout) (items []Item) {
 func (a advisor) withFailedArtifacts(ro *fleetv1.Rollout, left []Cause) []Cause {
 	for _, cu := range a.UpgradesIn(ro) {
 		why := artifactFailure(ro, cu, policy.ReasonFailedBefore)
-		if why == nil || a.ClusterOf(cu) == nil {
+		if why == nil || a.ClusterOf(cu) == nil || a.isRolledBack(ro, cu) {
 			continue
 		}
 		if i := slices.IndexFunc(left, func(c Cause) bool { return c.Cluster == cu.Path() }); i >= 0 {
@@ -43,6 +43,22 @@ func (a advisor) withFailedArtifacts(ro *fleetv1.Rollout, left []Cause) []Cause 
 		}
 	}
 	return left
+}
+
+// isRolledBack reports whether a cluster only waits for the next image, because its artifact is rolled back: in the cluster itself,
+// or before it has reached the cluster. The rollback reports its own problems.
+func (a advisor) isRolledBack(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	undone := func(other *fleetv1.ClusterUpgrade) bool {
+		rollback := a.Rollout(other.Namespace, other.Spec.RolledBackBy)
+		return rollback != nil && rollback.Status.Phase != fleetv1.RolloutCancelled && other.Spec.Artifact == cu.Spec.Artifact
+	}
+	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
+	case cu.Status.Phase == fleetv1.UpgradeFailed, cu.Status.Phase == fleetv1.UpgradeSucceeded:
+		return undone(cu)
+	case artifact.Evidence == fleetv1.ArtifactFailed && cu.Status.StartedAt == nil:
+		return slices.ContainsFunc(a.UpgradesOf(cu.Namespace, artifact.Cluster), undone)
+	}
+	return cu.Spec.Ineligible != nil && slices.ContainsFunc(a.UpgradesOf(cu.Namespace, cu.Path()), undone)
 }
 
 // artifactFailure describes where the artifact of a cluster has failed. It returns nil if it has not.

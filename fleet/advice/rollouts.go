@@ -225,7 +225,7 @@ func (s subject) ownStep() fleetv1.PolicyStep {
 // automatic means that the hub upgrades them after the rollout has ended.
 func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int, automatic bool) {
 	p := s.Policy(ro.Namespace, ro.Spec.Policy.Name)
-	if p == nil || !s.IsCurrent(ro) {
+	if p == nil || ro.IsRollback() || !s.IsCurrent(ro) {
 		return nil, 0, false
 	}
 	behind := p.Status.Behind
@@ -262,8 +262,11 @@ func (a advisor) unsettled(ro *fleetv1.Rollout, is func(*fleetv1.ClusterUpgrade)
 	return a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return is(cu) && !a.settled(ro, cu) })
 }
 
-// settled reports whether a cluster was deleted or has recovered, whatever the result of its upgrade.
+// settled reports whether a cluster was deleted, has recovered or is rolled back, whatever the result of its upgrade.
 func (a advisor) settled(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	if a.isRolledBack(ro, cu) {
+		return true
+	}
 	return cu.Status.Phase == fleetv1.UpgradeRemoved || a.ClusterOf(cu) == nil && policy.ClusterPhase(cu.Status.Phase).Ended() || a.Recovered(ro, cu)
 }
 

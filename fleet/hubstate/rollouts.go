@@ -21,6 +21,7 @@ func (s *State) Latest(namespace, policyName string) (latest *fleetv1.Rollout) {
 	p := s.Policy(namespace, policyName)
 	for _, ro := range s.byPolicy.find(s.Rollouts, key{namespace, policyName}, func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }, byAge) {
 		switch {
+		case ro.IsRollback():
 		case p == nil:
 			latest = ro
 		case p.UID != ro.Spec.Policy.UID:
@@ -37,8 +38,15 @@ func byAge(a, b *fleetv1.Rollout) int {
 	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.Spec.Number, b.Spec.Number), cmp.Compare(a.Name, b.Name))
 }
 
-// IsCurrent reports whether a rollout is the latest one of its policy, or of one of its steps.
+// IsCurrent reports whether a rollout is the latest one of its policy, or of one of its steps. A rollback is current until
+// it has ended, and as long as the rollout that it has undone.
 func (s *State) IsCurrent(ro *fleetv1.Rollout) bool {
+	if ro.IsRollback() {
+		if failed := s.Rollout(ro.Namespace, ro.Spec.Rollback.Rollout); failed != nil && !failed.IsRollback() && s.IsCurrent(failed) {
+			return true
+		}
+		return ro.Status.EndedAt == nil
+	}
 	if p := s.Policy(ro.Namespace, ro.Spec.Policy.Name); p != nil && ro.Spec.Step {
 		// The steps in the status are stale while the policy is invalid.
 		listed := slices.Contains(p.Status.CurrentRollouts(), ro.Name) || ro.Spec.Number > p.Status.Number || !report.Ended(ro.Status.Phase)

@@ -68,7 +68,7 @@ func ledger(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) release.Ledge
 	var reports []release.Report
 	for _, ro := range rollouts {
 		// A channel without a patch version may install anything by the next rollout.
-		if ro.Spec.Policy.UID == p.UID && ro.Status.Plan != nil && !version.OnlyMinor(ro.Spec.Target.Version) {
+		if ro.Spec.Policy.UID == p.UID && ro.Status.Plan != nil && !ro.IsRollback() && !version.OnlyMinor(ro.Spec.Target.Version) {
 			reports = append(reports, evidenceOf(ro))
 		}
 	}
@@ -145,6 +145,7 @@ func (h Hub) verifiedWithoutArtifacts() bool {
 // applyEvidence omits the clusters of failed and cancelled artifacts from a plan, and lets unfinished trials continue. A user's restart or
 // edit of the target tries a failed artifact again.
 func (h Hub) applyEvidence(in *plan.Input, inv Inventory) {
+	h.omitRolledBack(in, inv)
 	spec := &h.Rollout.Spec
 	target := targetID(spec.Target)
 	open := slices.DeleteFunc(ledger(h.Policy, h.Rollouts), func(e release.Entry) bool {
@@ -154,7 +155,7 @@ func (h Hub) applyEvidence(in *plan.Input, inv Inventory) {
 		return
 	}
 	hasTrials := !value(h.Policy.Spec.Canaries.None)
-	automatic := spec.Action == "" && (spec.Behind || len(spec.Target.Values) > 0)
+	automatic := isAutomatic(spec)
 	clusters, repos, name := ByName(inv.Clusters), indexRepositories(inv.Repositories), artifactNamer(spec.Target)
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
@@ -169,6 +170,14 @@ func (h Hub) applyEvidence(in *plan.Input, inv Inventory) {
 			c.Unchecked = true
 		}
 	}
+}
+
+// isAutomatic reports whether the catalog or a catch-up has caused a Rollout, rather than a user.
+func isAutomatic(spec *fleetv1.RolloutSpec) bool {
+	if spec.Action != "" {
+		return false
+	}
+	return spec.Behind || len(spec.Target.Values) > 0
 }
 
 // trials returns the gates of the canaries. Without a wave for them, they come from the policy.

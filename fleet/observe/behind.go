@@ -63,6 +63,9 @@ func lacksValues(c plan.Candidate) bool { return len(c.MissingValues) > 0 }
 
 // Input returns the planner's input for the Rollout.
 func (h Hub) Input(inv Inventory) (plan.Input, error) {
+	if h.Rollout.IsRollback() {
+		return h.rollbackInput(inv)
+	}
 	if h.Rollout.Spec.Behind {
 		inv.Upgrades = nil
 		return BehindInput(h, inv)

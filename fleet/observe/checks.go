@@ -63,6 +63,9 @@ func (h Hub) CheckRules() []fleetv1.PolicyCheck {
 	if h.Policy == nil || h.Superseded {
 		return h.Rollout.Status.Checks
 	}
+	if h.Rollout.IsRollback() {
+		return rollbackChecks(h.Policy.Spec.Checks)
+	}
 	return h.Policy.Spec.Checks
 }
 

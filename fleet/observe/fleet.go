@@ -73,8 +73,11 @@ func (h *Hub) Relate() {
 	}
 	h.findCatalog()
 	h.Siblings = map[types.UID]bool{}
+	if h.Rollout.IsRollback() { // It neither takes the slots of a wave, nor waits for them.
+		return
+	}
 	for _, other := range h.Rollouts {
-		if other.UID != h.Rollout.UID && other.Spec.Policy.UID == own.UID {
+		if other.UID != h.Rollout.UID && other.Spec.Policy.UID == own.UID && !other.IsRollback() {
 			h.Siblings[other.UID] = true
 			h.Superseded = h.Superseded || Supersedes(other, h.Rollout)
 		}
@@ -124,6 +127,7 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
 	f.Trials = b.trials(f.Waves)
+	h.adaptToRollback(&f)
 	f.Artifacts = artifactStates(ro)
 	f.Stopped, f.StoppedReason, f.StoppedMessage = stoppedPhase(ro)
 	if h.Policy != nil {
@@ -341,6 +345,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled, PendingCommit: PendingCommit(cu),
 		NotAfter: fleetv1.Instant(cu.Spec.NotAfter), LastProgressAt: fleetv1.Instant(cu.Status.LastProgressAt),
 		Retries: int(cu.Spec.Retries), Skip: cu.Spec.Skip, Action: cu.Spec.Action, Urgent: urgent(cu.Spec.Urgent),
+		RolledBack: cu.Spec.RolledBackBy != "",
 	}
 	switch {
 	case cu.TriedAgain():

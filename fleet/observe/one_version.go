@@ -54,6 +54,9 @@ func NextVersion(s Series, now time.Time) VersionStep {
 // newest returns the newest Rollout of the policy, or nil.
 func (s Series) newest() (newest *fleetv1.Rollout) {
 	for _, ro := range s.Rollouts {
+		if ro.IsRollback() {
+			continue
+		}
 		if newest == nil || ro.Spec.Number > newest.Spec.Number {
 			newest = ro
 		}

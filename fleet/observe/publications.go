@@ -56,7 +56,7 @@ func (s Series) publications(minor int, now time.Time) []publication {
 		same := func(p publication) bool {
 			return p.Version == t.Version && slices.Equal(pairs(p.target), pairs(t))
 		}
-		if minorNumber(t.Version) != minor || slices.ContainsFunc(listed, same) {
+		if ro.IsRollback() || minorNumber(t.Version) != minor || slices.ContainsFunc(listed, same) {
 			continue
 		}
 		blocked := s.hub(ro).blocked() != "" || value(s.hub(ro).catalogHold()).Reason == policy.ReasonVersionWithdrawn
@@ -109,7 +109,7 @@ func (s Series) installations() installations {
 	}
 	succeeded := map[types.UID][]*fleetv1.ClusterUpgrade{}
 	for _, cu := range s.Inventory.Upgrades {
-		if uid := cu.Spec.WorkloadCluster.UID; cu.Status.Phase == fleetv1.UpgradeSucceeded {
+		if uid := cu.Spec.WorkloadCluster.UID; cu.Status.Phase == fleetv1.UpgradeSucceeded && cu.Spec.RolledBackBy == "" {
 			succeeded[uid] = append(succeeded[uid], cu)
 		}
 	}

@@ -25,7 +25,7 @@ const (
 // HasRetryLeft reports whether a cluster has failed by a timeout, and the hub has not used its one retry.
 func HasRetryLeft(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) bool {
 	return p.RecoversAutomatically() && cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded &&
-		cu.Spec.Retries == 0 && !cu.Spec.Skip
+		cu.Spec.Retries == 0 && !cu.Spec.Skip && cu.Spec.RolledBackBy == ""
 }
 
 // RetryExpectedBy returns until when the failure of a cluster requires no action; zero if it does at once.
@@ -92,6 +92,9 @@ func (h Hub) AwaitRecovery(w *policy.Waiting, now time.Time) *policy.Waiting {
 	if w == nil || !w.NeedsPerson || !mayRecover(h.Policy, h.Rollout) {
 		return w
 	}
+	if undone := h.awaitNextImage(w, now); undone != nil {
+		return undone
+	}
 	next := *w
 	next.NeedsPerson, next.Until = false, time.Time{}
 	if h.Rollout.Status.Phase == fleetv1.RolloutHalted || w.Reason == policy.ReasonCanaryFailed {
@@ -123,6 +126,7 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 			})
 		}
 	}
+	h.recordRollbacks(record)
 	if r := h.Rollout.Spec.Recovery; r != nil {
 		message := "rollout " + h.Rollout.Name + " supersedes it"
 		if len(r.First) > 0 {
@@ -137,7 +141,7 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 		record(a.Name, fleetv1.VerbRetry, a.Reason, "another failure there with this release is final")
 	}
 	unfailed := s.Failed == 0 && len(s.FailedArtifacts()) == 0
-	if h.Policy.RecoversAutomatically() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && s.Done > s.UpgradedElsewhere && s.Active == 0 {
+	if h.Policy.RecoversAutomatically() && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && s.Done > s.UpgradedElsewhere && s.Active == 0 {
 		record(verifiedName, fleetv1.VerbPromote, "all waves and soaks have ended without a failure", "the release counts as verified despite the deferred clusters")
 	}
 }

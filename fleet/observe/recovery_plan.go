@@ -20,7 +20,7 @@ import (
 func (h Hub) earlierFailures() map[string]int32 {
 	earlier := map[types.UID]*fleetv1.Rollout{}
 	for _, ro := range h.Rollouts {
-		if ro.Spec.Policy.UID == h.Policy.UID && ro.Spec.Number < h.Rollout.Spec.Number && ro.Status.Plan != nil {
+		if ro.Spec.Policy.UID == h.Policy.UID && ro.Spec.Number < h.Rollout.Spec.Number && ro.Status.Plan != nil && !ro.IsRollback() {
 			earlier[ro.UID] = ro
 		}
 	}

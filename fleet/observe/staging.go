@@ -39,7 +39,7 @@ func Followers(name string, policies []*fleetv1.RolloutPolicy) []*fleetv1.Rollou
 // automatic recovery has neither that nor a later one.
 func IsObserved(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy, followers []*fleetv1.RolloutPolicy) bool {
 	at, minor := verifiedAt(&ro.Status), version.MinorOf(ro.Spec.Target.Version)
-	if at == nil || p == nil {
+	if at == nil || p == nil || ro.IsRollback() {
 		return false
 	}
 	sameOrLater := func(theirs fleetv1.VerifiedVersion) bool {
@@ -96,7 +96,7 @@ func (s Series) lastInstalled(rollouts map[string]*fleetv1.Rollout, clusters map
 	for _, cu := range s.Inventory.Upgrades {
 		ro, name := rollouts[cu.Spec.Rollout.Name], cu.Spec.WorkloadCluster.Name
 		installed := cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Spec.Retries > 0 || write.First(&cu.Status).Started()
-		if ro == nil || clusters[name] == nil || !installed || cu.Spec.Artifact == "" {
+		if ro == nil || ro.IsRollback() || clusters[name] == nil || !installed || cu.Spec.Artifact == "" {
 			continue
 		}
 		if other := last[name]; other == nil || ro.Spec.Number > rollouts[other.Spec.Rollout.Name].Spec.Number {
@@ -112,6 +112,8 @@ func (s Series) installation(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) re
 	restarted := slices.ContainsFunc(s.Rollouts, func(next *fleetv1.Rollout) bool { return next.Spec.Action != "" && Supersedes(next, ro) })
 	switch phase := cu.Status.Phase; {
 	case cu.Spec.Skip:
+	case cu.Spec.RolledBackBy != "":
+		c.Problem = "it is rolled back"
 	case phase == fleetv1.UpgradeFailed:
 		c.Problem = "its upgrade has failed: " + cu.Status.Message
 	case artifact.Cancelled && !restarted:

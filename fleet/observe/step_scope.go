@@ -68,6 +68,9 @@ func Wants(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) bool {
 
 // Supersedes reports whether a Rollout takes the place of another one of the same policy.
 func Supersedes(a, b *fleetv1.Rollout) bool {
+	if a.IsRollback() || b.IsRollback() {
+		return false
+	}
 	if !a.Spec.Step || !b.Spec.Step {
 		return a.Spec.Number > b.Spec.Number
 	}

@@ -43,7 +43,7 @@ func (s Series) suspension(t fleetv1.Target) policy.Waiting {
 
 // stagingHold returns the suspension that pauses the Rollout, or nil.
 func (h Hub) stagingHold() *policy.Waiting {
-	if h.Policy == nil || h.Policy.Spec.Target.Follow == nil {
+	if h.Policy == nil || h.Policy.Spec.Target.Follow == nil || h.Rollout.IsRollback() {
 		return nil
 	}
 	s := Series{Policy: h.Policy, After: ByName(h.Policies)[h.Policy.Spec.Target.Follow.After], Rollouts: h.Rollouts}

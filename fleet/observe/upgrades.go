@@ -67,6 +67,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 			}
 			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
 			cu.Spec.Repair = h.needsRepair(placed.Path, cu.Spec.Failures) || undoes && hasVersion(byID[placed.ID], h.Rollout.Spec.Target.Version)
+			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
 		}

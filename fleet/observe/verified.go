@@ -73,7 +73,7 @@ func succeeded(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []*fleetv1
 	sorted := slices.SortedFunc(slices.Values(rollouts), func(a, b *fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
 	return slices.DeleteFunc(sorted, func(ro *fleetv1.Rollout) bool {
 		s := &ro.Status
-		return ro.Spec.Policy.UID != p.UID || verifiedAt(s) == nil ||
+		return ro.Spec.Policy.UID != p.UID || ro.IsRollback() || verifiedAt(s) == nil ||
 			s.Done <= s.UpgradedElsewhere && !acceptsValues(p, ro) || version.OnlyMinor(reachedVersion(ro))
 	})
 }

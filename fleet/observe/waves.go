@@ -28,7 +28,7 @@ func (b *builder) waves() []policy.Wave {
 		list = append(list, b.wave(w, covered))
 	}
 	b.setMinApprovals(list)
-	if b.hub.Rollout.Spec.Behind && len(list) > 0 && b.hub.Policy != nil {
+	if oneWave := b.hub.Rollout.Spec.Behind || b.hub.Rollout.IsRollback(); oneWave && len(list) > 0 && b.hub.Policy != nil {
 		b.addGatesOfPolicyWaves(&list[0])
 	}
 	if b.hub.Rollout.Status.Plan != nil {

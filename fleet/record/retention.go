@@ -25,6 +25,7 @@ func Surplus(rollouts []*fleetv1.Rollout, records []metav1.PartialObjectMetadata
 	newestFirst := slices.SortedFunc(slices.Values(rollouts), func(a, b *fleetv1.Rollout) int {
 		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(b.Spec.Number, a.Spec.Number))
 	})
+	newestFirst = slices.DeleteFunc(newestFirst, (*fleetv1.Rollout).IsRollback)
 	if len(newestFirst) == 0 || newestFirst[0].Status.Plan == nil && newestFirst[0].Status.EndedAt == nil {
 		return nil
 	}
@@ -38,6 +39,21 @@ func Surplus(rollouts []*fleetv1.Rollout, records []metav1.PartialObjectMetadata
 			return other.Spec.Policy.UID != ro.Spec.Policy.UID && other.CreationTimestamp.After(ro.CreationTimestamp.Time) || observe.Supersedes(other, ro)
 		})
 		if ended++; ended > limit && !newest && recorded[Name(ro.Name, 1)] && ro.DeletionTimestamp.IsZero() {
+			surplus = append(surplus, ro)
+		}
+	}
+	return withRollbacks(surplus, rollouts, recorded)
+}
+
+// withRollbacks keeps a Rollout until its rollbacks have ended, and those as long as it exists.
+func withRollbacks(surplus, all []*fleetv1.Rollout, recorded map[string]bool) []*fleetv1.Rollout {
+	for _, ro := range all {
+		isUndone := func(other *fleetv1.Rollout) bool { return other.Name == ro.Spec.Rollback.Rollout }
+		switch {
+		case !ro.IsRollback():
+		case ro.Status.EndedAt == nil:
+			surplus = slices.DeleteFunc(surplus, isUndone)
+		case !slices.ContainsFunc(all, isUndone) && recorded[Name(ro.Name, 1)] && ro.DeletionTimestamp.IsZero():
 			surplus = append(surplus, ro)
 		}
 	}

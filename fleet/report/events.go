@@ -92,7 +92,7 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 func isHalted(s *fleetv1.RolloutStatus) bool {
 	w := ptr.Deref(s.Waiting, fleetv1.Waiting{})
 	retrying := w.Reason == policy.ReasonRetrying && s.Until != fleetv1.UntilAct && len(s.Recoveries()) > 0
-	return s.Phase == fleetv1.RolloutHalted && w.Until == nil && !retrying
+	return s.Phase == fleetv1.RolloutHalted && w.Until == nil && !retrying && w.Reason != policy.ReasonRolledBack
 }
 
 // recoveries returns an event for each new action that the hub has taken by itself.

@@ -236,6 +236,9 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	if p == nil {
 		return fmt.Sprintf("RolloutPolicy %s no longer exists: apply it again", h.Rollout.Spec.Policy.Name)
 	}
+	if r := h.Rollout.Spec.Rollback; r != nil {
+		return fmt.Sprintf("a rollback cannot be restarted: publish %s or a corrected image for %s", r.To, r.Cluster)
+	}
 	for _, other := range h.Rollouts {
 		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID && !other.Spec.Step || observe.Supersedes(other, h.Rollout)
 		if other.Spec.Policy.UID == p.UID && newer && !createdFor(other, a) {

@@ -18,11 +18,15 @@ import (
 // request creates no duplicate: the error is then AlreadyExists, and the result has that name.
 func createRollout(ctx context.Context, hub client.Writer, p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) (*fleetv1.Rollout, error) {
 	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
-	spec.Step = p.Spec.Target.HasSteps()
+	spec.Step = p.Spec.Target.HasSteps() && spec.Rollback == nil
+	name := Name(p, spec.Target, spec.Number)
+	if spec.Rollback != nil {
+		name = observe.RollbackName(spec)
+	}
 	ro := &fleetv1.Rollout{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:   p.Namespace,
-			Name:        Name(p, spec.Target, spec.Number),
+			Name:        name,
 			Labels:      map[string]string{observe.PolicyLabel: p.Name},
 			Annotations: fleetv1.NotPruned(),
 			Finalizers:  []string{fleetv1.RolloutFinalizer},

@@ -71,6 +71,9 @@ func (r *PolicyReconciler) reconcileVersion(ctx context.Context, p *fleetv1.Roll
 	if err == nil {
 		err = reviewStaging(ctx, r.Hub, &s, r.Clock.Now())
 	}
+	if err == nil {
+		err = r.startRollbacks(ctx, s)
+	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}

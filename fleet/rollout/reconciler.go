@@ -122,7 +122,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if changed, err := r.storeChecks(ctx, h); changed {
 		return r.withRequeue(reconcile.Result{}, err)
 	}
-	if isPlanning(ro) && h.Policy != nil && !h.Superseded {
+	if isPlanning(ro) && h.Policy != nil && !h.Superseded && !h.RollbackIsObsolete() {
 		return r.withRequeue(r.planAndReport(ctx, h, inv))
 	}
 	r.backlog.of(ro).toCreate = nil
@@ -131,6 +131,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 
 // planAndReport advances the plan. While that is not committed, it reports the reason in the status.
 func (r *Reconciler) planAndReport(ctx context.Context, h observe.Hub, inv observe.Inventory) (reconcile.Result, error) {
+	if err := r.writer().markRolledBack(ctx, h); err != nil {
+		return reconcile.Result{}, err
+	}
 	committed, err := r.planner().plan(ctx, &h, inv)
 	if err != nil || committed {
 		return reconcile.Result{}, r.reportDenial(ctx, h.Rollout, policy.ReasonRequestFailed, err) // A commit triggers the next reconcile.

@@ -30,6 +30,9 @@ func (r *PolicyReconciler) reconcileSteps(ctx context.Context, p *fleetv1.Rollou
 	if err == nil {
 		err = reviewStaging(ctx, r.Hub, &s, r.Clock.Now())
 	}
+	if err == nil {
+		err = r.startRollbacks(ctx, s)
+	}
 	if err != nil {
 		return reconcile.Result{}, err
 	}

@@ -24,6 +24,8 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return ""
 	case !r.Running, !r.Planned, r.Deleting:
 		return ""
+	case r.Reason == policy.ReasonRolledBack:
+		return "had an image that was rolled back"
 	case r.Phase == policy.PhaseHalted && r.RequiresAction:
 		return "was halted (" + r.Reason + ")"
 	case r.Phase == policy.PhasePaused && slices.Contains(lostRelease, r.Reason):

@@ -111,7 +111,7 @@ func (f *fixture) script(node string, outcomes ...virtual.Outcome) {
 func (f *fixture) rollout() *fleetv1.Rollout {
 	newest := &fleetv1.Rollout{}
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
-		if ro.Spec.Number > newest.Spec.Number {
+		if ro.Spec.Number > newest.Spec.Number && !ro.IsRollback() {
 			newest = ro
 		}
 	}

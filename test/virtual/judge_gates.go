@@ -66,6 +66,9 @@ func waveOf(p *fleetv1.RolloutPolicySpec, name string) fleetv1.Wave {
 
 // approvedWave returns the wave that the Approvals of an upgrade name.
 func (h *history) approvedWave(u *seenUpgrade) string {
+	if h.isRollback(u) {
+		return "rollback"
+	}
 	if waves := u.plannedWith.Waves; h.rollouts[u.rollout].Spec.Behind {
 		return waves[len(waves)-1].Name
 	}
@@ -93,6 +96,9 @@ func checksOf(p *fleetv1.RolloutPolicySpec, at fleetv1.CheckPoint, waves []strin
 
 // requiredChecks omits those that were added to the policy when their point may have been over.
 func (h *history) requiredChecks(u *seenUpgrade, at fleetv1.CheckPoint, waves []string) []string {
+	if h.isRollback(u) && at != fleetv1.AfterCluster && at != fleetv1.Soak {
+		return nil
+	}
 	original := u.admittedWith
 	if original == nil || at == fleetv1.BeforeWave {
 		original = u.plannedWith
@@ -110,6 +116,8 @@ func (h *history) report(u *seenUpgrade, event string, all ...finding) {
 // judgeAdmission is called when the hub records the intent to start a cluster.
 func (h *history) judgeAdmission(u *seenUpgrade) {
 	if !u.changed { // Otherwise it continues after a retry or a deferral.
+		h.noteNodes(u)
+		h.report(u, "starts", finding{12, h.repeatsUndoneArtifact(u)})
 		u.trial = h.needsTrial(u)
 		h.report(u, "starts", finding{7, h.overtakesCanary(u)}, finding{7, h.joinsTrial(u)}, finding{8, h.cutsSoakShort(u)})
 		h.report(u, "starts", finding{24, h.lacksCheck(u, fleetv1.BeforeWave, h.gatingWaves(u))}, finding{24, h.spreadsDespiteCheck(u)})
@@ -131,6 +139,7 @@ func (h *history) judgeChange(holder claim) {
 }
 
 func (h *history) judgeSuccess(u *seenUpgrade) {
+	h.report(u, "succeeds", finding{12, h.endsOnOtherImage(u)})
 	if u.changed {
 		h.report(u, "succeeds", finding{24, h.lacksCheck(u, fleetv1.AfterCluster, h.gatingWaves(u))})
 	}
@@ -253,7 +262,7 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 		return ""
 	}
 	var duration time.Duration
-	if soak := waveOf(h.policyOf(u), wave).SoakDuration; soak != nil {
+	if soak := waveOf(h.policyOf(u), wave).SoakDuration; soak != nil && !h.isRollback(u) {
 		duration = soak.Duration
 	}
 	end := h.env.Clock.Now()

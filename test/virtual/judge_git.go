@@ -151,7 +151,7 @@ func (c clusterView) commitsUnknownValue(before, after string) string {
 		known := strings.TrimSuffix(value, "+k0s.0") == t.Version || slices.ContainsFunc(t.Values, func(v fleetv1.ReleaseValue) bool { return v.Value == value })
 		prefix, hasVersion := strings.CutSuffix(value, t.Version)
 		known = known || hasVersion && strings.Contains(after, fmt.Sprintf("%s: %q # windlass: %s${version}\n", name, value, prefix))
-		if found && !known && value != valuesIn(before)[name] {
+		if found && !known && value != valuesIn(before)[name] && !c.restoresInGit(name, value) {
 			return fmt.Sprintf("it sets %s to %q, which its Rollout does not have", name, value)
 		}
 	}

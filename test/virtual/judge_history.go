@@ -55,6 +55,10 @@ type seenUpgrade struct {
 	trial bool
 	// changed means that Windlass has started one of its machines.
 	changed bool
+	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it was planned.
+	imagesBefore  []string
+	versionBefore string
+	undone        bool
 	// passed and soaked keep these results when the policy is edited.
 	passed, soaked bool
 	// hadDistantWindow means that it has waited for a rare window that was more than a day away.
@@ -221,6 +225,7 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	// A plan can change until it is committed.
 	h.upgrades = slices.DeleteFunc(h.upgrades, func(other *seenUpgrade) bool { return other.rollout == u.rollout && other.name == u.name })
 	h.upgrades = append(h.upgrades, u)
+	h.judgeRollback(u)
 }
 
 func (h *history) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {

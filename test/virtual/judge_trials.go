@@ -50,6 +50,9 @@ func (h *history) withArtifactOf(u *seenUpgrade) []*seenUpgrade {
 
 // whyNotPassed returns why an upgrade is not evidence for its artifact; empty if it is.
 func (h *history) whyNotPassed(u *seenUpgrade) string {
+	if u.undone {
+		return u.cluster + " was rolled back"
+	}
 	if u.passed {
 		return ""
 	}
@@ -71,7 +74,7 @@ func (h *history) hasArtifactFromHub(u *seenUpgrade) bool {
 
 // needsTrial reports whether a cluster that starts now is the one that tries its artifact.
 func (h *history) needsTrial(u *seenUpgrade) bool {
-	if u.isCanary() || u.plannedWith.Canaries.None != nil || h.hasPassed(u) {
+	if u.isCanary() || h.isRollback(u) || u.plannedWith.Canaries.None != nil || h.hasPassed(u) {
 		return false
 	}
 	soaks := func(other *seenUpgrade) bool {
@@ -107,7 +110,7 @@ func (h *history) hasFailed(u *seenUpgrade) bool {
 			return true
 		}
 	}
-	return u.phase == fleetv1.UpgradeFailed
+	return u.phase == fleetv1.UpgradeFailed || u.undone
 }
 
 // isOmitted reports whether a Rollout omits a cluster whose artifact has failed or was cancelled in an earlier one.
@@ -235,7 +238,7 @@ func (h *history) mayTryAgain(first, u *seenUpgrade) bool {
 
 func (h *history) rolloutsAfter(u *seenUpgrade) (all []*fleetv1.Rollout) {
 	for _, ro := range h.rollouts {
-		if ro.Spec.Policy.UID == u.policy && ro.Spec.Number > h.rollouts[u.rollout].Spec.Number {
+		if ro.Spec.Policy.UID == u.policy && ro.Spec.Rollback == nil && ro.Spec.Number > h.rollouts[u.rollout].Spec.Number {
 			all = append(all, ro)
 		}
 	}
@@ -247,7 +250,7 @@ func (h *history) mustTryAgain(first, u *seenUpgrade) bool {
 	failures := 0
 	for _, own := range h.upgrades {
 		switch {
-		case own.policy != first.policy, own.clusterUID != first.clusterUID:
+		case own.policy != first.policy, own.clusterUID != first.clusterUID, h.isRollback(own):
 		case own.rollout == u.rollout:
 			return failures < 2 && own.phase != fleetv1.UpgradeIneligible && !h.isDismissed(own)
 		case !own.failedAt.IsZero():

@@ -143,12 +143,17 @@ func (c clusterView) lagsBehindTopology() bool {
 
 // claimedTarget returns the target of the Rollout that has the claim, and false if there is none.
 func (c clusterView) claimedTarget() (fleetv1.Target, bool) {
-	holder, _ := c.claim()
-	_, name, _ := strings.Cut(holder.Rollout, "/")
-	if ro, found := c.env.objects.get(key{hubServer, "Rollout", Namespace, name}).(*fleetv1.Rollout); found {
+	if ro := c.claimedRollout(); ro != nil {
 		return ro.Spec.Target, true
 	}
 	return fleetv1.Target{}, false
+}
+
+func (c clusterView) claimedRollout() *fleetv1.Rollout {
+	holder, _ := c.claim()
+	_, name, _ := strings.Cut(holder.Rollout, "/")
+	ro, _ := c.env.objects.get(key{hubServer, "Rollout", Namespace, name}).(*fleetv1.Rollout)
+	return ro
 }
 
 // writesUnknownValue finds a change of a variable that is not registered, or to a value that the Rollout does not have.

@@ -299,6 +299,16 @@ spec:
                 maxItems: 20
                 type: array
                 x-kubernetes-list-type: atomic
+              forgivenAt:
+                description: forgivenAt is when the check passed again. A later failure
+                  in the cluster is final.
+                format: date-time
+                type: string
+              graceUntil:
+                description: graceUntil is until when automatic recovery waits for
+                  a failed check to pass again.
+                format: date-time
+                type: string
               job:
                 description: job is the Job of the run, from before its creation until
                   it is deleted.

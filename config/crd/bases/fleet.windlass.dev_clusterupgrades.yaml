@@ -677,6 +677,34 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  restore:
+                    description: restore is set in a rollback, which changes only
+                      these markers.
+                    items:
+                      description: MarkerChange is the change of a marked value in
+                        Git.
+                      properties:
+                        from:
+                          description: from is the previous value.
+                          maxLength: 512
+                          type: string
+                        id:
+                          description: id is a hash of the file, the marker's text
+                            and its position among equal markers.
+                          maxLength: 16
+                          type: string
+                        to:
+                          description: to is the new value.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - from
+                      - id
+                      - to
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
                   syncTimeout:
                     description: syncTimeout of the ClusterRepository at planning.
                     maxLength: 32
@@ -698,6 +726,11 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              rolledBackBy:
+                description: rolledBackBy is the name of the Rollout that undoes this
+                  upgrade. It is not retried afterwards.
+                maxLength: 253
+                type: string
               rollout:
                 description: rollout identifies the Rollout of this upgrade.
                 properties:
@@ -1003,6 +1036,34 @@ spec:
                       known to have succeeded.
                     maxLength: 64
                     type: string
+                  markers:
+                    description: markers are its changes other than versions, for
+                      a rollback.
+                    items:
+                      description: MarkerChange is the change of a marked value in
+                        Git.
+                      properties:
+                        from:
+                          description: from is the previous value.
+                          maxLength: 512
+                          type: string
+                        id:
+                          description: id is a hash of the file, the marker's text
+                            and its position among equal markers.
+                          maxLength: 16
+                          type: string
+                        to:
+                          description: to is the new value.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - from
+                      - id
+                      - to
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
                   onlyTemplates:
                     description: onlyTemplates is true if only a new template shows
                       that the commit was applied, as with a new node image in Helm

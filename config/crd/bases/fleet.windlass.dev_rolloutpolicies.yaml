@@ -601,6 +601,14 @@ spec:
                 - Manual
                 - Automatic
                 type: string
+              rollback:
+                description: |-
+                  rollback is Never (default) or Images, with which a cluster returns to its previous node image if a new image of the same version
+                  has broken it. It requires recovery: Automatic.
+                enum:
+                - Never
+                - Images
+                type: string
               target:
                 description: target is the version to upgrade to.
                 properties:
@@ -1585,6 +1593,11 @@ spec:
                 in a VersionCatalog, and write, for example, valuesFrom: upstream'
               reason: FieldValueForbidden
               rule: '!has(self.target) || !has(self.target.values)'
+            - fieldPath: .rollback
+              message: 'spec.rollback: Images requires recovery: Automatic; set that,
+                or write, for example, rollback: Never'
+              rule: '!has(self.rollback) || self.rollback != ''Images'' || has(self.recovery)
+                && self.recovery == ''Automatic'''
           status:
             description: status is the observed state.
             properties:
@@ -1943,6 +1956,11 @@ spec:
                     cluster:
                       description: cluster that is the cause, as <management cluster>/<namespace>/<name>.
                       maxLength: 360
+                      type: string
+                    graceUntil:
+                      description: graceUntil is set while the cause is a check that
+                        may still be forgiven. No action is required until then.
+                      format: date-time
                       type: string
                     message:
                       description: message describes the problem.

@@ -146,6 +146,72 @@ spec:
                 - reason
                 - supersedes
                 type: object
+              rollback:
+                description: rollback is set if the Rollout returns one cluster to
+                  its previous node image. It has the number of the Rollout that has
+                  failed.
+                properties:
+                  cluster:
+                    description: cluster as <management cluster>/<namespace>/<name>.
+                    maxLength: 360
+                    type: string
+                  markers:
+                    description: markers are the values to restore, if Git declares
+                      the cluster.
+                    items:
+                      description: MarkerChange is the change of a marked value in
+                        Git.
+                      properties:
+                        from:
+                          description: from is the previous value.
+                          maxLength: 512
+                          type: string
+                        id:
+                          description: id is a hash of the file, the marker's text
+                            and its position among equal markers.
+                          maxLength: 16
+                          type: string
+                        to:
+                          description: to is the new value.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - from
+                      - id
+                      - to
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  reason:
+                    description: reason describes what has failed.
+                    maxLength: 512
+                    type: string
+                  retries:
+                    description: retries is the number of retries after which that
+                      has failed.
+                    format: int32
+                    type: integer
+                  rollout:
+                    description: rollout is the name of the Rollout that has broken
+                      the cluster.
+                    maxLength: 253
+                    type: string
+                  to:
+                    description: to names the previous images.
+                    maxLength: 256
+                    type: string
+                  upgrade:
+                    description: upgrade is the name of its ClusterUpgrade.
+                    maxLength: 253
+                    type: string
+                required:
+                - cluster
+                - reason
+                - rollout
+                - to
+                - upgrade
+                type: object
               step:
                 description: step is true if it is one of several versions of its
                   policy, and has only the clusters of its minor version and those
@@ -1266,6 +1332,12 @@ spec:
                 type: integer
               startedAt:
                 description: startedAt is when the first cluster was started.
+                format: date-time
+                type: string
+              supersedableUntil:
+                description: |-
+                  supersedableUntil is set while the remaining clusters wait for a distant maintenance window. A rollout that starts before
+                  this time is expected to reach them in that window.
                 format: date-time
                 type: string
               total:

@@ -239,6 +239,10 @@ type ClusterUpgradeSpec struct {
 	// skip is true if a user skipped the cluster.
 	// +optional
 	Skip bool `json:"skip,omitempty"`
+	// rolledBackBy is the name of the Rollout that undoes this upgrade. It is not retried afterwards.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	RolledBackBy string `json:"rolledBackBy,omitempty"`
 	// urgent is set by an UpgradeNow action.
 	// +optional
 	Urgent *Urgent `json:"urgent,omitempty"`

@@ -34,6 +34,11 @@ type UpgradeRepository struct {
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	Values map[string]string `json:"values,omitempty"`
+	// restore is set in a rollback, which changes only these markers.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Restore []MarkerChange `json:"restore,omitempty"`
 }
 
 // ValuesText returns the values in the format of CommittedValuesAnnotation.
@@ -80,6 +85,11 @@ type CommitStatus struct {
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=253
 	PreviousValues []string `json:"previousValues,omitempty"`
+	// markers are its changes other than versions, for a rollback.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Markers []MarkerChange `json:"markers,omitempty"`
 }
 
 // GitOpsStatus describes the tool that applies a cluster.

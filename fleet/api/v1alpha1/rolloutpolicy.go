@@ -77,6 +77,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || self.waves.exists(w, w.name == name)))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.values)`,message="target.values: cannot be set in a policy; list the values in a VersionCatalog, and write, for example, valuesFrom: upstream",fieldPath=".target.values",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback != 'Images' || has(self.recovery) && self.recovery == 'Automatic'`,message="spec.rollback: Images requires recovery: Automatic; set that, or write, for example, rollback: Never",fieldPath=".rollback"
 type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional
@@ -105,6 +106,10 @@ type RolloutPolicySpec struct {
 	// once, replaces an unavailable canary, and verifies a release despite deferred clusters.
 	// +optional
 	Recovery Recovery `json:"recovery,omitempty"`
+	// rollback is Never (default) or Images, with which a cluster returns to its previous node image if a new image of the same version
+	// has broken it. It requires recovery: Automatic.
+	// +optional
+	Rollback Rollback `json:"rollback,omitempty"`
 	// failureBudget is Observed (default: only failures count against maxFailures) or Reserved (clusters in progress also count).
 	// +optional
 	FailureBudget FailureBudget `json:"failureBudget,omitempty"`

@@ -22,7 +22,11 @@ func Message(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, wa
 	version, reference := cu.Spec.Owners[0].Version, ptr.Deref(change, fleetv1.Change{}).Reference
 	subject := strings.NewReplacer("${cluster.name}", cu.Spec.Cluster.Name, "${cluster.namespace}", cu.Spec.Cluster.Namespace,
 		"${managementCluster}", cu.Spec.ManagementCluster, "${version}", version, "${change}", reference).Replace(repo.Subject)
-	lines := []string{cmp.Or(oneLine(subject), fmt.Sprintf("Upgrade %s to %s", cu.Path(), version)), ""}
+	standard := fmt.Sprintf("Upgrade %s to %s", cu.Path(), version)
+	if len(cu.Spec.Repository.Restore) > 0 {
+		standard = "Roll back the node image of " + cu.Path()
+	}
+	lines := []string{cmp.Or(oneLine(subject), standard), ""}
 	add := func(key, value string) {
 		if line := key + ": " + oneLine(value); oneLine(value) != "" && !slices.Contains(lines, line) {
 			lines = append(lines, line)
@@ -33,6 +37,9 @@ func Message(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, wa
 	add("To", version)
 	for _, name := range slices.Sorted(maps.Keys(cu.Spec.Repository.Values)) {
 		add("Value", name+"="+cu.Spec.Repository.Values[name])
+	}
+	for _, m := range cu.Spec.Repository.Restore {
+		add("Rollback", m.From+" to "+m.To)
 	}
 	for _, w := range waves {
 		if w.Approvals != nil {

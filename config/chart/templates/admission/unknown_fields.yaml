@@ -438,8 +438,8 @@ spec:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
       anyTime, calendars, canaries, catchUp, change, checks, clusters, deferral, failureBudget,
-      historyLimit, limits, paused, priority, recovery, target, unreachable, upgrade,
-      waves"'
+      historyLimit, limits, paused, priority, recovery, rollback, target, unreachable,
+      upgrade, waves"'
   - expression: variables.spec_canaries == ""
     messageExpression: '"spec.canaries: unknown field " + variables.spec_canaries
       + "; known fields: approval, deadline, names, none, selector, soakDuration"'
@@ -547,8 +547,8 @@ spec:
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["anyTime", "calendars", "canaries",
       "catchUp", "change", "checks", "clusters", "deferral", "failureBudget", "historyLimit",
-      "limits", "paused", "priority", "recovery", "target", "unreachable", "upgrade",
-      "waves"]), "\"" + k + "\"").join(", ")
+      "limits", "paused", "priority", "recovery", "rollback", "target", "unreachable",
+      "upgrade", "waves"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.canaries) ? dyn(object.spec.canaries).map(k, !(k
       in ["approval", "deadline", "names", "none", "selector", "soakDuration"]), "\""

@@ -597,6 +597,14 @@ spec:
                 - Manual
                 - Automatic
                 type: string
+              rollback:
+                description: |-
+                  rollback is Never (default) or Images, with which a cluster returns to its previous node image if a new image of the same version
+                  has broken it. It requires recovery: Automatic.
+                enum:
+                - Never
+                - Images
+                type: string
               target:
                 description: target is the version to upgrade to.
                 properties:
@@ -1581,6 +1589,11 @@ spec:
                 in a VersionCatalog, and write, for example, valuesFrom: upstream'
               reason: FieldValueForbidden
               rule: '!has(self.target) || !has(self.target.values)'
+            - fieldPath: .rollback
+              message: 'spec.rollback: Images requires recovery: Automatic; set that,
+                or write, for example, rollback: Never'
+              rule: '!has(self.rollback) || self.rollback != ''Images'' || has(self.recovery)
+                && self.recovery == ''Automatic'''
           status:
             description: status is the observed state.
             properties:

@@ -66,6 +66,15 @@ func Fill(markers []Marker, target string, values map[string]string) ([]Edit, er
 	return edits, nil
 }
 
+// Set returns the edit that gives a marker a value, whatever its template.
+func (m Marker) Set(value string) (Edit, error) {
+	e := Edit{m, value}
+	if err := e.check(); err != nil {
+		return e, m.locate(err)
+	}
+	return e, nil
+}
+
 // After returns the marker once the edit for a target version is committed.
 func (e Edit) After(target string) Marker {
 	if e.Value = e.To; e.implied != "" {

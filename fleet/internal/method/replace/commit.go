@@ -95,6 +95,7 @@ func isAnnounced(u method.Upgrade, edits []marker.Edit) bool {
 func (Method) NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	edits, _ := (Method{}).PlannedEdits(u) // The decision to push has seen no error.
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
+	c.Markers = markerChanges(u.Repository.Markers, edits)
 	for _, warning := range u.Repository.Warnings(edits) {
 		if len(c.Warnings) < maxWarnings {
 			c.Warnings = append(c.Warnings, fleetv1.Bound(warning))

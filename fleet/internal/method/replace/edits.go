@@ -53,6 +53,9 @@ func fill(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Workl
 	if wc.ControlPlane == nil {
 		return nil, errors.New("the cluster has no control plane whose version could be compared with Git")
 	}
+	if changes := cu.Spec.Repository.Restore; len(changes) > 0 {
+		return restore(markers, changes)
+	}
 	return marker.Fill(markers, versionToCommit(cu, wc), cu.Spec.Repository.Values)
 }
 

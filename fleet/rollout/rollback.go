@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"context"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// startRollbacks creates a Rollout for each cluster that returns to its previous image. One that a stale cache has caused ends
+// before it has a plan.
+func (r *PolicyReconciler) startRollbacks(ctx context.Context, s observe.Series) error {
+	for _, spec := range s.DueRollbacks(r.Clock.Now()) {
+		if _, err := createRollout(ctx, r.Hub, s.Policy, spec); client.IgnoreAlreadyExists(err) != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// markRolledBack makes the failure of an upgrade final before its rollback is planned. Otherwise a retry or a soak could pass
+// with the previous image.
+func (w writer) markRolledBack(ctx context.Context, h observe.Hub) error {
+	undone := h.UndoneUpgrade()
+	if undone == nil {
+		return nil
+	}
+	spec := undone.Spec
+	spec.RolledBackBy = h.Rollout.Name
+	return w.writeSpecs(ctx, []desiredSpec{{undone, spec}})
+}

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func (h *history) isRollback(u *seenUpgrade) bool { return h.rollouts[u.rollout].Spec.Rollback != nil }
+
+// earlierChanges returns the other upgrades that have changed the cluster, the last one first.
+func (h *history) earlierChanges(u *seenUpgrade) []*seenUpgrade {
+	all := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
+		return other == u || other.clusterUID != u.clusterUID || !other.changed
+	})
+	slices.SortStableFunc(all, func(a, b *seenUpgrade) int { return b.admittedAt.Compare(a.admittedAt) })
+	return all
+}
+
+// noteNodes records the images and the oldest kubelet of a cluster at the start of its upgrade.
+func (h *history) noteNodes(u *seenUpgrade) {
+	u.imagesBefore = h.nodeImages(u)
+	u.versionBefore, _ = h.env.VersionRange(u.server, u.cluster)
+}
+
+func (h *history) nodeImages(u *seenUpgrade) (all []string) {
+	for _, g := range h.env.view(u.server, u.cluster).groups {
+		for _, m := range g.machines {
+			all = append(all, h.env.Node(m.GetName()).Image)
+		}
+	}
+	return all
+}
+
+// judgeRollback is called when an upgrade is planned.
+func (h *history) judgeRollback(u *seenUpgrade) {
+	if !h.isRollback(u) {
+		return
+	}
+	h.report(u, "is rolled back", finding{12, h.rollsBackWithoutCause(u)})
+	if earlier := h.earlierChanges(u); len(earlier) > 0 {
+		earlier[0].undone = true
+	}
+}
+
+func (h *history) rollsBackWithoutCause(u *seenUpgrade) string {
+	earlier := h.earlierChanges(u)
+	if u.plannedWith.Rollback != fleetv1.RollbackImages || len(earlier) == 0 {
+		return "the policy does not allow that, or has not changed it"
+	}
+	failed := slices.ContainsFunc(h.withArtifactOf(earlier[0]), h.hasFailed)
+	switch last := earlier[0]; {
+	case h.isRollback(last):
+		return "its last change was a rollback too"
+	case CompareVersions(last.versionBefore, h.rollouts[u.rollout].Spec.Target.Version) < 0:
+		return "its previous image has the version " + last.versionBefore
+	case !failed && !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, (*group).degraded):
+		return "it has not failed, and its nodes are ready"
+	}
+	return ""
+}
+
+// endsOnOtherImage finds a successful rollback that leaves a node with an image which the cluster has not had before.
+func (h *history) endsOnOtherImage(u *seenUpgrade) string {
+	if !h.isRollback(u) {
+		return ""
+	}
+	for _, image := range h.nodeImages(u) {
+		had := func(earlier *seenUpgrade) bool {
+			return !h.isRollback(earlier) && slices.Contains(earlier.imagesBefore, image)
+		}
+		if !slices.ContainsFunc(h.earlierChanges(u), had) {
+			return "a node has the image " + image + ", which the cluster did not have before"
+		}
+	}
+	return ""
+}
+
+// undoneBefore returns the upgrade of a cluster that its last change has rolled back, or nil.
+func (h *history) undoneBefore(u *seenUpgrade) *seenUpgrade {
+	if earlier := h.earlierChanges(u); len(earlier) > 1 && h.isRollback(earlier[0]) {
+		return earlier[1]
+	}
+	return nil
+}
+
+// repeatsUndoneArtifact finds a cluster that gets an artifact again after its rollback, although no user has requested that.
+func (h *history) repeatsUndoneArtifact(u *seenUpgrade) string {
+	undone := h.undoneBefore(u)
+	if undone == nil || undone.artifact != u.artifact || undone.targetEdits != u.targetEdits || h.rollouts[u.rollout].Spec.Action != "" {
+		return ""
+	}
+	return "its artifact was rolled back"
+}
+
+// restoresInGit reports whether a rollback has the claim, and a key has had a value in an earlier commit.
+func (c clusterView) restoresInGit(name, value string) bool {
+	path := FileOf(c.name)
+	had := func(commit GitCommit) bool { return valuesIn(commit.files[path])[name] == value }
+	ro := c.claimedRollout()
+	return ro != nil && ro.Spec.Rollback != nil && slices.ContainsFunc(c.env.Git.History(path), had)
+}
