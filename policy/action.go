@@ -17,7 +17,7 @@ type Verb string
 
 // These are the supported verbs.
 const (
-	// VerbRetry retries failed clusters, and those that were deferred after a rejected push.
+	// VerbRetry retries failed clusters, and those that were deferred after a rejected push or a local failure.
 	VerbRetry Verb = "Retry"
 	// VerbSkip skips clusters.
 	VerbSkip Verb = "Skip"
@@ -160,10 +160,12 @@ func (a *action) retry() Outcome {
 			return rolledBackText
 		case c.Phase == Failed:
 			return ""
-		case c.Reason != ReasonPushRejected:
+		case c.deferredLocally() && !c.Settled:
+			return "has not failed: the hub is still repeating a write"
+		case c.Reason != ReasonPushRejected && !c.deferredLocally():
 		case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
 			return "has not failed, and the rollout is halted: resume it first"
-		case c.Phase == Deferred && c.settled(): // Its next attempt may be an hour away.
+		case c.deferredLocally(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
 			return ""
 		default:
 			return "has not failed: the hub is still repeating the push"

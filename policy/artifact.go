@@ -52,6 +52,8 @@ type artifact struct {
 	installed bool
 	// hasLastResort means that one of its clusters goes first only if no other can (see Fleet.isLastResort).
 	hasLastResort bool
+	// interrupted are the clusters that have got it, and have then failed locally.
+	interrupted []*Cluster
 }
 
 func (a *artifact) passed() bool { return a.Evidence == EvidencePassed }
@@ -110,6 +112,9 @@ func (s *rolloutSnapshot) findArtifacts() {
 		}
 		a.installed = a.installed || s.countsAsEvidence(c)
 		a.hasLastResort = a.hasLastResort || s.isLastResort(c)
+		if s.isInterrupted(c) && a.reached(c) {
+			a.interrupted = append(a.interrupted, c)
+		}
 	}
 }
 
@@ -131,6 +136,9 @@ func (s *rolloutSnapshot) collectEvidence() {
 		}
 	}
 	for _, a := range s.artifacts.all {
+		if s.hasTrials && a.first == nil && a.hasNoTrialLeft() {
+			a.setFirst(a.nextInterrupted())
+		}
 		if a.Evidence != EvidenceUntested {
 			a.first = nil
 			a.soakWait = nil
@@ -168,7 +176,7 @@ func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
 		return
 	}
 	switch {
-	case !s.canProvideEvidence(c):
+	case !s.canProvideEvidence(c), s.yieldsTrial(c):
 	case c.Phase == Succeeded && c.Trial:
 		s.soakTrial(a, c)
 	case c.Phase == Succeeded: // It has started before the rollout had trials.

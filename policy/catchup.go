@@ -48,15 +48,18 @@ func (s *rolloutSnapshot) caughtUp() bool {
 // RetryPatience is how long a cluster that has timed out may take to become healthy, and so to get its automatic retry.
 const RetryPatience = time.Hour
 
+// HasRetryLeft reports whether a cluster has failed by a timeout, and automatic recovery has not used its one retry.
+func (c *Cluster) HasRetryLeft() bool {
+	return c.Phase == Failed && c.Reason == ReasonProgressDeadlineExceeded && c.Retries == 0 && !c.Skip && !c.RolledBack
+}
+
 // awaitedRetry returns a wait while the hub may still retry a cluster by itself, which it cannot once the rollout has ended.
 func (s *rolloutSnapshot) awaitedRetry() *Waiting {
 	if !s.Recovers || !s.wave().isCatchUp {
 		return nil
 	}
 	c := s.findCluster(func(c *Cluster) bool {
-		timedOut := c.Phase == Failed && c.Reason == ReasonProgressDeadlineExceeded
-		handled := c.Retries > 0 || c.Skip || s.endedBeforeResume(c)
-		return timedOut && !handled && s.now.Before(c.EndedAt.Add(RetryPatience))
+		return c.HasRetryLeft() && !s.endedBeforeResume(c) && s.now.Before(c.EndedAt.Add(RetryPatience))
 	})
 	if c == nil {
 		return nil

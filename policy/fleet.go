@@ -217,6 +217,8 @@ type Cluster struct {
 	Changed bool
 	// Failures counts its failures in the policy's earlier rollouts since its last success.
 	Failures int
+	// LocalFailureSince is the time of its first local failure since a machine was last upgraded, or zero.
+	LocalFailureSince time.Time
 	// Intent is the intent that the hub last wrote. An empty value means Wait.
 	Intent Intent
 	// ReleasingSlot means that the upgrade controller has not yet confirmed a return to Wait, so the slot is still occupied

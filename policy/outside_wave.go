@@ -41,7 +41,7 @@ func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
 	if s.usesRareWindow(c) {
 		return status.phase.continues()
 	}
-	if c.Trial && s.resumesTrial(c) {
+	if tries := c.Trial || s.isInterrupted(c); tries && s.resumesTrial(c) {
 		return status.phase.continues()
 	}
 	if c.Urgent == nil || !status.phase.continues() {
@@ -86,7 +86,7 @@ func (s *rolloutSnapshot) outsideWaveConditions(c *Cluster) []Condition {
 func (s *rolloutSnapshot) retrying() *state {
 	var again []string
 	for i := range s.Clusters {
-		if c := &s.Clusters[i]; c.Retries > 0 && !c.final() {
+		if c := &s.Clusters[i]; c.Retries > 0 && !c.final() && !c.deferredLocally() {
 			again = append(again, c.Path)
 		}
 	}

@@ -30,7 +30,7 @@ func (s *rolloutSnapshot) isPassedOver(c *Cluster) bool {
 func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	gone := c.Phase == Removed || c.Phase == Ineligible
 	switch {
-	case !s.Recovers, s.artifacts.of(c).reached(c):
+	case !s.Recovers, s.artifacts.of(c).reached(c) && !c.deferredLocally():
 	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
 		return s.now
 	case c.notStarted() && s.hasDistantWindow(c) && !s.Trials.CheckMissing:
@@ -42,8 +42,11 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	return time.Time{}
 }
 
-// deferredSince returns since when a cluster is deferred. After a failed Job it starts again every hour, which resets its own time.
+// deferredSince returns since when a cluster is deferred. Each attempt after a local failure or a failed Job resets its own time.
 func (s *rolloutSnapshot) deferredSince(c *Cluster) time.Time {
+	if c.deferredLocally() {
+		return c.LocalFailureSince
+	}
 	if c.Reason != ReasonCheckBlocked || c.Starts < 2 {
 		return c.Since
 	}

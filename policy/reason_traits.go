@@ -69,7 +69,14 @@ const (
 	// Brief and Slow select a shorter and a longer Patience than the default.
 	Brief
 	Slow
+	// AgainstArtifact and Local are the classes of failures. With automatic recovery, a Local one defers its cluster, and is no
+	// evidence about the release.
+	AgainstArtifact
+	Local
 )
+
+// IsLocalFailure reports whether a reason is a failure of the class Local.
+func IsLocalFailure(reason string) bool { return ReasonIs(reason, Local) }
 
 var declared = struct {
 	all   []Reason

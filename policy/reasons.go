@@ -105,7 +105,7 @@ var (
 	ReasonSoakWaitsForCheck = declare(OfRollout, "SoakWaitsForCheck", ByEvent,
 		"a `Soak` check of the previous wave has failed (the soak restarts) or is unknown (the soak is suspended)", Idle, Covered)
 	ReasonSoakCheckFailed = declare(OfRollout, "SoakCheckFailed", ByPerson,
-		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume")
+		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume", AgainstArtifact)
 	ReasonAwaitingApproval = declare(OfRollout, "AwaitingApproval", ByPerson,
 		"the wave needs more approvals: create an Approval with the digest that the Rollout shows")
 	ReasonApprovalRejected = declare(OfRollout, "ApprovalRejected", ByPerson,
@@ -160,7 +160,7 @@ var (
 		"`engine: Agent`, and no `windlass-engine` there has renewed its Lease within a minute: start it, or set `engine: Hub`",
 		ReleasesSlot, Covered)
 	ReasonChangedByOther = declare(OfCluster, "ChangedByOther", ByPerson,
-		"another client reverts the hub's annotations or version; the message names the field manager", ReleasesSlot, ShowsAtWork)
+		"another client reverts the hub's annotations or version; the message names the field manager", ReleasesSlot, ShowsAtWork, AgainstArtifact)
 	ReasonVersionRefused = declare(OfCluster, "VersionRefused", ByPerson,
 		"Cluster API rejects the version, or the upgrade could not work or be verified; the message has the cause", ReleasesSlot)
 	ReasonKnownObstacle = declare(OfCluster, "KnownObstacle", ByPerson,
@@ -274,7 +274,7 @@ var (
 	ReasonChecking     = declare(OfUpgrade, "Checking", ByEvent, "a check before or after the upgrade has not passed yet", Covered)
 	ReasonCheckUnknown = declare(OfUpgrade, "CheckUnknown", ByPerson,
 		"an `AfterCluster` check has no result after its timeout; the cluster keeps its slot, and continues when it passes")
-	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterCluster` check has failed; fix the cause, then retry")
+	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterCluster` check has failed; fix the cause, then retry", AgainstArtifact)
 	ReasonOnHold      = declare(OfUpgrade, "OnHold", ByEvent,
 		"the rollout holds it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", Covered)
 	ReasonWindowEnded = declare(OfUpgrade, "WindowEnded", ByEvent,
@@ -294,8 +294,14 @@ var (
 	ReasonUpgradedElsewhere = declare(OfUpgrade, "UpgradedElsewhere", NoWait,
 		"Succeeded: another client brought it to the target, so it is no evidence for other clusters")
 	ReasonMachineQuarantined = declare(OfUpgrade, "MachineQuarantined", NoWait,
-		"Failed: all attempts on a machine failed; LAST-ERROR has the last error from k8sd")
+		"Failed: all attempts on a machine failed; LAST-ERROR has the last error from k8sd", AgainstArtifact)
 	ReasonProgressDeadlineExceeded = declare(OfUpgrade, "ProgressDeadlineExceeded", NoWait,
-		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`")
+		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`", AgainstArtifact)
+	ReasonDrainBlocked = declare(OfUpgrade, "DrainBlocked", ByEvent,
+		"Deferred: a node cannot be drained, although the new nodes work", Local, ReleasesSlot, Covered)
+	ReasonStoreUnreachable = declare(OfUpgrade, "StoreUnreachable", AtInstant,
+		"Deferred: a node cannot reach the snap store; UNTIL is the next attempt", Local, ReleasesSlot)
+	ReasonWriteDenied = declare(OfUpgrade, "WriteDenied", AtInstant,
+		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error", Local, ReleasesSlot)
 	ReasonClusterRemoved = declare(OfUpgrade, "ClusterRemoved", NoWait, "the cluster no longer exists")
 )

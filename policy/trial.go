@@ -49,6 +49,8 @@ func (s *rolloutSnapshot) wouldTry(c *Cluster) bool {
 func (s *rolloutSnapshot) untried(c *Cluster) *Waiting {
 	a := s.artifacts.of(c)
 	switch {
+	case s.inCanaryWave(c) && a.hasNoTrialLeft() && !a.reached(c):
+		return wait(ReasonWaitingForTrial, "%s tries %s first", a.nextInterrupted().Path, a.label())
 	case s.isCleared(a), s.inCanaryWave(c), a.first == c:
 		return nil
 	case a.failure != nil:

@@ -114,6 +114,9 @@ func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since, why.Until = c.Since, m.reported(c).Until
 	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable
+	if c.deferredLocally() {
+		why.NeedsPerson = c.NeedsPerson
+	}
 	return why
 }
 
@@ -170,6 +173,9 @@ func (w *wave) allDeferred(first ClusterWait, m *decisionTime) *Waiting {
 
 // blockedIndefinitely reports whether the wait of a cluster has no end, and is not reported for a management cluster or another rollout.
 func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
+	if c.deferredLocally() {
+		return c.NeedsPerson
+	}
 	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && c.Reason != ReasonClaimedByOther
 }
 

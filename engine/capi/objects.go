@@ -244,6 +244,9 @@ type Machine struct {
 	EtcdMember, EtcdPod Status
 	// Deletion is the message of the Deleting condition, which explains why the deletion has not finished.
 	Deletion string
+	// DrainingSince is zero unless Cluster API is draining its Node. DrainTimeout is how long that may take; zero means no limit.
+	DrainingSince time.Time
+	DrainTimeout  time.Duration
 	// Problem is why its bootstrap config, its infrastructure or a control plane component is not ready.
 	Problem Problem
 	// ProviderID is also that of its Node. OSImage and Kernel are reported by that.
@@ -346,6 +349,8 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		EtcdMember:     o.condition("EtcdMemberHealthy"),
 		EtcdPod:        o.condition("EtcdPodHealthy"),
 		Deletion:       o.deletion(meta.Deleting),
+		DrainingSince:  o.drainingSince(),
+		DrainTimeout:   o.drainTimeout(),
 		Problem:        o.machineProblem(),
 		ProviderID:     o.text("spec", "providerID"),
 		OSImage:        o.text("status", "nodeInfo", "osImage"),

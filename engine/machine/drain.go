@@ -120,7 +120,7 @@ func (o Observation) failDrain(now time.Time, a protocol.Attempt, limit time.Dur
 	a.Target = o.Marks.To
 	a.Count++
 	a.Quarantined = a.Count >= o.plan().MaxAttempts
-	why := fmt.Sprintf("drain: not finished after %s: %s", text.Duration(limit), o.Drain.Drained.describe())
+	why := fmt.Sprintf("%s after %s: %s", protocol.DrainTimedOut, text.Duration(limit), o.Drain.Drained.describe())
 	d := protocol.NodeDrain{Node: o.NodeName, By: o.Drain.Record.By, Target: o.Marks.To, Failed: true}
 	return o.failed(now, a, why, member.Patch{protocol.DrainKey: d.Format()})
 }

@@ -17,6 +17,10 @@ const (
 // EventDraining is the reason of the event on a machine whose node is about to be drained.
 const EventDraining = "InPlaceUpgradeDraining"
 
+// DrainTimedOut starts the Attempt.LastError of a drain that has not finished in time. A field would make the record invalid
+// for earlier releases.
+const DrainTimedOut = "drain: not finished"
+
 // NodeDrain records the drain of a node, as JSON under DrainKey on the Machine. It is written before the node is cordoned,
 // so that the cordon can be removed after a crash.
 type NodeDrain struct {

@@ -24,7 +24,7 @@ func (a advisor) failedRequests(ro *fleetv1.Rollout) (items []Item) {
 		}
 		var all []Cause
 		clusters := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
-			return report.FailureRequiresAction(cu.Status.FailedRequest) && cu.Status.FailedRequest.Reason == reason
+			return report.FailureRequiresAction(cu.Status.FailedRequest) && cu.Status.FailedRequest.Reason == reason && !report.IsDeferredLocally(&cu.Status)
 		})
 		for _, cu := range clusters {
 			all = append(all, Cause{cu.Path(), action(reason, cu.Status.FailedRequest.Message, &cu.Status.FailedRequest.Since)})

@@ -277,7 +277,7 @@ func (a advisor) planned(namespace, path string) bool {
 		return ro == nil || report.Ended(ro.Status.Phase) || cu.Spec.Ineligible != nil
 	})
 	return slices.ContainsFunc(open, func(cu *fleetv1.ClusterUpgrade) bool {
-		return !policy.ClusterPhase(cu.Status.Phase).Ended() || a.awaitsRetry(cu)
+		return !policy.ClusterPhase(cu.Status.Phase).Ended() || a.awaitsRetry(cu) || report.IsDeferredLocally(&cu.Status)
 	}) &&
 		!slices.ContainsFunc(open, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == policy.ReasonVersionRefused })
 }
@@ -299,7 +299,8 @@ func isFailed(cu *fleetv1.ClusterUpgrade) bool {
 
 // waits reports whether a cluster waits for an action. After a rejected push it does, although the time of its next attempt is known.
 func waits(cu *fleetv1.ClusterUpgrade) bool {
-	if cu.Status.Phase == fleetv1.UpgradeFailed || cu.Status.FailedRequest != nil { // These have items of their own.
+	requestFails := cu.Status.FailedRequest != nil && !report.IsDeferredLocally(&cu.Status)
+	if cu.Status.Phase == fleetv1.UpgradeFailed || requestFails { // These have items of their own.
 		return false
 	}
 	return cu.Status.Until == fleetv1.UntilAct || cu.Status.Reason == policy.ReasonPushRejected

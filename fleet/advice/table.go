@@ -99,6 +99,10 @@ var table = byReason(
 		inspectCluster, hubLog, skip),
 	on(policy.ReasonKnownObstacle).offer(setImage, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
 	on(policy.ReasonControlPlaneStuck).offer(repairControlPlane, skip),
+	on(policy.ReasonDrainBlocked).offer(
+		inManagementCluster("scale up the workload or relax its PodDisruptionBudget, and it continues. See the state of the cluster", "describe"), retry, skip),
+	on(policy.ReasonStoreUnreachable).offer(retry, skip),
+	on(policy.ReasonWriteDenied).offer(inspectAdmission, register("restore the hub's RBAC permissions"), retry),
 	on(policy.ReasonStopFailed).offer(pauseCluster, inspectAdmission),
 	on(policy.ReasonRequestFailed).offer(inspectAdmission, register("restore the hub's RBAC permissions")),
 	on(policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown).offer(inspectCluster, skip,

@@ -24,6 +24,7 @@ func withObstacleFacts(w *member.World, g member.Owner, s fleetv1.OwnerStatus) f
 	s.KubeletSource = g.Source.DeepCopy()
 	inPlace := w.NotInPlace() == ""
 	for _, m := range w.MachinesOf(g) {
+		s.DrainTimeoutSeconds = max(s.DrainTimeoutSeconds, int64(m.DrainTimeout.Seconds()))
 		if inPlace && m.OSImage+m.Kernel != "" {
 			s.Systems = append(s.Systems, fleetv1.BoundTo(fleetv1.MaxText, known(m.OSImage)+" with kernel "+known(m.Kernel)))
 		}

@@ -345,7 +345,8 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled, PendingCommit: PendingCommit(cu),
 		NotAfter: fleetv1.Instant(cu.Spec.NotAfter), LastProgressAt: fleetv1.Instant(cu.Status.LastProgressAt),
 		Retries: int(cu.Spec.Retries), Skip: cu.Spec.Skip, Action: cu.Spec.Action, Urgent: urgent(cu.Spec.Urgent),
-		RolledBack: cu.Spec.RolledBackBy != "",
+		RolledBack:        cu.Spec.RolledBackBy != "",
+		LocalFailureSince: value(cu.Status.LocalFailure).Since.Time,
 	}
 	switch {
 	case cu.TriedAgain():

@@ -46,6 +46,9 @@ func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *f
 	}
 	if cu != nil && len(cu.Spec.Owners) > 0 {
 		u.ClusterAPI = cu.Spec.ClusterAPI
+		if timeout := cu.Spec.Upgrade.Machine.Timeout.Duration; timeout != fleetv1.DefaultMachineTimeout {
+			u.MachineTimeout = timeout
+		}
 		u.Groups = OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order))
 		u.Target, u.InPlace, u.Declared = cu.Spec.Owners[0].Version, !Traits(cu).WritesVersion, cu.Spec.Repository != nil
 	}

@@ -24,8 +24,7 @@ const (
 
 // HasRetryLeft reports whether a cluster has failed by a timeout, and the hub has not used its one retry.
 func HasRetryLeft(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) bool {
-	return p.RecoversAutomatically() && cu.Status.Phase == fleetv1.UpgradeFailed && cu.Status.Reason == policy.ReasonProgressDeadlineExceeded &&
-		cu.Spec.Retries == 0 && !cu.Spec.Skip && cu.Spec.RolledBackBy == ""
+	return p.RecoversAutomatically() && cu.Status.Phase == fleetv1.UpgradeFailed && new(clusterOf(cu, 0)).HasRetryLeft()
 }
 
 // RetryExpectedBy returns until when the failure of a cluster requires no action; zero if it does at once.

@@ -125,6 +125,8 @@ func (s Series) installation(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) re
 		c.GraceUntil = graceOfUpgrade(cu)
 	case phase == fleetv1.UpgradeSucceeded && (!cu.Spec.Trial || artifact.Evidence == fleetv1.ArtifactPassed):
 		c.SucceededAt = fleetv1.Instant(cu.Status.EndedAt)
+	case cu.Status.LocalFailure != nil: // Production tries the artifact itself.
+		c.Unknown = true
 	default:
 		c.Unknown = true
 		c.OnTrial = ro.Status.EndedAt == nil && verifiedAt(&ro.Status) != nil && artifact.Evidence != fleetv1.ArtifactPassed

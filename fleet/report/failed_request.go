@@ -6,6 +6,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,11 +16,21 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
+const retrying = "the hub keeps retrying: "
+
+// FailedRequest converts status.failedRequest, unless that is nil or a failed stop.
+func FailedRequest(r *fleetv1.FailedRequest) cluster.FailedRequest {
+	if r == nil || r.Reason != policy.ReasonRequestFailed {
+		return cluster.FailedRequest{}
+	}
+	return cluster.FailedRequest{Message: "a request has failed: " + strings.TrimPrefix(r.Message, retrying), For: r.LastSeen.Sub(r.Since.Time)}
+}
+
 // RequestFailure returns the value of status.failedRequest after an error. It changes at most once a minute, since errors contain
 // varying details and each status write causes another attempt. stop means that the error keeps the hub from stopping the cluster.
 func RequestFailure(last *fleetv1.FailedRequest, err error, stop bool, now time.Time) *fleetv1.FailedRequest {
 	at := *fleetv1.WholeSeconds(now)
-	next := &fleetv1.FailedRequest{Reason: policy.ReasonRequestFailed, Message: "the hub keeps retrying: " + err.Error(), Since: at, LastSeen: at}
+	next := &fleetv1.FailedRequest{Reason: policy.ReasonRequestFailed, Message: retrying + err.Error(), Since: at, LastSeen: at}
 	if stop {
 		next.Reason, next.Message = policy.ReasonStopFailed, "the hub cannot stop the upgrade, so further machines may start: "+err.Error()
 	}
@@ -40,13 +51,13 @@ func FailureRequiresAction(r *fleetv1.FailedRequest) bool {
 }
 
 // WithFailure returns a status that reports a failed request in place of the effect that the request would have had. An upgrade that
-// has ended keeps its result. stored has the conditions as they were last written.
+// has ended or failed locally keeps its result. stored has the conditions as they were last written.
 func WithFailure(s, stored fleetv1.ClusterUpgradeStatus, r *fleetv1.FailedRequest) fleetv1.ClusterUpgradeStatus {
 	ended := cluster.Final(policy.ClusterPhase(s.Phase))
 	if r == nil || ended && s.Settled {
 		return s
 	}
-	if s.FailedRequest = r; ended {
+	if s.FailedRequest = r; ended || IsDeferredLocally(&s) {
 		return s
 	}
 	s.Phase, s.Reason, s.Message, s.Since = cmp.Or(s.Phase, fleetv1.UpgradePending), r.Reason, r.Message, &r.Since

@@ -80,6 +80,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	restart := len(changes.ended) > 0 || !s.LastProgressAt.Equal(cu.Status.LastProgressAt) ||
 		s.StartedAt == nil || step.Starts
 	setWorkTime(&s, step.WorkAllowed, restart, at)
+	setLocalFailure(&s, step.LocalFailure)
 	countWindows(cu, &s, changes.started, at)
 	setOutsideWindow(cu, &s, in.Seen, changes.ended, at)
 	reportLateMachines(cu, &s, in, at)

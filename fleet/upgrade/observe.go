@@ -63,6 +63,8 @@ type clusterSnapshot struct {
 	poolNodes workloadResult
 	// overdue means that the wait in its status has exceeded its patience.
 	overdue bool
+	// podsChecked means that the observation has everything to find the cause of a blocked drain.
+	podsChecked bool
 }
 
 // holdOf converts the reason why the rollout holds a cluster.
@@ -114,6 +116,8 @@ func observeDeclared(
 		Worked:           report.Worked(cu.Status),
 		Blocked:          report.Blocked(cu.Status),
 		Claimed:          cu.Status.Claimed,
+		FailedRequest:    report.FailedRequest(cu.Status.FailedRequest),
+		Recovery:         cluster.Recovery{Last: report.LocalFailure(cu.Status.LocalFailure)},
 		Rewrites:         int(cu.Status.Rewrites),
 		WaveOpen:         reach.WaveOpen,
 		Deferral: cluster.Deferral{

@@ -150,6 +150,9 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 // act takes the step that follows from a snapshot.
 func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	cu, now := s.Object, r.Clock.Now()
+	if !s.podsChecked && s.Observation.NeedsNewPods(now) { // The deadline has passed since the read.
+		return reconcile.Result{RequeueAfter: retryDelay}, nil
+	}
 	l := s.decide(now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{}, nil // The status keeps the failure details, which the cluster no longer shows.
@@ -285,6 +288,9 @@ func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleet
 	if err := s.markAbandoned(ctx, r.Hub); err != nil {
 		return nil, err
 	}
+	if err := r.addRecovery(ctx, s); err != nil {
+		return nil, err
+	}
 	s.expireBypass(r.Clock.Now())
 	s.overdue = isOverdue(ro, s.Object, r.Clock.Now())
 	err = r.readChecks(ctx, s, ro, r.Clock.Now())
@@ -294,7 +300,7 @@ func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleet
 		s.refuseUnreadPools()
 		err = cmp.Or(err, s.findObstacle(ctx, r.Hub, r.Clock.Now()))
 	}
-	return s, cmp.Or(err, s.templateError(r.Clock.Now()))
+	return s, s.unlessDeferred(cmp.Or(err, s.templateError(r.Clock.Now())), r.Clock.Now())
 }
 
 // decide returns the next step, with everything that is reported about it.

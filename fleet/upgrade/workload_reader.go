@@ -44,6 +44,8 @@ type workloadReader struct {
 type workloadKey struct {
 	cluster  types.UID
 	upgraded int
+	// pods selects the read of Pods instead of versions.
+	pods bool
 }
 
 type workloadResult struct {

@@ -23,7 +23,7 @@ const (
 func (s *clusterSnapshot) deferBlocked(step Step) Step {
 	driven := s.started && s.Reachable && s.hasSlot()
 	switch {
-	case !driven, step.Phase != policy.Holding && step.Phase != policy.Progressing:
+	case !driven, s.attemptFailedLocally(), step.Phase != policy.Holding && step.Phase != policy.Progressing:
 		return step
 	case s.deferring():
 		return s.cleanUpAndDefer(s.Reason, s.Message)

@@ -121,11 +121,14 @@ func (inPlace) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	if !timedOut {
 		return Step{}, false
 	}
-	return Step{
-		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: s.all.inFlight(),
-		Message: fmt.Sprintf("no machine has finished in %s of allowed time (progressDeadline)", text.Duration(s.ProgressDeadline)),
-	}, true
+	message := fmt.Sprintf("no machine has finished in %s of allowed time (progressDeadline)", text.Duration(s.ProgressDeadline))
+	if s.FailedRequest.Message != "" {
+		message += ": " + s.FailedRequest.Message
+	}
+	return Step{Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: s.all.inFlight(), Message: message}, true
 }
+
+func (inPlace) observesDrains() bool { return false }
 
 func (inPlace) maxRewrites() int { return MaxRewrites }
 

@@ -31,6 +31,8 @@ type methodRules interface {
 	progress(s *clusterSnapshot, o Owner) Step
 	// failure returns the step for a cluster that has failed. timedOut means that the progress deadline has passed.
 	failure(s *clusterSnapshot, timedOut bool) (Step, bool)
+	// observesDrains reports whether a drain continues after the upgrade has stopped, so that its end can be seen.
+	observesDrains() bool
 	// maxRewrites returns how often the hub repeats a write that another client has reverted.
 	maxRewrites() int
 

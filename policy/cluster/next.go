@@ -23,6 +23,8 @@
 //   - checks.go: A check has not passed.
 //   - confirm.go: All machines are verified, and a second read must confirm that.
 //   - failure.go: A machine has exhausted its attempts, or the progress deadline has passed.
+//   - local_failure.go: The cluster has caused a failure, and is deferred.
+//   - drain.go: A node group allows a long drain.
 //   - cleanup.go: The hub is removing its annotations.
 //
 // Decisions that depend on the upgrade method implement methodRules, in in_place.go and replacement.go.
@@ -53,6 +55,7 @@ func Next(o Observation, now time.Time) Step {
 	if !step.Settled {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
 	}
+	step.LocalFailure = s.localFailureIn(step.Phase)
 	step.Stopped, step.Checks = s.stopped(), step.checksToRun()
 	if step.Action != None {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()
@@ -121,8 +124,8 @@ func (s *clusterSnapshot) next() Step {
 	if step, found := s.wouldDowngrade(); found && s.Intent != policy.Withdraw {
 		return s.cleanUp(step, step)
 	}
-	if step, failed := s.failure(); failed {
-		return s.cleanUp(step, step)
+	if step, failed := s.failOrDefer(); failed {
+		return step
 	}
 	return s.followIntent()
 }
@@ -196,7 +199,7 @@ func (s *clusterSnapshot) wait(w policy.Waiting) Step {
 		step.Phase = policy.Deferred
 	case s.started:
 		step.Phase, step.CurrentMachine = policy.Holding, s.all.inFlight()
-	case w.Reason == policy.ReasonClusterPaused, w.Reason == policy.ReasonDeferredByOwner,
+	case w.Reason == policy.ReasonClusterPaused, w.Reason == policy.ReasonDeferredByOwner, policy.IsLocalFailure(w.Reason),
 		reached(deferred, s.now):
 		step.Phase = policy.Deferred
 	}
@@ -210,7 +213,10 @@ func (s *clusterSnapshot) wait(w policy.Waiting) Step {
 
 // recheck returns the earlier of first and the next time at which the step may change without an event.
 func (s *clusterSnapshot) recheck(first time.Time) time.Time {
-	times := append(make([]time.Time, 0, 8), s.Deferral.end(), s.Deferral.DeferUntil)
+	times := append(make([]time.Time, 0, 8), s.Deferral.end(), s.Deferral.DeferUntil, s.Drain.EndsAt)
+	if last := s.Recovery.Last; last.Reason != "" {
+		times = append(times, last.Since.Add(localPatience), last.retryAt())
+	}
 	if s.Intent == policy.Run {
 		times = append(times, s.NotAfter)
 	}

@@ -89,6 +89,13 @@ type Observation struct {
 	// Refused explains why Cluster API would reject or fail to apply the next write. It is empty if the write is acceptable or
 	// was not checked.
 	Refused string
+	// DryRunDenied means that Refused is the response of the API server.
+	DryRunDenied  bool
+	FailedRequest FailedRequest
+	Recovery      Recovery
+	Drain         Drain
+	// NewPods is whether the Pods of the upgraded nodes are ready. It is Unknown without workload access, and unless NeedsNewPods.
+	NewPods Verdict
 	// Obstacle describes why the upgrade of a remaining node group is known to fail. It is empty while one is in progress.
 	Obstacle string
 	// ProviderAbsent means that refresh is Provider and the Canonical Kubernetes providers are not running.

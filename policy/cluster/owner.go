@@ -134,6 +134,8 @@ type Machine struct {
 	Quarantined bool
 	Attempts    int
 	LastError   string
+	// Cause is the reason of the class policy.Local that explains LastError, if one does.
+	Cause string
 	// Leftovers means that the machine has annotations that Settle would remove.
 	Leftovers bool
 	// Created is when Cluster API created the machine as a replacement. It is zero for other machines.

@@ -15,6 +15,7 @@ func (s *clusterSnapshot) startBlocker() policy.Waiting {
 	return cmp.Or(
 		s.deletedOrPaused(),
 		s.Deferral.wait(s.now, s.WaveOpen),
+		s.awaitLocalCause(),
 		s.awaitRefreshedAfter(),
 		managedTopology(s.RefusedClass),
 		s.planned.notReady(s.AllowSingleControlPlane),

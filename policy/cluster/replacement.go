@@ -108,6 +108,9 @@ func (replacement) progress(s *clusterSnapshot, o Owner) Step {
 		step.Message = fmt.Sprintf("deleting outdated machine %s, which has no Node and blocks %s", name, o.ID())
 		return step
 	}
+	if s.awaitsDrain() {
+		return s.Drain.step()
+	}
 	step.CurrentMachine = cmp.Or(s.Replacement.Blocker.Machine, o.ID())
 	step.Message += s.Replacement.Reminder
 	return s.Replacement.Blocker.explain(step)
@@ -138,6 +141,9 @@ func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	}
 	next, found := s.planned.next()
 	b := s.Replacement.Blocker
+	if s.FailedRequest.Message != "" {
+		b = Blocker{Cause: s.FailedRequest.Message, Advice: "Check the admission policies, webhooks and RBAC permissions in the management cluster"}
+	}
 	if b.Cause == "" {
 		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster <name> -n <namespace> --kubeconfig-context=…"}
 	}
@@ -170,6 +176,8 @@ func (s *clusterSnapshot) reverted() (Step, bool) {
 			"the policy. To overwrite it, stop that client from managing the field, then retry the cluster",
 	}, true
 }
+
+func (replacement) observesDrains() bool { return true }
 
 // maxRewrites allows for a stale cache that does not show the write yet. The repeated write then fails with a conflict and
 // is not counted.

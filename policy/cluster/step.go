@@ -78,6 +78,8 @@ type Step struct {
 	NextMachine string
 	// LastError is the last error that was reported.
 	LastError string
+	// LocalFailure is stored by the caller until another machine is upgraded. It is nil if there is none.
+	LocalFailure *LocalFailure
 	// Versions is the highest kubelet version of each architecture. It is set in the phase Succeeded.
 	Versions map[string]string
 

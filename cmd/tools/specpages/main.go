@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -40,16 +41,38 @@ func writeReasons(file string) error {
 		if patience := policy.Patience(r.Name); patience > 0 {
 			until += ", " + text.Duration(patience)
 		}
-		tables[r.Of] += fmt.Sprintf("| `%s` | %s | %s |\n", r.Name, until, r.Means)
+		columns := []string{"`" + r.Name + "`", until, r.Means}
+		if hasFailures(r.Of) {
+			columns = append(columns, failureClass(r))
+		}
+		tables[r.Of] += "| " + strings.Join(columns, " | ") + " |\n"
 	}
 	page := string(content)
 	for of, rows := range tables {
-		table := "| Reason | Until | Meaning |\n|---|---|---|\n" + strings.ReplaceAll(rows, "|  |", "| |")
+		header := "| Reason | Until | Meaning |\n|---|---|---|\n"
+		if hasFailures(of) {
+			header = "| Reason | Until | Meaning | [Failure](recovery.md#a-fault-of-one-cluster) |\n|---|---|---|---|\n"
+		}
+		table := header + strings.ReplaceAll(rows, "|  |", "| |")
 		if page, err = replaceSection(page, "reasons", string(of), table); err != nil {
 			return fmt.Errorf("%s: %w", file, err)
 		}
 	}
 	return os.WriteFile(file, []byte(page), 0o644)
+}
+
+func hasFailures(of policy.Subject) bool {
+	return slices.ContainsFunc(policy.Reasons(), func(r policy.Reason) bool { return r.Of == of && failureClass(r) != "" })
+}
+
+func failureClass(r policy.Reason) string {
+	switch {
+	case policy.ReasonIs(r.Name, policy.Local):
+		return "Local"
+	case policy.ReasonIs(r.Name, policy.AgainstArtifact):
+		return "Artifact"
+	}
+	return ""
 }
 
 // writeValues copies the chart's values, without their license header.

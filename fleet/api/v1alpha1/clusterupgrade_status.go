@@ -137,6 +137,9 @@ type ClusterUpgradeStatus struct {
 	// failedRequest is set while the hub cannot take the next step, because a request keeps failing.
 	// +optional
 	FailedRequest *FailedRequest `json:"failedRequest,omitempty"`
+	// localFailure is set from a failure that automatic recovery attributes to the cluster until another machine is upgraded.
+	// +optional
+	LocalFailure *LocalFailure `json:"localFailure,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

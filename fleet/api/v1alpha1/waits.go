@@ -51,6 +51,31 @@ type FailedRequest struct {
 	LastSeen metav1.Time `json:"lastSeen"`
 }
 
+// LocalFailure is a series of failures that are no evidence against the release. It continues in the next Rollout.
+type LocalFailure struct {
+	// reason is one of the reasons of class Local in docs/status.md.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason"`
+	// message has the last error.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+	// since is the time of the first failure.
+	// +required
+	Since metav1.Time `json:"since"`
+	// lastAt is the time of the last failure.
+	// +required
+	LastAt metav1.Time `json:"lastAt"`
+	// count is the number of failures. Each doubles the delay before the next attempt.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Count int32 `json:"count"`
+	// podsUnread means that a blocked drain counts as local although the hub may not read the Pods of the new nodes.
+	// +optional
+	PodsUnread bool `json:"podsUnread,omitempty"`
+}
+
 // CleanupFailedAnnotation holds the claim of a deleted upgrade, and after a line break the error with which its cleanup keeps failing.
 // +windlass:annotation=Windlass;WorkloadCluster
 const CleanupFailedAnnotation = "fleet.windlass.dev/cleanup-failed"

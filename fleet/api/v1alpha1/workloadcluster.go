@@ -311,6 +311,10 @@ type OwnerStatus struct {
 	// certificatesExpire is the earliest status.certificatesExpiryDate of its Machines, unless it renews them by itself.
 	// +optional
 	CertificatesExpire *metav1.Time `json:"certificatesExpire,omitempty"`
+	// drainTimeoutSeconds is the longest nodeDrainTimeoutSeconds of its Machines.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	DrainTimeoutSeconds int64 `json:"drainTimeoutSeconds,omitempty"`
 	// byRelease counts machines by the target that they were last refreshed to, most first, at most 20.
 	// +optional
 	// +listType=map

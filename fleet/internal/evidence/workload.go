@@ -17,6 +17,8 @@ type Workload struct {
 	APIServer string
 	// Nodes are sorted by name.
 	Nodes []Node
+	// UnreadyPod describes a Pod that does not work on the upgraded nodes. It is read only for a blocked drain.
+	UnreadyPod string
 }
 
 // Node is a Node with the version of its kubelet.

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -115,6 +116,17 @@ func expiringCertificates(s subject) []match {
 		return nil
 	}
 	return []match{{object: s.id(), text: "has a Machine whose certificates expire on " + expiry.UTC().Format(time.DateOnly) + " (status.certificatesExpiryDate)" + when}}
+}
+
+func longDrain(s subject) []match {
+	allowed := time.Duration(s.group.DrainTimeoutSeconds) * time.Second
+	if s.InPlace || s.MachineTimeout == 0 || allowed <= s.MachineTimeout {
+		return nil
+	}
+	return []match{{
+		object: s.id(),
+		text:   fmt.Sprintf("allows %s for a drain, which upgrade.machine.timeout (%s) does not limit", text.Duration(allowed), text.Duration(s.MachineTimeout)),
+	}}
 }
 
 func newerThanTable(s subject) []match {

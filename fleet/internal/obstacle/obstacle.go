@@ -27,6 +27,8 @@ type Upgrade struct {
 	ClusterAPI *fleetv1.ClusterAPITarget
 	// InPlace means that the machines are kept. Declared means that the target is committed to Git.
 	InPlace, Declared bool
+	// MachineTimeout is upgrade.machine.timeout, or zero if the policy has the default.
+	MachineTimeout time.Duration
 	// Start is the expected start, or zero if that is not known.
 	Start, Now time.Time
 }

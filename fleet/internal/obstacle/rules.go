@@ -67,5 +67,10 @@ var rules = [...]rule{
 		fix:    "replace its machines earlier, for example with spec.rollout.before.certificatesExpiryDays",
 		source: "https://cluster-api.sigs.k8s.io/tasks/certs/auto-rotate-certificates-in-kcp",
 	},
+	{
+		fact: longDrain, effect: "so the cluster may keep its slot for that long with each machine",
+		fix:    "lower nodeDrainTimeoutSeconds if the upgrade should not wait for such drains",
+		source: "https://cluster-api.sigs.k8s.io/tasks/automated-machine-management/machine_deletions",
+	},
 	{fact: newerThanTable},
 }

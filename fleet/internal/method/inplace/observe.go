@@ -119,6 +119,7 @@ func newMachine(m capi.Machine, want capi.Want, paused bool) cluster.Machine {
 		Quarantined: attempt.Quarantined,
 		Attempts:    attempt.Count,
 		LastError:   lastError,
+		Cause:       localCause(lastError),
 		Leftovers:   drive.HasLeftovers(m),
 		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: marks.Release,
 	}

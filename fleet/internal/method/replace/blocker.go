@@ -131,6 +131,22 @@ func blockedDrain(_ group, m capi.Machine) cluster.Blocker {
 	}
 }
 
+// oldestDrain returns the older of a known drain and those of the group.
+func (g group) oldestDrain(oldest cluster.Drain) cluster.Drain {
+	for _, m := range g.machines {
+		older := oldest.Machine == "" || m.DrainingSince.Before(oldest.Since)
+		if m.DrainingSince.IsZero() || !older {
+			continue
+		}
+		message := strings.TrimSuffix("machine "+m.Name+" is being drained: "+lineWith(m.Deletion, "Pod"), ": ")
+		oldest = cluster.Drain{Machine: m.Name, Since: m.DrainingSince, Message: cmp.Or(blockedDrain(g, m).Cause, message)}
+		if m.DrainTimeout > 0 {
+			oldest.EndsAt = m.DrainingSince.Add(m.DrainTimeout)
+		}
+	}
+	return oldest
+}
+
 func failedMachine(g group, m capi.Machine) cluster.Blocker {
 	if !m.Problem.Failure {
 		return cluster.Blocker{}

@@ -43,7 +43,10 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 	case o.Replacement.Obstruction != "" && o.Access:
 		o.Replacement, err = checkDeletion(ctx, u)
 	case o.Access && o.Refused == "" && dryRunIsDue(&o):
-		o.Refused, err = refusal(ctx, u)
+		var r refused
+		r, err = refusal(ctx, u)
+		o.Refused = r.why
+		o.DryRunDenied = r.byDryRun
 	}
 	return o, err
 }
@@ -57,26 +60,41 @@ func needsNoDryRun(o *cluster.Observation) bool {
 	return !c.Announced && o.Claim.State == cluster.ClaimOurs && o.Phase == policy.Progressing
 }
 
+// refused is why a write cannot be made.
+type refused struct {
+	why      string
+	byDryRun bool
+}
+
 // refusal returns why the next node group cannot be upgraded; empty if it can, or if an earlier one is in progress.
-func refusal(ctx context.Context, u method.Upgrade) (string, error) {
+func refusal(ctx context.Context, u method.Upgrade) (refused, error) {
 	var outdated []group
 	for _, o := range u.Observation.Owners {
 		switch g, _ := plannedGroup(u, o.ID()); {
 		case o.Replacement.Spec == cluster.SpecRollingOut && len(outdated) == 0:
-			return "", nil
+			return refused{}, nil
 		case o.Replacement.Spec != cluster.SpecOutdated:
 		case g.OnDelete:
-			return g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate", nil
+			return refused{why: g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate"}, nil
 		default:
 			outdated = append(outdated, g)
 		}
 	}
 	if len(outdated) == 0 {
-		return "", nil
+		return refused{}, nil
 	}
-	for _, check := range [...]func(context.Context, method.Upgrade, []group) (string, error){
-		unmetPrecondition, missingTemplate, refusalOfCopies, missingLater, refusalOfWrite, refusalOfHolds,
-	} {
+	why, err := firstRefusal(ctx, u, outdated, unmetPrecondition, missingTemplate, refusalOfCopies, missingLater)
+	if err != nil || why != "" {
+		return refused{why: why}, err
+	}
+	why, err = firstRefusal(ctx, u, outdated, refusalOfWrite, refusalOfHolds)
+	return refused{why: why, byDryRun: why != ""}, err
+}
+
+type writeCheck func(context.Context, method.Upgrade, []group) (string, error)
+
+func firstRefusal(ctx context.Context, u method.Upgrade, outdated []group, checks ...writeCheck) (string, error) {
+	for _, check := range checks {
 		if why, err := check(ctx, u, outdated); err != nil || why != "" {
 			return why, err
 		}

@@ -43,6 +43,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 		g := newGroup(u, p)
 		o.Owners = append(o.Owners, g.observed)
 		g.adjustLimits(&o)
+		o.Drain = g.oldestDrain(o.Drain)
 		o.Replacement.Stuck = cmp.Or(o.Replacement.Stuck, g.stuckOnEarlierVersion())
 		if o.Replacement.Reverted == "" && g.observed.Write == cluster.WriteReverted && g.observed.Replacement.Spec == cluster.SpecOutdated {
 			o.Replacement.Reverted = g.ID()

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Drain is the oldest drain that Cluster API has in progress. The zero value means that there is none.
+type Drain struct {
+	// Message names the Machine and the remaining Pods.
+	Machine, Message string
+	// EndsAt is when its nodeDrainTimeoutSeconds expires, or zero without one.
+	Since, EndsAt time.Time
+}
+
+// awaitsDrain reports whether the upgrade waits for a drain that its node group still allows. That time counts toward no deadline.
+func (s *clusterSnapshot) awaitsDrain() bool {
+	return s.now.Before(s.Drain.EndsAt) && s.newNodesWork()
+}
+
+// newNodesWork is false if a drain may be blocked because evicted Pods do not become ready on the upgraded nodes.
+func (s *clusterSnapshot) newNodesWork() bool {
+	return s.NewPods.Status != False && !slices.ContainsFunc(s.UpgradedMachines(), func(m Machine) bool { return !m.Proven.Good() })
+}
+
+// UpgradedMachines returns the machines that have got the target.
+func (o *Observation) UpgradedMachines() (all []Machine) {
+	for _, group := range o.Owners {
+		for _, m := range group.Machines {
+			if m.Release == group.Target {
+				all = append(all, m)
+			}
+		}
+	}
+	return all
+}
+
+// NeedsNewPods reports whether the next step depends on NewPods and Recovery.OtherPodsUnread.
+func (o *Observation) NeedsNewPods(now time.Time) bool {
+	if o.StartedAt.IsZero() || Final(o.Phase) || o.attemptFailedLocally() {
+		return false
+	}
+	if m, found := nodeGroups(o.Owners).quarantined(); found {
+		return o.Recovery.Automatic && m.Cause == policy.ReasonDrainBlocked
+	}
+	switch {
+	case o.Drain.Machine == "", o.Intent != policy.Run:
+		return false
+	case now.Before(o.Drain.EndsAt):
+		return max(now.Sub(o.Drain.Since), o.Worked.At(now)) >= o.ProgressDeadline
+	}
+	return o.Recovery.Automatic && o.Worked.At(now) >= o.ProgressDeadline
+}
+
+func (d Drain) step() Step {
+	return Step{
+		Phase: policy.Progressing, Reason: policy.ReasonUpgrading, CurrentMachine: d.Machine, WaitUntil: d.EndsAt,
+		Message: fmt.Sprintf("%s; its nodeDrainTimeoutSeconds allows that until %s", d.Message, d.EndsAt.UTC().Format(time.RFC3339)),
+	}
+}

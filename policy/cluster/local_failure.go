@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+const (
+	// The delay after a local failure doubles from firstLocalRetry to lastLocalRetry.
+	firstLocalRetry, lastLocalRetry = 10 * time.Minute, 24 * time.Hour
+	// localPatience is how long local failures may last before they require action.
+	localPatience = 24 * time.Hour
+)
+
+// Recovery is the input for telling a fault of the cluster from a fault of the release.
+type Recovery struct {
+	// Automatic means that the policy has recovery: Automatic. Otherwise no failure is local.
+	Automatic bool
+	// Last is the stored Step.LocalFailure.
+	Last LocalFailure
+	// OtherPodsUnread means that another cluster of the rollout has a LocalFailure with PodsUnread.
+	OtherPodsUnread bool
+}
+
+// LocalFailure is a series of failures of the class policy.Local. The zero value means that there is none.
+type LocalFailure struct {
+	Reason, Message string
+	Since, LastAt   time.Time
+	Count           int
+	// PodsUnread means that a blocked drain was taken as local without Observation.NewPods.
+	PodsUnread bool
+}
+
+// FailedRequest is a request to the management cluster that has kept failing for some time.
+type FailedRequest struct {
+	Message string
+	For     time.Duration
+}
+
+// localFailureIn is the value of Step.LocalFailure. An upgrade that is withdrawn keeps it for the next one.
+func (s *clusterSnapshot) localFailureIn(phase policy.ClusterPhase) *LocalFailure {
+	if s.Recovery.Last.Reason == "" || phase == policy.Succeeded || phase == policy.Failed {
+		return nil
+	}
+	return new(s.Recovery.Last)
+}
+
+func (f LocalFailure) retryAt() time.Time {
+	delay := firstLocalRetry
+	for n := 1; n < f.Count && delay < lastLocalRetry; n++ {
+		delay *= 2
+	}
+	return f.LastAt.Add(min(delay, lastLocalRetry))
+}
+
+// attemptFailedLocally reports whether the hub has yet to clean up after a local failure.
+func (o *Observation) attemptFailedLocally() bool {
+	return !o.StartedAt.IsZero() && o.StartedAt.Before(o.Recovery.Last.LastAt)
+}
+
+// failOrDefer returns the step of a cluster whose attempt has failed.
+func (s *clusterSnapshot) failOrDefer() (Step, bool) {
+	if s.attemptFailedLocally() {
+		return s.deferLocally(), true
+	}
+	step, failed := s.failure()
+	if next := s.localCause(step); next.Reason != "" {
+		next.LastAt = policy.Later(s.now.Truncate(time.Second), s.StartedAt.Add(time.Second))
+		next.Since = cmp.Or(s.Recovery.Last.Since, next.LastAt)
+		next.Count = s.Recovery.Last.Count + 1
+		s.Recovery.Last = next
+		return s.deferLocally(), true
+	}
+	if !failed {
+		return Step{}, false
+	}
+	if s.NewPods.Status == False {
+		step.Message += ". The release may be the cause: " + s.NewPods.Message
+	}
+	return s.cleanUp(step, step), true
+}
+
+// localCause returns the local cause of a failure, which may be the zero Step. Any unknown cause counts against the artifact.
+func (s *clusterSnapshot) localCause(failure Step) LocalFailure {
+	if !s.Recovery.Automatic {
+		return LocalFailure{}
+	}
+	switch failure.Reason {
+	case "":
+		return s.deniedWrite(deferBlockedAfter)
+	case policy.ReasonProgressDeadlineExceeded:
+		if s.Drain.Machine != "" {
+			return s.blockedDrain(s.Drain.Message)
+		}
+		return s.deniedWrite(0)
+	case policy.ReasonMachineQuarantined:
+		return s.machineCause(failure.Message)
+	}
+	return LocalFailure{}
+}
+
+func (s *clusterSnapshot) machineCause(message string) LocalFailure {
+	if _, unknown := s.planned.findInRequestedGroups(func(m Machine) bool { return m.LastError != "" && m.Cause == "" }); unknown {
+		return LocalFailure{}
+	}
+	m, _ := s.planned.quarantined()
+	if m.Cause == policy.ReasonDrainBlocked {
+		return s.blockedDrain(message)
+	}
+	return LocalFailure{Reason: m.Cause, Message: message}
+}
+
+func (s *clusterSnapshot) blockedDrain(message string) LocalFailure {
+	unread := !s.NewPods.Good() && len(s.UpgradedMachines()) > 0
+	repeated := unread && s.Recovery.OtherPodsUnread
+	if repeated || !s.newNodesWork() {
+		return LocalFailure{}
+	}
+	return LocalFailure{Reason: policy.ReasonDrainBlocked, Message: message, PodsUnread: unread}
+}
+
+// deniedWrite applies only while no machine can start, since the hub may be unable to write a stop.
+func (s *clusterSnapshot) deniedWrite(patience time.Duration) LocalFailure {
+	switch {
+	case s.Intent != policy.Run, s.now.Before(s.Recovery.Last.retryAt()):
+	case s.all.inFlight() != "", s.commitPending(), !s.newNodesWork():
+	case slices.ContainsFunc(s.all, Owner.InProgress) && !s.rules().stopped(s):
+	case s.FailedRequest.Message != "" && s.FailedRequest.For >= patience:
+		return LocalFailure{Reason: policy.ReasonWriteDenied, Message: s.FailedRequest.Message}
+	case s.DryRunDenied && Started(s.all):
+		return LocalFailure{Reason: policy.ReasonWriteDenied, Message: s.Refused}
+	}
+	return LocalFailure{}
+}
+
+// deferLocally cleans up and defers the cluster. After a denied write it does not wait for the cleanup, which may be denied too.
+func (s *clusterSnapshot) deferLocally() Step {
+	if s.Intent == policy.Withdraw {
+		return s.followIntent()
+	}
+	last := s.Recovery.Last
+	end := Step{Phase: policy.Deferred, Reason: last.Reason, Message: last.Message, NeedsPerson: s.localFailureIsOverdue()}
+	during := end
+	if last.Reason != policy.ReasonWriteDenied {
+		during.Phase = policy.Holding
+	}
+	return s.cleanUp(during, end)
+}
+
+func (s *clusterSnapshot) localFailureIsOverdue() bool {
+	return reached(s.Recovery.Last.Since.Add(localPatience), s.now)
+}
+
+// awaitLocalCause returns a wait while the cause of a local failure is seen, or else until the next attempt.
+func (s *clusterSnapshot) awaitLocalCause() policy.Waiting {
+	last := s.Recovery.Last
+	if last.Reason == "" {
+		return policy.Waiting{}
+	}
+	w := policy.Waiting{Reason: last.Reason, NeedsPerson: s.localFailureIsOverdue()}
+	switch observable := last.Reason == policy.ReasonDrainBlocked && s.rules().observesDrains(); {
+	case observable && reached(s.Drain.Since, last.LastAt):
+		w.Message = s.Drain.Message + "; the upgrade continues when that drain has finished"
+	case !observable && s.now.Before(last.retryAt()):
+		w.Until = last.retryAt()
+		w.Message = last.Message + "; the next attempt is due at " + w.Until.UTC().Format(time.RFC3339)
+	default:
+		return policy.Waiting{}
+	}
+	return w
+}
