@@ -270,11 +270,15 @@ func (a *action) resumeWave() Outcome {
 		return refuse("no canary has succeeded: retry %s, or cancel the rollout", w.paths((*Cluster).retriable))
 	case w.Canary && w.failed+w.gone > 0:
 		return refuse("no canary has succeeded: cancel the rollout, and choose another canary than %s", w.paths((*Cluster).unsuccessful))
-	case w.failed == 0 || nothingProven(a.rolloutSnapshot) == nil:
-	case w.paths((*Cluster).retriable) == "":
+	}
+	switch w := a.haltsAfterResume(); {
+	case w == nil:
+	case w.paths((*Cluster).retriable) != "":
+		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths((*Cluster).retriable))
+	case w.failed > 0:
 		return refuse("the failed clusters of wave %s are being skipped: wait for that, or cancel the rollout", w.Name)
 	default:
-		return refuse("no cluster of wave %s has succeeded: retry or skip %s", w.Name, w.paths((*Cluster).retriable))
+		return refuse("no cluster of wave %s has succeeded, and none can be retried: cancel the rollout", w.Name)
 	}
 	o := Outcome{Message: "resumed: past failures, removed clusters, target moves and missed deadlines no longer halt it"}
 	for _, artifact := range a.artifacts.all {
@@ -283,6 +287,16 @@ func (a *action) resumeWave() Outcome {
 		}
 	}
 	return o
+}
+
+// haltsAfterResume returns the wave that would still lack a success after a resume, or nil.
+func (a *action) haltsAfterResume() *wave {
+	f := a.Fleet
+	f.ResumedAt = a.now
+	if s := newRolloutSnapshot(f, a.now); nothingProven(s) != nil {
+		return s.wave()
+	}
+	return nil
 }
 
 func (a *action) cancel() Outcome {

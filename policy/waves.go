@@ -192,7 +192,11 @@ func (s *rolloutSnapshot) passedWithoutFailures(w *wave, earlier bool) bool {
 		if w.newerThanTarget == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
 			return true
 		}
-		return !w.Canary && (w.allMatch(s.endedBeforeResume) || earlier && w.allMatch(func(c *Cluster) bool { return c.Skip }))
+		skipped, resumed := w.allMatch(func(c *Cluster) bool { return c.Skip }), w.allMatch(s.endedBeforeResume)
+		if w.Canary { // Another cluster then runs the trial.
+			return skipped && resumed
+		}
+		return resumed || earlier && skipped
 	}
 	return earlier && !w.Canary || w.deferred == 0 && s.notStarted == 0
 }

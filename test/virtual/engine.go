@@ -57,7 +57,7 @@ func (e *Env) newEngine(server, hub string, p *Process) *Engine {
 	engine := &Engine{Process: p, server: server, cache: store{}, blocked: map[reconcile.Request]*blockedCall{}}
 	live := newClient(hooks{env: e, server: server, process: p})
 	m := member.Member{Cache: newClient(hooks{env: e, server: server, cache: engine.cache}), Live: live, Writer: live, Kinds: Kinds, Clock: e.Clock}
-	engine.machines = &machine.Reconciler{Hub: hub, Pace: &machine.Pace{Jitter: func() float64 { return 0 }}}
+	engine.machines = &machine.Reconciler{Hub: hub, Drainer: drainer{e}, Pace: &machine.Pace{Jitter: func() float64 { return 0 }}}
 	engine.owners = &orchestrate.Reconciler{Hub: hub}
 	if hub != "" {
 		engine.machines.Spread = machine.Spread

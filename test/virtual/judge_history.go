@@ -59,6 +59,8 @@ type seenUpgrade struct {
 	imagesBefore  []string
 	versionBefore string
 	undone        bool
+	// interrupted means that a local failure has deferred it. podsUnread means that this was a drain without workload access.
+	interrupted, podsUnread bool
 	// passed and soaked keep these results when the policy is edited.
 	passed, soaked bool
 	// hadDistantWindow means that it has waited for a rare window that was more than a day away.
@@ -259,6 +261,7 @@ func (h *history) observePhase(u *seenUpgrade) {
 		u.failedAt = h.env.Clock.Now()
 	case fleetv1.UpgradeDeferred:
 		u.deferredAt = earlier(u.deferredAt, h.env.Clock.Now())
+		h.observeDeferral(u)
 	case fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved:
 	}
 	u.inProgress = false

@@ -41,6 +41,9 @@ const (
 	NeverAnswers
 )
 
+// StoreUnreachable is the Node.Error of a node that cannot reach the snap store.
+const StoreUnreachable = `cannot refresh "k8s": unable to contact snap store`
+
 // k8sdTimeout is how long the provider and the engine wait for a response of k8sd.
 const k8sdTimeout = time.Minute
 

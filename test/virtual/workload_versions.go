@@ -42,7 +42,7 @@ func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedClust
 	if e.workloadsOn(server) == WorkloadsUnreachable {
 		return nil, errors.New("the workload cluster is unreachable")
 	}
-	var nodes nodeLister
+	nodes := nodeLister{workloads: e.workloadsOn(server)}
 	apiServer := ""
 	for _, g := range e.groupsOf(cluster) {
 		for _, m := range g.machines {
@@ -72,15 +72,20 @@ func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedClust
 	return &upgrade.CheckedCluster{Client: nodes, Version: func(context.Context) (string, error) { return apiServer, nil }, Close: func() {}}, nil
 }
 
-// nodeLister lists Nodes, and implements nothing else.
+// nodeLister lists Nodes and their Pods, and implements nothing else.
 type nodeLister struct {
 	client.Client
 
-	items []corev1.Node
+	items     []corev1.Node
+	workloads Workloads
 }
 
 // List implements client.Reader.
 func (l nodeLister) List(_ context.Context, into client.ObjectList, _ ...client.ListOption) error {
+	if pods, is := into.(*corev1.PodList); is {
+		pods.Items = podsOn(l.items, l.workloads)
+		return nil
+	}
 	into.(*corev1.NodeList).Items = l.items
 	return nil
 }

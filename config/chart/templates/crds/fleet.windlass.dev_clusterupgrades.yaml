@@ -1224,6 +1224,42 @@ spec:
                 description: lastProgressAt is when a machine last ended.
                 format: date-time
                 type: string
+              localFailure:
+                description: localFailure is set from a failure that automatic recovery
+                  attributes to the cluster until another machine is upgraded.
+                properties:
+                  count:
+                    description: count is the number of failures. Each doubles the
+                      delay before the next attempt.
+                    format: int32
+                    minimum: 1
+                    type: integer
+                  lastAt:
+                    description: lastAt is the time of the last failure.
+                    format: date-time
+                    type: string
+                  message:
+                    description: message has the last error.
+                    maxLength: 1024
+                    type: string
+                  podsUnread:
+                    description: podsUnread means that a blocked drain counts as local
+                      although the hub may not read the Pods of the new nodes.
+                    type: boolean
+                  reason:
+                    description: reason is one of the reasons of class Local in docs/status.md.
+                    maxLength: 64
+                    type: string
+                  since:
+                    description: since is the time of the first failure.
+                    format: date-time
+                    type: string
+                required:
+                - count
+                - lastAt
+                - reason
+                - since
+                type: object
               machines:
                 description: machines lists up to 50 machines, unfinished ones first.
                 items:

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"context"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/windlass-dev/windlass/engine/k8sd"
+	"github.com/windlass-dev/windlass/engine/machine"
+)
+
+// SetDrainTimeout sets the nodeDrainTimeoutSeconds of a Machine. The test must end the drain itself.
+func (e *Env) SetDrainTimeout(managementCluster, name string, timeout time.Duration) {
+	e.edit(key{managementCluster, "Machine", ClusterNamespace, name}, func(o *unstructured.Unstructured) {
+		o.Object["spec"].(fields)["deletion"] = fields{"nodeDrainTimeoutSeconds": int64(timeout.Seconds())}
+	})
+}
+
+// drainer drains a node at once for the engine, unless it has a DisruptionBudget.
+type drainer struct{ env *Env }
+
+// Drain implements machine.Drainer.
+func (d drainer) Drain(_ context.Context, node k8sd.Node, _ string) ([]machine.Pod, error) {
+	if budget := d.env.nodes[node.NodeName].DisruptionBudget; budget != "" {
+		return []machine.Pod{{Name: "default/web", Reason: "the disruption budget " + budget + " allows no eviction"}}, nil
+	}
+	return nil, nil
+}
+
+// Uncordon implements machine.Drainer.
+func (drainer) Uncordon(context.Context, k8sd.Node, string) error { return nil }
+
+// podsOn returns a Pod of the Deployment for each Node.
+func podsOn(nodes []corev1.Node, state Workloads) (all []corev1.Pod) {
+	for _, n := range nodes {
+		pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web-" + n.Name}, Spec: corev1.PodSpec{NodeName: n.Name}}
+		if state != WorkloadsBroken {
+			pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+		}
+		all = append(all, pod)
+	}
+	return all
+}

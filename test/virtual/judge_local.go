@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// observeDeferral decides from the nodes and the management cluster whether a local failure has interrupted an upgrade.
+func (h *history) observeDeferral(u *seenUpgrade) {
+	if h.policyOf(u).Recovery != fleetv1.RecoveryAutomatic {
+		return
+	}
+	budget := func(n Node) bool { return n.DisruptionBudget != "" || n.DrainTime > 0 }
+	store := func(n Node) bool { return n.Error == StoreUnreachable }
+	switch {
+	case u.interrupted:
+	case h.env.denials[u.server].Code != 0, h.hasNode(u, store):
+		u.interrupted = true
+	case h.hasNode(u, budget):
+		u.interrupted = h.isDrainLocal(u)
+	}
+}
+
+func (h *history) hasNode(u *seenUpgrade, is func(Node) bool) bool {
+	for name, n := range h.env.nodes {
+		if n.cluster.server == u.server && n.cluster.name == u.cluster && is(n) && h.env.Object(u.server, "Machine", name) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// isDrainLocal reports whether the Pods of a cluster with a blocked drain are ready, or it is the first whose Pods may not be read.
+func (h *history) isDrainLocal(u *seenUpgrade) bool {
+	if !u.changed {
+		return true
+	}
+	readable := slices.ContainsFunc(List[*fleetv1.ManagementCluster](h.env), func(mc *fleetv1.ManagementCluster) bool {
+		return mc.Name == u.server && mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+	})
+	if readable {
+		return h.env.Workloads(u.server, u.cluster) == WorkloadsAvailable
+	}
+	u.podsUnread = !slices.ContainsFunc(h.upgradesOf(u.rollout), func(other *seenUpgrade) bool {
+		return other.podsUnread && other.isInterrupted()
+	})
+	return u.podsUnread
+}
+
+// isInterrupted reports whether an upgrade has had no result since a local failure.
+func (u *seenUpgrade) isInterrupted() bool {
+	return u.interrupted && u.phase != fleetv1.UpgradeSucceeded && u.phase != fleetv1.UpgradeFailed
+}
+
+// yieldsTrial reports whether u is the one further cluster that may go first after a local failure of another.
+func (h *history) yieldsTrial(first, u *seenUpgrade) bool {
+	if !first.isInterrupted() || first.inProgress {
+		return false
+	}
+	return !slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool {
+		isThird := other.clusterUID != first.clusterUID && other.clusterUID != u.clusterUID
+		return isThird && first.artifact == u.artifact && other.isInterrupted() && other.changed && !h.isDismissed(other)
+	})
+}
