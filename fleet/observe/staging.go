@@ -184,7 +184,8 @@ func withProblem(c release.Installation, problem string, since time.Time) releas
 }
 
 // VerifiedForFollowers is Verified with the releases that differ from a verified one only for clusters that the policy does not
-// have. They count if each follower recovers automatically and has canaries, so that it tries those artifacts itself.
+// have, or that have failed locally. They count if each follower recovers automatically and has canaries,
+// so that it tries those artifacts itself.
 func (s Series) VerifiedForFollowers(now time.Time) []fleetv1.VerifiedVersion {
 	verified := Verified(s.Policy, s.Rollouts)
 	unprotected := func(f *fleetv1.RolloutPolicy) bool { return !f.RecoversAutomatically() || value(f.Spec.Canaries.None) }
@@ -204,5 +205,31 @@ func (s Series) VerifiedForFollowers(now time.Time) []fleetv1.VerifiedVersion {
 			})
 		}
 	}
+	for _, ro := range s.Rollouts {
+		if t := ro.Spec.Target; findTarget(verified, t).Version == "" && s.hasOnlyLocalFailures(ro) && s.hasPassedArtifact(t) {
+			verified = append(verified, fleetv1.VerifiedVersion{
+				Version: t.Version, Values: Fingerprint(t), At: metav1.NewTime(now.Truncate(time.Second)), Rollout: ro.Name,
+				Caveat: "its new values applied only to clusters that were deferred for faults of their own",
+			})
+		}
+	}
 	return limitVerified(verified)
+}
+
+// hasOnlyLocalFailures reports whether they have deferred all clusters of a running Rollout.
+func (s Series) hasOnlyLocalFailures(ro *fleetv1.Rollout) bool {
+	if ro.Status.Phase != fleetv1.RolloutProgressing || ro.Status.Deferred == 0 || len(ro.Status.FailedArtifacts()) > 0 {
+		return false
+	}
+	upgrades := OwnUpgrades(s.hub(ro))
+	return len(upgrades) > 0 && !slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return !policy.IsLocalFailure(cu.Status.Reason) })
+}
+
+// hasPassedArtifact reports whether any cluster of the policy gets an artifact from a target that has passed.
+func (s Series) hasPassedArtifact(t fleetv1.Target) bool {
+	known, target := ledger(s.Policy, s.Rollouts), targetID(t)
+	name, repositories := artifactNamer(t), indexRepositories(s.Inventory.Repositories)
+	return slices.ContainsFunc(s.Selected(), func(wc *fleetv1.WorkloadCluster) bool {
+		return known.Find(target, name(wc, repositories.of(wc) != nil)).Cleared()
+	})
 }
