@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/machine"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // SetDrainTimeout sets the nodeDrainTimeoutSeconds of a Machine. The test must end the drain itself.
@@ -20,6 +21,12 @@ func (e *Env) SetDrainTimeout(managementCluster, name string, timeout time.Durat
 	e.edit(key{managementCluster, "Machine", ClusterNamespace, name}, func(o *unstructured.Unstructured) {
 		o.Object["spec"].(fields)["deletion"] = fields{"nodeDrainTimeoutSeconds": int64(timeout.Seconds())}
 	})
+}
+
+// RevokeWorkloadAccess keeps the hub from reading the workload clusters of a management cluster.
+func (e *Env) RevokeWorkloadAccess(managementCluster string) {
+	Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { mc.Spec.WorkloadAccess = "" })
+	e.probe(managementCluster)
 }
 
 // drainer drains a node at once for the engine, unless it has a DisruptionBudget.

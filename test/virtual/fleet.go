@@ -93,7 +93,7 @@ func (e *Env) probe(name string) {
 		s := &mc.Status
 		s.ObservedGeneration, s.ClusterID = mc.Generation, "uid-"+name
 		s.ClusterAPIRelease, s.Fingerprints = cmp.Or(e.members[name].ClusterAPI, "v1.14.2"), fingerprintsOf(name)
-		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider}
+		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, Drain: true}
 		for _, c := range []metav1.Condition{
 			{Type: fleetv1.ReachableCondition, Reason: fleetv1.ReachableReason}, {Type: fleetv1.ReadyCondition, Reason: fleetv1.AvailableReason},
 		} {

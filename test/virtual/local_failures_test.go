@@ -76,7 +76,7 @@ var drainScenarios = map[string]func(*fixture){
 	},
 	"without workload access only the first drain is local": func(f *fixture) {
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks = nil })
-		virtual.Edit(f.Env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Spec.WorkloadAccess = "" })
+		f.RevokeWorkloadAccess(mgmt)
 		f.setBudget("web", "eu1-md-1", "eu2-md-1")
 		f.setImages("a")
 		f.wantFleet(6*time.Hour, 1, halfA, halfA, initial, initial)
@@ -133,7 +133,7 @@ func TestLocalDrains(t *testing.T) {
 func plainFleet(t *testing.T) *fixture {
 	t.Helper()
 	return newFixture(t, virtual.ManagementCluster{},
-		virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{1}}, virtual.Cluster{Name: "us", ControlPlane: 1, Pools: []int{1}})
+		virtual.Cluster{Name: "eu", ControlPlane: 3, Pools: []int{1}}, virtual.Cluster{Name: "us", ControlPlane: 3, Pools: []int{1}})
 }
 
 func TestLocalStoreOutagesAreRetriedWithBackoff(t *testing.T) {
@@ -167,7 +167,7 @@ func TestLocalDrainsInPlace(t *testing.T) {
 
 func TestLocalDenials(t *testing.T) {
 	t.Parallel()
-	for method, target := range map[string]fleetv1.Target{"in place": inPlace(), "replacement": replaceWith("good")} {
+	for method, target := range map[string]fleetv1.Target{"in place": inPlace(), "replacement": replaceWith("")} {
 		for _, denial := range []virtual.Denial{{Code: 403}, {Code: 500}, {Code: 403, Kind: "MachineDeployment"}} {
 			t.Run(fmt.Sprint(method, denial), func(t *testing.T) {
 				t.Parallel()
@@ -176,6 +176,9 @@ func TestLocalDenials(t *testing.T) {
 				f.await(time.Hour, "eu", "^Progressing Upgrading")
 				denial.Cluster = "eu"
 				f.Deny(mgmt, denial)
+				if target.Channel != nil && denial.Kind == "" { // The hub cannot revoke its request, so the permission must expire.
+					f.await(70*time.Minute, "eu", "^Deferred WriteDenied")
+				}
 				f.runUnattended(4 * time.Hour)
 				f.await(time.Second, "us", "^Succeeded")
 				f.await(time.Hour, "eu", "^Deferred WriteDenied .*"+virtual.DenialText)
@@ -190,6 +193,6 @@ func TestLocalDenialsKeepTheirErrorWithoutAutomaticRecovery(t *testing.T) {
 	t.Parallel()
 	f := plainFleet(t)
 	f.Deny(mgmt, virtual.Denial{Code: 403, Kind: "Cluster"})
-	f.apply(replaceWith("good"))
+	f.apply(replaceWith(""))
 	f.await(time.Hour, "eu", "^Failed .*"+virtual.DenialText)
 }
