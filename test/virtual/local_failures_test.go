@@ -129,16 +129,16 @@ func TestLocalDrains(t *testing.T) {
 	}
 }
 
-// plainFleet has the canary eu and the cluster us, which both methods can upgrade.
-func plainFleet(t *testing.T) *fixture {
+// plainFleet has the canary eu and the cluster us, with one kind of control plane.
+func plainFleet(t *testing.T, kind string) *fixture {
 	t.Helper()
 	return newFixture(t, virtual.ManagementCluster{},
-		virtual.Cluster{Name: "eu", ControlPlane: 3, Pools: []int{1}}, virtual.Cluster{Name: "us", ControlPlane: 3, Pools: []int{1}})
+		virtual.Cluster{Name: "eu", Kind: kind, ControlPlane: 1, Pools: []int{1}}, virtual.Cluster{Name: "us", Kind: kind, ControlPlane: 1, Pools: []int{1}})
 }
 
 func TestLocalStoreOutagesAreRetriedWithBackoff(t *testing.T) {
 	t.Parallel()
-	f := plainFleet(t)
+	f := plainFleet(t, virtual.Canonical)
 	f.script("eu-md-1", virtual.Fails)
 	f.EditNode("eu-md-1", func(n *virtual.Node) { n.Error = virtual.StoreUnreachable })
 	f.apply(inPlace(), automatic)
@@ -156,7 +156,7 @@ func TestLocalStoreOutagesAreRetriedWithBackoff(t *testing.T) {
 
 func TestLocalDrainsInPlace(t *testing.T) {
 	t.Parallel()
-	f := plainFleet(t)
+	f := plainFleet(t, virtual.Canonical)
 	f.setBudget("web", "eu-md-1")
 	f.apply(inPlace(), automatic, func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.Drain = &fleetv1.Drain{Timeout: minutes(1)} })
 	f.await(time.Hour, "eu", "^Deferred DrainBlocked .*budget web")
@@ -167,11 +167,11 @@ func TestLocalDrainsInPlace(t *testing.T) {
 
 func TestLocalDenials(t *testing.T) {
 	t.Parallel()
-	for method, target := range map[string]fleetv1.Target{"in place": inPlace(), "replacement": replaceWith("")} {
+	for kind, target := range map[string]fleetv1.Target{virtual.Canonical: inPlace(), virtual.Kubeadm: replaceWith("")} {
 		for _, denial := range []virtual.Denial{{Code: 403}, {Code: 500}, {Code: 403, Kind: "MachineDeployment"}} {
-			t.Run(fmt.Sprint(method, denial), func(t *testing.T) {
+			t.Run(fmt.Sprint(kind, denial), func(t *testing.T) {
 				t.Parallel()
-				f := plainFleet(t)
+				f := plainFleet(t, kind)
 				f.apply(target, automatic)
 				f.await(time.Hour, "eu", "^Progressing Upgrading")
 				denial.Cluster = "eu"
@@ -191,8 +191,24 @@ func TestLocalDenials(t *testing.T) {
 
 func TestLocalDenialsKeepTheirErrorWithoutAutomaticRecovery(t *testing.T) {
 	t.Parallel()
-	f := plainFleet(t)
+	f := plainFleet(t, virtual.Kubeadm)
 	f.Deny(mgmt, virtual.Denial{Code: 403, Kind: "Cluster"})
 	f.apply(replaceWith(""))
 	f.await(time.Hour, "eu", "^Failed .*"+virtual.DenialText)
+}
+
+func TestLocalSkipAndResumeContinueWithoutAutomaticRecovery(t *testing.T) {
+	t.Parallel()
+	f := plainFleet(t, virtual.Kubeadm)
+	f.setBudget("web", "eu-md-1")
+	f.apply(replaceWith(""), noCanaries, func(s *fleetv1.RolloutPolicySpec) {
+		s.Waves = append([]fleetv1.Wave{{Name: "first", Names: []string{path("eu")}}}, s.Waves...)
+	})
+	f.await(time.Hour, "eu", "^Failed")
+	f.Run(time.Minute)
+	f.request("skip", fleetv1.VerbSkip, "eu")
+	f.Run(time.Minute)
+	f.wantAdvice("NothingProven.* resume")
+	f.request("resume", fleetv1.VerbResume)
+	f.await(time.Hour, "us", "^Succeeded")
 }
