@@ -47,7 +47,10 @@ func TestAnAcceptedResumeEndsTheHalt(t *testing.T) {
 		if !exists {
 			return
 		}
-		if Act(f, Action{Verb: VerbResume}, now).Refused {
+		if o := Act(f, Action{Verb: VerbResume}, now); o.Refused {
+			if f.Clusters[0].Skip && f.Waves[0].Planned == 1 && f.Clusters[1].pending() && f.Clusters[2].pending() {
+				t.Errorf("the rollout cannot continue after its canary was skipped: %s", o.Message)
+			}
 			continue
 		}
 		f.ResumedAt = now

@@ -43,6 +43,13 @@ func startsIn(days int) func(*Upgrade) {
 	return func(u *Upgrade) { u.Start = u.Now.AddDate(0, 0, days) }
 }
 
+func drainsForAnHour(machineTimeout time.Duration) func(*Upgrade) {
+	return func(u *Upgrade) {
+		u.Groups[0].DrainTimeoutSeconds = 3600
+		u.MachineTimeout = machineTimeout
+	}
+}
+
 func onlyV1beta1(u *Upgrade) {
 	u.Management.Status = fleetv1.ManagementClusterStatus{ClusterAPIVersions: []string{"v1beta1"}}
 }
@@ -85,6 +92,10 @@ var upgrades = map[string]struct {
 	"an old kernel":        {"v1.34.2", "v1.35.1", edits{runsInPlace("unknown with kernel 4.19.0")}, "warning"},
 	"cgroup v2":            {"v1.34.2", "v1.35.1", edits{runsInPlace("Amazon Linux 2023.5 with kernel 6.1.0")}, ""},
 	"nodes that run v1.35": {"v1.35.0", "v1.35.1", edits{runsInPlace("Ubuntu 20.04.6 LTS with kernel 5.4.0")}, ""},
+
+	"a drain beyond the timeout": {"v1.33.4", "v1.33.9", edits{drainsForAnHour(time.Minute)}, "warning"},
+	"a drain within it":          {"v1.33.4", "v1.33.9", edits{drainsForAnHour(time.Hour)}, ""},
+	"a drain without one":        {"v1.33.4", "v1.33.9", edits{drainsForAnHour(0)}, ""},
 
 	"an expiry before the start": {"v1.33.4", "v1.33.9", edits{expiresIn(50), startsIn(51)}, "warning"},
 	"an expiry after the start":  {"v1.33.4", "v1.33.9", edits{expiresIn(6), startsIn(5)}, ""},
