@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/method"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/window"
 )
 
 // situations must each occur in incremental steps.
@@ -97,6 +98,39 @@ func TestIncrementalStepsGiveTheSameTrials(t *testing.T) {
 	}
 	if besideTrial < 50 {
 		t.Errorf("only %d steps were incremental while a trial soaked", besideTrial)
+	}
+}
+
+func TestIncrementalStepsAgreeOnRareWindowsAndForgivenChecks(t *testing.T) {
+	t.Parallel()
+	monthly, _, err := window.Compile(window.Spec{Windows: []window.Recurrence{{Schedule: "0 22 12 * *", Duration: 6 * time.Hour}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	supersedable := 0
+	for seed := range uint64(100) {
+		ins := []simulate.Input{variedScenario(seed)}
+		f, rng := &ins[0].Fleet, rand.New(rand.NewPCG(seed, 12))
+		f.Recovers = true
+		f.Trials.Enabled = seed%2 == 0
+		f.Calendars["monthly"] = policy.Calendar{Name: "monthly", Hours: monthly}
+		f.Clusters[rng.IntN(len(f.Clusters))].Calendars = []string{"monthly"}
+		for i := range f.CheckRules {
+			f.CheckRules[i].ReadOnly = true
+		}
+		var whole, incremental []decided
+		runWith(ins, func(in *simulate.Input) { in.Watch = func(s simulate.Step) { whole = appendDecided(whole, s) } })
+		runWith(ins, func(in *simulate.Input) {
+			in.Brief = true
+			in.Watch = func(s simulate.Step) { incremental = appendDecided(incremental, s) }
+		})
+		requireSame(t, seed, "decisions", whole, incremental)
+		if slices.ContainsFunc(whole, func(d decided) bool { return !d.Decision.SupersedableUntil.IsZero() }) {
+			supersedable++
+		}
+	}
+	if supersedable < 10 {
+		t.Errorf("only %d rollouts were left with a distant window", supersedable)
 	}
 }
 

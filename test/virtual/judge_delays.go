@@ -60,7 +60,7 @@ func (h *history) spreadsDespiteCheck(u *seenUpgrade) string {
 func (h *history) failsBeyondTimeout(run *fleetv1.CheckRun) time.Duration {
 	check, found := h.env.objects.get(key{hubServer, "Check", run.Namespace, run.Spec.Check}).(*fleetv1.Check)
 	s := &run.Status
-	if !found || s.Result != fleetv1.CheckFailed || s.Done || run.Spec.Stopped {
+	if !found || s.Since == nil || s.Result != fleetv1.CheckFailed || s.Done || run.Spec.Stopped {
 		return 0
 	}
 	return s.ObservedAt.Sub(s.Since.Time) - check.Spec.TimeoutOrDefault()

@@ -99,6 +99,30 @@ func TestAMonthlyWindowDelaysNoOtherCluster(t *testing.T) {
 	}
 }
 
+func TestARolloutOfOnlyAMonthlyWindowIsSuperseded(t *testing.T) {
+	t.Parallel()
+	f := nightlyFleet(t, "eu1", "eu2", "us1")
+	start := f.Clock.Now()
+	f.openMonthly("us1", start.Add(6*day), "6h")
+	f.setImages("a us", initial)
+	f.skipTo(start.Add(day))
+	f.setImages("a us", "b")
+	f.skipTo(start.Add(3 * day))
+	f.wantFleet(0, 2, "b", "b", initial)
+	f.skipTo(start.Add(7 * day))
+	f.wantFleet(0, 2, "b", "b", "a")
+}
+
+func TestWavesWaitIfMostClustersHaveAMonthlyWindow(t *testing.T) {
+	t.Parallel()
+	f := nightlyFleet(t, "eu1", "eu2", "eu3")
+	f.Owner(mgmt, "eu2").SetLabel("window", "monthly")
+	f.openMonthly("eu1", f.Clock.Now().Add(week), "6h")
+	f.setImages("a")
+	f.skipTo(f.Clock.Now().Add(2 * day))
+	f.wantFleet(0, 1, initial, initial, initial)
+}
+
 func TestAMonthlyWindowIsUsedWhileLaterWavesRun(t *testing.T) {
 	t.Parallel()
 	f := nightlyFleet(t, "eu1", "eu2", "eu3")
@@ -119,11 +143,12 @@ func TestAClusterThatOutlastsItsMonthlyWindowFreesItsSlot(t *testing.T) {
 		s.Canaries.SoakDuration = minutes(600)
 		s.Upgrade.Machine = &fleetv1.PolicyMachine{Expected: minutes(3)}
 	})
-	f.openMonthly("eu2", start.Add(day), "12m")
+	f.openMonthly("eu2", start.Add(day), "15m")
 	f.setImages("a")
 	f.skipTo(start.Add(3 * day))
 	f.wantFleet(0, 1, "a", "a+initial", "a")
 	f.wantAdvice("^$")
+	f.Jump(start.Add(30 * day))
 	f.skipTo(start.Add(33 * day))
 	f.wantFleet(0, 1, "a", "a", "a")
 }
