@@ -16,6 +16,8 @@ const (
 	rareWeeks, sampledWeeks = 5, 12
 	// distantAfter is how long a wave waits for a rare window.
 	distantAfter = oneDay
+	// yieldAfter leaves time for a last machine to finish, so that its cluster is verified before the next window.
+	yieldAfter = time.Hour
 )
 
 // isRare reports whether the calendars open rarely. Those that are invalid or never open require action instead.
@@ -100,7 +102,12 @@ func (s *rolloutSnapshot) usesRareWindow(c *Cluster) bool {
 // yieldsSlot reports whether a cluster that has not finished within its window releases its slot until the next one. One that
 // goes first keeps it, since the others need its result.
 func (s *rolloutSnapshot) yieldsSlot(c *Cluster) bool {
-	return c.Phase == Holding && s.hasDistantWindow(c) && s.isCleared(s.artifacts.of(c)) && !s.inCanaryWave(c)
+	if c.Phase != Holding || !s.hasDistantWindow(c) || !s.isCleared(s.artifacts.of(c)) || s.inCanaryWave(c) {
+		return false
+	}
+	at := c.NotAfter.Add(nextUnit(c.Work).takes + yieldAfter)
+	s.recheckAt(at)
+	return !s.now.Before(at)
 }
 
 // afterRareWindows extends the end of catch-up, so that each unfinished cluster with rare windows has one after that time.

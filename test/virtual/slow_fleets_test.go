@@ -148,6 +148,7 @@ func TestAClusterThatOutlastsItsMonthlyWindowFreesItsSlot(t *testing.T) {
 	f.skipTo(start.Add(3 * day))
 	f.wantFleet(0, 1, "a", "a+initial", "a")
 	f.wantAdvice("^$")
+	f.BootTime = time.Minute
 	f.Jump(start.Add(30 * day))
 	f.skipTo(start.Add(33 * day))
 	f.wantFleet(0, 1, "a", "a", "a")
