@@ -209,7 +209,7 @@ var (
 	ReasonDrainNotPermitted = declare(OfIneligible, "DrainNotPermitted", ByPerson,
 		"the policy requires drains, and the hub may not read kubeconfig Secrets: run `windlass register --drain`, or remove `upgrade.drain`")
 	ReasonEarlierStepUnfinished = declare(OfIneligible, "EarlierStepUnfinished", NoWait,
-		"it failed, was skipped or was left behind in the step to its current minor version")
+		"it failed, was skipped or was left behind in the step to its current minor version, or must finish an earlier patch")
 	ReasonNoVersion    = declare(OfIneligible, "NoVersion", NoWait, "the policy or its VersionCatalog has no release of the minor version")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
 		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it")

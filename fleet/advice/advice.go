@@ -82,6 +82,7 @@ func Required(s *hubstate.State, now time.Time) []Item {
 		each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
 	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
+	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	return slices.Concat(listed, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
 }

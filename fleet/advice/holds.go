@@ -112,7 +112,7 @@ func heldImages(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 
 // holds returns an item for each hold of a cluster, unless a rollout is going to continue there.
 func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
-	if len(wc.Status.Holds) == 0 || a.planned(wc.Namespace, wc.Path()) {
+	if len(wc.Status.Holds) == 0 || a.planned(wc.Namespace, wc.Path()) || a.awaitsFinish(wc) {
 		return nil
 	}
 	s := a.subjectOf(wc)

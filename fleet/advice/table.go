@@ -15,6 +15,7 @@ const (
 	poolsUnread       = "MachinePoolsUnread"
 	poolHeld          = "PoolHeld"
 	clusterFailed     = "ClusterFailed"
+	clusterBroken     = "ClusterBroken"
 	leftBehind        = "LeftBehind"
 	partiallyUpgraded = "PartiallyUpgraded"
 	patchOverdue      = "PatchOverdue"
@@ -88,6 +89,7 @@ var table = byReason(
 
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, retry, skip),
+	on(clusterBroken).offer(inspectCluster, bypass("calendar", "start its repair now, even outside its maintenance windows")),
 	on(poolHeld).offer(cancelForSuccessor, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, editChecks, skip),

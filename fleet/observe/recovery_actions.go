@@ -69,7 +69,7 @@ func (h Hub) DueRetry() *fleetv1.RolloutAction {
 			return retryOf(cu)
 		}
 	}
-	return nil
+	return h.dueClassRetry()
 }
 
 // isHealthy requires a status from after the cleanup, and unlike a soak also the machines that are still joining.
@@ -128,6 +128,9 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	h.recordRollbacks(record)
 	if r := h.Rollout.Spec.Recovery; r != nil {
 		message := "rollout " + h.Rollout.Name + " supersedes it"
+		if r.Finishes {
+			message = "rollout " + h.Rollout.Name + " finishes it"
+		}
 		if len(r.First) > 0 {
 			message += "; left unfinished: " + policy.JoinNames(r.First)
 		}

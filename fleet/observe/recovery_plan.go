@@ -4,11 +4,13 @@
 package observe
 
 import (
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -89,6 +91,40 @@ func (h Hub) returnsToVerified() bool {
 		return ro.Spec.Policy == h.Rollout.Spec.Policy && ro.Spec.Target.Version == t.Version && Fingerprint(ro.Spec.Target) != Fingerprint(t) &&
 			!ro.CreationTimestamp.Before(&verified.At)
 	})
+}
+
+// replacedImages returns the values and machine templates that upgrades to the version of the Rollout have replaced, by the name of
+// the WorkloadCluster.
+func (h Hub) replacedImages() map[string][]string {
+	replaced := map[string][]string{}
+	for _, cu := range h.Upgrades {
+		if len(cu.Spec.Owners) == 0 || cu.Spec.Owners[0].Version != h.Rollout.Spec.Target.Version || !write.First(&cu.Status).Started() {
+			continue
+		}
+		images := append(replaced[cu.Spec.WorkloadCluster.Name], value(cu.Status.Commit).PreviousValues...)
+		for _, change := range cu.Spec.Variables {
+			images = append(images, change.From)
+		}
+		for _, o := range cu.Spec.Owners {
+			images = append(images, o.PreviousTemplate)
+		}
+		replaced[cu.Spec.WorkloadCluster.Name] = images
+	}
+	return replaced
+}
+
+// restores reports whether an upgrade gives a cluster an image back that it had before.
+func restores(cu *fleetv1.ClusterUpgrade, replaced []string) bool {
+	templates := value(cu.Spec.ClusterAPI).Templates
+	images := []string{templates.ControlPlane}
+	for _, o := range cu.Spec.Owners {
+		images = append(images, templates.ForPool(o.Name))
+	}
+	for _, change := range cu.Spec.Variables {
+		images = append(images, change.To)
+	}
+	images = slices.AppendSeq(images, maps.Values(value(cu.Spec.Repository).Values))
+	return slices.ContainsFunc(images, func(image string) bool { return image != "" && slices.Contains(replaced, image) })
 }
 
 func hasVersion(wc *fleetv1.WorkloadCluster, v string) bool {

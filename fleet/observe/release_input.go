@@ -95,6 +95,7 @@ func (s Series) releaseStep(status fleetv1.PolicyStep, now time.Time) release.St
 	step.Unpublished = len(published) == 0
 	step.Releases = s.candidateReleases(published, status, step.Last, now)
 	step.Withdrawn = s.withdrawnRelease(status)
+	step.Unfinished = s.unfinishedReleases(published, now)
 	return step
 }
 
@@ -112,7 +113,7 @@ func rolloutState(ro *fleetv1.Rollout) release.Rollout {
 	r := release.Rollout{
 		Name: ro.Name, Version: ro.Spec.Target.Version, Phase: policy.Phase(status.Phase), Number: ro.Spec.Number,
 		Running: status.EndedAt == nil, EndedAt: fleetv1.Instant(status.EndedAt),
-		Planned: status.Plan != nil, Deleting: !ro.DeletionTimestamp.IsZero(),
+		Planned: status.Plan != nil, Deleting: !ro.DeletionTimestamp.IsZero(), Finishes: finishes(ro),
 		Reason: value(status.Waiting).Reason, RequiresAction: status.Until == fleetv1.UntilAct,
 		Done: int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred),
 		StartedAt: fleetv1.Instant(status.StartedAt), SupersedableUntil: fleetv1.Instant(status.SupersedableUntil),

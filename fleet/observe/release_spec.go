@@ -38,6 +38,8 @@ func (s Series) specOf(proposal *release.Proposal) *fleetv1.RolloutSpec {
 	case release.Start:
 	case release.Supersede:
 		spec.Recovery = s.Succession(s.rollout(proposal.Previous))
+	case release.Finish:
+		spec.Recovery = s.finishing(proposal)
 	case release.CatchUp:
 		spec.Target = s.rollout(proposal.Previous).Spec.Target
 		spec.Behind = true

@@ -51,7 +51,7 @@ func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) 
 func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	byID, repos := ByName(inv.Clusters), indexRepositories(inv.Repositories)
 	var list []*fleetv1.ClusterUpgrade
-	last, undoes := int32(0), h.returnsToVerified()
+	last, undoes, replaced := int32(0), h.returnsToVerified(), h.replacedImages()
 	failures, policyWaves, artifact := h.earlierFailures(), h.policyWaves(inv), artifactNamer(h.Rollout.Spec.Target)
 	newUpgrade := func(id, wave string) *fleetv1.ClusterUpgrade {
 		cu := upgradeOf(h, inv, repos, byID[id], wave)
@@ -66,7 +66,8 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 				cu.Spec.PolicyWave = own
 			}
 			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
-			cu.Spec.Repair = h.needsRepair(placed.Path, cu.Spec.Failures) || undoes && hasVersion(byID[placed.ID], h.Rollout.Spec.Target.Version)
+			verified := undoes && hasVersion(byID[placed.ID], h.Rollout.Spec.Target.Version)
+			cu.Spec.Repair = verified || restores(cu, replaced[placed.ID]) || h.needsRepair(placed.Path, cu.Spec.Failures)
 			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)

@@ -164,6 +164,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
 	status := report.Upgrade(cu, l, now)
+	status.FailedTemplates = s.failedTemplates(l.Step)
 	later := known.delay(stored.Status, status, r.uncachedStore.count(), now)
 	if later == 0 {
 		if wait := r.RateLimit.Wait(cu.UID); wait > 0 && canWait(stored, l, now) {

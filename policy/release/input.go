@@ -57,6 +57,8 @@ type Step struct {
 	Unpublished bool
 	// Withdrawn is a release that the step would install if a user accepted it.
 	Withdrawn Offer
+	// Unfinished are the versions that clusters with a ClusterClass must finish, the oldest first.
+	Unfinished []Unfinished
 }
 
 // Offer is a version, and why it cannot start yet. Either may be empty.
@@ -80,6 +82,8 @@ type Rollout struct {
 	EndedAt time.Time
 	// Planned means that its plan is committed, and Deleting that it is being deleted.
 	Planned, Deleting bool
+	// Finishes means that it was started by the action Finish.
+	Finishes bool
 	// Reason is why it waits. RequiresAction means that this does not clear by itself.
 	Reason         string
 	RequiresAction bool

@@ -37,6 +37,8 @@ const (
 	Supersede Action = "Supersede"
 	// CatchUp repeats the target of the last rollout for the clusters that are behind.
 	CatchUp Action = "CatchUp"
+	// Finish rolls out an earlier version to the clusters that can get no other before they have finished it.
+	Finish Action = "Finish"
 )
 
 // Proposal is a rollout that a step would create.

@@ -136,7 +136,7 @@ func TestAReleaseSupersedesARolloutThatCannotContinue(t *testing.T) {
 		"only deferred clusters":      {following(recovers, newPatch, running(policy.PhaseCatchingUp, ""), upgraded, deferred), supersedes},
 		"its release was removed":     {following(recovers, newPatch, running(policy.PhasePaused, policy.ReasonVersionWithdrawn)), supersedes},
 		"not during a soak":           {following(recovers, newPatch, running(policy.PhaseProgressing, ""), upgraded, deferred), waits},
-		"not while a retry is due":    {following(recovers, newPatch, running(policy.PhaseHalted, "")), waits},
+		"a retry has not started":     {following(recovers, newPatch, running(policy.PhaseHalted, "")), supersedes},
 		"not during a Freeze":         {following(recovers, newPatch, running(policy.PhaseProgressing, policy.ReasonFrozen)), waits},
 		"not in a paused policy":      {following(recovers, newPatch, halted, paused), waits},
 		"not with manual recovery":    {following(newPatch, halted), waits},

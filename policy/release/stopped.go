@@ -26,7 +26,7 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return ""
 	case r.Reason == policy.ReasonRolledBack:
 		return "had an image that was rolled back"
-	case r.Phase == policy.PhaseHalted && r.RequiresAction:
+	case r.Phase == policy.PhaseHalted && r.RequiresAction, r.awaitsRetry():
 		return "was halted (" + r.Reason + ")"
 	case r.Phase == policy.PhasePaused && slices.Contains(lostRelease, r.Reason):
 		return "could not continue (" + r.Reason + ")"
@@ -34,12 +34,17 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return ""
 	case r.onlyDeferredLeft():
 		return "had only deferred clusters left"
-	case !r.SupersedableUntil.IsZero():
+	case !r.SupersedableUntil.IsZero(), r.finishesLate():
 		return "had only clusters with a distant maintenance window left"
 	case r.RequiresAction:
 		return "could not continue (" + r.Reason + ")"
 	}
 	return ""
+}
+
+// awaitsRetry reports whether a rollout is halted, and the retry that may end that has not started.
+func (r Rollout) awaitsRetry() bool {
+	return r.Phase == policy.PhaseHalted && r.Reason != policy.ReasonRetrying
 }
 
 func (r Rollout) isWorking() bool {

@@ -38,6 +38,13 @@ func (e *Env) triggerModels(k key, o client.Object) {
 	if k.kind == "Machine" && e.members[k.server].Refresh == fleetv1.RefreshProvider {
 		add("provider", k, e.reconcileProvider)
 	}
+	if k.kind == classKind.Kind {
+		for _, c := range e.Objects(k.server, "Cluster") {
+			if text(c, "spec", "topology", "classRef", "name") == k.name {
+				add("Cluster API", keyOf(k.server, c), e.reconcileCluster)
+			}
+		}
+	}
 	if u, is := o.(*unstructured.Unstructured); is && k.kind != "Cluster" {
 		k.kind, k.name = "Cluster", text(u, "metadata", "labels", capi.ClusterNameLabel)
 	}

@@ -95,7 +95,7 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 			if canary.inProgress && !h.hasPassed(u) {
 				return "canary " + canary.cluster + " is in progress too"
 			}
-		case h.isOmitted(canary), h.hasMissedPreviousStep(canary): // It does not get this release, so needsTrial applies.
+		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary): // It does not get this release, so needsTrial applies.
 		case !h.isPassedOver(canary) && !h.isDismissed(canary):
 			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
 		}
@@ -119,6 +119,17 @@ func (h *history) isOmitted(u *seenUpgrade) bool {
 		stopped := h.hasFailed(other) || h.rollouts[other.rollout].Status.Phase == fleetv1.RolloutCancelled
 		return other.rollout != u.rollout && stopped && h.rollouts[u.rollout].Spec.Action == ""
 	})
+}
+
+// cannotTakeVersion reports whether Cluster API would refuse the target for a canary, because it has not finished an earlier version.
+func (h *history) cannotTakeVersion(canary *seenUpgrade) bool {
+	cluster := h.env.Object(canary.server, "Cluster", canary.cluster)
+	if cluster == nil || !canary.hasClass || canary.changed || h.policyOf(canary).Recovery != fleetv1.RecoveryAutomatic {
+		return false
+	}
+	started := specVersion(cluster)
+	unfinished := func(g *group) bool { return g.version() != started || g.upgrading() }
+	return started != h.rollouts[canary.rollout].Spec.Target.Version && slices.ContainsFunc(h.env.groupsOf(keyOf(canary.server, cluster)), unfinished)
 }
 
 // hasMissedPreviousStep reports whether the step to the previous minor version has rightly continued without a canary.

@@ -108,6 +108,10 @@ type ClusterUpgradeStatus struct {
 	// most deferral.max.
 	// +optional
 	DeferredSince *metav1.Time `json:"deferredSince,omitempty"`
+	// failedTemplates identifies the machine templates that the ClusterClass had generated when the upgrade failed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	FailedTemplates string `json:"failedTemplates,omitempty"`
 	// provenSince is the start of the period in which all machines have been verified. Success requires two reads.
 	// +optional
 	ProvenSince *metav1.Time `json:"provenSince,omitempty"`

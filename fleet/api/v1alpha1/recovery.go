@@ -42,6 +42,9 @@ type RolloutRecovery struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=360
 	First []string `json:"first,omitempty"`
+	// finishes is true if the Rollout has only the clusters in first, which must finish its version before they can get a newer one.
+	// +optional
+	Finishes bool `json:"finishes,omitempty"`
 	// blocked lists the clusters that could not start in it. Only earlier releases set it.
 	// +optional
 	// +listType=atomic

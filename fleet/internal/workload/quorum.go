@@ -29,18 +29,26 @@ func (w *ClusterState) QuorumHealth() capi.Verdict {
 	return worst
 }
 
-// etcdMembers counts the machines of a control plane that have joined, and describes those that are unhealthy or missing.
+// etcdMembers counts the machines of a control plane that have joined, and describes those that are unhealthy or missing. The health
+// of a Node counts only if the provider does not report its member as healthy.
 func (w *ClusterState) etcdMembers(cp NodeGroup) (members int, failing []string) {
+	reported := 0
 	for _, m := range w.MachinesOf(cp) {
 		if m.NodeName == "" || m.Deleting {
 			continue
 		}
 		members++
-		if health := m.Health(); !health.Good() {
+		switch health, etcd := m.Health(), m.Etcd(); {
+		case m.EtcdMember == capi.True && etcd.Good():
+			reported++
+		case !health.Good():
 			failing = append(failing, health.Message)
-		} else if etcd := m.Etcd(); etcd.Status == capi.False {
+		case !etcd.Good():
 			failing = append(failing, etcd.Message)
 		}
+	}
+	if reported == members && 2*members > int(ptr.Deref(cp.Replicas, 1)) {
+		return members, nil // A machine that is being rebuilt is not a member, and is added before another one is removed.
 	}
 	for range int(ptr.Deref(cp.Replicas, 1)) - members {
 		failing = append(failing, cp.ID()+" lacks a machine")

@@ -44,6 +44,7 @@ const (
 	sick    = "sick"
 	imaged  = "imaged"
 	copied  = "copied"
+	broken  = "broken"
 )
 
 func clusters() []capistack.ClusterSpec {
@@ -58,6 +59,7 @@ func clusters() []capistack.ClusterSpec {
 			Namespace: imaged, Name: imaged, Version: oldVersion, ControlPlane: 1, Workers: 1, MoreWorkers: 1,
 			ClusterClass: true, Image: "base-jan", MoreImage: "gpu-jan",
 		},
+		{Namespace: broken, Name: broken, Version: oldVersion, ControlPlane: 1, Workers: 1, ClusterClass: true, Image: "base-jan"},
 		{Namespace: copied, Name: copied, Version: oldVersion, ControlPlane: 1, Workers: 1, Image: "base-jan"},
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
@@ -44,16 +45,27 @@ func refusalOfWrite(ctx context.Context, u method.Upgrade, outdated []group) (st
 // Cluster API would store another spec.topology.version and never act on it, nor on a corrected image.
 func (g group) stuckOnEarlierVersion() cluster.Blocker {
 	upgrading := slices.ContainsFunc(g.machines, func(m capi.Machine) bool { return !g.HasVersion(m) })
-	i := slices.IndexFunc(g.machines, func(m capi.Machine) bool { return m.NodeName == "" && !m.Deleting })
-	if !g.ControlPlane || g.upgrade.State.Cluster.Class == "" || g.versionWritten() || !upgrading || i < 0 {
+	machine := g.machineWithoutNode()
+	if !g.ControlPlane || g.upgrade.State.Cluster.Class == "" || g.versionWritten() || !upgrading || machine == "" {
 		return cluster.Blocker{}
 	}
 	return cluster.Blocker{
-		Machine: g.machines[i].Name,
+		Machine: machine,
 		Cause: fmt.Sprintf("%s has not finished its upgrade to %s, because machine %s has no Node, and Cluster API starts no other version before that",
-			g.ID(), g.Version, g.machines[i].Name),
+			g.ID(), g.Version, machine),
 		Advice: fmt.Sprintf("Give the Cluster a working node image for %s, even if that version is blocked, and then delete that machine", g.Version),
 	}
+}
+
+// machineWithoutNode keeps the machine in the status while a MachineHealthCheck replaces it, so that the wait does not start again.
+func (g group) machineWithoutNode() string {
+	if i := slices.IndexFunc(g.machines, func(m capi.Machine) bool { return m.NodeName == "" }); i >= 0 {
+		return g.machines[i].Name
+	}
+	if s := &g.upgrade.Object.Status; s.Reason == policy.ReasonControlPlaneStuck && len(g.machines) <= g.observed.Replicas {
+		return s.CurrentMachine
+	}
+	return ""
 }
 
 // revertedControlPlane describes a control plane whose own version was set back while a pool was being upgraded. Cluster API restores it

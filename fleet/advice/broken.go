@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// unfinishedPatience is how long a stopped upgrade may leave a machine draining or joining while all other machines are healthy.
+const unfinishedPatience = 24 * time.Hour
+
+// broken returns an item for a cluster that an ended rollout has left unhealthy, until another upgrade has started there. It omits
+// a cluster that is already listed.
+func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
+	why := conditionProblem(wc.Status.Conditions, fleetv1.HealthyCondition, metav1.ConditionTrue)
+	if why == nil || wc.Status.ClaimedBy != "" || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) }) {
+		return nil
+	}
+	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
+	last := lastChange(upgrades)
+	if last == nil || a.ClusterOf(last) == nil || !a.hasBroken(last, wc, why) {
+		return nil
+	}
+	s, next := a.subjectOf(wc), upgrades[len(upgrades)-1]
+	s.name = wc.Path()
+	s.rollout = next.Spec.Rollout.Name
+	s.policyName = s.ownRollout().Spec.Policy.Name
+	what := "cluster " + s.label() + " is unhealthy after rollout " + last.Spec.Rollout.Name + ", and its repair has not started"
+	return []Item{s.with(next).item(clusterBroken, what, Cause{wc.Path(), action(clusterBroken, why.Message, why.Since)})}
+}
+
+// lastChange returns the newest upgrade that has written its target or has succeeded, or nil.
+func lastChange(upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
+	for _, cu := range slices.Backward(upgrades) {
+		if cu.Status.Phase == fleetv1.UpgradeSucceeded || write.First(&cu.Status).Started() {
+			return cu
+		}
+	}
+	return nil
+}
+
+// hasBroken reports whether the ill health of a cluster counts against its last upgrade. A running rollout reports that itself.
+func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, unhealthy *Why) bool {
+	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+	unstable := meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.StableCondition)
+	switch {
+	case ro == nil, !report.Ended(ro.Status.Phase), cu.Spec.Skip:
+		return false
+	case cu.Status.Phase == fleetv1.UpgradeFailed:
+		return true
+	case cu.Status.Phase == fleetv1.UpgradeSucceeded: // Its soak may have been cut short.
+		artifact := ro.Status.Artifact(cu.Spec.Artifact)
+		return unstable && artifact.Cluster == cu.Path() && artifact.Evidence != fleetv1.ArtifactPassed
+	}
+	return unstable || a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience
+}
+
+// concerns reports whether an item is about a cluster or its management cluster.
+func (item Item) concerns(wc *fleetv1.WorkloadCluster) bool {
+	switch {
+	case item.Namespace != wc.Namespace:
+		return false
+	case item.Kind == "ManagementCluster":
+		return item.Name == wc.Spec.ManagementCluster && item.Reason == fleetv1.UnreachableReason
+	}
+	return item.Name == wc.Path() || slices.ContainsFunc(item.Causes, func(c Cause) bool { return c.Cluster == wc.Path() })
+}
+
+// awaitsFinish reports whether the hub finishes the version of a cluster after a running rollout of a newer one.
+func (a advisor) awaitsFinish(wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(a.UpgradesOf(wc.Namespace, wc.Path()), func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+		if ro == nil || ro.Status.EndedAt != nil || cu.Spec.Ineligible == nil || wc.Status.ControlPlane == nil {
+			return false
+		}
+		sameMinor := !version.LaterMinor(ro.Spec.Target.Version, wc.Status.ControlPlane.Version)
+		return sameMinor && cu.Spec.Ineligible.Reason == policy.ReasonEarlierStepUnfinished
+	})
+}
