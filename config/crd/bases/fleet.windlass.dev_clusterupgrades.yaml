@@ -1219,6 +1219,11 @@ spec:
                 - reason
                 - since
                 type: object
+              failedTemplates:
+                description: failedTemplates identifies the machine templates that
+                  the ClusterClass had generated when the upgrade failed.
+                maxLength: 64
+                type: string
               lastError:
                 description: lastError is the last error of a machine, as reported
                   by k8sd.
@@ -1228,6 +1233,42 @@ spec:
                 description: lastProgressAt is when a machine last ended.
                 format: date-time
                 type: string
+              localFailure:
+                description: localFailure is set from a failure that automatic recovery
+                  attributes to the cluster until another machine is upgraded.
+                properties:
+                  count:
+                    description: count is the number of failures. Each doubles the
+                      delay before the next attempt.
+                    format: int32
+                    minimum: 1
+                    type: integer
+                  lastAt:
+                    description: lastAt is the time of the last failure.
+                    format: date-time
+                    type: string
+                  message:
+                    description: message has the last error.
+                    maxLength: 1024
+                    type: string
+                  podsUnread:
+                    description: podsUnread means that a blocked drain counts as local
+                      although the hub may not read the Pods of the new nodes.
+                    type: boolean
+                  reason:
+                    description: reason is one of the reasons of class Local in docs/status.md.
+                    maxLength: 64
+                    type: string
+                  since:
+                    description: since is the time of the first failure.
+                    format: date-time
+                    type: string
+                required:
+                - count
+                - lastAt
+                - reason
+                - since
+                type: object
               machines:
                 description: machines lists up to 50 machines, unfinished ones first.
                 items:

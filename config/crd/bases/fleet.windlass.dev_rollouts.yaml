@@ -125,6 +125,11 @@ spec:
                     maxItems: 100
                     type: array
                     x-kubernetes-list-type: atomic
+                  finishes:
+                    description: finishes is true if the Rollout has only the clusters
+                      in first, which must finish its version before they can get
+                      a newer one.
+                    type: boolean
                   first:
                     description: first lists the clusters that it has left failed
                       or partially upgraded. They go first in their own waves.

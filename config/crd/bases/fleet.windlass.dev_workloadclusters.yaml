@@ -279,6 +279,12 @@ spec:
                       of its Machines, unless it renews them by itself.
                     format: date-time
                     type: string
+                  drainTimeoutSeconds:
+                    description: drainTimeoutSeconds is the longest nodeDrainTimeoutSeconds
+                      of its Machines.
+                    format: int64
+                    minimum: 0
+                    type: integer
                   flagsUnread:
                     description: flagsUnread is true if its kubeadm configuration
                       could not be read.
@@ -767,6 +773,12 @@ spec:
                         of its Machines, unless it renews them by itself.
                       format: date-time
                       type: string
+                    drainTimeoutSeconds:
+                      description: drainTimeoutSeconds is the longest nodeDrainTimeoutSeconds
+                        of its Machines.
+                      format: int64
+                      minimum: 0
+                      type: integer
                     flagsUnread:
                       description: flagsUnread is true if its kubeadm configuration
                         could not be read.

@@ -1215,6 +1215,11 @@ spec:
                 - reason
                 - since
                 type: object
+              failedTemplates:
+                description: failedTemplates identifies the machine templates that
+                  the ClusterClass had generated when the upgrade failed.
+                maxLength: 64
+                type: string
               lastError:
                 description: lastError is the last error of a machine, as reported
                   by k8sd.
