@@ -50,11 +50,11 @@ func TestOneCommandGrantsAllMissingAccess(t *testing.T) {
 		if err := yaml.Unmarshal([]byte("{"+tc.registration+"}"), &s.ManagementClusters[0].Spec); err != nil {
 			t.Fatal(err)
 		}
-		got := ""
+		var got []string
 		for _, step := range MissingAccess(s.Policies, s.Inventory(""), checks) {
-			got += strings.Join(step.Flags, " ")
+			got = append(got, step.Flags...)
 		}
-		if diff := cmp.Diff(tc.want, got); diff != "" {
+		if diff := cmp.Diff(tc.want, strings.Join(got, " ")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

@@ -74,17 +74,22 @@ func (r Request) policies(objects *files.Objects, now time.Time, probe Probe) (R
 	if len(texts) == 0 {
 		return Result{}, rejected
 	}
+	result.YAML = comments.String() + strings.Join(texts, "---\n")
+	result.Warnings = slices.Concat(result.Warnings, warnings, coverageWarnings(objects.Clusters, listed))
+	return result, nil
+}
+
+// coverageWarnings describes the clusters that the selectors of a draft may miss.
+func coverageWarnings(all, listed []*fleetv1.WorkloadCluster) (warnings []string) {
 	if len(listed) > 0 {
 		warnings = append(warnings, "the draft lists "+paths(listed)+" by name, so it does not select future clusters like them; give the "+
 			"Clusters of each policy their own value of one label, and draft again")
 	}
 	hasControlPlane := func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ControlPlane != nil }
-	if unread := slices.DeleteFunc(slices.Clone(objects.Clusters), hasControlPlane); len(unread) > 0 {
+	if unread := slices.DeleteFunc(slices.Clone(all), hasControlPlane); len(unread) > 0 {
 		warnings = append(warnings, "the draft may not cover "+paths(unread)+", for which the inventory has no control plane; draft again once it has one")
 	}
-	result.YAML = comments.String() + strings.Join(texts, "---\n")
-	result.Warnings = append(result.Warnings, warnings...)
-	return result, nil
+	return warnings
 }
 
 // qualifiers returns the part that each group adds to the name of its policy. One group of each distribution has the name that it would

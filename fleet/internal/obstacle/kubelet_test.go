@@ -4,6 +4,7 @@
 package obstacle
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -75,15 +76,15 @@ func TestAFixedKubeletStopsOnlyWhatCannotWork(t *testing.T) {
 			for _, edit := range tc.edits {
 				edit(&u)
 			}
-			got := ""
+			var got []string
 			for _, f := range Find(u) {
 				if f.Warning {
-					got += "warning"
+					got = append(got, "warning")
 				} else {
-					got += "certain"
+					got = append(got, "certain")
 				}
 			}
-			if diff := cmp.Diff(tc.want, got); diff != "" {
+			if diff := cmp.Diff(tc.want, strings.Join(got, " ")); diff != "" {
 				t.Error(diff)
 			}
 		})
