@@ -147,7 +147,7 @@ demo: apiservers ## Upgrade six clusters in two management clusters before your 
 	@go run ./test/demo
 
 .PHONY: demo-clusterapi
-demo-clusterapi: apiservers ## Upgrade four clusters whose machines the real Cluster API replaces.
+demo-clusterapi: apiservers ## Publish a good and a bad node image for four clusters of the real Cluster API.
 	@go run ./test/demo -clusterapi
 
 .PHONY: test-ui pictures

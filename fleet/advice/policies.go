@@ -73,7 +73,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		}
 		s.rollout = after.Status.Unverified[i].Rollout
 	case step.Reason == policy.ReasonVersionSuspended:
-		if s.awaitsRetryInStaging() {
+		if s.awaitsRetryInStaging() || s.isUndoneInStaging(step.Next) {
 			return items
 		}
 	case step.Reason != policy.ReasonPaused && !withheld(step.Reason):

@@ -5,6 +5,7 @@ package advice
 
 import (
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -33,6 +34,23 @@ func (s subject) awaitsRetryInStaging() bool {
 		found = true
 	}
 	return found
+}
+
+// isUndoneInStaging reports whether the policy in follow.after has rolled back the image of a version that it has suspended last.
+// The next image then starts without a user.
+func (s subject) isUndoneInStaging(version string) bool {
+	after := s.Policy(s.namespace, s.follow().After)
+	if after == nil {
+		return false
+	}
+	for _, suspension := range slices.Backward(after.Status.Suspensions) {
+		if strings.HasPrefix(suspension.Artifact, version+" ") {
+			return slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+				return cu.Spec.Artifact == suspension.Artifact && cu.Spec.RolledBackBy != ""
+			})
+		}
+	}
+	return false
 }
 
 // isRetried reports whether the retry of a cluster, or the soak after it, is in progress.

@@ -41,7 +41,7 @@ func failuresAfter(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) int32 {
 	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
 	case cu.Spec.Skip:
 		return 0
-	case cu.Status.Phase == fleetv1.UpgradeFailed:
+	case cu.Spec.RolledBackBy != "", cu.Status.Phase == fleetv1.UpgradeFailed:
 		return cu.Spec.Failures + 1
 	case cu.Status.Phase != fleetv1.UpgradeSucceeded:
 		return cu.Spec.Failures

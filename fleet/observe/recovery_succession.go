@@ -42,7 +42,7 @@ func (s Series) Succession(ro *fleetv1.Rollout) *fleetv1.RolloutRecovery {
 // leavesUnfinished reports whether a cluster has failed, is partially upgraded, or has not finished its trial.
 func leavesUnfinished(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
-	case cu.Spec.Skip, cu.Spec.Ineligible != nil, cu.Status.Phase == fleetv1.UpgradeRemoved:
+	case cu.Spec.Skip, cu.Spec.RolledBackBy != "", cu.Spec.Ineligible != nil, cu.Status.Phase == fleetv1.UpgradeRemoved:
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeSucceeded:
 		return artifact.Cluster == cu.Path() && artifact.Evidence != fleetv1.ArtifactPassed

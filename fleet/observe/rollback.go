@@ -93,10 +93,30 @@ func (s Series) attempt(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fle
 	}
 	state, since := health(wc, s.Inventory.Members[cu.Spec.ManagementCluster])
 	afterRollout := ro.Status.EndedAt != nil && since.After(ro.Status.EndedAt.Time)
+	if suspension := s.suspensionOf(cu); suspension != nil { // It names only the first cluster that the artifact has broken.
+		a.Passed = false
+		afterRollout = false
+		if suspension.Cluster == cu.Path() && suspension.State == release.Suspended {
+			a.Suspension = suspension
+		}
+	}
 	if state == policy.Unhealthy && !afterRollout {
 		a.UnhealthySince = policy.Later(since, ended)
 	}
 	return a
+}
+
+// suspensionOf returns the suspension that has revoked the pass of an upgrade's artifact, or nil.
+func (s Series) suspensionOf(cu *fleetv1.ClusterUpgrade) *release.Suspension {
+	if s.Policy == nil {
+		return nil
+	}
+	for _, suspension := range suspensions(s.Policy) {
+		if suspension.Artifact == cu.Spec.Artifact && suspension.State != release.OnTrial {
+			return &suspension
+		}
+	}
+	return nil
 }
 
 // failureSummary omits the message about a machine, whose advice a rollback makes obsolete.
@@ -151,7 +171,7 @@ func (s Series) sinceWorkingImage(history []*fleetv1.ClusterUpgrade) []*fleetv1.
 	for _, cu := range history[1:] {
 		switch ro := s.rollout(cu.Spec.Rollout.Name); {
 		case ro != nil && ro.IsRollback():
-		case hasWorked(ro, cu):
+		case hasWorked(ro, cu) && value(s.suspensionOf(cu)).Cluster != cu.Path():
 			return failed
 		default:
 			failed = append(failed, cu)

@@ -38,7 +38,7 @@ func (h Hub) RollbackIsObsolete() bool {
 	case h.Rollout.Status.StartedAt != nil:
 		return false
 	}
-	_, remains := previousImages(Series{Rollouts: h.Rollouts}.sinceWorkingImage(changes), wc)
+	_, remains := previousImages(Series{Policy: h.Policy, Rollouts: h.Rollouts}.sinceWorkingImage(changes), wc)
 	return !remains
 }
 

@@ -87,7 +87,7 @@ func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 			return policy.Waiting{Reason: policy.ReasonPlanning, Message: fmt.Sprintf("VersionCatalog %s has not been read yet", s.Catalog.Name)}
 		}
 	}
-	if d.Selected > 0 && len(d.Ineligible) == d.Selected {
+	if d.Selected > 0 && len(d.Ineligible) == d.Selected && !awaitsNextImage(s, d) {
 		return policy.Waiting{Reason: policy.ReasonNoClusters, Message: "no version can be applied to any selected cluster: " + d.Ineligible[0]}
 	}
 	for _, step := range d.Steps {
@@ -96,6 +96,13 @@ func stalled(s observe.Series, d observe.Steps, now time.Time) policy.Waiting {
 		}
 	}
 	return policy.Waiting{}
+}
+
+// awaitsNextImage reports whether the last rollout of a step is rolled back, so that clusters are ineligible only until the next one.
+func awaitsNextImage(s observe.Series, d observe.Steps) bool {
+	return slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool {
+		return ro.IsRollback() && slices.ContainsFunc(d.Steps, func(step fleetv1.PolicyStep) bool { return step.Rollout == ro.Spec.Rollback.Rollout })
+	})
 }
 
 // failing reports whether a catalog has stopped receiving releases. A withdrawal or an invalid value alone does not stop it.

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// UnhealthyLimit is how long a cluster may be unhealthy with an artifact that has not passed, before it is rolled back.
+// UnhealthyLimit is how long a cluster may be unhealthy with an artifact that has not passed, or suspend one, before it is rolled back.
 const UnhealthyLimit = 2 * time.Hour
 
 // Attempt is an upgrade that has changed a cluster.
@@ -25,6 +25,8 @@ type Attempt struct {
 	Passed bool
 	// UnhealthySince is set while the cluster is known to be unhealthy after its upgrade.
 	UnhealthySince time.Time
+	// Suspension is set while the cluster keeps the policies that follow its own from installing the artifact.
+	Suspension *Suspension
 }
 
 // Damage returns how the artifact has broken the cluster. It is empty if it has not, or if that may still clear by itself.
@@ -38,8 +40,10 @@ func (a Attempt) Damage(now time.Time) string {
 		return ""
 	case a.SoakFailure != "":
 		return a.SoakFailure
+	case a.Suspension != nil && now.Sub(a.Suspension.Since) >= UnhealthyLimit:
+		return a.Suspension.Message
 	case a.Passed, a.UnhealthySince.IsZero(), now.Sub(a.UnhealthySince) < UnhealthyLimit:
 		return ""
 	}
-	return "it was unhealthy for " + text.Duration(UnhealthyLimit) + " of its soak"
+	return "it was unhealthy for " + text.Duration(UnhealthyLimit)
 }

@@ -83,6 +83,15 @@ func (a application) breakUntilHalt(ctx context.Context, f *fleet.Fleet) error {
 
 // repair acts as the operator of a halted rollout.
 func (a application) repair(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
+	printLine(out, "\nThe nodes of the canary were upgraded, but its application broke. No other cluster was changed. Repairing it …")
+	if err := a.setAvailable(ctx, 2); err != nil {
+		return err
+	}
+	return runWindlass(ctx, out, f, "retry", policyName, "a-1", "--reason=repaired")
+}
+
+// runWindlass prints a command and its output.
+func runWindlass(ctx context.Context, out io.Writer, f *fleet.Fleet, args ...string) error {
 	program, err := f.World.Build(ctx, "windlass")
 	if err != nil {
 		return err
@@ -91,11 +100,6 @@ func (a application) repair(ctx context.Context, out io.Writer, f *fleet.Fleet) 
 	if err := os.WriteFile(kubeconfig, f.Server.Kubeconfig(), 0o600); err != nil {
 		return err
 	}
-	printLine(out, "\nThe nodes of the canary were upgraded, but its application broke. No other cluster was changed. Repairing it …")
-	if err := a.setAvailable(ctx, 2); err != nil {
-		return err
-	}
-	args := []string{"retry", policyName, "a-1", "--reason=repaired"}
 	printLine(out, "\n$ windlass %s", strings.Join(args, " "))
 	command := exec.CommandContext(ctx, program, append(args, "--kubeconfig="+kubeconfig)...)
 	command.Stdout, command.Stderr = out, out

@@ -3,7 +3,7 @@
 
 // Command demo shows the main job on real API servers: a hub upgrades workload clusters, a canary first, then the
 // others in waves. In six clusters the machines are upgraded in place. With -clusterapi there are four, whose
-// machines Cluster API replaces. It fails if an invariant is violated.
+// machines Cluster API replaces: with a good image, and then with one that is rolled back. It fails if an invariant is violated.
 package main
 
 import (

@@ -8,32 +8,56 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/live"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/test/capistack"
+	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
 const (
-	oldVersion, newVersion = "v1.33.4", "v1.34.3"
+	kubernetesVersion = "v1.33.4"
+	// An image whose name ends in -broken does not boot.
+	firstImage, goodImage, badImage = "ubuntu-jan", "ubuntu-feb", "ubuntu-mar-broken"
 	// namespace contains the workload clusters.
-	namespace = "shop"
+	namespace       = "shop"
+	replacingCanary = "mgmt/shop/class-a"
 )
 
 // replacingText is the policy for clusters whose machines Cluster API replaces.
 const replacingText = `apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: images, namespace: fleet}
+spec: {keepValuesFor: 168h}
+---
+apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
-metadata: {name: k8s-1-34, namespace: fleet}
+metadata: {name: patches, namespace: fleet}
 spec:
-  target: {version: v1.34.3, minorUpgrade: Allow, clusterAPI: {}}
+  target:
+    follow: {catalog: images}
+    clusterAPI:
+      variables: [{name: node, path: image, value: "${values.image}"}]
+      images: [{value: "${values.image}"}]
   clusters: {all: true}
   canaries: {names: [mgmt/shop/class-a]}
   waves:
-  - {name: rest, rest: true, maxConcurrency: 2}
+  - {name: rest, rest: true, maxConcurrency: 3}
+  upgrade: {machine: {timeout: 90s}}
+  recovery: Automatic
+  rollback: Images
   anyTime: true
 `
 
@@ -42,9 +66,18 @@ func withClass() map[string]bool {
 	return map[string]bool{"class-a": true, "class-b": true, "plain-a": false, "plain-b": false}
 }
 
-// replacing upgrades four clusters whose machines Cluster API replaces.
+// imageDemo is a hub with four clusters whose machines Cluster API replaces.
+type imageDemo struct {
+	out     io.Writer
+	hub     *fleet.Fleet
+	stack   *capistack.Stack
+	witness *fleet.Witness
+}
+
+func replacingLimits() map[string]int { return map[string]int{plan.CanaryWave: 1, "rest": 3} }
+
+// replacing publishes a good and a bad node image, and gives no other command.
 func replacing(ctx context.Context, out io.Writer) error {
-	begin := time.Now()
 	printLine(out, "Starting a hub, and a management cluster with the real controllers of Cluster API …")
 	f, err := fleet.Start(ctx, out)
 	if err != nil {
@@ -56,73 +89,122 @@ func replacing(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer func() { _ = stack.Close() }()
-	printLine(out, "Cluster API creates four workload clusters with Kubernetes %s, each with a control plane machine and a worker.\n"+
-		"class-a and class-b have a ClusterClass, plain-a and plain-b have none. This takes a minute or two …", oldVersion)
-	before, err := makeClusters(ctx, stack)
-	if err != nil {
-		return err
+	d := &imageDemo{out: out, hub: f, stack: stack}
+	for _, step := range []func(context.Context) error{d.createClusters, d.applyPolicy, d.publishGoodImage, d.publishBadImage} {
+		if err := step(ctx); err != nil {
+			return err
+		}
 	}
-	printLine(out, "ready after %s. Windlass upgrades them to %s: class-a first, then the others, two at a time.\n"+
-		"Cluster API replaces each machine.\n", time.Since(begin).Round(time.Second), newVersion)
-	limits := map[string]int{plan.CanaryWave: 1, "rest": 2}
-	w, err := f.Watch(ctx, fleet.Rules{Limits: limits})
-	if err != nil {
-		return err
-	}
-	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true}
-	if err := f.Register(ctx, stack.Server, spec, nil); err != nil {
-		return err
-	}
-	if err := f.StartHub(); err != nil {
-		return err
-	}
-	if err := apply(ctx, out, f, len(withClass()), replacingText); err != nil {
-		return err
-	}
-	if err := finish(ctx, out, f); err != nil {
-		return err
-	}
-	after, err := stack.Kubelets(ctx, namespace)
-	if err != nil {
-		return err
-	}
-	errs := expected{canary: "mgmt/shop/class-a", clusters: len(withClass()), limits: limits}.verify(w)
-	if err := errors.Join(append(errs, replaced(before, after)...)...); err != nil {
-		return err
-	}
-	printLine(out, "\n"+
-		"Read from the management cluster: all %d machines are new, and each kubelet runs %s.\n"+
-		"The canary ran alone until it had succeeded, and no more than two clusters were upgraded at once.", len(after), newVersion)
 	waitForInterrupt(ctx, out)
 	return nil
 }
 
-// makeClusters creates the workload clusters and returns the kubelet versions of their machines.
-func makeClusters(ctx context.Context, stack *capistack.Stack) (map[string]string, error) {
-	var made errgroup.Group
+func (d *imageDemo) createClusters(ctx context.Context) error {
+	printLine(d.out, "Cluster API creates four workload clusters with the image %s, each with a control plane machine and a worker.\n"+
+		"class-a and class-b have a ClusterClass, plain-a and plain-b have none. This takes a minute or two …", firstImage)
+	var created errgroup.Group
 	for name, class := range withClass() {
-		made.Go(func() error {
-			return stack.Cluster(ctx, capistack.ClusterSpec{
-				Namespace: namespace, Name: name, Version: oldVersion, ControlPlane: 1, Workers: 1, ClusterClass: class,
+		created.Go(func() error {
+			return d.stack.Cluster(ctx, capistack.ClusterSpec{
+				Namespace: namespace, Name: name, Version: kubernetesVersion, ControlPlane: 1, Workers: 1, ClusterClass: class, Image: firstImage,
 			})
 		})
 	}
-	if err := made.Wait(); err != nil {
-		return nil, err
-	}
-	return stack.Kubelets(ctx, namespace)
+	return created.Wait()
 }
 
-// replaced checks the kubelet versions by machine: there are as many machines as before, all new, with the new version.
-func replaced(before, after map[string]string) []error {
-	var errs []error
-	if len(after) != len(before) {
-		errs = append(errs, fmt.Errorf("there are %d machines, and were %d before", len(after), len(before)))
+func (d *imageDemo) applyPolicy(ctx context.Context) (err error) {
+	if d.witness, err = d.hub.Watch(ctx, fleet.Rules{Limits: replacingLimits()}); err != nil {
+		return err
 	}
-	for machine, kubelet := range after {
-		if _, old := before[machine]; old || kubelet != newVersion {
-			errs = append(errs, fmt.Errorf("machine %s runs kubelet %q, expected a new machine with %s", machine, kubelet, newVersion))
+	spec := fleetv1.ManagementClusterSpec{
+		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Variables: []string{"node.image"}, CopyTemplates: []string{"DevMachineTemplate"},
+	}
+	if err := d.hub.Register(ctx, d.stack.Server, spec, nil); err != nil {
+		return err
+	}
+	if err := d.hub.StartHub(); err != nil {
+		return err
+	}
+	return apply(ctx, d.out, d.hub, len(withClass()), replacingText)
+}
+
+func (d *imageDemo) publishGoodImage(ctx context.Context) error {
+	printLine(d.out, "The image pipeline publishes %s.", goodImage)
+	if err := d.publish(ctx, goodImage, 1); err != nil {
+		return err
+	}
+	machines, err := d.machinesWith(ctx, goodImage)
+	errs := expected{canary: replacingCanary, clusters: len(withClass()), limits: replacingLimits()}.verify(d.witness)
+	if err := errors.Join(append(errs, err)...); err != nil {
+		return err
+	}
+	printLine(d.out, "\nRead from the management cluster: all %d machines have %s. The canary ran alone until it had succeeded.", len(machines), goodImage)
+	return nil
+}
+
+func (d *imageDemo) publishBadImage(ctx context.Context) error {
+	printLine(d.out, "\nThe next image does not boot. The canary fails after machine.timeout, and is rolled back after as long again.")
+	if err := d.publish(ctx, badImage, 2); err != nil {
+		return err
+	}
+	if err := runWindlass(ctx, d.out, d.hub, "status", "-n", env.HubNamespace); err != nil {
+		return err
+	}
+	machines, err := d.machinesWith(ctx, goodImage)
+	if err != nil {
+		return err
+	}
+	if started := d.witness.Began()[len(withClass()):]; !slices.Equal(started, []string{replacingCanary, replacingCanary}) {
+		return fmt.Errorf("%v were started, expected only the canary and its rollback", started)
+	}
+	printLine(d.out, "\nRead from the management cluster: all %d machines have %s again. %s reached only the canary.", len(machines), goodImage, badImage)
+	return nil
+}
+
+// publish adds an image to the catalog, and shows the progress until a rollout with a number has succeeded.
+func (d *imageDemo) publish(ctx context.Context, image string, number int64) error {
+	if err := runWindlass(ctx, d.out, d.hub, "catalog", "add", "images", kubernetesVersion, "--value", "image="+image, "-n", env.HubNamespace); err != nil {
+		return err
+	}
+	printLine(d.out, "\n$ windlass watch")
+	ctx, stop := context.WithCancel(ctx)
+	var watching errgroup.Group
+	watching.Go(func() error {
+		return live.Watch(ctx, d.hub.Hub, live.Options{Out: d.out, Namespace: env.HubNamespace, Terminal: isTerminal()})
+	})
+	err := wait.PollUntilContextTimeout(ctx, 2*time.Second, 10*time.Minute, false, func(ctx context.Context) (bool, error) {
+		r, err := status(ctx, d.hub, "")
+		return slices.ContainsFunc(r.Rollouts, func(ro report.Rollout) bool {
+			return ro.Number == number && ro.Phase == string(fleetv1.RolloutSucceeded)
+		}), err
+	})
+	stop()
+	if err := errors.Join(err, watching.Wait()); err != nil {
+		return errors.Join(fmt.Errorf("waiting for the rollout of %s: %w", image, err), logs(d.out, d.hub))
+	}
+	return nil
+}
+
+// machinesWith returns the names of all machines, or an error unless each cluster has two with an image.
+func (d *imageDemo) machinesWith(ctx context.Context, want string) ([]string, error) {
+	list := capi.List(schema.FromAPIVersionAndKind(capi.InfrastructureGroup+"/v1beta2", "DevMachine"))
+	if err := d.stack.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, m := range list.Items {
+		image, found, _ := unstructured.NestedString(m.Object, "spec", "backend", "docker", "customImage")
+		if !found {
+			image = m.GetAnnotations()["image"]
 		}
+		if image != want {
+			return nil, fmt.Errorf("machine %s has the image %q, expected %s", m.GetName(), image, want)
+		}
+		names = append(names, m.GetName())
 	}
-	return errs
+	if len(names) != 2*len(withClass()) {
+		return nil, fmt.Errorf("the machines are %v, expected two for each cluster", names)
+	}
+	return names, nil
 }

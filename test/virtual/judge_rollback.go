@@ -51,7 +51,7 @@ func (h *history) rollsBackWithoutCause(u *seenUpgrade) string {
 	if u.plannedWith.Rollback != fleetv1.RollbackImages || len(earlier) == 0 {
 		return "the policy does not allow that, or has not changed it"
 	}
-	failed := slices.ContainsFunc(h.withArtifactOf(earlier[0]), h.hasFailed)
+	failed := h.hasFailed(earlier[0]) || h.failsObservation(earlier[0])
 	switch last := earlier[0]; {
 	case h.isRollback(last):
 		return "its last change was a rollback too"
@@ -61,6 +61,13 @@ func (h *history) rollsBackWithoutCause(u *seenUpgrade) string {
 		return "it has not failed, and its nodes are ready"
 	}
 	return ""
+}
+
+// failsObservation reports whether a check of an upgrade is failing now, during or after its soak.
+func (h *history) failsObservation(u *seenUpgrade) bool {
+	return slices.ContainsFunc(List[*fleetv1.CheckRun](h.env), func(run *fleetv1.CheckRun) bool {
+		return run.Spec.ClusterUpgrade == u.name && run.Status.Result == fleetv1.CheckFailed
+	})
 }
 
 // endsOnOtherImage finds a successful rollback that leaves a node with an image which the cluster has not had before.

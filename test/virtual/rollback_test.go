@@ -5,7 +5,9 @@ package virtual_test
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -71,6 +74,19 @@ func (f *fixture) wantUndone(rollouts int) {
 	f.setImages("good")
 	f.wantFleet(3*time.Hour, rollouts+1, "good", "good", "good")
 	f.wantAdvice("^$")
+}
+
+// splitOffProduction leaves eu1 to the policy, and gives the other clusters one that follows it.
+func (f *fixture) splitOffProduction(minAge *metav1.Duration) {
+	production := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "production"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	production.Spec.Target.Follow.After = policyName
+	production.Spec.Target.Follow.MinAge = minAge
+	production.Spec.Clusters = fleetv1.ClusterSelection{Names: []string{path("us1"), path("us2")}}
+	production.Spec.Canaries.Names = []string{path("us1")}
+	f.Create(production)
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu1")}}
+	})
 }
 
 // rollbackScenarios start with the canary eu1, and the clusters us1 and us2.
@@ -223,14 +239,7 @@ var rollbackScenarios = map[string]func(*fixture){
 		f.wantAdvice("^$")
 	},
 	"staging is undone, and production never starts": func(f *fixture) {
-		production := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "production"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
-		production.Spec.Target.Follow.After = policyName
-		production.Spec.Clusters = fleetv1.ClusterSelection{Names: []string{path("us1"), path("us2")}}
-		production.Spec.Canaries.Names = []string{path("us1")}
-		f.Create(production)
-		f.edit(func(s *fleetv1.RolloutPolicySpec) {
-			s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu1")}}
-		})
+		f.splitOffProduction(nil)
 		f.setImages("crashes")
 		f.wantFleet(8*time.Hour, 2, initial, initial, initial)
 		f.wantAdvice("^$")
@@ -241,13 +250,30 @@ var rollbackScenarios = map[string]func(*fixture){
 
 func TestRollback(t *testing.T) {
 	t.Parallel()
-	for name, run := range rollbackScenarios {
+	names := slices.Sorted(maps.Keys(rollbackScenarios))
+	for _, i := range sample.Below(t, len(names)) {
+		name := names[i]
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			f := trialFleet(t, "eu1", "us1", "us2")
 			f.edit(rollsBack)
-			run(f)
+			rollbackScenarios[name](f)
 		})
 	}
+}
+
+func TestStagingIsRolledBackIfItBreaksAfterItsSoak(t *testing.T) {
+	t.Parallel()
+	f := trialFleet(t, "eu1", "us1", "us2")
+	f.edit(rollsBack)
+	f.splitOffProduction(minutes(180))
+	f.setImages("leaks")
+	f.wantFleet(3*time.Hour, 1, "leaks", initial, initial)
+	f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsBroken)
+	f.wantFleet(4*time.Hour, 2, initial, initial, initial)
+	f.wantAdvice("^$")
+	f.setImages("good")
+	f.wantFleet(8*time.Hour, 4, "good", "good", "good")
 }
 
 func TestRollbackOfCopiedTemplates(t *testing.T) {

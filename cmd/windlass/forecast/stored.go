@@ -80,6 +80,8 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		case ro.Spec.Policy.UID != p.UID:
 		case ro.Status.EndedAt != nil:
 			s.addEnded(ro, own.upgrades[ro.Name])
+		case ro.IsRollback():
+			s.notes = append(s.notes, fmt.Sprintf("Rollout %s returns %s to its previous image; the forecast omits it", ro.Name, ro.Spec.Rollback.Cluster))
 		case hub.Superseded || !observe.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
 			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
 			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)

@@ -28,6 +28,7 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 	Entry("an empty list of calendars", `{calendars: [], anyTime: null}`, "spec.calendars",
 		"must not be empty, for example [eu-nights]; to upgrade at any time, write anyTime: true instead"),
 	Entry("an empty list of calendars beside anyTime", `calendars: []`, "spec.calendars", "must not be empty"),
+	Entry("a rollback without automatic recovery", `rollback: Images`, "spec.rollback", "requires recovery: Automatic"),
 	Entry("calendars and anyTime", `calendars: [eu-nights]`, "spec.calendars", "cannot be combined with anyTime"),
 	Entry("an invalid calendar name", `{calendars: [EU nights], anyTime: null}`, "spec.calendars[0]",
 		"each must be the name of a MaintenanceCalendar, for example eu-nights"),
