@@ -45,6 +45,8 @@ spec:
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
+  # Undo a node image that breaks a cluster; Never waits for the next image.
+  rollback: Images
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
 ---
@@ -93,6 +95,8 @@ spec:
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
+  # Undo a node image that breaks a cluster; Never waits for the next image.
+  rollback: Images
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
 ---
