@@ -80,6 +80,9 @@ func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading 
 	cu.Status = s.Object.Status // That of the first decision has no commit yet.
 	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, State: commit.State{Reading: reading}}
 	current := s.observeAgain(state)
+	if err := current.markAbandoned(ctx, c.Hub); err != nil {
+		return nil, "", err
+	}
 	current.Observation.Checks, current.Observation.Obstacle = s.Observation.Checks, fresh.Observation.Obstacle
 	registry.Committer().ObserveTool(current.Upgrade, tool)
 	if step := cluster.Next(current.Observation, c.Clock.Now()); step.Action != cluster.PushCommit {
