@@ -248,7 +248,7 @@ var rollbackScenarios = map[string]func(*fixture){
 	},
 }
 
-func TestRollback(t *testing.T) {
+func TestEachFormOfRollback(t *testing.T) {
 	t.Parallel()
 	names := slices.Sorted(maps.Keys(rollbackScenarios))
 	for _, i := range sample.Below(t, len(names)) {
