@@ -32,6 +32,9 @@ type scaling struct {
 func addStability(next, last *fleetv1.WorkloadClusterStatus, w member.World, now time.Time) time.Time {
 	s := scaling{last: last, now: now}
 	c := healthy(s.without(w.WithoutDeletedPools()))
+	if c.Status == metav1.ConditionTrue && s.awaitsReplacement(w.WithoutDeletedPools()) {
+		c = *s.lastStable()
+	}
 	c.Type, next.JoinedUpTo = fleetv1.StableCondition, last.JoinedUpTo
 	if w.Health().Good() {
 		for _, m := range w.Machines {
@@ -50,6 +53,26 @@ func addStability(next, last *fleetv1.WorkloadClusterStatus, w member.World, now
 
 func (s *scaling) lastStable() *metav1.Condition {
 	return meta.FindStatusCondition(s.last.Conditions, fleetv1.StableCondition)
+}
+
+// awaitsReplacement reports whether an unstable cluster still lacks a healthy machine. Otherwise a MachineHealthCheck that rebuilds
+// a machine every ten minutes would look like scaling.
+func (s *scaling) awaitsReplacement(w member.World) bool {
+	if !meta.IsStatusConditionFalse(s.last.Conditions, fleetv1.StableCondition) {
+		return false
+	}
+	return slices.ContainsFunc(w.Owners, func(g member.Owner) bool {
+		if g.Summary != nil { // Its replicas may have no Machines.
+			return false
+		}
+		missing := ptr.Deref(g.Replicas, 0)
+		for _, m := range w.MachinesOf(g) {
+			if m.Health().Good() {
+				missing--
+			}
+		}
+		return missing > 0
+	})
 }
 
 // without returns a cluster without the machines that are coming or going, and without their effect on the counters of their node groups.

@@ -276,6 +276,24 @@ func TestStagingIsRolledBackIfItBreaksAfterItsSoak(t *testing.T) {
 	f.wantFleet(8*time.Hour, 4, "good", "good", "good")
 }
 
+func TestWorkersThatAreRebuiltForEverFailTheirSoak(t *testing.T) {
+	t.Parallel()
+	f := trialFleet(t, "eu1", "us1", "us2")
+	f.AddHealthCheck(mgmt, "eu1")
+	f.edit(rollsBack)
+	f.setImages("flaky")
+	f.await(time.Hour, "eu1", "^Succeeded")
+	f.RunUntil(3*time.Hour, func() bool {
+		for _, name := range f.Nodes() {
+			if n := f.Node(name); strings.HasPrefix(name, "eu1-md") && n.Image == "flaky" && !n.NotReady {
+				f.breakNode(name)
+			}
+		}
+		return f.rollback().Name != ""
+	})
+	f.wantUndone(2)
+}
+
 func TestRollbackOfCopiedTemplates(t *testing.T) {
 	t.Parallel()
 	f := copyFixture(t)
