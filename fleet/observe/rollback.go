@@ -96,14 +96,27 @@ func (s Series) attempt(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fle
 	if suspension := s.suspensionOf(cu); suspension != nil { // It names only the first cluster that the artifact has broken.
 		a.Passed = false
 		afterRollout = false
-		if suspension.Cluster == cu.Path() && suspension.State == release.Suspended {
+		retriedSince := cu.Spec.Retries > 0 && suspension.Since.Before(ended) // It lasts until the retry has soaked.
+		if suspension.Cluster == cu.Path() && suspension.State == release.Suspended && !retriedSince {
 			a.Suspension = suspension
+		} else {
+			a.Suspension = s.observedFailure(ro, cu)
 		}
 	}
 	if state == policy.Unhealthy && !afterRollout {
 		a.UnhealthySince = policy.Later(since, ended)
 	}
 	return a
+}
+
+// observedFailure returns the suspension that the checks of a staging cluster would have caused by themselves, or nil.
+func (s Series) observedFailure(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) *release.Suspension {
+	checks := NewChecks(ro, ro.Status.Checks, s.Checks, s.CheckRuns)
+	c := withChecks(release.Installation{Cluster: cu.Path()}, checks, checks.observing(cu))
+	if c.Problem == "" {
+		return nil
+	}
+	return &release.Suspension{Message: c.Problem, Since: c.ProblemSince.Add(release.SuspendAfter)}
 }
 
 // suspensionOf returns the suspension that has revoked the pass of an upgrade's artifact, or nil.
