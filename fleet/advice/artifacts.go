@@ -61,6 +61,21 @@ func (a advisor) isRolledBack(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 	return cu.Spec.Ineligible != nil && slices.ContainsFunc(a.UpgradesOf(cu.Namespace, cu.Path()), undone)
 }
 
+// isUndone reports whether a rollout has rolled back a cluster, and has no other failure. The next image then starts without a user.
+func (a advisor) isUndone(ro *fleetv1.Rollout) (undone bool) {
+	if ro == nil {
+		return false
+	}
+	for _, cu := range a.UpgradesIn(ro) {
+		if a.isRolledBack(ro, cu) {
+			undone = true
+		} else if cu.Status.Phase == fleetv1.UpgradeFailed {
+			return false
+		}
+	}
+	return undone
+}
+
 // artifactFailure describes where the artifact of a cluster has failed. It returns nil if it has not.
 func artifactFailure(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, reason string) *Why {
 	artifact := ro.Status.Artifact(cu.Spec.Artifact)

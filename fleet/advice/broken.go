@@ -20,6 +20,9 @@ import (
 // unfinishedPatience is how long a stopped upgrade may leave a machine draining or joining while all other machines are healthy.
 const unfinishedPatience = 24 * time.Hour
 
+// flapPatience is how long ill health must last if it has begun after the rollout.
+const flapPatience = 30 * time.Minute
+
 // broken returns an item for a cluster that an ended rollout has left unhealthy, until another upgrade has started there. It omits
 // a cluster that is already listed.
 func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
@@ -55,7 +58,7 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
 	unstable := meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.StableCondition)
 	switch {
-	case ro == nil, !report.Ended(ro.Status.Phase), cu.Spec.Skip:
+	case ro == nil, !report.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return true
@@ -64,6 +67,15 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 		return unstable && artifact.Cluster == cu.Path() && artifact.Evidence != fleetv1.ArtifactPassed
 	}
 	return unstable || a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience
+}
+
+// mayBeFlap reports whether a cluster has been healthy since a rollout ended, until a moment ago.
+func (a advisor) mayBeFlap(ro *fleetv1.Rollout, wc *fleetv1.WorkloadCluster, unhealthy *Why) bool {
+	since := fleetv1.Instant(unhealthy.Since)
+	if unstable := conditionProblem(wc.Status.Conditions, fleetv1.StableCondition, metav1.ConditionTrue); unstable != nil {
+		since = policy.Earlier(since, fleetv1.Instant(unstable.Since))
+	}
+	return since.After(fleetv1.Instant(ro.Status.EndedAt)) && a.now.Sub(since) < flapPatience
 }
 
 // concerns reports whether an item is about a cluster or its management cluster.

@@ -34,6 +34,8 @@ func (s subject) unverifiable(own, after observe.Series) []Item {
 func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) []Item {
 	reason, why := policy.ReasonVersionNotVerified, "policy "+after.Policy.Name+" has no rollout that could verify it, and is not going to start one"
 	switch last := s.currentOf(after); {
+	case s.isUndone(last):
+		return nil
 	case last != nil && last.Status.Phase != fleetv1.RolloutSucceeded:
 		s.rollout, why = last.Name, fmt.Sprintf("rollout %s of policy %s has ended as %s", last.Name, after.Policy.Name, last.Status.Phase)
 	case allUpgradedElsewhere(last):

@@ -172,6 +172,21 @@ func TestAReturnToTheOriginalImageStartsDespiteADeadWorker(t *testing.T) {
 	}
 }
 
+func TestAFlapAfterASupersededUpgradeRequiresNoAction(t *testing.T) {
+	t.Parallel()
+	f := trialFleet(t, "eu1", "us1")
+	f.setImages("crashes")
+	f.RunUntil(4*time.Hour, func() bool { return f.rollout().Status.Phase == fleetv1.RolloutHalted })
+	f.freeze()
+	f.setImages("good")
+	f.wantFleet(10*time.Minute, 2, "crashes", initial)
+	f.breakNode("eu1-md-2")
+	f.Run(5 * time.Minute)
+	f.wantAdvice("^Frozen;[^;]*;[^;]*$")
+	f.Run(30 * time.Minute)
+	f.wantAdvice("; ClusterBroken")
+}
+
 func TestABrokenClusterRequiresActionUntilItsRepairHasStarted(t *testing.T) {
 	t.Parallel()
 	f := repairFleet(t, "variable", virtual.InitialVersion, "bad")
