@@ -173,8 +173,8 @@ bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the 
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 
 .PHONY: bench-season
-bench-season: ## Run a fleet for six months in virtual time, with eight seeds (docs/benchmarks.md).
-	go test -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/virtual
+bench-season: ## Run a fleet for six months in virtual time, twenty times (docs/benchmarks.md).
+	GOGC=800 go test -v -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/virtual
 
 # BENCH selects the parts of bench-scale, as go test -bench does.
 BENCH := Members|ChangedMachine|Freeze|Plan|Commits

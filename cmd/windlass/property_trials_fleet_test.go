@@ -98,22 +98,30 @@ func (f *trialFleet) add(c *trialCluster) {
 		Labels: map[string]string{"region": c.region, "wave": c.wave},
 	}))
 	f.SetWorkloads(mgmt, c.name, virtual.WorkloadsAvailable)
+	if f.oneIn(2, "a MachineHealthCheck") {
+		f.note("  it has a MachineHealthCheck")
+		f.AddHealthCheck(mgmt, c.name)
+	}
 }
 
 func (f *trialFleet) drawPolicy() {
 	recovery := oneOf(f.randomFleet, "recovery", fleetv1.RecoveryAutomatic, fleetv1.RecoveryAutomatic, fleetv1.RecoveryManual)
 	f.automatic = recovery == fleetv1.RecoveryAutomatic
+	onFailure := "recovery: " + string(recovery)
+	if f.automatic && f.oneIn(2, "rollback") {
+		onFailure += ", rollback: Images"
+	}
 	gates := func(soaks ...string) string {
 		return oneOf(f.randomFleet, "soak", soaks...) + oneOf(f.randomFleet, "approval", "", "", "", ", approval: {count: 1}", ", approval: {count: 2}")
 	}
 	wave := func() string {
 		return gates("", "", ", soakDuration: 3m") + oneOf(f.randomFleet, "limits", "", ", maxConcurrency: 3", ", maxConcurrency: 3, maxFailures: 2")
 	}
-	manifest := fmt.Sprintf(`{metadata: {name: k8s}, spec: {recovery: %s, clusters: {all: true}, anyTime: true, change: {requestedBy: jane},
+	manifest := fmt.Sprintf(`{metadata: {name: k8s}, spec: {%s, clusters: {all: true}, anyTime: true, change: {requestedBy: jane},
 		target: {follow: {catalog: upstream}, clusterAPI: `+imageOrVariable+`}, upgrade: {machine: {timeout: 10m}},
 		canaries: {selector: {matchLabels: {wave: canaries}}%s},
 		waves: [{name: early, selector: {matchLabels: {wave: early}}%s}, {name: rest, rest: true%s}],
-		checks: [%s]}}`, recovery, gates("", ", soakDuration: 6m", ", soakDuration: 6m"), wave(), wave(), strings.Join(f.drawWaveChecks(), ", "))
+		checks: [%s]}}`, onFailure, gates("", ", soakDuration: 6m", ", soakDuration: 6m"), wave(), wave(), strings.Join(f.drawWaveChecks(), ", "))
 	f.note("%s", manifest)
 	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, manifest)
 }

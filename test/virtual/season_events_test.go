@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -13,17 +14,23 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func (s *season) chance(p float64) bool { return s.random.Float64() < p*s.pace }
+// disturb schedules the everyday events of the season, and lets each build draw an incident.
+func (s *season) disturb() {
+	s.random = rand.New(rand.NewPCG(uint64(s.cadence), s.seed))
+	if s.delivery == bySnap { // New machines would install the version of their spec.
+		return
+	}
+	for n := range 7 * s.weeks {
+		s.drawDay(time.Duration(n) * day)
+	}
+}
 
 func (s *season) between(shortest, longest time.Duration) time.Duration {
 	return (shortest + time.Duration(s.random.Int64N(int64(longest-shortest)))).Truncate(time.Minute)
 }
 
 // drawDay schedules the events of one day, each for a random time and a random cluster without a lasting fault.
-func (s *season) drawDay(n int) {
-	if n == 24 {
-		s.freeze(time.Duration(float64(10*day) / s.pace))
-	}
+func (s *season) drawDay(start time.Duration) {
 	for _, e := range []struct {
 		name, tier string
 		everyDays  float64
@@ -32,20 +39,17 @@ func (s *season) drawDay(n int) {
 		{"a node flaps in", "", 4, func(c *seasonCluster) { s.breakWorker(c, 2*time.Minute) }},
 		{"a node is remediated in", "", 10, s.remediate},
 		{"a new node is briefly not ready in", "", 7, s.addNode},
-		{"a machine will be slow, beside", "", 20, s.slowDown},
 		{"the canary scales, beside", "", 20, func(*seasonCluster) { s.autoscale(12) }},
 		{"the canary is deleted, beside", "production", 90, func(*seasonCluster) { s.remove(s.canary()) }},
-		{"pause", "staging", 40, s.pause},
-		{"a lasting fault in", "production", 40, s.sicken},
 		{"copy", "production", 30, s.addCopy},
 		{"delete", "production", 30, s.remove},
 		{"the hub restarts, beside", "", 7, func(*seasonCluster) { s.StartHub() }},
 		{"disconnect the management cluster of", "", 30, s.disconnect},
 	} {
-		if !s.chance(1 / e.everyDays) {
+		if s.random.Float64() >= 1/e.everyDays {
 			continue
 		}
-		s.After(s.between(0, day), func() {
+		s.After(start+s.between(0, day), func() {
 			if all := s.usable(e.tier); len(all) > 0 {
 				c := all[s.random.IntN(len(all))]
 				s.note(e.name + " " + c.name)
@@ -63,8 +67,8 @@ func (s *season) usable(tier string) []*seasonCluster {
 	})
 }
 
-// isOnTrial reports whether a cluster is being upgraded, or goes first in a running rollout and has started. A lasting fault
-// or its deletion could then be caused by the release, and rightly stops that until a person has decided.
+// isOnTrial reports whether a cluster is being upgraded, or goes first in a running rollout and has started. Its deletion
+// could then be caused by the release, and rightly stops that until a person has decided.
 func (s *season) isOnTrial(c *seasonCluster) bool {
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
 		goesFirst := cu.Spec.Canary || cu.Spec.Trial
@@ -83,7 +87,7 @@ func (s *season) openUpgrades(c *seasonCluster) []*fleetv1.ClusterUpgrade {
 }
 
 func (s *season) setReady(node string, ready bool) {
-	if slices.Contains(s.Nodes(), node) {
+	if slices.Contains(s.Nodes(), node) && s.Node(node).NotReady == ready {
 		s.EditNode(node, func(n *virtual.Node) { n.NotReady = !ready })
 	}
 }
@@ -130,29 +134,8 @@ func (s *season) autoscale(times int) {
 	}
 }
 
-// slowDown leaves two weeks between slow machines, since the hub retries an upgrade only once.
-func (s *season) slowDown(*seasonCluster) {
-	if s.Clock.Since(s.slowAt) > 2*week {
-		s.NextBootTime, s.slowAt = 35*time.Minute, s.Clock.Now()
-	}
-}
-
-func (s *season) fault(c *seasonCluster, d time.Duration) time.Duration {
+func (s *season) fault(c *seasonCluster, d time.Duration) {
 	c.faults = append(c.faults, period{s.Clock.Now(), s.Clock.Now().Add(d)})
-	return d
-}
-
-func (s *season) pause(c *seasonCluster) {
-	if !s.isOnTrial(c) {
-		s.owner(c).SetPaused(true)
-		s.After(s.fault(c, s.between(2*day, 12*day)), func() { s.owner(c).SetPaused(false) })
-	}
-}
-
-func (s *season) sicken(c *seasonCluster) {
-	if !s.isOnTrial(c) {
-		s.breakWorker(c, s.fault(c, s.between(2*day, 12*day)))
-	}
 }
 
 func (s *season) addCopy(c *seasonCluster) {
@@ -163,6 +146,9 @@ func (s *season) addCopy(c *seasonCluster) {
 }
 
 func (s *season) remove(c *seasonCluster) {
+	if s.incidents != nil { // They name their clusters.
+		return
+	}
 	if all := s.usable(c.tier); slices.Contains(all, c) && len(all) >= s.production && !s.isOnTrial(c) {
 		c.exists.until = s.Clock.Now()
 		s.RemoveCluster(c.member, c.name)
@@ -183,7 +169,7 @@ func (s *season) disconnect(of *seasonCluster) {
 func (s *season) freeze(d time.Duration) {
 	s.note("a Freeze of " + d.String())
 	until := s.Clock.Now().Add(d)
-	s.excused = append(s.excused, period{s.Clock.Now(), until})
+	s.frozen = period{s.Clock.Now(), until}
 	s.CreateFromYAML(&fleetv1.Freeze{}, fmt.Sprintf("{metadata: {name: holidays}, spec: {scope: {all: true}, by: %q, reason: holidays, until: %q}}",
 		s.User, until.Format(time.RFC3339)))
 }

@@ -4,7 +4,6 @@
 package virtual_test
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"regexp"
@@ -15,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -27,10 +27,10 @@ func (s *season) fail(problem string) {
 func (s *season) closed(start virtual.Start) string {
 	now := s.Clock.Now()
 	switch {
-	case start.Unheld && slices.ContainsFunc(s.clusters, func(c *seasonCluster) bool { return c.name == start.Cluster && within(c.faults, now) }):
-	case now.Hour() >= 4 && now.Hour() < 22:
-		return "it is day"
-	case slices.ContainsFunc(virtual.List[*fleetv1.Freeze](s.Env), func(f *fleetv1.Freeze) bool { return now.Before(f.Spec.Until.Time) }):
+	case start.Unheld && within(s.cluster(start.Cluster).faults, now):
+	case !s.cluster(start.Cluster).hasWindow(now):
+		return "it has no window"
+	case s.frozen.contains(now):
 		return "it is frozen"
 	}
 	return ""
@@ -45,11 +45,15 @@ func (s *season) judgeInstallation(c *seasonCluster, b *build) {
 
 // recordDamage allows one broken cluster in each tier, if the flaw shows within the soak.
 func (s *season) recordDamage(c *seasonCluster, b *build) {
+	if c.brokenBy == nil {
+		c.brokenBy = b
+		c.brokenAt = s.Clock.Now()
+	}
 	if slices.Contains(b.broken[c.tier], c.name) {
 		return
 	}
 	s.note("  " + c.name + " is broken")
-	s.brokeAt = s.Clock.Now()
+	s.disturbedAt = s.Clock.Now()
 	b.broken[c.tier] = append(b.broken[c.tier], c.name)
 	if len(b.broken[c.tier]) > 1 && b.delay < afterSoak {
 		s.fail(fmt.Sprintf("an image that %s has broken %v", b.flaw, b.broken))
@@ -71,7 +75,8 @@ func (s *season) judge() {
 	items := advice.Required(state, now)
 	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.
 	for _, c := range s.clusters {
-		if !within(c.faults, now) && !c.broken {
+		s.judgeRepair(c)
+		if !within(c.faults, now) && c.brokenBy == nil {
 			continue
 		}
 		s.neededAt = now
@@ -80,19 +85,29 @@ func (s *season) judge() {
 		}
 	}
 	if len(items) > 0 {
-		s.recordAction(string(listed))
+		s.recordAction(items, string(listed))
 	}
-	s.excuseStaging(now)
 }
 
 // recordAction counts a day with a required action. It is needless if no cluster had a fault at any of the times that it was required.
-func (s *season) recordAction(listed string) {
+func (s *season) recordAction(items []advice.Item, listed string) {
 	today := int(s.Clock.Since(s.lasts.from) / day)
 	unneededFor := s.Clock.Since(s.neededAt)
 	s.actionDays[today] = s.actionDays[today] || unneededFor == 0
-	if unneededFor > 12*time.Hour {
+	if unneededFor > 12*time.Hour && len(slices.DeleteFunc(items, s.isSuspendedRollout)) > 0 {
 		s.fail("no cluster has a fault, but action is required: " + listed)
 	}
+}
+
+// isSuspendedRollout reports whether an item is about a rollout that was installing an image when that broke staging.
+func (s *season) isSuspendedRollout(item advice.Item) bool {
+	if item.Kind != "Rollout" || item.Reason != policy.ReasonVersionSuspended {
+		return false
+	}
+	return slices.ContainsFunc(virtual.List[*fleetv1.Rollout](s.Env), func(ro *fleetv1.Rollout) bool {
+		n := buildOfImage(releaseOf(ro))
+		return ro.Name == item.Name && n >= 0 && len(s.builds[n].broken["staging"]) > 0
+	})
 }
 
 func (s *season) daysWithAction() (needed, needless int) {
@@ -110,14 +125,48 @@ func (s *season) daysWithAction() (needed, needless int) {
 func (s *season) hasWaitedForDays(c *seasonCluster) bool {
 	now := s.Clock.Now()
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
-		waited := now.Sub(fleetv1.Instant(cu.Status.Since)) - covered(s.excused, period{fleetv1.Instant(cu.Status.Since), now})
-		return cu.Status.Phase == fleetv1.UpgradeFailed && waited > 2*time.Hour || cu.Status.Phase == fleetv1.UpgradeDeferred && waited > 3*day
+		waited := now.Sub(fleetv1.Instant(cu.Status.Since)) - covered([]period{s.frozen}, period{fleetv1.Instant(cu.Status.Since), now})
+		if cu.Status.Phase == fleetv1.UpgradeFailed {
+			return waited > 2*time.Hour && cu.Spec.RolledBackBy == "" // judgeRepair holds the hub to its rollback.
+		}
+		return cu.Status.Phase == fleetv1.UpgradeDeferred && waited > 3*day
 	})
 }
 
-func (s *season) excuseStaging(now time.Time) {
-	if !slices.ContainsFunc(s.clusters[:s.staging], func(c *seasonCluster) bool { return !within(c.faults, now) }) {
-		s.excused = append(s.excused, period{now, now.Add(2 * time.Hour)})
+// recordRepair notes that a broken cluster has only ready nodes with good images again.
+func (s *season) recordRepair(c *seasonCluster) {
+	notReady := func(node string) bool { return !s.NodeState(node).Ready }
+	if c.brokenBy == nil || s.hasFlaw(c) || slices.ContainsFunc(s.nodesOf(c), notReady) {
+		return
+	}
+	s.note("  " + c.name + " is back")
+	if s.canBeUndone(c) {
+		s.undone++
+		s.longestUndo = max(s.longestUndo, s.Clock.Since(c.brokenAt)-covered([]period{s.frozen}, period{c.brokenAt, s.Clock.Now()}))
+	}
+	c.brokenBy = nil
+}
+
+// canBeUndone reports whether the last good image of a broken cluster has the version of the bad one, and precedes it.
+func (s *season) canBeUndone(c *seasonCluster) bool {
+	if c.brokenBy == nil || len(c.got) == 0 {
+		return false
+	}
+	previous := s.builds[len(c.got)-1]
+	return previous.version == c.brokenBy.version && previous.at.Before(c.brokenBy.at)
+}
+
+// judgeRepair requires that a broken cluster is back when its next window closes. A version needs a corrected image instead.
+func (s *season) judgeRepair(c *seasonCluster) {
+	if !s.canBeUndone(c) {
+		return
+	}
+	allowed := 1
+	if c.brokenBy.delay >= afterSoak { // No check runs between a cluster's soak and the end of its rollout, which can take another window.
+		allowed++
+	}
+	if s.windows(c, period{c.brokenAt, s.Clock.Now().Add(-windowLasts)}) >= allowed {
+		s.fail(c.name + " is still broken after its next window")
 	}
 }
 
@@ -129,50 +178,4 @@ func covered(by []period, p period) (d time.Duration) {
 		}
 	}
 	return d
-}
-
-// waits yields the time from the publication of each good build until a production cluster had it, was deleted, or the season ended.
-// It omits a cluster that was created later, or that had a fault for more than a day meanwhile.
-func (s *season) waits(yield func(int, period) bool) {
-	for _, c := range s.clusters[s.staging:] {
-		for n, b := range s.builds {
-			p := period{b.at, cmp.Or(c.exists.until, s.Clock.Now())}
-			if n < len(c.got) {
-				p.until = c.got[n]
-			}
-			if !b.isBad() && c.exists.contains(b.at) && covered(c.faults, p) <= day && !yield(n, p) {
-				return
-			}
-		}
-	}
-}
-
-// lags returns the durations of waits in ascending order.
-func (s *season) lags() (all []time.Duration) {
-	for _, p := range s.waits {
-		all = append(all, p.until.Sub(p.from))
-	}
-	slices.Sort(all)
-	return all
-}
-
-// judgeCalm requires each build within the two minAges and two nights for each tier. A frequent one also waits for its predecessor.
-func (s *season) judgeCalm() {
-	limit := 8 * day
-	if s.cadence < week {
-		limit += 3 * day
-	}
-	if worst := slices.Max(s.lags()); worst > limit || len(s.actionDays) > 0 || len(s.recoveries) > 0 {
-		s.fail(fmt.Sprintf("the calm run has a lag of %s, actions on the days %v, and the recoveries %v", worst, s.actionDays, s.recoveries))
-	}
-}
-
-// compareWith requires each build at most seven nights later than in the calm run.
-func (s *season) compareWith(calm *season) {
-	usual := slices.Max(calm.lags())
-	for n, p := range s.waits {
-		if late := p.until.Sub(p.from) - covered(s.excused, p) - usual; late > week+6*time.Hour {
-			s.fail(fmt.Sprintf("build %d has reached a healthy cluster %s later than in the calm run", n, late))
-		}
-	}
 }

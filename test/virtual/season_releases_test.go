@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,21 +23,16 @@ const patchInterval = 4 * week
 // regions are also the names of the management clusters.
 var regions = []string{"eu", "us"}
 
-// pipeline is how node images are published.
-type pipeline struct {
-	cadence time.Duration
-	// regional means that each region has its own image.
-	regional bool
-}
+// deck deals numbers like cards, so that none is repeated before all have occurred.
+type deck []int
 
-// pipelineOf returns each of the eight pipelines for any eight consecutive seeds.
-func pipelineOf(seed uint64) pipeline {
-	cadences := []time.Duration{patchInterval, week, day, week / 2}
-	return pipeline{cadence: cadences[seed%4], regional: (seed+seed/4)%2 == 1}
-}
-
-func (p pipeline) String() string {
-	return fmt.Sprintf("days=%g,regional=%t", days(p.cadence), p.regional)
+func (d *deck) deal(random *rand.Rand, size int) int {
+	if len(*d) == 0 {
+		*d = random.Perm(size)
+	}
+	card := (*d)[0]
+	*d = (*d)[1:]
+	return card
 }
 
 // damage is what a bad image does to a cluster.
@@ -44,6 +40,7 @@ type damage string
 
 const (
 	neverBoots        damage = "never boots"
+	neverReady        damage = "leaves its Nodes NotReady"
 	breaksApplication damage = "breaks the application"
 	breaksWorkers     damage = "breaks the workers"
 )
@@ -62,6 +59,7 @@ const afterSoak = 8 * time.Hour
 
 var flaws = []flaw{
 	{damage: neverBoots},
+	{damage: neverReady},
 	{damage: breaksApplication},
 	{damage: breaksApplication, delay: 2 * time.Hour},
 	{damage: breaksWorkers, delay: 2 * time.Hour},
@@ -99,7 +97,7 @@ type build struct {
 
 // publish adds a build to the catalog, and schedules the next one. A bad one is corrected within a week, for the same version.
 func (s *season) publish() {
-	b := build{at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
+	b := &build{at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
 	b.version = fmt.Sprint("v1.33.", 5+int(b.at.Sub(s.lasts.from)/patchInterval))
 	n := len(s.builds)
 	corrects := n > 0 && s.builds[n-1].isBad()
@@ -110,10 +108,18 @@ func (s *season) publish() {
 	s.builds = append(s.builds, b)
 	s.note(fmt.Sprint("build ", n, " of ", b.version, " ", b.flaw))
 
-	values := s.buildImages(n)
+	if s.random != nil {
+		s.planIncident(n)
+	}
+	listed := fleetv1.ListedVersion{Version: b.version}
+	if s.delivery == bySnap {
+		s.Releases["channel=1.33-classic/stable"] = b.version
+	} else {
+		listed.Values = new(s.buildImages(n))
+	}
 	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) {
 		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == b.version })
-		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: b.version, Values: &values})
+		c.Spec.Versions = append(c.Spec.Versions, listed)
 	})
 	next := s.cadence - b.at.Sub(s.lasts.from)%s.cadence
 	if b.isBad() {
@@ -124,29 +130,24 @@ func (s *season) publish() {
 	}
 }
 
-// drawFlaw deals the flaws like cards, so that none is repeated before all have occurred.
 func (s *season) drawFlaw(corrects bool) flaw {
-	if s.random == nil || len(s.builds) == 0 {
+	if len(s.builds) == 0 {
 		return flaw{}
 	}
 	if s.badBuilds != nil {
 		return s.badBuilds[len(s.builds)]
 	}
 	// About one image in four weeks is bad, but at most every second one. A quarter of the corrections are bad too.
-	likelihood := min(0.5, s.pace*float64(s.cadence)/float64(patchInterval))
+	likelihood := min(0.5, float64(s.cadence)/float64(patchInterval))
 	if corrects {
 		likelihood = 0.25
 	}
-	if s.random.Float64() >= likelihood {
+	if s.releases.Float64() >= likelihood {
 		return flaw{}
 	}
-	if len(s.undealt) == 0 {
-		s.undealt = s.random.Perm(len(flaws))
-	}
-	f := flaws[s.undealt[0]]
-	s.undealt = s.undealt[1:]
-	if s.regional && s.random.IntN(2) == 0 {
-		f.region = regions[s.random.IntN(len(regions))]
+	f := flaws[s.flawDeck.deal(s.releases, len(flaws))]
+	if s.regional && s.releases.IntN(2) == 0 {
+		f.region = regions[s.releases.IntN(len(regions))]
 	}
 	return f
 }
@@ -160,7 +161,12 @@ func (s *season) buildImages(n int) (values []fleetv1.ReleaseValue) {
 			value.Value = region + value.Value
 			value.Clusters = &metav1.LabelSelector{MatchLabels: map[string]string{"region": region}}
 		}
-		s.AddImage(region, value.Value, virtual.Image{Kubelet: b.version, NeverBoots: b.damage == neverBoots && b.affects("", region)})
+		image := virtual.Image{Kubelet: b.version}
+		if b.affects("", region) {
+			image.NeverBoots = b.damage == neverBoots
+			image.NeverReady = b.damage == neverReady
+		}
+		s.AddImage(region, value.Value, image)
 		values = append(values, value)
 	}
 	return slices.Compact(values)
@@ -168,7 +174,14 @@ func (s *season) buildImages(n int) (values []fleetv1.ReleaseValue) {
 
 // buildOf returns the number of the build that a node runs; -1 before the first.
 func (s *season) buildOf(node string) int {
-	_, number, _ := strings.Cut(s.Node(node).Image, "-")
+	if s.delivery == bySnap {
+		return slices.IndexFunc(s.builds, func(b *build) bool { return b.version == s.NodeState(node).Kubelet })
+	}
+	return buildOfImage(s.Node(node).Image)
+}
+
+func buildOfImage(image string) int {
+	_, number, _ := strings.Cut(image, "-")
 	if n, err := strconv.Atoi(number); err == nil {
 		return n
 	}
@@ -178,7 +191,7 @@ func (s *season) buildOf(node string) int {
 // badBuild returns the build of a node if its flaw affects the cluster, and otherwise nil.
 func (s *season) badBuild(c *seasonCluster, node string) *build {
 	if n := s.buildOf(node); n >= 0 && s.builds[n].affects(c.tier, c.member) {
-		return &s.builds[n]
+		return s.builds[n]
 	}
 	return nil
 }
@@ -187,26 +200,44 @@ func (s *season) hasFlaw(c *seasonCluster) bool {
 	return slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return s.badBuild(c, node) != nil })
 }
 
+func (s *season) buildsIn(c *seasonCluster) (oldest, newest int) {
+	var all []int
+	for _, node := range s.nodesOf(c) {
+		all = append(all, s.buildOf(node))
+	}
+	return slices.Min(all), slices.Max(all)
+}
+
+func (s *season) inspectSoon() {
+	if !s.inspectionDue {
+		s.inspectionDue = true
+		s.After(0, s.inspectNodes)
+	}
+}
+
 // inspectNodes records which images the clusters have, and lets the bad ones take effect.
 func (s *season) inspectNodes() {
+	s.inspectionDue = false
 	for _, c := range s.clusters {
-		c.broken = false
 		if !c.exists.contains(s.Clock.Now()) {
 			continue
 		}
-		oldest := len(s.builds)
-		for _, node := range s.nodesOf(c) {
-			oldest = min(oldest, s.buildOf(node))
+		oldest, newest := s.buildsIn(c)
+		if len(c.got) <= oldest && !s.hasFlaw(c) {
+			s.note(fmt.Sprint("    ", c.name, " runs build ", oldest))
+			c.got = append(c.got, slices.Repeat([]time.Time{s.Clock.Now()}, oldest+1-len(c.got))...)
 		}
-		for len(c.got) <= oldest {
-			c.got = append(c.got, s.Clock.Now())
-		}
+		c.startsUpgrade(newest)
+		s.applyDrains(c)
 		s.applyFlaws(c)
 	}
 }
 
 func (s *season) applyFlaws(c *seasonCluster) {
 	workloads := virtual.WorkloadsAvailable
+	if c.ongoing == applicationOutage {
+		workloads = virtual.WorkloadsBroken
+	}
 	for _, node := range s.nodesOf(c) {
 		b := s.badBuild(c, node)
 		if b == nil {
@@ -220,7 +251,6 @@ func (s *season) applyFlaws(c *seasonCluster) {
 		if s.Clock.Since(b.installed[c]) < b.delay {
 			continue
 		}
-		c.broken = true
 		s.recordDamage(c, b)
 		switch {
 		case b.damage == breaksApplication:
@@ -228,6 +258,9 @@ func (s *season) applyFlaws(c *seasonCluster) {
 		case b.damage == breaksWorkers && strings.Contains(node, "-md-"):
 			s.setReady(node, false)
 		}
+	}
+	if c.brokenBy != nil {
+		s.After(time.Second, func() { s.recordRepair(c) }) // A MachineHealthCheck may be about to rebuild the machine.
 	}
 	if s.Workloads(c.member, c.name) != workloads {
 		s.SetWorkloads(c.member, c.name, workloads)

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// checkInterval is the longest jump while checks run, since a soak restarts after five minutes without one.
+const checkInterval = 270 * time.Second
+
+// live lets the season pass. The less happens, the further the clock jumps, but never past an event.
+func (s *season) live() {
+	for s.lasts.contains(s.Clock.Now()) {
+		s.Run(3 * time.Second)
+		for s.Clock.Since(s.movedAt) < 35*time.Second {
+			s.Run(5 * time.Second)
+		}
+		s.judge()
+		switch {
+		case slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isAtWork):
+			s.Jump(s.Clock.Now().Add(checkInterval))
+		case s.needsChecks():
+			s.keepChecking()
+		case slices.ContainsFunc(s.clusters, s.isRebuiltForEver):
+			s.keepRebuilding()
+		default:
+			s.collectGarbage()
+			s.Jump(s.nextVisit())
+		}
+	}
+}
+
+// nextVisit is the next even hour. It skips the day unless something has just happened.
+func (s *season) nextVisit() time.Time {
+	next := s.Clock.Now().Truncate(2 * time.Hour).Add(2 * time.Hour)
+	quiet := min(s.Clock.Since(s.disturbedAt), s.Clock.Since(s.movedAt)) > 3*time.Hour
+	if quiet && !isNight(s.Clock.Now()) {
+		return next.Truncate(day).Add(windowOpens)
+	}
+	return next
+}
+
+// collectGarbage applies historyLimit, so that no decision can rely on a Rollout that a real hub has deleted.
+func (s *season) collectGarbage() {
+	collector := record.GarbageCollector{Hub: s.Operator(), Clock: s.Clock, KeepRecords: 365 * day}
+	for _, p := range virtual.List[*fleetv1.RolloutPolicy](s.Env) {
+		if _, err := collector.Reconcile(s.tb.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p)}); err != nil {
+			s.tb.Fatal(err)
+		}
+	}
+}
+
+// needsChecks reports whether a cluster soaks or has just broken. The hub then counts how long a check has had its result.
+func (s *season) needsChecks() bool {
+	stalled := map[string]bool{}
+	for _, c := range s.clusters {
+		if s.isRebuiltForEver(c) {
+			for _, cu := range s.openUpgrades(c) {
+				stalled[cu.Name] = true
+			}
+		}
+	}
+	soaks := func(run *fleetv1.CheckRun) bool {
+		if stalled[run.Spec.ClusterUpgrade] {
+			return false
+		}
+		return run.Spec.At == fleetv1.Soak && !run.Spec.Observes && !run.Spec.Stopped && !run.Status.Done && !run.Status.Overdue
+	}
+	return s.Clock.Since(s.disturbedAt) < time.Hour || slices.ContainsFunc(virtual.List[*fleetv1.CheckRun](s.Env), soaks)
+}
+
+// keepChecking is a jump of up to 45 minutes during which only checks continue.
+func (s *season) keepChecking() {
+	s.Hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar"}
+	defer func() { s.Hub.Stuck = nil }()
+	for range 10 {
+		next := s.Clock.Now().Add(checkInterval)
+		s.Jump(next)
+		s.Settle()
+		if s.Clock.Now().Before(next) { // An event is due.
+			return
+		}
+	}
+}
+
+// isRebuiltForEver reports whether a MachineHealthCheck has been replacing the machines of a bad image for hours.
+func (s *season) isRebuiltForEver(c *seasonCluster) bool {
+	if !c.healthCheck || c.brokenBy == nil {
+		return false
+	}
+	return c.brokenBy.damage != breaksApplication && s.Clock.Since(c.brokenAt) > 3*time.Hour
+}
+
+// keepRebuilding is a jump to the next visit or event during which only Cluster API continues.
+func (s *season) keepRebuilding() {
+	s.Hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans"}
+	defer func() { s.Hub.Stuck = nil }()
+	events := len(s.history)
+	s.RunUntil(s.nextVisit().Sub(s.Clock.Now()), func() bool { return len(s.history) > events })
+}
+
+func isAtWork(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Spec.Intent == fleetv1.IntentRun && cu.Status.EndedAt == nil && cu.Status.Phase != fleetv1.UpgradeDeferred
+}

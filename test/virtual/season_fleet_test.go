@@ -1,0 +1,267 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// season is a fleet with the policies of windlass policy new --follow, for which no user runs a command.
+type season struct {
+	*virtual.Env
+	seasonSpec
+	seasonResults
+	tb testing.TB
+	// releases draws the flaws of images, and random all other events. It is nil in the calm run.
+	releases, random *rand.Rand
+	frozen           period
+	lasts            period
+	clusters         []*seasonCluster
+	judges           []*virtual.Judge
+	// catalog and canaryPath are what the draft has chosen.
+	catalog, canaryPath string
+	builds              []*build
+	// flawDeck and faultDeck have the indexes of the next flaws and faults.
+	flawDeck, faultDeck deck
+	// neededAt is when a person was last needed, disturbedAt when a fault or a flaw last began or ended, and movedAt when a Machine
+	// or the phase of an upgrade last changed.
+	neededAt, disturbedAt, movedAt time.Time
+	inspectionDue                  bool
+	history                        []string
+}
+
+type seasonResults struct {
+	// actionDays has the days on which action was required, and whether it was needed.
+	actionDays map[int]bool
+	recoveries map[fleetv1.Verb]int
+	// doubted are the good builds that an incident has made look bad.
+	doubted map[int]bool
+	// pausedTrials are the pauses of clusters that were the first to get an image.
+	pausedTrials []period
+	// struck counts the incidents, and undone the broken clusters that have returned to their image.
+	upgrades, struck, undone int
+	longestUndo              time.Duration
+	// mostMissed is the largest number of windows by which a cluster was later than in the calm run.
+	mostMissed int
+}
+
+type seasonCluster struct {
+	name, member, tier   string
+	exists               period
+	monthly, healthCheck bool
+	// faults are the periods of its incidents, and those in which it was unreachable.
+	faults []period
+	// ongoing is the fault of its current incident, if any.
+	ongoing faultKind
+	// onUpgrade has functions to call when it starts to install a build, or a later one.
+	onUpgrade map[int]func()
+	// got is when it first ran each build or a later one on all machines, without a flaw.
+	got []time.Time
+	// brokenBy is the build whose flaw has shown since brokenAt, or nil.
+	brokenBy *build
+	brokenAt time.Time
+}
+
+// period has no end while until is zero.
+type period struct{ from, until time.Time }
+
+func (p period) contains(t time.Time) bool {
+	return !t.Before(p.from) && (p.until.IsZero() || t.Before(p.until))
+}
+
+func within(all []period, t time.Time) bool {
+	return slices.ContainsFunc(all, func(p period) bool { return p.contains(t) })
+}
+
+func newSeason(tb testing.TB, spec seasonSpec) *season {
+	tb.Helper()
+	s := &season{
+		Env: virtual.New(tb, fakeapi.Start), seasonSpec: spec, tb: tb, releases: rand.New(rand.NewPCG(spec.seed, uint64(spec.cadence))),
+		seasonResults: seasonResults{recoveries: map[fleetv1.Verb]int{}, actionDays: map[int]bool{}, doubted: map[int]bool{}},
+	}
+	s.BootTime = 20 * time.Second
+	s.DrainTime = 5 * time.Second
+	s.SkipIdlePolls = true
+	s.setUp()
+	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
+	s.frozen = period{s.lasts.from, s.lasts.from}
+	s.After(0, s.publish)
+	s.After(24*day, func() { s.freeze(min(10, time.Duration(spec.weeks)) * day) })
+	return s
+}
+
+func (s *season) setUp() {
+	for _, name := range regions {
+		s.AddManagementCluster(name, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{awsKind}})
+		j := s.StartJudge(name)
+		j.Closed = s.closed
+		s.judges = append(s.judges, j)
+	}
+	for i, tier := range slices.Concat(slices.Repeat([]string{"staging"}, s.staging), slices.Repeat([]string{"production"}, s.production)) {
+		s.add(tier, regions[i%len(regions)], virtual.InitialVersion, virtual.InitialImage)
+	}
+	s.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: nights}, spec: {windows: [{schedule: "0 22 * * *", duration: 6h}],
+		clusterSelector: {matchExpressions: [{key: tier, operator: Exists}]}}}`)
+	s.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: monthly}, spec: {windows: [{schedule: "0 22 20 * *", duration: 6h}],
+		clusterSelector: {matchLabels: {window: monthly}}}}`)
+	s.OnChange = s.observe
+	judgeRefresh := s.OnRefresh
+	s.OnRefresh = func(node, target string) {
+		judgeRefresh(node, target)
+		s.observeRefresh(node)
+	}
+	s.StartHub()
+	s.Run(time.Minute)
+	s.applyDraft()
+}
+
+// applyDraft creates the output of windlass policy new --follow. It changes only where the catalog gets its releases and dates.
+func (s *season) applyDraft() {
+	inventory := &files.Objects{
+		Members:   virtual.List[*fleetv1.ManagementCluster](s.Env),
+		Clusters:  virtual.List[*fleetv1.WorkloadCluster](s.Env),
+		Calendars: virtual.List[*fleetv1.MaintenanceCalendar](s.Env),
+	}
+	reachable := func([]*fleetv1.WorkloadCluster) error { return nil }
+	text, err := draft.Request{Namespace: virtual.Namespace, Follow: true}.Draft(inventory, s.Clock.Now(), reachable)
+	if err != nil {
+		s.tb.Fatal(err)
+	}
+	drafted, err := files.Read(strings.NewReader(text), files.Stdin)
+	if err != nil {
+		s.tb.Fatal(err)
+	}
+	for _, c := range drafted.Catalogs {
+		c.Spec.Source = ""
+		c.Spec.EndOfLifeURL = ""
+		c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.20.0"}} // A catalog without a source must list one.
+		s.Create(c)
+		s.catalog = c.Name
+	}
+	for _, c := range drafted.Checks {
+		s.Create(c)
+	}
+	for _, p := range drafted.Policies {
+		s.Create(p)
+		if p.Name == "production" {
+			s.canaryPath = p.Spec.Canaries.Names[0]
+		}
+	}
+}
+
+func (s *season) add(tier, region, version, image string) {
+	c := &seasonCluster{name: fmt.Sprint(tier, len(s.clusters)), member: region, tier: tier, exists: period{from: s.Clock.Now()}}
+	c.onUpgrade = map[int]func(){}
+	c.healthCheck = (len(s.clusters)+int(s.seed))%3 != 1
+	s.clusters = append(s.clusters, c)
+	c.monthly = s.monthly && len(s.clusters) == s.staging+s.production
+	cluster := virtual.Cluster{
+		Name: c.name, Version: version, Image: image, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID",
+		Labels: map[string]string{"tier": tier, "region": region},
+	}
+	if c.monthly {
+		cluster.Labels["window"] = "monthly"
+	}
+	switch s.delivery {
+	case bySnap:
+		cluster.ImageVariable = ""
+		cluster.Kind = virtual.Canonical
+		cluster.ControlPlane = 3
+	case byCopies:
+		cluster.ImageVariable = ""
+		cluster.Infrastructure = &virtual.Infrastructure{Kind: awsKind, Spec: `{ami: {id: "${image}"}, iamInstanceProfile: "${group}"}`}
+	}
+	s.AddCluster(c.member, cluster)
+	if c.healthCheck {
+		s.AddHealthCheck(c.member, c.name)
+	}
+	s.SetWorkloads(c.member, c.name, virtual.WorkloadsAvailable)
+}
+
+func (s *season) canary() *seasonCluster {
+	return s.cluster(s.canaryPath[strings.LastIndex(s.canaryPath, "/")+1:])
+}
+
+func (s *season) owner(c *seasonCluster) virtual.Owner { return s.Owner(c.member, c.name) }
+
+func (s *season) nodesOf(c *seasonCluster) []string {
+	return slices.DeleteFunc(s.Nodes(), func(node string) bool { return !strings.HasPrefix(node, c.name+"-") })
+}
+
+func (s *season) workersOf(c *seasonCluster) []string {
+	return slices.DeleteFunc(s.nodesOf(c), func(node string) bool { return !strings.Contains(node, "-md-") })
+}
+
+func (s *season) cluster(name string) *seasonCluster {
+	return s.clusters[slices.IndexFunc(s.clusters, func(c *seasonCluster) bool { return c.name == name })]
+}
+
+func hasStarted(cu *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.Write != nil })
+}
+
+func (s *season) note(text string) {
+	s.history = append(s.history, s.Clock.Now().Format("Jan _2 15:04 ")+text)
+}
+
+// observe is called after each write.
+func (s *season) observe(before, after client.Object) {
+	switch is := cmp.Or(after, before).(type) {
+	case *unstructured.Unstructured:
+		if is.GetKind() == "Machine" {
+			s.movedAt = s.Clock.Now()
+			s.inspectSoon()
+		}
+	case *fleetv1.ClusterUpgrade:
+		if was, found := before.(*fleetv1.ClusterUpgrade); found && was.Status.Phase != is.Status.Phase {
+			s.observePhase(is)
+		}
+	case *fleetv1.Rollout:
+		was, found := before.(*fleetv1.Rollout)
+		if !found {
+			return
+		}
+		for _, a := range is.Status.Actions[len(was.Status.Actions):] {
+			s.recoveries[a.Verb]++
+			s.note("  " + is.Name + ": " + a.Reason)
+		}
+		if was.Status.Phase != is.Status.Phase {
+			s.note(fmt.Sprintf("  %s of %s is %s", is.Name, releaseOf(is), is.Status.Phase))
+		}
+	}
+}
+
+func (s *season) observePhase(cu *fleetv1.ClusterUpgrade) {
+	s.movedAt = s.Clock.Now()
+	switch cu.Status.Phase {
+	case fleetv1.UpgradeSucceeded:
+		if hasStarted(cu) {
+			s.upgrades++
+		}
+	case fleetv1.UpgradeFailed, fleetv1.UpgradeDeferred:
+		s.note(fmt.Sprintf("    %s is %s in %s: %s", cu.Spec.Cluster.Name, cu.Status.Phase, cu.Spec.Rollout.Name, cu.Status.Reason))
+	}
+}
+
+func releaseOf(ro *fleetv1.Rollout) string {
+	if values := ro.Spec.Target.Values; len(values) > 0 {
+		return values[0].Value
+	}
+	return ro.Spec.Target.Version
+}
