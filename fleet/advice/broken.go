@@ -20,10 +20,13 @@ import (
 // unfinishedPatience is how long a stopped upgrade may leave a machine draining or joining while all other machines are healthy.
 const unfinishedPatience = 24 * time.Hour
 
-// flapPatience is how long ill health must last if it has begun after the rollout.
+// flapPatience is how long ill health must last if it has started after the rollout.
 const flapPatience = 30 * time.Minute
 
-// broken returns an item for a cluster that an ended rollout has left unhealthy, until another upgrade has started there. It omits
+// rollbackPatience is how long a rollback may take to start if nothing holds it.
+const rollbackPatience = 10 * time.Minute
+
+// broken returns an item for a cluster that a rollout has left unhealthy, until another upgrade has started there. It omits
 // a cluster that is already listed.
 func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	why := conditionProblem(wc.Status.Conditions, fleetv1.HealthyCondition, metav1.ConditionTrue)
@@ -53,11 +56,14 @@ func lastChange(upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
 	return nil
 }
 
-// hasBroken reports whether the ill health of a cluster counts against its last upgrade. A running rollout reports that itself.
+// hasBroken reports whether the ill health of a cluster counts against its last upgrade. A running rollout reports that itself,
+// until it leaves the cluster to a rollback.
 func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, unhealthy *Why) bool {
 	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
 	unstable := meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.StableCondition)
-	switch {
+	switch rollback := a.Rollout(cu.Namespace, cu.Spec.RolledBackBy); {
+	case rollback != nil:
+		return a.now.Sub(rollback.CreationTimestamp.Time) >= rollbackPatience
 	case ro == nil, !report.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:

@@ -194,7 +194,9 @@ var rollbackScenarios = map[string]func(*fixture){
 		f.openDailyFor(45)
 		f.failCanary()
 		f.wantFleet(22*time.Hour, 2, halfBad, initial, initial)
+		f.wantAdvice("^ClusterBroken; .*windlass upgrade-now " + f.rollback().Name + " .*--bypass.calendar")
 		f.wantFleet(2*time.Hour, 2, initial, initial, initial)
+		f.wantAdvice("^$")
 	},
 	"it needs the approvals of its wave": func(f *fixture) {
 		f.failCanary()
