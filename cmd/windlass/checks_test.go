@@ -98,6 +98,8 @@ func TestCommandsReportAFailingCheck(t *testing.T) {
 	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
 	e.Run(time.Minute)
 	windlass("status")
+	e.Run(2*time.Hour + time.Minute) // The failure is final after that.
+	windlass("status")
 	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
 	windlass("retry k8s-1-33 eu-1 --reason=repaired")
 	e.Run(time.Hour)

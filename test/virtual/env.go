@@ -89,7 +89,7 @@ type Env struct {
 	Conflicts, Points int
 	// Created are the machines that Cluster API has created to scale or to replace others.
 	Created []string
-	// Events of engines and of checks, by the name of the object that they are about.
+	// Events of engines, rollouts and checks, by the name of the object that they are about.
 	Events map[string][]string
 
 	t T

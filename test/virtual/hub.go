@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -60,7 +59,7 @@ func (e *Env) StartHub() *Hub {
 	const own = "windlass-system"
 	h.rollouts = &rollout.Reconciler{
 		Hub: c, Live: c, Clock: clock, RateLimit: limit(), HubNamespace: own,
-		AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction, Events: &events.FakeRecorder{},
+		AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction, Events: recorder{h.Process},
 	}
 	h.upgrades = &upgrade.Reconciler{Hub: c, Members: h, Clock: clock, HubID: HubID, MayWrite: func() error { return nil }, RateLimit: limit()}
 	h.upgrades.Connect, h.upgrades.OpenBranch, h.upgrades.Current = h.connectVersions, h.OpenBranch, h.rollouts.Current

@@ -109,6 +109,8 @@ func (f gateForger) do(verb string, args ...string) {
 		f.plan(fleetv1.RolloutSpec{}, "second", args)
 	case "restart":
 		f.plan(fleetv1.RolloutSpec{Action: "restart"}, "first", args)
+	case "rollback":
+		f.plan(fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{}}, "previous", args)
 	case "change":
 		f.change(args[0])
 	case "start":
@@ -195,6 +197,11 @@ func TestTheJudgeFindsMissingGates(t *testing.T) {
 		"an approved trial":          {canaries: approved, script: "plan us, approve rest a, approve rest b, start us"},
 		"approvals that do not count": {
 			canaries: approved, script: "plan us, approve rest a, approve rest a, approve rest jane, approve early b, start us", want: "1 of 2 approvals",
+		},
+
+		"an unwanted rollback": {settings: recovers, script: "plan eu, fail eu, hour, rollback eu", want: "the policy does not allow that"},
+		"a reverted version": {
+			settings: recovers + ", rollback: Images", script: "plan eu, fail eu, hour, rollback eu", want: "its previous image has the version",
 		},
 
 		"a trial lacks its own check": {settings: check("BeforeWave", "rest"), script: "plan us, start us", want: "BeforeWave check app"},

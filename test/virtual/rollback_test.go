@@ -102,6 +102,9 @@ var rollbackScenarios = map[string]func(*fixture){
 			if !regexp.MustCompile(want).MatchString(recorded) {
 				f.t.Errorf("the records lack %q:\n%s", want, recorded)
 			}
+			if events := fmt.Sprint(f.Events); !strings.Contains(events, want) { // Notifications forward these.
+				f.t.Errorf("the events lack %q:\n%s", want, events)
+			}
 		}
 	},
 	"a check fails": func(f *fixture) {

@@ -43,6 +43,7 @@ var exemptFields = map[string][]string{
 		"upgrade.drain", "upgrade.hostedTimeout", "upgrade.machine", "upgrade.progressDeadline", "upgrade.workersWithin",
 	},
 	"does only what an editor may do without an approval": {"paused", "recovery"},
+	"creates Rollouts with digests of their own":          {"rollback"},
 	"has one value, which is the absence of perLabel":     {"limits[].per"},
 	"has no effect on upgrades":                           {"change.reference", "historyLimit", "catchUp.drift", "catchUp.lateJoiners"},
 }
