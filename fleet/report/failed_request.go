@@ -6,7 +6,6 @@ package report
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,21 +15,19 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-const retrying = "the hub keeps retrying: "
-
 // FailedRequest converts status.failedRequest, unless that is nil or a failed stop.
 func FailedRequest(r *fleetv1.FailedRequest) cluster.FailedRequest {
 	if r == nil || r.Reason != policy.ReasonRequestFailed {
 		return cluster.FailedRequest{}
 	}
-	return cluster.FailedRequest{Message: "a request has failed: " + strings.TrimPrefix(r.Message, retrying), For: r.LastSeen.Sub(r.Since.Time)}
+	return cluster.FailedRequest{Message: r.Message, For: r.LastSeen.Sub(r.Since.Time)}
 }
 
 // RequestFailure returns the value of status.failedRequest after an error. It changes at most once a minute, since errors contain
 // varying details and each status write causes another attempt. stop means that the error keeps the hub from stopping the cluster.
 func RequestFailure(last *fleetv1.FailedRequest, err error, stop bool, now time.Time) *fleetv1.FailedRequest {
 	at := *fleetv1.WholeSeconds(now)
-	next := &fleetv1.FailedRequest{Reason: policy.ReasonRequestFailed, Message: retrying + err.Error(), Since: at, LastSeen: at}
+	next := &fleetv1.FailedRequest{Reason: policy.ReasonRequestFailed, Message: "a request keeps failing: " + err.Error(), Since: at, LastSeen: at}
 	if stop {
 		next.Reason, next.Message = policy.ReasonStopFailed, "the hub cannot stop the upgrade, so further machines may start: "+err.Error()
 	}

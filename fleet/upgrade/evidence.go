@@ -64,7 +64,7 @@ func (r *Reconciler) workloadOf(ctx context.Context, s *clusterSnapshot) (*evide
 			key.upgraded++
 		}
 	}
-	return r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.readWorkload(ctx, s) })
+	return r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.dialer().readWorkload(ctx, s) })
 }
 
 func unreadable(err error) string {

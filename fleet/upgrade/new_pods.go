@@ -24,7 +24,7 @@ func (r *Reconciler) newPods(ctx context.Context, s *clusterSnapshot) (cluster.V
 		return cluster.Verdict{}, nil
 	}
 	key := workloadKey{cluster: s.State.Cluster.UID, pods: true}
-	w, err := r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.readPods(ctx, s) })
+	w, err := r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.dialer().readPods(ctx, s) })
 	switch {
 	case errors.Is(err, errBusy):
 		return cluster.Verdict{}, err
@@ -36,10 +36,10 @@ func (r *Reconciler) newPods(ctx context.Context, s *clusterSnapshot) (cluster.V
 	return cluster.Verdict{Status: cluster.True}, nil
 }
 
-func (r *Reconciler) readPods(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
+func (dial workloadDialer) readPods(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
 	ctx, cancel := context.WithTimeout(ctx, workloadTimeout)
 	defer cancel()
-	c, err := r.connect(ctx, s)
+	c, err := dial.connect(ctx, s)
 	if err != nil {
 		return nil, err
 	}

@@ -109,7 +109,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	case isTerminal(cu), cu.TriedAgain() && cu.Status.Phase == fleetv1.UpgradeDeferred:
 		known.status, known.failures = nil, failures{}
 		r.commits().Forget(req.NamespacedName)
-		return reconcile.Result{}, r.applyRetryOrSkip(ctx, cu)
+		return reconcile.Result{}, applyRetryOrSkip(ctx, r.Hub, cu, r.Clock.Now())
 	}
 	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended {
 		known.status, known.failures = nil, failures{}
@@ -216,18 +216,18 @@ func mayRecover(cu *fleetv1.ClusterUpgrade) bool {
 func isTerminal(cu *fleetv1.ClusterUpgrade) bool { return isFinished(cu) && !mayRecover(cu) }
 
 // applyRetryOrSkip updates the status of a failed upgrade that a user has retried or skipped.
-func (r *Reconciler) applyRetryOrSkip(ctx context.Context, cu *fleetv1.ClusterUpgrade) error {
+func applyRetryOrSkip(ctx context.Context, hub client.Client, cu *fleetv1.ClusterUpgrade, now time.Time) error {
 	if !cu.TriedAgain() && !cu.LeftOut() {
 		return nil
 	}
-	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended {
+	if ended, err := rolloutEnded(ctx, hub, cu); err != nil || ended {
 		return err
 	}
-	status := report.AfterSkip(cu, r.Clock.Now())
+	status := report.AfterSkip(cu, now)
 	if cu.TriedAgain() {
-		status = report.AfterRetry(cu, r.Clock.Now())
+		status = report.AfterRetry(cu, now)
 	}
-	_, err := objects.WriteStatus(ctx, r.Hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
+	_, err := objects.WriteStatus(ctx, hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {
 		return nil // the cache has not seen our own last write
 	}

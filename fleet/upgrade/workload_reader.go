@@ -17,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/outbound"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/member"
@@ -88,10 +90,10 @@ func (w *workloadReader) unlocked(read func() (*evidence.Workload, error)) (*evi
 }
 
 // readWorkload reads the versions of the API server and of all Nodes.
-func (r *Reconciler) readWorkload(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
+func (dial workloadDialer) readWorkload(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
 	ctx, cancel := context.WithTimeout(ctx, workloadTimeout)
 	defer cancel()
-	c, err := r.connect(ctx, s)
+	c, err := dial.connect(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -115,17 +117,26 @@ func (r *Reconciler) readWorkload(ctx context.Context, s *clusterSnapshot) (*evi
 	return w, nil
 }
 
-func (r *Reconciler) connect(ctx context.Context, s *clusterSnapshot) (*builtin.Cluster, error) {
-	if r.Connect != nil {
-		return r.Connect(s.Object)
+func (dial workloadDialer) connect(ctx context.Context, s *clusterSnapshot) (*builtin.Cluster, error) {
+	if dial.simulated != nil {
+		return dial.simulated(s.Object)
 	}
-	m, connected := r.Members.Member(member.Name(s.Object.Namespace, s.Object.Spec.ManagementCluster))
+	m, connected := dial.members.Member(member.Name(s.Object.Namespace, s.Object.Spec.ManagementCluster))
 	if !connected {
 		return nil, fmt.Errorf("management cluster %s is not connected", s.Object.Spec.ManagementCluster)
 	}
-	cfg, err := builtin.Kubeconfig(ctx, s.Writer.Live, s.State.Cluster.Key(), r.Outbound.ForWorkloadsOf(m.Cluster.GetConfig()))
+	cfg, err := builtin.Kubeconfig(ctx, s.Writer.Live, s.State.Cluster.Key(), dial.outbound.ForWorkloadsOf(m.Cluster.GetConfig()))
 	if err != nil {
 		return nil, err
 	}
 	return builtin.Connect(cfg)
 }
+
+// workloadDialer connects to workload clusters.
+type workloadDialer struct {
+	members   member.Members
+	outbound  outbound.Rules
+	simulated func(*fleetv1.ClusterUpgrade) (*CheckedCluster, error)
+}
+
+func (r *Reconciler) dialer() workloadDialer { return workloadDialer{r.Members, r.Outbound, r.Connect} }
