@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -83,12 +84,12 @@ func (f *randomFleet) editorEvents() []fleetEvent {
 		{"delete a Check", 1, func() { deleteOne[*fleetv1.Check](f) }},
 		{"delete a CheckRun", 2, func() { f.replaceRun(false) }},
 		{"create a CheckRun again", 1, func() { f.replaceRun(true) }},
-		{"promote", 1, f.with(f.policies, func(policy string) { f.command("promote", policy) })},
-		{"cancel and restart", 4, f.with(f.policies, func(policy string) {
-			f.command("cancel", policy)
+		{"promote", 1, f.with(f.policies, func(name string) { f.command("promote", name) })},
+		{"cancel and restart", 4, f.with(f.policies, func(name string) {
+			f.command("cancel", name)
 			f.RunUntil(15*time.Minute, func() bool { return len(f.unfinished()) == 0 })
 			f.Run(time.Minute)
-			f.command("restart", policy)
+			f.command("restart", name)
 		})},
 	}
 }
@@ -136,9 +137,13 @@ func (f *randomFleet) judgeWaveStart(started *fleetv1.ClusterUpgrade) {
 	}
 	acceptedAt := is.Status.Plan.CommittedAt.Time
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-		if cu.Spec.Rollout.UID == is.UID && cu.Spec.Canary {
-			acceptedAt = fleetv1.Instant(cu.Status.EndedAt)
+		if cu.Spec.Rollout.UID != is.UID || !cu.Spec.Canary {
+			continue
 		}
+		if cu.Status.Reason == policy.ReasonDowngrade && started.Spec.Trial { // Another policy has broken it, with a later version.
+			return
+		}
+		acceptedAt = fleetv1.Instant(cu.Status.EndedAt)
 	}
 	bypass := func(a fleetv1.RecordedAction) bool {
 		return !a.Automatic && (a.Verb == fleetv1.VerbPromote || a.Verb == fleetv1.VerbUpgradeNow)

@@ -80,8 +80,12 @@ func (f *randomFleet) achievements() (text string) {
 	return fmt.Sprint(text, len(f.Created))
 }
 
-// longestSilence is longer while a cluster waits for another client, or for machines that cannot be stopped.
+// longestSilence is longer while a cluster waits for another client, or for machines that cannot be stopped. A local failure
+// requires action after a day.
 func (f *randomFleet) longestSilence() time.Duration {
+	if slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.LocalFailure != nil }) {
+		return 26 * time.Hour
+	}
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
 		if slices.Contains([]string{"ForeignUpgrade", "ClaimedByOther", "ClusterDeleting", "CleaningUp"}, cu.Status.Reason) {
 			return 14 * time.Hour

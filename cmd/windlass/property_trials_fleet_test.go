@@ -31,6 +31,7 @@ type trialFleet struct {
 
 	members   []*trialCluster
 	automatic bool
+	rollsBack bool
 	// checksApplication means that the canaries have a check that finds a broken application.
 	checksApplication bool
 	// releases has the newest one of each minor version.
@@ -58,6 +59,8 @@ type trialRelease struct {
 
 type trialImage struct {
 	name string
+	// booted means that a node has had it, also in a canary.
+	booted bool
 	// reached are the clusters other than canaries that have had a node with it. overrides is how many more than one the operator has allowed.
 	reached   []string
 	overrides int
@@ -108,7 +111,8 @@ func (f *trialFleet) drawPolicy() {
 	recovery := oneOf(f.randomFleet, "recovery", fleetv1.RecoveryAutomatic, fleetv1.RecoveryAutomatic, fleetv1.RecoveryManual)
 	f.automatic = recovery == fleetv1.RecoveryAutomatic
 	onFailure := "recovery: " + string(recovery)
-	if f.automatic && f.oneIn(2, "rollback") {
+	f.rollsBack = f.automatic && f.oneIn(2, "rollback")
+	if f.rollsBack {
 		onFailure += ", rollback: Images"
 	}
 	gates := func(soaks ...string) string {
@@ -158,6 +162,7 @@ func (f *trialFleet) observeMachine(before, after client.Object) {
 			f.syncApplication(c)
 			own := f.imagesIn(c)
 			for _, image := range f.images {
+				image.booted = image.booted || slices.Contains(own, image.name)
 				if c.wave != "canaries" && slices.Contains(own, image.name) && !slices.Contains(image.reached, c.name) {
 					image.reached = append(image.reached, c.name)
 				}

@@ -118,16 +118,33 @@ func (f *trialFleet) await(limit time.Duration, done func() bool) bool {
 	return false
 }
 
-// awaitReleaseOrStop requires that the fleet gets its images, or that status lists a stop with commands that the hub accepts.
+// awaitReleaseOrStop requires that the fleet gets its images or rolls back a bad one, or that status lists a stop with commands that
+// the hub accepts.
 func (f *trialFleet) awaitReleaseOrStop() {
 	ended := f.await(6*time.Hour, func() bool {
-		return len(f.lagging()) == 0 || len(f.listedStops()) > 0 || f.waitsForPerson()
+		return f.hasOrUndidEachRelease() || len(f.listedStops()) > 0 || f.waitsForPerson()
 	})
 	if !ended {
 		f.violates("dead end", "%v lack their image, and no action is required", f.lagging())
 	}
 	f.advance(5 * time.Minute)
 	f.checkAdvice()
+}
+
+// hasOrUndidEachRelease reports whether each cluster has the newest image, unless a bad image of that release was rolled back.
+func (f *trialFleet) hasOrUndidEachRelease() bool {
+	lagging := f.lagging()
+	return !slices.ContainsFunc(f.members, func(c *trialCluster) bool {
+		images := slices.Collect(maps.Values(f.releases[c.minor].images))
+		return slices.Contains(lagging, c.name) && !slices.ContainsFunc(images, f.wasUndone)
+	})
+}
+
+// wasUndone reports whether a bad image has reached a cluster, and no node runs it any more.
+func (f *trialFleet) wasUndone(name string) bool {
+	tried := slices.ContainsFunc(f.images, func(image *trialImage) bool { return image.name == name && image.booted })
+	runs := slices.ContainsFunc(f.members, func(c *trialCluster) bool { return slices.Contains(f.imagesIn(c), name) })
+	return f.rollsBack && tried && !runs && !strings.HasPrefix(name, goodImage)
 }
 
 // waitsForPerson reports whether a person has caused the lag: the operator, or a cluster owner for whom the hub has days of patience.

@@ -170,7 +170,8 @@ func TestARetryComparesWithTheStateBeforeTheFirstAttempt(t *testing.T) {
 	name := f.rollout().Name
 	notice := "CheckFailed Checking mgmt/shop/canary (AfterCluster): check workloads failed: Deployment shop/web has 0 of 1 Pod available. " +
 		"For the next step, run windlass status k8s -n fleet"
-	if diff := cmp.Diff([]string{notice, notice}, f.Events[name]); diff != "" {
+	ofChecks := slices.DeleteFunc(f.Events[name], func(event string) bool { return strings.Fields(event)[1] != "Checking" })
+	if diff := cmp.Diff([]string{notice, notice}, ofChecks); diff != "" {
 		t.Errorf("one notification for each attempt (-want +got):\n%s", diff)
 	}
 }

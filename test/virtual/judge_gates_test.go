@@ -60,11 +60,13 @@ func (f gateForger) plan(spec fleetv1.RolloutSpec, image string, clusters []stri
 		{Name: "image", Value: image},
 	}}
 	spec.Target.ClusterAPI = replaceWith("${values.image}").ClusterAPI
-	f.store(&fleetv1.Rollout{Spec: spec})
+	ro := &fleetv1.Rollout{Spec: spec}
+	f.store(ro)
 	for _, wc := range virtual.List[*fleetv1.WorkloadCluster](f.Env) {
 		if slices.Contains(clusters, wc.Spec.Cluster.Name) {
 			f.store(&fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{
-				Rollout: f.rolloutRef(), WorkloadCluster: fleetv1.LocalRef{Name: wc.Name}, ManagementCluster: mgmt, Cluster: wc.Spec.Cluster,
+				Rollout: fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}, WorkloadCluster: fleetv1.LocalRef{Name: wc.Name},
+				ManagementCluster: mgmt, Cluster: wc.Spec.Cluster,
 				Wave: "canaries", Canary: true, Intent: fleetv1.IntentWait,
 			}})
 		}
