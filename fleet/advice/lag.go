@@ -166,8 +166,14 @@ func (a advisor) advances(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) boo
 		case ro.Status.EndedAt != nil:
 			return a.now.Sub(ro.Status.EndedAt.Time) < 2*release.BehindPause
 		}
-		return ro.Status.Phase != fleetv1.RolloutCatchingUp || ro.Status.Active > 0
+		return ro.Status.Phase != fleetv1.RolloutCatchingUp || ro.Status.Active > 0 || a.waitsBriefly(ro)
 	})
+}
+
+// waitsBriefly reports whether a rollout has pending clusters, and a wait that has only just begun, as for a node that flaps.
+func (a advisor) waitsBriefly(ro *fleetv1.Rollout) bool {
+	pending := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradePending })
+	return len(pending) > 0 && a.now.Sub(fleetv1.Instant(waitOf(ro).Since)) < flapPatience
 }
 
 func keepValues(s subject) []Step {

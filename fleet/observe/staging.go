@@ -70,7 +70,8 @@ func (s Series) Staging(now time.Time) (result Staging) {
 	var installations []release.Installation
 	for _, cu := range s.lastInstalled(rollouts, clusters) {
 		c := s.installation(rollouts[cu.Spec.Rollout.Name], cu)
-		if checks, found := observed[cu.Spec.Rollout.Name]; found && !c.SucceededAt.IsZero() {
+		runsArtifact := !c.SucceededAt.IsZero() || awaitsDrain(cu)
+		if checks, found := observed[cu.Spec.Rollout.Name]; found && runsArtifact {
 			runs := checks.observing(cu)
 			result.Runs = append(result.Runs, runs...)
 			if c = withChecks(c, checks, runs); c.Problem != "" && now.Sub(c.ProblemSince) >= release.SuspendAfter {
@@ -88,6 +89,12 @@ func (s Series) Staging(now time.Time) (result Staging) {
 		})
 	}
 	return result
+}
+
+// awaitsDrain reports whether a cluster has new machines, and is deferred because an old one cannot be drained.
+func awaitsDrain(cu *fleetv1.ClusterUpgrade) bool {
+	failure := cu.Status.LocalFailure
+	return cu.Spec.ClusterAPI != nil && !cu.Spec.Skip && failure != nil && failure.Reason == policy.ReasonDrainBlocked
 }
 
 // lastInstalled returns the upgrade with which the policy has last changed or checked each existing cluster, sorted by name.

@@ -23,7 +23,10 @@ func unfinishedVersion(wc *fleetv1.WorkloadCluster) string {
 		return ""
 	}
 	started := wc.Status.ControlPlane.Version
-	current := func(v string) bool { return v == started || !version.Newer(started, v) }
+	current := func(v string) bool {
+		_, err := version.Parse(v) // A machine without a Node has no version.
+		return err != nil || !version.Newer(started, v)
+	}
 	lacks := func(o fleetv1.OwnerStatus) bool { return !current(o.Version) || !all(o.ByKubelet, current) }
 	if lacks(*wc.Status.ControlPlane) || slices.ContainsFunc(wc.Status.Pools, lacks) {
 		return started

@@ -172,6 +172,21 @@ func TestAReturnToTheOriginalImageStartsDespiteADeadWorker(t *testing.T) {
 	}
 }
 
+func TestAMachineWithoutANodeIsNoUnfinishedVersion(t *testing.T) {
+	t.Parallel()
+	f := trialFleet(t, "eu1", "us1")
+	f.setImages("a")
+	f.RunUntil(time.Hour, func() bool { return len(f.Created) > 0 })
+	f.Owner(mgmt, "eu1").SetPaused(true)
+	first := f.rollout().Name
+	f.setValues(newVersion, "b")
+	for i := 0; i < 200 && f.rollout().Name == first; i++ {
+		f.Jump(f.Clock.Now().Add(time.Hour))
+		f.Run(time.Second)
+	}
+	f.wantFleet(10*time.Minute, 2, "a+initial", initial)
+}
+
 func TestAFlapAfterASupersededUpgradeRequiresNoAction(t *testing.T) {
 	t.Parallel()
 	f := trialFleet(t, "eu1", "us1")

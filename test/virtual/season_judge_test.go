@@ -20,6 +20,11 @@ import (
 
 func (s *season) fail(problem string) {
 	s.tb.Helper()
+	for _, ro := range virtual.List[*fleetv1.Rollout](s.Env) {
+		if ro.Status.EndedAt == nil {
+			s.note(fmt.Sprintf("%s remains %s: %+v", ro.Name, ro.Status.Phase, ro.Status.Waiting))
+		}
+	}
 	s.tb.Fatalf("at %s %s\n%s", s.Clock.Now().Format("Jan _2 15:04"), problem, strings.Join(s.history, "\n"))
 }
 
@@ -84,9 +89,23 @@ func (s *season) judge() {
 			s.fail(fmt.Sprintf("%s requires action, and is not in %s", c.name, listed))
 		}
 	}
+	if len(items) == 1 && items[0].Reason == "PatchOverdue" && s.lacksGoodBuild() {
+		s.neededAt = now
+	}
 	if len(items) > 0 {
 		s.recordAction(items, string(listed))
 	}
+}
+
+// lacksGoodBuild reports whether a production cluster has missed a bad build for a week beyond the minAges.
+func (s *season) lacksGoodBuild() bool {
+	return slices.ContainsFunc(s.usable("production"), func(c *seasonCluster) bool {
+		n := len(c.got)
+		if n == len(s.builds) || s.Clock.Since(s.builds[n].at) < 11*day {
+			return false
+		}
+		return len(s.builds[n].broken) > 0 || s.doubted[n]
+	})
 }
 
 // recordAction counts a day with a required action. It is needless if no cluster had a fault at any of the times that it was required.

@@ -131,6 +131,21 @@ func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
 	}
 }
 
+func TestASeasonInWhichStagingBreaksDuringABlockedDrain(t *testing.T) {
+	t.Parallel()
+	for _, damage := range []damage{breaksWorkers, breaksApplication} {
+		s := newSeason(t, seasonSpec{
+			seed: 1, weeks: 2, staging: 2, production: 2, delivery: byVariable, cadence: week, regional: true,
+			badBuilds: map[int]flaw{1: {damage: damage, delay: 2 * time.Hour, region: "eu"}},
+			incidents: map[int]incident{1: {blockedDrain, beforeUpgrade, 0, 2 * week}},
+		})
+		s.disturb()
+		if s.live(); len(s.builds[1].broken["staging"]) != 1 {
+			s.fail("staging has not broken")
+		}
+	}
+}
+
 // shortSeason has two staging and three production clusters. The first of each tier is its canary.
 func shortSeason(t *testing.T, spec seasonSpec) *season {
 	t.Helper()
