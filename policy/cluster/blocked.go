@@ -58,6 +58,8 @@ func (s *clusterSnapshot) isBlocked(step Step) bool {
 		return false
 	case s.Claim.State == ClaimOther:
 		return true
+	case s.Paused && s.Recovery.Automatic && s.Method.Traits().WritesVersion: // No machine finishes before the pause ends.
+		return true
 	case !s.Access && s.StartBefore.After(s.now): // An engine in the management cluster may continue until then.
 		return false
 	}

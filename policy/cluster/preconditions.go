@@ -149,8 +149,19 @@ func (s *clusterSnapshot) notHealthy() policy.Waiting {
 	if health.Status == False {
 		w = waiting(policy.ReasonClusterUnhealthy, "%s", cmp.Or(health.Message, "the cluster is not healthy"))
 	}
-	w.NeedsPerson = s.HealthNeedsAction && s.Phase == policy.Deferred
+	if s.Phase == policy.Deferred {
+		w.NeedsPerson = s.HealthNeedsAction || reached(s.illHealthOverdueAt(), s.now)
+	}
 	return w
+}
+
+// illHealthOverdueAt returns when a deferred cluster requires action even if no wave waits for it, or zero. Automatic recovery
+// passes over such a cluster, and may not return to it for days.
+func (s *clusterSnapshot) illHealthOverdueAt() time.Time {
+	if !s.Recovery.Automatic || s.Phase != policy.Deferred || s.Reason != policy.ReasonClusterUnhealthy {
+		return time.Time{}
+	}
+	return s.Since.Add(localPatience)
 }
 
 func (o Owner) needsAllForQuorum() bool { return o.Replicas == 1 || o.Replicas == 2 }
