@@ -80,7 +80,20 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 		items = append(items, s.with(failed...).item(failureReason(failed[0]), s.clustersText(failed)+" failed", causes(failed)...))
 	}
 	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool { return waits(cu) && !slices.Contains(covered, cu.Status.Reason) })
-	return append(items, s.waitingItems(waiting)...)
+	for _, item := range s.waitingItems(waiting) {
+		if why.Reason == policy.ReasonRetrying && !stopped { // The rollout waits for these clusters, and has no item of its own.
+			item.Steps = s.withCancel(item.Steps)
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+func (s subject) withCancel(steps []Step) []Step {
+	if slices.ContainsFunc(steps, func(step Step) bool { return step.Verb == "cancel" }) {
+		return steps
+	}
+	return s.offer(steps, act("cancel the rollout", "cancel"))
 }
 
 func (s subject) clustersText(clusters []*fleetv1.ClusterUpgrade) string {
@@ -121,8 +134,8 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if len(item.Steps) == 0 && ro.Status.Wave == fleetv1.WaveCanaries {
 		item.Steps = s.offer(nil, act("cancel it, then choose another canary in the policy", "cancel"))
 	}
-	if !slices.Contains(routineStops, reason) && !slices.ContainsFunc(item.Steps, func(step Step) bool { return step.Verb == "cancel" }) {
-		item.Steps = s.offer(item.Steps, act("cancel the rollout", "cancel"))
+	if !slices.Contains(routineStops, reason) {
+		item.Steps = s.withCancel(item.Steps)
 	}
 	return item, []string{why.Reason, reason}
 }
@@ -154,6 +167,7 @@ func (a advisor) blockers(ro *fleetv1.Rollout, reason string) []*fleetv1.Cluster
 		func(cu *fleetv1.ClusterUpgrade) bool { // The checks of a wave hold the clusters that could start.
 			return reason == policy.ReasonWaitingForCheck && cu.Status.Phase == fleetv1.UpgradePending && !policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot)
 		},
+		func(cu *fleetv1.ClusterUpgrade) bool { return awaitsApproval(ro, cu, reason) },
 		func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeDeferred },
 		waits,
 		func(cu *fleetv1.ClusterUpgrade) bool { return !policy.ClusterPhase(cu.Status.Phase).Ended() },
@@ -167,6 +181,14 @@ func (a advisor) blockers(ro *fleetv1.Rollout, reason string) []*fleetv1.Cluster
 		}
 	}
 	return nil
+}
+
+// awaitsApproval reports whether a rollout waits for the approval of a cluster's wave. Catch-up has clusters of several waves.
+func awaitsApproval(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, reason string) bool {
+	return reason == policy.ReasonAwaitingApproval && cu.Status.Phase == fleetv1.UpgradePending &&
+		slices.ContainsFunc(ro.Status.Waves, func(w fleetv1.WaveStatus) bool {
+			return w.Name == cu.Spec.Wave && w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed
+		})
 }
 
 // leftBehind returns the item of a rollout that has ended. After a cancellation, only half-upgraded clusters require action.

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -44,6 +46,38 @@ var drainScenarios = map[string]func(*fixture){
 		f.setBudget("", "eu1-md-1")
 		f.wantFleet(time.Hour, 2, "b", "b", "b", "b")
 		f.wantAdvice("^$")
+	},
+	"a cluster that is paused during a drain frees its slot": func(f *fixture) {
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = nil })
+		f.setBudget("web", "eu2-md-1")
+		f.setImages("a")
+		f.await(3*time.Hour, "eu2", "^Progressing")
+		f.awaitDrain("eu2-md-1")
+		f.Owner(mgmt, "eu2").SetPaused(true)
+		f.wantFleet(2*time.Hour, 1, "a", halfA, "a", "a")
+		f.setBudget("", "eu2-md-1")
+		f.Owner(mgmt, "eu2").SetPaused(false)
+		f.wantFleet(time.Hour, 1, "a", "a", "a", "a")
+	},
+	"an unhealthy canary that was passed over requires action after a day": func(f *fixture) {
+		f.edit(func(s *fleetv1.RolloutPolicySpec) {
+			s.Canaries.SoakDuration = &metav1.Duration{Duration: 48 * time.Hour}
+		})
+		f.breakNode("eu1-md-1")
+		f.setImages("a")
+		f.Run(25 * time.Hour)
+		f.wantAdvice("^ClusterUnhealthy")
+	},
+	"catch-up names the wave that lacks an approval": func(f *fixture) {
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Change = &fleetv1.Change{RequestedBy: "jane"} })
+		f.Annotate(mgmt, "Cluster", "eu1", map[string]string{fleetv1.HoldAnnotation: "sale"})
+		f.Owner(mgmt, "us2").SetPaused(true)
+		f.setImages("a")
+		f.wantFleet(6*time.Hour, 1, initial, "a", "a", initial)
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} })
+		f.Owner(mgmt, "us2").SetPaused(false)
+		f.Run(10 * time.Minute)
+		f.wantAdvice("approve " + f.rollout().Name + " rest ")
 	},
 	"a control plane and a trial free their slots": func(f *fixture) {
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = nil })
