@@ -60,7 +60,7 @@ func keepSources(next, previous *fleetv1.WorkloadClusterStatus, topologyApplied 
 	}
 }
 
-// AddSourceHistory records which node groups have got a new kubelet although their image has stayed. upgrades may be nil. They
+// AddSourceHistory records which node groups have got another kubelet although their image has stayed. upgrades may be nil. They
 // show that for the time before the first source was recorded.
 func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []*fleetv1.ClusterUpgrade) {
 	recorded := slices.ContainsFunc(ownersOf(*previous), func(o fleetv1.OwnerStatus) bool { return o.KubeletSource.Image() != "" })
@@ -76,7 +76,7 @@ func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []
 			s.FollowedVersion = slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return changedOnlyVersion(cu, o) })
 		}
 		if o.Outdated == 0 && len(o.ByKubelet) == 1 && version.Same(o.ByKubelet[0].Name, o.Version) {
-			s.FollowedVersion = s.FollowedVersion || version.Newer(o.Version, cmp.Or(s.VerifiedVersion, o.Version))
+			s.FollowedVersion = s.FollowedVersion || !version.Same(o.Version, cmp.Or(s.VerifiedVersion, o.Version))
 			s.VerifiedVersion = o.Version
 		}
 	}
