@@ -101,7 +101,7 @@ func (h Hub) replacedImages() map[string][]string {
 		if len(cu.Spec.Owners) == 0 || cu.Spec.Owners[0].Version != h.Rollout.Spec.Target.Version || !write.First(&cu.Status).Started() {
 			continue
 		}
-		images := append(replaced[cu.Spec.WorkloadCluster.Name], value(cu.Status.Commit).PreviousValues...)
+		images := slices.Concat(replaced[cu.Spec.WorkloadCluster.Name], value(cu.Status.Commit).PreviousValues)
 		for _, change := range cu.Spec.Variables {
 			images = append(images, change.From)
 		}

@@ -113,24 +113,34 @@ func (s Series) lastInstalled(rollouts map[string]*fleetv1.Rollout, clusters map
 	return slices.SortedFunc(maps.Values(last), func(a, b *fleetv1.ClusterUpgrade) int { return cmp.Compare(a.Name, b.Name) })
 }
 
+// finalProblem describes how an upgrade has failed or was stopped; empty if it was neither.
+func (s Series) finalProblem(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) string {
+	restarted := slices.ContainsFunc(s.Rollouts, func(next *fleetv1.Rollout) bool { return next.Spec.Action != "" && Supersedes(next, ro) })
+	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
+	case cu.Spec.RolledBackBy != "":
+		return "it is rolled back"
+	case cu.Status.Phase == fleetv1.UpgradeFailed:
+		return "its upgrade has failed: " + cu.Status.Message
+	case artifact.Cancelled && !restarted:
+		return "rollout " + ro.Name + " was cancelled"
+	case artifact.Evidence == fleetv1.ArtifactFailed && artifact.Cluster == cu.Path():
+		return "its soak has failed"
+	}
+	return ""
+}
+
 // installation converts the result of an upgrade.
 func (s Series) installation(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) release.Installation {
 	c, artifact := release.Installation{Artifact: cu.Spec.Artifact, Cluster: cu.Path()}, ro.Status.Artifact(cu.Spec.Artifact)
-	restarted := slices.ContainsFunc(s.Rollouts, func(next *fleetv1.Rollout) bool { return next.Spec.Action != "" && Supersedes(next, ro) })
-	switch phase := cu.Status.Phase; {
+	soaked := !cu.Spec.Trial || artifact.Evidence == fleetv1.ArtifactPassed
+	switch failure := s.finalProblem(ro, cu); {
 	case cu.Spec.Skip:
-	case cu.Spec.RolledBackBy != "":
-		c.Problem = "it is rolled back"
-	case phase == fleetv1.UpgradeFailed:
-		c.Problem = "its upgrade has failed: " + cu.Status.Message
-	case artifact.Cancelled && !restarted:
-		c.Problem = "rollout " + ro.Name + " was cancelled"
-	case artifact.Evidence == fleetv1.ArtifactFailed && artifact.Cluster == c.Cluster:
-		c.Problem = "its soak has failed"
+	case failure != "":
+		c.Problem = failure
 	case verifiedAt(&ro.Status) != nil && !graceOfUpgrade(cu).IsZero():
 		c.Problem = "a check fails after its upgrade"
 		c.GraceUntil = graceOfUpgrade(cu)
-	case phase == fleetv1.UpgradeSucceeded && (!cu.Spec.Trial || artifact.Evidence == fleetv1.ArtifactPassed):
+	case cu.Status.Phase == fleetv1.UpgradeSucceeded && soaked:
 		c.SucceededAt = fleetv1.Instant(cu.Status.EndedAt)
 	case cu.Status.LocalFailure != nil: // Production tries the artifact itself.
 		c.Unknown = true

@@ -63,7 +63,7 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 			if !reached.IsZero() && !c.Overdue {
 				rc.wakeAt(deadline)
 			}
-			if c.Done && at != policy.Finally && rule.ReadOnly && rc.fleet.Recovers {
+			if c.Done && at != policy.Finally && rule.ReadOnly {
 				c = rc.withGrace(c, deadline.Add(-rule.Timeout))
 			}
 		}
@@ -74,6 +74,9 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 
 // withGrace keeps a check that has failed since a time from being final, if that is the first outage of the cluster.
 func (rc *rolloutCluster) withGrace(c policy.Check, since time.Time) policy.Check {
+	if !rc.fleet.Recovers {
+		return c
+	}
 	if rc.graceUntil.IsZero() {
 		rc.graceUntil = since.Add(policy.CheckGrace)
 	}

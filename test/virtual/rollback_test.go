@@ -94,10 +94,11 @@ var rollbackScenarios = map[string]func(*fixture){
 	"a machine does not boot": func(f *fixture) {
 		f.failCanary()
 		f.wantUndone(2)
-		var recorded string
+		var actions []fleetv1.RecordedAction
 		for _, r := range virtual.List[*fleetv1.RolloutRecord](f.Env) {
-			recorded += fmt.Sprintln(r.Spec.Actions)
+			actions = append(actions, r.Spec.Actions...)
 		}
+		recorded := fmt.Sprint(actions)
 		for _, want := range []string{"image=bad has failed in mgmt/shop/eu1: ProgressDeadlineExceeded at machine eu1-cp", "returns it to initial", "eu1 runs initial again"} {
 			if !regexp.MustCompile(want).MatchString(recorded) {
 				f.t.Errorf("the records lack %q:\n%s", want, recorded)

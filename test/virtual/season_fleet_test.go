@@ -102,7 +102,7 @@ func newSeason(tb testing.TB, spec seasonSpec) *season {
 	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
 	s.frozen = period{s.lasts.from, s.lasts.from}
 	s.After(0, s.publish)
-	s.After(24*day, func() { s.freeze(min(10, time.Duration(spec.weeks)) * day) })
+	s.After(24*day, func() { s.freeze(time.Duration(min(10, spec.weeks)) * day) })
 	return s
 }
 

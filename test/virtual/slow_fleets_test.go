@@ -64,7 +64,7 @@ func TestAMonthlyWindowDelaysNoOtherCluster(t *testing.T) {
 	// The image a is published on day 0, and b on day 10. Without a monthly window, each takes two nights, and one more after staging.
 	for name, tc := range map[string]struct {
 		cluster string
-		opensOn time.Duration
+		opensOn int
 		staging []string
 		want    string
 	}{
@@ -80,7 +80,7 @@ func TestAMonthlyWindowDelaysNoOtherCluster(t *testing.T) {
 			f := nightlyFleet(t, names...)
 			start := f.Clock.Now()
 			others := slices.DeleteFunc(names, func(name string) bool { return name == tc.cluster })
-			f.openMonthly(tc.cluster, start.Add(tc.opensOn*day), "6h")
+			f.openMonthly(tc.cluster, start.AddDate(0, 0, tc.opensOn), "6h")
 			if tc.staging != nil {
 				f.addStaging(tc.staging...)
 			}
