@@ -28,7 +28,7 @@ func (s *rolloutSnapshot) yieldsTrial(c *Cluster) bool {
 	if !s.isInterrupted(c) {
 		return false
 	}
-	at := c.LocalFailureSince.Add(passOverAfter)
+	at := c.LocalFailureSince.Add(PassOverAfter)
 	s.recheckAt(at)
 	return !s.now.Before(at)
 }

@@ -12,8 +12,8 @@ import (
 // keep their gates, and are upgraded in catch-up.
 
 const (
-	// passOverAfter is how long a rollout waits for a deferred canary or trial.
-	passOverAfter = 2 * time.Hour
+	// PassOverAfter is how long a rollout waits for a deferred canary or trial.
+	PassOverAfter = 2 * time.Hour
 	// suspectAfter is the number of failures in a row after which the cluster is a likelier cause than the releases.
 	suspectAfter = 2
 )
@@ -37,7 +37,7 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 		return s.now
 	case c.Phase != Deferred, s.Trials.CheckMissing, s.isolated != nil:
 	case s.findCluster(func(other *Cluster) bool { return s.isAvailable(other) || other.hasStarted(other.InFlight()) }) != nil:
-		return s.deferredSince(c).Add(passOverAfter)
+		return s.deferredSince(c).Add(PassOverAfter)
 	}
 	return time.Time{}
 }
@@ -96,7 +96,7 @@ func (s *rolloutSnapshot) isStalled(a *artifact) bool {
 	if a.first.Phase != Deferred || !s.isolatesArtifacts() {
 		return false
 	}
-	at := s.deferredSince(a.first).Add(passOverAfter)
+	at := s.deferredSince(a.first).Add(PassOverAfter)
 	s.recheckAt(at)
 	return !s.now.Before(at)
 }

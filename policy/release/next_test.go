@@ -79,6 +79,14 @@ func minAge(p *release.Policy)    { p.Following.MinAge = 72 * time.Hour }
 func cancelled(p *release.Policy) { p.Steps[0].Last.Phase = policy.PhaseCancelled }
 func deferred(p *release.Policy)  { p.Steps[0].Last.Deferred = 1 }
 
+func canaryDeferred(d time.Duration) func(*release.Policy) {
+	return last(func(r *release.Rollout) {
+		r.Deferred = 1
+		r.Reason = policy.ReasonCanaryDeferred
+		r.WaitingSince = noon.Add(-d)
+	})
+}
+
 // cases map a name to a policy and, for each step, the action and version that start or else the reason and the next version.
 type cases map[string]struct {
 	policy release.Policy
@@ -195,6 +203,8 @@ func TestOneStepStartsAtATime(t *testing.T) {
 		"after a running one":       {following(progressing, nextMinor), "; WaitingForStep v1.34.2"},
 		"beside one for patches":    {following(progressing, nextMinor, func(p *release.Policy) { p.Sequential = false }), "; Start v1.34.2"},
 		"beside deferred clusters":  {following(progressing, nextMinor, recovers, deferred), "; Start v1.34.2"},
+		"not yet beside a canary":   {following(progressing, nextMinor, recovers, canaryDeferred(time.Hour)), "; WaitingForStep v1.34.2"},
+		"beside a lost canary":      {following(progressing, nextMinor, recovers, canaryDeferred(2*time.Hour)), "; Start v1.34.2"},
 		"not after a cancelled one": {following(cancelled, nextMinor), "StepCancelled; StepCancelled v1.34.2"},
 		"not while paused":          {following(newPatch, paused), "Paused v1.33.8"},
 		"not on an old inventory":   {following(newPatch, func(p *release.Policy) { p.InventoryLags = true }), "WaitingForStep v1.33.8"},
