@@ -4,8 +4,11 @@
 package cluster_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -289,5 +292,21 @@ func TestStuckMachineOfAnEarlierUpgradeBlocksAClusterBeforeItsChecks(t *testing.
 	o.Checks = []policy.Check{{Name: "backup", At: policy.BeforeCluster}}
 	if step := cluster.Next(o, noon); step.WorkAllowed || !step.Blocked {
 		t.Errorf("%v: WorkAllowed is %t and Blocked is %t, want only Blocked", step, step.WorkAllowed, step.Blocked)
+	}
+}
+
+func TestExpiredChecksEndTheAttemptWithoutBlamingAnotherClient(t *testing.T) {
+	o := idle()
+	o.Intent = policy.Run
+	o.StartedAt = noon.Add(-2 * time.Hour)
+	o.Checks = []policy.Check{{Name: "backup", At: policy.BeforeCluster, Result: policy.CheckPassed, Done: true, ObservedAt: o.StartedAt}}
+	o.Claimed = true
+	var got []string
+	for _, o.Claim.State = range []cluster.ClaimState{cluster.ClaimOurs, cluster.ClaimNone} {
+		step := cluster.Next(o, noon)
+		got = append(got, fmt.Sprint(step.Action, " ", step.Phase, " ", step.Settled))
+	}
+	if diff := cmp.Diff([]string{"ReleaseClaim Holding false", "None Pending true"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

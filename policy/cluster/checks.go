@@ -36,9 +36,10 @@ func (s *clusterSnapshot) checkBefore() (Step, bool) {
 	return step, true
 }
 
+// checksExpired stays true after the release of the claim, until the status no longer has the start.
 func (s *clusterSnapshot) checksExpired() bool {
 	started := slices.ContainsFunc(s.all, func(o Owner) bool { return o.Ours || !o.GrantedAt.Before(s.StartedAt) })
-	return s.Claim.State == ClaimOurs && !started && s.isChecked(policy.BeforeCluster) && s.now.Sub(s.lastCheckedAt()) > checksValidFor
+	return !started && s.isChecked(policy.BeforeCluster) && s.now.Sub(s.lastCheckedAt()) > checksValidFor
 }
 
 func (s *clusterSnapshot) lastCheckedAt() (last time.Time) {
