@@ -76,6 +76,8 @@ type seasonCluster struct {
 	// brokenBy is the build whose flaw has shown since brokenAt, or nil.
 	brokenBy *build
 	brokenAt time.Time
+	// awaitedCorrection is when it was broken by an image with a new version.
+	awaitedCorrection []period
 }
 
 // period has no end while until is zero.

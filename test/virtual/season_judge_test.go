@@ -162,6 +162,8 @@ func (s *season) recordRepair(c *seasonCluster) {
 	if s.canBeUndone(c) {
 		s.undone++
 		s.longestUndo = max(s.longestUndo, s.Clock.Since(c.brokenAt)-covered([]period{s.frozen}, period{c.brokenAt, s.Clock.Now()}))
+	} else {
+		c.awaitedCorrection = append(c.awaitedCorrection, period{c.brokenAt, s.Clock.Now()})
 	}
 	c.brokenBy = nil
 }

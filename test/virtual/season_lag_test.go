@@ -121,6 +121,9 @@ func (s *season) compareWith(calm *season) {
 		for _, pause := range s.pausedTrials {
 			missed -= s.windows(w.cluster, period{policy.Later(pause.from, w.from), policy.Earlier(pause.until, w.until)})
 		}
+		for _, broken := range w.cluster.awaitedCorrection {
+			missed -= s.windows(w.cluster, period{policy.Later(broken.from, usual), policy.Earlier(broken.until, w.until)})
+		}
 		s.mostMissed = max(s.mostMissed, missed)
 		if missed > 2 {
 			late = append(late, fmt.Sprintf("%s gets build %d %d windows after %s", w.cluster.name, w.build, missed, usual.Format("Jan _2")))
