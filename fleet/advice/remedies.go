@@ -63,6 +63,15 @@ func bypass(what, when string) remedy {
 	return onClusters(1, when, "upgrade-now", "--bypass="+what, "--for=8h")
 }
 
+// bypassHealth has no effect on a control plane without Nodes, whose quorum the hub cannot check.
+func bypassHealth(s subject) []Step {
+	s.clusters = slices.DeleteFunc(slices.Clone(s.clusters), func(cu *fleetv1.ClusterUpgrade) bool {
+		cp := cmp.Or(s.ClusterOf(cu), &fleetv1.WorkloadCluster{}).Status.ControlPlane
+		return cp != nil && cp.Hosted && cp.Ready == 0
+	})
+	return bypass("health", "upgrade it now despite unhealthy workers")(s)
+}
+
 func stepsIf(applies bool, steps ...Step) []Step {
 	if !applies {
 		return nil

@@ -108,7 +108,7 @@ var table = byReason(
 	on(policy.ReasonStopFailed).offer(pauseCluster, inspectAdmission),
 	on(policy.ReasonRequestFailed).offer(inspectAdmission, register("restore the hub's RBAC permissions")),
 	on(policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown).offer(inspectCluster, skip,
-		bypass("health", "upgrade it now despite unhealthy workers")),
+		bypassHealth),
 	on(policy.ReasonClusterPaused).offer(editCluster, skip),
 	on(policy.ReasonOwnerMissing, policy.ReasonOwnerPaused, policy.ReasonOwnerScaling, policy.ReasonWaitingForOwner, policy.ReasonChangedByOther,
 		policy.ReasonVersionPinned, policy.ReasonClusterDeleting, policy.ReasonControlPlaneBehind,
