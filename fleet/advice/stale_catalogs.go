@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// staleCatalog finds a catalog that policies follow and that nobody maintains. Their clusters have no patch lag that would show it.
+// staleCatalog finds a catalog that policies follow and that is not maintained. Their clusters have no patch lag that would show it.
 func (a advisor) staleCatalog(c *fleetv1.VersionCatalog) []Item {
 	since := observe.StaleSince(c, a.now)
 	if since.IsZero() {
