@@ -94,7 +94,7 @@ func (s Series) Staging(now time.Time) (result Staging) {
 // awaitsDrain reports whether a cluster has new machines, and is deferred because an old one cannot be drained.
 func awaitsDrain(cu *fleetv1.ClusterUpgrade) bool {
 	failure := cu.Status.LocalFailure
-	return cu.Spec.ClusterAPI != nil && !cu.Spec.Skip && failure != nil && failure.Reason == policy.ReasonDrainBlocked
+	return Traits(cu).WritesVersion && !cu.Spec.Skip && failure != nil && failure.Reason == policy.ReasonDrainBlocked
 }
 
 // lastInstalled returns the upgrade with which the policy has last changed or checked each existing cluster, sorted by name.
