@@ -61,7 +61,9 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 	d := step.Decision
 	active := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Active > 0 })
 	deferred := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Deferred > 0 })
-	stands := !active && (deferred || !d.SupersedableUntil.IsZero() || d.Waiting != nil && d.Waiting.NeedsPerson)
+	supersedable := !d.SupersedableUntil.IsZero()
+	requiresAction := d.Waiting != nil && d.Waiting.NeedsPerson
+	stands := !active && (deferred || supersedable || requiresAction)
 	if n := len(s.standstills); d.Ended || !stands && (n == 0 || s.standstills[n-1].clusters == nil) {
 		return
 	}
