@@ -77,6 +77,9 @@ type Upgrade struct {
 	Templates Templates
 	// Repository is nil unless Git declares the cluster, or did at planning.
 	Repository *Repository
+	// NodeRevisions are the snap revisions that the Nodes report, by the name of their Machine. A Machine whose Node reports none has
+	// no entry. It is nil unless the workload cluster was read.
+	NodeRevisions map[string]string
 }
 
 // Templates has the current machine templates of a cluster.
