@@ -151,6 +151,10 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxLength=512
 	Artifact string `json:"artifact,omitempty"`
 
+	// snap has the revisions of that artifact, if the policy follows revisions.
+	// +optional
+	Snap *SnapTarget `json:"snap,omitempty"`
+
 	// trial is true if the cluster was started as the first with its artifact. It then also has the gates of the canaries.
 	// +optional
 	Trial bool `json:"trial,omitempty"`

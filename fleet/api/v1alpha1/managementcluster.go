@@ -196,6 +196,14 @@ type ManagementClusterSpec struct {
 	// RunJobs.
 	// +optional
 	WorkloadAccess WorkloadAccess `json:"workloadAccess,omitempty"`
+	// setWorkerRelease lets the hub set the release annotation in the templates of MachineDeployments after an in-place upgrade, so
+	// that new workers install that release. Default: false.
+	// +optional
+	SetWorkerRelease bool `json:"setWorkerRelease,omitempty"`
+	// completeK8sdUpgrades lets the hub complete k8sd's Upgrade in a workload cluster whose nodes are verified, and delete a
+	// finished one that would fail a refresh. It requires workloadAccess. Default: false.
+	// +optional
+	CompleteK8sdUpgrades bool `json:"completeK8sdUpgrades,omitempty"`
 	// namespaces limits the hub to these namespaces of the management cluster. Default: all.
 	// +optional
 	// +listType=set

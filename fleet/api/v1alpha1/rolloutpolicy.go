@@ -208,6 +208,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.follow) || (has(self.follow.upTo) || has(self.follow.maxMinorsBehind)) == (has(self.minorUpgrade) && self.minorUpgrade == 'Allow')`,message="target.follow.upTo: it or maxMinorsBehind must be set together with minorUpgrade: Allow, for example upTo: v1.35",fieldPath=".follow"
 // +kubebuilder:validation:XValidation:rule=`!has(self.versions) || !has(self.minorUpgrade) || self.minorUpgrade != 'Allow' || self.versions.exists(v, !v.matches('^v1[.][0-9]{1,3}[.]')) || self.versions.map(v, int(v.split('.')[1])).max() - self.versions.map(v, int(v.split('.')[1])).min() < size(self.versions)`,message="target.versions: must not skip a minor version with minorUpgrade: Allow, for example [v1.32.11, v1.33.7, v1.34.2]",fieldPath=".versions"
 // +kubebuilder:validation:XValidation:rule=`!has(self.valuesFrom) || has(self.clusterAPI) && !has(self.follow)`,message="target.valuesFrom: requires clusterAPI, and cannot be combined with follow, whose catalog has the values",fieldPath=".valuesFrom"
+// +kubebuilder:validation:XValidation:rule=`has(self.channel) || !has(self.follow) || !has(self.follow.revisions) || !self.follow.revisions`,message="target.follow.revisions: requires channel, for example ${minor}-classic/stable",fieldPath=".follow.revisions"
 type Target struct {
 	// channel of the snap, such as 1.33-classic/stable, or ${minor}-classic/stable with versions or follow.
 	// +optional
@@ -277,6 +278,11 @@ type Target struct {
 	// onMoved is the reaction if a cluster reaches a version that no canary verified: Halt (default) or Continue.
 	// +optional
 	OnMoved OnMoved `json:"onMoved,omitempty"`
+
+	// snapsHeld declares that snap refresh k8s --hold has run on every node. With follow.revisions, a cluster is then refreshed by
+	// revision instead of by channel, if the hub can read its Nodes and its templates hold the snap too. Default: false.
+	// +optional
+	SnapsHeld bool `json:"snapsHeld,omitempty"`
 }
 
 // ClusterSelection selects workload clusters: by their labels, those of their management clusters or both; by name; or all.

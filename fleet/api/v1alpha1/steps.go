@@ -40,6 +40,11 @@ type Follow struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 0 && self <= 10`,message="target.follow.maxMinorsBehind: must be 0 to 10, for example 1"
 	MaxMinorsBehind *int32 `json:"maxMinorsBehind,omitempty"`
+
+	// revisions makes each revision of the snap a release, also one that keeps its Kubernetes version. It requires channel.
+	// Default: false.
+	// +optional
+	Revisions bool `json:"revisions,omitempty"`
 }
 
 // HasSteps reports whether a target has several versions, each of which gets its own Rollout.

@@ -120,6 +120,10 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NotInPlace string `json:"notInPlace,omitempty"`
+	// openUpgrade is the name of an Upgrade of k8sd that has not finished. It is read only with workload access.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	OpenUpgrade string `json:"openUpgrade,omitempty"`
 	// holds are the objects of the cluster on which Windlass keeps Cluster API from replacing machines.
 	// +optional
 	// +listType=atomic
@@ -271,6 +275,9 @@ type OwnerStatus struct {
 	// kubeletSource is where its new machines get their kubelet. A hosted control plane has none.
 	// +optional
 	KubeletSource *KubeletSource `json:"kubeletSource,omitempty"`
+	// snap describes the k8s snap of its current and new machines, for Canonical Kubernetes.
+	// +optional
+	Snap *SnapStatus `json:"snap,omitempty"`
 	// previousTemplate is the template that a MachineDeployment shared with the others before an unfinished upgrade changed it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

@@ -747,6 +747,38 @@ spec:
               skip:
                 description: skip is true if a user skipped the cluster.
                 type: boolean
+              snap:
+                description: snap has the revisions of that artifact, if the policy
+                  follows revisions.
+                properties:
+                  byRevision:
+                    description: |-
+                      byRevision is true if machines are refreshed to their revision instead of to the channel. A change of the minor version
+                      always uses the channel.
+                    type: boolean
+                  revisions:
+                    description: revisions has one entry for each architecture.
+                    items:
+                      description: SnapRevision is the build of the k8s snap for one
+                        architecture.
+                      properties:
+                        architecture:
+                          description: architecture as in the status of a Node, such
+                            as amd64.
+                          maxLength: 32
+                          type: string
+                        revision:
+                          description: revision of the snap, such as "4200".
+                          maxLength: 10
+                          type: string
+                      required:
+                      - architecture
+                      - revision
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               timeZone:
                 description: timeZone is the cluster's time zone at planning, if it
                   had one. Calendars with timeZoneFrom use it.

@@ -120,7 +120,6 @@ spec:
                     required:
                     - count
                     type: object
-                    x-kubernetes-preserve-unknown-fields: true
                   deadline:
                     description: 'deadline halts the rollout if the canaries take
                       longer. Only time in which work is allowed counts. Default:
@@ -189,7 +188,6 @@ spec:
                           - key
                           - operator
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -202,7 +200,6 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
-                    x-kubernetes-preserve-unknown-fields: true
                   soakDuration:
                     description: 'soakDuration is how long the canaries must stay
                       healthy before the first wave starts. Default: none.'
@@ -214,7 +211,6 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('720h')
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'canaries: exactly one of names, selector and none is required,
                     for example names: [mgmt-a/shop/eu-1], or none: true'
@@ -269,7 +265,6 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               change:
                 description: change identifies the change request of the rollout,
                   and is copied into records.
@@ -292,7 +287,6 @@ spec:
                         jane@example.com'
                       rule: self.trim() != ''
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               checks:
                 description: checks names the Checks to run, and when.
                 items:
@@ -332,7 +326,6 @@ spec:
                   - at
                   - name
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 10
                 type: array
                 x-kubernetes-list-map-keys:
@@ -382,7 +375,6 @@ spec:
                           - key
                           - operator
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -395,7 +387,6 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
-                    x-kubernetes-preserve-unknown-fields: true
                   names:
                     description: names of clusters, as <management cluster>/<namespace>/<name>.
                     items:
@@ -446,7 +437,6 @@ spec:
                           - key
                           - operator
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -459,9 +449,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
-                    x-kubernetes-preserve-unknown-fields: true
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'clusters: one of selector, managementClusterSelector,
                     names and all is required, for example all: true'
@@ -512,7 +500,6 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('0s') && duration(self) <= duration('8760h')
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               failureBudget:
                 description: 'failureBudget is Observed (default: only failures count
                   against maxFailures) or Reserved (clusters in progress also count).'
@@ -558,7 +545,6 @@ spec:
                           example example.com/site'
                         rule: self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'limits[]: exactly one of per and perLabel is required,
                       for example {per: ManagementCluster, max: 3}, or {perLabel:
@@ -681,7 +667,6 @@ spec:
                           required:
                           - value
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.images[].value: must be a
                               plain name, for example ami-0a1b2c3d'
@@ -732,7 +717,6 @@ spec:
                                 '1').replace('${minor}', '1').replace('${cluster}',
                                 'c').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                         type: object
-                        x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
@@ -785,7 +769,6 @@ spec:
                           - name
                           - value
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.variables[].value: must be
                               a plain name, for example ami-0a1b2c3d'
@@ -810,7 +793,6 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
-                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI: images and templates are mutually
                         exclusive; use images to let the hub copy the current templates,
@@ -859,6 +841,11 @@ spec:
                             to 8760h, for example 72h'
                           rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                             && duration(self) <= duration('8760h')
+                      revisions:
+                        description: |-
+                          revisions makes each revision of the snap a release, also one that keeps its Kubernetes version. It requires channel.
+                          Default: false.
+                        type: boolean
                       upTo:
                         description: 'upTo is the highest minor version to which clusters
                           climb, such as v1.35. minorUpgrade: Allow requires it or
@@ -872,7 +859,6 @@ spec:
                     required:
                     - catalog
                     type: object
-                    x-kubernetes-preserve-unknown-fields: true
                   localPath:
                     description: |-
                       localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be
@@ -915,6 +901,11 @@ spec:
                     - message: 'target.revision: must be the number of a snap revision,
                         in quotes, for example ''640'''
                       rule: self.matches('^[1-9][0-9]*$')
+                  snapsHeld:
+                    description: |-
+                      snapsHeld declares that snap refresh k8s --hold has run on every node. With follow.revisions, a cluster is then refreshed by
+                      revision instead of by channel, if the hub can read its Nodes and its templates hold the snap too. Default: false.
+                    type: boolean
                   values:
                     description: values is a Rollout's copy of the values that it
                       uses. A policy cannot set it.
@@ -958,7 +949,6 @@ spec:
                                 - key
                                 - operator
                                 type: object
-                                x-kubernetes-preserve-unknown-fields: true
                               type: array
                               x-kubernetes-list-type: atomic
                             matchLabels:
@@ -971,7 +961,6 @@ spec:
                               type: object
                           type: object
                           x-kubernetes-map-type: atomic
-                          x-kubernetes-preserve-unknown-fields: true
                         name:
                           description: name consists of letters and digits, such as
                             image, and is used in a policy as ${values.NAME}.
@@ -989,7 +978,6 @@ spec:
                       - name
                       - value
                       type: object
-                      x-kubernetes-preserve-unknown-fields: true
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
@@ -1033,7 +1021,6 @@ spec:
                       rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
                         == a.find('^v1[.][0-9]+')))
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'target: exactly one of channel, revision, localPath and
                     clusterAPI is required, for example channel: 1.33-classic/stable'
@@ -1117,6 +1104,11 @@ spec:
                   message: 'target.valuesFrom: requires clusterAPI, and cannot be
                     combined with follow, whose catalog has the values'
                   rule: '!has(self.valuesFrom) || has(self.clusterAPI) && !has(self.follow)'
+                - fieldPath: .follow.revisions
+                  message: 'target.follow.revisions: requires channel, for example
+                    ${minor}-classic/stable'
+                  rule: has(self.channel) || !has(self.follow) || !has(self.follow.revisions)
+                    || !self.follow.revisions
               unreachable:
                 description: unreachable configures the handling of unreachable management
                   clusters.
@@ -1151,7 +1143,6 @@ spec:
                         3'
                       rule: self >= 0 && self <= 10000
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               upgrade:
                 description: upgrade configures the upgrade of each cluster.
                 properties:
@@ -1172,7 +1163,6 @@ spec:
                             && duration(self) >= duration('1s') && duration(self)
                             <= duration('24h')
                     type: object
-                    x-kubernetes-preserve-unknown-fields: true
                   hostedTimeout:
                     description: hostedTimeout is how long the upgrade of a control
                       plane without Nodes may take, such as that of Kamaji or EKS.
@@ -1229,7 +1219,6 @@ spec:
                           rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                             && duration(self) > duration('0s')
                     type: object
-                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - fieldPath: .expected
                       message: 'upgrade.machine.expected: must not be longer than
@@ -1298,7 +1287,6 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               waves:
                 description: waves are upgraded in order. Each selected cluster that
                   is not a canary belongs to the first wave that matches it.
@@ -1323,7 +1311,6 @@ spec:
                       required:
                       - count
                       type: object
-                      x-kubernetes-preserve-unknown-fields: true
                     deadline:
                       description: 'deadline limits the duration of the wave. Only
                         time in which work is allowed counts. Default: none.'
@@ -1476,7 +1463,6 @@ spec:
                             - key
                             - operator
                             type: object
-                            x-kubernetes-preserve-unknown-fields: true
                           type: array
                           x-kubernetes-list-type: atomic
                         matchLabels:
@@ -1489,7 +1475,6 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-map-type: atomic
-                      x-kubernetes-preserve-unknown-fields: true
                     soakDuration:
                       description: 'soakDuration is how long the wave must stay healthy
                         before the next one starts. Default: none.'
@@ -1504,7 +1489,6 @@ spec:
                   required:
                   - name
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'waves[]: exactly one of names, selector, percent and
                       rest is required, for example percent: 10, or rest: true in
@@ -1538,7 +1522,6 @@ spec:
                   rule: 'self.map(wave, has(wave.percent) ? wave.percent : 0).sum()
                     <= 100'
             type: object
-            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .target
               message: 'spec.target: is required, for example {channel: 1.33-classic/stable}'

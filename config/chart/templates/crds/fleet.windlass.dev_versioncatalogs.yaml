@@ -108,7 +108,6 @@ spec:
                   - endOfLife
                   - minor
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 100
                 type: array
                 x-kubernetes-list-map-keys:
@@ -127,7 +126,6 @@ spec:
                 required:
                 - name
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               source:
                 description: 'source is read hourly: Kubernetes, RKE2, K3s or Snap.
                   Without it only versions counts.'
@@ -213,7 +211,6 @@ spec:
                                   - key
                                   - operator
                                   type: object
-                                  x-kubernetes-preserve-unknown-fields: true
                                 type: array
                                 x-kubernetes-list-type: atomic
                               matchLabels:
@@ -226,7 +223,6 @@ spec:
                                 type: object
                             type: object
                             x-kubernetes-map-type: atomic
-                            x-kubernetes-preserve-unknown-fields: true
                           name:
                             description: name consists of letters and digits, such
                               as image, and is used in a policy as ${values.NAME}.
@@ -244,7 +240,6 @@ spec:
                         - name
                         - value
                         type: object
-                        x-kubernetes-preserve-unknown-fields: true
                       maxItems: 64
                       type: array
                       x-kubernetes-list-type: atomic
@@ -259,14 +254,12 @@ spec:
                   required:
                   - version
                   type: object
-                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 200
                 type: array
                 x-kubernetes-list-map-keys:
                 - version
                 x-kubernetes-list-type: map
             type: object
-            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: 'spec: source or versions is required, for example source:
                 Kubernetes'
