@@ -21,6 +21,7 @@ var keptFields = [...][]string{
 	{"spec", "providerID"},
 	{"spec", "replicas"},
 	bootstrapRef,
+	workerRelease,
 	drainTimeoutField,
 	drainTimeoutFieldV1beta1,
 	drainStartField,
@@ -52,6 +53,7 @@ var keptControlPlaneFields = [...][]string{
 	{"spec", "infrastructureTemplate"},
 	{"spec", "machineTemplate", "infrastructureTemplate"},
 	aksChannel,
+	controlPlaneRelease,
 	k0sStrategy,
 	renewalFields[0],
 	renewalFields[1],
@@ -121,6 +123,9 @@ func keepSummaries(trimmed map[string]any, u *unstructured.Unstructured) {
 	if strings.HasSuffix(u.GetKind(), "ControlPlane") {
 		trimmed[configHashField] = configHash(u)
 		keepFlags(object{trimmed}, u)
+	}
+	if config := ParseSnapConfig(u); config != nil && config.Held {
+		trimmed[snapHeldField] = true
 	}
 	if u.GetKind() == "Machine" {
 		object{u.Object}.keepMachineProblem(object{trimmed})

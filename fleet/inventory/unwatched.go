@@ -63,7 +63,7 @@ func (t *readings) swap(req mcreconcile.Request, is reading) reading {
 	return previous
 }
 
-// readUnwatched adds the flags of workers and the sources of kubelets to a cluster. It returns status.gitOps, and when to call it
+// readUnwatched adds the flags and snaps of workers and the sources of kubelets to a cluster. It returns status.gitOps, and when to call it
 // again; 0 for never.
 func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *member.World) (*fleetv1.GitOpsStatus, time.Duration) {
 	last, d, now := r.unwatched.swap(req, reading{}), drive.Member{Client: m.Cluster.GetClient(), Live: m.Cluster.GetAPIReader()}, r.Clock.Now()
@@ -73,7 +73,7 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 	is.next = is.tool.next
 	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
 	w.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
-		if !mc.Spec.ClusterAPI {
+		if !mc.Spec.ClusterAPI && ref.Kind != capi.SnapConfigKind {
 			return nodeimage.Facts{Unread: true}
 		}
 		config := last.configs[ref]

@@ -24,6 +24,8 @@ type Facts struct {
 	Flags []capi.Flag
 	// Images are the image fields of a machine template or of an infrastructure pool.
 	Images []fleetv1.ImageField
+	// Snap is set for a bootstrap template of Canonical Kubernetes.
+	Snap *capi.SnapConfig
 
 	settings string
 	script   script
@@ -40,6 +42,8 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 		return Facts{}
 	case o.GetKind() == "ClusterClass":
 		return Facts{Found: true, versioned: versionedKinds(o)}
+	case o.GetKind() == capi.SnapConfigKind:
+		return Facts{Found: true, Snap: capi.ParseSnapConfig(o)}
 	case capi.HasFlags(o.GetKind()):
 		return Facts{Found: true, Flags: capi.Flags(o), script: readScript(o)}
 	}

@@ -57,6 +57,10 @@ type NodeGroup struct {
 	// Bootstrap is the name of a MachineDeployment's bootstrap template, and BootstrapRef the whole reference.
 	Bootstrap    string
 	BootstrapRef capi.Ref
+	// TemplateRelease is the release annotation in its machine template, which is copied to new and existing Machines.
+	TemplateRelease string
+	// SnapConfig is nil unless it has a bootstrap configuration of Canonical Kubernetes. Workers have it only after ReadUnwatched.
+	SnapConfig *capi.SnapConfig
 	// ConfigHash is copied from capi.ControlPlane.
 	ConfigHash string
 	// Kubeadm is the object with its kubeadm configuration, if it has one. Workers have its Flags only after ReadUnwatched, which sets FlagsRead.

@@ -35,7 +35,7 @@ func (w *ClusterState) ReadFlags(read func(NodeGroup) (flags []capi.Flag, found 
 	}
 }
 
-// ReadUnwatched adds the flags of workers and the sources of kubelets, from objects that the hub does not watch. It reads each of them
+// ReadUnwatched adds the flags and snaps of workers and the sources of kubelets, from objects that the hub does not watch. It reads each of them
 // once, and modifies no copy of the state.
 func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) nodeimage.Facts) {
 	known := map[capi.Ref]nodeimage.Facts{}
@@ -60,6 +60,9 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 			Class:    object(cmp.Or(c.ClassNamespace, c.Namespace), capi.Ref{Group: capi.Group, Kind: "ClusterClass", Name: c.Class}),
 		}
 		g.Source = nodeimage.Source(in)
+		if g.BootstrapRef.Kind == capi.SnapConfigKind {
+			g.SnapConfig = object(g.Namespace, g.BootstrapRef).Snap
+		}
 		if g.FlagsUnread() {
 			g.Flags = in.Kubeadm.Flags
 			g.FlagsRead = in.Kubeadm.Found
