@@ -70,6 +70,8 @@ func (ec eligibilityChecker) checkVersions(c *Candidate) eligibility {
 		KeepControlPlane: ec.Order == policy.WorkersOnly,
 		KeepWorkers:      ec.Order == policy.ControlPlaneOnly,
 		AllowMinor:       ec.Target.MinorUpgrade,
+		// After an in-place minor upgrade, workers still join with the old version. Otherwise it is their owner's choice.
+		LiftWorkers: !ec.Target.Traits().WritesVersion,
 	}.Check()
 	if err != nil {
 		return eligibility{unknown: err.Error()}

@@ -53,6 +53,8 @@ type Move struct {
 	KeepControlPlane, KeepWorkers bool
 	// AllowMinor allows machines to get another minor version.
 	AllowMinor bool
+	// LiftWorkers allows that for workers, up to the minor version that their whole control plane already runs.
+	LiftWorkers bool
 }
 
 // Result is the outcome of Move.Check.
@@ -95,7 +97,8 @@ func (m Move) Check() (Result, error) {
 	if result := m.checkSkew(controlPlane, workers, target); result.Refusal != Allowed {
 		return result, nil
 	}
-	if minor && !m.AllowMinor {
+	lifts := m.LiftWorkers && len(controlPlane) > 0 && target.Minors(controlPlane[0]) <= 0
+	if minor && !m.AllowMinor && !lifts {
 		return refuse(MinorNotAllowed, "runs an older minor version than %s, and the policy does not allow minor upgrades; "+
 			"set target.minorUpgrade: Allow", target), nil
 	}
