@@ -11,7 +11,7 @@ import (
 
 // PublishedValues are the values that a version had during one period.
 type PublishedValues struct {
-	// values are a copy of those in spec.versions, where they were validated.
+	// values are a copy of those in spec.versions, where they were validated, or the revisions of a snap.
 	// +required
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64

@@ -131,7 +131,8 @@ type ListedVersion struct {
 	// +kubebuilder:validation:MaxItems=64
 	Values *[]ReleaseValue `json:"values,omitempty"`
 
-	// blockedValues are current or replaced values, such as image=ami-0b7. No release with one of them starts, and its rollouts halt.
+	// blockedValues are current or replaced values, such as image=ami-0b7 or revisionAmd64=4200. No release with one of them starts,
+	// and its rollouts halt.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=64
@@ -225,6 +226,11 @@ type SeenVersion struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	History *[]PublishedValues `json:"history,omitempty"`
+	// revisions has its snap revisions, such as revisionAmd64=4200, the oldest first. The current ones come last.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	Revisions *[]PublishedValues `json:"revisions,omitempty"`
 }
 
 // Reasons of the condition Ready of a VersionCatalog.
