@@ -93,6 +93,8 @@ var (
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
 		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it", Idle)
+	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", ByEvent,
+		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies", Idle, Covered)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
 		"paused, or not started: the release [has broken a cluster](releases.md#when-staging-breaks-later) of the policy in `follow.after`, or was cancelled there", Idle)
 	ReasonValueMissing = declare(OfRollout, "ValueMissing", ByPerson,
@@ -179,6 +181,9 @@ var (
 		"the Git server rejects the push, for example to a protected branch; the hub retries for ten minutes, and then hourly", ReleasesSlot, ShowsAtWork)
 	ReasonCheckBlocked = declare(OfCluster, "CheckBlocked", ByEvent,
 		"a `BeforeCluster` check fails or has no result; the cluster continues when it passes", ReleasesSlot)
+	ReasonWaitingForK8sd = declare(OfCluster, "WaitingForK8sd", ByEvent,
+		"an Upgrade of k8sd in the workload cluster is open, must be deleted first, or cannot be read; if action is required, the message has the command",
+		ReleasesSlot)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot)
 )
@@ -187,11 +192,12 @@ var (
 var (
 	ReasonVersionTooNew       = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
 	ReasonVersionNotVerified  = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it", Brief)
-	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent, "the source has not been read since `follow.minAge` passed", Covered)
-	ReasonWaitingForStep      = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", Covered)
-	ReasonStepCancelled       = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
-	ReasonNoNewerVersion      = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
-	ReasonCatalogNotReady     = declare(OfStep, "CatalogNotReady", ByPerson,
+	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent,
+		"the source has not been read since `follow.minAge` passed, or for a cluster that installs a snap channel, in the last ten minutes", Covered)
+	ReasonWaitingForStep  = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", Covered)
+	ReasonStepCancelled   = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
+	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
+	ReasonCatalogNotReady = declare(OfStep, "CatalogNotReady", ByPerson,
 		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used")
 )
 

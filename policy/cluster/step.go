@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Action is a write to the management cluster, or to the repository that declares the cluster.
+// Action is a write to the management cluster, the workload cluster, or the repository that declares the cluster.
 type Action string
 
 // These are the actions of a Step. All are idempotent.
@@ -49,6 +49,12 @@ const (
 	AnnounceCommit Action = "AnnounceCommit"
 	// PushCommit commits the target of all node groups to Git. The caller must store status.commit first.
 	PushCommit Action = "PushCommit"
+	// CompleteK8sdUpgrade adds the verified Nodes to k8sd's open Upgrade in the workload cluster.
+	CompleteK8sdUpgrade Action = "CompleteK8sdUpgrade"
+	// DeleteK8sdUpgrade deletes a finished Upgrade that k8sd has to create again.
+	DeleteK8sdUpgrade Action = "DeleteK8sdUpgrade"
+	// SetTemplateRelease writes Step.Release to the machine template of a pool.
+	SetTemplateRelease Action = "SetTemplateRelease"
 )
 
 // Step is the next action for a cluster and the status to report.
@@ -60,6 +66,8 @@ type Step struct {
 	Machines []string
 	// Until is the time that SetPermission writes, in whole seconds.
 	Until time.Time
+	// Release is the annotation that SetTemplateRelease writes. An empty one is removed.
+	Release string
 
 	// Checks is the point whose checks are to be evaluated now, if any.
 	Checks policy.CheckPoint

@@ -35,6 +35,10 @@ type ClusterUpgradeStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Until string `json:"until,omitempty"`
+	// workloadCommand is a kubectl command for the workload cluster that ends the current wait.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	WorkloadCommand string `json:"workloadCommand,omitempty"`
 	// summary holds values for printer columns.
 	// +optional
 	Summary *UpgradeSummary `json:"summary,omitempty"`
@@ -245,7 +249,8 @@ type WriteStatus struct {
 
 // Evidence is the result of one source about a node group.
 type Evidence struct {
-	// source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer or Nodes in the workload cluster.
+	// source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes or K8sdUpgrade in the
+	// workload cluster.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=32
