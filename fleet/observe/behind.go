@@ -163,10 +163,38 @@ func needsUpgrade(wc *fleetv1.WorkloadCluster, declared bool, cu *fleetv1.Cluste
 	target := h.Rollout.Spec.Target
 	t, order := Target(target), policy.Order(h.Policy.Spec.Upgrade.Settings().Order)
 	again := target.RefreshedAfter != nil && (cu == nil || cu.Status.Phase != fleetv1.UpgradeSucceeded)
+	if t.Traits().InstallsSnap && (cu == nil || cu.Status.Phase == fleetv1.UpgradeSucceeded) {
+		wc = withoutNewcomers(wc)
+	}
 	return again || !HasImages(target, wc, declared) || slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
 		return !hasRelease(o, t) ||
 			!all(o.ByKubelet, func(kubelet string) bool { return version.Fits(kubelet, target.Version) })
 	})
+}
+
+// isEmpty reports whether the plan of a proposed Rollout would change no machine. Outside a catch-up, that is known only in place,
+// and a cluster may also be planned to repeat its checks.
+func (h Hub) isEmpty(p plan.Plan, inv Inventory) bool {
+	if h.Rollout.Spec.Behind {
+		return !h.upgradesAny(p, inv)
+	}
+	if !Target(h.Rollout.Spec.Target).Traits().InstallsSnap || p.Patch+p.Minor == 0 {
+		return false
+	}
+	clusters, contradicted := ByName(inv.Clusters), inv.contradicted(h.Rollout.Spec.Target.Version)
+	for _, w := range p.Waves {
+		for _, c := range w.Clusters {
+			if wc := clusters[c.ID]; !isScaling(wc) || contradicted[c.ID] || unchecked(wc, h.Policy.Spec.Checks) {
+				return false
+			}
+		}
+	}
+	return !h.upgradesAny(p, inv)
+}
+
+func isScaling(wc *fleetv1.WorkloadCluster) bool {
+	lacks := slices.ContainsFunc(wc.Status.Pools, lacksMachines)
+	return lacks || value(meta.FindStatusCondition(wc.Status.Conditions, fleetv1.StableCondition)).Reason == fleetv1.ScalingReason
 }
 
 // upgradesAny reports whether a plan has a cluster that lacks the release. A plan also has the clusters that are merely unhealthy,
@@ -199,6 +227,23 @@ func withoutTransientState(wc *fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 	omit(wc.Status.ControlPlane)
 	for i := range wc.Status.Pools {
 		omit(&wc.Status.Pools[i])
+	}
+	return wc
+}
+
+// withoutNewcomers is withoutTransientState, and also omits the machines of an unknown snap revision if that of another machine is
+// known. Without workload access, only a refresh shows the revision of a new machine, and an autoscaler would cause one every hour.
+func withoutNewcomers(wc *fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster {
+	wc = withoutTransientState(wc)
+	known := func(r fleetv1.RevisionCount) bool { return r.Revision != "" }
+	groups := OwnersOf(wc, policy.ControlPlaneFirst)
+	if !slices.ContainsFunc(groups, func(o fleetv1.OwnerStatus) bool { return slices.ContainsFunc(value(o.Snap).Revisions, known) }) {
+		return wc
+	}
+	for _, o := range groups {
+		if o.Snap != nil {
+			o.Snap.Revisions = slices.DeleteFunc(o.Snap.Revisions, func(r fleetv1.RevisionCount) bool { return !known(r) })
+		}
 	}
 	return wc
 }

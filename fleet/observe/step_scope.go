@@ -118,6 +118,16 @@ func minorOf(c plan.Candidate) int {
 	return minor
 }
 
+// StepMinor returns the minor version, such as v1.34, of the step that patches a cluster. That is the newest one in its control
+// plane, even if workers have an older one. It is empty if no machine reports a version.
+func StepMinor(wc *fleetv1.WorkloadCluster) string {
+	minor := minorOf(plan.Candidate{ControlPlaneVersions: names(value(wc.Status.ControlPlane).ByKubelet)})
+	if minor < 0 {
+		return version.MinorOf(OldestKubelet(wc))
+	}
+	return minorName(minor)
+}
+
 func inStep(c plan.Candidate, t plan.Target) bool {
 	ahead := slices.ContainsFunc(c.ControlPlaneVersions, func(v string) bool { return version.Newer(v, t.Version) })
 	below := minorNumber(t.Version) - minorOf(c)
@@ -144,6 +154,8 @@ func (h Hub) unfinishedEarlier() func(*plan.Candidate) string {
 		switch {
 		case minorOf(*c) != minor, !lost[c.ID] && h.runs(c, want):
 			return ""
+		case h.onlyNewWorkersLack(c, want) && !lost[c.ID]:
+			return ""
 		case !touched[c.ID] && h.Policy.RecoversAutomatically() && h.Policy.Spec.Target.Follow != nil:
 			return "" // It has missed that release, and no further one of its minor version may ever qualify.
 		}
@@ -158,6 +170,14 @@ func (h Hub) runs(c *plan.Candidate, want string) bool {
 		versions = slices.Concat(versions, c.WorkerVersions)
 	}
 	return !slices.ContainsFunc(versions, func(v string) bool { return !version.Fits(v, want) })
+}
+
+// onlyNewWorkersLack reports whether the control plane of a cluster was upgraded in place to a version, and the workers that lack it
+// have an earlier minor version. They keep joining with that, so waiting for them might never end.
+func (h Hub) onlyNewWorkersLack(c *plan.Candidate, want string) bool {
+	others := *c
+	others.WorkerVersions = slices.DeleteFunc(slices.Clone(c.WorkerVersions), func(v string) bool { return version.LaterMinor(want, v) })
+	return Target(h.Rollout.Spec.Target).Traits().InstallsSnap && h.runs(&others, want)
 }
 
 // laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout, if their values are known.
