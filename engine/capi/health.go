@@ -158,17 +158,11 @@ func (c Cluster) Health() Verdict {
 	return Verdict{Status: True}
 }
 
-// Want is the state that a machine must report to count as upgraded.
-type Want struct {
-	// Target is the expected value of the release annotation.
-	Target string
-	// Version is the expected kubelet version (see version.Fits). If it is empty, any version is accepted.
-	Version string
-}
-
 // Proven checks whether a machine is upgraded: it has the target's release and the expected kubelet version, and is
 // healthy (invariant "Unknown is never success"). The caller reads the release, because its annotation key depends on a
 // prefix.
+//
+// Deprecated: Machine templates overwrite the release. Use Verify.
 func (m Machine) Proven(release string, want Want) Verdict {
 	if release != want.Target {
 		return bad("machine %s is at release %q", m.Name, release)

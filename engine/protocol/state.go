@@ -90,7 +90,7 @@ func (m Marks) Busy() bool { return m.HasTo || m.HasChangeID }
 // engine has nothing to do for it.
 func IsIdle(annotations map[string]string) bool {
 	for key := range annotations {
-		if strings.HasPrefix(key, OwnPrefix) && key != Own.Status && key != Own.Release {
+		if strings.HasPrefix(key, OwnPrefix) && key != Own.Status && key != Own.Release && key != InstalledKey {
 			return false
 		}
 	}
