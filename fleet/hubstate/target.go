@@ -70,6 +70,10 @@ func Reached(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 // groupReached accepts a kubelet version without the release where that is conclusive, because a manual refresh records no release.
 func groupReached(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus, want fleetv1.UpgradeOwner) bool {
 	refreshed := !slices.ContainsFunc(o.ByRelease, func(release fleetv1.VersionCount) bool { return release.Name != want.Target })
+	if observe.UnverifiedRevisions(cu.Spec.Snap, want.Version, o) > 0 {
+		return false
+	}
+	refreshed = refreshed || cu.Spec.Snap != nil
 	return !slices.ContainsFunc(o.ByKubelet, func(kubelet fleetv1.VersionCount) bool {
 		atTarget := version.KubeletFits(kubelet.Name, want.Version) && (refreshed || versionIsConclusive(cu, want.Version))
 		return !atTarget && !version.LaterMinor(kubelet.Name, want.Version)

@@ -162,15 +162,31 @@ func (h Hub) willUpgrade(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade
 func needsUpgrade(wc *fleetv1.WorkloadCluster, declared bool, cu *fleetv1.ClusterUpgrade, h Hub) bool {
 	target := h.Rollout.Spec.Target
 	t, order := Target(target), policy.Order(h.Policy.Spec.Upgrade.Settings().Order)
-	again := target.RefreshedAfter != nil && (cu == nil || cu.Status.Phase != fleetv1.UpgradeSucceeded)
-	if t.Traits().InstallsSnap && (cu == nil || cu.Status.Phase == fleetv1.UpgradeSucceeded) {
-		wc = withoutNewcomers(wc)
+	succeeded := cu != nil && cu.Status.Phase == fleetv1.UpgradeSucceeded
+	unfinished := cu != nil && !succeeded
+	otherKubelet := func(o fleetv1.OwnerStatus) bool {
+		return !all(o.ByKubelet, func(kubelet string) bool { return version.Fits(kubelet, target.Version) })
 	}
-	return again || !HasImages(target, wc, declared) || slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool {
-		return !hasRelease(o, t) ||
-			!all(o.ByKubelet, func(kubelet string) bool { return version.Fits(kubelet, target.Version) })
-	})
+	switch {
+	case target.RefreshedAfter != nil && !succeeded:
+		return true
+	case t.Traits().InstallsSnap && !unfinished:
+		groups := withoutJoining(OwnersOf(wc, order))
+		return slices.ContainsFunc(groups, otherKubelet) || lacksSnap(target, groups)
+	}
+	return !HasImages(target, wc, declared) || mayLackRevisions(wc, target, order) ||
+		slices.ContainsFunc(OwnersOf(wc, order), func(o fleetv1.OwnerStatus) bool { return !hasRelease(o, t) || otherKubelet(o) })
 }
+
+// withoutJoining removes the kubelet versions of Machines that have no Node yet from copies of node groups.
+func withoutJoining(groups []fleetv1.OwnerStatus) []fleetv1.OwnerStatus {
+	for i := range groups {
+		groups[i].ByKubelet = slices.DeleteFunc(slices.Clone(groups[i].ByKubelet), isUnknown)
+	}
+	return groups
+}
+
+func isUnknown(v fleetv1.VersionCount) bool { return v.Name == unknown }
 
 // isEmpty reports whether the plan of a proposed Rollout would change no machine. Outside a catch-up, that is known only in place,
 // and a cluster may also be planned to repeat its checks.
@@ -221,29 +237,12 @@ func withoutTransientState(wc *fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster
 	omit := func(o *fleetv1.OwnerStatus) {
 		if o != nil && !reportsNoVersions(*o) {
 			o.Outdated = 0
-			o.ByKubelet = slices.DeleteFunc(o.ByKubelet, func(v fleetv1.VersionCount) bool { return v.Name == unknown })
+			o.ByKubelet = slices.DeleteFunc(o.ByKubelet, isUnknown)
 		}
 	}
 	omit(wc.Status.ControlPlane)
 	for i := range wc.Status.Pools {
 		omit(&wc.Status.Pools[i])
-	}
-	return wc
-}
-
-// withoutNewcomers is withoutTransientState, and also omits the machines of an unknown snap revision if that of another machine is
-// known. Without workload access, only a refresh shows the revision of a new machine, and an autoscaler would cause one every hour.
-func withoutNewcomers(wc *fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster {
-	wc = withoutTransientState(wc)
-	known := func(r fleetv1.RevisionCount) bool { return r.Revision != "" }
-	groups := OwnersOf(wc, policy.ControlPlaneFirst)
-	if !slices.ContainsFunc(groups, func(o fleetv1.OwnerStatus) bool { return slices.ContainsFunc(value(o.Snap).Revisions, known) }) {
-		return wc
-	}
-	for _, o := range groups {
-		if o.Snap != nil {
-			o.Snap.Revisions = slices.DeleteFunc(o.Snap.Revisions, func(r fleetv1.RevisionCount) bool { return !known(r) })
-		}
 	}
 	return wc
 }

@@ -47,6 +47,12 @@ func (inv Inventory) startedAt() map[string]time.Time {
 	return all
 }
 
+// observedBefore reports whether the inventory of a cluster is from before the start of its last upgrade.
+func observedBefore(wc *fleetv1.WorkloadCluster, started map[string]time.Time) bool {
+	at, found := started[wc.Name]
+	return found && !fleetv1.Instant(wc.Status.ObservedTime).After(at)
+}
+
 // contradicted returns the names of the WorkloadClusters in which an upgrade found evidence against a version. The
 // inventory does not read every source of evidence.
 func (inv Inventory) contradicted(target string) map[string]bool {
@@ -88,8 +94,9 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		selected[path] = true
 		c, own := candidateFor(wc, mc, repos.of(wc) != nil, target, in.Order)
 		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)
-		if at, found := started[wc.Name]; found && !fleetv1.Instant(wc.Status.ObservedTime).After(at) {
-			c.AtTarget, c.Kubelets = false, nil
+		if observedBefore(wc, started) || mayLackRevisions(wc, target, in.Order) {
+			c.AtTarget = false
+			c.Kubelets = nil
 		}
 		c.AtTarget = c.AtTarget && !contradicted[wc.Name]
 		c.Unchecked, c.Manages = unchecked(wc, spec.Checks), len(hosts.Manages(wc))
@@ -275,31 +282,14 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 	return (wc.Status.ControlPlane == nil || !changes(*wc.Status.ControlPlane)) && !slices.ContainsFunc(wc.Status.Pools, changes)
 }
 
-// hasRelease reports whether every machine of a node group was last upgraded to the target. When Cluster API replaces
+// hasRelease reports whether every machine of a node group has the target, apart from its kubelet. When Cluster API replaces
 // machines, that means that the group has the target version and no outdated machines.
 func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
 	if t.Traits().WritesVersion {
 		ahead := o.Hosted && all(o.ByKubelet, func(runs string) bool { return version.Newer(runs, t.Version) }) // A release channel upgraded it.
 		return (version.SpecFits(o.Version, t.Version) || ahead) && o.Outdated == 0
 	}
-	return all(o.ByRelease, func(release string) bool { return release == t.Text })
-}
-
-// carried reports how many of the machines that the order includes have this target as their release.
-func carried(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) version.Carried {
-	some, every := false, true
-	for _, o := range OwnersOf(wc, order) {
-		for _, release := range o.ByRelease {
-			some, every = some || release.Name == t.Text, every && release.Name == t.Text
-		}
-	}
-	switch {
-	case !some:
-		return version.CarriedByNone
-	case every:
-		return version.CarriedByAll
-	}
-	return version.CarriedBySome
+	return runsSnap(o, t)
 }
 
 // OwnersOf returns the node groups that an order includes, in upgrade order.

@@ -15,6 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -161,7 +162,7 @@ func (e workEstimator) machinesLeft(
 	if cu.Spec.Upgrade.RefreshedAfter != nil {
 		return seen.Replicas
 	}
-	releases := count(seen.ByRelease, func(name string) bool { return name == o.Target })
+	releases := count(seen.ByRelease, func(name string) bool { return !needsRefresh(name, plan.Target{Text: o.Target, Version: o.Version}) })
 	kubelets := count(seen.ByKubelet, func(name string) bool { return e.fits(name, o.Version) })
 	switch {
 	case Traits(cu).InstallsSnap:
@@ -172,7 +173,7 @@ func (e workEstimator) machinesLeft(
 	default:
 		return max(seen.Replicas-kubelets, seen.Outdated) // A replaced machine has no release.
 	}
-	return seen.Replicas - min(releases, kubelets)
+	return max(seen.Replicas-min(releases, kubelets), UnverifiedRevisions(cu.Spec.Snap, o.Version, *seen))
 }
 
 // changesImage reports whether an upgrade may replace the machines of a node group regardless of their version.
