@@ -129,7 +129,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		}).Setup(ctx, local),
 		(&inventory.Reconciler{
 			Hub: hub, Members: members, Clock: now, RateLimit: &ratelimit.Limiter[mcreconcile.Request]{Clock: now},
-			Live: live, Server: local.GetConfig().Host,
+			Live: live, Server: local.GetConfig().Host, Workloads: &inventory.Workloads{Outbound: o.outbound},
 		}).Setup(ctx, mgr),
 		(&calendar.Reconciler{Hub: hub, Clock: now}).Setup(local),
 		(&freeze.Reconciler{

@@ -46,12 +46,22 @@ type Reconciler struct {
 	Server string
 	// RateLimit limits the writes for each cluster.
 	RateLimit *ratelimit.Limiter[mcreconcile.Request]
+	// Workloads allows reading snap revisions from the workload clusters whose registration permits that. It may be nil.
+	Workloads *Workloads
 
 	// writing is a semaphore that limits concurrent writes.
 	writing     chan struct{}
 	once        sync.Once
 	unwatched   *readings
 	hubIdentity *hubIdentity
+	snaps       *snapReader
+}
+
+func (r *Reconciler) init() {
+	r.writing = make(chan struct{}, maxConcurrentWrites)
+	r.unwatched = &readings{last: map[mcreconcile.Request]reading{}}
+	r.hubIdentity = &hubIdentity{}
+	r.snaps = newSnapReader()
 }
 
 // maxConcurrentWrites is how many clusters are recorded at a time. When many management clusters are registered, all
@@ -64,8 +74,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if wait := r.RateLimit.Wait(req); wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
+	r.once.Do(r.init)
 	m, engaged := r.Members.Member(req.ClusterName)
 	if !engaged {
+		r.snaps.forget(req)
 		return reconcile.Result{}, nil
 	}
 	if r.Members.Health(req.ClusterName).State != member.Ready {
@@ -85,20 +97,20 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if err != nil {
 		return reconcile.Result{}, err
 	}
-	r.once.Do(func() {
-		r.writing, r.unwatched, r.hubIdentity = make(chan struct{}, maxConcurrentWrites), &readings{last: map[mcreconcile.Request]reading{}}, &hubIdentity{}
-	})
 	tool, reread := r.readUnwatched(ctx, req, m, mc, &w)
+	w.WorkloadAccess = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
+	w.RegisteredVariables = mc.Spec.Variables
+	snaps, rereadNodes := r.readSnaps(ctx, req, m, &w)
 	r.writing <- struct{}{} // Acquire after the read, so that an unreachable management cluster holds no slot.
 	defer func() { <-r.writing }()
 	if err := r.deleteReplaced(ctx, mc, req.NamespacedName, w.Cluster.UID); err != nil || !w.Present {
 		return reconcile.Result{}, err
 	}
-	wrote, later, err := r.record(ctx, mc, w, tool)
+	wrote, later, err := r.record(ctx, mc, w, tool, snaps)
 	if wrote {
 		r.RateLimit.Wrote(req)
 	}
-	return reconcile.Result{RequeueAfter: ratelimit.Soonest(later, reread)}, err
+	return reconcile.Result{RequeueAfter: ratelimit.Soonest(later, ratelimit.Soonest(reread, rereadNodes))}, err
 }
 
 // isOverLimit reports whether a cluster is skipped because its management cluster has too many. A cluster that is
@@ -120,10 +132,9 @@ func (r *Reconciler) isOverLimit(
 }
 
 // record creates the WorkloadCluster or updates it if it has changed.
-func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus) (
+func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory) (
 	wrote bool, later time.Duration, err error,
 ) {
-	w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
 	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
 	addSourceLabels(want.Labels, &status)
 	ref, key, labels := want.Spec.Cluster, client.ObjectKeyFromObject(want), want.Labels
@@ -157,6 +168,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	}
 	status.TimeZone, status.GitOps = TimeZone(mc, w.Cluster), tool
 	status.Durations, status.Replacements = wc.Status.Durations, wc.Status.Replacements
+	snaps.addTo(&status, &wc.Status, &w)
 	keepFingerprints(&status, &wc.Status)
 	status.RunsHub = r.isHub(ctx, status.Fingerprints) || status.RunsHub
 	addDurations(&status, upgrades)

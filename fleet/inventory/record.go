@@ -176,7 +176,7 @@ func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 		if o.Summary == nil && (o.Outdated(m) || o.LacksValues()) {
 			outdated++
 		}
-		release[known(protocol.OnMachine.Read(m.Annotations).Release)]++
+		release[known(protocol.ReadInstalled(m.Annotations).Target)]++
 		architecture[known(m.Architecture)]++
 	}
 	if evidence.Lagging(w, o) || o.LacksValues() {
@@ -188,6 +188,7 @@ func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 		Pinned: fleetv1.BoundTo(maxPinned, o.Pinned), PinnedKind: o.PinnedKind, RestartsInPlace: o.RestartsInPlace,
 		PreviousTemplate: fleetv1.BoundTo(fleetv1.MaxText, o.PreviousTemplate()),
 		ByRelease:        counts(release), ByKubelet: counts(kubelet), ByArchitecture: counts(architecture),
+		Snap: snapStatus(w, o),
 	})
 }
 

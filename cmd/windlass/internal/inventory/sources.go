@@ -147,6 +147,9 @@ func (l *lister) listConfigs(ctx context.Context) error {
 		if capi.HasFlags(kind.Kind) {
 			consequence = "their flags are unknown"
 		}
+		if kind.Kind == capi.SnapConfigKind {
+			consequence += ", and the snaps of new workers are unknown"
+		}
 		if err := l.listOptional(ctx, kind, consequence); err != nil {
 			return err
 		}

@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inventory
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/snap"
+	"github.com/windlass-dev/windlass/fleet/member"
+)
+
+// maxRefreshedOutside is the limit of SnapStatus.RefreshedOutside.
+const maxRefreshedOutside = 20
+
+// snapHistory is the state of a cluster's snaps at its last reconcile. It is kept only in memory.
+type snapHistory struct {
+	// machines has those with a Node.
+	machines map[types.UID]machineSnap
+	claimed  bool
+	// nodesRead means that a read of the Nodes has succeeded, and claimedSinceRead that a rollout may have changed them since.
+	nodesRead, claimedSinceRead bool
+	openUpgrade                 string
+}
+
+type machineSnap struct {
+	kubelet string
+	// record is the engine's annotation about its last refresh.
+	record string
+	// revision is that of the Node. It is empty if the machine has changed since that was read.
+	revision         string
+	refreshedOutside bool
+}
+
+// observeMachines updates the history from the management cluster. It reports whether the last read of the Nodes is outdated by that.
+func (h *snapHistory) observeMachines(w *member.World) (changed bool) {
+	_, claimed, err := drive.ClaimOf(w.Cluster)
+	claimed = claimed || err != nil
+	inRollout := claimed || h.claimed
+	machines := make(map[types.UID]machineSnap, len(w.Machines))
+	for _, m := range w.Machines {
+		if m.KubeletVersion == "" {
+			continue
+		}
+		seen, known := h.machines[m.UID]
+		if record := m.Annotations[protocol.InstalledKey]; seen.kubelet != m.KubeletVersion || seen.record != record {
+			// The kubelet can report its version after the engine has finished.
+			byEngine := seen.record != record || protocol.ParseInstalled(record).Version == m.KubeletVersion
+			seen = machineSnap{kubelet: m.KubeletVersion, record: record, refreshedOutside: known && !byEngine}
+			changed = true
+		}
+		if inRollout {
+			seen.refreshedOutside = false
+		}
+		machines[m.UID] = seen
+	}
+	if h.claimed != claimed {
+		h.openUpgrade = ""
+		changed = true
+	}
+	h.machines = machines
+	h.claimed = claimed
+	h.claimedSinceRead = h.claimedSinceRead || claimed
+	return changed
+}
+
+// observeNodes updates the history from the workload cluster.
+func (h *snapHistory) observeNodes(w *member.World, state snap.State) {
+	for _, m := range w.Machines {
+		seen, known := h.machines[m.UID]
+		if !known {
+			continue
+		}
+		revision := state.Revisions[m.NodeName]
+		moved := seen.revision != "" && revision != "" && revision != seen.revision
+		if moved && !h.claimedSinceRead && revision != recordedRevision(m) {
+			seen.refreshedOutside = true
+		}
+		seen.revision = revision
+		h.machines[m.UID] = seen
+	}
+	open, _ := state.Upgrades.Open()
+	h.openUpgrade = open.Name
+	h.nodesRead = true
+	h.claimedSinceRead = h.claimed
+}
+
+// addTo adds the history to the next status of a cluster. After a restart of the hub, the previous status takes the place of the Nodes
+// until they are read, for as long as nothing shows that they have changed.
+func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *member.World) {
+	read := w.WorkloadAccess && h.nodesRead
+	keep := w.WorkloadAccess && !h.nodesRead && !h.claimedSinceRead && previous.ClaimedBy == ""
+	if read {
+		next.OpenUpgrade = h.openUpgrade
+	} else if keep {
+		next.OpenUpgrade = previous.OpenUpgrade
+	}
+	for _, o := range ownersOf(*next) {
+		if o.Snap == nil {
+			continue
+		}
+		g, _ := w.Group(o.Kind + "/" + o.Name)
+		machines, before := w.MachinesOf(g), previousGroup(o, previous)
+		o.Snap.RefreshedOutside = h.refreshedOutside(machines, before.Snap.RefreshedOutside)
+		switch {
+		case read:
+			o.Snap.Revisions = countRevisions(machines, h.revisionOf)
+			o.Snap.NodesRead = true
+		case keep && before.Snap.NodesRead && slices.Equal(before.ByKubelet, o.ByKubelet):
+			o.Snap.Revisions = before.Snap.Revisions
+			o.Snap.NodesRead = true
+		}
+	}
+}
+
+func (h *snapHistory) revisionOf(m capi.Machine) string {
+	return cmp.Or(h.machines[m.UID].revision, recordedRevision(m))
+}
+
+// refreshedOutside lists a machine until it is deleted or a rollout claims its cluster.
+func (h *snapHistory) refreshedOutside(machines []capi.Machine, listed []string) (names []string) {
+	if h.claimed {
+		return nil
+	}
+	for _, m := range machines {
+		if h.machines[m.UID].refreshedOutside || slices.Contains(listed, m.Name) {
+			names = append(names, m.Name)
+		}
+	}
+	return names[:min(len(names), maxRefreshedOutside)]
+}
+
+// previousGroup returns the previous status of a node group. Its Snap is never nil.
+func previousGroup(o fleetv1.OwnerStatus, previous *fleetv1.WorkloadClusterStatus) fleetv1.OwnerStatus {
+	for _, before := range ownersOf(*previous) {
+		if before.Kind == o.Kind && before.Name == o.Name && before.Snap != nil {
+			return before
+		}
+	}
+	return fleetv1.OwnerStatus{Snap: &fleetv1.SnapStatus{}}
+}
