@@ -38,6 +38,7 @@ type hooks struct {
 
 func newClient(h hooks) *fakeapi.Client {
 	c := &fakeapi.Client{Storage: h.env.storage(h.server), Hooks: &h, Types: scheme(), Mapper: restMapper(), Indexes: indexes, TrackSpecOnly: true}
+	c.StatusKinds = []string{K8sdUpgradeKind.Kind}
 	if h.process != nil {
 		c.StatusKinds = statusKinds()
 	}
@@ -52,7 +53,7 @@ func (c *hooks) connect() error {
 	if c.process.BeforeCall(); c.process.killed {
 		return errKilled
 	}
-	if why := c.env.members[c.server].Unreachable; why != "" {
+	if why := c.env.members[c.server].Unreachable; why != "" && !c.process.isAgent {
 		return errors.New(why)
 	}
 	return nil
@@ -67,7 +68,7 @@ func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 		}
 		from = c.env.objects
 	}
-	if q.Kind != kustomizationKind.Kind && q.Kind != helmReleaseKind.Kind { // The hub does not watch these.
+	if q.Kind != kustomizationKind.Kind && q.Kind != helmReleaseKind.Kind && q.Kind != K8sdUpgradeKind.Kind { // The hub does not watch these.
 		c.env.tasks.read(queried(c.server, q))
 	}
 	return from[c.server][q.Kind], c.env.version, nil
@@ -114,12 +115,12 @@ func (c *hooks) Write(r fakeapi.Request, do func(client.Object) error) error {
 	})
 }
 
-// statusKinds are the kinds of Cluster API, whose status Windlass cannot change by writing the object.
+// statusKinds are the kinds of Cluster API and k8sd, whose status Windlass cannot change by writing the object.
 var statusKinds = sync.OnceValue(func() (names []string) {
 	for _, kind := range Kinds.All() {
 		names = append(names, kind.Kind)
 	}
-	return names
+	return append(names, K8sdUpgradeKind.Kind)
 })
 
 // restMapper maps the kinds that the hub and the CLI look up.
@@ -130,6 +131,7 @@ var restMapper = sync.OnceValue(func() meta.RESTMapper {
 	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, Kinds.MachineSet, classKind, kustomizationKind, helmReleaseKind} {
 		mapper.Add(kind, meta.RESTScopeNamespace)
 	}
+	mapper.Add(K8sdUpgradeKind, meta.RESTScopeRoot)
 	return providerMapper{mapper}
 })
 

@@ -26,7 +26,7 @@ const HookAnnotation = "before-upgrade.hook.cluster.cluster.x-k8s.io/backup"
 const topologyPoolLabel, topologyMachinePoolLabel = "topology.cluster.x-k8s.io/deployment-name", "topology.cluster.x-k8s.io/pool-name"
 
 func isModel(controller string) bool {
-	return controller == "Cluster API" || controller == "provider" || controller == "Jobs" || controller == "GitOps"
+	return controller == "Cluster API" || controller == "provider" || controller == "Jobs" || controller == "GitOps" || controller == "k8sd"
 }
 
 // triggerModels enqueues the models for an object that has changed.
@@ -34,6 +34,10 @@ func (e *Env) triggerModels(k key, o client.Object) {
 	e.triggerJobs(k, o)
 	add := func(controller string, k key, run func(key) time.Duration) {
 		e.tasks.add(taskID{controller, k}, func() (reconcile.Result, error) { return reconcile.Result{RequeueAfter: run(k)}, nil })
+	}
+	if k.kind == K8sdUpgradeKind.Kind {
+		e.triggerK8sd(k)
+		return
 	}
 	if k.kind == "Machine" && e.members[k.server].Refresh == fleetv1.RefreshProvider {
 		add("provider", k, e.reconcileProvider)
@@ -49,6 +53,7 @@ func (e *Env) triggerModels(k key, o client.Object) {
 		k.kind, k.name = "Cluster", text(u, "metadata", "labels", capi.ClusterNameLabel)
 	}
 	if k.kind == "Cluster" {
+		e.triggerK8sd(k)
 		add("Cluster API", k, e.reconcileCluster)
 	}
 }
@@ -82,6 +87,7 @@ func (e *Env) reconcileCluster(k key) time.Duration {
 	groups, revision := e.groupsOf(k), e.version
 	var next time.Time
 	for _, g := range groups {
+		g.copyAnnotations()
 		next = earlier(next, g.reconcileMachines())
 		g.reportReplicas()
 	}

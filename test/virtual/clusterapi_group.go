@@ -186,6 +186,7 @@ func (g *group) addMachine(created time.Time) string {
 			n.bootedAt, e.NextBootTime = created.Add(e.NextBootTime), 0
 		}
 	}
+	g.installSnap(&n)
 	e.nodes[name] = n
 	labels := map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.DeploymentNameLabel: g.object.GetName()}
 	if g.isControlPlane() {
@@ -240,8 +241,9 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 		if !g.outdated(m) && node.Kubelet != text(m, "spec", "version") {
 			upToDate["status"], upToDate["reason"] = "False", "Updating"
 		}
+		architecture := cmp.Or(g.env.nodes[m.GetName()].Architecture, AMD64)
 		status = fields{
-			"phase": "Running", "nodeRef": fields{"name": m.GetName()}, "nodeInfo": fields{"kubeletVersion": node.Kubelet, "architecture": "amd64"},
+			"phase": "Running", "nodeRef": fields{"name": m.GetName()}, "nodeInfo": fields{"kubeletVersion": node.Kubelet, "architecture": architecture},
 		}
 		conditions = append(conditions, condition("NodeReady", node.Ready, "", ""), condition("NodeHealthy", node.Ready, "", ""))
 	}

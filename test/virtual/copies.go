@@ -56,11 +56,12 @@ func (e *Env) copies(server string) (all []*unstructured.Unstructured) {
 	return slices.DeleteFunc(all, func(o *unstructured.Unstructured) bool { return o.GetLabels()[copyLabel] == "" })
 }
 
-// reconcileMachineSets keeps a MachineSet for each template of an Infrastructure that has workers.
+// reconcileMachineSets keeps a MachineSet for each template that has workers, in clusters with an Infrastructure or a Snap.
 func (e *Env) reconcileMachineSets(cluster key, groups []*group) {
 	needed := map[string]bool{}
 	for _, g := range groups {
-		if g.isControlPlane() || g.infrastructure() == nil {
+		modeled := g.infrastructure() != nil || g.snap() != nil
+		if g.isControlPlane() || !modeled {
 			continue
 		}
 		for _, m := range g.machines {
@@ -69,10 +70,13 @@ func (e *Env) reconcileMachineSets(cluster key, groups []*group) {
 			if needed[name] = true; e.Object(cluster.server, Kinds.MachineSet.Kind, name) != nil {
 				continue
 			}
-			ref := fields{"apiGroup": templateKind.Group, "kind": g.infrastructure().Kind, "name": template}
+			kind := text(g.object, "spec", "template", "spec", "infrastructureRef", "kind")
+			ref := fields{"apiGroup": templateKind.Group, "kind": kind, "name": template}
 			labels := map[string]string{capi.ClusterNameLabel: cluster.name, capi.DeploymentNameLabel: g.object.GetName()}
 			spec := fields{"clusterName": cluster.name, "template": fields{"spec": fields{"infrastructureRef": ref}}}
-			e.create(cluster.server, object(Kinds.MachineSet, name, labels, spec))
+			set := object(Kinds.MachineSet, name, labels, spec)
+			g.copyTemplateAnnotations(set)
+			e.create(cluster.server, set)
 		}
 	}
 	for _, set := range e.objectsOf(cluster, Kinds.MachineSet.Kind) {

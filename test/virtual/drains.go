@@ -25,7 +25,12 @@ func (e *Env) SetDrainTimeout(managementCluster, name string, timeout time.Durat
 
 // RevokeWorkloadAccess keeps the hub from reading the workload clusters of a management cluster.
 func (e *Env) RevokeWorkloadAccess(managementCluster string) {
-	Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { mc.Spec.WorkloadAccess = "" })
+	e.Register(managementCluster, func(spec *fleetv1.ManagementClusterSpec) { spec.WorkloadAccess = "" })
+}
+
+// Register changes the registration of a management cluster.
+func (e *Env) Register(managementCluster string, edit func(*fleetv1.ManagementClusterSpec)) {
+	Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { edit(&mc.Spec) })
 	e.probe(managementCluster)
 }
 
@@ -42,6 +47,15 @@ func (d drainer) Drain(_ context.Context, node k8sd.Node, _ string) ([]machine.P
 
 // Uncordon implements machine.Drainer.
 func (drainer) Uncordon(context.Context, k8sd.Node, string) error { return nil }
+
+// NodeRevision returns the revision that a Node reports to the engine; empty if none.
+func (d drainer) NodeRevision(_ context.Context, node k8sd.Node) (string, error) {
+	n := d.env.nodes[node.NodeName]
+	if !n.hasSnap() || d.env.snapClusters[n.cluster.name].HidesRevisions {
+		return "", nil
+	}
+	return n.reported.number, nil
+}
 
 // podsOn returns a Pod of the Deployment for each Node.
 func podsOn(nodes []corev1.Node, state Workloads) (all []corev1.Pod) {

@@ -54,6 +54,7 @@ func (e *Env) RestartEngine(i int) *Engine {
 }
 
 func (e *Env) newEngine(server, hub string, p *Process) *Engine {
+	p.isAgent = hub == ""
 	engine := &Engine{Process: p, server: server, cache: store{}, blocked: map[reconcile.Request]*blockedCall{}}
 	live := newClient(hooks{env: e, server: server, process: p})
 	m := member.Member{Cache: newClient(hooks{env: e, server: server, cache: engine.cache}), Live: live, Writer: live, Kinds: Kinds, Clock: e.Clock}

@@ -41,6 +41,8 @@ type T interface {
 type Settings struct {
 	// RefreshTime is how long an in-place refresh takes, and RestartTime how long the node is not ready after it.
 	RefreshTime, RestartTime time.Duration
+	// FeatureTime is how long k8sd takes to upgrade its features after the last node.
+	FeatureTime time.Duration
 	// AnswerTime is how long snapd takes to start a change with the outcome AnswersLate or NeverAnswers.
 	AnswerTime time.Duration
 	// BootTime is how long a new machine takes to get a Node, and DrainTime how long an old one takes to be deleted.
@@ -110,6 +112,10 @@ type Env struct {
 	infrastructures map[string]*Infrastructure
 	layouts         []layout
 	images          map[string]Image
+	// snapClusters are by the name of the cluster.
+	snapClusters  map[string]*Snap
+	snaps         snapStore
+	upgradeTimers map[key]upgradeTimer
 	// history is nil until a judge is started.
 	history *history
 }
@@ -124,13 +130,14 @@ func New(t T, now time.Time) *Env {
 	e := &Env{
 		Settings: Settings{
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
-			AnswerTime: 40 * time.Second, User: "oncall@example.com",
+			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, User: "oncall@example.com",
 		},
 		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Git: Git{applied: map[key]string{}},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
 		repeats: map[string]repeat{}, responses: map[string]response{}, storages: map[string]*fakeapi.Storage{}, denials: map[string]Denial{},
 		infrastructures: map[string]*Infrastructure{}, images: map[string]Image{},
+		snapClusters: map[string]*Snap{}, snaps: snapStore{channels: map[channelKey]string{}}, upgradeTimers: map[key]upgradeTimer{},
 	}
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
@@ -149,6 +156,9 @@ func (e *Env) Fork(t T) *Env {
 	c.infrastructures = maps.Clone(e.infrastructures)
 	c.layouts = e.layouts
 	c.images = maps.Clone(e.images)
+	c.snapClusters = maps.Clone(e.snapClusters)
+	c.snaps = e.snaps.fork()
+	c.upgradeTimers = maps.Clone(e.upgradeTimers)
 	c.history = e.history.fork(c)
 	c.triggerGitOps()
 	c.objects.each(c.triggerModels)

@@ -44,6 +44,8 @@ var (
 type ManagementCluster struct {
 	// Refresh defaults to K8sd.
 	Refresh fleetv1.Refresh
+	// Agent runs the engine in the management cluster, from the first start of a hub on.
+	Agent bool
 	// ProviderWinsRace makes the provider repeat each failed refresh, even if its request is removed at once.
 	ProviderWinsRace bool
 	// OldPermissions is a registration whose role and admission policy allow neither to annotate a MachineDeployment as paused nor to
@@ -53,6 +55,8 @@ type ManagementCluster struct {
 	Variables []string
 	// CopyTemplates are the kinds of machine templates that Windlass may list, create and delete.
 	CopyTemplates []string
+	// SetWorkerRelease and CompleteK8sdUpgrades are the fields of its registration.
+	SetWorkerRelease, CompleteK8sdUpgrades bool
 	// ClusterAPI is the installed release. Default: one without known obstacles.
 	ClusterAPI string
 	// Unreachable is the error of all requests from the hub; empty while it is reachable.
@@ -71,8 +75,12 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
 			Variables: mc.Variables, CopyTemplates: mc.CopyTemplates,
+			SetWorkerRelease: mc.SetWorkerRelease, CompleteK8sdUpgrades: mc.CompleteK8sdUpgrades,
 		},
 	})
+	if mc.Agent {
+		e.Register(name, func(spec *fleetv1.ManagementClusterSpec) { spec.Engine = fleetv1.EngineAgent })
+	}
 	e.AddImage(name, InitialImage, Image{})
 	e.probe(name)
 }
@@ -82,7 +90,7 @@ func (e *Env) SetUnreachable(name, err string) {
 	mc := e.members[name]
 	mc.Unreachable = err
 	e.members[name] = mc
-	e.Engines = slices.DeleteFunc(e.Engines, func(engine *Engine) bool { return engine.server == name && err != "" })
+	e.Engines = slices.DeleteFunc(e.Engines, func(engine *Engine) bool { return engine.server == name && err != "" && !mc.Agent })
 	e.probe(name)
 }
 
@@ -93,7 +101,7 @@ func (e *Env) probe(name string) {
 		s := &mc.Status
 		s.ObservedGeneration, s.ClusterID = mc.Generation, "uid-"+name
 		s.ClusterAPIRelease, s.Fingerprints = cmp.Or(e.members[name].ClusterAPI, "v1.14.2"), fingerprintsOf(name)
-		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, Drain: true}
+		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, AgentPresent: e.members[name].Agent, Drain: true}
 		for _, c := range []metav1.Condition{
 			{Type: fleetv1.ReachableCondition, Reason: fleetv1.ReachableReason}, {Type: fleetv1.ReadyCondition, Reason: fleetv1.AvailableReason},
 		} {
@@ -161,6 +169,8 @@ type Cluster struct {
 	Git Markers
 	// Tool applies its file.
 	Tool Tool
+	// Snap gives its nodes revisions. Default: they have only versions, which Releases defines.
+	Snap *Snap
 }
 
 func initialTemplate() fields {
@@ -171,6 +181,7 @@ func initialTemplate() fields {
 func (e *Env) AddCluster(managementCluster string, c Cluster) {
 	c.Version, c.Class = cmp.Or(c.Version, InitialVersion), c.Class || c.ImageVariable != ""
 	e.addInfrastructure(&c)
+	e.addSnap(c)
 	c.Image = cmp.Or(c.Image, InitialImage)
 	kind := controlPlaneKind(cmp.Or(c.Kind, Canonical))
 	e.addControlPlane(managementCluster, c, kind)
@@ -246,6 +257,7 @@ func (e *Env) addGroup(managementCluster string, c Cluster, o *unstructured.Unst
 		g.startFromChart(c.Image)
 	}
 	g.startWithInfrastructure(cmp.Or(c.Kind, Canonical), cmp.Or(c.Overrides[topologyName(c.Name, o.GetName())], c.Image))
+	g.startWithSnap()
 	e.create(managementCluster, o)
 	for len(g.machines) < g.replicas() {
 		g.addMachine(e.Clock.Now().Add(-24 * time.Hour))

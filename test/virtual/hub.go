@@ -168,6 +168,10 @@ func (h *Hub) startEngines() (started bool) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.members)) {
 		runs := slices.ContainsFunc(e.Engines, func(engine *Engine) bool { return engine.server == name })
+		if !runs && e.members[name].Agent {
+			e.StartAgent(name)
+			return true
+		}
 		mc, registered := e.objects.get(key{hubServer, "ManagementCluster", Namespace, name}).(*fleetv1.ManagementCluster)
 		if !runs && registered && e.members[name].Unreachable == "" && h.upgrades.IsUpToDate(context.Background(), mc, h.rollouts.Decided) {
 			engine := e.newEngine(name, HubID, h.Process)

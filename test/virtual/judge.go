@@ -46,6 +46,10 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 		for _, m := range g.machines {
 			node := e.NodeState(m.GetName())
 			atLeast(m.GetName(), "kubelet", node.Kubelet)
+			if host := e.nodes[m.GetName()]; host.hasSnap() && target.ClusterAPI == nil {
+				want(m.GetName(), "revision", node.Revision, e.RevisionOf(target, host.Architecture))
+				continue
+			}
 			if target.Channel != nil {
 				want(m.GetName(), "snap", node.Target, "channel="+*target.Channel)
 				continue
@@ -124,6 +128,7 @@ func (c clusterView) isBadImage(name string) bool {
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
+		"windlass.dev/template-release", "windlass.dev/installed",
 		fleetv1.AllowSingleControlPlaneAnnotation, fleetv1.ExcludeAnnotation, fleetv1.RunsHubAnnotation, fleetv1.RunsManagementClusterAnnotation,
 		fleetv1.KubeletSourceAnnotation, // which only users write
 	}

@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -46,6 +47,7 @@ type seenUpgrade struct {
 	hasClass, inGit bool
 	// imagePatterns are the entries of target.clusterAPI.images that reach its node groups.
 	imagePatterns string
+	architectures []string
 	plannedWith   *fleetv1.RolloutPolicySpec
 	targetEdits   int
 
@@ -220,6 +222,9 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 		u.inGit = c.owner().IsDeclared()
 		for _, g := range c.groups {
 			u.imagePatterns += fmt.Sprint(c.imagePatterns(g, ro.Spec.Target))
+		}
+		for _, node := range c.nodes() {
+			u.architectures = append(u.architectures, cmp.Or(h.env.nodes[node].Architecture, AMD64))
 		}
 	}
 	u.wave = u.ownWave()

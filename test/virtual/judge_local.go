@@ -15,7 +15,10 @@ func (h *history) observeDeferral(u *seenUpgrade) {
 		return
 	}
 	budget := func(n Node) bool { return n.DisruptionBudget != "" || n.DrainTime > 0 }
-	store := func(n Node) bool { return n.Error == StoreUnreachable }
+	store := func(n Node) bool {
+		inOutage := len(n.changes) > 0 && n.changes[len(n.changes)-1].storeDown
+		return inOutage || n.Error == StoreUnreachable
+	}
 	switch {
 	case u.interrupted:
 	case h.env.denials[u.server].Code != 0, h.hasNode(u, store):

@@ -34,6 +34,9 @@ func (u *seenUpgrade) artifactOf(t fleetv1.Target) string {
 
 // usesValue reports whether a value of the catalog can reach the cluster. Markers in Git may refer to any.
 func (u *seenUpgrade) usesValue(t *fleetv1.ClusterAPITarget, name string) bool {
+	if t == nil { // The values are snap revisions.
+		return slices.ContainsFunc(u.architectures, func(a string) bool { return strings.HasSuffix(strings.ToLower(name), a) })
+	}
 	patterns := fmt.Sprint(t.Templates, u.imagePatterns)
 	if u.hasClass {
 		patterns = fmt.Sprint(t.ClusterClass, t.Variables)

@@ -69,6 +69,10 @@ func (c clusterView) nodesOf(groupName string) []string {
 	return slices.DeleteFunc(c.nodes(), func(node string) bool { return groupOf(node) != groupName })
 }
 
+func (c clusterView) group(name string) *group {
+	return c.groups[slices.IndexFunc(c.groups, func(g *group) bool { return g.object.GetName() == name })]
+}
+
 func groupOf(node string) string { return node[:max(strings.LastIndex(node, "-"), 0)] }
 
 func (c clusterView) machine(node string) *unstructured.Unstructured {

@@ -85,6 +85,8 @@ func (e *Env) judged(k key, late bool, write func() error) error {
 	j := e.members[k.server].judge
 	before, found := e.objects.get(k).(*unstructured.Unstructured)
 	switch {
+	case k.kind == K8sdUpgradeKind.Kind:
+		return e.judgedUpgradeWrite(k, write)
 	case j == nil, j.env != e:
 		return write()
 	case isMachineTemplate(k.kind):
@@ -124,13 +126,13 @@ func (j *Judge) report(effect string, all ...finding) {
 func (j *Judge) write(w judgedWrite, late bool) {
 	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
 	j.report(effect, finding{19, w.lowersSpec()}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
-	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{26, w.bypassesGit()})
+	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{26, w.bypassesGit()}, finding{16, w.changesMachineTemplate()})
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
 	}
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
-	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()})
+	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}
@@ -142,8 +144,9 @@ func (j *Judge) refresh(node, target string) {
 	if cluster.server != j.server || version == "" {
 		return
 	}
+	version = cmp.Or(e.snaps.resolve(target, e.nodes[node].Architecture).version, version)
 	c, effect := j.view(cluster.name), "node "+node+" is refreshed to "+target
-	j.report(effect, finding{19, c.refreshBreaksVersions(node, version)}, finding{11, c.refreshIsUnsafe(node, target)})
+	j.report(effect, finding{19, c.refreshBreaksVersions(node, version)}, finding{11, c.refreshIsUnsafe(node, target)}, finding{19, c.refreshBreaksSnap(node, target)})
 	if e.members[j.server].Refresh != fleetv1.RefreshProvider { // otherwise the request to the provider was the start
 		j.start(effect, c, version)
 	}

@@ -73,6 +73,21 @@ type Node struct {
 	// Requests are the refreshes that it has received.
 	Requests []Request
 
+	// Architecture is empty unless its cluster has a Snap. Tracks is the channel that snapd refreshes it to, unless it is Held.
+	Architecture, Tracks string
+	Held                 bool
+	// HookFailed means that the hook of its last refresh has failed, so that its Node reports the previous revision.
+	HookFailed bool
+	// JoinRefusal is why k8sd has not let it join the control plane.
+	JoinRefusal string
+
+	// installed is its first revision, and reported the one on its Node. hooksRun counts the changes that k8sd has seen.
+	installed, reported    snapRevision
+	hooksRun               int
+	joinsAt, autoRefreshAt time.Time
+	// copied are the annotations that its Machine has from the template.
+	copied map[string]string
+
 	cluster  key
 	template string
 	// bootedAt is zero if it never boots.
@@ -89,12 +104,16 @@ type Request struct {
 	At time.Time
 	// Attempt is the engine's record on the Machine at that time.
 	Attempt string
+	// Target is what it asks for, such as revision=4002.
+	Target string
 }
 
 type snapChange struct {
 	target, version string
 	endsAt          time.Time
 	outcome         Outcome
+	revision        snapRevision
+	storeDown       bool
 }
 
 func (c snapChange) fails() bool { return c.outcome == Fails || c.outcome == FailsAtOnce }
@@ -104,6 +123,10 @@ type NodeState struct {
 	// Kubelet is empty until the node has booted. Target is the target of its last refresh.
 	Kubelet, Target   string
 	Ready, Refreshing bool
+	// Revision is empty unless its cluster has a Snap.
+	Revision string
+
+	k8sdAnswers bool
 }
 
 func (n Node) at(t time.Time, restart time.Duration) NodeState {
@@ -111,14 +134,19 @@ func (n Node) at(t time.Time, restart time.Duration) NodeState {
 		return NodeState{}
 	}
 	s := NodeState{Kubelet: n.kubelet, Ready: !n.NotReady && !n.neverReady}
+	revision := n.installed
 	for _, c := range n.changes {
 		switch {
 		case t.Before(c.endsAt):
 			s.Refreshing = true
 		case !c.fails():
 			s.Kubelet, s.Target, s.Ready = c.version, c.target, s.Ready && !t.Before(c.endsAt.Add(restart))
+			revision = c.revision
 		}
 	}
+	s.Revision = revision.number
+	s.k8sdAnswers = s.Ready
+	s.Ready = s.Ready && revision.flaw != NodeNeverReady
 	return s
 }
 
@@ -158,7 +186,8 @@ func (e *Env) EditNode(name string, edit func(*Node)) {
 	e.triggerModels(n.cluster, nil)
 }
 
-// SetKubelet changes the version of a node without a request, as snapd does when it refreshes by itself.
+// SetKubelet changes the version of a node without a request, as snapd does when it refreshes by itself. With a Snap, use
+// RefreshByHand.
 func (e *Env) SetKubelet(name, version string) {
 	e.EditNode(name, func(n *Node) { n.kubelet, n.changes = version, nil })
 }
@@ -169,16 +198,18 @@ func (e *Env) refresh(name, target, attempt string) response {
 	now, state := e.Clock.Now(), e.NodeState(name)
 	r := response{at: now}
 	e.EditNode(name, func(n *Node) {
-		n.Requests = append(slices.Clip(n.Requests), Request{now, attempt})
-		c := snapChange{target: target, version: e.Releases[target], endsAt: now.Add(e.RefreshTime)}
+		n.Requests = append(slices.Clip(n.Requests), Request{now, attempt, target})
+		outcome := Succeeds
 		if len(n.Outcomes) > 0 {
-			c.outcome = n.Outcomes[min(len(n.Requests), len(n.Outcomes))-1]
+			outcome = n.Outcomes[min(len(n.Requests), len(n.Outcomes))-1]
 		}
+		c := e.newChange(*n, target, outcome)
 		switch {
 		case c.outcome == Refused, state.Refreshing, c.version == "":
 			r.err = &k8sd.Error{Class: k8sd.Rejected, Err: errors.New("the snap command failed")}
 			return
-		case state.Target == target && state.Kubelet == c.version:
+		case c.changesNothing(state):
+			n.track(target)
 			return
 		case c.outcome == FailsAtOnce:
 			c.endsAt = now
@@ -202,12 +233,14 @@ func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
 	n := e.nodes[name]
 	i, _ := strconv.Atoi(id)
 	switch {
-	case !e.NodeState(name).Ready:
+	case !e.NodeState(name).k8sdAnswers:
 		return k8sd.Status{}, &k8sd.Error{Class: k8sd.Unknown, Err: errors.New("k8sd is starting")}
 	case i < 1 || i > len(n.changes) || n.changes[i-1].outcome == Forgotten:
 		return k8sd.Status{}, nil
 	case e.Clock.Now().Before(n.changes[i-1].endsAt):
 		return k8sd.Status{Status: "Doing"}, nil
+	case n.changes[i-1].storeDown:
+		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: StoreUnreachable}, nil
 	case n.changes[i-1].fails():
 		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: cmp.Or(n.Error, "no space left on device")}, nil
 	}

@@ -74,6 +74,7 @@ func (o Owner) AddPool(kind, name string, replicas int) {
 			g.startFromChart(valuesIn(o.env.Git.applied[o.cluster])["image"])
 		}
 		g.startWithInfrastructure(controlPlane.object.GetKind(), o.env.imageOf(o.cluster.server, controlPlane.template()))
+		g.startWithSnap()
 		o.env.create(o.cluster.server, g.object)
 		return
 	}

@@ -10,6 +10,8 @@ type Process struct {
 
 	env    *Env
 	killed bool
+	// isAgent means that it does not depend on the connection from the hub.
+	isAgent bool
 }
 
 // Point is the instant before or after an effect of a process.

@@ -6,7 +6,9 @@ package virtual
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,23 +37,53 @@ func nodeObject(name, kubelet string) *corev1.Node {
 	return &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{KubeletVersion: kubelet}}}
 }
 
-// connectVersions implements upgrade.Reconciler.Connect. The API server is the one of the oldest control plane machine that has booted.
+// connectVersions implements upgrade.Reconciler.Connect.
 func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedCluster, error) {
-	e, cluster := h.env, key{cu.Spec.ManagementCluster, "Cluster", ClusterNamespace, cu.Spec.Cluster.Name}
+	return h.env.connect(h.Process, cu.Spec.ManagementCluster, cu.Spec.Cluster.Name)
+}
+
+// ConnectWorkload returns a user's connection to a workload cluster, with its Upgrades and the Nodes that it has at this instant.
+func (e *Env) ConnectWorkload(managementCluster, cluster string) (*upgrade.CheckedCluster, error) {
+	return e.connect(nil, managementCluster, cluster)
+}
+
+// nodeOf returns the Node of a machine.
+func (g *group) nodeOf(name string) *corev1.Node {
+	host, state := g.env.nodes[name], g.env.NodeState(name)
+	n := nodeObject(name, state.Kubelet)
+	if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // A pool without versions has nodeRefs instead.
+		n.Annotations = map[string]string{"cluster.x-k8s.io/owner-kind": "MachinePool", "cluster.x-k8s.io/owner-name": g.object.GetName()}
+	}
+	if !host.hasSnap() {
+		return n
+	}
+	n.Status.NodeInfo.Architecture = host.Architecture
+	n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionFalse}}
+	if state.Ready {
+		n.Status.Conditions[0].Status = corev1.ConditionTrue
+	}
+	metav1.SetMetaDataAnnotation(&n.ObjectMeta, "cluster.x-k8s.io/machine", name)
+	if !g.snap().HidesRevisions {
+		info := fmt.Sprintf(`{"revision":%q,"kubernetesVersion":%q}`, host.reported.number, strings.TrimPrefix(host.reported.version, "v"))
+		metav1.SetMetaDataAnnotation(&n.ObjectMeta, "k8sd.io/version", info)
+	}
+	return n
+}
+
+// connect reaches the API server of the oldest control plane machine that has booted.
+func (e *Env) connect(p *Process, managementCluster, name string) (*upgrade.CheckedCluster, error) {
+	cluster := key{managementCluster, "Cluster", ClusterNamespace, name}
 	server := cluster.server + "/" + cluster.name
 	if e.workloadsOn(server) == WorkloadsUnreachable {
 		return nil, errors.New("the workload cluster is unreachable")
 	}
-	nodes := nodeLister{workloads: e.workloadsOn(server)}
+	nodes := nodeLister{Client: newClient(hooks{env: e, server: server, process: p}), workloads: e.workloadsOn(server)}
 	apiServer := ""
 	for _, g := range e.groupsOf(cluster) {
 		for _, m := range g.machines {
-			n := nodeObject(m.GetName(), e.NodeState(m.GetName()).Kubelet)
+			n := g.nodeOf(m.GetName())
 			if g.isControlPlane() && apiServer == "" {
 				apiServer = n.Status.NodeInfo.KubeletVersion
-			}
-			if g.isMachinePool() && !flag(g.object, "spec", "reportsNoVersions") { // A pool without versions has nodeRefs instead.
-				n.Annotations = map[string]string{"cluster.x-k8s.io/owner-kind": "MachinePool", "cluster.x-k8s.io/owner-name": g.object.GetName()}
 			}
 			if n.Status.NodeInfo.KubeletVersion != "" && !g.isHosted() && g.object.GetKind() != K0s {
 				nodes.items = append(nodes.items, *n)
@@ -72,7 +104,7 @@ func (h *Hub) connectVersions(cu *fleetv1.ClusterUpgrade) (*upgrade.CheckedClust
 	return &upgrade.CheckedCluster{Client: nodes, Version: func(context.Context) (string, error) { return apiServer, nil }, Close: func() {}}, nil
 }
 
-// nodeLister lists Nodes and their Pods, and implements nothing else.
+// nodeLister adds lists of Nodes and their Pods to the client of a workload cluster.
 type nodeLister struct {
 	client.Client
 
@@ -81,11 +113,18 @@ type nodeLister struct {
 }
 
 // List implements client.Reader.
-func (l nodeLister) List(_ context.Context, into client.ObjectList, _ ...client.ListOption) error {
-	if pods, is := into.(*corev1.PodList); is {
-		pods.Items = podsOn(l.items, l.workloads)
-		return nil
+func (l nodeLister) List(ctx context.Context, into client.ObjectList, opts ...client.ListOption) error {
+	switch list := into.(type) {
+	case *corev1.PodList:
+		list.Items = podsOn(l.items, l.workloads)
+	case *corev1.NodeList:
+		list.Items = l.items
+	case *metav1.PartialObjectMetadataList:
+		for _, n := range l.items {
+			list.Items = append(list.Items, metav1.PartialObjectMetadata{ObjectMeta: n.ObjectMeta})
+		}
+	default:
+		return l.Client.List(ctx, into, opts...)
 	}
-	into.(*corev1.NodeList).Items = l.items
 	return nil
 }
