@@ -56,12 +56,16 @@ func (r *Reconciler) addWorkloadEvidence(ctx context.Context, s *clusterSnapshot
 // workloadOf returns a recent read of the workload cluster. A snapshot has at most one.
 func (r *Reconciler) workloadOf(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
 	if s.workloadRead {
-		return s.poolNodes.workload, s.poolNodes.err
+		return s.nodes.workload, s.nodes.err
 	}
 	key := workloadKey{cluster: s.State.Cluster.UID}
 	for _, g := range s.Observation.Owners {
 		if g.Upgraded() {
 			key.upgraded++
+		}
+		if s.needsRevisions() {
+			key.verified += g.Verified()
+			key.refreshing += len(slices.DeleteFunc(slices.Clone(g.Machines), func(m cluster.Machine) bool { return !m.InFlight }))
 		}
 	}
 	return r.workloads.get(key, r.Clock.Now, func() (*evidence.Workload, error) { return r.dialer().readWorkload(ctx, s) })
@@ -80,7 +84,7 @@ func (s *clusterSnapshot) needsWorkload() bool {
 		return mayRecover(s.Object) && !unfinished
 	case o.Intent == policy.Withdraw:
 		return false
-	case waitsForWorkload(o.Reason):
+	case waitsForWorkload(o.Reason), s.workloadRead && s.installsSnap():
 		return true
 	case o.Intent == policy.Run:
 		return !slices.ContainsFunc(o.Owners, func(g cluster.Owner) bool { return g.InProgress() && !g.Held })
@@ -90,7 +94,9 @@ func (s *clusterSnapshot) needsWorkload() bool {
 
 // waitsForWorkload reports whether a wait may depend on the workload cluster.
 func waitsForWorkload(reason string) bool {
-	return slices.Contains([]string{policy.ReasonNotVerified, policy.ReasonMachineNotProven, policy.ReasonSkewTooWide, policy.ReasonVersionRefused}, reason)
+	return slices.Contains([]string{
+		policy.ReasonNotVerified, policy.ReasonMachineNotProven, policy.ReasonSkewTooWide, policy.ReasonVersionRefused, policy.ReasonWaitingForK8sd,
+	}, reason)
 }
 
 // nextWorkloadRead is when to reconcile again for the sake of the workload cluster; 0 if that is not needed.
@@ -133,14 +139,23 @@ func (s *clusterSnapshot) applyEvidence(w *evidence.Workload, unread string) {
 			s.refuseUnverifiable(*g, subject, unread)
 			continue
 		}
+		subject.Revisions = s.expectedRevisions(group, *g)
 		s.evidence[g.ID()] = evidence.Collect(subject, earlier)
 		if g.Unverified = subject.Unverified(s.evidence[g.ID()]); g.Unverified != "" && unread != "" {
 			g.Unverified += "; " + unread
 		}
 		all = append(all, s.evidence[g.ID()]...)
 	}
-	o.Evidence = evidence.Summary(&s.State, all, w, unread)
 	s.requireAllMachines()
+	var notes []string
+	if s.installsSnap() && len(o.Owners) > 0 {
+		found, note := s.applyK8sd(w, unread)
+		first := o.Owners[0].ID()
+		s.evidence[first] = append(s.evidence[first], found...)
+		all = append(all, found...)
+		notes = []string{note, s.otherRevisions(), s.keptTemplates}
+	}
+	o.Evidence = evidence.Summary(&s.State, all, w, unread, notes...)
 }
 
 // requireAllMachines keeps a cluster from succeeding while it has machines that belong to no node group, or pools that cannot be read.
@@ -168,5 +183,6 @@ func (s *clusterSnapshot) refuseUnverifiable(g cluster.Owner, subject evidence.S
 }
 
 func (s *clusterSnapshot) dependsOnWorkload(step cluster.Step) bool {
-	return waitsForWorkload(step.Reason) || s.awaitsPoolNodes()
+	awaitsRevision := s.needsRevisions() && step.Phase == policy.Progressing
+	return waitsForWorkload(step.Reason) || s.awaitsPoolNodes() || awaitsRevision || s.Observation.K8sd.State != ""
 }

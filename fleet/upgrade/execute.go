@@ -26,6 +26,8 @@ func (s *clusterSnapshot) execute(ctx context.Context, step cluster.Step, now ti
 		return s.method.Start(ctx, s.Upgrade, group)
 	case cluster.WithdrawOwner:
 		return s.method.Stop(ctx, s.Upgrade, group)
+	case cluster.SetTemplateRelease:
+		return s.Writer.SetTemplateRelease(ctx, s.State.Cluster, drive.Owner{Meta: group.Meta, GVK: group.GVK}, step.Release)
 	case cluster.Settle:
 		return s.method.Finish(ctx, s.Upgrade, step)
 	}

@@ -17,35 +17,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
+	"github.com/windlass-dev/windlass/fleet/internal/snap"
 	"github.com/windlass-dev/windlass/fleet/member"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
-
-// Reach describes the hub's access to a management cluster.
-type Reach struct {
-	// Ready means that it is reachable and accepted, and Access that the hub may write to it. Otherwise Message
-	// gives the reason.
-	Ready, Access bool
-	Message       string
-	// Connecting means that the ManagementCluster is Ready, but this process has no working connection: the hub
-	// has just started, or is about to report an outage.
-	Connecting bool
-	// SilentSince is when it became unreachable or stopped being accepted, and zero otherwise.
-	SilentSince time.Time
-	// WaveOpen means that the wave of the cluster is open, so that its upgrade may start at any time.
-	WaveOpen bool
-	// ProviderAbsent means that a provider's controllers should refresh machines there, but none is running.
-	ProviderAbsent bool
-	// EngineAbsent means that windlass-engine should run there, and does not.
-	EngineAbsent bool
-	// WorkloadAccess means that the hub may read its workload clusters.
-	WorkloadAccess bool
-	// Hub is the ID of this hub if its engine works there; empty if an agent does.
-	Hub string
-}
 
 // clusterSnapshot is the state of a cluster at one moment: the input of the decision, and the objects that the writes refer
 // to.
@@ -59,8 +37,14 @@ type clusterSnapshot struct {
 	// evidence is that of each node group, by its ID. workloadRead means that a read of the workload cluster was attempted for it.
 	evidence     map[string][]fleetv1.Evidence
 	workloadRead bool
-	// poolNodes is the read of the workload cluster for MachinePools that report no versions; zero if there was none.
-	poolNodes workloadResult
+	// nodes is the read of the workload cluster that the observation is based on; zero if it needs none.
+	nodes workloadResult
+	// whole is State with the machines that k8sd refuses.
+	whole member.World
+	// k8sdUpgrade is the one that Observation.K8sd describes.
+	k8sdUpgrade snap.Upgrade
+	// keptTemplates names the pools whose release the hub does not set despite its permission.
+	keptTemplates string
 	// overdue means that the wait in its status has exceeded its patience.
 	overdue bool
 	// podsChecked means that the observation has everything to find the cause of a blocked drain.
@@ -85,24 +69,47 @@ func notAfterRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
 func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *clusterSnapshot {
-	return observeDeclared(cu, reach, w, d, nil, method.Templates{})
+	return observeDeclared(cu, reach, w, d, nil, method.Templates{}, workloadResult{})
 }
 
 // observeAgain returns a new snapshot with another state of the cluster.
 func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
-	return observeDeclared(s.Object, s.reach, w, s.Writer, s.Repository, s.Templates)
+	return observeDeclared(s.Object, s.reach, w, s.Writer, s.Repository, s.Templates, s.nodes)
 }
 
-// observeDeclared is observe for a cluster that may have a repository or images.
+// observeDeclared is observe for a cluster that may have a repository or images, or whose Nodes were read.
 func observeDeclared(
 	cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member, repository *method.Repository, templates method.Templates,
+	nodes workloadResult,
 ) *clusterSnapshot {
 	w.WorkloadAccess = reach.WorkloadAccess
-	s := &clusterSnapshot{reach: reach, method: registry.For(cu), Upgrade: method.Upgrade{
-		Object: cu, Groups: owners(cu, w), State: w, Writer: d, Repository: repository, Templates: templates,
-		Engine: method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
+	state, unjoined := withoutRefusedMachines(cu, reach, nodes.workload.Complete(w))
+	s := &clusterSnapshot{reach: reach, method: registry.For(cu), nodes: nodes, whole: w, Upgrade: method.Upgrade{
+		Object: cu, Groups: owners(cu, w), State: state, Writer: d, Repository: repository, Templates: templates,
+		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
+		NodeRevisions: nodes.workload.Revisions(w.Machines),
 	}}
-	s.Observation = cluster.Observation{
+	s.Observation = baseObservation(cu, reach, &w)
+	s.Observation.Unjoined = unjoined
+	if w.Present {
+		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
+		remaining := state.WithoutDeletedPools()
+		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(remaining.Health())
+		_, withoutNodes := remaining.WithoutNodes()
+		s.Observation.HealthNeedsAction = withoutNodes || remaining.Unaccounted() != ""
+		s.Observation.OtherKubelets, s.Observation.Quorum = s.otherKubelets(), quorum(cu, &remaining)
+	}
+	s.Observation = s.method.Observe(s.Upgrade)
+	s.observeTemplateReleases()
+	if hasProgressed(cu, s.Observation.Owners) {
+		s.Observation.Blocked = policy.Clock{}
+	}
+	return s
+}
+
+// baseObservation has the fields that are copied from a ClusterUpgrade and its Cluster.
+func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) cluster.Observation {
+	return cluster.Observation{
 		Method:           hubobserve.Method(cu.Spec.ClusterAPI),
 		Intent:           policy.Intent(cu.Spec.Intent),
 		Hold:             holdOf(cu.Spec.Hold),
@@ -141,19 +148,6 @@ func observeDeclared(
 		Deleting:     w.Cluster.Deleting,
 		Paused:       w.Cluster.IsPaused(),
 	}
-	if w.Present {
-		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
-		remaining := w.WithoutDeletedPools()
-		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(remaining.Health())
-		_, withoutNodes := remaining.WithoutNodes()
-		s.Observation.HealthNeedsAction = withoutNodes || remaining.Unaccounted() != ""
-		s.Observation.OtherKubelets, s.Observation.Quorum = s.otherKubelets(), quorum(cu, &remaining)
-	}
-	s.Observation = s.method.Observe(s.Upgrade)
-	if hasProgressed(cu, s.Observation.Owners) {
-		s.Observation.Blocked = policy.Clock{}
-	}
-	return s
 }
 
 func bypasses(cu *fleetv1.ClusterUpgrade, b fleetv1.Bypass) bool {

@@ -14,20 +14,24 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// withPoolNodes observes a cluster again with the versions of its Nodes, if a MachinePool reports none. The only error is errBusy.
-func (r *Reconciler) withPoolNodes(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
-	if !s.reach.WorkloadAccess || !slices.ContainsFunc(s.State.Owners, workload.NodeGroup.NeedsNodes) {
+// withNodes observes a cluster again with its Nodes, if a MachinePool reports no versions or the target has snap revisions. The only
+// error is errBusy.
+func (r *Reconciler) withNodes(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
+	needed := s.needsRevisions() || slices.ContainsFunc(s.State.Owners, workload.NodeGroup.NeedsNodes)
+	if !s.reach.WorkloadAccess || !needed {
 		return s, nil
 	}
-	if step := cluster.Next(s.Observation, r.Clock.Now()); step.Action == cluster.WithdrawOwner && step.Phase == policy.Holding {
+	step := cluster.Next(s.Observation, r.Clock.Now())
+	if stops := step.Action == cluster.WithdrawOwner || step.Action == cluster.SetPermission; stops && step.Phase == policy.Holding {
 		return s, nil // a stop does not wait for the workload cluster
 	}
 	w, err := r.workloadOf(ctx, s)
 	if errors.Is(err, errBusy) {
 		return nil, err
 	}
-	s = s.observeAgain(w.Complete(s.State))
-	s.poolNodes, s.workloadRead = workloadResult{workload: w, err: err}, true
+	s.nodes = workloadResult{workload: w, err: err}
+	s = s.observeAgain(s.whole)
+	s.workloadRead = true
 	return s, nil
 }
 
@@ -37,11 +41,11 @@ func (s *clusterSnapshot) refuseUnreadPools() {
 	why := "not all Nodes in its status.nodeRefs were found in the workload cluster"
 	if !s.reach.WorkloadAccess {
 		why = noWorkloadAccess
-	} else if s.poolNodes.err != nil {
-		why = unreadable(s.poolNodes.err)
+	} else if s.nodes.err != nil {
+		why = unreadable(s.nodes.err)
 	}
 	for _, g := range s.State.Owners {
-		if g.UnreadNodes() > 0 && !g.Deleting && (g.Health.Good() || s.poolNodes.workload == nil && len(g.Summary.Nodes) > 0) {
+		if g.UnreadNodes() > 0 && !g.Deleting && (g.Health.Good() || s.nodes.workload == nil && len(g.Summary.Nodes) > 0) {
 			s.Observation.Refused = cmp.Or(s.Observation.Refused, g.ID()+" reports no kubelet versions, and "+why)
 		}
 	}

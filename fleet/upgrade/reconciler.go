@@ -16,7 +16,6 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -155,7 +154,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 	}
 	l := s.decide(now)
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
-		return reconcile.Result{}, nil // The status keeps the failure details, which the cluster no longer shows.
+		return reconcile.Result{RequeueAfter: s.nextWorkloadRead(l.Step)}, nil // The status keeps the failure details, which the cluster no longer shows.
 	}
 	if wait := cmp.Or(known.failures.backoff(stored, l.Step, now), awaitIntent(ctx, r.Hub, r.Current, cu, l.Step)); wait > 0 {
 		return reconcile.Result{RequeueAfter: wait}, nil
@@ -165,6 +164,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 	}
 	status := report.Upgrade(cu, l, now)
 	status.FailedTemplates = s.failedTemplates(l.Step)
+	status.WorkloadCommand = s.workloadCommand(l.Step)
 	later := known.delay(stored.Status, status, r.uncachedStore.count(), now)
 	if later == 0 {
 		if wait := r.RateLimit.Wait(cu.UID); wait > 0 && canWait(stored, l, now) {
@@ -262,6 +262,10 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		return nil, err
 	}
 	reach.WaveOpen = isWaveOpen(ro, cu)
+	reach, err := reach.withInventory(ctx, r.Hub, cu)
+	if err != nil {
+		return nil, err
+	}
 	d := drive.Member{MayWrite: r.MayWrite, Holder: drive.Holder{
 		Hub: r.HubID, UID: cu.UID, Rollout: types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name},
 	}}
@@ -269,7 +273,6 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	w := member.World{}
 	if reach.Ready {
 		d.Client, d.Live, d.Kinds = m.Cluster.GetClient(), m.Cluster.GetAPIReader(), m.Kinds
-		var err error
 		if w, err = m.Read(ctx, cu.Spec.Cluster.Key(), cu.Spec.Cluster.UID); err != nil {
 			reach.Ready, reach.Message = false, err.Error()
 		}
@@ -283,7 +286,7 @@ func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleet
 	if err != nil {
 		return nil, err
 	}
-	if s, err = r.withPoolNodes(ctx, s); err != nil {
+	if s, err = r.withNodes(ctx, s); err != nil {
 		return nil, err
 	}
 	if err := s.markAbandoned(ctx, r.Hub); err != nil {
@@ -324,42 +327,6 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	return l
 }
 
-// reachOf decides whether a management cluster may be read, and written to upgrade its clusters with the given
-// method.
-func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, replaced *fleetv1.ClusterAPITarget) Reach {
-	readOnly := mc.WhyReadOnly(replaced)
-	reach := Reach{Access: readOnly == "", WorkloadAccess: mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)}
-	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
-	switch {
-	case mc.UID == "":
-		reach.Message = "its ManagementCluster does not exist"
-	case ready == nil:
-		reach.Message = "its ManagementCluster has not been reconciled yet"
-	case mc.Status.ObservedGeneration != mc.Generation:
-		reach.Message = "its ManagementCluster has not been reconciled since it was changed"
-	case !member.Accepted(mc):
-		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, ready.Reason, ready.Message)
-	case !engaged || h.State != member.Ready:
-		reach.Connecting = true
-		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, h.State, h.Message)
-	case readOnly != "":
-		reach.Ready, reach.Message = true, fmt.Sprintf("management cluster %s is read-only: %s", mc.Name, readOnly)
-	default:
-		reach.Ready = true
-	}
-	return reach
-}
-
-// providerAbsent reports whether a provider's controllers should refresh machines there, but none is running.
-func providerAbsent(mc *fleetv1.ManagementCluster) bool {
-	return mc.Spec.Refresher() != fleetv1.RefreshK8sd && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).ProviderPresent
-}
-
-// engineAbsent reports whether the engine should run there, and does not.
-func engineAbsent(mc *fleetv1.ManagementCluster) bool {
-	return mc.Spec.Engine == fleetv1.EngineAgent && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentPresent
-}
-
 // ineligibleStep ends the upgrade of a cluster that is not eligible.
 func ineligibleStep(why *fleetv1.Ineligible) cluster.Step {
 	return cluster.Step{
@@ -381,9 +348,12 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	}
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
-	if step.Action == cluster.PushCommit {
+	switch step.Action { //nolint:exhaustive // the others write to the management cluster
+	case cluster.PushCommit:
 		r.commits().queuePush(ctx, *s)
-	} else {
+	case cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade:
+		err = r.writeK8sdUpgrade(ctx, s, step.Action)
+	default:
 		err = s.execute(ctx, step, now)
 	}
 	if err != nil && !errors.Is(err, drive.ErrStale) && !errors.Is(err, drive.ErrClaimLost) {

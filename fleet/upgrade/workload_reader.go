@@ -21,6 +21,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+	"github.com/windlass-dev/windlass/fleet/internal/snap"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
@@ -46,6 +47,8 @@ type workloadReader struct {
 type workloadKey struct {
 	cluster  types.UID
 	upgraded int
+	// verified and refreshing count machines for the same reason, where revisions are followed.
+	verified, refreshing int
 	// pods selects the read of Pods instead of versions.
 	pods bool
 }
@@ -79,6 +82,13 @@ func (w *workloadReader) get(cluster workloadKey, now func() time.Time, read fun
 	return workload, err
 }
 
+// forget drops the results for a cluster after a write to it.
+func (w *workloadReader) forget(cluster types.UID) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	maps.DeleteFunc(w.recent, func(key workloadKey, _ workloadResult) bool { return key.cluster == cluster })
+}
+
 func (w *workloadReader) unlocked(read func() (*evidence.Workload, error)) (*evidence.Workload, error) {
 	w.running++
 	w.mu.Unlock()
@@ -89,7 +99,7 @@ func (w *workloadReader) unlocked(read func() (*evidence.Workload, error)) (*evi
 	return read()
 }
 
-// readWorkload reads the versions of the API server and of all Nodes.
+// readWorkload reads the versions of the API server and of all Nodes, and k8sd's Upgrades.
 func (dial workloadDialer) readWorkload(ctx context.Context, s *clusterSnapshot) (*evidence.Workload, error) {
 	ctx, cancel := context.WithTimeout(ctx, workloadTimeout)
 	defer cancel()
@@ -103,13 +113,16 @@ func (dial workloadDialer) readWorkload(ctx context.Context, s *clusterSnapshot)
 		return nil, fmt.Errorf("reading /version: %w", err)
 	}
 	err = builtin.Each(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) error {
-		node := evidence.Node{Name: n.Name, Kubelet: n.Status.NodeInfo.KubeletVersion}
+		node := evidence.Node{Name: n.Name, Kubelet: n.Status.NodeInfo.KubeletVersion, Revision: snap.Revision(n)}
 		if n.Annotations[capi.Group+"/owner-kind"] == capi.MachinePoolKind {
 			node.Pool = n.Annotations[capi.Group+"/owner-name"]
 		}
 		w.Nodes = append(w.Nodes, node)
 		return nil
 	})
+	if err == nil && s.installsSnap() {
+		w.Upgrades, err = snap.ReadUpgrades(ctx, c)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,8 @@ const ConfirmAfter = 10 * time.Second
 // confirmRules apply, in this order, to a cluster whose node groups are all done. It has succeeded when none returns a step.
 var confirmRules = [...]func(*clusterSnapshot) (Step, bool){
 	awaitTopology,
+	awaitK8sd,
+	awaitJoin,
 	awaitSecondRead,
 	awaitRepository,
 	awaitChecks,
@@ -53,6 +55,9 @@ func (s *clusterSnapshot) unconfirmed() (Step, bool) {
 // confirm applies the rules, then cleans up.
 func (s *clusterSnapshot) confirm() Step {
 	if step, found := s.unconfirmed(); found {
+		return step
+	}
+	if step, found := s.setTemplateReleases(); found {
 		return step
 	}
 	during := Step{Phase: policy.Verifying, Reason: policy.ReasonCleaningUp, Message: "verified; removing upgrade annotations", AllProven: true}

@@ -18,12 +18,19 @@ func (s *clusterSnapshot) failure() (Step, bool) {
 	next, unfinished := s.planned.next() // A finished cluster is being confirmed.
 	timedOut := s.ProgressDeadline > 0 && s.Worked.At(s.now) >= s.ProgressDeadline && s.workAllowed()
 	if timedOut && unfinished && next.Upgraded() {
-		return Step{
-			Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: next.ID(),
-			Message: "not verified after " + text.Duration(s.ProgressDeadline) + ": " + next.Unverified,
-		}, true
+		return s.notVerifiedInTime(next.ID(), next.Unverified), true
+	}
+	if timedOut && s.awaitsFeatures() {
+		return s.notVerifiedInTime("", s.K8sd.Message), true
 	}
 	return s.rules().failure(s, timedOut && (unfinished || s.Replacement.TopologyPending))
+}
+
+func (s *clusterSnapshot) notVerifiedInTime(group, why string) Step {
+	return Step{
+		Phase: policy.Failed, Reason: policy.ReasonProgressDeadlineExceeded, CurrentMachine: group,
+		Message: "not verified after " + text.Duration(s.ProgressDeadline) + ": " + why,
+	}
 }
 
 // workAllowed reports whether work on the cluster is allowed, so that time counts toward the progress deadline

@@ -20,6 +20,8 @@
 //   - progress.go: Machines are in progress or not verified yet.
 //   - rewrite.go: Another client keeps reverting the hub's writes.
 //   - provider.go: The Canonical Kubernetes providers would revert machines to an old release.
+//   - k8sd.go: k8sd has not finished its own Upgrade, or refuses a control plane machine.
+//   - template_release.go: The release of new workers is being changed.
 //   - checks.go: A check has not passed.
 //   - confirm.go: All machines are verified, and a second read must confirm that.
 //   - failure.go: A machine has exhausted its attempts, or the progress deadline has passed.

@@ -122,6 +122,12 @@ type Observation struct {
 	HealthNeedsAction bool
 	// Evidence describes the sources that verified the cluster, and the gaps in their coverage.
 	Evidence string
+	// K8sd is set for an in-place upgrade with workload access.
+	K8sd K8sd
+	// Unjoined names a control plane machine that k8sd refuses until the cluster is upgraded. Owners and Health omit such machines.
+	Unjoined string
+	// TemplateReleases are the changes that the hub has yet to make.
+	TemplateReleases []TemplateRelease
 	// StartBefore is the expiry of the current permission, or zero if there is none. No machine starts at or after it.
 	StartBefore time.Time
 	// Owners are the node groups to upgrade, in any order.

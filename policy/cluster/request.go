@@ -19,7 +19,7 @@ func (s *clusterSnapshot) upgradeNodeGroup(o Owner) Step {
 	if w.Reason == "" && o.requested() {
 		return s.rules().progress(s, o)
 	}
-	if w = cmp.Or(w, s.versionSkew()); w.Reason != "" {
+	if w = cmp.Or(w, s.versionSkew(), s.k8sdBlocker()); w.Reason != "" {
 		return s.wait(w)
 	}
 	var step Step
@@ -34,11 +34,25 @@ func (s *clusterSnapshot) upgradeNodeGroup(o Owner) Step {
 		if step, waits := s.checkBefore(); waits {
 			return step
 		}
-		return s.rules().start(s, o)
+		return s.beforeGrant(s.rules().start(s, o))
 	}
 	step.CurrentMachine = s.all.inFlight()
 	if !s.started {
 		step.Phase = policy.Pending
+	}
+	return step
+}
+
+// beforeGrant returns the removal of something that would break the upgrade of a node group, in place of the step that starts it.
+func (s *clusterSnapshot) beforeGrant(step Step) Step {
+	switch {
+	case step.Action != GrantOwner:
+	case s.K8sd.write() == DeleteK8sdUpgrade:
+		step.Action = DeleteK8sdUpgrade
+		step.Message = s.K8sd.Message + ": deleting it"
+	case slices.Contains(s.TemplateReleases, TemplateRelease{Owner: step.Owner}):
+		step.Action = SetTemplateRelease
+		step.Message = "removing the release annotation from the machine template of " + step.Owner
 	}
 	return step
 }

@@ -21,6 +21,8 @@ const (
 	ProviderVersion = "ProviderVersion"
 	APIServer       = "APIServer"
 	Nodes           = "Nodes"
+	// K8sdUpgrade concerns the whole cluster. It is stored with the first node group, and verifies none.
+	K8sdUpgrade = "K8sdUpgrade"
 )
 
 // Subject is a node group with its target.
@@ -32,6 +34,8 @@ type Subject struct {
 	NewMachines bool
 	// NewTemplate means that this upgrade changes its machine template, or names a ClusterClass or variables.
 	NewTemplate bool
+	// Revisions has the snap revision that each Node must report, if one is expected.
+	Revisions map[string]string
 	// Workload is nil unless the workload cluster was read.
 	Workload *Workload
 }

@@ -19,11 +19,12 @@ var descriptions = [...]struct{ source, text string }{
 	{ProviderVersion, "the control plane's status.version"},
 	{APIServer, "the API server's /version"},
 	{Nodes, "Nodes"},
+	{K8sdUpgrade, "k8sd's Upgrades"},
 }
 
 // Summary describes the evidence for a cluster and its gaps. unread is why the workload cluster was not read, if
-// it was not.
-func Summary(state *workload.ClusterState, all []fleetv1.Evidence, w *Workload, unread string) string {
+// it was not. notes are further gaps, and may be empty.
+func Summary(state *workload.ClusterState, all []fleetv1.Evidence, w *Workload, unread string, notes ...string) string {
 	has := func(source string) bool {
 		return slices.ContainsFunc(all, func(e fleetv1.Evidence) bool { return e.Source == source })
 	}
@@ -52,5 +53,5 @@ func Summary(state *workload.ClusterState, all []fleetv1.Evidence, w *Workload, 
 		}
 		parts = append(parts, fmt.Sprintf("not upgraded: %s that Cluster API does not manage: %s", text.Count(len(others), "Node"), policy.JoinNames(names)))
 	}
-	return strings.Join(parts, "; ")
+	return strings.Join(slices.DeleteFunc(append(parts, notes...), func(part string) bool { return part == "" }), "; ")
 }

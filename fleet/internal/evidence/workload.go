@@ -4,9 +4,11 @@
 package evidence
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/fleet/internal/snap"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -17,6 +19,8 @@ type Workload struct {
 	APIServer string
 	// Nodes are sorted by name.
 	Nodes []Node
+	// Upgrades are read only for an in-place upgrade.
+	Upgrades snap.Upgrades
 	// UnreadyPod describes a Pod that does not work on the upgraded nodes. It is read only for a blocked drain.
 	UnreadyPod string
 }
@@ -24,6 +28,8 @@ type Workload struct {
 // Node is a Node with the version of its kubelet.
 type Node struct {
 	Name, Kubelet string
+	// Revision is that of its snap, if it reports one.
+	Revision string
 	// Pool is the MachinePool that Cluster API has annotated it with, if any.
 	Pool string
 }
@@ -49,6 +55,9 @@ func nodes(s Subject) (f finding) {
 		}
 		if !version.KubeletFits(n.Kubelet, s.Expected()) {
 			return contradicts("Node %s of %s runs kubelet %q, expected %s", n.Name, s.Group.ID(), n.Kubelet, s.Expected())
+		}
+		if want := s.Revisions[n.Name]; want != "" && n.Revision != "" && n.Revision != want {
+			return contradicts("Node %s of %s runs revision %s, expected %s", n.Name, s.Group.ID(), n.Revision, want)
 		}
 		f.confirms = true
 	}
@@ -100,6 +109,21 @@ func (w *Workload) withKubelets(groups []workload.NodeGroup) []workload.NodeGrou
 		groups[i].Summary = &summary
 	}
 	return groups
+}
+
+// Revisions returns the snap revisions that Nodes report, by the name of their Machine. It is nil if w is.
+func (w *Workload) Revisions(machines []capi.Machine) map[string]string {
+	if w == nil {
+		return nil
+	}
+	revisions := map[string]string{}
+	for _, m := range machines {
+		i, found := slices.BinarySearchFunc(w.Nodes, m.NodeName, func(n Node, name string) int { return cmp.Compare(n.Name, name) })
+		if found && w.Nodes[i].Revision != "" {
+			revisions[m.Name] = w.Nodes[i].Revision
+		}
+	}
+	return revisions
 }
 
 // Unmanaged returns the Nodes that Cluster API does not know, such as those of Karpenter.

@@ -7,17 +7,14 @@ package snap
 
 import (
 	"context"
-	"encoding/json"
 	"regexp"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
 )
-
-// VersionAnnotation is where k8sd reports the snap of a Node. Early releases of 1.32 and 1.33 do not set it.
-const VersionAnnotation = "k8sd.io/version"
 
 // State is the result of one read of a workload cluster.
 type State struct {
@@ -48,11 +45,5 @@ var validRevision = regexp.MustCompile(`^x?\d{1,10}$`)
 
 // Revision returns the revision that a Node reports; empty if it reports none, or an invalid one.
 func Revision(n *corev1.Node) string {
-	var reported struct {
-		Revision string `json:"revision"`
-	}
-	if json.Unmarshal([]byte(n.Annotations[VersionAnnotation]), &reported) != nil || !validRevision.MatchString(reported.Revision) {
-		return ""
-	}
-	return reported.Revision
+	return validRevision.FindString(protocol.NodeRevision(n.Annotations))
 }

@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// Reach describes the hub's access to a management cluster.
+type Reach struct {
+	// Ready means that it is reachable and accepted, and Access that the hub may write to it. Otherwise Message
+	// gives the reason.
+	Ready, Access bool
+	Message       string
+	// Connecting means that the ManagementCluster is Ready, but this process has no working connection: the hub
+	// has just started, or is about to report an outage.
+	Connecting bool
+	// SilentSince is when it became unreachable or stopped being accepted, and zero otherwise.
+	SilentSince time.Time
+	// WaveOpen means that the wave of the cluster is open, so that its upgrade may start at any time.
+	WaveOpen bool
+	// ProviderAbsent means that a provider's controllers should refresh machines there, but none is running.
+	ProviderAbsent bool
+	// EngineAbsent means that windlass-engine should run there, and does not.
+	EngineAbsent bool
+	// WorkloadAccess means that the hub may read its workload clusters.
+	WorkloadAccess bool
+	// Hub is the ID of this hub if its engine works there; empty if an agent does.
+	Hub string
+
+	// SetWorkerRelease and CompleteK8sdUpgrades are copied from the registration.
+	SetWorkerRelease, CompleteK8sdUpgrades bool
+	// Declared means that a ClusterRepository declares the cluster, and OpenUpgrade that the inventory has found an open Upgrade of k8sd.
+	Declared, OpenUpgrade bool
+}
+
+// reachOf decides whether a management cluster may be read, and written to upgrade its clusters with the given
+// method.
+func reachOf(mc *fleetv1.ManagementCluster, engaged bool, h member.Health, replaced *fleetv1.ClusterAPITarget) Reach {
+	readOnly := mc.WhyReadOnly(replaced)
+	reach := Reach{Access: readOnly == "", WorkloadAccess: mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)}
+	reach.SetWorkerRelease = mc.Spec.SetWorkerRelease
+	reach.CompleteK8sdUpgrades = mc.Spec.CompleteK8sdUpgrades
+	ready := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.ReadyCondition)
+	switch {
+	case mc.UID == "":
+		reach.Message = "its ManagementCluster does not exist"
+	case ready == nil:
+		reach.Message = "its ManagementCluster has not been reconciled yet"
+	case mc.Status.ObservedGeneration != mc.Generation:
+		reach.Message = "its ManagementCluster has not been reconciled since it was changed"
+	case !member.Accepted(mc):
+		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, ready.Reason, ready.Message)
+	case !engaged || h.State != member.Ready:
+		reach.Connecting = true
+		reach.Message = fmt.Sprintf("management cluster %s: %s: %s", mc.Name, h.State, h.Message)
+	case readOnly != "":
+		reach.Ready, reach.Message = true, fmt.Sprintf("management cluster %s is read-only: %s", mc.Name, readOnly)
+	default:
+		reach.Ready = true
+	}
+	return reach
+}
+
+// providerAbsent reports whether a provider's controllers should refresh machines there, but none is running.
+func providerAbsent(mc *fleetv1.ManagementCluster) bool {
+	return mc.Spec.Refresher() != fleetv1.RefreshK8sd && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).ProviderPresent
+}
+
+// engineAbsent reports whether the engine should run there, and does not.
+func engineAbsent(mc *fleetv1.ManagementCluster) bool {
+	return mc.Spec.Engine == fleetv1.EngineAgent && !ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentPresent
+}
+
+// withInventory adds the fields that come from the WorkloadCluster and the ClusterRepositories.
+func (reach Reach) withInventory(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade) (Reach, error) {
+	if !reach.WorkloadAccess && !reach.SetWorkerRelease {
+		return reach, nil
+	}
+	wc := &fleetv1.WorkloadCluster{}
+	key := client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}
+	if err := hub.Get(ctx, key, wc, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
+		return reach, err
+	}
+	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, hub, cu.Namespace)
+	reach.Declared = hubobserve.RepositoryOf(repositories, wc) != nil
+	reach.OpenUpgrade = wc.Status.OpenUpgrade != ""
+	return reach, err
+}
