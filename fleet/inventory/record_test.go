@@ -107,7 +107,7 @@ func machine(name, pool, kubelet, release string) capi.Machine {
 	}
 	m.Name = name
 	if release != "" {
-		m.Annotations = map[string]string{protocol.OnMachine.Release: release}
+		m.Annotations = map[string]string{protocol.InstalledKey: protocol.Installed{Target: release}.Format()}
 	}
 	return m
 }
@@ -147,11 +147,13 @@ func TestStatusCountsMachinesByReportedValues(t *testing.T) {
 			Kind: "CK8sControlPlane", Name: "eu-1-cp", Replicas: 2, Ready: 2, Version: "v1.33.4", MachineTemplate: "ubuntu", ByArchitecture: amd64(2),
 			ByRelease: []fleetv1.VersionCount{{Name: "channel=1.33/stable", Count: 2}},
 			ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.9", Count: 2}},
+			Snap:      &fleetv1.SnapStatus{Hold: fleetv1.SnapHoldUnknown, Revisions: []fleetv1.RevisionCount{{Architecture: "amd64", Machines: 2}}},
 		},
 		Pools: []fleetv1.OwnerStatus{{
 			Kind: "MachineDeployment", Name: "eu-1-md", Replicas: 1, Ready: 1, Version: "v1.33.4", ByArchitecture: amd64(1),
 			ByRelease: []fleetv1.VersionCount{{Name: inventory.Unknown, Count: 1}},
 			ByKubelet: []fleetv1.VersionCount{{Name: inventory.Unknown, Count: 1}},
+			Snap:      &fleetv1.SnapStatus{Hold: fleetv1.SnapHoldUnknown},
 		}},
 		Conditions: []metav1.Condition{
 			{Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.HealthyReason},

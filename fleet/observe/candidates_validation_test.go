@@ -120,8 +120,8 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 			[]func(*fleetv1.WorkloadCluster){done, health(metav1.ConditionUnknown)}, 1,
 		},
 		"not at the target, it is upgraded first": {nil, 1},
-		"at the target by its versions only, it is upgraded too": {
-			[]func(*fleetv1.WorkloadCluster){unrefreshed(newest)}, 1,
+		"at the target by its versions only, it needs no upgrade": {
+			[]func(*fleetv1.WorkloadCluster){unrefreshed(newest)}, 0,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

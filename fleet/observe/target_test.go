@@ -70,7 +70,10 @@ func TestAtTargetRequiresVerificationForThisTarget(t *testing.T) {
 			wc: at(owner("cp", already, newest), owner("md", map[string]int32{channel: 2, "channel=1.33/edge": 1}, newest)),
 		},
 		"one machine of no known release": {
-			wc: at(owner("cp", already, newest), owner("md", map[string]int32{channel: 2, "unknown": 1}, newest)),
+			wc: at(owner("cp", already, newest), owner("md", map[string]int32{channel: 2, "unknown": 1}, newest)), want: true,
+		},
+		"one machine of no known release, and a minor version target": {
+			wc: at(owner("cp", already, newest), owner("md", map[string]int32{channel: 2, "unknown": 1}, newest)), target: minor,
 		},
 		"one machine of no known kubelet": {
 			wc: at(owner("cp", already, newest), owner("md", already, map[string]int32{"v1.33.9": 2, "unknown": 1})),
