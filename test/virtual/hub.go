@@ -78,8 +78,13 @@ func (e *Env) StartHub() *Hub {
 		}),
 	}
 	h.remote = map[string]mcreconcile.Reconciler{
-		"inventory": &inventory.Reconciler{Hub: c, Members: h, Clock: clock, RateLimit: &ratelimit.Limiter[mcreconcile.Request]{Clock: clock}},
-		"orphans":   &upgrade.Orphans{Upgrades: h.upgrades, Live: c},
+		"inventory": &inventory.Reconciler{
+			Hub: c, Members: h, Clock: clock, RateLimit: &ratelimit.Limiter[mcreconcile.Request]{Clock: clock},
+			Workloads: &inventory.Workloads{Connect: func(managementCluster string, cluster types.NamespacedName) (*upgrade.CheckedCluster, error) {
+				return e.connect(h.Process, managementCluster, cluster.Name)
+			}},
+		},
+		"orphans": &upgrade.Orphans{Upgrades: h.upgrades, Live: c},
 	}
 	e.Hub = h
 	e.objects.each(h.trigger)
