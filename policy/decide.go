@@ -149,7 +149,7 @@ func (sc *scheduleCache) runOrHold(c *Cluster) (want Intent, until time.Time, wh
 		return Run, c.NotAfter, nil
 	}
 	h := sc.of(c)
-	why, until = h.mayStart(nextUnit(c.Work))
+	why, until = sc.mayContinue(c)
 	switch {
 	case c.pending() && (why != nil || h.noStart != nil):
 		return Wait, time.Time{}, nil

@@ -83,6 +83,8 @@ type Fleet struct {
 	Blocked string
 	// CatalogHold is set while the catalog does not offer the version, and pauses the rollout.
 	CatalogHold *Waiting
+	// ChannelKnownUntil is when the last read of the snap store is too old to show what a channel installs. Zero means never.
+	ChannelKnownUntil time.Time
 	// CheckRules are the checks of the policy. WaveChecks are the BeforeWave runs, by wave name.
 	CheckRules []CheckRule
 	WaveChecks map[string][]Check
@@ -211,6 +213,9 @@ type Cluster struct {
 	Wave int
 	// Artifact names what the cluster installs: the version, with the values that apply to it.
 	Artifact string
+	// ByRevision means that it installs snap revisions. Otherwise ChannelMoved describes the other release that its channel has now, if any.
+	ByRevision   bool
+	ChannelMoved string
 	// Trial means that it was started to try its artifact, so that it also has the gates of the canaries.
 	Trial bool
 	// Changed means that a node group may have been given the target.

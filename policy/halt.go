@@ -118,7 +118,7 @@ func targetMoved(s *rolloutSnapshot) *state {
 	var architectures []string
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if !s.countsAsEvidence(c) || s.endedBeforeResume(c) {
+		if !s.countsAsEvidence(c) || s.endedBeforeResume(c) || c.ByRevision {
 			continue
 		}
 		architectures = slices.AppendSeq(architectures[:0], maps.Keys(c.Versions))

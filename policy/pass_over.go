@@ -65,7 +65,7 @@ func (f *Fleet) findCluster(is func(*Cluster) bool) *Cluster {
 
 // isAvailable reports whether a cluster only waits for its turn.
 func (s *rolloutSnapshot) isAvailable(c *Cluster) bool {
-	return c.awaitsStart() && !c.blocked() && s.Members[c.Member].Ready && !s.schedules.frozenIndividually(c.ID) && !s.hasDistantWindow(c)
+	return c.awaitsStart() && !c.blocked() && !c.lostChannel() && s.Members[c.Member].Ready && !s.schedules.frozenIndividually(c.ID) && !s.hasDistantWindow(c)
 }
 
 // isLastResort reports whether a cluster goes first only if no other can: its failure would say little about the artifact, or
@@ -118,7 +118,7 @@ func (s *rolloutSnapshot) isSetAside(c *Cluster) bool {
 // setAside finds the pending clusters that the current wave does not wait for.
 func (s *rolloutSnapshot) setAside() {
 	w := s.wave()
-	mayWait := len(s.rare) > 0 || slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !s.isCleared(a) })
+	mayWait := len(s.rare) > 0 || s.hasMoved || slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !s.isCleared(a) })
 	if w.isCatchUp || !mayWait {
 		return
 	}
@@ -126,7 +126,7 @@ func (s *rolloutSnapshot) setAside() {
 		if !c.notStarted() || s.schedules.frozenIndividually(c.ID) {
 			continue
 		}
-		if s.isSetAside(c) || s.hasDistantWindow(c) {
+		if s.isSetAside(c) || s.hasDistantWindow(c) || s.continuesWithout(c) {
 			w.setAside++
 		}
 	}

@@ -177,7 +177,7 @@ func paused(s *rolloutSnapshot) *state {
 				text.Count(s.slots.taken, "cluster")),
 		}
 	}
-	return nil
+	return channelMoved(s)
 }
 
 // progress returns the state of a rollout to which no other phase rule applies.

@@ -37,6 +37,8 @@ type rolloutSnapshot struct {
 	awaitedByTrials []string
 	// inGrace has a wait for each artifact after which a check has failed and may be forgiven.
 	inGrace map[string]*Waiting
+	// hasRevisions means that a cluster is refreshed by revision, and hasMoved that the channel of one has moved.
+	hasRevisions, hasMoved bool
 	// rare has the clusters whose windows the waves do not wait for.
 	rare map[*Cluster]bool
 	// runs are the names of the requested CheckRuns.
@@ -115,6 +117,8 @@ func (s *rolloutSnapshot) wave() *wave {
 
 func (s *rolloutSnapshot) count(i int) {
 	c := &s.Clusters[i]
+	s.hasRevisions = s.hasRevisions || c.ByRevision
+	s.hasMoved = s.hasMoved || c.ChannelMoved != ""
 	if c.InFlight() {
 		s.slots.take(c, s.decisionTime)
 	} else if c.pending() {

@@ -108,6 +108,9 @@ func (s *rolloutSnapshot) startChecks() []check {
 	if len(s.inGrace) > 0 {
 		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsCheckInGrace, sameLimit})
 	}
+	if s.hasMoved || !s.ChannelKnownUntil.IsZero() {
+		all = append(all, check{"its snap channel still has the release", s.schedules.channelWait, sameLimit})
+	}
 	if s.hasHosts() {
 		all = append(all, check{"no cluster that manages it, or that it manages, is in progress", s.slots.hostConflict, thisCluster})
 	}

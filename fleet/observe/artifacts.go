@@ -19,6 +19,12 @@ import (
 // artifactNamer returns a function that names what a cluster installs from the target of a Rollout. Only the values that the
 // cluster uses count: one with a ClusterClass is no evidence for a machine template.
 func artifactNamer(t fleetv1.Target) func(wc *fleetv1.WorkloadCluster, declared bool) string {
+	if snap := t.Snap(); snap != nil {
+		return func(wc *fleetv1.WorkloadCluster, _ bool) string {
+			own, _ := revisionsFor(snap, wc)
+			return release.Artifact(t.Version, own)
+		}
+	}
 	all := t.ClusterAPI.ValueNames()
 	replacement := value(t.ClusterAPI)
 	withClass := (&fleetv1.ClusterAPITarget{ClusterClass: replacement.ClusterClass, Variables: replacement.Variables}).ValueNames()
@@ -53,6 +59,7 @@ func artifactNamer(t fleetv1.Target) func(wc *fleetv1.WorkloadCluster, declared 
 func targetID(t fleetv1.Target) string {
 	t.MinorUpgrade = ""
 	t.OnMoved = ""
+	t.SnapsHeld = false
 	return plan.ContentHash(t.WithValues(nil))[:32]
 }
 

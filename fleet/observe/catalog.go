@@ -132,7 +132,7 @@ func (f followedCatalog) inChannel(minor int) []fleetv1.SeenVersion {
 // releases returns the candidates of a minor version. Those that must not be installed, for whatever reason, are Blocked.
 func (f followedCatalog) releases(minor int) (all []plan.Release) {
 	versions := f.inChannel(minor)
-	if len(versions) == 0 {
+	if len(versions) == 0 || followsRevisions(f.policy) {
 		versions = f.ofMinor(minor)
 	}
 	for _, v := range versions {
@@ -216,6 +216,9 @@ func (h Hub) blocked() string {
 	if why := f.blockedTarget(h.Rollout.Spec.Target); why != "" {
 		return why
 	}
+	if h.Rollout.Spec.Target.Snap() != nil { // Each cluster is compared with the channel, unless it is refreshed by revision.
+		return ""
+	}
 	for _, v := range f.inChannel(minorNumber(own)) {
 		if why := f.blocked(v.Version); why != "" {
 			return why + ", which the channel now installs"
@@ -240,6 +243,8 @@ func (h Hub) catalogHold() *policy.Waiting {
 		return nil
 	case f.withdrawn(own) != "":
 		return hold(policy.ReasonVersionWithdrawn, f.withdrawn(own))
+	case f.withdrawnRevision(h.Rollout.Spec.Target) != "":
+		return hold(policy.ReasonVersionWithdrawn, name+" has withdrawn "+f.withdrawnRevision(h.Rollout.Spec.Target)+" of "+own)
 	case aheadOfChannel(c, f.seen(own)):
 		return hold(policy.ReasonVersionWithdrawn, "the source of "+name+" has withdrawn "+own+" for some architectures")
 	case f.has(own) && f.seen(own).Version != "":

@@ -24,13 +24,21 @@ func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1
 		return nil
 	}
 	all := slices.Clone(value(followedCatalog{catalog: c}.seen(v).History))
-	switch last := len(all) - 1; {
-	case last < 0:
+	if len(all) == 0 {
 		since := time.Time{}
 		for _, seen := range value(seenValues(c, v, now)) {
 			since = policy.Later(since, seen.Since.Time)
 		}
 		all = append(all, published(current, since))
+	}
+	return withCurrent(all, current, c.Spec.KeepValuesFor.Duration, now)
+}
+
+// withCurrent makes a history end with the current values, and drops those that have expired or were recalled.
+func withCurrent(all []fleetv1.PublishedValues, current []fleetv1.ReleaseValue, keep time.Duration, now time.Time) *[]fleetv1.PublishedValues {
+	switch last := len(all) - 1; {
+	case last < 0:
+		all = append(all, published(current, now))
 	case !slices.Equal(fleetv1.Fingerprints(all[last].ReleaseValues()), fleetv1.Fingerprints(current)):
 		all[last].ReplacedAt = fleetv1.WholeSeconds(now)
 		all = append(all, published(current, now))
@@ -45,7 +53,7 @@ func valueHistory(c *fleetv1.VersionCatalog, v string, now time.Time) *[]fleetv1
 		publications = append(publications, converted)
 	}
 	var kept []fleetv1.PublishedValues
-	for _, i := range release.Retained(publications, c.Spec.KeepValuesFor.Duration, now) {
+	for _, i := range release.Retained(publications, keep, now) {
 		kept = append(kept, all[i])
 	}
 	return &kept
@@ -71,16 +79,24 @@ func (f followedCatalog) retained(t fleetv1.Target) (all []retainedRelease) {
 	if f.catalog == nil || f.policy.Spec.Target.Follow == nil {
 		return nil
 	}
-	stored := value(f.seen(t.Version).History)
-	if len(stored) == 0 {
-		return nil
-	}
-	for _, p := range slices.Backward(value(valueHistory(f.catalog, t.Version, stored[len(stored)-1].Since.Time))) {
+	for _, p := range slices.Backward(f.history(t.Version)) {
 		if p.ReplacedAt != nil {
-			all = append(all, retainedRelease{t.WithValues(p.ReleaseValues()), p.Since.Time, p.ReplacedAt.Time})
+			all = append(all, retainedRelease{f.withRelease(t, p.ReleaseValues()), p.Since.Time, p.ReplacedAt.Time})
 		}
 	}
 	return all
+}
+
+// history returns the publications of a version that concern the policy, the oldest first.
+func (f followedCatalog) history(v string) []fleetv1.PublishedValues {
+	if followsRevisions(f.policy) {
+		return value(f.seen(v).Revisions)
+	}
+	stored := value(f.seen(v).History)
+	if len(stored) == 0 {
+		return nil
+	}
+	return value(valueHistory(f.catalog, v, stored[len(stored)-1].Since.Time))
 }
 
 func indexOfValues(retained []retainedRelease, fingerprint string) int {
@@ -101,7 +117,7 @@ func (s Series) retains(t fleetv1.Target) bool {
 func (h Hub) hasLaterImage(inv Inventory) func(plan.Candidate) bool {
 	own := h.Rollout.Spec.Target
 	later := h.laterReleases()
-	if len(later) == 0 {
+	if len(later) == 0 || own.Snap() != nil {
 		return func(plan.Candidate) bool { return false }
 	}
 	clusters, repos, known := ByName(inv.Clusters), indexRepositories(inv.Repositories), pairs(own)

@@ -90,6 +90,7 @@ func candidateFor(
 	filled, missing := targetFor(t, wc, declared)
 	own := Target(filled)
 	c := candidate(wc, own, order)
+	_, c.MissingValues = revisionsFor(t.Snap(), wc)
 	if !c.Known || !own.Traits().WritesVersion {
 		return c, own
 	}

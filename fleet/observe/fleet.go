@@ -136,6 +136,7 @@ func Fleet(h Hub) policy.Fleet {
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves)
 	b.addChecks(&f)
+	f.ChannelKnownUntil = h.channelKnownUntil()
 	f.Caveat = h.caveat()
 	f.Ended = ro.Status.EndedAt != nil
 	f.Digest, _ = ApprovalDigest(h, f)
@@ -290,6 +291,7 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
 	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
 	artifact := artifactNamer(b.hub.Rollout.Spec.Target)
+	channel := b.hub.channel()
 	for _, cu := range b.ownUpgrades {
 		wave, found := index[cu.Spec.Wave]
 		if !found {
@@ -300,6 +302,9 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		c.Changed = write.First(&cu.Status).Started()
 		if c.Artifact == "" { // An earlier release has planned it.
 			c.Artifact = artifact(wc, cu.Spec.Repository != nil)
+		}
+		if c.ByRevision = value(cu.Spec.Snap).ByRevision; !c.ByRevision {
+			c.ChannelMoved = channel.moved(wc)
 		}
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)

@@ -38,13 +38,21 @@ type minorPublications struct {
 func (s Series) publicationsByMinor(now time.Time) (all []minorPublications) {
 	clusters := map[int][]*fleetv1.WorkloadCluster{}
 	for _, wc := range s.Selected() {
-		minor := minorNumber(s.oldestIncluded(wc))
+		minor := minorNumber(ReleaseMinor(s.Policy, wc))
 		clusters[minor] = append(clusters[minor], wc)
 	}
 	for _, minor := range slices.Backward(slices.Sorted(maps.Keys(clusters))) {
 		all = append(all, minorPublications{clusters[minor], s.publications(minor, now)})
 	}
 	return all
+}
+
+// ReleaseMinor returns the minor version whose releases a policy gives a cluster. In place, new workers may join with an earlier one.
+func ReleaseMinor(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) string {
+	if Method(p.Spec.Target.ClusterAPI).Traits().InstallsSnap {
+		return StepMinor(wc)
+	}
+	return version.MinorOf(Series{Policy: p}.oldestIncluded(wc))
 }
 
 func (s Series) publications(minor int, now time.Time) []publication {
@@ -95,6 +103,7 @@ func (s Series) listedPublications(minor int, now time.Time) (all []publication)
 // installations compares clusters with publications.
 type installations struct {
 	declared func(*fleetv1.WorkloadCluster) bool
+	order    policy.Order
 	// last has the last upgrade that has started, by the name of its WorkloadCluster.
 	last map[string]*fleetv1.ClusterUpgrade
 	// succeeded has the successful upgrades, by its UID.
@@ -113,7 +122,10 @@ func (s Series) installations() installations {
 			succeeded[uid] = append(succeeded[uid], cu)
 		}
 	}
-	return installations{declared: func(wc *fleetv1.WorkloadCluster) bool { return repos.of(wc) != nil }, last: last, succeeded: succeeded}
+	return installations{
+		declared: func(wc *fleetv1.WorkloadCluster) bool { return repos.of(wc) != nil }, last: last, succeeded: succeeded,
+		order: policy.Order(s.Policy.Spec.Upgrade.Settings().Order),
+	}
 }
 
 // artifact returns what a cluster installs from a release, or an empty string if a value is missing.
@@ -141,7 +153,15 @@ func (x installations) has(wc *fleetv1.WorkloadCluster, p publication) bool {
 			return true
 		}
 	}
-	return HasImages(p.target, wc, declared)
+	return HasImages(p.target, wc, declared) && x.hasRevisions(wc, p.target)
+}
+
+// hasRevisions takes machines of an unknown revision for new ones, unless the last upgrade may not have reached them.
+func (x installations) hasRevisions(wc *fleetv1.WorkloadCluster, t fleetv1.Target) bool {
+	if last := x.last[wc.Name]; last != nil && last.Status.Phase != fleetv1.UpgradeSucceeded {
+		return !mayLackRevisions(wc, t, x.order)
+	}
+	return HasRevisions(t, OwnersOf(wc, x.order))
 }
 
 func isIncomplete(cu *fleetv1.ClusterUpgrade) bool {

@@ -96,6 +96,9 @@ func (s Series) withEachValues(base plan.Release, current fleetv1.Target, in pla
 	missing := map[string]string{selectorsOf(current): lacking.Message}
 	verified := Verified(s.Policy, s.Rollouts)
 	for i, values := range slices.Insert(retained, 0, retainedRelease{target: current, since: base.ValuesSince}) {
+		if !s.isInstallable(values.target, in) {
+			continue
+		}
 		r, selectors := base, selectorsOf(values.target)
 		if _, known := missing[selectors]; !known {
 			_, lacking := s.inputFor(values.target).MissingValues()

@@ -31,7 +31,7 @@ func (s Series) releasePolicy() release.Policy {
 		Preview:        s.preview,
 	}
 	if f := spec.Target.Follow; f != nil {
-		p.Following = &plan.Following{After: f.After, MinAge: value(f.MinAge).Duration, OnlyNewest: onlyNewest(spec.Target)}
+		p.Following = &plan.Following{After: f.After, MinAge: value(f.MinAge).Duration, OnlyNewest: onlyNewest(spec.Target) && !f.Revisions}
 	}
 	return p
 }

@@ -52,7 +52,7 @@ func (s Series) preview(proposal release.Proposal) release.Preview {
 	h := s.hub(&fleetv1.Rollout{Spec: *s.specOf(&proposal)})
 	in, _ := h.Input(s.Inventory) // An invalid policy has no candidates.
 	planned, err := plan.Make(in)
-	if proposal.Action == release.CatchUp && !h.upgradesAny(planned, s.Inventory) {
+	if h.isEmpty(planned, s.Inventory) {
 		return release.Preview{Ineligible: planned.Ineligible}
 	}
 	return release.Preview{

@@ -210,7 +210,7 @@ func (s Series) VerifiedForFollowers(now time.Time) []fleetv1.VerifiedVersion {
 		return verified
 	}
 	for _, ro := range succeeded(s.Policy, s.Rollouts) {
-		tested, current := ro.Spec.Target, withValues(ro.Spec.Target, s.Catalog)
+		tested, current := ro.Spec.Target, s.withCurrentValues(ro.Spec.Target)
 		if findTarget(verified, tested).Version == "" || findTarget(verified, current).Version != "" {
 			continue
 		}

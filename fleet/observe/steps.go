@@ -103,7 +103,7 @@ func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
 	case len(in.Candidates) == 0:
 		return refusal(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
 	}
-	return policy.Waiting{}
+	return s.revisionsProblem()
 }
 
 // minors returns the minor versions of the policy in ascending order.

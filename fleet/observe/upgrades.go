@@ -100,7 +100,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 			WorkloadCluster:   fleetv1.LocalRef{Name: wc.Name, UID: wc.UID},
 			ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster,
 			Wave: wave, Upgrade: settings, Intent: fleetv1.IntentWait, ClusterAPI: target.ClusterAPI, LaterSteps: laterSteps(h, wc, repo != nil, target),
-			Variables: VariableChanges(target, wc), Repository: upgradeRepository(ro.Spec.Target, wc, repo),
+			Variables: VariableChanges(target, wc), Repository: upgradeRepository(ro.Spec.Target, wc, repo), Snap: snapTarget(ro.Spec.Target, wc),
 		},
 	}
 	if zone := Zone(wc, inv.Members[wc.Spec.ManagementCluster]); len(zone) <= maxZoneLength {

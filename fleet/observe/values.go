@@ -31,6 +31,23 @@ func withValues(t fleetv1.Target, c *fleetv1.VersionCatalog) fleetv1.Target {
 	return t.WithValues(c.ValuesOf(t.Version))
 }
 
+// withRelease returns a target with the values of a release that the policy uses.
+func (f followedCatalog) withRelease(t fleetv1.Target, values []fleetv1.ReleaseValue) fleetv1.Target {
+	t = t.WithValues(values)
+	if followsRevisions(f.policy) {
+		t.Values = values
+	}
+	return t
+}
+
+// withCurrentValues returns a target with the current values or revisions of its version.
+func (s Series) withCurrentValues(t fleetv1.Target) fleetv1.Target {
+	if followsRevisions(s.Policy) && s.Catalog != nil {
+		return followedCatalog{s.Policy, s.Catalog}.withRelease(t, s.Catalog.RevisionsOf(t.Version))
+	}
+	return withValues(t, s.Catalog)
+}
+
 // checkValues validates the variables of a policy, and the source of its values.
 func checkValues(t fleetv1.Target, c *fleetv1.VersionCatalog) error {
 	variables := t.ClusterAPI.VariableList()
@@ -92,10 +109,12 @@ func (s Series) Target(v string) fleetv1.Target {
 	if !s.allowsMinorUpgradeTo(minorNumber(v)) {
 		t.MinorUpgrade = ""
 	}
-	return withValues(t, s.Catalog)
+	return s.withCurrentValues(t)
 }
 
-func (s Series) usesValues() bool { return len(s.Policy.Spec.Target.ClusterAPI.ValueNames()) > 0 }
+func (s Series) usesValues() bool {
+	return followsRevisions(s.Policy) || len(s.Policy.Spec.Target.ClusterAPI.ValueNames()) > 0
+}
 
 // input returns the planner's input for a new Rollout of a version. An invalid policy has no candidates.
 func (s Series) input(v string) plan.Input { return s.inputFor(s.Target(v)) }
@@ -119,12 +138,15 @@ func (s Series) MissingValues(v string) ([]string, policy.Waiting) {
 // ValuesChanged reports whether the catalog now gives a cluster of the policy other values than the target of a Rollout does. Entries for
 // other clusters do not count, so that they start no cancelled rollout again.
 func (s Series) ValuesChanged(last fleetv1.Target) bool {
-	current := withValues(last, s.Catalog)
+	current := s.withCurrentValues(last)
 	if Fingerprint(current) == Fingerprint(last) {
 		return false
 	}
 	clusters, repos := ByName(s.Inventory.Clusters), indexRepositories(s.Inventory.Repositories)
 	return slices.ContainsFunc(s.input(last.Version).Candidates, func(c plan.Candidate) bool {
+		if current.Snap() != nil {
+			return artifactNamer(last)(clusters[c.ID], false) != artifactNamer(current)(clusters[c.ID], false)
+		}
 		declared := repos.of(clusters[c.ID]) != nil
 		before, _ := targetFor(last, clusters[c.ID], declared)
 		after, _ := targetFor(current, clusters[c.ID], declared)
@@ -147,7 +169,7 @@ func (s Series) WhyWithheld(v string) policy.Waiting {
 // RestartTarget returns the target with which a Rollout is restarted, or else why it is not. A restart neither installs replaced values nor lets new
 // ones skip minAge and after. It adopts changes for other clusters, which is how a user accepts those for the policies that follow this one.
 func (s Series) RestartTarget(last fleetv1.Target) (target fleetv1.Target, whyNot string) {
-	current := withValues(last, s.Catalog)
+	current := s.withCurrentValues(last)
 	switch {
 	case s.retains(last) && s.ValuesChanged(last):
 		return last, ""
@@ -175,6 +197,9 @@ func (s Series) Selected() []*fleetv1.WorkloadCluster {
 
 // valuesSince returns when the values that a target uses last changed.
 func (s Series) valuesSince(t fleetv1.Target, now time.Time) (since time.Time) {
+	if history := value(followedCatalog{catalog: s.Catalog}.seen(t.Version).Revisions); t.Snap() != nil && len(history) > 0 {
+		return history[len(history)-1].Since.Time
+	}
 	used := fleetv1.Fingerprints(t.Values)
 	for _, seen := range value(seenValues(s.Catalog, t.Version, now)) {
 		if slices.Contains(used, seen.Fingerprint) {

@@ -87,6 +87,9 @@ func acceptsValues(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
 // reachedVersion returns the target version of a Rollout, or the newer one that its channel has installed.
 func reachedVersion(ro *fleetv1.Rollout) string {
 	v, proven := ro.Spec.Target.Version, ro.Status.Proven
+	if ro.Spec.Target.Snap() != nil { // A newer version is that of a new machine.
+		return v
+	}
 	if len(proven) > 0 && (version.Newer(proven[0].Version, v) || version.OnlyMinor(v)) {
 		return proven[0].Version
 	}

@@ -33,6 +33,9 @@ type FleetVersion struct {
 	EndOfLife     time.Time `json:"endOfLife,omitzero"`
 	// Stale means that Newest is unknown, because the catalog has had no new release for months.
 	Stale bool `json:"stale,omitempty"`
+	// OldRevision has the clusters with an older snap revision than the catalog has for Version, and UnknownRevision those that show none.
+	OldRevision     []string `json:"oldRevision,omitempty"`
+	UnknownRevision []string `json:"unknownRevision,omitempty"`
 }
 
 // OldestKubelet returns the oldest version that a machine of a cluster runs, or an empty string if none is known. It
@@ -80,10 +83,14 @@ func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Ve
 		v.EndOfLife = policy.Earlier(v.EndOfLife, groups[key].EndOfLife)
 		v.Clusters = groups[key].Clusters
 		v.Clusters = append(v.Clusters, wc.Path())
-		groups[key] = v
+		v.OldRevision = groups[key].OldRevision
+		v.UnknownRevision = groups[key].UnknownRevision
+		groups[key] = v.withRevisionOf(wc, catalogs)
 	}
 	for _, v := range groups {
 		slices.Sort(v.Clusters)
+		slices.Sort(v.OldRevision)
+		slices.Sort(v.UnknownRevision)
 	}
 	return slices.SortedFunc(maps.Values(groups), func(a, b FleetVersion) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), version.CompareReleases(b.Version, a.Version), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Catalog, b.Catalog))
@@ -157,7 +164,9 @@ func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []
 		if i >= 0 {
 			old := c.Status.Versions[i]
 			entry.FirstSeen, entry.Offered, entry.Withdrawn = old.FirstSeen, old.Offered && entry.Published, old.Withdrawn
+			entry.Revisions = old.Revisions
 		}
+		entry.Revisions = RevisionHistory(c, entry, listedRevisions(c, v), now)
 		seen[v] = withOffer(entry, published, now)
 	}
 	for _, old := range c.Status.Versions {

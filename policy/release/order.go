@@ -58,7 +58,7 @@ func (s *step) blocksOthers() bool {
 	onlyLateLeft := s.Last.onlyDeferredLeft() || !s.Last.SupersedableUntil.IsZero()
 	awaitsCanary := s.Last.Reason == policy.ReasonCanaryDeferred && s.now.Sub(s.Last.WaitingSince) < policy.PassOverAfter
 	idle := s.policy.WhyStopped(s.Last) != "" && onlyLateLeft && !awaitsCanary
-	return s.Last.Running && !idle
+	return s.Last.Running && !idle && !s.Last.lostChannel()
 }
 
 // isWithheld reports whether the catalog keeps a named version from its first rollout. Its clusters would miss the later steps

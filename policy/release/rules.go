@@ -88,7 +88,9 @@ func (s *step) propose(action Action) result {
 func (s *step) isUseful(preview Preview) bool {
 	// A return to the values that the clusters still have gets a rollout, because that ends a halt or a cancellation.
 	returns := s.Last.NewValues && preview.AtTarget
-	return preview.Upgrades > 0 || preview.Unplannable || returns
+	// So does a release that snapd has installed by itself, in place of that of the last rollout.
+	overtakes := s.Last.lostChannel() && preview.AtTarget
+	return preview.Upgrades > 0 || preview.Unplannable || returns || overtakes
 }
 
 // isBusy reports whether the last rollout must end before another one starts (invariant "A release supersedes nothing").

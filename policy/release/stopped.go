@@ -16,14 +16,22 @@ var standingStops = []string{policy.ReasonFrozen, policy.ReasonAwaitingApproval,
 // lostRelease are the pauses of a rollout whose release may no longer be installed.
 var lostRelease = []string{policy.ReasonVersionWithdrawn, policy.ReasonVersionSuspended}
 
-// WhyStopped returns why automatic recovery lets a newer release supersede a rollout, such as "was halted (CanaryFailed)". It is
+// WhyStopped returns why a newer release may supersede a rollout, such as "was halted (CanaryFailed)". It is
 // empty if that release must wait for its end.
 func (p *Policy) WhyStopped(r Rollout) string {
 	switch {
-	case !p.Recovers, p.Paused:
+	case p.Paused, !r.Running, !r.Planned, r.Deleting:
 		return ""
-	case !r.Running, !r.Planned, r.Deleting:
+	case r.lostChannel(): // Nothing has failed, so that needs no recovery.
+		return "could not continue (" + r.Reason + ")"
+	case !p.Recovers:
 		return ""
+	}
+	return r.whyStopped()
+}
+
+func (r Rollout) whyStopped() string {
+	switch {
 	case r.Reason == policy.ReasonRolledBack:
 		return "had an image that was rolled back"
 	case r.Phase == policy.PhaseHalted && r.RequiresAction, r.awaitsRetry():
@@ -40,6 +48,11 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return "could not continue (" + r.Reason + ")"
 	}
 	return ""
+}
+
+// lostChannel reports whether a rollout has stopped because its snap channel has another release.
+func (r Rollout) lostChannel() bool {
+	return r.Running && r.Reason == policy.ReasonChannelMoved && !r.isWorking()
 }
 
 // awaitsRetry reports whether a rollout is halted, and the retry that may end that has not started.
@@ -70,7 +83,7 @@ func (r Rollout) supersedableFrom() time.Time {
 	switch {
 	case r.Reason == policy.ReasonVersionSuspended && !r.WaitingUntil.IsZero():
 		return r.WaitingUntil
-	case r.Phase == policy.PhaseHalted, r.Reason == policy.ReasonVersionWithdrawn, onlyWindows:
+	case r.Phase == policy.PhaseHalted, r.Reason == policy.ReasonVersionWithdrawn, r.lostChannel(), onlyWindows:
 		return time.Time{}
 	case r.Done == 0, r.StartedAt.IsZero(), r.WaitingSince.IsZero():
 		return time.Time{}

@@ -26,6 +26,8 @@ type Input struct {
 	From, Until time.Time
 	// Events can be in any order. Those before From have already happened.
 	Events []Event
+	// ChannelMoves are the releases that a following policy finds in its channel during this rollout.
+	ChannelMoves []ChannelMove
 	// Versions are the versions of upgraded clusters, by architecture. The default is the version that the canaries have verified or
 	// reached, or else Target. If there is none, upgraded clusters report no version.
 	Versions map[string]string

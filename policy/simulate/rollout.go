@@ -73,6 +73,7 @@ func (s *simulation) addRollout(in Input) {
 	}
 	s.rollouts = append(s.rollouts, r)
 	s.queue.schedule(in.From, func() { r.needsDecision = true })
+	r.scheduleChannel()
 	for name, m := range r.fleet.Members {
 		r.activeElsewhere[name] = m.Active
 	}

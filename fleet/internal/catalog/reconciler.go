@@ -101,6 +101,7 @@ func maxAge(p *fleetv1.RolloutPolicy) time.Duration {
 // readResult holds the responses of the sources.
 type readResult struct {
 	newest               offers
+	revisions            revisions
 	minors               []fleetv1.CatalogMinor
 	sourceErr, minorsErr error
 }
@@ -113,7 +114,7 @@ func (r *Reconciler) read(ctx context.Context, c *fleetv1.VersionCatalog) (read 
 	}
 	m, err := r.readMirror(ctx, c)
 	if read.sourceErr = err; err == nil && c.Spec.Source != "" {
-		read.newest, read.sourceErr = fetcher{r.Outbound, m.Endpoint}.newest(ctx, &c.Spec)
+		read.newest, read.revisions, read.sourceErr = fetcher{r.Outbound, m.Endpoint}.newest(ctx, &c.Spec)
 	}
 	if url := c.Spec.EndOfLifeURL; url != "" {
 		ctx, cancel := context.WithTimeout(ctx, endOfLifeTimeout)

@@ -48,6 +48,12 @@ func (e *statusError) Error() string { return fmt.Sprintf("the server returned s
 // offers are the newest releases by minor version. A snap channel has one for each architecture.
 type offers map[string][]string
 
+// revisions are those that the channels of a snap offer, by version.
+type revisions map[string][]fleetv1.ReleaseValue
+
+// nodeArchitectures has the architectures that the snap store and Kubernetes name differently.
+var nodeArchitectures = map[string]string{"armhf": "arm", "ppc64el": "ppc64le"}
+
 // isMissing reports whether a file does not exist. Object stores answer 403 for that to clients that may not list the bucket.
 func isMissing(err error) bool {
 	status, is := errors.AsType[*statusError](err)
@@ -113,7 +119,7 @@ func getJSON[T any](ctx context.Context, f fetcher, url string) (value T, err er
 }
 
 // newest returns the newest release of each minor version, as the source has it. It may be of another minor version.
-func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (byMinor offers, err error) {
+func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (byMinor offers, byVersion revisions, err error) {
 	address := spec.URL
 	if f.mirror.URL != nil {
 		address = f.mirror.URL.String()
@@ -127,13 +133,13 @@ func (f fetcher) newest(ctx context.Context, spec *fleetv1.VersionCatalogSpec) (
 	case fleetv1.SourceK3s:
 		byMinor, err = f.channels(ctx, url("https://update.k3s.io/v1-release/channels"))
 	case fleetv1.SourceSnap:
-		byMinor, err = f.snap(ctx, url("https://api.snapcraft.io/v2/snaps/info/k8s")+"?fields=revision,version")
+		byMinor, byVersion, err = f.snap(ctx, url("https://api.snapcraft.io/v2/snaps/info/k8s")+"?fields=revision,version")
 	}
 	invalid := func(v string) bool { return !release.MatchString(v) }
 	if maps.DeleteFunc(byMinor, func(_ string, all []string) bool { return slices.ContainsFunc(all, invalid) }); err == nil && len(byMinor) == 0 {
 		err = errFormat
 	}
-	return byMinor, err
+	return byMinor, byVersion, err
 }
 
 func (f fetcher) markers(ctx context.Context, base string) (offers, error) {
@@ -180,22 +186,29 @@ func (f fetcher) channels(ctx context.Context, url string) (offers, error) {
 }
 
 // snap returns the releases of all architectures of each stable channel.
-func (f fetcher) snap(ctx context.Context, url string) (offers, error) {
+func (f fetcher) snap(ctx context.Context, url string) (offers, revisions, error) {
 	info, err := getJSON[struct {
 		Channels []struct {
-			Channel struct{ Track, Risk string }
-			Version string
+			Channel  struct{ Track, Risk, Architecture string }
+			Revision json.Number
+			Version  string
 		} `json:"channel-map"`
 	}](ctx, f, url)
 	byMinor := offers{}
+	byVersion := revisions{}
 	for _, c := range info.Channels {
 		minor, classic := strings.CutSuffix("v"+c.Channel.Track, "-classic")
 		v := "v" + strings.TrimPrefix(c.Version, "v")
-		if classic && minorID.MatchString(minor) && c.Channel.Risk == "stable" && !slices.Contains(byMinor[minor], v) {
+		if !classic || !minorID.MatchString(minor) || c.Channel.Risk != "stable" {
+			continue
+		}
+		if !slices.Contains(byMinor[minor], v) {
 			byMinor[minor] = append(byMinor[minor], v)
 		}
+		architecture := cmp.Or(nodeArchitectures[c.Channel.Architecture], c.Channel.Architecture)
+		byVersion[v] = append(byVersion[v], fleetv1.RevisionValue(architecture, c.Revision.String()))
 	}
-	return byMinor, err
+	return byMinor, byVersion, err
 }
 
 func (f fetcher) endOfLife(ctx context.Context, url string) (minors []fleetv1.CatalogMinor, err error) {

@@ -59,6 +59,7 @@ func (read readResult) record(c *fleetv1.VersionCatalog, s *fleetv1.VersionCatal
 	}
 	s.Versions, s.ReadAt = observe.WithListed(c, read.newest.all(), at), fleetv1.WholeSeconds(at)
 	for i, v := range s.Versions {
+		s.Versions[i].Revisions = observe.RevisionHistory(c, v, read.revisions[v.Version], at)
 		if v.Published && read.newest.behind(v.Version) {
 			s.Versions[i].Withdrawn, s.Versions[i].Offered = true, false
 		}

@@ -29,7 +29,7 @@ func (r Release) unknownValues(c *fleetv1.VersionCatalog, pairs []string) (warni
 		if seen.Version != r.Version {
 			continue
 		}
-		for _, published := range ptr.Deref(seen.History, nil) {
+		for _, published := range slices.Concat(ptr.Deref(seen.History, nil), ptr.Deref(seen.Revisions, nil)) {
 			known = append(known, published.ReleaseValues()...)
 		}
 	}

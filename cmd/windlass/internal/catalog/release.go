@@ -54,7 +54,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		if len(old.Spec.Unknown) > 0 { // the patch would drop them
 			return fmt.Errorf("it has unknown fields (%s); correct them, or use the CLI of the hub's release", strings.Join(old.Spec.Unknown, ", "))
 		}
-		if len(edit.blockedValues) > 0 && len(old.ValuesOf(r.Version)) == 0 { // Listing the version would publish it.
+		if len(edit.blockedValues) > 0 && len(old.ValuesOf(r.Version))+len(old.RevisionsOf(r.Version)) == 0 { // Listing the version would publish it.
 			return errors.New("that version has no values; correct it, or omit --value to block the whole version")
 		}
 		c, lines := r.edited(&old, edit)

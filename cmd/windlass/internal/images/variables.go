@@ -85,6 +85,10 @@ func Target(cu *fleetv1.ClusterUpgrade, of fleetv1.Target) plan.Target {
 // Apply gives a simulated cluster the variables, the images, the ClusterClass and the machine templates of an upgrade, and the values of its commit.
 func Apply(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
 	s, t := &wc.Status, Target(cu, fleetv1.Target{})
+	applyRevisions(cu, s.ControlPlane)
+	for i := range s.Pools {
+		applyRevisions(cu, &s.Pools[i])
+	}
 	if r := cu.Spec.Repository; r != nil {
 		wc.Annotations = labels.Merge(wc.Annotations, labels.Set{fleetv1.CommittedValuesAnnotation: r.ValuesText()})
 	}

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import "time"
+
+// A cluster that installs a snap channel works only while that is known to have the release of the rollout
+// (invariant "A release supersedes nothing").
+
+// channelWait returns why a cluster may not install its channel now, or nil.
+func (sc *scheduleCache) channelWait(c *Cluster) *Waiting {
+	until := sc.fleet.ChannelKnownUntil
+	switch {
+	case c.ChannelMoved != "":
+		return wait(ReasonChannelMoved, "%s", c.ChannelMoved)
+	case c.ByRevision, until.IsZero():
+		return nil
+	case sc.now.Before(until):
+		sc.recheckAt(until)
+		return nil
+	}
+	return wait(ReasonVersionNotConfirmed, "the channel may have moved; no machine starts until the VersionCatalog has read the snap store again")
+}
+
+// mayContinue is schedule.mayStart for the next machine of a cluster, which also needs its channel.
+func (sc *scheduleCache) mayContinue(c *Cluster) (why *Waiting, until time.Time) {
+	why, until = sc.of(c).mayStart(nextUnit(c.Work))
+	if why == nil {
+		why = sc.channelWait(c)
+	}
+	return why, until
+}
+
+// lostChannel reports whether a cluster has machines left, and its channel has another release.
+func (c *Cluster) lostChannel() bool {
+	return c.ChannelMoved != "" && !c.final() && !c.Skip && c.Phase != Verifying
+}
+
+// continuesWithout reports whether the waves do not wait for a cluster whose channel has moved, because others are refreshed by
+// revision.
+func (s *rolloutSnapshot) continuesWithout(c *Cluster) bool {
+	return s.hasRevisions && c.lostChannel() && !c.InFlight() && !s.inCanaryWave(c) && s.artifacts.of(c).first != c
+}
+
+// channelMoved pauses a rollout that cannot continue without a cluster whose channel has moved.
+func channelMoved(s *rolloutSnapshot) *state {
+	lost := s.findCluster((*Cluster).lostChannel)
+	if lost == nil || s.wave() == nil {
+		return nil
+	}
+	needed := s.findCluster(func(c *Cluster) bool { return c.lostChannel() && !s.continuesWithout(c) })
+	other := s.findCluster(func(c *Cluster) bool { return c.InFlight() || s.isAvailable(c) })
+	hasWork := other != nil || s.soaking() != nil || s.soakingTrial() != nil
+	if needed == nil && hasWork {
+		return nil
+	}
+	return &state{PhasePaused, ReasonChannelMoved, lost.ChannelMoved + "; no further machine starts, and the next release that qualifies supersedes this rollout"}
+}
