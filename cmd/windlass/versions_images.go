@@ -54,24 +54,28 @@ func fleetVersions(objects *files.Objects, now time.Time) (all []fleetVersion) {
 	return all
 }
 
-// behind returns the cell BEHIND: the number of patches, or "image" if only an image is old.
+// behind returns the cell BEHIND: the number of patches, or else whether an image or a snap revision is old.
 func (v fleetVersion) behind() string {
 	switch {
 	case v.PatchesBehind > 0:
 		return strconv.Itoa(v.PatchesBehind)
 	case slices.ContainsFunc(v.Images, func(g imageGroup) bool { return g.Old }):
 		return "image"
-	case v.Newest == "", slices.ContainsFunc(v.Images, func(g imageGroup) bool { return g.Unknown }):
+	case len(v.OldRevision) > 0:
+		return "revision"
+	case v.Newest == "", len(v.UnknownRevision) > 0, slices.ContainsFunc(v.Images, func(g imageGroup) bool { return g.Unknown }):
 		return "unknown"
 	}
 	return "0"
 }
 
-// imagesTable lists the images of each version, and names the clusters with an old one. It is empty for a fleet without images.
+// imagesTable lists the images of each version, and names the clusters with an old image or snap revision.
 func imagesTable(versions []fleetVersion) (text string) {
 	var rows []format.Row
-	var old []string
+	var old, oldRevision, unknownRevision []string
 	for _, v := range versions {
+		oldRevision = append(oldRevision, v.OldRevision...)
+		unknownRevision = append(unknownRevision, v.UnknownRevision...)
 		for _, g := range v.Images {
 			image := cmp.Or(g.Image, "unknown")
 			if g.Old {
@@ -83,8 +87,13 @@ func imagesTable(versions []fleetVersion) (text string) {
 	if len(rows) > 0 {
 		text = "\n" + format.Table("", "VERSION CLUSTERS IMAGE", rows)
 	}
-	if len(old) > 0 {
-		text += "\n" + format.Wrap(format.Width, "", "  ", "On an old image: "+policy.JoinNames(old))
+	return text + clusterList("On an old image", old) + clusterList("On an old snap revision", oldRevision) +
+		clusterList("On an unknown snap revision", unknownRevision)
+}
+
+func clusterList(label string, paths []string) string {
+	if len(paths) == 0 {
+		return ""
 	}
-	return text
+	return "\n" + format.Wrap(format.Width, "", "  ", label+": "+policy.JoinNames(paths))
 }

@@ -65,6 +65,10 @@ func (s subject) overdueItem(reason string, lags []observe.ClusterLag) Item {
 	if reason == imagesTooFrequent {
 		message = fmt.Sprintf("VersionCatalog %s replaces each image before it qualifies for %s", s.catalogName(), policy.JoinNames(paths))
 	}
+	target := s.ownPolicy().Spec.Target
+	if why := observe.WhyByChannel(target, lags[0].Cluster); why != "" && target.Channel != nil && lags[0].Missed > 1 {
+		message += "; the channel keeps moving first. Shorten minAge, add maintenance windows, or refresh by revision, which is not possible because " + why
+	}
 	s.lagging = paths[0]
 	days := text.Count(int(s.now.Sub(lags[0].Since).Hours()/24), "day")
 	what := fmt.Sprintf("policy %s has left %s unpatched for %s", s.label(), text.Count(len(lags), "cluster"), days)
@@ -98,6 +102,9 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	keep := s.Catalog(s.namespace, s.catalogName()).Spec.KeepValuesFor
 	c := release.Circumstances{MinAges: s.minAges()}
 	c.KeepsValues = keep != nil && keep.Duration >= c.MinAges
+	if s.follow().Revisions { // A channel keeps nothing, but one bad revision and its correction must not require action.
+		c.KeepsValues = observe.WhyByChannel(s.ownPolicy().Spec.Target, l.Cluster) == "" || !l.Exceeds(c.MinAges+release.LagGrace, s.now)
+	}
 	own := stepOf(s.ownPolicy(), l)
 	if cu := s.upgradeIn(own.Rollout, l.Cluster); isLeftOut(cu) {
 		c.Stopped = cu.Spec.Skip || slices.Contains(intendedWaits, cu.Status.Reason) || isStopped(s.ownPolicy(), l)
@@ -121,7 +128,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 // stepOf returns the step for the minor version of a cluster, or the zero value.
 func stepOf(p *fleetv1.RolloutPolicy, l observe.ClusterLag) fleetv1.PolicyStep {
 	for _, step := range p.Status.Steps {
-		if minorOf(step.Minor) == minorOf(l.Has) {
+		if minorOf(step.Minor) == minorOf(observe.ReleaseMinor(p, l.Cluster)) {
 			return step
 		}
 	}
@@ -161,7 +168,7 @@ func (a advisor) advances(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) boo
 		ro := a.Rollout(p.Namespace, other.Rollout)
 		awaited := other.Minor == step.Minor || step.Reason == policy.ReasonWaitingForStep
 		switch {
-		case ro == nil, !awaited:
+		case ro == nil, !awaited, waitOf(ro).Reason == policy.ReasonChannelMoved:
 			return false
 		case ro.Status.EndedAt != nil:
 			return a.now.Sub(ro.Status.EndedAt.Time) < 2*release.BehindPause

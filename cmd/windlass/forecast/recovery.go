@@ -42,7 +42,9 @@ func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.I
 	s.standstills = nil
 	blocked := slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.Health != policy.Healthy || c.Phase == policy.Deferred })
 	mayStand := events || blocked || in.Fleet.HasRareWindows(s.At)
-	if !s.Policy.RecoversAutomatically() || !mayStand {
+	recovers := s.Policy.RecoversAutomatically() && mayStand
+	moves := len(in.ChannelMoves) > 0 || slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.ChannelMoved != "" })
+	if !recovers && !moves {
 		return in
 	}
 	others := in.Watch
@@ -64,6 +66,7 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 	supersedable := !d.SupersedableUntil.IsZero()
 	requiresAction := d.Waiting != nil && d.Waiting.NeedsPerson
 	stands := !active && (deferred || supersedable || requiresAction)
+	stands = stands || d.Reason == policy.ReasonChannelMoved
 	if n := len(s.standstills); d.Ended || !stands && (n == 0 || s.standstills[n-1].clusters == nil) {
 		return
 	}

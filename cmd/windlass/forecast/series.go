@@ -60,8 +60,10 @@ type seriesStep struct {
 	// simulation is nil until the step is simulated. finished means that its result is recorded.
 	simulation *Simulation
 	finished   bool
-	// standstills are recorded for a policy that recovers automatically.
+	// standstills are recorded for a policy that recovers automatically, or whose channel moves.
 	standstills []standstill
+	// channelMoves are nil until the step is first simulated.
+	channelMoves []simulate.ChannelMove
 }
 
 // HasSteps reports whether the chosen policy has several versions.
@@ -150,7 +152,9 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 	events := slices.SortedStableFunc(slices.Values(in.Events), func(a, b simulate.Event) int { return a.At.Compare(b.At) })
 	for {
 		for ; len(events) > 0 && !events[0].At.After(s.now); events = events[1:] {
-			s.applyToCatalogs(events[0])
+			for _, c := range s.catalogs {
+				applyToCatalog(c, events[0])
+			}
 		}
 		s.finishSteps()
 		next, err := s.startSteps()
@@ -176,16 +180,14 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 	}
 }
 
-func (s *Series) applyToCatalogs(e simulate.Event) {
-	for _, c := range s.catalogs {
-		switch {
-		case e.Name != "" && e.Name != c.Name:
-		case e.Kind == simulate.ReleasePublished:
-			publishValues(c, e)
-			c.Status.Versions = observe.WithListed(c, []string{e.Version}, e.At)
-		case e.Kind == simulate.ReleaseBlocked:
-			c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Blocked: true})
-		}
+func applyToCatalog(c *fleetv1.VersionCatalog, e simulate.Event) {
+	switch {
+	case e.Name != "" && e.Name != c.Name:
+	case e.Kind == simulate.ReleasePublished:
+		publishValues(c, e)
+		c.Status.Versions = observe.WithListed(c, []string{e.Version}, e.At)
+	case e.Kind == simulate.ReleaseBlocked:
+		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Blocked: true})
 	}
 }
 
@@ -329,6 +331,10 @@ func (s *Series) simulateOverlapping() {
 				return e.Kind == simulate.ReleasePublished || step.At.After(s.in.From) && e.At.Before(step.At) && !e.Lasts()
 			})
 		}
+		if step.simulation == nil {
+			step.channelMoves = s.channelMoves(step)
+		}
+		in.ChannelMoves = step.channelMoves
 		if step.simulation, in = step.prepare(in, s.zone); s.recording != nil {
 			in = step.simulation.record(step.Rollout, in)
 		}
