@@ -97,6 +97,7 @@ func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 	}
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(c, in.Target) })
 	in.Candidates = slices.DeleteFunc(in.Candidates, h.hasLaterImage(inv))
+	h.omitMoved(&in, inv)
 	h.finishFirst(&in, inv)
 	unfinished := h.unfinishedEarlier()
 	for i := range in.Candidates {
