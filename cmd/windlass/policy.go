@@ -69,10 +69,7 @@ func policyCommand(o *options) *cobra.Command {
 			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
 				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
 			}
-			for _, step := range result.Steps {
-				c.PrintErr(format.Wrap(format.Width, "# ", "# ", format.Line(step.Reason)+":"))
-				c.PrintErrln("#  ", format.Line(step.Command))
-			}
+			printSteps(c, result.Steps)
 			_, err = io.WriteString(c.OutOrStdout(), result.YAML)
 			return err
 		},
@@ -82,6 +79,16 @@ func policyCommand(o *options) *cobra.Command {
 	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
 	command.AddCommand(generate)
 	return command
+}
+
+// printSteps prints the commands of a draft as comments. Consecutive ones share a reason.
+func printSteps(c *cobra.Command, steps []draft.Step) {
+	for i, step := range steps {
+		if i == 0 || step.Reason != steps[i-1].Reason {
+			c.PrintErr(format.Wrap(format.Width, "# ", "# ", format.Line(step.Reason)+":"))
+		}
+		c.PrintErrln("#  ", format.Line(step.Command))
+	}
 }
 
 // warnOfWorkloadAccess names the registrations that keep a draft from checking workloads.

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// registrations returns a step for each management cluster that does not allow what the drafted policies need.
+// registrations returns a step for each management cluster that does not allow what the drafted policies need, or can use.
 func (r Request) registrations(objects *files.Objects, text string) (steps []Step, err error) {
 	drafted, err := files.Read(strings.NewReader(text), files.Stdin)
 	if err != nil {
@@ -28,6 +28,9 @@ func (r Request) registrations(objects *files.Objects, text string) (steps []Ste
 	}
 	for _, step := range advice.MissingAccess(drafted.Policies, inv, slices.Concat(objects.Checks, drafted.Checks)) {
 		steps = append(steps, Step{"Allow these upgrades in " + step.Args[0], step.Command("", r.HubFlags)})
+	}
+	for _, step := range advice.OptionalAccess(drafted.Policies, inv) {
+		steps = append(steps, Step{"Optionally, " + step.When + " (docs/canonical.md)", step.Command("", r.HubFlags)})
 	}
 	return steps, nil
 }

@@ -47,6 +47,8 @@ type draft struct {
 	Guessed bool
 	// Following is nil for a fixed target.
 	Following *following
+	// SingleControlPlane means that an in-place upgrade interrupts the API of some clusters.
+	SingleControlPlane bool
 	// Images are set together with the version, and TargetComment explains them.
 	Images        nodeImages
 	TargetComment string
@@ -172,6 +174,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	if len(objects.Calendars) > 0 {
 		d.Calendar = objects.Calendars[0].Name
 	}
+	d.SingleControlPlane = len(withSingleControlPlane(objects.Clusters)) > 0
 	choose := d.chooseTarget
 	if d.Following != nil {
 		choose = d.chooseCanaries

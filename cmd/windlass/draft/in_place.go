@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// withSingleControlPlane returns the clusters whose control plane loses its quorum while one machine is upgraded in place.
+func withSingleControlPlane(clusters []*fleetv1.WorkloadCluster) []*fleetv1.WorkloadCluster {
+	const smallestWithQuorum = 3
+	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		cp := wc.Status.ControlPlane
+		return !observe.SupportsInPlace(wc) || cp == nil || cp.Replicas >= smallestWithQuorum
+	})
+}
+
+func inPlaceWarnings(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
+	if single := withSingleControlPlane(clusters); len(single) > 0 {
+		warnings = append(warnings, paths(single)+": with fewer than 3 control plane machines, the Kubernetes API is unavailable while one is "+
+			"upgraded. The draft accepts that; review upgrade.singleControlPlane")
+	}
+	return append(warnings, snaps.Unheld(clusters)...)
+}
