@@ -49,6 +49,9 @@ rules:
 - apiGroups: [infrastructure.cluster.x-k8s.io]
   resources: [azuremanagedcontrolplanes, azureasomanagedcontrolplanes, gcpmanagedcontrolplanes]
   verbs: [list, watch]
+- apiGroups: [bootstrap.cluster.x-k8s.io]
+  resources: [ck8sconfigtemplates] # optional: which snap new workers install, and whether they hold it
+  verbs: [get]
 ---
 # access: Upgrade. Patches of annotations on Clusters, node groups and Machines.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -65,6 +68,17 @@ rules:
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources: [ck8scontrolplanes]
   verbs: [get, patch]
+---
+# access: Upgrade, setWorkerRelease: true. The custom verb set-release is checked by writes.yaml: it allows changing the annotation in
+# the machine template that selects the snap of new workers.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: windlass-member-worker-release
+rules:
+- apiGroups: [cluster.x-k8s.io]
+  resources: [machinedeployments]
+  verbs: [set-release]
 ---
 # access: Upgrade, refresh: Provider. The providers report the cause of a failed refresh in events.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -123,7 +137,7 @@ rules:
   resources: [machinepools]
   verbs: [get, patch]
 - apiGroups: [bootstrap.cluster.x-k8s.io]
-  resources: [ck8sconfigtemplates, k0sworkerconfigtemplates, kthreesconfigtemplates, k0sworkerconfigs, kthreesconfigs] # to find a pinned version
+  resources: [k0sworkerconfigtemplates, kthreesconfigtemplates, k0sworkerconfigs, kthreesconfigs] # to find a pinned version
   verbs: [get]
 - apiGroups: [bootstrap.cluster.x-k8s.io]
   resources: [eksconfigtemplates, kubeadmconfigtemplates, rke2configtemplates, talosconfigtemplates] # to verify values

@@ -189,6 +189,29 @@ spec:
       (variables.levels[0].size() != 3 || variables.changeable[1][0] in variables.levels[1][1]) &&
       [0, 1, 2, 3].all(i, i >= variables.levels[0].size() || [0, 1].all(o, variables.levels[o][i].all(k,
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k] == variables.levels[1 - o][i][k])))
+  # The verb set-release on machinedeployments allows one annotation of their machine template, which selects the snap of new workers.
+  - name: setsRelease
+    expression: >-
+      request.resource.resource == "machinedeployments" &&
+      authorizer.group("cluster.x-k8s.io").resource("machinedeployments").namespace(request.namespace).check("set-release").allowed()
+  - name: releasePath
+    expression: '["template", "metadata", "annotations", "v1beta2.k8sd.io/in-place-upgrade-release"]'
+  - name: templateMetadata # as it was and as it is
+    expression: >-
+      [oldObject, object].map(o, dyn("metadata" in o.spec.template && o.spec.template.metadata != null ? o.spec.template.metadata : {}))
+  - name: templateAnnotations # likewise
+    expression: 'variables.templateMetadata.map(m, dyn("annotations" in m && m.annotations != null ? m.annotations : {}))'
+  - name: releaseLevels # the maps that contain each key of releasePath, as they were and as they are
+    expression: >-
+      [dyn([oldObject.spec, object.spec]), dyn([oldObject.spec.template, object.spec.template]), dyn(variables.templateMetadata),
+      dyn(variables.templateAnnotations)]
+  - name: onlyRelease # its value becomes an argument of snap install on the nodes
+    expression: >-
+      variables.setsRelease &&
+      [0, 1, 2, 3].all(i, [0, 1].all(o, variables.releaseLevels[i][o].all(k, k == variables.releasePath[i] ||
+      k in variables.releaseLevels[i][1 - o] && variables.releaseLevels[i][0][k] == variables.releaseLevels[i][1][k]))) &&
+      variables.templateAnnotations[1].all(k, k != variables.releasePath[3] ||
+      variables.templateAnnotations[1][k].matches("^(channel=[A-Za-z0-9][-A-Za-z0-9._/]*|revision=[0-9]+)$"))
   # Versions are ordered as in policy/version, without CEL's semver library, which Kubernetes 1.30 lacks and which ignores builds.
   # Each of these lists has the old and the new value.
   - name: comparable
@@ -230,7 +253,7 @@ spec:
       "Windlass may change only its own annotations and those of in-place upgrades, not " + variables.others.join(", ") + variables.webhookAdvice
   - expression: >-
       ["spec", "status"].all(k, (k in object) == (k in oldObject) && (!(k in object) || object[k] == oldObject[k] ||
-      k == "spec" && variables.onlyVersions)) &&
+      k == "spec" && (variables.onlyVersions || variables.onlyRelease))) &&
       variables.changedLabels.size() == 0 && ["finalizers", "ownerReferences"].all(k, (k in object.metadata) == (k in oldObject.metadata) &&
       (!(k in object.metadata) || object.metadata[k] == oldObject.metadata[k]))
     reason: Forbidden

@@ -28,7 +28,7 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 	const templates = "configtemplates.bootstrap.cluster.x-k8s.io"
 	bootstrapTemplates := []string{
 		"eks" + templates, "kubeadm" + templates, "rke2" + templates, "talos" + templates, "kubeadmconfigs.bootstrap.cluster.x-k8s.io",
-		"ck8s" + templates, "k0sworker" + templates, "kthrees" + templates, "k0sworkerconfigs.bootstrap.cluster.x-k8s.io", "kthreesconfigs.bootstrap.cluster.x-k8s.io",
+		"k0sworker" + templates, "kthrees" + templates, "k0sworkerconfigs.bootstrap.cluster.x-k8s.io", "kthreesconfigs.bootstrap.cluster.x-k8s.io",
 	}
 	optional := func(verb string, resources ...string) (all []permission) {
 		for _, resource := range resources {
@@ -63,6 +63,9 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 			false,
 			slices.Concat(replacing, optional("get", copied...), optional("list", copied...), optional("create", copied...), optional("delete", copied...)),
 		},
+		"setWorkerRelease": {
+			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, SetWorkerRelease: true}, false, optional("set-release", "machinedeployments.cluster.x-k8s.io"),
+		},
 		"engine: Agent":           {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), false, nil},
 		"engine: Agent, to drain": {upgrade(fleetv1.EngineAgent, fleetv1.RefreshK8sd), true, nil},
 	} {
@@ -72,7 +75,8 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 				inPlace := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "ck8scontrolplanes"}}
 				other := []schema.GroupResource{{Group: capi.ControlPlaneGroup, Resource: "kubeadmcontrolplanes"}}
 				needed := slices.Clone(optionalEverywhere)
-				for _, r := range slices.Concat(permissionsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...)) {
+				for _, r := range slices.Concat(permissionsFor(&c.spec, inPlace, other), c.beside, optional("list", read...), optional("watch", read...),
+					optional("get", "ck8s"+templates)) {
 					where := namespaces
 					if r.everywhere || namespaces == nil {
 						where = []string{""}

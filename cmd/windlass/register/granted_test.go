@@ -35,6 +35,7 @@ func TestARenewalGrantsNothingThatWasAddedOnTheHub(t *testing.T) {
 		"--workload-access=Read": {readOnly, `"spec":{"workloadAccess":"Read"}`, &register.Settings{WorkloadAccess: "Read"}},
 		"--renew-token":          {readOnly, `"spec":{"renewToken":true}`, &register.Settings{RenewToken: new(true)}},
 		"--cluster-api":          {upgrade, `"spec":{"clusterAPI":true}`, &register.Settings{ClusterAPI: new(true)}},
+		"--set-worker-release":   {upgrade, `"spec":{"setWorkerRelease":true}`, &register.Settings{SetWorkerRelease: new(true)}},
 		"--refresh=K8sd":         {upgrade, `"spec":{"refresh":"K8sd"}`, &register.Settings{Refresh: "K8sd"}},
 		"--engine=Agent":         {upgrade, `"spec":{"engine":"Agent"}`, &register.Settings{Engine: "Agent"}},
 

@@ -208,7 +208,11 @@ func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r
 	if len(without(same.Spec.CopyTemplates, r.Spec.CopyTemplates)) == 0 {
 		same.Spec.CopyTemplates = r.Spec.CopyTemplates // likewise
 	}
-	same.Spec.WebhookFields = r.Spec.WebhookFields // likewise
+	same.Spec.WebhookFields = r.Spec.WebhookFields               // likewise
+	same.Spec.CompleteK8sdUpgrades = r.Spec.CompleteK8sdUpgrades // likewise
+	if r.Spec.SetWorkerRelease {                                 // It cannot be revoked, since an upgrade may have removed the annotation.
+		same.Spec.SetWorkerRelease = true
+	}
 	dropsKind := slices.ContainsFunc(same.Agent.kinds(), func(kind string) bool { return !slices.Contains(r.Agent.kinds(), kind) })
 	if old.UID != "" && (err != nil || same.Drain != r.Drain || dropsKind || !reflect.DeepEqual(same.Spec, r.Spec)) {
 		if err := p.refuseWhileUpgrading(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {

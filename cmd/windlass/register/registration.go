@@ -33,6 +33,7 @@ const (
 	upgradeRole    = "windlass-member-upgrade"
 	providerRole   = "windlass-member-provider"
 	clusterAPIRole = "windlass-member-cluster-api"
+	releaseRole    = "windlass-member-worker-release"
 	k8sdRole       = "windlass-member-k8sd"
 	secretsRole    = "windlass-member-secrets"
 	tokenRole      = "windlass-member-token"
@@ -80,6 +81,9 @@ func (r Registration) roles() []string {
 		roles = append(roles, upgradeRole)
 		if r.Spec.Refresher() != fleetv1.RefreshK8sd {
 			roles = append(roles, providerRole)
+		}
+		if r.Spec.SetWorkerRelease {
+			roles = append(roles, releaseRole)
 		}
 	}
 	if r.replacesMachines() {

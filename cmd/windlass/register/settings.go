@@ -30,6 +30,10 @@ type Settings struct {
 	WebhookFields []string
 	// CopyTemplates are the kinds of machine templates that the hub may copy, in the same way.
 	CopyTemplates []string
+	// SetWorkerRelease lets the hub select the snap of new workers.
+	SetWorkerRelease *bool
+	// CompleteK8sdUpgrades lets the hub complete and delete k8sd's Upgrades.
+	CompleteK8sdUpgrades *bool
 	// RenewToken lets the hub renew its token.
 	RenewToken *bool
 	// EngineImage, EnginePullSecrets and EngineAPIPorts set the fields of Agent. Nil keeps the current value.
@@ -74,12 +78,13 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	r.Spec.WebhookFields = givenOr(s.WebhookFields, old.Spec.WebhookFields)
 	r.Spec.CopyTemplates = givenOr(s.CopyTemplates, old.Spec.CopyTemplates)
 	r.Spec.WorkloadAccess = fleetv1.WorkloadAccess(cmp.Or(s.WorkloadAccess, string(old.Spec.WorkloadAccess)))
+	r.Spec = s.withSnapWrites(r.Spec)
 	r.Drain = ptr.Deref(s.Drain, drains && keepsSecrets(old.Spec, r.Spec))
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
 	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r), s.checkVariables(r),
-		s.checkWebhookFields(r), s.checkCopyTemplates(r))
+		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkSnapWrites(r.Spec))
 }
 
 // keepsSecrets reports whether the hub keeps its access to Secrets after a change. It does not if the access may have been

@@ -170,6 +170,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 	Describe("with registered variables", variableSpecs)
 	Describe("with copied templates", copySpecs)
 	Describe("with the last key of a map", lastKeySpecs)
+	Describe("with the release of new workers", workerReleaseSpecs)
 
 	It("makes the hub report both versions, and no missing permission", func(ctx SpecContext) {
 		o := createVersioned(ctx, poolKind, "v1.34.2")

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/rest"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,7 +35,7 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	member, err := testEnv.World.Management(ctx, name)
 	Expect(err).NotTo(HaveOccurred())
 	Expect(rights.ServeManagedControlPlanes(ctx, member.Server)).To(Succeed())
-	for _, spec := range []build.ClusterSpec{build.Cluster("shop", "de-1"), build.Cluster("shop", "gone").ControlPlane(0)} {
+	for _, spec := range []build.ClusterSpec{build.Cluster("shop", "de-1").Pool("a", 1), build.Cluster("shop", "gone").ControlPlane(0)} {
 		_, err = member.Cluster(ctx, spec)
 		Expect(err).NotTo(HaveOccurred())
 	}
@@ -61,8 +62,12 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	expectReadOnlyPlan(ctx, name, member)
 
 	text := again("b", register.Settings{Access: "Upgrade"})
-	Expect(text).To(And(ContainSubstring("1 cluster, 1 machine (v1."), ContainSubstring("The Canonical Kubernetes providers are not running")))
+	Expect(text).To(And(ContainSubstring("1 cluster, 2 machines (v1."), ContainSubstring("The Canonical Kubernetes providers are not running")))
 	Expect(text).NotTo(ContainSubstring("Warning"))
+
+	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(MatchError(ContainSubstring("may change only annotations")))
+	Expect(again("r", register.Settings{SetWorkerRelease: new(true)})).To(ContainSubstring("may set the snap of new workers"))
+	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(Succeed())
 
 	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
 	Expect(remainingNames(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read" + officeSuffix))
@@ -79,6 +84,20 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 		Expect(remainingNames(ctx, member.Client, kind)).NotTo(ContainElement(HavePrefix("windlass")), "%T", kind)
 	}
 }, SpecTimeout(2*time.Minute))
+
+// tryWorkerRelease sets the release of new workers as the hub, in a dry run.
+func tryWorkerRelease(ctx context.Context, member *env.Management) error {
+	GinkgoHelper()
+	cfg := rest.CopyConfig(member.Config)
+	cfg.Impersonate.UserName = "system:serviceaccount:windlass-system:windlass-member" + officeSuffix
+	c, err := client.New(cfg, client.Options{Scheme: member.Client.Scheme()})
+	Expect(err).NotTo(HaveOccurred())
+	var pools clusterv1.MachineDeploymentList
+	Expect(member.Client.List(ctx, &pools)).To(Succeed())
+	changed := pools.Items[0].DeepCopy()
+	changed.Spec.Template.Annotations = map[string]string{build.Release: "channel=1.34-classic/stable"}
+	return c.Patch(ctx, changed, client.MergeFrom(&pools.Items[0]), client.DryRunAll)
+}
 
 // expectReadOnlyPlan asserts that the hub plans the cluster shop/de-1 of a read-only management cluster, and has
 // no unused permission there.
