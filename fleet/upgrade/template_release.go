@@ -72,15 +72,15 @@ func (s *clusterSnapshot) whyTemplateIsKept(g workload.NodeGroup, release string
 		return ""
 	case release == g.Annotations[drive.TemplateReleaseKey]:
 		return "another client has reverted it"
-	case s.Engine.Hub == "" && !slices.ContainsFunc(s.State.Machines, hasRecord):
+	case s.Engine.Hub == "" && !slices.ContainsFunc(s.State.Machines, hasInstalledRecord):
 		return "windlass-engine may be too old to upgrade such a pool"
 	}
 	return s.templateOwner(g)
 }
 
-// hasRecord reports whether an engine has refreshed a machine that does not depend on its release annotation. An earlier one keeps
+// hasInstalledRecord reports whether an engine has refreshed a machine that does not depend on its release annotation. An earlier one keeps
 // refreshing a machine whose template overwrites that.
-func hasRecord(m capi.Machine) bool { return m.Annotations[protocol.InstalledKey] != "" }
+func hasInstalledRecord(m capi.Machine) bool { return m.Annotations[protocol.InstalledKey] != "" }
 
 // templateOwner describes who would revert a change of a machine template; empty if nobody would.
 func (s *clusterSnapshot) templateOwner(g workload.NodeGroup) string {
