@@ -59,5 +59,9 @@ func get(t testing.TB, c client.Client, gvk schema.GroupVersionKind, name string
 
 // finished returns the annotations of an upgraded object.
 func finished(k protocol.Keys) map[string]string {
-	return map[string]string{k.Status: protocol.StatusDone, k.Release: target}
+	annotations := map[string]string{k.Status: protocol.StatusDone, k.Release: target}
+	if k == protocol.OnMachine {
+		annotations[protocol.InstalledKey] = protocol.Installed{Target: target, Version: version}.Format()
+	}
+	return annotations
 }

@@ -24,17 +24,34 @@ const maxWriteAttempts = 3
 
 // Cordoned reports whether a node accepts no new pods, whoever cordoned it.
 func (c *Client) Cordoned(ctx context.Context, cluster types.NamespacedName, node string) (bool, error) {
+	n, err := c.readNode(ctx, cluster, node)
+	if err != nil {
+		return false, err
+	}
+	return n.Spec.Unschedulable, nil
+}
+
+// NodeRevision returns the snap revision that k8sd reports on a Node; empty if it reports none.
+func (c *Client) NodeRevision(ctx context.Context, node k8sd.Node) (string, error) {
+	n, err := c.readNode(ctx, node.Cluster, node.NodeName)
+	if err != nil {
+		return "", err
+	}
+	return protocol.NodeRevision(n.Annotations), nil
+}
+
+func (c *Client) readNode(ctx context.Context, cluster types.NamespacedName, node string) (*corev1.Node, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.opts.Timeout)
 	defer cancel()
 	workload, err := c.opts.Connect(ctx, cluster)
 	if err != nil {
-		return false, fmt.Errorf("reading node %s of cluster %s: %w", node, cluster, err)
+		return nil, fmt.Errorf("reading node %s of cluster %s: %w", node, cluster, err)
 	}
 	n, err := workload.CoreV1().Nodes().Get(ctx, node, metav1.GetOptions{})
 	if err != nil {
-		return false, fmt.Errorf("reading node %s of cluster %s: %w", node, cluster, err)
+		return nil, fmt.Errorf("reading node %s of cluster %s: %w", node, cluster, err)
 	}
-	return n.Spec.Unschedulable, nil
+	return n, nil
 }
 
 // Uncordon removes a cordon that Drain made for this machine. Other cordons stay. A node that does not exist is not

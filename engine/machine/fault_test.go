@@ -96,7 +96,7 @@ func TestFailureBeforeTheRefreshIsReported(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newFixture(t, requested())
-			w.annotate(map[string]string{keys.Status: "done", keys.Release: otherTarget})
+			w.annotate(map[string]string{keys.Status: "done", keys.Release: otherTarget, protocol.InstalledKey: `{"target":"` + otherTarget + `"}`})
 			w.annotate(c.annotations)
 			w.node.refreshes = []func() (string, error){c.refresh}
 			w.settle(30 * time.Second) // before the next attempt

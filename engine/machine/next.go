@@ -53,17 +53,20 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 	}
 	switch {
 	case err == nil:
-		s := write(member.Patch{
-			keys.Status: protocol.StatusInProgress, keys.ChangeID: changeID, keys.Release: nil,
-		})
+		s := write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: changeID})
+		if changeID != protocol.ChangeAsked { // after another write the providers could send the refresh twice
+			s.Patch[keys.Release] = nil
+			s.Patch[protocol.InstalledKey] = nil
+		}
 		started := member.Normal(protocol.EventInProgress, "Performing in place upgrade with "+o.Attempt.Target)
 		started.Action = attemptAction(o.Attempt)
 		s.Events = []member.Event{started}
 		return s
 	case k8sd.IsNotStarted(err): // a request that had no effect does not count as an attempt
 		o.Attempt.Count--
-		o.Attempt.NotBegun++
-		return o.failed(now, o.Attempt, err.Error(), member.Patch{})
+		s := o.postpone(now, err.Error())
+		s.Unstarted = true
+		return s
 	case k8sd.IsRejected(err):
 		return o.fail(now, err.Error())
 	}
@@ -95,6 +98,12 @@ func (o Observation) requested(now time.Time) Step {
 	}
 	if step, waits := o.waitBeforeAttempt(now, a); waits {
 		return step
+	}
+	if step, decided := o.checkRevision(now, a); decided {
+		return step
+	}
+	if o.Refreshes >= o.plan().MaxAttempts {
+		return o.exhausted(now, a)
 	}
 	if step, draining := o.drain(now, a); draining {
 		return o.recheckPermission(step)
@@ -136,14 +145,20 @@ func (o Observation) recoverAttempt(now time.Time) Step {
 	case o.NoRequest: // the engine stopped between the record of an attempt and its request
 		a := o.Attempt
 		a.SentAt, a.Count = time.Time{}, max(a.Count-1, 0)
-		return write(member.Patch{protocol.AttemptKey: a.Format()})
+		s := write(member.Patch{protocol.AttemptKey: a.Format()})
+		s.Unstarted = true
+		return s
 	case o.Requested: // the provider's annotations will show the result
 		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
-	case o.Marks.Release != "" && !o.versionReached(): // the node may have left it, even if its version stays the same
-		return write(member.Patch{keys.Release: nil})
+	case o.showsEarlierRefresh() && !o.versionReached(): // the node may have left it, even if its version stays the same
+		return write(member.Patch{keys.Release: nil, protocol.InstalledKey: protocol.Installed{}.Format()})
 	}
 	return o.decideByVersion(now, "the response of k8sd to the refresh request was lost")
 }
+
+// showsEarlierRefresh reports whether the annotations name an installed target. An empty record overrides a release that a machine
+// template keeps restoring.
+func (o Observation) showsEarlierRefresh() bool { return !o.refreshedTo("") }
 
 // checkedTarget returns the requested target, or an error if the request cannot be carried out.
 func (o Observation) checkedTarget() (protocol.Target, error) {
@@ -230,6 +245,7 @@ func (o Observation) revokeUnstarted(now time.Time) Step {
 	a.SentAt, a.Count = time.Time{}, max(a.Count-1, 0)
 	s := write(member.Patch{keys.Status: nil, keys.ChangeID: nil, protocol.AttemptKey: a.Format()})
 	s.TakeBack = true
+	s.Unstarted = true
 	return s
 }
 
@@ -285,8 +301,15 @@ func (o Observation) failedAttempt(now time.Time) Step {
 	case o.Answer == nil:
 		return o.poll(now, OldChangeRunning)
 	}
+	return o.afterFailedChange(now, a)
+}
+
+// afterFailedChange decides from the status of a failed attempt's change whether the next attempt may start.
+func (o Observation) afterFailedChange(now time.Time, a protocol.Attempt) Step {
 	status := o.Answer.Status
 	switch {
+	case o.mustReadNode():
+		return Step{Action: ReadNode}
 	case o.Answer.Err != nil && now.Before(a.FailedAt.Add(o.timeout())):
 		return waitUntil(NodeSilent, earlier(o.NextPoll, a.FailedAt.Add(o.timeout())))
 	case o.Answer.Err != nil:
@@ -321,6 +344,8 @@ func (o Observation) notRequestedInFlight(now time.Time) Step {
 	answer := ptr.Deref(o.Answer, Answer{})
 	done := answer.Status.Completed && answer.Status.Status == k8sd.StatusDone
 	switch {
+	case o.mustReadNode():
+		return Step{Action: ReadNode}
 	case done && o.versionFits(), answer.Err == nil && answer.Status.Status == "" && o.versionReached():
 		return o.succeed()
 	case answer.Status.Completed && !done, !now.Before(o.deadline()):
@@ -328,20 +353,22 @@ func (o Observation) notRequestedInFlight(now time.Time) Step {
 	case o.Marks.ChangeID != "":
 		return waitUntil(Running, earlier(o.NextPoll, o.deadline()))
 	}
-	return waitUntil(Undecided, o.deadline())
+	return o.undecided(now)
 }
 
 // decideByVersion uses the node's version: the new version means success, the deadline means failure.
 func (o Observation) decideByVersion(now time.Time, why string) Step {
 	switch {
+	case o.mustReadNode():
+		return Step{Action: ReadNode}
 	case o.versionReached() && o.Marks.HasChangeID:
 		return o.markDone()
 	case o.versionReached():
 		return o.succeed()
 	case now.Before(o.deadline()):
-		return waitUntil(Undecided, o.deadline())
+		return o.undecided(now)
 	}
-	return o.fail(now, fmt.Sprintf("%s, and the node still runs %s after %s", why, o.KubeletVersion, text.Duration(o.timeout())))
+	return o.fail(now, fmt.Sprintf("%s, and the node still runs %s after %s", why, o.describeNode(), text.Duration(o.timeout())))
 }
 
 // failureReason describes why a change failed.

@@ -48,6 +48,12 @@ type Observation struct {
 	StartBeforeErr error
 	// NodeName and KubeletVersion describe the machine's node. They are empty if unknown.
 	NodeName, KubeletVersion string
+	// Revision has the snap revision that the node must reach, and the one that it reports.
+	Revision RevisionState
+	// Installed is the record of the last refresh, or nil if the machine has none.
+	Installed *protocol.Installed
+	// Refreshes is how many this process has requested for the machine in this upgrade, whatever its annotations show.
+	Refreshes int
 	// VersionRefused means that the versions of the machine or of its control plane do not allow the refresh.
 	VersionRefused bool
 	// Deleting means that the machine is being deleted. Paused means that the machine or its cluster is paused.
@@ -77,6 +83,8 @@ const (
 	Wait Action = "Wait"
 	// Poll queries the status of the change, followed by a new decision.
 	Poll Action = "Poll"
+	// ReadNode reads the snap revision of the node, followed by a new decision.
+	ReadNode Action = "ReadNode"
 	// Drain requests the eviction of the node's pods, followed by a new decision.
 	Drain Action = "Drain"
 	// Uncordon uncordons the node, followed by a new decision.
@@ -144,6 +152,8 @@ type Step struct {
 	// TakeBack revokes the request from the refresher before the patch is written. Over means that its change has finished, or
 	// that the engine stops waiting for it.
 	TakeBack, Over bool
+	// Unstarted means that the last request started no refresh.
+	Unstarted bool
 	// Target and Attempt are set for Send.
 	Target  protocol.Target
 	Attempt protocol.Attempt

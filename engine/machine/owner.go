@@ -40,8 +40,18 @@ func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.M
 	case err != nil:
 		return false, fmt.Errorf("reading the node group %s of machine %s: %w", name, m.Key(), err)
 	}
-	requested := protocol.Own.Read(o.GetAnnotations())
-	return !requested.HasTo || requested.To != keys.Read(m.Annotations).To || o.GetDeletionTimestamp() != nil, nil
+	return !requests(o.GetAnnotations(), m) || o.GetDeletionTimestamp() != nil, nil
+}
+
+// requests reports whether the annotations of a node group ask for the target of a machine, directly or as the revision for its
+// architecture.
+func requests(group map[string]string, m capi.Machine) bool {
+	requested, target := protocol.Own.Read(group), keys.Read(m.Annotations).To
+	if !requested.HasTo || requested.To == target {
+		return requested.HasTo
+	}
+	plan, goal, err := protocol.ReadPlan(group)
+	return err == nil && plan.ByRevision && goal.RevisionTarget(m.Architecture) == target
 }
 
 // ownerOf returns the node group that can request a machine's upgrade. The name is empty if there is no supported node group.

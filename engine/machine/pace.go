@@ -31,6 +31,7 @@ type Pace struct {
 
 	mu         sync.Mutex
 	polls      map[types.NamespacedName]pollState
+	counts     map[types.NamespacedName]refreshCount
 	nextDrains map[types.NamespacedName]time.Time
 }
 

@@ -24,8 +24,8 @@ import (
 const (
 	// maxRecordAttempts limits how often the result of a refresh is written again after a conflict.
 	maxRecordAttempts = 5
-	// maxCallsPerReconcile limits the calls in one reconcile: one poll, one drain and one uncordon.
-	maxCallsPerReconcile = 3
+	// maxCallsPerReconcile limits the calls in one reconcile: one poll, one read of the Node, one drain and one uncordon.
+	maxCallsPerReconcile = 4
 	// maxSendDelay is how long after its record a refresh may be sent. If this process was suspended for longer,
 	// another engine may have given up the attempt and started the next one.
 	maxSendDelay = time.Minute
@@ -77,6 +77,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err != nil || !found {
 		r.Pace.Forget(req.NamespacedName)
 		r.Pace.ForgetDrain(req.NamespacedName)
+		r.Pace.forgetRefreshes(req.NamespacedName)
 		return reconcile.Result{}, err
 	}
 	o, err := r.observe(ctx, seen)
@@ -108,7 +109,7 @@ func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation,
 		step = Next(o, r.now())
 	}
 	switch step.Action {
-	case Wait, Poll, Drain, Uncordon:
+	case Wait, Poll, ReadNode, Drain, Uncordon:
 		step.Recheck = earlier(step.Recheck, limit)
 		return reconcile.Result{RequeueAfter: member.Until(step.Recheck, r.now())}, nil
 	case Write:
@@ -130,13 +131,21 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 		SnapFolders: r.Member.SnapFolders,
 	}
 	o.Attempt, o.AttemptErr = member.Attempt(m)
-	o.Plan, o.PlanErr = protocol.ParsePlan(m.Annotations[protocol.PlanKey])
+	var goal protocol.Goal
+	o.Plan, goal, o.PlanErr = protocol.ReadPlan(m.Annotations)
+	o.Revision = r.revisionState(m, goal)
+	if text, found := m.Annotations[protocol.InstalledKey]; found {
+		o.Installed = new(protocol.ParseInstalled(text))
+	}
 	_, o.Marked = m.Annotations[protocol.PlanKey]
 	_, o.Requested = m.Annotations[protocol.RequestKey]
 	if _, is := r.Refresher.(providerRefresher); is {
 		providerMarks := protocol.Provider.Read(m.Annotations)
-		o.NoRequest = !providerMarks.HasTo && (!o.Requested || providerMarks.Release != o.Marks.To) || providerMarks.To == protocol.PollOnly
-		if request := protocol.ParseRequest(m.Annotations[protocol.RequestKey]); !request.RepeatUntil.IsZero() {
+		request := protocol.ParseRequest(m.Annotations[protocol.RequestKey])
+		active := providerMarks.HasTo && providerMarks.To != protocol.PollOnly
+		succeeded := o.Requested && request.Target == o.Marks.To && providerMarks.Succeeded()
+		o.NoRequest = !active && !succeeded
+		if !request.RepeatUntil.IsZero() {
 			o.Revoked = request.Target
 		}
 	}
@@ -160,6 +169,7 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 	}
 	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta) // a missing cluster counts as paused
 	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
+	o.Refreshes = r.Pace.refreshes(m, c)
 	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
 		return o, err
 	}
@@ -217,6 +227,9 @@ func (r *Reconciler) callNode(ctx context.Context, m capi.Machine, o *Observatio
 		logFailure(ctx, "the status of the refresh is unknown", err)
 		o.NextPoll = r.Pace.Polled(m.Key(), pollKey(m), r.now())
 		return true
+	case ReadNode:
+		o.Revision = r.readRevision(ctx, at, o.Revision)
+		return true
 	case Drain:
 		left, err := r.drain(ctx, at, *o.Drain.Record)
 		o.Drain.Drained = &DrainResult{Remaining: left, Err: err}
@@ -269,6 +282,9 @@ func (r *Reconciler) write(ctx context.Context, seen capi.Machine, step Step) er
 	if _, err := r.Member.Annotate(ctx, r.Member.Kinds.Machine, seen.Meta, step.Patch); err != nil {
 		return err
 	}
+	if step.Unstarted {
+		r.Pace.addRefreshes(seen.Key(), -1)
+	}
 	for _, e := range step.Events {
 		log.FromContext(ctx).Info(e.Note, "reason", e.Reason)
 	}
@@ -287,6 +303,7 @@ func (r *Reconciler) send(ctx context.Context, seen capi.Machine, o Observation,
 		return fmt.Errorf("refreshing machine %s: this process was suspended: %w", seen.Key(), member.ErrStale)
 	}
 	o.Attempt, seen.Meta = step.Attempt, meta
+	r.Pace.addRefreshes(seen.Key(), 1)
 	changeID, err := r.Refresher.Refresh(ctx, seen, step.Target)
 	if err != nil {
 		log.FromContext(ctx).Info("refresh failed", "class", k8sd.ClassOf(err), "error", err.Error())

@@ -49,8 +49,11 @@ func (o Observation) doneEvent() member.Event {
 
 // finish records the target that was installed. If another target was requested since, that request stays.
 func (o Observation) finish() Step {
+	if o.mustReadNode() {
+		return Step{Action: ReadNode}
+	}
 	p := member.Patch{
-		keys.Status: protocol.StatusDone, keys.Release: o.sentTarget(), keys.ChangeID: nil,
+		keys.Status: protocol.StatusDone, keys.Release: o.sentTarget(), protocol.InstalledKey: o.installed().Format(), keys.ChangeID: nil,
 		keys.LastFailed: nil, protocol.AttemptKey: nil, protocol.RequestKey: nil, protocol.ClearedReleaseKey: nil,
 	}
 	if o.Marks.To == o.sentTarget() {
@@ -67,6 +70,12 @@ func (o Observation) fail(now time.Time, why string) Step {
 	a := o.Attempt
 	a.Quarantined, a.NotBegun = why != "" && a.Count >= o.plan().MaxAttempts, 0
 	return o.failed(now, a, why, member.Patch{})
+}
+
+// postpone records why a refresh could not be started. It is retried after a backoff, and does not count as an attempt.
+func (o Observation) postpone(now time.Time, why string) Step {
+	o.Attempt.NotBegun++
+	return o.failed(now, o.Attempt, why, member.Patch{})
 }
 
 func (o Observation) failed(now time.Time, a protocol.Attempt, why string, p member.Patch) Step {
@@ -97,8 +106,8 @@ func (o Observation) forgetChange() Step {
 func (o Observation) cleanUp() Step {
 	p := member.Patch{keys.ChangeID: nil, keys.LastFailed: nil, protocol.AttemptKey: nil}
 	switch {
-	case o.Marks.Status == protocol.StatusFailed && o.Marks.Release != "":
-		p[keys.Status] = protocol.StatusDone // the release on the machine is still installed
+	case o.Marks.Status == protocol.StatusFailed && o.Installed != nil && o.Installed.Target != "" && !o.Requested:
+		p[keys.Status] = protocol.StatusDone // the recorded target is still installed
 	case o.Marks.Status != protocol.StatusDone:
 		p[keys.Status] = nil
 	}

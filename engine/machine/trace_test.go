@@ -48,7 +48,9 @@ func TestASuccessfulUpgradeFollowsTheProtocol(t *testing.T) {
 		finished,
 	}, w.trace)
 	same(t, "events", []string{began, ended}, w.NewEvents())
-	same(t, "annotations", map[string]string{keys.Status: "done", keys.Release: target}, w.machine().GetAnnotations())
+	same(t, "annotations", map[string]string{
+		keys.Status: "done", keys.Release: target, protocol.InstalledKey: `{"target":"` + target + `"}`,
+	}, w.machine().GetAnnotations())
 	same(t, "refreshes", 1, w.node.posts)
 	same(t, "polls", 3, w.node.polls)
 }

@@ -59,7 +59,7 @@ func notVerified(o Observation, now time.Time) (Step, bool) {
 		if m.Deleting || m.Busy {
 			continue
 		}
-		if v := o.verify(m); m.Marked() && m.Marks.Release == o.Marks.To && !v.Good() {
+		if v := o.verify(m); m.Marked() && o.atTarget(m) && !v.Good() {
 			return wait(MachineNotProven, "%s", v.Message), true
 		}
 		if step := unhealthy(m, now); o.Subject.Serial && step.Action != "" {
@@ -126,7 +126,7 @@ func hasQuorum(some, all int) bool { return 2*some > all }
 
 // checkVersions returns a wait if the version guard refuses the refresh of a machine.
 func (o Observation) checkVersions(m Machine) (Step, bool) {
-	refusal := guard.Check(m.Machine, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
+	refusal := guard.Check(m.Machine, capi.Want{Target: o.targetFor(m), Version: o.Plan.ExpectedVersion}, o.ClusterMachines)
 	if refusal.Reason == "" {
 		return Step{}, false
 	}

@@ -29,6 +29,23 @@ func (o *Observation) SetMachines(owner Owner, machines []capi.Machine) {
 	slices.SortStableFunc(o.Machines, func(a, b Machine) int { return rank(a) - rank(b) })
 }
 
+// skipUnjoined reduces a control plane to the machines that have a Node, if its goal allows that. k8sd refuses a new one whose version
+// differs, and any during an upgrade, so waiting for it, or for the replacement that created it, would never end. The quorum and the
+// health of each member are still checked.
+func (o *Observation) skipUnjoined() {
+	if !o.Goal.SkipUnjoined {
+		return
+	}
+	joined := slices.DeleteFunc(slices.Clone(o.Machines), func(m Machine) bool { return m.Unjoined() && !m.Marked() && !m.Busy })
+	if len(joined) == 0 || len(joined) == len(o.Machines) {
+		return
+	}
+	o.Machines = joined
+	o.Subject.Replicas = new(int32(len(joined)))
+	o.Subject.Ready = o.Subject.Etcd
+	o.RollsOut = ""
+}
+
 func rank(m Machine) int {
 	if m.MayRefresh() {
 		return 0

@@ -8,12 +8,10 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/policy/text"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // rule returns a step, or false if it does not apply. The first rule that applies decides.
@@ -114,6 +112,8 @@ func (o Observation) startBlocker(m Machine, now time.Time) Step {
 	switch h := m.Health(); {
 	case !h.Good():
 		return wait(MachineUnhealthy, "%s", h.Message)
+	case o.targetFor(m) == "":
+		return wait(Invalid, "the target has no revision for architecture %q of machine %s", m.Architecture, m.Name)
 	case m.Cordoned:
 		return cordoned(m, now)
 	}
@@ -197,21 +197,6 @@ func (o Observation) limit() int {
 		return 1
 	}
 	return o.Plan.WithDefaults().MaxConcurrentMachines
-}
-
-// atTarget reports whether a machine needs no refresh: it has the target's release, and either the expected version or
-// this node group's plan, which means that the version will follow.
-func (o Observation) atTarget(m Machine) bool {
-	return m.Marks.Release == o.Marks.To && (m.Marked() || version.Fits(m.KubeletVersion, o.Plan.ExpectedVersion))
-}
-
-// verify checks a machine against the target. While the engine has set skip-remediation, no health check updates the
-// machine's condition, so its stale result is ignored.
-func (o Observation) verify(m Machine) capi.Verdict {
-	if m.Protected() {
-		m.HealthCheck = capi.Unknown
-	}
-	return m.Proven(m.Marks.Release, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion})
 }
 
 // lockAllows reports whether a machine may start as far as the lock is concerned.

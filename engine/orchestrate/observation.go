@@ -27,8 +27,9 @@ type Observation struct {
 	Marks   protocol.Marks
 	// SnapFolders are the node directories from which a snap file may be installed.
 	SnapFolders protocol.SnapFolders
-	// Plan is the plan on the node group. PlanErr is set if it cannot be parsed.
+	// Plan and Goal are those on the node group. PlanErr is set if one cannot be parsed.
 	Plan    protocol.Plan
+	Goal    protocol.Goal
 	PlanErr error
 	// Paused means that the node group or its cluster is paused.
 	Paused bool
@@ -128,7 +129,7 @@ const (
 	Paused Reason = "Paused"
 	// Withdrawing means that the request was withdrawn, and a machine is still finishing its upgrade.
 	Withdrawing Reason = "Withdrawing"
-	// Invalid means that the target or the plan cannot be read.
+	// Invalid means that the target or the plan cannot be read, or has no revision for a machine.
 	Invalid Reason = protocol.WaitingInvalid
 	// MachineQuarantined means that a machine has used up its attempts.
 	MachineQuarantined Reason = "MachineQuarantined"

@@ -34,6 +34,8 @@ type Subject struct {
 	Serial bool
 	// Ready is the health of the node group as a whole. No machine starts unless it is good.
 	Ready capi.Verdict
+	// Etcd is the part of Ready that does not depend on the number of replicas. Only a control plane has it.
+	Etcd capi.Verdict
 }
 
 // ControlPlane implements Owner for any control plane kind that follows the Cluster API contract.
@@ -44,10 +46,10 @@ func (ControlPlane) Subject(o *unstructured.Unstructured) Subject {
 	cp := capi.ParseControlPlane(o)
 	s := Subject{
 		Meta: cp.Meta, GVK: o.GroupVersionKind(), Cluster: cp.Cluster, Replicas: cp.Replicas, Serial: true,
-		Ready: cp.Health(),
+		Ready: cp.Health(), Etcd: cp.Etcd(),
 	}
 	if s.Ready.Good() {
-		s.Ready = cp.Etcd()
+		s.Ready = s.Etcd
 	}
 	return s
 }

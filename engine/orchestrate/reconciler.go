@@ -102,7 +102,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 		Subject: subject, Marks: protocol.Own.Read(subject.Annotations),
 		Paused: subject.Paused || member.Suspended(c, subject.Meta), Waiting: readWaiting(subject), SnapFolders: r.Member.SnapFolders,
 	}}
-	s.Plan, s.PlanErr = protocol.ParsePlan(subject.Annotations[protocol.PlanKey])
+	s.Plan, s.Goal, s.PlanErr = protocol.ReadPlan(subject.Annotations)
 	if _, planned := subject.Annotations[protocol.PlanKey]; !planned {
 		s.Plan.Hub = r.Hub // a manual request: the same engine handles the node group and its machines
 	}
@@ -115,6 +115,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	if s.RollsOut, err = r.rollsOut(ctx, from, owner, o, s); err != nil {
 		return observedGroup{}, false, err
 	}
+	s.skipUnjoined()
 	switch {
 	case !subject.Serial:
 		s.ControlPlaneAsked, err = r.pendingControlPlane(ctx, from, c)

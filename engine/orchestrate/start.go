@@ -56,7 +56,7 @@ type proxyFinder interface {
 // workerWithoutProxy returns the node of a worker that could not follow a control plane that has not started yet; empty if there is none.
 func (r *Reconciler) workerWithoutProxy(ctx context.Context, s observedGroup) (string, error) {
 	finder, can := r.Nodes.(proxyFinder)
-	started := slices.ContainsFunc(s.Machines, func(m Machine) bool { return m.Marks.Release == s.Marks.To })
+	started := slices.ContainsFunc(s.Machines, s.atTarget)
 	if !can || !s.Subject.Serial || started {
 		return "", nil
 	}

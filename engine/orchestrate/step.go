@@ -54,7 +54,7 @@ func (o Observation) machinePatch(m Machine) member.Patch {
 		return nil
 	case !m.Busy && o.verify(m).Good():
 		return m.verifiedPatch()
-	case m.Marks.HasTo && m.Marks.To != o.Marks.To && !m.InFlight:
+	case o.needsOtherTarget(m) && !m.InFlight:
 		return o.markPatch(m)
 	case m.Marks.HasTo:
 		return o.planPatch(m)
@@ -62,14 +62,13 @@ func (o Observation) machinePatch(m Machine) member.Patch {
 	return nil
 }
 
-// unmark removes the upgrade annotations from machines that are not refreshing. The release is kept, because it records
-// the installed target.
+// unmark removes the upgrade annotations from machines that are not refreshing. The record of the last refresh is kept.
 func unmark(o Observation, _ time.Time) (Step, bool) {
 	for _, m := range o.Machines {
 		if m.InFlight || m.Deleting || !m.Marked() && !m.Protected() {
 			continue
 		}
-		p := m.removeProtection(member.Patch{protocol.PlanKey: nil, protocol.HolderKey: nil})
+		p := m.verifiedPatch()
 		if m.Marked() && m.Marks.Busy() {
 			p[onMachine.To], p[onMachine.ChangeID], p[onMachine.LastFailed] = nil, nil, nil
 			p[protocol.AttemptKey] = nil
@@ -100,7 +99,7 @@ func clearInProgress(o Observation, _ time.Time) (Step, bool) {
 
 // startMachine annotates a machine and reports the upgrade on the node group.
 func (o Observation) startMachine(m Machine) Step {
-	started := member.Normal(protocol.EventInProgress, fmt.Sprintf("Machine %q is upgrading to %q", m.Name, o.Marks.To))
+	started := member.Normal(protocol.EventInProgress, fmt.Sprintf("Machine %q is upgrading to %q", m.Name, o.targetFor(m)))
 	started.Action, started.Machine = "BeginMachine", m.Name
 	return Step{
 		Action: Begin, Machine: m.Name, Patch: o.markPatch(m), OwnerPatch: o.startPatch(),
@@ -118,9 +117,10 @@ func (o Observation) startPatch() member.Patch {
 // markPatch requests the upgrade of a machine. Unlike the providers it keeps the release until the node has accepted another one.
 func (o Observation) markPatch(m Machine) member.Patch {
 	p := member.Patch{
-		onMachine.To: o.Marks.To, onMachine.Status: nil, onMachine.ChangeID: nil, onMachine.LastFailed: nil,
-		protocol.AttemptKey: nil, protocol.PlanKey: o.planText(), protocol.HolderKey: o.holder(),
+		onMachine.To: o.targetFor(m), onMachine.Status: nil, onMachine.ChangeID: nil, onMachine.LastFailed: nil,
+		protocol.AttemptKey: nil, protocol.PlanKey: o.planText(),
 	}
+	o.copyAnnotations(p, protocol.HolderKey, protocol.GoalKey)
 	if m.Marks.HasChangeID { // the machine reconciler finds out whether the change has ended
 		delete(p, onMachine.Status)
 		delete(p, onMachine.ChangeID)
@@ -129,9 +129,13 @@ func (o Observation) markPatch(m Machine) member.Patch {
 	return m.addProtection(p)
 }
 
-// planPatch updates the copies of plan and holder. A new plan gives a quarantined machine new attempts.
+// planPatch updates the copies of plan, goal and holder. A new plan gives a quarantined machine new attempts.
 func (o Observation) planPatch(m Machine) member.Patch {
-	p := member.Patch{protocol.PlanKey: o.planText(), protocol.HolderKey: o.holder()}
+	p := member.Patch{protocol.PlanKey: o.planText()}
+	o.copyAnnotations(p, protocol.HolderKey)
+	if !m.InFlight { // a refresh is recorded with the revision for which it was sent
+		o.copyAnnotations(p, protocol.GoalKey)
+	}
 	if m.Annotations[protocol.PlanKey] != o.planText() && m.Quarantined() {
 		p[protocol.AttemptKey] = protocol.Attempt{
 			Target: m.Attempt.Target, From: m.Attempt.From, LastError: m.Attempt.LastError,
@@ -165,7 +169,7 @@ func (m Machine) removeProtection(p member.Patch) member.Patch {
 
 // verifiedPatch ends the upgrade of a verified machine: it removes the annotations that were copied from the node group.
 func (m Machine) verifiedPatch() member.Patch {
-	return m.removeProtection(member.Patch{protocol.PlanKey: nil, protocol.HolderKey: nil})
+	return m.removeProtection(member.Patch{protocol.PlanKey: nil, protocol.GoalKey: nil, protocol.HolderKey: nil})
 }
 
 func (o Observation) inProgressPatch() member.Patch {
@@ -210,10 +214,12 @@ func (o Observation) planText() string {
 	return protocol.Plan{Hub: o.Plan.Hub}.Format() // all defaults
 }
 
-// holder returns the node group's holder annotation, or nil if there is none.
-func (o Observation) holder() any {
-	if text, found := o.Subject.Annotations[protocol.HolderKey]; found {
-		return text
+// copyAnnotations adds annotations of the node group to the patch of a machine, and removes those that the node group lacks.
+func (o Observation) copyAnnotations(p member.Patch, keys ...string) {
+	for _, key := range keys {
+		p[key] = nil
+		if text, found := o.Subject.Annotations[key]; found {
+			p[key] = text
+		}
 	}
-	return nil
 }

@@ -88,7 +88,7 @@ func TestNoWaitIsLeftBehind(t *testing.T) {
 		}, "{status=in-progress}"},
 		"since all machines are there": {func(w *fixture) {
 			for _, m := range []string{"a-0", "a-1"} {
-				w.annotate(m, map[string]string{onMachine.Release: target})
+				w.annotate(m, map[string]string{protocol.InstalledKey: protocol.Installed{Target: target}.Format()})
 				w.setKubeletVersion(m, newVersion)
 			}
 		}, "{status=done,release=" + target + ",planned}"},

@@ -4,6 +4,7 @@
 package protocol
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 )
@@ -43,4 +44,19 @@ func (g Goal) Format() string {
 		return text
 	}
 	return ""
+}
+
+// RevisionTarget returns the target that installs the revision for an architecture; empty if there is none.
+func (g Goal) RevisionTarget(architecture string) string {
+	if g.Revisions[architecture] == "" {
+		return ""
+	}
+	return Target{Option: Revision, Value: g.Revisions[architecture]}.String()
+}
+
+// ReadPlan parses the plan and the goal of a node group or a machine.
+func ReadPlan(annotations map[string]string) (Plan, Goal, error) {
+	plan, planErr := ParsePlan(annotations[PlanKey])
+	goal, goalErr := ParseGoal(annotations[GoalKey])
+	return plan, goal, cmp.Or(planErr, goalErr)
 }

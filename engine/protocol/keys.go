@@ -14,7 +14,7 @@ const (
 // Windlass adds these annotations to those of the protocol. They never have the providers' prefix.
 const (
 	// PlanKey holds JSON: `expectedVersion`, `timeout`, `maxAttempts`, `backoff`, `maxConcurrentMachines`,
-	// `allowSingleControlPlane`, `drain`, and `hub`, which is empty for an agent.
+	// `allowSingleControlPlane`, `drain`, `byRevision`, and `hub`, which is empty for an agent.
 	// +windlass:annotation=Windlass;Node group, Machine
 	PlanKey = "windlass.dev/plan"
 	// HolderKey holds `<hub ID>/<ClusterUpgrade UID>`, beside every annotation that Windlass writes.
@@ -67,8 +67,8 @@ var (
 	Own = keysWithPrefix(OwnPrefix)
 	// Provider are the keys that the Canonical Kubernetes providers act on.
 	Provider = keysWithPrefix(ProviderPrefix)
-	// OnMachine are the engine's keys on machines. Release is shared with the providers, so one annotation records the last
-	// refresh regardless of who performed it.
+	// OnMachine are the engine's keys on machines. Release is shared with the providers, whose orchestrators read it. Machine
+	// templates overwrite it, so use ReadInstalled to learn about the last refresh.
 	OnMachine = Keys{
 		To: Own.To, Status: Own.Status, ChangeID: Own.ChangeID, LastFailed: Own.LastFailed, Release: Provider.Release,
 		invalidatesRelease: RequestKey,

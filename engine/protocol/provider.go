@@ -53,6 +53,10 @@ func Foreign(annotations map[string]string) bool {
 	marks := Provider.Read(annotations)
 	text, ours := annotations[RequestKey]
 	if !ours {
+		// The providers may send a request twice, and report after the upgrade that the second one had nothing to do.
+		if _, refreshed := annotations[InstalledKey]; refreshed && marks.ChangeID == "" {
+			return marks.HasTo
+		}
 		return marks.Busy()
 	}
 	_, requested := annotations[Own.To]
@@ -77,6 +81,10 @@ func RepeatUntil(annotations map[string]string) time.Time {
 func (m Marks) ChangeOpen() bool {
 	return m.ChangeID != "" && (m.Status == StatusInProgress || m.Status == StatusDone)
 }
+
+// Succeeded reports whether the provider has completed a refresh and removed its request. It also writes the release then, but a machine
+// template may overwrite that at once.
+func (m Marks) Succeeded() bool { return m.Status == StatusDone && !m.Busy() }
 
 // RepeatedAt returns when the provider last retried a failed refresh by itself, as it does while the hub cannot reach it; zero if it has
 // not. The timeout of its current change counts from then.

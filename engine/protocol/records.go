@@ -28,6 +28,9 @@ type Plan struct {
 	AllowSingleControlPlane bool `json:"allowSingleControlPlane,omitzero"`
 	// Drain enables draining each node before its refresh.
 	Drain *Drain `json:"drain,omitempty"`
+	// ByRevision refreshes machines to the revisions of the Goal instead of to the channel, except across minor versions. An agent
+	// that does not know the field refuses the plan, rather than install what the channel offers.
+	ByRevision bool `json:"byRevision,omitzero"`
 	// Hub is the ID of the hub whose engine executes the plan. If it is empty, the agent executes it.
 	Hub string `json:"hub,omitempty"`
 }

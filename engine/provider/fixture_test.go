@@ -28,6 +28,7 @@ const (
 	before     = "channel=1.33-classic/stable"
 	oldVersion = "v1.33.4"
 	newVersion = "v1.34.1"
+	installed  = `{"target":"` + target + `","version":"` + newVersion + `"}`
 	plan       = `{"expectedVersion":"v1.34","timeout":"30m","maxAttempts":3,"backoff":"1m"}`
 )
 

@@ -19,7 +19,7 @@ func TestMachineIsRefreshedThroughTheProviders(t *testing.T) {
 		w.advance(time.Hour, reconciles)
 		same(t, "refreshes", 1, w.sent)
 		same(t, "annotations", map[string]string{
-			providerKeys.Status: "done", providerKeys.Release: target, engineKeys.Status: "done", protocol.PlanKey: plan,
+			providerKeys.Status: "done", providerKeys.Release: target, engineKeys.Status: "done", protocol.PlanKey: plan, protocol.InstalledKey: installed,
 		}, w.machine().GetAnnotations())
 	}
 }
@@ -363,7 +363,7 @@ func TestACrashBeforeOrAfterAnyWriteLeadsToNoMoreRefreshes(t *testing.T) {
 						t.Errorf("cut %d: %d refreshes in %d attempts", cut, w.sent, attempts)
 					}
 					same(t, fmt.Sprintf("annotations after cut %d", cut), map[string]string{
-						providerKeys.Status: "done", providerKeys.Release: target, engineKeys.Status: "done", protocol.PlanKey: plan,
+						providerKeys.Status: "done", providerKeys.Release: target, engineKeys.Status: "done", protocol.PlanKey: plan, protocol.InstalledKey: installed,
 					}, w.machine().GetAnnotations())
 				}
 			})

@@ -80,8 +80,10 @@ func endRevoked(request protocol.Request, marks protocol.Marks, kubelet string) 
 		p[providerKeys.Status], p[providerKeys.ChangeID] = nil, nil
 	}
 	switch {
-	case marks.Release == protocol.PollOnly, marks.HasChangeID && marks.ChangeID == "": // it succeeded, or there was nothing to do
-		p[providerKeys.Release], p[protocol.RequestKey] = request.Target, nil
+	case request.Repeated && marks.Succeeded(), marks.HasChangeID && marks.ChangeID == "": // it succeeded, or there was nothing to do
+		p[providerKeys.Release] = request.Target
+		p[protocol.InstalledKey] = protocol.Installed{Target: request.Target, Revision: protocol.RevisionOf(request.Target)}.Format()
+		p[protocol.RequestKey] = nil
 		return p
 	case marks.ChangeOpen(), marks.Release != "" && kubelet != request.From:
 		request.Release, p[providerKeys.Release] = "", nil

@@ -62,7 +62,7 @@ func statusWithoutRequest(m capi.Machine, a protocol.Attempt, p protocol.Plan) k
 	marks := providerKeys.Read(m.Annotations)
 	arrived := p.ExpectedVersion != "" && m.KubeletVersion != a.From && version.Fits(m.KubeletVersion, p.ExpectedVersion)
 	switch {
-	case marks.Status == protocol.StatusDone && (marks.HasChangeID || marks.Release == a.Target), arrived && versionCounts(m):
+	case marks.Status == protocol.StatusDone, arrived && versionCounts(m): // the request removed any earlier status
 		return k8sd.Status{Status: k8sd.StatusDone, Completed: true}
 	case !a.FailedAt.IsZero():
 		return failedStatus("") // the request was revoked because it failed

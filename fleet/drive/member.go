@@ -38,6 +38,7 @@ type Owner struct {
 	GVK    schema.GroupVersionKind
 	Target string
 	Plan   protocol.Plan
+	Goal   protocol.Goal
 	// Template is the machine template to move to when Cluster API replaces the machines. Without a name the node
 	// group keeps its own.
 	Template capi.Template
@@ -78,22 +79,26 @@ func (m Member) SetPermission(ctx context.Context, seen capi.Cluster, until time
 	return m.patch(ctx, m.Kinds.Cluster, c.Meta, permission)
 }
 
-// Grant sets the target of a node group and the plan for the engine, in one patch.
+// Grant sets the target of a node group and the plan and goal for the engine, in one patch.
 func (m Member) Grant(ctx context.Context, seen capi.Cluster, o Owner) error {
-	return m.patchOwner(ctx, seen, o, changes{
-		protocol.Own.To: &o.Target, protocol.PlanKey: new(o.Plan.Format()), protocol.HolderKey: new(m.Holder.String()),
-	})
+	write := changes{
+		protocol.Own.To: &o.Target, protocol.PlanKey: new(o.Plan.Format()), protocol.GoalKey: nil, protocol.HolderKey: new(m.Holder.String()),
+	}
+	if goal := o.Goal.Format(); goal != "" {
+		write[protocol.GoalKey] = &goal
+	}
+	return m.patchOwner(ctx, seen, o, write)
 }
 
 // Withdraw removes a node group's target. The engine finishes the current machine and then stops.
 func (m Member) Withdraw(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, remove(
-		protocol.Own.To, protocol.Own.Status, protocol.PlanKey, protocol.HolderKey, protocol.WaitingKey))
+		protocol.Own.To, protocol.Own.Status, protocol.PlanKey, protocol.GoalKey, protocol.HolderKey, protocol.WaitingKey))
 }
 
 // Settle cleans up after a finished upgrade. It removes our annotations from node groups, then the protocol
 // annotations from machines that are not being refreshed, and then the permission (invariant "Nothing is left
-// behind"). The release annotation stays, because it describes the installed release.
+// behind"). The release and the record of the last refresh stay.
 func (m Member) Settle(ctx context.Context, seen capi.Cluster, owners []Owner, machines []capi.Machine) error {
 	c, err := m.readClaimed(ctx, seen)
 	if err != nil {
@@ -103,7 +108,7 @@ func (m Member) Settle(ctx context.Context, seen capi.Cluster, owners []Owner, m
 		if _, ours := o.Annotations[protocol.HolderKey]; !ours {
 			continue
 		}
-		write := remove(protocol.PlanKey, protocol.HolderKey, protocol.Own.To, protocol.WaitingKey)
+		write := remove(protocol.PlanKey, protocol.GoalKey, protocol.HolderKey, protocol.Own.To, protocol.WaitingKey)
 		if err := m.patch(ctx, o.GVK, o.Meta, write); err != nil {
 			return err
 		}
@@ -118,7 +123,7 @@ func (m Member) Settle(ctx context.Context, seen capi.Cluster, owners []Owner, m
 
 // leftovers are the annotations to remove from a machine that is not being refreshed.
 func leftovers(annotations map[string]string) changes {
-	keys := []string{protocol.PlanKey, protocol.HolderKey, protocol.AttemptKey}
+	keys := []string{protocol.PlanKey, protocol.GoalKey, protocol.HolderKey, protocol.AttemptKey}
 	if _, ours := annotations[protocol.SkipRemediationKey]; ours {
 		keys = append(keys, protocol.SkipRemediationKey)
 		if annotations[capi.SkipRemediationAnnotation] == "" { // Any other value was set by a user.
@@ -128,7 +133,7 @@ func leftovers(annotations map[string]string) changes {
 	if of := protocol.OnMachine; of.Read(annotations).State() != protocol.Idle {
 		keys = append(keys, of.To, of.Status, of.ChangeID, of.LastFailed)
 	}
-	if protocol.OnMachine.Read(annotations).Release != "" { // agents of earlier releases do not remove it
+	if protocol.ReadInstalled(annotations).Target != "" { // agents of earlier releases do not remove it
 		keys = append(keys, protocol.ClearedReleaseKey)
 	}
 	write := remove(keys...)

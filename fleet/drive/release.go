@@ -17,16 +17,31 @@ func (m Member) Retire(ctx context.Context, seen capi.Cluster, o Owner) error {
 	return m.patchOwner(ctx, seen, o, remove(protocol.Provider.OnOwner()...))
 }
 
-// ClearReleases removes the release from a node group and then from its machines, so that they are refreshed
-// again. A machine that is newer than the plan's version keeps a record of it, without which the engine would
-// refuse the refresh as a downgrade.
+// ClearReleases removes the release from a node group, and then calls ForgetRefreshes.
 func (m Member) ClearReleases(ctx context.Context, seen capi.Cluster, o Owner, machines []capi.Machine) error {
 	if err := m.patchOwner(ctx, seen, o, remove(protocol.Own.Release)); err != nil {
 		return err
 	}
+	return m.ForgetRefreshes(ctx, seen, machines, o.Plan.ExpectedVersion)
+}
+
+// ForgetRefreshes removes the annotations that show the last refresh of machines, so that they are refreshed again. A machine that is
+// newer than the expected version keeps its last target, without which the engine would refuse the refresh as a downgrade.
+func (m Member) ForgetRefreshes(ctx context.Context, seen capi.Cluster, machines []capi.Machine, expected string) error {
+	if len(machines) == 0 {
+		return nil
+	}
+	if _, err := m.readClaimed(ctx, seen); err != nil {
+		return err
+	}
 	for _, machine := range machines {
-		write, expected := remove(protocol.OnMachine.Release), o.Plan.ExpectedVersion
-		release := protocol.OnMachine.Read(machine.Annotations).Release
+		write := remove(protocol.InstalledKey, protocol.OnMachine.Release)
+		for _, status := range []string{protocol.Own.Status, protocol.Provider.Status} {
+			if machine.Annotations[status] == protocol.StatusDone { // it would confirm a release that a template restores
+				write[status] = nil
+			}
+		}
+		release := protocol.ReadInstalled(machine.Annotations).Target
 		if release != "" && expected != "" && !version.OnlyMinor(expected) && version.CompareReleases(machine.KubeletVersion, expected) > 0 {
 			write[protocol.ClearedReleaseKey] = &release
 		}

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -60,7 +59,7 @@ func TestReleasesAreRemovedFromTheNodeGroupFirst(t *testing.T) {
 	fresh := func(marks ...map[string]string) *fixture {
 		return newFixture(t,
 			object(kinds.Cluster, "eu-1", marks...), object(cp, "eu-1-cp", done, map[string]string{protocol.Own.Release: wanted}),
-			object(kinds.Machine, "m", done, map[string]string{keys.Release: wanted}),
+			object(kinds.Machine, "m", done, map[string]string{keys.Release: wanted, protocol.InstalledKey: protocol.Installed{Target: wanted}.Format()}),
 		)
 	}
 	do := func(w *fixture) error {
@@ -73,10 +72,9 @@ func TestReleasesAreRemovedFromTheNodeGroupFirst(t *testing.T) {
 	if diff := cmp.Diff([]string{cp.Kind + "/eu-1-cp", "Machine/m"}, w.objects()); diff != "" {
 		t.Errorf("writes (-want +got):\n%s", diff)
 	}
-	for gvk, name := range map[schema.GroupVersionKind]string{cp: "eu-1-cp", kinds.Machine: "m"} {
-		if diff := cmp.Diff(done, w.annotations(gvk, name)); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", name, diff)
-		}
+	got := []map[string]string{w.annotations(cp, "eu-1-cp"), w.annotations(kinds.Machine, "m")}
+	if diff := cmp.Diff([]map[string]string{done, foreign}, got); diff != "" {
+		t.Errorf("annotations of the node group and the machine (-want +got):\n%s", diff)
 	}
 	if w := fresh(); !errors.Is(do(w), drive.ErrClaimLost) || len(w.Writes) != 0 {
 		t.Errorf("without the claim: %+v", w.Writes)

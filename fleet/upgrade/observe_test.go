@@ -59,7 +59,9 @@ func healthy(name, pool, kubelet string, annotations map[string]string) capi.Mac
 	return m
 }
 
-func release(text string) map[string]string { return map[string]string{keys.Release: text} }
+func release(text string) map[string]string {
+	return map[string]string{protocol.InstalledKey: protocol.Installed{Target: text}.Format()}
+}
 
 // stateWith returns a healthy cluster with these machines.
 func stateWith(machines ...capi.Machine) member.World {

@@ -179,7 +179,7 @@ func TestRefreshedAfterIgnoresOldReleases(t *testing.T) {
 		return of
 	}
 	cu := planned("v1.33.9")
-	if diff := cmp.Diff(map[string]cluster.Status{"cp-1": "True", "cp-2": "False", "md-1": "True"}, proven(cu)); diff != "" {
+	if diff := cmp.Diff(map[string]cluster.Status{"cp-1": "True", "cp-2": "True", "md-1": "True"}, proven(cu)); diff != "" {
 		t.Errorf("without refreshedAfter (-want +got):\n%s", diff)
 	}
 	cu.Spec.Upgrade.RefreshedAfter = new(metav1.NewTime(start))

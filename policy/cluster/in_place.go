@@ -69,7 +69,7 @@ func (inPlace) start(s *clusterSnapshot, o Owner) Step {
 	step := o.requestUpgrade(o.Target)
 	if o.RefreshAgain && o.anyMachine(func(m Machine) bool { return m.Release == o.Target }) {
 		step.Action = ClearReleases // A machine that has the annotation afterward was refreshed.
-		step.Message = "the machines of " + o.ID() + " must be refreshed again: removing their release annotation"
+		step.Message = "the machines of " + o.ID() + " must be refreshed again: removing the record of their last refresh"
 	}
 	return step
 }

@@ -140,7 +140,8 @@ type Machine struct {
 	Leftovers bool
 	// Created is when Cluster API created the machine as a replacement. It is zero for other machines.
 	Created time.Time
-	// Kubelet, Architecture and Release are the observed kubelet version, architecture and release.
+	// Kubelet, Architecture and Release are the observed kubelet version and architecture, and the target that the machine is
+	// known to have. That is not its release annotation, which templates overwrite.
 	Kubelet, Architecture, Release string
 }
 

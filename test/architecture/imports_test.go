@@ -61,7 +61,7 @@ func rules() []rule {
 		{tree: "policy/text", only: []string{}},
 		{tree: "policy/version", never: ours("policy"), but: ours("policy/version")},
 		{tree: "engine/protocol", only: []string{}},
-		{tree: "engine/capi", only: append(ours("policy/version"), apimachinery, semver)},
+		{tree: "engine/capi", only: append(ours("engine/protocol", "policy/version"), apimachinery, semver)},
 		// The engine makes no decisions of a policy. It shares only the comparison of versions with the plan: a machine
 		// that the plan counts as upgraded must also be proven, and the other way round.
 		{

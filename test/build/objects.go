@@ -155,7 +155,7 @@ func (c ClusterSpec) machine(name string, owner client.Object) *clusterv1.Machin
 	}
 	m.Spec.Bootstrap.DataSecretName = new(name)
 	if c.release != "" {
-		m.Annotations = map[string]string{Release: c.release}
+		m.Annotations = map[string]string{Release: c.release, Prefix + "in-place-upgrade-status": "done"}
 	}
 	return m
 }

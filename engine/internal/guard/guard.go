@@ -50,18 +50,17 @@ func installsAtLeast(target string, m capi.Machine, cluster []capi.Machine) bool
 	})
 }
 
-// lastRefreshedTo reports whether the last successful refresh of a machine was to the target, even if its release was
+// lastRefreshedTo reports whether the last successful refresh of a machine was to the target, even if its record was
 // removed to repeat that.
 func lastRefreshedTo(m capi.Machine, target string) bool {
-	release := protocol.OnMachine.Read(m.Annotations).Release
+	installed := protocol.ReadInstalled(m.Annotations)
 	if text, requested := m.Annotations[protocol.RequestKey]; requested {
-		request := protocol.ParseRequest(text)
-		if request.Target != target {
+		if protocol.ParseRequest(text).Target != target {
 			return false
 		}
-		release = request.Release
+		installed = protocol.ParseInstalled(m.Annotations[protocol.InstalledKey])
 	}
-	return cmp.Or(release, m.Annotations[protocol.ClearedReleaseKey]) == target
+	return cmp.Or(installed.Target, m.Annotations[protocol.ClearedReleaseKey]) == target
 }
 
 // checkSkew compares the expected version with each control plane machine whose version is known.

@@ -33,11 +33,12 @@ func controlPlane(kubelet string) capi.Machine {
 
 func TestCheck(t *testing.T) {
 	const allowed, downgrade, skew = "", protocol.WaitingWouldDowngrade, protocol.WaitingVersionSkew
-	release, cleared := protocol.OnMachine.Release, protocol.ClearedReleaseKey
+	const record, cleared = protocol.InstalledKey, protocol.ClearedReleaseKey
+	got := func(target string) string { return protocol.Installed{Target: target}.Format() }
 	requested := func(to string) capi.Machine {
-		return worker("v1.33.10", protocol.RequestKey, protocol.Request{Target: to, Release: target}.Format())
+		return worker("v1.33.10", record, got(target), protocol.RequestKey, protocol.Request{Target: to}.Format())
 	}
-	arm := worker("v1.33.10", release, target)
+	arm := worker("v1.33.10", record, got(target))
 	arm.Architecture = "arm64"
 	one := func(m capi.Machine) []capi.Machine { return []capi.Machine{m} }
 	for name, c := range map[string]struct {
@@ -51,22 +52,23 @@ func TestCheck(t *testing.T) {
 		"no expected version":                {worker("v1.35.0"), "", nil, allowed},
 		"any patch is expected":              {worker("v1.33.10"), "v1.33", nil, allowed},
 		"an unreadable version":              {worker("latest"), "v1.33.9", nil, downgrade},
-		"a later minor":                      {worker("v1.34.0", release, target), "v1.33", nil, downgrade},
+		"a later minor":                      {worker("v1.34.0", record, got(target)), "v1.33", nil, downgrade},
 		"a later patch":                      {worker("v1.33.10"), "v1.33.9", nil, downgrade},
 		"a later build":                      {worker("v1.33.9+k8s10"), "v1.33.9+k8s2", nil, downgrade},
 		"an earlier build":                   {worker("v1.33.9+k8s2"), "v1.33.9+k8s10", nil, allowed},
 		"a build although none is expected":  {worker("v1.33.9+k8s2"), "v1.33.9", nil, allowed},
-		"a later patch from the target":      {worker("v1.33.10", release, target), "v1.33.9", nil, allowed},
-		"a later patch from another target":  {worker("v1.33.10", release, other), "v1.33.9", nil, downgrade},
+		"a later patch from the target":      {worker("v1.33.10", record, got(target)), "v1.33.9", nil, allowed},
+		"a later patch from another target":  {worker("v1.33.10", record, got(other)), "v1.33.9", nil, downgrade},
 		"its release was cleared":            {worker("v1.33.10", cleared, target), "v1.33.9", nil, allowed},
-		"it has got another release since":   {worker("v1.33.10", cleared, target, release, other), "v1.33.9", nil, downgrade},
-		"its release is kept in a request":   {requested(target), "v1.33.9", nil, allowed},
+		"it has got another release since":   {worker("v1.33.10", cleared, target, record, got(other)), "v1.33.9", nil, downgrade},
+		"its release is from a template":     {worker("v1.33.10", protocol.Provider.Release, target), "v1.33.9", nil, downgrade},
+		"the same target is requested again": {requested(target), "v1.33.9", nil, allowed},
 		"another target was requested since": {requested(other), "v1.33.9", nil, downgrade},
-		"a peer got that patch":              {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", release, target)), allowed},
-		"a peer got a later patch":           {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.11", release, target)), allowed},
-		"a peer got an earlier patch":        {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.9", release, target)), downgrade},
-		"a peer got an earlier build":        {worker("v1.33.10+k8s2"), "v1.33.9", one(worker("v1.33.10+k8s1", release, target)), downgrade},
-		"a peer got it from another target":  {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", release, other)), downgrade},
+		"a peer got that patch":              {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", record, got(target))), allowed},
+		"a peer got a later patch":           {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.11", record, got(target))), allowed},
+		"a peer got an earlier patch":        {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.9", record, got(target))), downgrade},
+		"a peer got an earlier build":        {worker("v1.33.10+k8s2"), "v1.33.9", one(worker("v1.33.10+k8s1", record, got(target))), downgrade},
+		"a peer got it from another target":  {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", record, got(other))), downgrade},
 		"a peer of another architecture":     {worker("v1.33.10"), "v1.33.9", one(arm), downgrade},
 		"a control plane, one minor":         {controlPlane("v1.32.1"), "v1.33.9", nil, allowed},
 		"a control plane, two minors":        {controlPlane("v1.31.1"), "v1.33", nil, skew},

@@ -53,13 +53,21 @@ func (Method) Prepare(ctx context.Context, u method.Upgrade, step cluster.Step) 
 	return fmt.Errorf("unknown action %q", step.Action)
 }
 
-// Start writes the target and the plan on a node group.
+// Start writes the target, the plan and the goal on a node group.
 func (Method) Start(ctx context.Context, u method.Upgrade, g workload.NodeGroup) error {
 	for _, p := range u.Groups {
-		if p.Kind == g.GVK.Kind && p.Name == g.Name {
-			_, plan := observeGroup(u, p)
-			return u.Writer.Grant(ctx, u.State.Cluster, drive.Owner{Meta: g.Meta, GVK: g.GVK, Target: p.Target, Plan: plan})
+		if p.Kind != g.GVK.Kind || p.Name != g.Name {
+			continue
 		}
+		o, plan := observeGroup(u, p)
+		goal := goalFor(u, p)
+		if !o.Ours { // only with the first request, so that no machine is refreshed again and again
+			machines := newVerifier(u, &o, goal).misleading(u.State.MachinesOf(g))
+			if err := u.Writer.ForgetRefreshes(ctx, u.State.Cluster, machines, p.Version); err != nil {
+				return err
+			}
+		}
+		return u.Writer.Grant(ctx, u.State.Cluster, drive.Owner{Meta: g.Meta, GVK: g.GVK, Target: p.Target, Plan: plan, Goal: goal})
 	}
 	return fmt.Errorf("%s is not planned", g.ID())
 }

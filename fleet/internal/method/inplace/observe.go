@@ -56,17 +56,19 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	o.Ours = g.Annotations[protocol.HolderKey] == u.Writer.Holder.String()
 	if o.Ours {
 		o.EngineWaits, o.EngineError = parseWaiting(g.Annotations[protocol.WaitingKey])
+		o.EngineError = withAgentHint(o.EngineError, plan)
 	}
 	refused := o.Ours && refusesVersion(g.Annotations[protocol.WaitingKey])
+	v := newVerifier(u, &o, goalFor(u, p))
 	for _, machine := range u.State.MachinesOf(g) {
-		m := newMachine(machine, capi.Want{Target: p.Target, Version: p.Version}, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
+		m := newMachine(machine, v, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
 		m.Preparing = m.Preparing && !refused
 		o.Machines = append(o.Machines, m)
 	}
 	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
 		plan.ExpectedVersion = newest // so that the engine refreshes the older machines again
 	}
-	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format()
+	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format() && g.Annotations[protocol.GoalKey] == v.goal.Format()
 	refreshAgain(u.Object, &o)
 	o.Write = write.Next(o.Write, seeRequest(o))
 	return o, plan
@@ -95,13 +97,21 @@ func parseWaiting(text string) (waiting, wrong string) {
 	return strings.TrimSuffix(w.Reason+": "+w.Message, ": "), ""
 }
 
+// withAgentHint adds the likely cause to the error of an agent whose plan has a field that earlier releases reject.
+func withAgentHint(engineError string, plan protocol.Plan) string {
+	if engineError == "" || !plan.ByRevision || plan.Hub != "" {
+		return engineError
+	}
+	return engineError + "; if windlass-engine is older than the hub, upgrade it or remove target.snapsHeld"
+}
+
 // refusesVersion reports whether the engine waits for its version guard, so that no attempt is due.
 func refusesVersion(text string) bool {
 	w, _ := protocol.ParseWaiting(text) // an unreadable one has no reason
 	return w.Reason == protocol.WaitingWouldDowngrade || w.Reason == protocol.WaitingVersionSkew
 }
 
-func newMachine(m capi.Machine, want capi.Want, paused bool) cluster.Machine {
+func newMachine(m capi.Machine, v verifier, paused bool) cluster.Machine {
 	marks := protocol.OnMachine.Read(m.Annotations)
 	attempt, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
 	lastError := attempt.LastError
@@ -109,9 +119,10 @@ func newMachine(m capi.Machine, want capi.Want, paused bool) cluster.Machine {
 		lastError = err.Error()
 	}
 	repeatEnds := protocol.RepeatUntil(m.Annotations)
+	verdict, release := v.verify(m)
 	return cluster.Machine{
 		Name:        m.Name,
-		Proven:      method.Verdict(m.Proven(marks.Release, want)),
+		Proven:      method.Verdict(verdict),
 		InFlight:    marks.InFlight(attempt) || !repeatEnds.IsZero(),
 		EndsBy:      policy.Later(attemptEnds(m, attempt, paused), repeatEnds),
 		Requested:   marks.HasTo,
@@ -121,7 +132,7 @@ func newMachine(m capi.Machine, want capi.Want, paused bool) cluster.Machine {
 		LastError:   lastError,
 		Cause:       localCause(lastError),
 		Leftovers:   drive.HasLeftovers(m),
-		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: marks.Release,
+		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: release,
 	}
 }
 

@@ -19,6 +19,9 @@ func planFor(upgrade method.Upgrade, o fleetv1.UpgradeOwner) protocol.Plan {
 		MaxAttempts:     int(u.Machine.MaxAttempts),
 		Backoff:         protocol.Duration(u.Machine.Backoff.Duration),
 	}
+	if snap := upgrade.Object.Spec.Snap; snap != nil {
+		p.ByRevision = snap.ByRevision
+	}
 	if u.Drain != nil && u.Drain.Timeout != nil {
 		p.Drain = &protocol.Drain{Timeout: protocol.Duration(u.Drain.Timeout.Duration)}
 	}
@@ -28,4 +31,20 @@ func planFor(upgrade method.Upgrade, o fleetv1.UpgradeOwner) protocol.Plan {
 		p.AllowSingleControlPlane = upgrade.AllowsSingleControlPlane()
 	}
 	return p.WithDefaults()
+}
+
+// goalFor returns the engine's goal for one node group.
+func goalFor(u method.Upgrade, o fleetv1.UpgradeOwner) protocol.Goal {
+	goal := protocol.Goal{Refresh: u.Object.Spec.Upgrade.RefreshedAfter != nil}
+	if snap := u.Object.Spec.Snap; snap != nil {
+		goal.Revisions = map[string]string{}
+		for _, r := range snap.Revisions {
+			goal.Revisions[r.Architecture] = r.Revision
+		}
+	}
+	if len(goal.Revisions) > 0 || protocol.RevisionOf(o.Target) != "" {
+		goal.ReadNodes = u.State.WorkloadAccess
+	}
+	goal.SkipUnjoined = o.Role == fleetv1.RoleControlPlane && u.Observation.Unjoined != ""
+	return goal
 }

@@ -40,10 +40,13 @@ func ordersOf(cu *fleetv1.ClusterUpgrade, o workload.NodeGroup, machines []capi.
 			orders.Previous = p.PreviousRelease
 		}
 	}
+	if o.TemplateRelease != "" && o.TemplateRelease != orders.Previous { // the providers would refresh its machines forever
+		orders.CanReturn = false
+	}
 	for _, m := range machines {
-		release := protocol.OnMachine.Read(m.Annotations).Release
+		release := protocol.OnMachine.Read(m.Annotations).Release // the providers go by it
 		orders.Stale = orders.Stale || orders.Release != "" && release != orders.Release
-		orders.CanReturn = orders.CanReturn && m.Proven(release, capi.Want{Target: orders.Previous}).Good()
+		orders.CanReturn = orders.CanReturn && release == orders.Previous && m.Verify(capi.Want{Target: release}, "").Good()
 	}
 	return orders
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// refreshAgain implements refreshedAfter. Nothing records when a machine was refreshed, so an existing release
-// proves nothing (invariant "Unknown is never success"). The releases are removed first; a machine that has one
+// refreshAgain implements refreshedAfter. Nothing records when a machine was refreshed, so an existing record
+// proves nothing (invariant "Unknown is never success"). The records are removed first; a machine that has one
 // after that was refreshed.
 func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 	after := cu.Spec.Upgrade.RefreshedAfter
@@ -34,7 +34,7 @@ func refreshAgain(cu *fleetv1.ClusterUpgrade, o *cluster.Owner) {
 	}
 }
 
-// machinesWithRelease returns the machines of a node group that have its target as their release.
+// machinesWithRelease returns the machines of a node group that were refreshed to its target.
 func machinesWithRelease(u method.Upgrade, id string) []capi.Machine {
 	var names []string
 	for _, o := range u.Observation.Owners {
