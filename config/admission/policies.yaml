@@ -594,9 +594,9 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      access, clusterAPI, copyTemplates, engine, grant, kubeconfigSecretRef, maxConcurrentClusters,
-      minApprovals, namespaces, policiesFrom, refresh, renewToken, variables, webhookFields,
-      workloadAccess"'
+      access, clusterAPI, completeK8sdUpgrades, copyTemplates, engine, grant, kubeconfigSecretRef,
+      maxConcurrentClusters, minApprovals, namespaces, policiesFrom, refresh, renewToken,
+      setWorkerRelease, variables, webhookFields, workloadAccess"'
   - expression: variables.spec_kubeconfigSecretRef == ""
     messageExpression: '"spec.kubeconfigSecretRef: unknown field " + variables.spec_kubeconfigSecretRef
       + "; known fields: name"'
@@ -604,10 +604,10 @@ spec:
     messageExpression: '"spec.policiesFrom: unknown field " + variables.spec_policiesFrom
       + "; known fields: from"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "copyTemplates",
-      "engine", "grant", "kubeconfigSecretRef", "maxConcurrentClusters", "minApprovals",
-      "namespaces", "policiesFrom", "refresh", "renewToken", "variables", "webhookFields",
-      "workloadAccess"]), "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "completeK8sdUpgrades",
+      "copyTemplates", "engine", "grant", "kubeconfigSecretRef", "maxConcurrentClusters",
+      "minApprovals", "namespaces", "policiesFrom", "refresh", "renewToken", "setWorkerRelease",
+      "variables", "webhookFields", "workloadAccess"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'
@@ -722,7 +722,7 @@ spec:
   - expression: variables.spec_target == ""
     messageExpression: '"spec.target: unknown field " + variables.spec_target + ";
       known fields: architecture, channel, clusterAPI, follow, localPath, minorUpgrade,
-      onMoved, refreshedAfter, revision, values, valuesFrom, version, versions"'
+      onMoved, refreshedAfter, revision, snapsHeld, values, valuesFrom, version, versions"'
   - expression: variables.spec_target_clusterAPI == ""
     messageExpression: '"spec.target.clusterAPI: unknown field " + variables.spec_target_clusterAPI
       + "; known fields: clusterClass, images, templates, values, variables"'
@@ -737,7 +737,7 @@ spec:
       + "; known fields: name, path, pool, value"'
   - expression: variables.spec_target_follow == ""
     messageExpression: '"spec.target.follow: unknown field " + variables.spec_target_follow
-      + "; known fields: after, catalog, maxMinorsBehind, minAge, upTo"'
+      + "; known fields: after, catalog, maxMinorsBehind, minAge, revisions, upTo"'
   - expression: variables.spec_target_values_each == ""
     messageExpression: '"spec.target.values[]: unknown field " + variables.spec_target_values_each
       + "; known fields: clusters, name, value"'
@@ -841,8 +841,8 @@ spec:
     name: spec_limits_each
   - expression: 'has(object.spec.target) ? dyn(object.spec.target).map(k, !(k in ["architecture",
       "channel", "clusterAPI", "follow", "localPath", "minorUpgrade", "onMoved", "refreshedAfter",
-      "revision", "values", "valuesFrom", "version", "versions"]), "\"" + k + "\"").join(",
-      ") : ""'
+      "revision", "snapsHeld", "values", "valuesFrom", "version", "versions"]), "\""
+      + k + "\"").join(", ") : ""'
     name: spec_target
   - expression: 'has(object.spec.target) && has(object.spec.target.clusterAPI) ? dyn(object.spec.target.clusterAPI).map(k,
       !(k in ["clusterClass", "images", "templates", "values", "variables"]), "\""
@@ -864,8 +864,8 @@ spec:
       ")).filter(s, s != "").join(", ") : ""'
     name: spec_target_clusterAPI_variables_each
   - expression: 'has(object.spec.target) && has(object.spec.target.follow) ? dyn(object.spec.target.follow).map(k,
-      !(k in ["after", "catalog", "maxMinorsBehind", "minAge", "upTo"]), "\"" + k
-      + "\"").join(", ") : ""'
+      !(k in ["after", "catalog", "maxMinorsBehind", "minAge", "revisions", "upTo"]),
+      "\"" + k + "\"").join(", ") : ""'
     name: spec_target_follow
   - expression: 'has(object.spec.target) && has(object.spec.target.values) ? object.spec.target.values.map(e0,
       dyn(e0).map(k, !(k in ["clusters", "name", "value"]), "\"" + k + "\"").join(",

@@ -751,6 +751,38 @@ spec:
               skip:
                 description: skip is true if a user skipped the cluster.
                 type: boolean
+              snap:
+                description: snap has the revisions of that artifact, if the policy
+                  follows revisions.
+                properties:
+                  byRevision:
+                    description: |-
+                      byRevision is true if machines are refreshed to their revision instead of to the channel. A change of the minor version
+                      always uses the channel.
+                    type: boolean
+                  revisions:
+                    description: revisions has one entry for each architecture.
+                    items:
+                      description: SnapRevision is the build of the k8s snap for one
+                        architecture.
+                      properties:
+                        architecture:
+                          description: architecture as in the status of a Node, such
+                            as amd64.
+                          maxLength: 32
+                          type: string
+                        revision:
+                          description: revision of the snap, such as "4200".
+                          maxLength: 10
+                          type: string
+                      required:
+                      - architecture
+                      - revision
+                      type: object
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               timeZone:
                 description: timeZone is the cluster's time zone at planning, if it
                   had one. Calendars with timeZoneFrom use it.
@@ -1428,9 +1460,9 @@ spec:
                             maxLength: 512
                             type: string
                           source:
-                            description: source is Kubelets, Status or ProviderVersion
-                              in the management cluster, or APIServer or Nodes in
-                              the workload cluster.
+                            description: |-
+                              source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes or K8sdUpgrade in the
+                              workload cluster.
                             maxLength: 32
                             minLength: 1
                             type: string
@@ -1685,6 +1717,11 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              workloadCommand:
+                description: workloadCommand is a kubectl command for the workload
+                  cluster that ends the current wait.
+                maxLength: 512
+                type: string
             type: object
         required:
         - spec

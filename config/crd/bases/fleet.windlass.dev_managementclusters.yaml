@@ -91,6 +91,11 @@ spec:
                 description: 'clusterAPI allows policies with target.clusterAPI to
                   have Cluster API replace machines there. Default: false.'
                 type: boolean
+              completeK8sdUpgrades:
+                description: |-
+                  completeK8sdUpgrades lets the hub complete k8sd's Upgrade in a workload cluster whose nodes are verified, and delete a
+                  finished one that would fail a refresh. It requires workloadAccess. Default: false.
+                type: boolean
               copyTemplates:
                 description: |-
                   copyTemplates are the kinds of machine templates that the hub may copy with another node image, such as VSphereMachineTemplate.
@@ -194,6 +199,11 @@ spec:
                 description: |-
                   renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
                   permission to create its own tokens, so a stolen token can be renewed too. Default: false.
+                type: boolean
+              setWorkerRelease:
+                description: |-
+                  setWorkerRelease lets the hub set the release annotation in the templates of MachineDeployments after an in-place upgrade, so
+                  that new workers install that release. Default: false.
                 type: boolean
               variables:
                 description: |-

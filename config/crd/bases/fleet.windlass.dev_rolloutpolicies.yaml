@@ -863,6 +863,11 @@ spec:
                             to 8760h, for example 72h'
                           rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                             && duration(self) <= duration('8760h')
+                      revisions:
+                        description: |-
+                          revisions makes each revision of the snap a release, also one that keeps its Kubernetes version. It requires channel.
+                          Default: false.
+                        type: boolean
                       upTo:
                         description: 'upTo is the highest minor version to which clusters
                           climb, such as v1.35. minorUpgrade: Allow requires it or
@@ -919,6 +924,11 @@ spec:
                     - message: 'target.revision: must be the number of a snap revision,
                         in quotes, for example ''640'''
                       rule: self.matches('^[1-9][0-9]*$')
+                  snapsHeld:
+                    description: |-
+                      snapsHeld declares that snap refresh k8s --hold has run on every node. With follow.revisions, a cluster is then refreshed by
+                      revision instead of by channel, if the hub can read its Nodes and its templates hold the snap too. Default: false.
+                    type: boolean
                   values:
                     description: values is a Rollout's copy of the values that it
                       uses. A policy cannot set it.
@@ -1121,6 +1131,11 @@ spec:
                   message: 'target.valuesFrom: requires clusterAPI, and cannot be
                     combined with follow, whose catalog has the values'
                   rule: '!has(self.valuesFrom) || has(self.clusterAPI) && !has(self.follow)'
+                - fieldPath: .follow.revisions
+                  message: 'target.follow.revisions: requires channel, for example
+                    ${minor}-classic/stable'
+                  rule: has(self.channel) || !has(self.follow) || !has(self.follow.revisions)
+                    || !self.follow.revisions
               unreachable:
                 description: unreachable configures the handling of unreachable management
                   clusters.

@@ -496,6 +496,70 @@ spec:
                       or two machines that its provider upgrades without a surge,
                       which costs the quorum.
                     type: boolean
+                  snap:
+                    description: snap describes the k8s snap of its current and new
+                      machines, for Canonical Kubernetes.
+                    properties:
+                      hold:
+                        description: hold reports whether new machines hold the snap.
+                          The hub cannot see the hold of an existing node.
+                        enum:
+                        - Held
+                        - NotHeld
+                        - Unknown
+                        type: string
+                      installs:
+                        description: installs is the snap of a new machine, such as
+                          channel=1.33-classic/stable.
+                        maxLength: 330
+                        type: string
+                      nodesRead:
+                        description: nodesRead is true if the revisions were read
+                          from the Nodes. Otherwise they are those that Windlass has
+                          last installed.
+                        type: boolean
+                      refreshedOutside:
+                        description: refreshedOutside names up to 20 machines whose
+                          snap was refreshed outside a rollout.
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      revisions:
+                        description: revisions counts machines by architecture and
+                          revision, most first, at most 20.
+                        items:
+                          description: RevisionCount is the number of machines with
+                            one snap revision.
+                          properties:
+                            architecture:
+                              description: architecture of the machines.
+                              maxLength: 32
+                              type: string
+                            machines:
+                              description: machines is their number.
+                              format: int32
+                              type: integer
+                            revision:
+                              description: revision is absent if it is not known.
+                              maxLength: 10
+                              type: string
+                          required:
+                          - machines
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      source:
+                        description: source is the setting that selects that snap.
+                        enum:
+                        - Annotation
+                        - Config
+                        - Version
+                        type: string
+                    type: object
                   systems:
                     description: systems are the operating systems and kernels of
                       its nodes, if they can be upgraded in place.
@@ -676,6 +740,11 @@ spec:
               observedTime:
                 description: observedTime is when this status last changed.
                 format: date-time
+                type: string
+              openUpgrade:
+                description: openUpgrade is the name of an Upgrade of k8sd that has
+                  not finished. It is read only with workload access.
+                maxLength: 253
                 type: string
               path:
                 description: path is <management cluster>/<namespace>/<name>.
@@ -993,6 +1062,70 @@ spec:
                         one or two machines that its provider upgrades without a surge,
                         which costs the quorum.
                       type: boolean
+                    snap:
+                      description: snap describes the k8s snap of its current and
+                        new machines, for Canonical Kubernetes.
+                      properties:
+                        hold:
+                          description: hold reports whether new machines hold the
+                            snap. The hub cannot see the hold of an existing node.
+                          enum:
+                          - Held
+                          - NotHeld
+                          - Unknown
+                          type: string
+                        installs:
+                          description: installs is the snap of a new machine, such
+                            as channel=1.33-classic/stable.
+                          maxLength: 330
+                          type: string
+                        nodesRead:
+                          description: nodesRead is true if the revisions were read
+                            from the Nodes. Otherwise they are those that Windlass
+                            has last installed.
+                          type: boolean
+                        refreshedOutside:
+                          description: refreshedOutside names up to 20 machines whose
+                            snap was refreshed outside a rollout.
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        revisions:
+                          description: revisions counts machines by architecture and
+                            revision, most first, at most 20.
+                          items:
+                            description: RevisionCount is the number of machines with
+                              one snap revision.
+                            properties:
+                              architecture:
+                                description: architecture of the machines.
+                                maxLength: 32
+                                type: string
+                              machines:
+                                description: machines is their number.
+                                format: int32
+                                type: integer
+                              revision:
+                                description: revision is absent if it is not known.
+                                maxLength: 10
+                                type: string
+                            required:
+                            - machines
+                            type: object
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        source:
+                          description: source is the setting that selects that snap.
+                          enum:
+                          - Annotation
+                          - Config
+                          - Version
+                          type: string
+                      type: object
                     systems:
                       description: systems are the operating systems and kernels of
                         its nodes, if they can be upgraded in place.

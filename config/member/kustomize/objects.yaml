@@ -104,6 +104,12 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - bootstrap.cluster.x-k8s.io
+  resources:
+  - ck8sconfigtemplates
+  verbs:
+  - get
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -187,10 +193,10 @@ spec:
       in-place upgrades, not " + variables.others.join(", ") + variables.webhookAdvice'
     reason: Forbidden
   - expression: '["spec", "status"].all(k, (k in object) == (k in oldObject) && (!(k
-      in object) || object[k] == oldObject[k] || k == "spec" && variables.onlyVersions))
-      && variables.changedLabels.size() == 0 && ["finalizers", "ownerReferences"].all(k,
-      (k in object.metadata) == (k in oldObject.metadata) && (!(k in object.metadata)
-      || object.metadata[k] == oldObject.metadata[k]))'
+      in object) || object[k] == oldObject[k] || k == "spec" && (variables.onlyVersions
+      || variables.onlyRelease))) && variables.changedLabels.size() == 0 && ["finalizers",
+      "ownerReferences"].all(k, (k in object.metadata) == (k in oldObject.metadata)
+      && (!(k in object.metadata) || object.metadata[k] == oldObject.metadata[k]))'
     message: Windlass may change only annotations, and nothing else of an object;
       a webhook that sets defaults in the same write counts, too
     messageExpression: 'variables.webhookAdvice == "" ? "" : "Windlass may change
@@ -377,6 +383,24 @@ spec:
       k in variables.changeable[i] || k in variables.levels[1 - o][i] && variables.levels[o][i][k]
       == variables.levels[1 - o][i][k])))
     name: onlyVersions
+  - expression: request.resource.resource == "machinedeployments" && authorizer.group("cluster.x-k8s.io").resource("machinedeployments").namespace(request.namespace).check("set-release").allowed()
+    name: setsRelease
+  - expression: '["template", "metadata", "annotations", "v1beta2.k8sd.io/in-place-upgrade-release"]'
+    name: releasePath
+  - expression: '[oldObject, object].map(o, dyn("metadata" in o.spec.template && o.spec.template.metadata
+      != null ? o.spec.template.metadata : {}))'
+    name: templateMetadata
+  - expression: 'variables.templateMetadata.map(m, dyn("annotations" in m && m.annotations
+      != null ? m.annotations : {}))'
+    name: templateAnnotations
+  - expression: '[dyn([oldObject.spec, object.spec]), dyn([oldObject.spec.template,
+      object.spec.template]), dyn(variables.templateMetadata), dyn(variables.templateAnnotations)]'
+    name: releaseLevels
+  - expression: variables.setsRelease && [0, 1, 2, 3].all(i, [0, 1].all(o, variables.releaseLevels[i][o].all(k,
+      k == variables.releasePath[i] || k in variables.releaseLevels[i][1 - o] && variables.releaseLevels[i][0][k]
+      == variables.releaseLevels[i][1][k]))) && variables.templateAnnotations[1].all(k,
+      k != variables.releasePath[3] || variables.templateAnnotations[1][k].matches("^(channel=[A-Za-z0-9][-A-Za-z0-9._/]*|revision=[0-9]+)$"))
+    name: onlyRelease
   - expression: variables.versions.all(v, v.matches("^v?[0-9]+[.][0-9]+([.][0-9]+)?([-+].*)?$")
       && !v.matches("[0-9]{21}"))
     name: comparable

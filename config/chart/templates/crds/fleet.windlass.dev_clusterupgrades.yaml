@@ -1456,9 +1456,9 @@ spec:
                             maxLength: 512
                             type: string
                           source:
-                            description: source is Kubelets, Status or ProviderVersion
-                              in the management cluster, or APIServer or Nodes in
-                              the workload cluster.
+                            description: |-
+                              source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes or K8sdUpgrade in the
+                              workload cluster.
                             maxLength: 32
                             minLength: 1
                             type: string
@@ -1713,6 +1713,11 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              workloadCommand:
+                description: workloadCommand is a kubectl command for the workload
+                  cluster that ends the current wait.
+                maxLength: 512
+                type: string
             type: object
         required:
         - spec

@@ -120,6 +120,7 @@ spec:
                     required:
                     - count
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   deadline:
                     description: 'deadline halts the rollout if the canaries take
                       longer. Only time in which work is allowed counts. Default:
@@ -188,6 +189,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -200,6 +202,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                   soakDuration:
                     description: 'soakDuration is how long the canaries must stay
                       healthy before the first wave starts. Default: none.'
@@ -211,6 +214,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('720h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'canaries: exactly one of names, selector and none is required,
                     for example names: [mgmt-a/shop/eu-1], or none: true'
@@ -265,6 +269,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               change:
                 description: change identifies the change request of the rollout,
                   and is copied into records.
@@ -287,6 +292,7 @@ spec:
                         jane@example.com'
                       rule: self.trim() != ''
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               checks:
                 description: checks names the Checks to run, and when.
                 items:
@@ -326,6 +332,7 @@ spec:
                   - at
                   - name
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 10
                 type: array
                 x-kubernetes-list-map-keys:
@@ -375,6 +382,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -387,6 +395,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                   names:
                     description: names of clusters, as <management cluster>/<namespace>/<name>.
                     items:
@@ -437,6 +446,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -449,7 +459,9 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'clusters: one of selector, managementClusterSelector,
                     names and all is required, for example all: true'
@@ -500,6 +512,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('0s') && duration(self) <= duration('8760h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               failureBudget:
                 description: 'failureBudget is Observed (default: only failures count
                   against maxFailures) or Reserved (clusters in progress also count).'
@@ -545,6 +558,7 @@ spec:
                           example example.com/site'
                         rule: self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'limits[]: exactly one of per and perLabel is required,
                       for example {per: ManagementCluster, max: 3}, or {perLabel:
@@ -667,6 +681,7 @@ spec:
                           required:
                           - value
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.images[].value: must be a
                               plain name, for example ami-0a1b2c3d'
@@ -717,6 +732,7 @@ spec:
                                 '1').replace('${minor}', '1').replace('${cluster}',
                                 'c').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                         type: object
+                        x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
@@ -769,6 +785,7 @@ spec:
                           - name
                           - value
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.variables[].value: must be
                               a plain name, for example ami-0a1b2c3d'
@@ -793,6 +810,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI: images and templates are mutually
                         exclusive; use images to let the hub copy the current templates,
@@ -859,6 +877,7 @@ spec:
                     required:
                     - catalog
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   localPath:
                     description: |-
                       localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be
@@ -949,6 +968,7 @@ spec:
                                 - key
                                 - operator
                                 type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               type: array
                               x-kubernetes-list-type: atomic
                             matchLabels:
@@ -961,6 +981,7 @@ spec:
                               type: object
                           type: object
                           x-kubernetes-map-type: atomic
+                          x-kubernetes-preserve-unknown-fields: true
                         name:
                           description: name consists of letters and digits, such as
                             image, and is used in a policy as ${values.NAME}.
@@ -978,6 +999,7 @@ spec:
                       - name
                       - value
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
@@ -1021,6 +1043,7 @@ spec:
                       rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
                         == a.find('^v1[.][0-9]+')))
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'target: exactly one of channel, revision, localPath and
                     clusterAPI is required, for example channel: 1.33-classic/stable'
@@ -1143,6 +1166,7 @@ spec:
                         3'
                       rule: self >= 0 && self <= 10000
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               upgrade:
                 description: upgrade configures the upgrade of each cluster.
                 properties:
@@ -1163,6 +1187,7 @@ spec:
                             && duration(self) >= duration('1s') && duration(self)
                             <= duration('24h')
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   hostedTimeout:
                     description: hostedTimeout is how long the upgrade of a control
                       plane without Nodes may take, such as that of Kamaji or EKS.
@@ -1219,6 +1244,7 @@ spec:
                           rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                             && duration(self) > duration('0s')
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - fieldPath: .expected
                       message: 'upgrade.machine.expected: must not be longer than
@@ -1287,6 +1313,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               waves:
                 description: waves are upgraded in order. Each selected cluster that
                   is not a canary belongs to the first wave that matches it.
@@ -1311,6 +1338,7 @@ spec:
                       required:
                       - count
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     deadline:
                       description: 'deadline limits the duration of the wave. Only
                         time in which work is allowed counts. Default: none.'
@@ -1463,6 +1491,7 @@ spec:
                             - key
                             - operator
                             type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           type: array
                           x-kubernetes-list-type: atomic
                         matchLabels:
@@ -1475,6 +1504,7 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-map-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
                     soakDuration:
                       description: 'soakDuration is how long the wave must stay healthy
                         before the next one starts. Default: none.'
@@ -1489,6 +1519,7 @@ spec:
                   required:
                   - name
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'waves[]: exactly one of names, selector, percent and
                       rest is required, for example percent: 10, or rest: true in
@@ -1522,6 +1553,7 @@ spec:
                   rule: 'self.map(wave, has(wave.percent) ? wave.percent : 0).sum()
                     <= 100'
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .target
               message: 'spec.target: is required, for example {channel: 1.33-classic/stable}'

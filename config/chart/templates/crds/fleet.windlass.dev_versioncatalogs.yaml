@@ -108,6 +108,7 @@ spec:
                   - endOfLife
                   - minor
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 100
                 type: array
                 x-kubernetes-list-map-keys:
@@ -126,6 +127,7 @@ spec:
                 required:
                 - name
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               source:
                 description: 'source is read hourly: Kubernetes, RKE2, K3s or Snap.
                   Without it only versions counts.'
@@ -157,9 +159,9 @@ spec:
                         its rollouts. A version without a build blocks all its builds.
                       type: boolean
                     blockedValues:
-                      description: blockedValues are current or replaced values, such
-                        as image=ami-0b7. No release with one of them starts, and
-                        its rollouts halt.
+                      description: |-
+                        blockedValues are current or replaced values, such as image=ami-0b7 or revisionAmd64=4200. No release with one of them starts,
+                        and its rollouts halt.
                       items:
                         maxLength: 320
                         pattern: ^[A-Za-z][A-Za-z0-9]*=.+$
@@ -211,6 +213,7 @@ spec:
                                   - key
                                   - operator
                                   type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 type: array
                                 x-kubernetes-list-type: atomic
                               matchLabels:
@@ -223,6 +226,7 @@ spec:
                                 type: object
                             type: object
                             x-kubernetes-map-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
                           name:
                             description: name consists of letters and digits, such
                               as image, and is used in a policy as ${values.NAME}.
@@ -240,6 +244,7 @@ spec:
                         - name
                         - value
                         type: object
+                        x-kubernetes-preserve-unknown-fields: true
                       maxItems: 64
                       type: array
                       x-kubernetes-list-type: atomic
@@ -254,12 +259,14 @@ spec:
                   required:
                   - version
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 200
                 type: array
                 x-kubernetes-list-map-keys:
                 - version
                 x-kubernetes-list-type: map
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: 'spec: source or versions is required, for example source:
                 Kubernetes'
@@ -420,7 +427,7 @@ spec:
                             type: string
                           values:
                             description: values are a copy of those in spec.versions,
-                              where they were validated.
+                              where they were validated, or the revisions of a snap.
                             items:
                               description: PublishedValue is a ReleaseValue without
                                 validation rules, whose cost would exceed the budget
@@ -503,6 +510,99 @@ spec:
                       description: published is true if the source has had it, and
                         false if it is only listed.
                       type: boolean
+                    revisions:
+                      description: revisions has its snap revisions, such as revisionAmd64=4200,
+                        the oldest first. The current ones come last.
+                      items:
+                        description: PublishedValues are the values that a version
+                          had during one period.
+                        properties:
+                          replacedAt:
+                            description: replacedAt is when it saw other values in
+                              their place.
+                            format: date-time
+                            type: string
+                          since:
+                            description: since is when the hub first saw them.
+                            format: date-time
+                            type: string
+                          values:
+                            description: values are a copy of those in spec.versions,
+                              where they were validated, or the revisions of a snap.
+                            items:
+                              description: PublishedValue is a ReleaseValue without
+                                validation rules, whose cost would exceed the budget
+                                of the CRD.
+                              properties:
+                                clusters:
+                                  description: clusters matches labels of WorkloadClusters.
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label
+                                        selector requirements. The requirements are
+                                        ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that
+                                              the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                name:
+                                  description: name of the value.
+                                  maxLength: 63
+                                  type: string
+                                value:
+                                  description: value, such as ami-0a1b2c3d.
+                                  maxLength: 253
+                                  type: string
+                              required:
+                              - name
+                              - value
+                              type: object
+                            maxItems: 64
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - since
+                        - values
+                        type: object
+                      maxItems: 100
+                      type: array
+                      x-kubernetes-list-type: atomic
                     values:
                       description: values has the age of its current values.
                       items:
