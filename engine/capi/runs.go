@@ -83,10 +83,13 @@ func (w Want) identifiedByVersion() bool {
 	return strings.HasPrefix(w.Target, string(protocol.Channel)+"=") && w.Version != "" && !version.OnlyMinor(w.Version)
 }
 
-// hasOtherSource reports whether the machine got its current version from the channel or file of a record that is not the target's. A
+// hasOtherSource reports whether the machine may have its current version from the channel or file of a record that is not the target's. A
 // refresh by revision keeps the channel.
 func (m Machine) hasOtherSource(other protocol.Installed) bool {
-	return other.Version == m.KubeletVersion && protocol.RevisionOf(other.Target) == ""
+	if _, recorded := m.Annotations[protocol.InstalledKey]; !recorded || protocol.RevisionOf(other.Target) != "" {
+		return false
+	}
+	return other.Version == "" || other.Version == m.KubeletVersion
 }
 
 // refreshUnfinished reports whether a refresh was sent and has not succeeded. snapd may still revert the version that it shows.
