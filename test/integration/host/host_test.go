@@ -200,9 +200,9 @@ func upgradeAnnotations(o *unstructured.Unstructured) map[string]string {
 	return found
 }
 
-// finished returns the annotations of an upgraded object.
+// finished returns the annotations of an upgraded machine.
 func finished(k protocol.Keys) map[string]string {
-	return map[string]string{k.Status: protocol.StatusDone, k.Release: target}
+	return map[string]string{k.Status: protocol.StatusDone, k.Release: target, protocol.InstalledKey: protocol.Installed{Target: target, Version: version}.Format()}
 }
 
 var _ = DescribeTable("upgrades a control plane and a pool", func(options []env.ManagementOption) {

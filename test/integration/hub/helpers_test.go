@@ -257,7 +257,7 @@ func expectAtTarget(ctx context.Context, g Gomega, target, version, path string)
 func expectClean(g Gomega, o client.Object) {
 	GinkgoHelper()
 	for key := range o.GetAnnotations() {
-		if key != protocol.Own.Status && key != protocol.Own.Release {
+		if key != protocol.Own.Status && key != protocol.Own.Release && key != protocol.InstalledKey {
 			g.Expect(key).NotTo(Or(HavePrefix("windlass.dev/"), HavePrefix("fleet.windlass.dev/")), "an annotation of %s", o.GetName())
 		}
 	}

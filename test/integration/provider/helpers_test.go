@@ -179,7 +179,7 @@ func expectCleanedUp(ctx context.Context, g Gomega, path string, failed ...strin
 			}
 			g.Expect(key).NotTo(BeElementOf(keys.To, keys.ChangeID, keys.LastFailed, ownKeys.To, ownKeys.ChangeID), of)
 			g.Expect(key).NotTo(HavePrefix("fleet.windlass.dev/"), of)
-			if key != protocol.Own.Release && key != protocol.Own.Status {
+			if key != protocol.Own.Release && key != protocol.Own.Status && key != protocol.InstalledKey {
 				g.Expect(key).NotTo(HavePrefix("windlass.dev/"), of)
 			}
 		}
