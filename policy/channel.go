@@ -55,5 +55,9 @@ func channelMoved(s *rolloutSnapshot) *state {
 	if needed == nil && hasWork {
 		return nil
 	}
-	return &state{PhasePaused, ReasonChannelMoved, lost.ChannelMoved + "; no further machine starts, and the next release that qualifies supersedes this rollout"}
+	message := lost.ChannelMoved + "; no further machine starts, and the next release that qualifies supersedes this rollout"
+	if c := s.findCluster(func(c *Cluster) bool { return c.lostChannel() && c.Changed }); c != nil {
+		message += ". Until then " + c.Path + " is partially upgraded, so k8sd may refuse new control plane machines and changes of its features"
+	}
+	return &state{PhasePaused, ReasonChannelMoved, message}
 }
