@@ -36,6 +36,9 @@ func (s *clusterSnapshot) needsRevisions() bool {
 	if cluster.Final(o.Phase) {
 		return mayRecover(s.Object)
 	}
+	if o.Intent == policy.Wait { // Most clusters of a large rollout only wait for their turn.
+		return o.Phase == policy.Deferred || waitsForWorkload(o.Reason)
+	}
 	return o.Intent != policy.Withdraw
 }
 

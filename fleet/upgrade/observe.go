@@ -69,32 +69,32 @@ func notAfterRole(cu *fleetv1.ClusterUpgrade) cluster.Role {
 
 // observe combines a ClusterUpgrade and the state of its management cluster into a snapshot.
 func observe(cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member) *clusterSnapshot {
-	return observeDeclared(cu, reach, w, d, nil, method.Templates{}, workloadResult{})
+	empty := clusterSnapshot{reach: reach, Upgrade: method.Upgrade{Object: cu, Writer: d}}
+	return empty.observeAgain(w)
 }
 
-// observeAgain returns a new snapshot with another state of the cluster.
+// observeAgain returns a new snapshot with another state of the cluster. It keeps the reads of the repository, the templates and the Nodes.
 func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
-	return observeDeclared(s.Object, s.reach, w, s.Writer, s.Repository, s.Templates, s.nodes)
+	cu, reach := s.Object, s.reach
+	w.WorkloadAccess = reach.WorkloadAccess
+	state, unjoined := withoutRefusedMachines(cu, reach, s.nodes.workload.Complete(w))
+	next := &clusterSnapshot{reach: reach, method: registry.For(cu), nodes: s.nodes, whole: w, Upgrade: method.Upgrade{
+		Object: cu, Groups: owners(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
+		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
+		NodeRevisions: s.nodes.workload.Revisions(w.Machines),
+	}}
+	next.setObservation(unjoined)
+	return next
 }
 
-// observeDeclared is observe for a cluster that may have a repository or images, or whose Nodes were read.
-func observeDeclared(
-	cu *fleetv1.ClusterUpgrade, reach Reach, w member.World, d drive.Member, repository *method.Repository, templates method.Templates,
-	nodes workloadResult,
-) *clusterSnapshot {
-	w.WorkloadAccess = reach.WorkloadAccess
-	state, unjoined := withoutRefusedMachines(cu, reach, nodes.workload.Complete(w))
-	s := &clusterSnapshot{reach: reach, method: registry.For(cu), nodes: nodes, whole: w, Upgrade: method.Upgrade{
-		Object: cu, Groups: owners(cu, w), State: state, Writer: d, Repository: repository, Templates: templates,
-		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
-		NodeRevisions: nodes.workload.Revisions(w.Machines),
-	}}
-	s.Observation = baseObservation(cu, reach, &w)
+func (s *clusterSnapshot) setObservation(unjoined string) {
+	cu, w := s.Object, &s.State
+	s.Observation = baseObservation(cu, s.reach, w)
 	s.Observation.Unjoined = unjoined
 	if w.Present {
 		s.Observation.Deferral.OwnerRequest = cluster.ReadOwnerRequest(w.Cluster.Annotations, fleetv1.DeferUntilAnnotation, fleetv1.HoldAnnotation)
-		remaining := state.WithoutDeletedPools()
-		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, d.Holder), method.Verdict(remaining.Health())
+		remaining := w.WithoutDeletedPools()
+		s.Observation.Claim, s.Observation.Health = claimOn(w.Cluster, s.Writer.Holder), method.Verdict(remaining.Health())
 		_, withoutNodes := remaining.WithoutNodes()
 		s.Observation.HealthNeedsAction = withoutNodes || remaining.Unaccounted() != ""
 		s.Observation.OtherKubelets, s.Observation.Quorum = s.otherKubelets(), quorum(cu, &remaining)
@@ -104,7 +104,6 @@ func observeDeclared(
 	if hasProgressed(cu, s.Observation.Owners) {
 		s.Observation.Blocked = policy.Clock{}
 	}
-	return s
 }
 
 // baseObservation has the fields that are copied from a ClusterUpgrade and its Cluster.

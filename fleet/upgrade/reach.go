@@ -6,6 +6,7 @@ package upgrade
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -44,6 +45,8 @@ type Reach struct {
 	SetWorkerRelease, CompleteK8sdUpgrades bool
 	// Declared means that a ClusterRepository declares the cluster, and OpenUpgrade that the inventory has found an open Upgrade of k8sd.
 	Declared, OpenUpgrade bool
+	// WorkersHoldSnap means that the target has snapsHeld, and that the bootstrap configurations of all pools hold the snap.
+	WorkersHoldSnap bool
 }
 
 // reachOf decides whether a management cluster may be read, and written to upgrade its clusters with the given
@@ -85,7 +88,7 @@ func engineAbsent(mc *fleetv1.ManagementCluster) bool {
 }
 
 // withInventory adds the fields that come from the WorkloadCluster and the ClusterRepositories.
-func (reach Reach) withInventory(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade) (Reach, error) {
+func (reach Reach) withInventory(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout) (Reach, error) {
 	if !reach.WorkloadAccess && !reach.SetWorkerRelease {
 		return reach, nil
 	}
@@ -97,5 +100,8 @@ func (reach Reach) withInventory(ctx context.Context, hub client.Reader, cu *fle
 	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, hub, cu.Namespace)
 	reach.Declared = hubobserve.RepositoryOf(repositories, wc) != nil
 	reach.OpenUpgrade = wc.Status.OpenUpgrade != ""
+	reach.WorkersHoldSnap = ro.Spec.Target.SnapsHeld && !slices.ContainsFunc(wc.Status.Pools, func(o fleetv1.OwnerStatus) bool {
+		return o.Snap == nil || o.Snap.Hold != fleetv1.SnapHeld
+	})
 	return reach, err
 }

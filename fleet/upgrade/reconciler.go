@@ -262,7 +262,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		return nil, err
 	}
 	reach.WaveOpen = isWaveOpen(ro, cu)
-	reach, err := reach.withInventory(ctx, r.Hub, cu)
+	reach, err := reach.withInventory(ctx, r.Hub, cu, ro)
 	if err != nil {
 		return nil, err
 	}

@@ -49,12 +49,11 @@ func (s *clusterSnapshot) releaseForNewMachines(g workload.NodeGroup, p fleetv1.
 	if !isChannel(p.Target) {
 		return ""
 	}
-	target := s.Object.Spec.Snap
 	machines := s.State.MachinesOf(g)
-	if target == nil || !target.ByRevision || len(machines) == 0 {
+	if !s.reach.WorkersHoldSnap || !s.reach.WorkloadAccess || len(machines) == 0 {
 		return p.Target
 	}
-	revision := target.RevisionFor(machines[0].Architecture)
+	revision := s.Object.Spec.Snap.RevisionFor(machines[0].Architecture)
 	if revision == "" || slices.ContainsFunc(machines, func(m capi.Machine) bool { return m.Architecture != machines[0].Architecture }) {
 		return p.Target
 	}
@@ -78,8 +77,8 @@ func (s *clusterSnapshot) whyTemplateIsKept(g workload.NodeGroup, release string
 	return s.templateOwner(g)
 }
 
-// hasInstalledRecord reports whether an engine has refreshed a machine that does not depend on its release annotation. An earlier one keeps
-// refreshing a machine whose template overwrites that.
+// hasInstalledRecord reports whether a current engine has refreshed a machine. Earlier ones write no record, and keep refreshing
+// a machine whose template overwrites its release annotation.
 func hasInstalledRecord(m capi.Machine) bool { return m.Annotations[protocol.InstalledKey] != "" }
 
 // templateOwner describes who would revert a change of a machine template; empty if nobody would.
