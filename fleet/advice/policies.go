@@ -57,7 +57,9 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		if step.Reason != why.Reason {
 			why.Message = "its source has withdrawn it, or an earlier VersionCatalog has blocked it"
 		}
-		items = s.itemsFor(why, what+s.version)
+		withdrawn := s
+		withdrawn.rollout = step.Rollout
+		items = withdrawn.itemsFor(why, what+s.version)
 	}
 	s.version = step.Next
 	switch after := s.Policy(s.namespace, s.follow().After); {

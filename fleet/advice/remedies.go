@@ -205,6 +205,16 @@ func setInCatalog(when, field string) remedy {
 	}
 }
 
+// blockWithdrawn blocks only the revision if the version is still offered, so that its later revisions are installed.
+func blockWithdrawn(s subject) []Step {
+	if t := s.ownRollout().Spec.Target; t.Version == s.version {
+		if pair := s.Series(s.ownPolicy()).WithdrawnRevision(t); pair != "" {
+			return []Step{{When: "block that revision", Verb: "catalog block", Args: []string{s.catalogName(), s.version}, Flags: []string{"--value", pair}}}
+		}
+	}
+	return setInCatalog("block it", "blocked")(s)
+}
+
 // editCalendar opens the calendars of a policy and its rollout, unless one is missing.
 func editCalendar(s subject) []Step {
 	names := slices.Clone(s.ownPolicy().Spec.Calendars)

@@ -29,6 +29,8 @@ const (
 	MemberKubectl Tool = "member-kubectl"
 	// Shell runs Verb, which is a whole command from the status of an object.
 	Shell Tool = "shell"
+	// WorkloadShell is like Shell for a kubectl command that addresses a workload cluster, whose context the user fills in.
+	WorkloadShell Tool = "workload-shell"
 )
 
 // Step is one command.
@@ -79,9 +81,13 @@ var plainWord = regexp.MustCompile(`^[\w@%+=:,./…-]+$`)
 // Command returns the step for a shell. program replaces "windlass", and hubFlags select the hub, such as --context=prod. Both may be empty.
 func (s Step) Command(program, hubFlags string) string {
 	line := strings.TrimSpace(cmp.Or(string(s.Tool), program, "windlass") + " " + s.Verb + " " + hubFlags)
-	if s.Tool == Shell {
+	switch s.Tool {
+	case Kubectl:
+	case WorkloadShell:
+		return s.Verb + " --context=…"
+	case Shell:
 		return strings.TrimSpace(s.Verb + " " + hubFlags)
-	} else if s.Tool == MemberKubectl {
+	case MemberKubectl:
 		line = "kubectl --context=… " + s.Verb
 	}
 	for _, word := range s.Words()[1:] {
@@ -141,7 +147,7 @@ func (s subject) steps(reason string) (steps []Step) {
 // offer appends the accepted steps of a remedy. An introduction in lower case is an alternative to the earlier steps.
 func (s subject) offer(steps []Step, r remedy) []Step {
 	for _, step := range r(s) {
-		if step.Tool != MemberKubectl && step.Verb != "cleanup" {
+		if step.Tool != MemberKubectl && step.Tool != WorkloadShell && step.Verb != "cleanup" {
 			step.Namespace = cmp.Or(step.Namespace, s.namespace)
 		}
 		if len(steps) > 0 && unicode.IsLower(rune(step.When[0])) {

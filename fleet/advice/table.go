@@ -55,7 +55,7 @@ var table = byReason(
 	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
 	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
-	on(policy.ReasonVersionWithdrawn).offer(setInCatalog("block it", "blocked"), setInCatalog("accept it, if it can still be installed", "accepted")),
+	on(policy.ReasonVersionWithdrawn).offer(blockWithdrawn, setInCatalog("accept it, if it can still be installed", "accepted")),
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the rollout of the earlier policy with its checks", "restart"), acceptUnverified, edit),
 	on(policy.ReasonVersionSuspended).offer(inspectEarlierPolicy, acceptSuspended),
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),
@@ -103,6 +103,7 @@ var table = byReason(
 	on(policy.ReasonControlPlaneStuck).offer(repairControlPlane, skip),
 	on(policy.ReasonDrainBlocked).offer(
 		inManagementCluster("scale up the workload or relax its PodDisruptionBudget, and it continues. See the state of the cluster", "describe"), retry, skip),
+	on(policy.ReasonWaitingForK8sd).offer(resolveK8sdUpgrade, skip),
 	on(policy.ReasonStoreUnreachable).offer(retry, skip),
 	on(policy.ReasonWriteDenied).offer(inspectAdmission, register("restore the hub's RBAC permissions"), retry),
 	on(policy.ReasonStopFailed).offer(pauseCluster, inspectAdmission),

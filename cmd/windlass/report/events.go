@@ -28,6 +28,8 @@ var events = map[string][]string{
 	"next read": {policy.ReasonCatalogNotRead, policy.ReasonVersionNotConfirmed, policy.ReasonReadingRepository},
 	"unblocked": {policy.ReasonReplacementBlocked, policy.ReasonSyncBlocked, policy.ReasonOnHold, policy.ReasonDrainBlocked, policy.ReasonCanaryDeferred},
 	"new image": {policy.ReasonRolledBack},
+	"release":   {policy.ReasonChannelMoved},
+	"k8sd":      {policy.ReasonWaitingForK8sd},
 	"next try":  {policy.ReasonRequestFailed, policy.ReasonEngineError, policy.ReasonWriteDenied, policy.ReasonStoreUnreachable},
 	"cleanup":   {policy.ReasonCleaningUp, policy.ReasonReleasingSlot, policy.ReasonStaleOwnerRelease},
 	"window":    {policy.ReasonWindowEnded},
