@@ -146,6 +146,9 @@ func splitWords(line string) []string {
 func (s *situation) checkWidth(name, out string) {
 	s.t.Helper()
 	for line := range strings.Lines(out) {
+		if strings.HasPrefix(line, "#   windlass ") { // A command in a comment cannot be continued on the next line.
+			continue
+		}
 		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > maxColumns && name != "plan" {
 			s.t.Errorf("%s prints a line of %d columns: %s", name, n, line)
 		}

@@ -66,6 +66,9 @@ func policyCommand(o *options) *cobra.Command {
 			for _, warning := range result.Warnings {
 				c.PrintErrln("# Warning:", format.Line(warning))
 			}
+			for _, risk := range result.Risks {
+				c.PrintErr(format.Wrap(format.Width, "# ", "#   ", "Warning: "+risk+"."))
+			}
 			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
 				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
 			}

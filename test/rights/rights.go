@@ -44,11 +44,13 @@ func Check(ctx context.Context, s *env.Server, user, namespace string) (Differen
 	return Compare(may.Status.ResourceRules, did), err
 }
 
-// ServeManagedControlPlanes installs the control plane CRDs of AKS and GKE, without which the hub cannot use its
-// permissions for them.
+// ServeManagedControlPlanes installs the control plane CRDs of AKS and GKE, and that of CK8sConfigTemplates,
+// without which the hub cannot use its permissions for them.
 func ServeManagedControlPlanes(ctx context.Context, s *env.Server) error {
 	v := schema.GroupVersion{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta1"}
-	return s.InstallSchemaless(ctx, v.WithKind("AzureManagedControlPlane"), v.WithKind("AzureASOManagedControlPlane"), v.WithKind("GCPManagedControlPlane"))
+	template := schema.GroupVersionKind{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta2", Kind: "CK8sConfigTemplate"}
+	return s.InstallSchemaless(ctx, template,
+		v.WithKind("AzureManagedControlPlane"), v.WithKind("AzureASOManagedControlPlane"), v.WithKind("GCPManagedControlPlane"))
 }
 
 // Compare compares RBAC rules with audited requests.

@@ -26,6 +26,8 @@ type Diagnosis struct {
 	NotUpgraded []Clusters `json:"notUpgraded"`
 	// Warnings may need no action.
 	Warnings []string `json:"warnings,omitempty"`
+	// Suggestions are warnings with a command, which applies only in the case that the message describes.
+	Suggestions []Finding `json:"suggestions,omitempty"`
 	// Fine lists the checks that passed.
 	Fine []string `json:"fine"`
 	// NotLookedAt lists the resources that could not be read, each with its error.
@@ -94,6 +96,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.Warnings = append(d.Warnings, advice.PossibleRollbacks(state, "")...)
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
+		d.snaps(state)
 		d.catalogValues(state)
 		d.obstacles(state, cmp.Or(s.Clock, now))
 		d.nextReleases(state, cmp.Or(s.Clock, now))

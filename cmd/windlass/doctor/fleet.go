@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -89,7 +90,8 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 func (d *Diagnosis) externalChanges(in *hubstate.State) {
 	var paths []string
 	for _, wc := range in.WorkloadClusters {
-		if wc.Status.NotInPlace == "" && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.ExternalChangeCondition) {
+		named := len(snaps.RefreshedMachines(wc)) > 0 // They have their own warning.
+		if !named && wc.Status.NotInPlace == "" && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.ExternalChangeCondition) {
 			paths = append(paths, wc.Path())
 		}
 	}

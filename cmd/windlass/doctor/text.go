@@ -48,7 +48,13 @@ func (d Diagnosis) Text(w io.Writer) error {
 		say(f.Message, "")
 		b.WriteString(cmp.Or(f.Steps, format.Command("      ", f.Command)))
 	}
-	section("WARNINGS", d.Warnings)
+	title("WARNINGS", len(d.Warnings)+len(d.Suggestions))
+	for _, text := range d.Warnings {
+		say(text, "")
+	}
+	for _, f := range d.Suggestions {
+		say(f.Message+":", f.Command)
+	}
 	title("CLUSTERS THAT NO POLICY UPGRADES", len(d.NotUpgraded))
 	for _, c := range d.NotUpgraded {
 		const shown = 3

@@ -110,6 +110,8 @@ type Result struct {
 	YAML string
 	// Warnings name the clusters that its policies omit or cannot upgrade.
 	Warnings []string
+	// Risks are paragraphs about the clusters that it upgrades in place.
+	Risks []string
 	// Steps are needed besides applying it.
 	Steps []Step
 	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.

@@ -20,7 +20,7 @@ func withSingleControlPlane(clusters []*fleetv1.WorkloadCluster) []*fleetv1.Work
 	})
 }
 
-func inPlaceWarnings(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
+func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
 	if single := withSingleControlPlane(clusters); len(single) > 0 {
 		warnings = append(warnings, paths(single)+": with fewer than 3 control plane machines, the Kubernetes API is unavailable while one is "+
 			"upgraded. The draft accepts that; review upgrade.singleControlPlane")

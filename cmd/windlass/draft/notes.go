@@ -71,7 +71,7 @@ func commonSource(clusters []*fleetv1.WorkloadCluster) string {
 // addNotes adds what the user has to do before the policies of a group upgrade its clusters.
 func (r *Result) addNotes(d *draft, g group) {
 	if slices.ContainsFunc(g.clusters, observe.SupportsInPlace) {
-		r.Warnings = append(r.Warnings, inPlaceWarnings(g.clusters)...)
+		r.Risks = append(r.Risks, inPlaceRisks(g.clusters)...)
 		return
 	}
 	manual := d.Follow && sourceOf(g.provider, false) == ""

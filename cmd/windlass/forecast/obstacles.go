@@ -108,5 +108,5 @@ func (s *Series) upcoming() []string {
 	if len(planned) == 0 {
 		found = append(found, upcoming.Merges(series)...)
 	}
-	return found
+	return append(found, unheldSnaps(s.chosen(), series.Selected())...)
 }

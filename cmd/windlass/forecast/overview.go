@@ -56,6 +56,8 @@ type Overview struct {
 	// Values are those of the release that the target uses, and Variables the changes of ClusterClass variables.
 	Values    []fleetv1.ReleaseValue `json:"values,omitempty"`
 	Variables []VariableChange       `json:"variables,omitempty"`
+	// Refreshes state which clusters are refreshed by snap revision, and why the others use the channel.
+	Refreshes []string `json:"refreshes,omitempty"`
 	// Warnings name planned clusters whose upgrade may be reverted, may stall or may interrupt their API.
 	Warnings []string `json:"warnings,omitempty"`
 	// Missing lists the unmet prerequisites of the rollout. The forecast assumes that they are met.
@@ -121,7 +123,7 @@ func (r *Rollout) Overview() Overview {
 		Members: r.members(), Selected: r.Plan.Total, Planned: r.Plan.Patch + r.Plan.Minor, Patch: r.Plan.Patch,
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Policy.Spec.Checks, ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
-		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(),
+		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(), Refreshes: r.refreshes(),
 	}
 	if r.continued {
 		h.Continues, h.AtTarget = r.Hub.Rollout.Name, int(r.Hub.Rollout.Status.Plan.AtTarget)

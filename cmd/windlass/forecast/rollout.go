@@ -48,6 +48,8 @@ type Rollout struct {
 	continued bool
 	// zone is that of event times without an offset; nil means UTC.
 	zone *time.Location
+	// repositories are those of the inventory. They are not known if the rollout is continued.
+	repositories []*fleetv1.ClusterRepository
 	// catalogs are those that events may name.
 	catalogs []*fleetv1.VersionCatalog
 }
@@ -101,6 +103,7 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	makeNamesUnique(hub.Upgrades)
 	r := newRollout(hub, at)
 	r.Plan = made
+	r.repositories = inv.Repositories
 	r.awaitObstacles(at)
 	return r, nil
 }

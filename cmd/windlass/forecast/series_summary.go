@@ -35,8 +35,10 @@ type SeriesSummary struct {
 	Versions map[string]int `json:"versions"`
 	// Warnings name the checks that cannot pass. The times assume that they do.
 	Warnings []string `json:"warnings,omitempty"`
-	// Upcoming describes what the next release would run into in the clusters that no step includes.
+	// Upcoming describes what the next release would run into in the clusters that no step includes, and any unheld snaps.
 	Upcoming []string `json:"upcoming,omitempty"`
+	// Refreshes is as in Overview, for the next release of a policy without steps.
+	Refreshes []string `json:"refreshes,omitempty"`
 	// Missing and Register are as in Overview, for all steps and for later releases.
 	Missing  []Missing `json:"missing,omitempty"`
 	Register []string  `json:"register,omitempty"`
@@ -96,6 +98,7 @@ func (s *Series) summary() SeriesSummary {
 		o.Steps = append(o.Steps, one.with(needed))
 	}
 	o.Upcoming = s.upcoming()
+	o.Refreshes = s.nextRefreshes()
 	o.Warnings, o.patched = s.unusableChecks(), s.isPatched(s.chosen())
 	for _, p := range s.policies {
 		o.addStatus(p)
@@ -216,6 +219,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 			failures = append(failures, fmt.Sprintf("step %d: %s", i+1, s.Message))
 		}
 	}
+	p.list("NEXT RELEASE", o.Refreshes)
 	p.list("WARNINGS", slices.Concat(o.Warnings, o.Upcoming))
 	p.list("NOT SUCCEEDED", failures)
 	p.list("WAITING AT THE END", o.Waiting)

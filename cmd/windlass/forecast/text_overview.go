@@ -48,6 +48,9 @@ func (p *printer) overview(h Overview) {
 	}
 	p.templates(h.Templates)
 	p.variables(h.Variables)
+	for _, text := range h.Refreshes {
+		p.wrapped("  ", "    ", text)
+	}
 	for _, text := range h.Warnings {
 		p.wrapped("  ", "    ", "Warning: "+text)
 	}

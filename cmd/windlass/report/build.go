@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -40,6 +41,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	}
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
+	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(x.selected())...)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool { return policyName != "" && !x.concerns(item, members, clusters) })
 	for _, item := range r.Required {
 		if item.Hold != nil {
@@ -112,6 +114,19 @@ func (x *index) policyNames() []string {
 }
 
 func (x *index) chosen(policy string) bool { return x.policy == "" || x.policy == policy }
+
+// selected returns the clusters of the chosen policy, or all if there is none.
+func (x *index) selected() (clusters []*fleetv1.WorkloadCluster) {
+	if x.policy == "" {
+		return x.WorkloadClusters
+	}
+	for _, p := range x.Policies {
+		if x.chosen(p.Name) {
+			clusters = append(clusters, x.Series(p).Selected()...)
+		}
+	}
+	return clusters
+}
 
 func (x *index) policies(now time.Time) []Policy {
 	list := []Policy{}

@@ -103,6 +103,9 @@ func ownerOf(o fleetv1.OwnerStatus, role fleetv1.OwnerRole) Owner {
 	owner := Owner{
 		Kind: o.Kind, Name: o.Name, Role: string(role), ByRelease: counts(o.ByRelease), ByKubelet: counts(o.ByKubelet),
 	}
+	if o.Snap != nil {
+		owner.RefreshedOutside = o.Snap.RefreshedOutside
+	}
 	for _, c := range owner.ByKubelet {
 		owner.Total += c.Count
 	}

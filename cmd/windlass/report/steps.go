@@ -48,9 +48,7 @@ func (p *page) nextVersions() {
 	}
 	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
 	p.lags()
-	for _, warning := range p.Warnings {
-		p.wrap("\n", "  ", "Warning: "+format.Line(warning)+".")
-	}
+	p.warnings()
 	for _, one := range p.Policies {
 		if all := one.Ineligible; all != nil {
 			p.wrap("\n", "", fmt.Sprintf("Policy %s cannot upgrade %s:", p.name(one.Namespace, one.Name), format.Plural(int(all.Count), "selected cluster")))
@@ -58,6 +56,12 @@ func (p *page) nextVersions() {
 				p.wrap("  ", "    ", format.Line(message))
 			}
 		}
+	}
+}
+
+func (p *page) warnings() {
+	for _, warning := range p.Warnings {
+		p.wrap("\n", "  ", "Warning: "+format.Line(warning)+".")
 	}
 }
 

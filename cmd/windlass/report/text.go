@@ -38,6 +38,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 	switch {
 	case len(r.Policies)+len(r.Rollouts) == 0:
 		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
+		p.warnings()
 		p.everything()
 	case len(r.Rollouts) == 0 && r.Policy != "":
 		p.wrap("\n", "", "Policy "+r.Policy+" has no rollout.")

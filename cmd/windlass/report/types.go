@@ -315,6 +315,8 @@ type Owner struct {
 	// ByRelease and ByKubelet count its machines in descending order.
 	ByRelease []Count `json:"byRelease"`
 	ByKubelet []Count `json:"byKubelet"`
+	// RefreshedOutside names up to 20 machines whose snap was refreshed outside a rollout.
+	RefreshedOutside []string `json:"refreshedOutside,omitempty"`
 }
 
 // Machine is one machine.

@@ -39,7 +39,7 @@ func holdWarning(s *fleetv1.WorkloadClusterStatus) string {
 	switch {
 	case workers[fleetv1.SnapHoldUnknown] && !workers[fleetv1.SnapNotHeld] && len(places) == 0:
 		return "a CK8sConfigTemplate was not read, so it is unknown whether new workers hold the k8s snap. An unheld snap bypasses every canary. " +
-			"If the template exists, run windlass register again to let the hub read it" + guide
+			"If the template exists, run windlass register again to let the hub read it, or add it to the input of windlass inventory" + guide
 	case workers[fleetv1.SnapHoldUnknown], workers[fleetv1.SnapNotHeld]:
 		places = append(places, "spec.template.spec of each CK8sConfigTemplate")
 	case len(places) == 0:
@@ -47,7 +47,7 @@ func holdWarning(s *fleetv1.WorkloadClusterStatus) string {
 	}
 	return "the bootstrap commands do not hold the k8s snap, so snapd installs each new revision by itself, bypassing every canary, window and freeze. " +
 		`Add postRunCommands: ["` + holdSnap + `"] to ` + strings.Join(places, " and to ") + ". That edit " + effect +
-		", so also run the command on each existing node" + guide
+		". Also run the command on each existing node" + guide
 }
 
 // holdOf is empty for a node group of another distribution.

@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// inPlace iterates over the planned in-place upgrades with their clusters.
+func (r *Rollout) inPlace(yield func(*fleetv1.ClusterUpgrade, *fleetv1.WorkloadCluster) bool) {
+	clusters := observe.ByName(r.Hub.WorkloadClusters)
+	for _, cu := range r.Hub.Upgrades {
+		wc := clusters[cu.Spec.WorkloadCluster.Name]
+		if wc != nil && cu.Spec.Ineligible == nil && observe.Traits(cu).InstallsSnap && !yield(cu, wc) {
+			return
+		}
+	}
+}
+
+// snapWarnings describes the machines that get another snap than the target. A Series warns of unheld snaps once for all of its steps.
+func (r *Rollout) snapWarnings() []string {
+	var found warnings.ByText
+	var planned []*fleetv1.WorkloadCluster
+	for cu, wc := range r.inPlace {
+		planned = append(planned, wc)
+		c := snaps.Cluster{WorkloadCluster: wc, Registration: r.Hub.Members[wc.Spec.ManagementCluster]}
+		c.Declared = observe.RepositoryOf(r.repositories, wc) != nil
+		found.Add(wc.Path(), c.AfterUpgrade(cu)...)
+	}
+	if r.Policy.Spec.Target.HasSteps() {
+		return found.Lines()
+	}
+	return append(unheldSnaps(r.Policy, planned), found.Lines()...)
+}
+
+// unheldSnaps is empty for a local file, which snapd does not refresh.
+func unheldSnaps(p *fleetv1.RolloutPolicy, clusters []*fleetv1.WorkloadCluster) []string {
+	if t := p.Spec.Target; !observe.Target(t).Traits().InstallsSnap || t.LocalPath != nil {
+		return nil
+	}
+	return snaps.Unheld(clusters)
+}
+
+// refreshes states which clusters are refreshed by revision, and why the others are not. Only a followed channel has that choice.
+func (r *Rollout) refreshes() []string {
+	target := r.Policy.Spec.Target
+	if !followsChannel(target) {
+		return nil
+	}
+	target.Version = r.Hub.Rollout.Spec.Target.Version
+	var found warnings.ByText
+	for cu, wc := range r.inPlace {
+		cause := ""
+		switch {
+		case cu.Spec.Snap == nil:
+			cause = cmp.Or(observe.WhyByChannel(target, wc), "the revisions of this release have not been read from the snap store")
+		case !cu.Spec.Snap.ByRevision:
+			cause = cmp.Or(observe.WhyByChannel(target, wc), "the running rollout was planned that way")
+		}
+		found.Add(wc.Path(), describeRefresh(cause))
+	}
+	return found.Lines()
+}
+
+// nextRefreshes is refreshes for a policy that has no release to install.
+func (s *Series) nextRefreshes() []string {
+	p := s.chosen()
+	if !followsChannel(p.Spec.Target) || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
+		return nil
+	}
+	var found warnings.ByText
+	for _, wc := range s.seriesOf(p).Selected() {
+		if observe.SupportsInPlace(wc) {
+			found.Add(wc.Path(), describeRefresh(observe.WhyByChannel(p.Spec.Target, wc)))
+		}
+	}
+	return found.Lines()
+}
+
+func followsChannel(t fleetv1.Target) bool { return t.Follow != nil && t.Channel != nil }
+
+func describeRefresh(causeOfChannel string) string {
+	if causeOfChannel == "" {
+		return "refreshed by revision, because the snap is held. The release stays installable if its channel moves on."
+	}
+	return "refreshed by channel, because " + causeOfChannel + ". A cluster starts only while the channel offers the release."
+}

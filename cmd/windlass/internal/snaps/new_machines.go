@@ -1,0 +1,214 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package snaps
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Cluster is a workload cluster with the facts that decide who updates its templates.
+type Cluster struct {
+	*fleetv1.WorkloadCluster
+	// Registration may be nil.
+	Registration *fleetv1.ManagementCluster
+	// Declared means that a ClusterRepository declares it.
+	Declared bool
+}
+
+// release is what the machines of a node group run. Target and revisions are empty if they are not known.
+type release struct {
+	version, target string
+	revisions       []string
+}
+
+// AfterUpgrade describes the new machines that would not install the target of a planned upgrade.
+func (c Cluster) AfterUpgrade(cu *fleetv1.ClusterUpgrade) []string {
+	return c.newMachines("after this upgrade, %s. Edit the templates only after the upgrade", func(group fleetv1.OwnerStatus) release {
+		i := slices.IndexFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool { return o.Kind == group.Kind && o.Name == group.Name })
+		if i < 0 || c.hubSetsTemplate(cu.Spec.Owners[i]) {
+			return release{}
+		}
+		r := release{version: cu.Spec.Owners[i].Version, target: cu.Spec.Owners[i].Target}
+		if t := parse(r.target); t.Option == protocol.Revision {
+			r.revisions = []string{t.Value}
+		}
+		for _, architecture := range group.ByArchitecture {
+			r.revisions = append(r.revisions, cu.Spec.Snap.RevisionFor(architecture.Name))
+		}
+		return r
+	})
+}
+
+// Now describes the new machines that would not install what the cluster runs.
+func (c Cluster) Now() []string {
+	return c.newMachines("%s", func(group fleetv1.OwnerStatus) release {
+		// All machines of a pool may already have been replaced, so the version is that of the control plane.
+		r := release{version: c.version()}
+		for _, count := range group.Snap.Revisions {
+			r.revisions = append(r.revisions, count.Revision)
+		}
+		if len(group.ByRelease) == 1 {
+			r.target = group.ByRelease[0].Name
+		}
+		return r
+	})
+}
+
+// NewerPatch warns if the channel of a new control plane machine has a later patch than the cluster.
+func (c Cluster) NewerPatch(catalogs []*fleetv1.VersionCatalog) string {
+	cp, runs := c.Status.ControlPlane, c.version()
+	if runs == "" || cp.Snap == nil || cp.Snap.Installs != "channel="+stableChannel(runs) {
+		return ""
+	}
+	newer := func(v fleetv1.SeenVersion) bool {
+		return v.Offered && version.Fits(v.Version, runs) && version.Newer(v.Version, runs)
+	}
+	for _, catalog := range catalogs {
+		if catalog.Namespace != c.Namespace || catalog.Spec.Source != fleetv1.SourceSnap {
+			continue
+		}
+		if i := slices.IndexFunc(catalog.Status.Versions, newer); i >= 0 {
+			v := catalog.Status.Versions[i]
+			return "a replacement control plane machine would install " + v.Version + " from its channel, and k8sd refuses it until the " +
+				"cluster has that patch. Upgrade the cluster before you replace or add one" + guide
+		}
+	}
+	return ""
+}
+
+// version returns the newest kubelet of the control plane, or an empty string.
+func (c Cluster) version() (newest string) {
+	if cp := c.Status.ControlPlane; cp != nil {
+		for _, kubelet := range cp.ByKubelet {
+			if version.Newer(kubelet.Name, newest) {
+				newest = kubelet.Name
+			}
+		}
+	}
+	return newest
+}
+
+// newMachines returns each warning once, in a layout for fmt. None names an object, so that clusters share them.
+func (c Cluster) newMachines(layout string, releaseOf func(fleetv1.OwnerStatus) release) (found []string) {
+	add := func(group *fleetv1.OwnerStatus, describe func(fleetv1.OwnerStatus, release) string) {
+		if group == nil || group.Snap == nil {
+			return
+		}
+		r := releaseOf(*group)
+		if _, err := version.Parse(r.version); err != nil {
+			return
+		}
+		if text := describe(*group, r); text != "" {
+			found = append(found, fmt.Sprintf(layout, text)+guide)
+		}
+	}
+	if !observe.SupportsInPlace(c.WorkloadCluster) {
+		return nil
+	}
+	add(c.Status.ControlPlane, controlPlaneWarning)
+	for _, pool := range c.Status.Pools {
+		add(&pool, c.workerWarning)
+	}
+	slices.Sort(found)
+	return slices.Compact(found)
+}
+
+func controlPlaneWarning(cp fleetv1.OwnerStatus, r release) string {
+	const subject, effect = "a replacement control plane machine ", ", which replaces the machines unless you make it a paused edit"
+	problem := subject + "would install " + cp.Snap.Installs + ", although the cluster runs " + r.describe(cp) + ". In the CK8sControlPlane, "
+	setChannel := "set spec.spec.channel to " + stableChannel(r.version)
+	annotated := cp.Snap.Source == fleetv1.SnapFromAnnotation
+	switch differs := r.differsFrom(cp); {
+	case differs && annotated:
+		return problem + "remove the annotation " + protocol.Provider.Release + " from spec.machineTemplate, which replaces no machine"
+	case differs && cp.Snap.Source == fleetv1.SnapFromConfig:
+		return problem + setChannel + insteadOfPin(cp) + effect
+	case differs:
+		return problem + "either raise spec.version, which replaces the machines, or " + setChannel + " in a paused edit, which does not"
+	case annotated && version.LaterMinor(r.version, cp.Version):
+		return subject + "can miss the release annotation of its template, and then install " + version.MinorOf(cp.Version) +
+			". In the CK8sControlPlane, remove the annotation and " + setChannel + effect
+	}
+	return ""
+}
+
+func (c Cluster) workerWarning(pool fleetv1.OwnerStatus, r release) string {
+	if !r.differsFrom(pool) {
+		return ""
+	}
+	fix := "Set spec.template.spec.channel of their CK8sConfigTemplate to " + stableChannel(r.version) + insteadOfPin(pool)
+	if pool.Snap.Source == fleetv1.SnapFromAnnotation {
+		fix = "Set the annotation " + protocol.Provider.Release + " in spec.template of their MachineDeployment to channel=" + stableChannel(r.version)
+	}
+	text := "new workers would install " + pool.Snap.Installs + ", although the cluster runs " + r.describe(pool) +
+		". " + fix + ", which replaces no machine"
+	switch {
+	case c.templatesAreManaged():
+		text += ". The hub does not change templates that Git, Helm or a ClusterClass manages"
+	case !c.maySetRelease():
+		text += ". With windlass register --set-worker-release, the hub sets their release after each upgrade to a channel"
+	}
+	return text
+}
+
+func (c Cluster) maySetRelease() bool {
+	return c.Registration != nil && c.Registration.Spec.SetWorkerRelease
+}
+
+func (c Cluster) templatesAreManaged() bool {
+	return c.Declared || c.Status.ClusterClass != "" || c.Status.GitOpsManager != "" || c.Status.GitOps != nil
+}
+
+func (c Cluster) hubSetsTemplate(o fleetv1.UpgradeOwner) bool {
+	return o.Role == fleetv1.RoleWorkers && parse(o.Target).Option == protocol.Channel && c.maySetRelease() && !c.templatesAreManaged()
+}
+
+var trackMinor = regexp.MustCompile(`^\d+\.\d+`)
+
+// differsFrom reports whether a new machine of a node group gets an earlier minor version, or a fixed build other than the release.
+func (r release) differsFrom(group fleetv1.OwnerStatus) bool {
+	installs := parse(group.Snap.Installs)
+	known := slices.DeleteFunc(slices.Clone(r.revisions), func(revision string) bool { return revision == "" })
+	switch {
+	case installs.Option == protocol.Channel:
+		return version.LaterMinor(r.version, "v"+trackMinor.FindString(installs.Value))
+	case installs.Option == protocol.Revision && len(known) > 0:
+		return slices.ContainsFunc(known, func(revision string) bool { return revision != installs.Value })
+	case installs.Option == "", group.Snap.Installs == r.target:
+		return false
+	}
+	// A fixed build is assumed to have the version of its spec.
+	return !version.Same(group.Version, r.version)
+}
+
+// describe omits the patch, so that more clusters share a warning.
+func (r release) describe(group fleetv1.OwnerStatus) string {
+	if parse(group.Snap.Installs).Option == protocol.Channel {
+		return version.MinorOf(r.version)
+	}
+	return "another build"
+}
+
+// insteadOfPin names the field of a bootstrap configuration that excludes a channel.
+func insteadOfPin(group fleetv1.OwnerStatus) string {
+	if option := parse(group.Snap.Installs).Option; option != protocol.Channel {
+		return " and remove " + string(option)
+	}
+	return ""
+}
+
+func stableChannel(v string) string { return version.MinorOf(v)[len("v"):] + "-classic/stable" }
+
+// parse returns the zero value for an invalid target.
+func parse(target string) protocol.Target {
+	t, _ := protocol.ParseTarget(target)
+	return t
+}
