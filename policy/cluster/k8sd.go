@@ -132,7 +132,8 @@ func awaitJoin(s *clusterSnapshot) (Step, bool) {
 // quorumWithoutUnjoined explains why a control plane of three replicas counts as a smaller one.
 func (s *clusterSnapshot) quorumWithoutUnjoined(w policy.Waiting) policy.Waiting {
 	if w.Reason == policy.ReasonSingleControlPlane && s.Unjoined != "" {
-		w.Message = "k8sd refuses control plane machine " + s.Unjoined + " until the other nodes are upgraded; meanwhile " + w.Message
+		w.Message = "k8sd refuses control plane machine " + s.Unjoined + " until the other nodes are upgraded. Without it, " +
+			"the control plane loses its quorum while a node restarts, which upgrade.singleControlPlane does not allow"
 	}
 	return w
 }

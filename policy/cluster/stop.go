@@ -5,6 +5,7 @@ package cluster
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -16,7 +17,8 @@ func (s *clusterSnapshot) stopReason() policy.Waiting {
 	switch {
 	case s.Intent == policy.Hold && s.Hold.Reason != "":
 		w = s.Hold
-		w.NeedsPerson = w.Until.IsZero() && w.Reason != policy.ReasonWaitingForTrial // A trial in staging ends by itself.
+		endsByItself := []string{policy.ReasonWaitingForTrial, policy.ReasonChannelMoved, policy.ReasonVersionNotConfirmed}
+		w.NeedsPerson = w.Until.IsZero() && !slices.Contains(endsByItself, w.Reason)
 	case s.Intent == policy.Hold:
 		w = waiting(policy.ReasonOnHold, "the rollout has stopped it: no further machine starts")
 	case s.windowEnded():
