@@ -57,7 +57,7 @@ func channelMoved(s *rolloutSnapshot) *state {
 	}
 	message := lost.ChannelMoved + "; no further machine starts, and the next release that qualifies supersedes this rollout"
 	if c := s.findCluster(func(c *Cluster) bool { return c.lostChannel() && c.Changed }); c != nil {
-		message += ". Until then " + c.Path + " is partially upgraded, so k8sd may refuse new control plane machines and changes of its features"
+		message += ". " + c.Path + " is partially upgraded: " + PartialUpgradeWarning
 	}
 	return &state{PhasePaused, ReasonChannelMoved, message}
 }

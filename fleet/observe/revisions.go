@@ -54,10 +54,9 @@ func completesLast(history []fleetv1.PublishedValues, current []fleetv1.ReleaseV
 	if last < 0 || now.Sub(history[last].Since.Time) >= architectureDelay || slices.Equal(valuesAt(history, last), current) {
 		return false
 	}
-	return !slices.ContainsFunc(valuesAt(history, last), func(v fleetv1.ReleaseValue) bool {
-		isNew := !slices.Contains(valuesAt(history, last-1), v)
-		return isNew && !slices.Contains(current, v)
-	})
+	added := slices.DeleteFunc(valuesAt(history, last), func(v fleetv1.ReleaseValue) bool { return slices.Contains(valuesAt(history, last-1), v) })
+	replaced := func(v fleetv1.ReleaseValue) bool { return !slices.Contains(current, v) }
+	return len(added) > 0 && !slices.ContainsFunc(added, replaced)
 }
 
 // listedRevisions returns the values of a version in spec.versions, unless the snap store is the source of its revisions.
