@@ -97,7 +97,7 @@ func protocolRows() []string {
 		row(protocol.Own.To, both, "`channel=…`, `revision=…` or `localPath=…`; removing it stops after the current machine"),
 		row(protocol.Own.Status, both, "`in-progress`, `done` or `failed`"),
 		row(protocol.Own.Release, "Node group", "the last target that all machines reached"),
-		row(protocol.OnMachine.Release, "Machine", "the last target that it reached"),
+		row(protocol.OnMachine.Release, "Machine", "the last target that it reached, unless its machine template overwrites it"),
 		row(protocol.OnMachine.ChangeID, "Machine", "the snapd change in progress"),
 		row(protocol.OnMachine.LastFailed, "Machine", "the time of the last failure"),
 		row(capi.DeferAnnotation, "MachineDeployment in `spec.topology`", "`"+capi.DeferredByWindlass+"`"),
