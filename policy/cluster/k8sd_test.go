@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cluster
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+func TestOnlyAnUpgradeThatK8sdDoesNotCompleteRequiresAction(t *testing.T) {
+	type result struct{ Waits, Action bool }
+	missing := []string{"node"}
+	for name, tc := range map[string]struct {
+		k8sd  K8sd
+		phase policy.ClusterPhase
+		want  result
+	}{
+		"k8sd is about to count a Node": {K8sd{State: K8sdCountsNodes, Missing: missing}, policy.Holding, result{Waits: true}},
+		"it has not for ten minutes":    {K8sd{State: K8sdCountsNodes, Missing: missing}, policy.Deferred, result{Waits: true, Action: true}},
+		"the hub has nothing to add":    {K8sd{State: K8sdCountsNodes, MayWrite: true}, policy.Deferred, result{Waits: true, Action: true}},
+		"it never will":                 {K8sd{State: K8sdStuck, Missing: missing}, policy.Holding, result{Waits: true, Action: true}},
+		"the hub adds the Node":         {K8sd{State: K8sdStuck, Missing: missing, MayWrite: true}, policy.Deferred, result{}},
+		"a user has run the command":    {K8sd{State: K8sdUpgradesFeatures}, policy.Deferred, result{Waits: true}},
+		"unread":                        {K8sd{Unread: "timeout"}, policy.Deferred, result{Waits: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := clusterSnapshot{Observation: Observation{K8sd: tc.k8sd, Phase: tc.phase, Reason: policy.ReasonWaitingForK8sd}}
+			w := s.k8sdBlocker()
+			if diff := cmp.Diff(tc.want, result{w.Reason != "", w.NeedsPerson}); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
