@@ -5,6 +5,7 @@ package advice
 
 import (
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -110,12 +111,20 @@ func (a advisor) catalog(c *fleetv1.VersionCatalog, listed []Item) []Item {
 	}
 	switch {
 	case why == nil:
+	case a.isBriefOutage(c, why):
+		return nil
 	case c.Status.Failures > 0:
 		why.Message += "; the next attempt is at " + fleetv1.UntilText(c.Status.NextReadAt)
 	case why.Reason == fleetv1.SourceWentBackwardsReason && slices.ContainsFunc(listed, withdrawal):
 		return nil
 	}
 	return s.itemsFor(why, "VersionCatalog "+s.label()+" is not ready")
+}
+
+// isBriefOutage reports whether a source that the hub has read before may still recover by itself.
+func (a advisor) isBriefOutage(c *fleetv1.VersionCatalog, why *Why) bool {
+	const patience = 24 * time.Hour
+	return why.Reason == fleetv1.SourceUnavailableReason && c.Status.ReadAt != nil && a.now.Sub(why.Since.Time) < patience
 }
 
 func (a advisor) check(c *fleetv1.Check) []Item {

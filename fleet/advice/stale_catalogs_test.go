@@ -45,3 +45,23 @@ func TestWhenACatalogIsStale(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOutageOfASourceRequiresActionAfterADay(t *testing.T) {
+	const failing = "conditions: [{type: Ready, status: 'False', reason: SourceUnavailable, lastTransitionTime: '2026-01-01T00:00:00Z'}]"
+	for name, tc := range map[string]struct {
+		hours  int
+		readAt string
+		want   bool
+	}{
+		"after 23 hours":             {23, "'2025-12-31T23:00:00Z'", false},
+		"after a day":                {24, "'2025-12-31T23:00:00Z'", true},
+		"only the end-of-life dates": {24, "'2026-01-01T23:00:00Z'", true},
+		"never read":                 {0, "null", true},
+	} {
+		s := expiringState(t, "catalog: {status: {readAt: "+tc.readAt+", "+failing+"}}")
+		items := Required(s, time.Date(2026, 1, 1, tc.hours, 0, 0, 0, time.UTC))
+		if got := slices.ContainsFunc(items, func(item Item) bool { return item.Reason == "SourceUnavailable" }); got != tc.want {
+			t.Errorf("%s: action required is %t", name, got)
+		}
+	}
+}
