@@ -153,3 +153,23 @@ func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 	s.prints(block)
 	s.prints("status", "VersionBlocked", "!VersionWithdrawn")
 }
+
+func TestCanonicalStepsUpgradeAControlPlaneThatHasRefusedAMachine(t *testing.T) {
+	s := snapSituation(t, snapCluster("eu-1", 2, virtual.Snap{Held: true}))
+	s.PublishSnap("v1.33.9")
+	s.AddMachine("mgmt-eu", "eu-1", "eu-1-cp")
+	s.Run(time.Hour)
+	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.33.9", "!singleControlPlane")))
+	s.Run(2 * time.Hour)
+	rollout := virtual.List[*fleetv1.Rollout](s.Env)[0].Name
+	s.prints("status", "set upgrade.singleControlPlane: Allow in the policy", "restart in place of cancel: windlass cancel "+rollout, "!Or cancel")
+	virtual.Edit(s.Env, "k8s-1-33", func(p *fleetv1.RolloutPolicy) {
+		p.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
+	})
+	s.prints("cancel "+rollout+" --reason=setting", "!Error")
+	s.prints("restart "+rollout+" --reason=setting", "!Error")
+	s.Run(2 * time.Hour)
+	if got, want := s.NodeState("eu-1-cp-1").Revision, s.NewestSnap("v1.33.9").Revisions["amd64"]; got != want {
+		t.Errorf("revision %s, want %s:\n%s", got, want, s.prints("status"))
+	}
+}

@@ -151,6 +151,19 @@ func edit(s subject) []Step {
 	return kubectl("correct it", "edit", s.object())
 }
 
+// allowInNextRollout changes a field of spec.upgrade, which a running rollout has copied. A restart is no step of its own, because the
+// hub accepts it only after the cancellation.
+func allowInNextRollout(field string) remedy {
+	return func(s subject) []Step {
+		if s.policyName == "" || s.rollout == "" {
+			return edit(s)
+		}
+		return slices.Concat(
+			kubectl("to accept that, set upgrade."+field+": Allow in the policy", "edit", []string{"rolloutpolicy", s.policyName}),
+			act("That applies only to a new rollout, so cancel this one, and then repeat the command with restart in place of cancel", "cancel")(s))
+	}
+}
+
 func plan(s subject) []Step {
 	return stepsIf(s.policyName != "", Step{When: "Then check its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true})
 }

@@ -95,8 +95,9 @@ var table = byReason(
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
 	on(policy.ReasonVersionRefused).offer(allowCopies, edit, editCluster, skip),
-	on(policy.ReasonSkewTooWide, policy.ReasonSingleControlPlane, policy.ReasonManagedTopology, policy.ReasonTemplatesDiffer,
-		policy.ReasonVariableRefused).offer(edit, editCluster, skip),
+	on(policy.ReasonSingleControlPlane).offer(allowInNextRollout("singleControlPlane"), editCluster, skip),
+	on(policy.ReasonManagedTopology).offer(allowInNextRollout("managedTopology"), editCluster, skip),
+	on(policy.ReasonSkewTooWide, policy.ReasonTemplatesDiffer, policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonStarting, policy.ReasonReadingRepository, policy.ReasonWindowUnknown, policy.ReasonStaleOwnerRelease, policy.ReasonCleaningUp).offer(
 		inspectCluster, hubLog, skip),
 	on(policy.ReasonKnownObstacle).offer(setImage, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
