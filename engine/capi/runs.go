@@ -96,7 +96,8 @@ func (m Machine) hasOtherSource(other protocol.Installed) bool {
 func (m Machine) refreshUnfinished() bool {
 	_, requested := m.Annotations[protocol.RequestKey]
 	attempt, err := protocol.ParseAttempt(m.Annotations[protocol.AttemptKey])
-	return requested || err != nil || !attempt.SentAt.IsZero() || protocol.Foreign(m.Annotations)
+	sent := !attempt.SentAt.IsZero() && protocol.OnMachine.Read(m.Annotations).Busy()
+	return requested || err != nil || sent || protocol.Foreign(m.Annotations)
 }
 
 // Unjoined reports whether a control plane machine has no Node. It does not count for the quorum.

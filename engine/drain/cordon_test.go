@@ -162,3 +162,19 @@ func TestNodeConflictsAreRetriedALimitedNumberOfTimes(t *testing.T) {
 		})
 	}
 }
+
+func TestTheRevisionOfANodeIsRead(t *testing.T) {
+	p := newTestNode(t, "revision")
+	for reported, want := range map[string]string{`{"revision":"360","kubernetesVersion":"1.33.6"}`: "360", "": "", "360": ""} {
+		n := p.read()
+		n.Annotations = map[string]string{"k8sd.io/version": reported}
+		if err := workload.Client.Update(t.Context(), n); err != nil {
+			t.Fatal(err)
+		}
+		got, err := drainer().NodeRevision(t.Context(), p.node)
+		if err != nil {
+			t.Fatal(err)
+		}
+		same(t, "revision in "+reported, want, got)
+	}
+}

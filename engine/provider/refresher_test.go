@@ -405,3 +405,12 @@ func FuzzStatus(f *testing.F) {
 		w.advance(48*time.Hour, 0)
 	})
 }
+
+func TestTheLateResultOfADuplicateRequestIsNoForeignUpgrade(t *testing.T) {
+	w := newFixture(t, nil)
+	w.advance(time.Hour, 1)
+	w.annotate(map[string]string{providerKeys.Status: "in-progress", providerKeys.ChangeID: ""})
+	same(t, "foreign without a change", false, protocol.Foreign(w.machine().GetAnnotations()))
+	w.annotate(map[string]string{providerKeys.ChangeID: "7"})
+	same(t, "foreign with a change", true, protocol.Foreign(w.machine().GetAnnotations()))
+}

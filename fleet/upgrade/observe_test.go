@@ -60,7 +60,7 @@ func healthy(name, pool, kubelet string, annotations map[string]string) capi.Mac
 }
 
 func release(text string) map[string]string {
-	return map[string]string{protocol.InstalledKey: protocol.Installed{Target: text}.Format()}
+	return map[string]string{keys.Release: text, protocol.InstalledKey: protocol.Installed{Target: text}.Format()}
 }
 
 // stateWith returns a healthy cluster with these machines.

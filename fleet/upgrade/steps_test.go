@@ -32,9 +32,9 @@ func (a *orphan) advance(cu *fleetv1.ClusterUpgrade) error {
 	return err
 }
 
-// upgradeOf is an upgrade of that cluster, to the version that it runs.
+// upgradeOf is an upgrade of that cluster, to any patch of its minor version, so that each machine needs a refresh.
 func upgradeOf(intent fleetv1.Intent) *fleetv1.ClusterUpgrade {
-	cu := planned("v1.33.4")
+	cu := planned("v1.33")
 	cu.UID, cu.Spec.Intent, cu.Spec.Upgrade.SingleControlPlane = "cu-1", intent, fleetv1.SingleControlPlaneAllow
 	return cu
 }

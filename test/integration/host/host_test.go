@@ -200,9 +200,13 @@ func upgradeAnnotations(o *unstructured.Unstructured) map[string]string {
 	return found
 }
 
-// finished returns the annotations of an upgraded machine.
+// finished returns the annotations of an upgraded object.
 func finished(k protocol.Keys) map[string]string {
-	return map[string]string{k.Status: protocol.StatusDone, k.Release: target, protocol.InstalledKey: protocol.Installed{Target: target, Version: version}.Format()}
+	annotations := map[string]string{k.Status: protocol.StatusDone, k.Release: target}
+	if k == protocol.OnMachine {
+		annotations[protocol.InstalledKey] = protocol.Installed{Target: target, Version: version}.Format()
+	}
+	return annotations
 }
 
 var _ = DescribeTable("upgrades a control plane and a pool", func(options []env.ManagementOption) {
