@@ -155,9 +155,9 @@ func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 }
 
 func TestCanonicalStepsUpgradeAControlPlaneThatHasRefusedAMachine(t *testing.T) {
-	s := snapSituation(t, snapCluster("eu-1", 2, virtual.Snap{Held: true}))
+	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}))
 	s.PublishSnap("v1.33.9")
-	s.AddMachine("mgmt-eu", "eu-1", "eu-1-cp")
+	s.RemoveObject("mgmt-eu", "Machine", "eu-1-cp-3")
 	s.Run(time.Hour)
 	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.33.9", "!singleControlPlane")))
 	s.Run(2 * time.Hour)
@@ -172,4 +172,21 @@ func TestCanonicalStepsUpgradeAControlPlaneThatHasRefusedAMachine(t *testing.T) 
 	if got, want := s.NodeState("eu-1-cp-1").Revision, s.NewestSnap("v1.33.9").Revisions["amd64"]; got != want {
 		t.Errorf("revision %s, want %s:\n%s", got, want, s.prints("status"))
 	}
+}
+
+func TestCanonicalDraftLeadsThroughARefusedControlPlaneMachine(t *testing.T) {
+	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}), snapCluster("eu-2", 3, virtual.Snap{Held: true}))
+	s.PublishSnap("v1.33.9")
+	s.RemoveObject("mgmt-eu", "Machine", "eu-2-cp-1")
+	s.Run(time.Hour)
+	s.applySnapDraft(s.saveDraft(strings.Replace(s.prints("policy new --follow"), "minAge: 72h", "minAge: 1h", 1)))
+	s.prints("plan patches", "Warning: mgmt-eu/shop/eu-2: a control plane machine has no Node")
+	s.Run(8 * time.Hour)
+	s.prints("status", "1 action required", "annotate clusters.cluster.x-k8s.io/eu-2", "allow-single-control-plane=true", "!delete machines")
+	s.Annotate("mgmt-eu", "Cluster", "eu-2", map[string]string{fleetv1.AllowSingleControlPlaneAnnotation: "true"})
+	s.Run(3 * time.Hour)
+	s.prints("status", "1 action required", "eu-2-cp-4 has not joined", "delete machines.cluster.x-k8s.io/")
+	s.RemoveObject("mgmt-eu", "Machine", "eu-2-cp-4")
+	s.Run(2 * time.Hour)
+	s.prints("status patches", "No action required. 2 of 2 clusters done")
 }

@@ -3,7 +3,13 @@
 
 package advice
 
-import "github.com/windlass-dev/windlass/fleet/internal/snap"
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/snap"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
 
 // CompleteK8sdUpgrade returns the command that makes k8sd stop waiting for the nodes of an Upgrade.
 func CompleteK8sdUpgrade(name string) string {
@@ -27,4 +33,32 @@ func resolveK8sdUpgrade(s subject) []Step {
 		steps = append(steps, register("let the hub do that, now and in later rollouts", "--complete-k8sd-upgrades")(s.with(cu))...)
 	}
 	return steps
+}
+
+// allowSingleControlPlane prefers the annotation, which a running rollout reads.
+func allowSingleControlPlane(s subject) []Step {
+	if len(s.clusters) == 0 || s.clusters[0].Spec.Upgrade.SingleControlPlane != fleetv1.SingleControlPlaneAllowMarked {
+		return allowInNextRollout("singleControlPlane")(s)
+	}
+	steps := inManagementCluster("accept that its API is unavailable during upgrades, until you remove this annotation", "annotate")(s)
+	steps[0].Flags = []string{"--overwrite", fleetv1.AllowSingleControlPlaneAnnotation + "=true"}
+	steps[0].ReadOnly = false
+	return steps
+}
+
+// deleteRefusedMachine applies once all other machines are upgraded. Until then, k8sd would refuse the replacement too.
+func deleteRefusedMachine(s subject) []Step {
+	if len(s.clusters) == 0 {
+		return nil
+	}
+	cu := s.clusters[0]
+	wc := s.ClusterOf(cu)
+	if wc == nil || !observe.Traits(cu).InstallsSnap || !observe.HasUnjoinedControlPlane(wc) {
+		return nil
+	}
+	unfinished := slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.Done < o.Total })
+	return stepsIf(len(cu.Status.Owners) > 0 && !unfinished, Step{
+		When: "delete the control plane machine that has not joined, so that it is replaced", Tool: MemberKubectl, Verb: "delete",
+		Args: []string{"machines.cluster.x-k8s.io/…"}, Namespace: cu.Spec.Cluster.Namespace,
+	})
 }

@@ -95,7 +95,7 @@ var table = byReason(
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
 	on(policy.ReasonVersionRefused).offer(allowCopies, edit, editCluster, skip),
-	on(policy.ReasonSingleControlPlane).offer(allowInNextRollout("singleControlPlane"), editCluster, skip),
+	on(policy.ReasonSingleControlPlane).offer(allowSingleControlPlane, editCluster, skip),
 	on(policy.ReasonManagedTopology).offer(allowInNextRollout("managedTopology"), editCluster, skip),
 	on(policy.ReasonSkewTooWide, policy.ReasonTemplatesDiffer, policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonStarting, policy.ReasonReadingRepository, policy.ReasonWindowUnknown, policy.ReasonStaleOwnerRelease, policy.ReasonCleaningUp).offer(
@@ -109,7 +109,7 @@ var table = byReason(
 	on(policy.ReasonWriteDenied).offer(inspectAdmission, register("restore the hub's RBAC permissions"), retry),
 	on(policy.ReasonStopFailed).offer(pauseCluster, inspectAdmission),
 	on(policy.ReasonRequestFailed).offer(inspectAdmission, register("restore the hub's RBAC permissions")),
-	on(policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown).offer(inspectCluster, skip,
+	on(policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown).offer(deleteRefusedMachine, inspectCluster, skip,
 		bypassHealth),
 	on(policy.ReasonClusterPaused).offer(editCluster, skip),
 	on(policy.ReasonOwnerMissing, policy.ReasonOwnerPaused, policy.ReasonOwnerScaling, policy.ReasonWaitingForOwner, policy.ReasonChangedByOther,

@@ -32,6 +32,7 @@ func (r *Rollout) snapWarnings() []string {
 		planned = append(planned, wc)
 		c := snaps.Cluster{WorkloadCluster: wc, Registration: r.Hub.Members[wc.Spec.ManagementCluster]}
 		c.Declared = observe.RepositoryOf(r.repositories, wc) != nil
+		found.Add(wc.Path(), c.RefusedMachine())
 		found.Add(wc.Path(), c.AfterUpgrade(cu)...)
 	}
 	if r.Policy.Spec.Target.HasSteps() {

@@ -39,7 +39,7 @@ func holdWarning(s *fleetv1.WorkloadClusterStatus) string {
 	switch {
 	case workers[fleetv1.SnapHoldUnknown] && !workers[fleetv1.SnapNotHeld] && len(places) == 0:
 		return "a CK8sConfigTemplate was not read, so it is unknown whether new workers hold the k8s snap. An unheld snap bypasses every canary. " +
-			"If the template exists, run windlass register again to let the hub read it, or add it to the input of windlass inventory" + guide
+			"If the template exists, renew the registration to let the hub read it, or add it to the input of windlass inventory" + guide
 	case workers[fleetv1.SnapHoldUnknown], workers[fleetv1.SnapNotHeld]:
 		places = append(places, "spec.template.spec of each CK8sConfigTemplate")
 	case len(places) == 0:

@@ -84,6 +84,15 @@ func (c Cluster) NewerPatch(catalogs []*fleetv1.VersionCatalog) string {
 	return ""
 }
 
+// RefusedMachine warns that a forecast may be too pessimistic. Only the upgrade finds out why a machine has no Node.
+func (c Cluster) RefusedMachine() string {
+	if !observe.HasUnjoinedControlPlane(c.WorkloadCluster) {
+		return ""
+	}
+	return "a control plane machine has no Node, so this plan treats the cluster as unhealthy. If k8sd has refused that machine, the hub starts " +
+		"the upgrade anyway. With fewer than 3 joined machines, upgrade.singleControlPlane must allow that" + guide
+}
+
 // version returns the newest kubelet of the control plane, or an empty string.
 func (c Cluster) version() (newest string) {
 	if cp := c.Status.ControlPlane; cp != nil {
@@ -154,7 +163,7 @@ func (c Cluster) workerWarning(pool fleetv1.OwnerStatus, r release) string {
 	case c.templatesAreManaged():
 		text += ". The hub does not change templates that Git, Helm or a ClusterClass manages"
 	case !c.maySetRelease():
-		text += ". With windlass register --set-worker-release, the hub sets their release after each upgrade to a channel"
+		text += ". If you register with --set-worker-release, the hub sets their release after each upgrade to a channel"
 	}
 	return text
 }
