@@ -28,6 +28,8 @@ type snapHistory struct {
 	// nodesRead means that a read of the Nodes has succeeded, and claimedSinceRead that a rollout may have changed them since.
 	nodesRead, claimedSinceRead bool
 	openUpgrade                 string
+	// revisionsReported is false for an older snap, whose Nodes lack the annotation.
+	revisionsReported bool
 }
 
 type machineSnap struct {
@@ -73,6 +75,7 @@ func (h *snapHistory) observeMachines(w *member.World) (changed bool) {
 
 // observeNodes updates the history from the workload cluster.
 func (h *snapHistory) observeNodes(w *member.World, state snap.State) {
+	h.revisionsReported = false
 	for _, m := range w.Machines {
 		seen, known := h.machines[m.UID]
 		if !known {
@@ -83,6 +86,7 @@ func (h *snapHistory) observeNodes(w *member.World, state snap.State) {
 		if moved && !h.claimedSinceRead && revision != recordedRevision(m) {
 			seen.refreshedOutside = true
 		}
+		h.revisionsReported = h.revisionsReported || revision != ""
 		seen.revision = revision
 		h.machines[m.UID] = seen
 	}
@@ -112,7 +116,7 @@ func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *me
 		switch {
 		case read:
 			o.Snap.Revisions = countRevisions(machines, h.revisionOf)
-			o.Snap.NodesRead = true
+			o.Snap.NodesRead = h.revisionsReported
 		case keep && before.Snap.NodesRead && slices.Equal(before.ByKubelet, o.ByKubelet):
 			o.Snap.Revisions = before.Snap.Revisions
 			o.Snap.NodesRead = true

@@ -41,9 +41,7 @@ func WhyByChannel(t fleetv1.Target, wc *fleetv1.WorkloadCluster) string {
 	case hasHold(fleetv1.SnapHoldUnknown, ""):
 		return "a bootstrap configuration could not be read"
 	case !value(cp.Snap).NodesRead:
-		return "no revisions were read from the Nodes, which requires workload access"
-	case !slices.ContainsFunc(cp.Snap.Revisions, hasKnownRevision):
-		return "the Nodes do not report their revisions"
+		return "no revisions were read from the Nodes, which requires workload access and a recent snap"
 	case t.Version != "" && !all(cp.ByKubelet, keepsMinor):
 		return "the minor version changes"
 	}

@@ -62,7 +62,6 @@ func TestAClusterGoesByRevisionOnlyIfThatIsSafe(t *testing.T) {
 		"a bootstrap configuration does not hold the snap": func(in *input) { in.pool.Hold = fleetv1.SnapNotHeld },
 		"a bootstrap configuration could not be read":      func(in *input) { in.pool.Hold = fleetv1.SnapHoldUnknown },
 		"no revisions were read from the Nodes":            func(in *input) { in.controlPlane.NodesRead = false },
-		"the Nodes do not report their revisions":          func(in *input) { in.controlPlane.Revisions[0].Revision = "" },
 		"the minor version changes":                        func(in *input) { in.target.Version = "v1.34.1" },
 	} {
 		in := input{
