@@ -136,7 +136,7 @@ func TestCanonicalOpenUpgradeHasACommand(t *testing.T) {
 		s.RefreshByHand(node, "channel=1.33-classic/stable")
 	}
 	s.Run(2 * time.Hour)
-	s.prints("doctor", "kubectl patch upgrades.k8sd.io "+s.OpenK8sdUpgrade("mgmt-eu", "eu-1").Name, "--context=…")
+	s.prints("doctor", "kubectl --context=… patch upgrades.k8sd.io", s.OpenK8sdUpgrade("mgmt-eu", "eu-1").Name+" --subresource=status")
 }
 
 func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {

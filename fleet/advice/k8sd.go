@@ -13,7 +13,7 @@ import (
 
 // CompleteK8sdUpgrade returns the command that makes k8sd stop waiting for the nodes of an Upgrade.
 func CompleteK8sdUpgrade(name string) string {
-	return Step{Tool: WorkloadShell, Verb: snap.CompleteCommand(name)}.Command("", "")
+	return snap.CompleteCommand(name)
 }
 
 // resolveK8sdUpgrade offers the write to one of k8sd's Upgrades that the hub may not make, or else a look at them.
@@ -25,7 +25,7 @@ func resolveK8sdUpgrade(s subject) []Step {
 	if cu.Status.WorkloadCommand == "" {
 		return []Step{{
 			When: "fix the cause, and it continues. See k8sd's Upgrades in workload cluster " + cu.Path(),
-			Tool: WorkloadShell, Verb: "kubectl describe upgrades.k8sd.io", ReadOnly: true,
+			Tool: WorkloadShell, Verb: "kubectl --context=… describe upgrades.k8sd.io", ReadOnly: true,
 		}}
 	}
 	steps := []Step{{When: "run this in workload cluster " + cu.Path() + ", and it continues", Tool: WorkloadShell, Verb: cu.Status.WorkloadCommand}}

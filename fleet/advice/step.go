@@ -84,7 +84,7 @@ func (s Step) Command(program, hubFlags string) string {
 	switch s.Tool {
 	case Kubectl:
 	case WorkloadShell:
-		return s.Verb + " --context=…"
+		return s.Verb
 	case Shell:
 		return strings.TrimSpace(s.Verb + " " + hubFlags)
 	case MemberKubectl:

@@ -92,7 +92,7 @@ func (f canonicalFleet) wantCompleted() {
 func (f canonicalFleet) runCommand() {
 	f.t.Helper()
 	s := f.upgrade("eu").Status
-	args := regexp.MustCompile(`^kubectl (patch|delete) upgrades.k8sd.io (\S+)(?: --subresource=status --type=merge -p '(.*)')?$`).
+	args := regexp.MustCompile(`^kubectl --context=… (patch|delete) upgrades.k8sd.io (\S+)(?: --subresource=status --type=merge -p '(.*)')?$`).
 		FindStringSubmatch(s.WorkloadCommand)
 	c, err := f.ConnectWorkload(mgmt, "eu")
 	if err != nil || args == nil || s.Until != fleetv1.UntilAct || !strings.HasSuffix(s.Message, s.WorkloadCommand) {

@@ -16,7 +16,7 @@ func TestFlagsAreAddedToCommandsForTheHub(t *testing.T) {
 	for want, step := range map[string]advice.Step{
 		"kubectl windlass status --context=hub -n a": {Verb: "status", Namespace: "a"},
 		"kubectl label secret s a=b --context=hub":   {Tool: advice.Shell, Verb: "kubectl label secret s a=b"},
-		"kubectl get nodes --context=…":              {Tool: advice.WorkloadShell, Verb: "kubectl get nodes"},
+		"kubectl --context=… get nodes":              {Tool: advice.WorkloadShell, Verb: "kubectl --context=… get nodes"},
 		"kubectl --context=… get machines":           {Tool: advice.MemberKubectl, Verb: "get", Args: []string{"machines"}},
 	} {
 		if diff := cmp.Diff(want, step.Command("kubectl windlass", "--context=hub")); diff != "" {
