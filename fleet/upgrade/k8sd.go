@@ -80,13 +80,14 @@ func (s *clusterSnapshot) otherRevisions() string {
 func (s *clusterSnapshot) applyK8sd(w *evidence.Workload, unread string) (found []fleetv1.Evidence, note string) {
 	o := &s.Observation
 	if w == nil {
-		if s.reach.WorkloadAccess {
-			found = slices.DeleteFunc(slices.Clone(ptr.Deref(s.Progress(o.Owners[0]).Evidence, nil)), func(e fleetv1.Evidence) bool {
-				return e.Source != evidence.K8sdUpgrade || e.Contradiction == ""
-			})
-			if len(found) > 0 || s.Object.Spec.Snap != nil || s.reach.CompleteK8sdUpgrades {
-				o.K8sd.Unread = unread
-			}
+		if !s.reach.WorkloadAccess {
+			return nil, "k8sd's Upgrade was not checked (no workload access)"
+		}
+		found = slices.DeleteFunc(slices.Clone(ptr.Deref(s.Progress(o.Owners[0]).Evidence, nil)), func(e fleetv1.Evidence) bool {
+			return e.Source != evidence.K8sdUpgrade || e.Contradiction == ""
+		})
+		if len(found) > 0 || s.Object.Spec.Snap != nil || s.reach.CompleteK8sdUpgrades {
+			o.K8sd.Unread = unread
 		}
 		return found, "snap revisions and k8sd's own Upgrade were not checked, because " + unread
 	}

@@ -193,7 +193,7 @@ func TestK8sdUpgradeThatIsNotCoveredIsReported(t *testing.T) {
 		prepare func(canonicalFleet)
 		want    string
 	}{
-		"no access": {prepare: func(f canonicalFleet) { f.RevokeWorkloadAccess(mgmt) }, want: "Upgrade were not checked, because the hub may not"},
+		"no access": {prepare: func(f canonicalFleet) { f.RevokeWorkloadAccess(mgmt) }, want: "Upgrade was not checked .no workload access"},
 		"unreachable": {
 			prepare: func(f canonicalFleet) { f.SetWorkloads(mgmt, "eu", virtual.WorkloadsUnreachable) }, want: "Upgrade were not checked, .*unreachable",
 		},
