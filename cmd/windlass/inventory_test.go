@@ -30,17 +30,18 @@ func TestTheReadmePlansWithoutAHub(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	testdata := filepath.Dir(source)
 	t.Chdir(t.TempDir())
 	t.Setenv("KUBECONFIG", "none")
 	last := ""
 	for line := range strings.Lines(strings.TrimSpace(strings.Split(section, "```")[1])) {
 		command, file, _ := strings.Cut(strings.Replace(line, "--member-context mgmt-eu", "-f "+source, 1), ">")
 		code, out, errs := windlass(t, strings.Fields(command)[1:]...)
-		notes := ""
 		if strings.HasPrefix(command, "windlass policy new") {
-			notes = "# Allow these upgrades in mgmt-eu:\n#   windlass register mgmt-eu -n fleet --member-context=… --access=Upgrade --cluster-api\n"
+			golden.Equal(t, filepath.Join(testdata, "readme-draft-notes.txt"), errs)
+			errs = ""
 		}
-		if code != exitOK || errs != notes {
+		if code != exitOK || errs != "" {
 			t.Fatalf("%s: exit code %d: %s", line, code, errs)
 		}
 		if last = out; file != "" {

@@ -68,7 +68,8 @@ func (f *fixture) end() map[string]string {
 const (
 	unmarked    = "map[]"
 	ownerDone   = "map[windlass.dev/in-place-upgrade-release:channel=" + channel + " windlass.dev/in-place-upgrade-status:done]"
-	machineDone = newVersion + " map[v1beta2.k8sd.io/in-place-upgrade-release:channel=" + channel + " windlass.dev/in-place-upgrade-status:done]"
+	machineDone = newVersion + " map[v1beta2.k8sd.io/in-place-upgrade-release:channel=" + channel + " windlass.dev/in-place-upgrade-status:done " +
+		`windlass.dev/installed:{"target":"channel=` + channel + `","version":"` + newVersion + `"}]`
 )
 
 // wantEnd compares the result with that of a hub that never crashes.

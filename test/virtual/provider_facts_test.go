@@ -240,7 +240,7 @@ func TestAGroupWithoutNodesRequiresActionUntilItIsExcluded(t *testing.T) {
 				t.Errorf("it waits until %q", until)
 			}
 			f.Annotate(mgmt, "MachineDeployment", "eu-md2", map[string]string{fleetv1.ExcludeAnnotation: "true"})
-			f.await(time.Hour, "eu", "^Succeeded Proven .*excluded: MachineDeployment/eu-md2$")
+			f.await(time.Hour, "eu", "^Succeeded Proven .*excluded: MachineDeployment/eu-md2(; k8sd.*)?$")
 			if diff := cmp.Diff([]int{2, 0}, []int{f.started(""), f.started("-md2")}); diff != "" {
 				t.Errorf("upgrades of all machines, and of the excluded one (-want +got):\n%s", diff)
 			}
