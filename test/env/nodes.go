@@ -71,6 +71,16 @@ func (t *nodeTable) SetVersion(ctx context.Context, name, version string) error 
 	})
 }
 
+// Annotate sets an annotation of a Node.
+func (t *nodeTable) Annotate(ctx context.Context, name, key, value string) error {
+	n, err := t.get(name)
+	if err != nil {
+		return err
+	}
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, key, value)
+	return n.server.Client.Patch(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}, client.RawPatch(types.MergePatchType, patch))
+}
+
 // SetReady sets a Node's Ready condition.
 func (t *nodeTable) SetReady(ctx context.Context, name string, ready bool) error {
 	return t.patch(ctx, name, types.StrategicMergePatchType, map[string]any{

@@ -14,13 +14,15 @@ import (
 	"net"
 	"net/http"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 )
 
 // node is one node's k8sd and snapd. The simulator's lock guards it.
 type node struct {
-	name, token, version string
+	name, token string
+	snap        snap
 
 	server   *http.Server
 	listener net.Listener
@@ -50,7 +52,7 @@ func (s *Simulator) Add(name, token, kubeletVersion string) (net.Addr, error) {
 	if err != nil {
 		return nil, fmt.Errorf("listening for k8sd of node %s: %w", name, err)
 	}
-	n := &node{name: name, token: token, version: kubeletVersion, listener: l, changes: map[string]*change{}}
+	n := &node{name: name, token: token, snap: snap{version: kubeletVersion}, listener: l, changes: map[string]*change{}}
 	n.server = &http.Server{
 		Handler:           s.handler(n),
 		TLSConfig:         &tls.Config{Certificates: []tls.Certificate{s.cert}, MinVersion: tls.VersionTLS12},
@@ -183,16 +185,16 @@ func (s *Simulator) startChange(n *node, target string) (string, Step) {
 	}
 	polled := make(chan struct{})
 	n.changes[id] = &change{status: StatusDoing, pruned: step.pruned, polled: sync.OnceFunc(func() { close(polled) })}
-	version := s.released[target]
+	next := s.released[target]
 	if !step.endless && s.ctx().Err() == nil {
 		taken := s.timer(step.takes) // starts now, regardless of when the goroutine runs
-		s.work.Go(func() { s.run(n, id, step, version, taken, polled) })
+		s.work.Go(func() { s.run(n, id, step, next, taken, polled) })
 	}
 	return id, step
 }
 
 func (s *Simulator) decide(n *node, target string) (string, Step) {
-	version, released := s.released[target]
+	next, released := s.released[target]
 	if !released || n.busy() {
 		return "", Refused(SnapFailed())
 	}
@@ -203,7 +205,7 @@ func (s *Simulator) decide(n *node, target string) (string, Step) {
 	switch {
 	case step.fault != nil, step.noChange:
 		return "", step
-	case step.succeeds() && n.version == version:
+	case step.succeeds() && n.snap == next && !strings.HasPrefix(target, "revision="):
 		return "", NoChange()
 	}
 	return strconv.Itoa(len(n.changes) + 1), step

@@ -6,6 +6,7 @@ package k8sd
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"k8s.io/utils/clock"
@@ -15,18 +16,18 @@ import (
 const writeRetryDelay = 200 * time.Millisecond
 
 // run completes one change. It updates the Node's version, marks the change as ready, and then applies any delayed effects.
-func (s *Simulator) run(n *node, id string, step Step, version string, taken clock.Timer, polled <-chan struct{}) {
+func (s *Simulator) run(n *node, id string, step Step, next snap, taken clock.Timer, polled <-chan struct{}) {
 	if !s.wait(taken) || !s.waitForGate(step.finishGate) || step.awaitPoll && !s.waitForGate(polled) {
 		return
 	}
-	if step.succeeds() && step.lag == 0 && !s.install(n, version, step.blip > 0) {
+	if step.succeeds() && step.lag == 0 && !s.install(n, next, step.blip > 0) {
 		return
 	}
 	s.finishChange(n, id, step)
 	if !step.succeeds() {
 		return
 	}
-	if step.lag > 0 && !(s.wait(s.timer(step.lag)) && s.install(n, version, step.blip > 0)) {
+	if step.lag > 0 && !(s.wait(s.timer(step.lag)) && s.install(n, next, step.blip > 0)) {
 		return
 	}
 	if step.blip > 0 && s.wait(s.timer(step.blip)) {
@@ -34,14 +35,25 @@ func (s *Simulator) run(n *node, id string, step Step, version string, taken clo
 	}
 }
 
-func (s *Simulator) install(n *node, version string, blip bool) bool {
+func (s *Simulator) install(n *node, next snap, blip bool) bool {
 	s.mu.Lock()
-	n.version = version
+	n.snap = next
 	s.mu.Unlock()
 	if blip && !s.write(func(ctx context.Context, nodes Nodes) error { return nodes.SetReady(ctx, n.name, false) }) {
 		return false
 	}
-	return s.write(func(ctx context.Context, nodes Nodes) error { return nodes.SetVersion(ctx, n.name, version) })
+	return s.write(func(ctx context.Context, nodes Nodes) error { return next.report(ctx, nodes, n.name) })
+}
+
+// report writes the version and the revision to a Node.
+func (s snap) report(ctx context.Context, nodes Nodes, name string) error {
+	err := nodes.SetVersion(ctx, name, s.version)
+	annotator, annotates := nodes.(Annotator)
+	if err != nil || !annotates || s.revision == "" {
+		return err
+	}
+	info := fmt.Sprintf(`{"revision":%q,"kubernetesVersion":%q}`, s.revision, strings.TrimPrefix(s.version, "v"))
+	return annotator.Annotate(ctx, name, "k8sd.io/version", info)
 }
 
 func (s *Simulator) finishChange(n *node, id string, step Step) {

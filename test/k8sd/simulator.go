@@ -5,7 +5,7 @@
 // responses as k8sd, follows a script for each node, and records all refresh requests.
 //
 // As on a real node, change IDs increase per node, concurrent refreshes and unreleased targets are refused, and a refresh
-// to the installed target returns an empty change ID.
+// to a channel with the installed snap returns an empty change ID. A refresh by revision always starts a change.
 package k8sd
 
 import (
@@ -27,6 +27,15 @@ type Nodes interface {
 	// SetReady writes the Node's condition Ready.
 	SetReady(ctx context.Context, node string, ready bool) error
 }
+
+// Annotator is implemented by Nodes that report their snap revision.
+type Annotator interface {
+	// Annotate sets an annotation of the Node.
+	Annotate(ctx context.Context, node, key, value string) error
+}
+
+// snap is a build of the k8s snap. Its revision may be unknown.
+type snap struct{ version, revision string }
 
 // Options configures a Simulator. The zero value is valid.
 type Options struct {
@@ -56,7 +65,7 @@ type Simulator struct {
 	work sync.WaitGroup
 
 	mu          sync.Mutex
-	released    map[string]string // target → kubelet version
+	released    map[string]snap // by target
 	defaultStep Step
 	nodes       map[string]*node
 	posts       []Post
@@ -77,7 +86,7 @@ func New(opts Options) (*Simulator, error) {
 	ctx, stop := context.WithCancel(context.Background())
 	return &Simulator{
 		opts: opts, cert: cert, stop: stop, ctx: func() context.Context { return ctx },
-		released: map[string]string{}, nodes: map[string]*node{},
+		released: map[string]snap{}, nodes: map[string]*node{},
 	}, nil
 }
 
@@ -97,7 +106,16 @@ func (s *Simulator) Close() {
 func (s *Simulator) Release(target, kubeletVersion string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.released[target] = kubeletVersion
+	s.released[target] = snap{version: kubeletVersion}
+}
+
+// Publish moves a channel to a revision, which also stays installable by its number. A node that installs it reports it in the
+// annotation k8sd.io/version.
+func (s *Simulator) Publish(channel, revision, kubeletVersion string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.released["channel="+channel] = snap{kubeletVersion, revision}
+	s.released["revision="+revision] = snap{kubeletVersion, revision}
 }
 
 // Default sets the behavior of refreshes when their node's script is empty.
@@ -147,7 +165,7 @@ func (s *Simulator) Version(name string) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if n := s.nodes[name]; n != nil {
-		return n.version
+		return n.snap.version
 	}
 	return ""
 }

@@ -77,6 +77,10 @@ type nodes struct {
 
 func (n *nodes) SetVersion(_ context.Context, _, version string) error { return n.write(version) }
 
+func (n *nodes) Annotate(_ context.Context, _, key, value string) error {
+	return n.write(key + " " + value)
+}
+
 func (n *nodes) SetReady(_ context.Context, _ string, ready bool) error {
 	if ready {
 		return n.write("ready")
@@ -200,9 +204,13 @@ func TestRepliesAreThoseOfK8sd(t *testing.T) {
 			given: func(w *fixture) { w.script(k8sd.Doing()); w.mustCall(refreshPath, toClassic) },
 			path:  refreshPath, token: token, body: toClassic, want: snapFailed,
 		},
-		"a target that the node has already": {
+		"a channel whose snap the node has already": {
+			given: func(w *fixture) { w.Release(classic, before) },
+			path:  refreshPath, token: token, body: toClassic, want: reply{200, success(`{"changeId":""}`)},
+		},
+		"a revision that the node has already": {
 			given: func(w *fixture) { w.Release("revision=12", before) },
-			path:  refreshPath, token: token, body: `{"revision":"12"}`, want: reply{200, success(`{"changeId":""}`)},
+			path:  refreshPath, token: token, body: `{"revision":"12"}`, want: reply{200, success(`{"changeId":"1"}`)},
 		},
 		"nothing to do by script": {
 			given: func(w *fixture) { w.script(k8sd.NoChange()) },
@@ -326,6 +334,16 @@ func (w *fixture) completed(id string) string {
 		}
 	}
 	return ""
+}
+
+func TestNodeReportsANewRevisionOfItsVersion(t *testing.T) {
+	w := newFixture(t)
+	w.Publish("1.33-classic/stable", "360", before)
+	w.mustCall(refreshPath, toClassic)
+	want := []string{before, `k8sd.io/version {"revision":"360","kubernetesVersion":"` + before[1:] + `"}`}
+	if diff := cmp.Diff(want, w.writes(2)); diff != "" {
+		t.Errorf("writes (-want +got):\n%s", diff)
+	}
 }
 
 func TestNodeIsReadyAgainAfterItsBlip(t *testing.T) {
