@@ -54,6 +54,7 @@ func (m member) controllers(recorder func(source string) record.EventRecorder) [
 		{&deployments{owners{m, recorder(deploymentSource)}}, "provider-deployment", m.kinds.MachineDeployment},
 		{&controlPlanes{owners{m, recorder(controlPlaneSource)}}, "provider-controlplane", controlPlane},
 		{&statuses{m}, "provider-status", controlPlane},
+		{&templates{m}, "provider-template", controlPlane},
 	}
 }
 
