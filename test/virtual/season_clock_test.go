@@ -18,14 +18,17 @@ import (
 // checkInterval is the longest jump while checks run, since a soak restarts after five minutes without one.
 const checkInterval = 270 * time.Second
 
-// live lets the season pass. The less happens, the further the clock jumps, but never past an event.
-func (s *season) live() {
+func (s *season) live() { s.pass(s.judge) }
+
+// pass lets the season pass, and calls a function before each jump of the clock. The less happens, the further it jumps, but never past
+// an event.
+func (s *season) pass(visit func()) {
 	for s.lasts.contains(s.Clock.Now()) {
 		s.Run(3 * time.Second)
 		for s.Clock.Since(s.movedAt) < 35*time.Second {
 			s.Run(5 * time.Second)
 		}
-		s.judge()
+		visit()
 		switch {
 		case slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isAtWork):
 			s.Jump(s.Clock.Now().Add(checkInterval))

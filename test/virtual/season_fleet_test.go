@@ -91,7 +91,8 @@ func within(all []period, t time.Time) bool {
 	return slices.ContainsFunc(all, func(p period) bool { return p.contains(t) })
 }
 
-func newSeason(tb testing.TB, spec seasonSpec) *season {
+// emptySeason has only the calendar of its night windows.
+func emptySeason(tb testing.TB, spec seasonSpec) *season {
 	tb.Helper()
 	s := &season{
 		Env: virtual.New(tb, fakeapi.Start), seasonSpec: spec, tb: tb, releases: rand.New(rand.NewPCG(spec.seed, uint64(spec.cadence))),
@@ -100,6 +101,14 @@ func newSeason(tb testing.TB, spec seasonSpec) *season {
 	s.BootTime = 20 * time.Second
 	s.DrainTime = 5 * time.Second
 	s.SkipIdlePolls = true
+	s.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: nights}, spec: {windows: [{schedule: "0 22 * * *", duration: 6h}],
+		clusterSelector: {matchExpressions: [{key: tier, operator: Exists}]}}}`)
+	return s
+}
+
+func newSeason(tb testing.TB, spec seasonSpec) *season {
+	tb.Helper()
+	s := emptySeason(tb, spec)
 	s.setUp()
 	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
 	s.frozen = period{s.lasts.from, s.lasts.from}
@@ -118,8 +127,6 @@ func (s *season) setUp() {
 	for i, tier := range slices.Concat(slices.Repeat([]string{"staging"}, s.staging), slices.Repeat([]string{"production"}, s.production)) {
 		s.add(tier, regions[i%len(regions)], virtual.InitialVersion, virtual.InitialImage)
 	}
-	s.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: nights}, spec: {windows: [{schedule: "0 22 * * *", duration: 6h}],
-		clusterSelector: {matchExpressions: [{key: tier, operator: Exists}]}}}`)
 	s.CreateFromYAML(&fleetv1.MaintenanceCalendar{}, `{metadata: {name: monthly}, spec: {windows: [{schedule: "0 22 20 * *", duration: 6h}],
 		clusterSelector: {matchLabels: {window: monthly}}}}`)
 	s.OnChange = s.observe
@@ -130,11 +137,19 @@ func (s *season) setUp() {
 	}
 	s.StartHub()
 	s.Run(time.Minute)
-	s.applyDraft()
+	s.applyDraft(func(drafted *files.Objects) {
+		for _, c := range drafted.Catalogs {
+			c.Spec.Source = ""
+			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.20.0"}} // A catalog without a source must list one.
+		}
+		for _, p := range drafted.Policies {
+			p.Spec.Target.Follow.Revisions = false // The catalog lists none. See snapSeason.
+		}
+	})
 }
 
-// applyDraft creates the output of windlass policy new --follow. It changes only where the catalog gets its releases and dates.
-func (s *season) applyDraft() {
+// applyDraft creates the output of windlass policy new --follow after an edit, and without the URL of end-of-life dates.
+func (s *season) applyDraft(edit func(*files.Objects)) {
 	inventory := &files.Objects{
 		Members:   virtual.List[*fleetv1.ManagementCluster](s.Env),
 		Clusters:  virtual.List[*fleetv1.WorkloadCluster](s.Env),
@@ -149,10 +164,9 @@ func (s *season) applyDraft() {
 	if err != nil {
 		s.tb.Fatal(err)
 	}
+	edit(drafted)
 	for _, c := range drafted.Catalogs {
-		c.Spec.Source = ""
 		c.Spec.EndOfLifeURL = ""
-		c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.20.0"}} // A catalog without a source must list one.
 		s.Create(c)
 		s.catalog = c.Name
 	}

@@ -65,6 +65,21 @@ func (s *season) recordDamage(c *seasonCluster, b *build) {
 	}
 }
 
+// requiredActions returns them also as JSON.
+func (s *season) requiredActions() ([]advice.Item, []byte) {
+	state, err := hubstate.Read(s.tb.Context(), s.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
+	if err != nil {
+		s.tb.Fatal(err)
+	}
+	items := advice.Required(state, s.Clock.Now())
+	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.
+	return items, listed
+}
+
+func (c *seasonCluster) isNamedIn(actions []byte) bool {
+	return regexp.MustCompile(`/` + c.name + `\b`).Match(actions)
+}
+
 // judge compares the required actions with the real need for a person: a lasting fault, or a cluster that an image has broken.
 func (s *season) judge() {
 	now := s.Clock.Now()
@@ -73,19 +88,14 @@ func (s *season) judge() {
 			s.fail(j.Violations[0])
 		}
 	}
-	state, err := hubstate.Read(s.tb.Context(), s.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
-	if err != nil {
-		s.tb.Fatal(err)
-	}
-	items := advice.Required(state, now)
-	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.
+	items, listed := s.requiredActions()
 	for _, c := range s.clusters {
 		s.judgeRepair(c)
 		if !within(c.faults, now) && c.brokenBy == nil {
 			continue
 		}
 		s.neededAt = now
-		if s.hasWaitedForDays(c) && !regexp.MustCompile(`/`+c.name+`\b`).Match(listed) {
+		if s.hasWaitedForDays(c) && !c.isNamedIn(listed) {
 			s.fail(fmt.Sprintf("%s requires action, and is not in %s", c.name, listed))
 		}
 	}

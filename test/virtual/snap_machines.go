@@ -98,8 +98,7 @@ func (g *group) snapTarget() string {
 // NextSnap returns the version and the revision that a new machine of a node group would install now.
 func (e *Env) NextSnap(managementCluster, cluster, groupName string) (version, revision string) {
 	g := e.view(managementCluster, cluster).group(groupName)
-	r := e.snaps.resolve(g.snapTarget(), g.architecture())
-	return r.version, r.number
+	return e.ResolveSnap(g.snapTarget(), g.architecture())
 }
 
 // installSnap bootstraps a new node.

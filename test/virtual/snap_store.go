@@ -79,6 +79,12 @@ func (s snapStore) resolve(target, architecture string) snapRevision {
 	return snapRevision{}
 }
 
+// ResolveSnap returns the version and the revision that a target installs on an architecture now.
+func (e *Env) ResolveSnap(target, architecture string) (version, revision string) {
+	r := e.snaps.resolve(target, architecture)
+	return r.version, r.number
+}
+
 // StableChannel returns the channel of a version, such as 1.33-classic/stable.
 func StableChannel(version string) string {
 	return version[1:strings.LastIndex(version, ".")] + "-classic/stable"

@@ -1,0 +1,340 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+const (
+	failsToInstall damage = "fails to install"
+	// seasonMinor is the minor version to which a snapSeason climbs.
+	seasonMinor = "v1.34"
+)
+
+// snapSeasonSpec describes a snapSeason. Each week has one build, and each fourth build is a patch.
+type snapSeasonSpec struct {
+	seasonSpec
+	// byRevision sets snapsHeld. The nodes hold the snap either way.
+	byRevision bool
+	// minorFrom is the first build that also exists for seasonMinor.
+	minorFrom int
+	// outages of the store are by build. Each starts with a refresh in production.
+	outages map[int]time.Duration
+}
+
+// snapSeason is a season of Canonical Kubernetes clusters that follow the snap store.
+type snapSeason struct {
+	*season
+	spec snapSeasonSpec
+	// buildOf has the number of the build of each revision but the first.
+	buildOf map[string]int
+	// staged are the builds that Windlass has installed in staging, as in "3 v1.33.5".
+	staged map[string]bool
+	// sent is the last build that Windlass has sent to each cluster, and succeeded the last target that it has reported as reached.
+	sent      map[*seasonCluster]*build
+	succeeded map[*seasonCluster]fleetv1.Target
+	// climbed is when each cluster first ran seasonMinor on all nodes.
+	climbed map[*seasonCluster]time.Time
+	// refused are the clusters in which k8sd has refused a join.
+	refused map[*seasonCluster]bool
+	// exposures counts how often a bad build has reached a production cluster with a new machine, and repairs the refreshes by owners.
+	exposures, repairs int
+	pendingOutage      time.Duration
+	rollouts           int
+	problems           []string
+}
+
+var (
+	snapSeasonMembers = []struct {
+		name string
+		virtual.ManagementCluster
+	}{
+		{"provider", virtual.ManagementCluster{Refresh: fleetv1.RefreshProvider}},
+		{"k8sd", virtual.ManagementCluster{Refresh: fleetv1.RefreshK8sd}},
+		{"agent", virtual.ManagementCluster{Agent: true}},
+	}
+	// snapSeasonShapes are those of the clusters of a tier, in turn.
+	snapSeasonShapes = []struct {
+		controlPlane  int
+		architectures map[string]string
+	}{
+		{3, map[string]string{"md": virtual.ARM64}},
+		{5, nil},
+		{1, map[string]string{"cp": virtual.ARM64, "md": virtual.ARM64}},
+	}
+)
+
+func newSnapSeason(tb testing.TB, spec snapSeasonSpec) *snapSeason {
+	tb.Helper()
+	s := &snapSeason{
+		season: emptySeason(tb, spec.seasonSpec), spec: spec, buildOf: map[string]int{}, staged: map[string]bool{},
+		sent: map[*seasonCluster]*build{}, succeeded: map[*seasonCluster]fleetv1.Target{}, climbed: map[*seasonCluster]time.Time{},
+		refused: map[*seasonCluster]bool{},
+	}
+	s.random = rand.New(rand.NewPCG(spec.seed, 1))
+	s.RefreshTime = 5 * time.Second
+	s.OnRefresh = s.observeSnapRefresh
+	s.addFleet()
+	s.OnChange = s.observeSnapWrite
+	s.StartHub()
+	s.Run(time.Minute)
+	s.applyDraft(s.chooseOptions)
+	s.Run(time.Minute)
+	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
+	s.frozen = period{s.lasts.from, s.lasts.from}
+	for n := range spec.weeks {
+		s.After(time.Duration(n)*week, s.publishRevisions)
+		s.drawWeek(time.Duration(n) * week)
+	}
+	return s
+}
+
+func (s *snapSeason) addFleet() {
+	for _, mc := range snapSeasonMembers {
+		mc.SetWorkerRelease = true
+		mc.CompleteK8sdUpgrades = true
+		s.AddManagementCluster(mc.name, mc.ManagementCluster)
+		j := s.StartJudge(mc.name)
+		j.Closed = s.closed
+		s.judges = append(s.judges, j)
+	}
+	for i := range s.staging {
+		s.addSnapCluster("staging", i)
+	}
+	for i := range s.production {
+		s.addSnapCluster("production", i)
+	}
+}
+
+func (s *snapSeason) addSnapCluster(tier string, i int) {
+	shape := snapSeasonShapes[i%len(snapSeasonShapes)]
+	member := snapSeasonMembers[(len(s.clusters)+int(s.seed))%len(snapSeasonMembers)].name
+	c := &seasonCluster{name: fmt.Sprint(tier, i), member: member, tier: tier, exists: period{from: s.Clock.Now()}}
+	s.clusters = append(s.clusters, c)
+	s.AddCluster(member, virtual.Cluster{
+		Name: c.name, ControlPlane: shape.controlPlane, Pools: []int{1}, Labels: map[string]string{"tier": tier},
+		Snap: &virtual.Snap{Held: true, Architectures: shape.architectures},
+	})
+	s.SetWorkloads(member, c.name, virtual.WorkloadsAvailable)
+}
+
+// chooseOptions makes the choices that the comments of the draft offer.
+func (s *snapSeason) chooseOptions(drafted *files.Objects) {
+	for _, c := range drafted.Catalogs {
+		c.Spec.URL = s.ServeSnapStore(s.tb)
+	}
+	for _, p := range drafted.Policies {
+		p.Spec.Target.SnapsHeld = s.spec.byRevision
+		p.Spec.Target.MinorUpgrade = "Allow"
+		p.Spec.Target.Follow.MaxMinorsBehind = new(int32(0))
+	}
+}
+
+// publishRevisions moves the channel of each minor version.
+func (s *snapSeason) publishRevisions() {
+	n := len(s.builds)
+	b := &build{flaw: s.badBuilds[n], at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
+	s.builds = append(s.builds, b)
+	versions := []string{fmt.Sprint("v1.33.", 5+n/4)}
+	if n >= s.spec.minorFrom {
+		versions = append(versions, fmt.Sprint(seasonMinor, ".", n/4))
+	}
+	for _, version := range versions {
+		r := s.PublishSnap(version)
+		s.BreakSnap(r, map[damage]virtual.SnapFlaw{failsToInstall: virtual.RefreshFails, neverReady: virtual.NodeNeverReady}[b.damage])
+		for _, revision := range r.Revisions {
+			s.buildOf[revision] = n
+		}
+		s.note(fmt.Sprint("build ", n, " ", r, " ", b.flaw))
+	}
+	s.pendingOutage = cmp.Or(s.spec.outages[n], s.pendingOutage)
+}
+
+// drawWeek schedules the events of a week. The first cluster of each tier has an autoscaler.
+func (s *snapSeason) drawWeek(start time.Duration) {
+	for _, c := range []*seasonCluster{s.clusters[0], s.clusters[s.staging]} {
+		for _, half := range []time.Duration{start, start + week/2} {
+			at := half + s.between(0, 2*day)
+			s.After(at, func() { s.scaleWorkers(c, 2) })
+			s.After(at+s.between(time.Hour, day), func() { s.scaleWorkers(c, 1) })
+		}
+	}
+	c := s.clusters[s.random.IntN(len(s.clusters))]
+	s.After(start+s.between(0, week), func() { s.remediateOldest(c, "-md-") })
+	s.After(start+s.between(0, week), func() { s.StartHub() })
+	if start%(2*week) == 0 { // Every other time, the channel has a newer patch than this cluster with five machines.
+		s.After(start+s.between(3*day, 4*day), func() { s.remediateOldest(s.clusters[s.staging+1], "-cp-") })
+	}
+}
+
+func (s *snapSeason) scaleWorkers(c *seasonCluster, workers int) {
+	s.note(fmt.Sprint(c.name, " scales to ", workers))
+	s.owner(c).ScalePool("MachineDeployment", c.name+"-md", workers)
+}
+
+func (s *snapSeason) remediateOldest(c *seasonCluster, group string) {
+	nodes := slices.DeleteFunc(s.nodesOf(c), func(node string) bool { return !strings.Contains(node, group) })
+	node := slices.MinFunc(nodes, func(a, b string) int { return s.createdAt(c, a).Compare(s.createdAt(c, b)) })
+	s.note(node + " is remediated")
+	s.setReady(node, false)
+	s.After(5*time.Minute, func() {
+		if slices.Contains(s.Nodes(), node) {
+			s.RemoveObject(c.member, "Machine", node)
+		}
+	})
+}
+
+func (s *snapSeason) createdAt(c *seasonCluster, node string) time.Time {
+	return s.Object(c.member, "Machine", node).GetCreationTimestamp().Time
+}
+
+// replaceUnready is a MachineHealthCheck for new machines without a ready Node. It runs only when the clock stops, which is cheaper.
+func (s *snapSeason) replaceUnready(c *seasonCluster) {
+	for _, node := range s.nodesOf(c) {
+		wasReady := len(s.Node(node).Requests) > 0 || s.Node(node).NotReady
+		if wasReady || s.NodeState(node).Ready || s.Clock.Since(s.createdAt(c, node)) < virtual.HealthCheckTimeout {
+			continue
+		}
+		if s.Node(node).JoinRefusal != "" {
+			s.refused[c] = true
+		}
+		s.RemoveObject(c.member, "Machine", node)
+		s.SettleModels()
+	}
+}
+
+// repairNodes is the response of an owner to a required action. Windlass refreshes no node that is not ready, so the owner installs the
+// corrected revision there, two days after its publication.
+func (s *snapSeason) repairNodes(c *seasonCluster) {
+	if newest := s.builds[len(s.builds)-1]; newest.isBad() || s.Clock.Since(newest.at) < 2*day {
+		return
+	}
+	for _, node := range s.joinedNodes(c) {
+		if state := s.NodeState(node); s.builds[s.buildOf[state.Revision]].damage == neverReady && !state.Refreshing {
+			s.note("its owner refreshes " + node)
+			s.RefreshByHand(node, "channel="+virtual.StableChannel(state.Kubelet))
+			s.SettleModels()
+			s.repairs++
+		}
+	}
+}
+
+// startOutage counts as a fault of each cluster, since none can install anything.
+func (s *snapSeason) startOutage() {
+	s.note("the store is down for " + s.pendingOutage.String())
+	s.SetSnapStoreDown(true)
+	s.After(s.pendingOutage, func() { s.SetSnapStoreDown(false) })
+	for _, c := range s.clusters {
+		s.fault(c, s.pendingOutage)
+	}
+	s.pendingOutage = 0
+	s.disturbedAt = s.Clock.Now()
+	s.struck++
+}
+
+func (s *snapSeason) observeSnapRefresh(node, target string) {
+	name, _, _ := strings.Cut(node, "-")
+	c := s.cluster(name)
+	s.judgeRefresh(c, node, target)
+	if s.pendingOutage > 0 && c.tier == "production" && strings.Contains(node, "-md-") {
+		s.startOutage()
+	}
+}
+
+func (s *snapSeason) observeSnapWrite(before, after client.Object) {
+	switch o := cmp.Or(after, before).(type) {
+	case *fleetv1.Rollout:
+		if before == nil {
+			s.rollouts++
+		}
+		s.observe(before, after)
+	case *fleetv1.ClusterUpgrade:
+		s.observe(before, after)
+		if was, found := before.(*fleetv1.ClusterUpgrade); found && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
+			s.judgeSuccess(o)
+		}
+	default:
+		if o.GetObjectKind().GroupVersionKind().Kind != "Machine" {
+			return
+		}
+		s.movedAt = s.Clock.Now()
+		if !s.inspectionDue {
+			s.inspectionDue = true
+			s.After(0, s.inspectSnaps)
+		}
+	}
+}
+
+func (s *snapSeason) joinedNodes(c *seasonCluster) []string {
+	return slices.DeleteFunc(s.nodesOf(c), func(node string) bool {
+		return s.NodeState(node).Kubelet == "" || s.Object(c.member, "Machine", node).GetDeletionTimestamp() != nil
+	})
+}
+
+// inspectSnaps records what the nodes run, and applies the flaws of their revisions.
+func (s *snapSeason) inspectSnaps() {
+	s.inspectionDue = false
+	for _, c := range s.clusters {
+		oldest, climbed := len(s.builds), true
+		var bad *build
+		for _, node := range s.joinedNodes(c) {
+			n, built := s.buildOf[s.NodeState(node).Revision]
+			if !built {
+				n = -1
+			} else if b := s.builds[n]; b.affects(c.tier, "") && b.damage != failsToInstall {
+				bad = b
+			}
+			oldest = min(oldest, n)
+			climbed = climbed && strings.HasPrefix(s.NodeState(node).Kubelet, seasonMinor)
+		}
+		s.applyFlaw(c, bad)
+		for bad == nil && len(c.got) <= oldest {
+			c.got = append(c.got, s.Clock.Now())
+		}
+		if climbed && s.climbed[c].IsZero() {
+			s.climbed[c] = s.Clock.Now()
+			// Only its owner can change what new control plane machines install, as windlass doctor explains.
+			s.SetField(c.member, virtual.Canonical, c.name+"-cp", virtual.StableChannel(seasonMinor+".0"), "spec", "spec", "channel")
+		}
+	}
+}
+
+// applyFlaw breaks a cluster while any of its nodes runs a bad build, which may be nil.
+func (s *snapSeason) applyFlaw(c *seasonCluster, bad *build) {
+	if c.brokenBy == bad {
+		return
+	}
+	c.brokenBy = bad
+	c.brokenAt = s.Clock.Now()
+	s.disturbedAt = s.Clock.Now()
+	if bad == nil {
+		s.note("  " + c.name + " is back")
+		s.SetWorkloads(c.member, c.name, virtual.WorkloadsAvailable)
+		return
+	}
+	s.note("  " + c.name + " runs a bad revision")
+	if c.tier == "production" && s.sent[c] != bad && bad.installed[c].IsZero() {
+		s.exposures++
+	}
+	bad.installed[c] = s.Clock.Now()
+	s.After(bad.delay, func() {
+		if c.brokenBy == bad && bad.damage == breaksApplication {
+			s.disturbedAt = s.Clock.Now()
+			s.SetWorkloads(c.member, c.name, virtual.WorkloadsBroken)
+		}
+	})
+}

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"maps"
+	"slices"
+	"testing"
+	"time"
+)
+
+func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		seed       uint64
+		byRevision bool
+		flaw       flaw
+	}{
+		"by revision": {1, true, flaw{damage: breaksApplication}},
+		"by channel":  {2, false, flaw{damage: failsToInstall}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			newSnapSeason(t, snapSeasonSpec{
+				seasonSpec: seasonSpec{seed: tc.seed, weeks: 4, staging: 1, production: 2, badBuilds: map[int]flaw{1: tc.flaw}},
+				byRevision: tc.byRevision, minorFrom: 2, outages: map[int]time.Duration{0: 10 * time.Minute},
+			}).run()
+		})
+	}
+}
+
+// BenchmarkSeasonInPlace reports the figures of docs/benchmarks.md.
+func BenchmarkSeasonInPlace(b *testing.B) {
+	badBuilds := map[int]flaw{
+		2:  {damage: breaksApplication, tier: "production"},
+		7:  {damage: neverReady},
+		16: {damage: failsToInstall},
+		22: {damage: breaksApplication, delay: 2 * time.Hour},
+	}
+	for i, by := range []string{"revision", "channel"} {
+		spec := snapSeasonSpec{
+			seasonSpec: seasonSpec{seed: uint64(i + 1), weeks: 26, staging: 1, production: 3, badBuilds: badBuilds},
+			byRevision: by == "revision", minorFrom: 11,
+			outages: map[int]time.Duration{0: 10 * time.Minute, 5: 2 * time.Hour, 19: 8 * time.Hour},
+		}
+		b.Run("by="+by, func(b *testing.B) { measureSnapSeason(b, spec) })
+	}
+}
+
+func measureSnapSeason(b *testing.B, spec snapSeasonSpec) {
+	b.Helper()
+	s := newSnapSeason(b, spec)
+	s.run()
+	lags := s.lags()
+	climbedAt := slices.MaxFunc(slices.Collect(maps.Values(s.climbed)), time.Time.Compare)
+	b.ReportMetric(float64(s.upgrades), "upgrades")
+	b.ReportMetric(float64(s.exposures), "exposures")
+	b.ReportMetric(float64(s.repairs), "repairs")
+	b.ReportMetric(float64(len(s.actionDays)), "action-days")
+	b.ReportMetric(days(lags[len(lags)/2]), "median-days")
+	b.ReportMetric(days(slices.Max(lags)), "worst-days")
+	b.ReportMetric(days(climbedAt.Sub(s.minorPublishedAt())), "minor-days")
+}
