@@ -92,7 +92,11 @@ func (e *Env) providerRequest(k key, target string) time.Duration {
 	if _, err := protocol.ParseTarget(target); err != nil {
 		return providerPoll
 	}
-	e.responses[k.name] = e.refresh(k.name, target, e.objects.get(k).GetAnnotations()[protocol.AttemptKey])
+	r := e.refresh(k.name, target, e.objects.get(k).GetAnnotations()[protocol.AttemptKey])
+	if earliest := e.Clock.Now().Add(providerRepeat); r.err != nil && r.at.Before(earliest) {
+		r.at = earliest // A template that restores the release triggers the next call, so time must pass.
+	}
+	e.responses[k.name] = r
 	return e.providerResponse(k)
 }
 
