@@ -52,6 +52,7 @@ func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 		s.fail(fmt.Sprintf("%s gets a revision that %s, and has broken %v", node, b.flaw, b.broken))
 	}
 	b.broken[c.tier] = []string{c.name}
+	c.brokenAt = s.Clock.Now() // A new machine may have broken it earlier, while no check ran.
 }
 
 // judgeSuccess is called when the hub reports a cluster as upgraded.

@@ -17,15 +17,18 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 		byRevision bool
 		flaw       flaw
 	}{
-		"by revision": {1, true, flaw{damage: breaksApplication}},
-		"by channel":  {2, false, flaw{damage: failsToInstall}},
+		"by revision": {1, true, flaw{damage: failsToInstall}},
+		"by channel":  {2, false, flaw{damage: breaksApplication}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			newSnapSeason(t, snapSeasonSpec{
+			s := newSnapSeason(t, snapSeasonSpec{
 				seasonSpec: seasonSpec{seed: tc.seed, weeks: 4, staging: 1, production: 2, badBuilds: map[int]flaw{1: tc.flaw}},
 				byRevision: tc.byRevision, minorFrom: 2, outages: map[int]time.Duration{0: 10 * time.Minute},
-			}).run()
+			})
+			// By channel, the replacement installs the bad revision before its rollout starts.
+			s.After(week+day, func() { s.remediateOldest(s.clusters[0], "-md-") })
+			s.run()
 		})
 	}
 }

@@ -25,6 +25,15 @@ func (s subject) unchecked() bool {
 	return marked
 }
 
+// lastGoodState returns the baseline for a run, and whether a release may have damaged the cluster since.
+func (s subject) lastGoodState(ctx context.Context, hub client.Reader) (*fleetv1.Baseline, bool, error) {
+	if earlier, err := s.baselineBeforeRevision(ctx, hub); earlier != nil || err != nil {
+		return earlier, true, err
+	}
+	baseline, err := s.baseline(ctx, hub)
+	return baseline, s.unchecked(), err
+}
+
 // baseline returns the last good state of the cluster, if the run compares with one or records the next.
 func (s subject) baseline(ctx context.Context, hub client.Reader) (*fleetv1.Baseline, error) {
 	switch spec := &s.run.Spec; {
@@ -66,16 +75,27 @@ func (s subject) ownBaseline(ctx context.Context, hub client.Reader) (*fleetv1.B
 	return last.Baseline, err
 }
 
-// deleteRun deletes a run unless its cluster is still observed, or refers to its baseline. The cache may not show that reference yet.
+// deleteRun deletes a run unless its baseline is still needed.
 func (r *Reconciler) deleteRun(ctx context.Context, run *fleetv1.CheckRun) (time.Duration, error) {
-	if wc := (&fleetv1.WorkloadCluster{}); run.Status.Baseline != nil {
-		if observed, err := isObserved(ctx, r.Hub, run); observed || err != nil {
-			return ratelimit.MaxRequeue, err
-		}
-		err := r.Live.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.WorkloadCluster}, wc)
-		if client.IgnoreNotFound(err) != nil || wc.Annotations[fleetv1.UncheckedAnnotation] == run.Name {
-			return ratelimit.MaxRequeue, err
-		}
+	if needed, err := r.needsBaseline(ctx, run); needed || err != nil {
+		return ratelimit.MaxRequeue, err
 	}
 	return 0, objects.Delete(ctx, r.Hub, run)
+}
+
+// needsBaseline reports whether the cluster of a run is still observed, may compare with its baseline, or refers to it. The cache may
+// not show that reference yet.
+func (r *Reconciler) needsBaseline(ctx context.Context, run *fleetv1.CheckRun) (bool, error) {
+	if run.Status.Baseline == nil {
+		return false, nil
+	}
+	if observed, err := isObserved(ctx, r.Hub, run); observed || err != nil {
+		return observed, err
+	}
+	if serves, err := servesNextRevision(ctx, r.Hub, run); serves || err != nil {
+		return serves, err
+	}
+	wc := &fleetv1.WorkloadCluster{}
+	err := r.Live.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.WorkloadCluster}, wc)
+	return wc.Annotations[fleetv1.UncheckedAnnotation] == run.Name, client.IgnoreNotFound(err)
 }

@@ -42,8 +42,9 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 		err = r.atEndpoint(ctx, s, spec.Webhook.SecretRef, func(e endpoint) error { return keep(checkWebhook(ctx, e, s)) })
 	default:
 		request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, ExemptBudgets: spec.ExemptBudgets, Now: now}
-		request.Spec.Builtin, request.Unchecked, request.Passing = spec.Builtin, s.unchecked(), s.run.Status.Result == fleetv1.CheckPassed
-		if request.Baseline, err = s.baseline(ctx, r.Hub); err == nil {
+		request.Spec.Builtin = spec.Builtin
+		request.Passing = s.run.Status.Result == fleetv1.CheckPassed
+		if request.Baseline, request.Unchecked, err = s.lastGoodState(ctx, r.Hub); err == nil {
 			err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
 				return keep(builtin.Evaluate(ctx, c, request))
 			})
