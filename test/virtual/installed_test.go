@@ -79,9 +79,6 @@ func TestInstalledTargetIsRecognizedWhileTemplatesOverwriteTheRelease(t *testing
 			})
 		}
 		onEachEngine(t, release+", a lost response", nil, func(f *fixture) {
-			if strings.Contains(f.t.Name(), "/Provider,") {
-				f.t.Skip("while k8sd rejects its request, the simulated provider and the template rewrite the release without any time passing")
-			}
 			f.overwriteReleases(release)
 			f.script(slowNode, virtual.LosesResponse, virtual.Succeeds)
 			f.apply(inPlace())
