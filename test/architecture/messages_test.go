@@ -31,6 +31,7 @@ var messageReaders = map[string]string{
 	"fleet/internal/method/replace.lineWith":      "Cluster API aggregates causes into a condition's message",
 	"fleet/internal/method/replace.missingLater":  "the webhook of Cluster API reports a missing ClusterClass only as text",
 	"fleet/internal/nodeimage.runsUnknownProgram": "bootstrap commands are shell code",
+	"engine/capi.snapCommands":                    "bootstrap commands are shell code",
 	"fleet/internal/method/inplace.localCause":    "k8sd passes on errors of snapd as text, and released engines store only that",
 	"fleet/drive.relevantWarning":                 "admission warnings are plain text",
 	"fleet/internal/check.holds":                  "CEL reports a missing key only as text",
