@@ -7,6 +7,7 @@ import (
 	"context"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -34,13 +35,14 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 		return toolReading{}
 	}
 	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, r.Hub, mc.Namespace)
-	if err != nil || !mc.Spec.ClusterAPI || observe.RepositoryOf(repositories, newWorkloadCluster(mc, c)) == nil {
-		return toolReading{status: gitops.Tool(nil).Status(c.Meta)}
+	repo := observe.RepositoryOf(repositories, newWorkloadCluster(mc, c))
+	if err != nil || !mc.Spec.ClusterAPI || repo == nil {
+		return toolReading{status: gitops.Tool{}.Status(c.Meta)}
 	}
 	if last.ref == ref && now.Before(last.next) {
 		return last
 	}
-	tool, err := gitops.Read(ctx, d.Config, c.Meta)
+	tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 	return toolReading{ref, tool.Status(c.Meta), nextRead(now, err != nil || tool.Refusal() != "")}
 }
 

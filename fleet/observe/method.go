@@ -33,9 +33,19 @@ func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
 func ToolFindings(wc *fleetv1.WorkloadCluster) (refusal, warning string) {
 	s := value(wc.Status.GitOps)
 	byHelm := strings.HasPrefix(s.Object, "Helm") || wc.Status.GitOpsManager == "helm-controller" || wc.Labels["app.kubernetes.io/managed-by"] == "Helm"
-	if byHelm && !s.Read && !strings.HasPrefix(s.Object, "Application") { // Argo CD only renders charts.
-		return "", "the hub has not read the settings with which Helm applies it. A wait with a rollback would downgrade the control plane; " +
-			"check that it does not wait (docs/gitops.md#helm-must-not-wait)"
+	byArgo := strings.HasPrefix(s.Object, "Application") || strings.HasPrefix(wc.Status.GitOpsManager, "argocd")
+	switch {
+	case s.Read:
+	case byArgo: // It only renders charts.
+		return "", "Argo CD applies it, but the hub has not found its Application; check that it syncs the branch automatically " +
+			"(docs/gitops.md#argo-cd)"
+	case byHelm:
+		check := "check that it neither waits nor rolls back"
+		if wc.Status.ClusterClass != "" {
+			check += ", and that it uses server-side apply"
+		}
+		return "", "the hub has not read the settings with which Helm applies it. A rollback would downgrade the control plane; " +
+			check + " (docs/gitops.md#helm-must-not-wait)"
 	}
 	return s.Refusal, s.Warning
 }

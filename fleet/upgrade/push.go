@@ -59,7 +59,7 @@ func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading 
 		return nil, "", err
 	}
 	// The hub's own objects are read after all requests, so that a stop in between is seen.
-	tool, err := gitops.Read(ctx, s.Writer.Config, state.Cluster.Meta)
+	tool, err := gitops.Read(ctx, s.Writer.Config, state.Cluster, c.Hub, client.ObjectKey{Namespace: s.Object.Namespace, Name: s.Repository.Name})
 	if err != nil {
 		return nil, "", err
 	}
@@ -78,7 +78,7 @@ func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading 
 		return nil, "", fmt.Errorf("the upgrade of %s has ended", cu.Path())
 	}
 	cu.Status = s.Object.Status // That of the first decision has no commit yet.
-	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, State: commit.State{Reading: reading}}
+	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Hub: c.Hub, State: commit.State{Reading: reading}}
 	current := s.observeAgain(state)
 	if err := current.markAbandoned(ctx, c.Hub); err != nil {
 		return nil, "", err

@@ -78,12 +78,12 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot) (*cl
 		return nil, err
 	}
 	if cu.Spec.Repository == nil {
-		return s.refuseDirectWrite(hubobserve.RepositoryOf(all, wc), c.Clock.Now()), nil
+		return s.refuseDirectWrite(c.Hub, hubobserve.RepositoryOf(all, wc), c.Clock.Now()), nil
 	}
 	name := cu.Spec.Repository.Name
 	s.Repository = &method.Repository{
 		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc), ReplacedValues: replacedValues(wc),
-		Deleted: !slices.ContainsFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }),
+		Deleted: !slices.ContainsFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }), Hub: c.Hub,
 	}
 	updateCommit(&cu.Status, registry.Committer().ConfirmedCommit(s.Upgrade), c.Clock.Now())
 	return s.observeAgain(s.State), nil
@@ -98,13 +98,13 @@ func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStat
 }
 
 // refuseDirectWrite keeps a cluster from starting that a repository has declared since the planning. One that has started is finished.
-func (s *clusterSnapshot) refuseDirectWrite(repository *fleetv1.ClusterRepository, now time.Time) *clusterSnapshot {
+func (s *clusterSnapshot) refuseDirectWrite(hub client.Reader, repository *fleetv1.ClusterRepository, now time.Time) *clusterSnapshot {
 	owners := s.Observation.Owners
 	if repository == nil || !method.Unfinished(owners) || cluster.Started(owners) {
 		return s
 	}
 	why := errors.New("it did not declare the cluster when the rollout was planned; cancel and restart the rollout to commit the target")
-	s.Repository = &method.Repository{Name: repository.Name}
+	s.Repository = &method.Repository{Name: repository.Name, Hub: hub}
 	s.Repository.Reading = commit.Reading{At: now, Problem: commit.Refusal(repository.Name, why)}
 	return s.observeAgain(s.State)
 }

@@ -46,6 +46,8 @@ type Commit struct {
 	Revert     RevertState
 	// Tool names the object of the GitOps tool and quotes its condition; empty if the hub cannot read it.
 	Tool string
+	// Rollback describes a HelmRelease that undoes the pushed commit, and the fix.
+	Rollback string
 	// Abandoned means that a user has skipped the cluster or deleted the ClusterRepository.
 	Abandoned bool
 	// WasAtTarget means that the cluster was planned only because its values were unknown.
@@ -78,7 +80,7 @@ const (
 	RevertUnknown RevertState = iota
 	// RevertApplied means that the tool has applied it.
 	RevertApplied
-	// RevertBlocked means that the tool is suspended or fails, so the holds outlast the upgrade.
+	// RevertBlocked means that the tool is suspended, fails or still retries, so the holds outlast the upgrade.
 	RevertBlocked
 )
 
@@ -154,6 +156,8 @@ func (s *clusterSnapshot) describeCommit() Step {
 		return Step{Reason: policy.ReasonUpgrading, Message: c.name() + " was applied"}
 	case c.Reverted != "":
 		step.Message = c.name() + " was reverted, but the GitOps tool may have fetched it before"
+	case c.Rollback != "":
+		return Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut, Message: c.name() + " is not applied: " + c.Rollback}
 	case overdue:
 		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
 		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. %s", c.name(), text.Duration(c.SyncTimeout), c.Missing, c.remedy())
@@ -258,8 +262,9 @@ func (s *clusterSnapshot) revertedCommit() (Step, bool) {
 			"To commit the target again, retry the cluster", c.name(), c.Reverted)
 		return step, true
 	}
-	step.Message = fmt.Sprintf("%s was applied, and then rolled back in the management cluster, not in Git: %s%s. Helm does that if it waits "+
-		"for the machines; turn its wait off, let it apply the commit again, then retry the cluster", c.name(), cmp.Or(c.Missing, id+" lacks the target"), c.toolText())
+	step.Message = fmt.Sprintf("%s was applied, and then rolled back in the management cluster, not in Git: %s%s. Helm does that after a failure "+
+		"or a wait for the machines. Turn off its wait and its rollback (in a HelmRelease, set spec.upgrade.strategy.name to RetryOnFailure), let it apply "+
+		"the commit again, then retry the cluster", c.name(), cmp.Or(c.Missing, id+" lacks the target"), c.toolText())
 	return step, (id != "" || c.rolledBack()) && !s.repositoryUnread()
 }
 

@@ -36,7 +36,6 @@ var messageReaders = map[string]string{
 	"fleet/drive.relevantWarning":                 "admission warnings are plain text",
 	"fleet/internal/check.holds":                  "CEL reports a missing key only as text",
 	"engine/drain.neverEvicted":                   "removes kubectl's advice to force a drain",
-	"fleet/internal/gitops.Blocker":               "helm-controller has one reason for a wait that timed out and for any other failure",
 	"fleet/internal/git.call":                     "removes a token from an error",
 	"engine/k8sd.maskToken":                       "removes a token from an error",
 	"fleet/member.stableText":                     "removes the ephemeral port from a network error",

@@ -68,7 +68,7 @@ func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 		}
 		from = c.env.objects
 	}
-	if q.Kind != kustomizationKind.Kind && q.Kind != helmReleaseKind.Kind && q.Kind != K8sdUpgradeKind.Kind { // The hub does not watch these.
+	if toolKinds[q.Kind].Empty() && q.Kind != K8sdUpgradeKind.Kind { // The hub does not watch these.
 		c.env.tasks.read(queried(c.server, q))
 	}
 	return from[c.server][q.Kind], c.env.version, nil
@@ -127,8 +127,12 @@ var statusKinds = sync.OnceValue(func() (names []string) {
 var restMapper = sync.OnceValue(func() meta.RESTMapper {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{
 		templateKind.GroupVersion(), configKind.GroupVersion(), Kinds.Cluster.GroupVersion(), kustomizationKind.GroupVersion(), helmReleaseKind.GroupVersion(),
+		sourceKind.GroupVersion(), applicationKind.GroupVersion(), valuesKind.GroupVersion(),
 	})
-	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, Kinds.MachineSet, classKind, kustomizationKind, helmReleaseKind} {
+	for _, kind := range []schema.GroupVersionKind{templateKind, Kinds.Cluster, Kinds.MachineDeployment, Kinds.MachineSet, classKind} {
+		mapper.Add(kind, meta.RESTScopeNamespace)
+	}
+	for _, kind := range toolKinds {
 		mapper.Add(kind, meta.RESTScopeNamespace)
 	}
 	mapper.Add(K8sdUpgradeKind, meta.RESTScopeRoot)

@@ -18,7 +18,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Tool is the object of Flux that applies a cluster. It has the name and the namespace of that cluster.
+// Tool is the object of Flux or Argo CD that applies a cluster. It has the name and the namespace of that cluster.
 type Tool int
 
 // With HiddenTool, the management cluster has no object to read. WaitingHelmRelease rolls back unless all pools are released within helmTimeout.
@@ -27,6 +27,7 @@ const (
 	Kustomization
 	HelmRelease
 	WaitingHelmRelease
+	Application
 )
 
 const helmTimeout = 5 * time.Minute
@@ -34,6 +35,14 @@ const helmTimeout = 5 * time.Minute
 var (
 	kustomizationKind = schema.GroupVersionKind{Group: "kustomize.toolkit.fluxcd.io", Version: "v1", Kind: "Kustomization"}
 	helmReleaseKind   = schema.GroupVersionKind{Group: "helm.toolkit.fluxcd.io", Version: "v2", Kind: "HelmRelease"}
+	sourceKind        = schema.GroupVersionKind{Group: "source.toolkit.fluxcd.io", Version: "v1", Kind: "GitRepository"}
+	applicationKind   = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Application"}
+	valuesKind        = schema.GroupVersionKind{Version: "v1", Kind: "ConfigMap"}
+
+	toolKinds = map[string]schema.GroupVersionKind{
+		kustomizationKind.Kind: kustomizationKind, helmReleaseKind.Kind: helmReleaseKind, sourceKind.Kind: sourceKind,
+		applicationKind.Kind: applicationKind, valuesKind.Kind: valuesKind,
+	}
 )
 
 // addTool creates the object, and labels a Cluster that is about to be created.
@@ -42,9 +51,16 @@ func (e *Env) addTool(server string, tool Tool, cluster *unstructured.Unstructur
 	switch tool {
 	case HiddenTool:
 		return
+	case Application:
+		id := ClusterNamespace + "_" + cluster.GetName() + ":cluster.x-k8s.io/Cluster:" + ClusterNamespace + "/" + cluster.GetName()
+		e.must(unstructured.SetNestedField(cluster.Object, id, "metadata", "annotations", "argocd.argoproj.io/tracking-id"))
+		e.create(server, object(applicationKind, cluster.GetName(), nil, fields{
+			"source": fields{"repoURL": RepositoryURL, "targetRevision": "main"}, "syncPolicy": fields{"automated": fields{}},
+		}))
+		return
 	case Kustomization:
 	case HelmRelease, WaitingHelmRelease:
-		kind, spec = helmReleaseKind, fields{"upgrade": fields{"disableWait": tool == HelmRelease, "remediation": fields{"retries": int64(-1)}}}
+		kind, spec = helmReleaseKind, fields{"upgrade": helmUpgrade(tool == WaitingHelmRelease)}
 	}
 	for label, value := range map[string]string{"/name": cluster.GetName(), "/namespace": ClusterNamespace} {
 		e.must(unstructured.SetNestedField(cluster.Object, value, "metadata", "labels", kind.Group+label))
@@ -55,8 +71,25 @@ func (e *Env) addTool(server string, tool Tool, cluster *unstructured.Unstructur
 	e.create(server, object(kind, cluster.GetName(), nil, spec))
 }
 
+// helmUpgrade returns spec.upgrade of a HelmRelease that waits and remediates, or of one that follows the guide.
+func helmUpgrade(wait bool) fields {
+	if wait {
+		return fields{"remediation": fields{"retries": int64(-1)}}
+	}
+	return fields{"disableWait": true, "strategy": fields{"name": "RetryOnFailure"}}
+}
+
 func (o Owner) tool() *unstructured.Unstructured {
-	return cmp.Or(o.env.Object(o.cluster.server, helmReleaseKind.Kind, o.cluster.name), o.env.Object(o.cluster.server, kustomizationKind.Kind, o.cluster.name))
+	return cmp.Or(o.toolObject(helmReleaseKind), o.toolObject(kustomizationKind), o.toolObject(applicationKind))
+}
+
+// toolObject returns the object with the name of the cluster, unless a label of the Cluster names another.
+func (o Owner) toolObject(kind schema.GroupVersionKind) *unstructured.Unstructured {
+	name := o.cluster.name
+	if c := o.object(); c != nil {
+		name = cmp.Or(text(c, "metadata", "labels", kind.Group+"/name"), name)
+	}
+	return o.env.Object(o.cluster.server, kind.Kind, name)
 }
 
 func (o Owner) editTool(edit func(*unstructured.Unstructured) error) {
@@ -72,7 +105,7 @@ func (o Owner) editTool(edit func(*unstructured.Unstructured) error) {
 func (o Owner) SetToolWait(wait bool) {
 	o.editTool(func(u *unstructured.Unstructured) error {
 		if u.GetKind() == helmReleaseKind.Kind {
-			return unstructured.SetNestedField(u.Object, !wait, "spec", "upgrade", "disableWait")
+			return unstructured.SetNestedField(u.Object, helmUpgrade(wait), "spec", "upgrade")
 		}
 		return unstructured.SetNestedField(u.Object, wait, "spec", "wait")
 	})
@@ -81,6 +114,9 @@ func (o Owner) SetToolWait(wait bool) {
 // reportSync updates the object of the tool after it has tried to apply an artifact.
 func (o Owner) reportSync(artifact GitCommit) {
 	o.editTool(func(u *unstructured.Unstructured) error {
+		if u.GetKind() == applicationKind.Kind {
+			return unstructured.SetNestedField(u.Object, o.comparison(), "status", "sync")
+		}
 		ready := fields{"type": "Ready", "status": "False", "reason": "ReconciliationFailed", "message": "dry-run failed"}
 		status := fields{"conditions": []any{ready}}
 		if file := artifact.files[FileOf(o.cluster.name)]; file == "" || file == o.env.Git.applied[o.cluster] {
@@ -89,21 +125,29 @@ func (o Owner) reportSync(artifact GitCommit) {
 				status["lastAppliedRevision"] = "main@sha1:" + artifact.Hash
 			}
 		}
-		if !o.env.Git.suspended {
+		if o.checksHealth() {
+			status = fields{"conditions": []any{o.condition("Ready", "Unknown", "Progressing"), o.condition("Healthy", "Unknown", "Progressing")}}
+		}
+		if !o.env.Git.suspended && !hasFailed(u) {
 			u.Object["status"] = status
 		}
 		return unstructured.SetNestedField(u.Object, o.env.Git.suspended, "spec", "suspend")
 	})
 }
 
-// awaitRelease applies the previous file again if Helm waits, and a hold of Windlass keeps a pool from becoming ready in time.
+// awaitRelease fails if Helm waits, and a hold of Windlass keeps a pool from becoming ready in time. A remediation applies the previous file.
 func (o Owner) awaitRelease(previous string) {
 	if tool := o.tool(); tool == nil || tool.GetKind() != helmReleaseKind.Kind || flag(tool, "spec", "upgrade", "disableWait") {
 		return
 	}
+	rollsBack := remediates(o.tool())
 	o.env.After(helmTimeout, func() {
 		j, c := o.env.members[o.cluster.server].judge, o.env.view(o.cluster.server, o.cluster.name)
-		if j != nil && c.object != nil && c.holdsForCommit() && o.applyValues(valuesIn(previous)) {
+		switch {
+		case j == nil, c.object == nil, !c.holdsForCommit():
+		case !rollsBack:
+			o.failRelease()
+		case o.applyValues(valuesIn(previous)):
 			j.report("Helm rolls back "+c.name, finding{26, "it has waited for a pool that Windlass holds"})
 		}
 	})

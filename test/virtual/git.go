@@ -39,6 +39,8 @@ type Git struct {
 
 	log       []GitCommit
 	suspended bool
+	// rejects means that a webhook rejects the writes of the GitOps tool to pools.
+	rejects bool
 	// applied has the file of each declared cluster as it was last applied.
 	applied map[key]string
 }

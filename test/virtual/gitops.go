@@ -177,15 +177,24 @@ func (e *Env) artifact() (GitCommit, time.Duration) {
 func (o Owner) sync() time.Duration {
 	e := o.env
 	artifact, next := e.artifact()
+	artifact = o.retriedArtifact(artifact)
 	switch file := artifact.files[FileOf(o.cluster.name)]; {
 	case e.Git.suspended, file == "", file == e.Git.applied[o.cluster]:
+	case !o.receives(artifact):
+		next = time.Minute
+	case e.Git.rejects, o.isRollingBack():
+		o.failSync(artifact)
 	case o.applyValues(valuesIn(file)):
+		o.clearFailure()
 		o.awaitRelease(e.Git.applied[o.cluster])
 		e.Git.applied[o.cluster] = file
 	default: // It retries when the cluster changes.
 		e.tasks.read(o.cluster)
 	}
 	o.reportSync(artifact)
+	if o.checksHealth() {
+		return time.Minute
+	}
 	return next
 }
 

@@ -155,7 +155,9 @@ func (e *Env) Leftovers(managementCluster string) []string {
 		}
 	}
 	for _, lock := range e.objects[managementCluster]["ConfigMap"] {
-		add("ConfigMap", lock.GetName(), "lock")
+		if lock.GetLabels()[kustomizationKind.Group+"/name"] == "" { // Otherwise it has the Helm values of a cluster owner.
+			add("ConfigMap", lock.GetName(), "lock")
+		}
 	}
 	slices.Sort(all)
 	return all

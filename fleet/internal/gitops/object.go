@@ -6,19 +6,13 @@
 package gitops
 
 import (
-	"cmp"
-	"context"
 	"encoding/json"
-	"fmt"
 	"strings"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
-
-	"github.com/windlass-dev/windlass/engine/capi"
 )
 
 // These are the kinds of Ref. plainHelm has no object.
@@ -27,11 +21,13 @@ const (
 	kustomization = "Kustomization"
 	gitRepository = "GitRepository"
 	application   = "Application"
+	configMap     = "ConfigMap"
 	plainHelm     = "Helm release"
 )
 
 var groups = map[string]string{
 	helmRelease: "helm.toolkit.fluxcd.io", kustomization: "kustomize.toolkit.fluxcd.io", gitRepository: "source.toolkit.fluxcd.io", application: "argoproj.io",
+	configMap: "",
 }
 
 // Ref names an object of a tool.
@@ -62,75 +58,111 @@ func RefOf(labels, annotations map[string]string) Ref {
 	return Ref{}
 }
 
+func (r Ref) isReadable() bool {
+	_, known := groups[r.Kind]
+	return known && len(validation.IsDNS1123Label(r.Namespace))+len(validation.IsDNS1123Subdomain(r.Name)) == 0
+}
+
 // object has the fields of all kinds.
 type object struct {
-	ref  Ref
-	Spec struct {
-		Suspend      bool  `json:"suspend"`
-		Wait         bool  `json:"wait"`
-		SourceRef    Ref   `json:"sourceRef"`
-		WaitStrategy named `json:"waitStrategy"`
-		Upgrade      struct {
-			DisableWait bool  `json:"disableWait"`
-			Strategy    named `json:"strategy"`
-			Remediation struct {
-				Retries              int  `json:"retries"`
-				RemediateLastFailure bool `json:"remediateLastFailure"`
-			} `json:"remediation"`
-		} `json:"upgrade"`
-		SyncPolicy struct {
-			Automated *struct {
-				Enabled *bool `json:"enabled"`
-			} `json:"automated"`
-		} `json:"syncPolicy"`
+	// parent applies the object.
+	ref, parent Ref
+	Spec        struct {
+		helmReleaseSpec
+		kustomizationSpec
+		gitRepositorySpec
+		applicationSpec
+
+		Suspend  bool            `json:"suspend"`
+		Interval metav1.Duration `json:"interval"`
 	} `json:"spec"`
-	Status struct {
+	Operation *present `json:"operation"`
+	Status    struct {
 		Conditions          []metav1.Condition `json:"conditions"`
 		LastAppliedRevision string             `json:"lastAppliedRevision"`
 		Sync                struct {
-			Status   string `json:"status"`
-			Revision string `json:"revision"`
+			Status    string   `json:"status"`
+			Revision  string   `json:"revision"`
+			Revisions []string `json:"revisions"`
 		} `json:"sync"`
+		OperationState struct {
+			Phase string `json:"phase"`
+		} `json:"operationState"`
 	} `json:"status"`
+
+	// values are the ConfigMaps of a HelmRelease that have markers, or were not read.
+	values []valuesSource
 }
+
+type helmReleaseSpec struct {
+	ValuesFrom   []Ref `json:"valuesFrom"`
+	WaitStrategy named `json:"waitStrategy"`
+	Chart        struct {
+		Spec struct {
+			SourceRef Ref `json:"sourceRef"`
+		} `json:"spec"`
+	} `json:"chart"`
+	Upgrade struct {
+		DisableWait     bool   `json:"disableWait"`
+		ServerSideApply string `json:"serverSideApply"`
+		Strategy        named  `json:"strategy"`
+		Remediation     struct {
+			Retries              int  `json:"retries"`
+			RemediateLastFailure bool `json:"remediateLastFailure"`
+		} `json:"remediation"`
+	} `json:"upgrade"`
+}
+
+type kustomizationSpec struct {
+	SourceRef Ref             `json:"sourceRef"`
+	Wait      bool            `json:"wait"`
+	Timeout   metav1.Duration `json:"timeout"`
+	PostBuild *present        `json:"postBuild"`
+	Patches   []present       `json:"patches"`
+}
+
+type gitRepositorySpec struct {
+	URL string `json:"url"`
+	Ref struct {
+		Branch string `json:"branch"`
+		Tag    string `json:"tag"`
+		SemVer string `json:"semver"`
+		Name   string `json:"name"`
+		Commit string `json:"commit"`
+	} `json:"ref"`
+	Verify *struct {
+		Mode string `json:"mode"`
+	} `json:"verify"`
+}
+
+type applicationSpec struct {
+	Source     *applicationSource  `json:"source"`
+	Sources    []applicationSource `json:"sources"`
+	SyncPolicy struct {
+		SyncOptions []string `json:"syncOptions"`
+		Automated   *struct {
+			Enabled *bool `json:"enabled"`
+		} `json:"automated"`
+	} `json:"syncPolicy"`
+}
+
+type applicationSource struct {
+	RepoURL        string   `json:"repoURL"`
+	TargetRevision string   `json:"targetRevision"`
+	Helm           *present `json:"helm"`
+	Kustomize      *present `json:"kustomize"`
+	Plugin         *present `json:"plugin"`
+}
+
+// present is a field whose content does not matter.
+type present struct{}
 
 type named struct {
 	Name string `json:"name"`
 }
 
-// Getter returns an object of a management cluster, or nil if it or its kind does not exist.
-type Getter func(ctx context.Context, namespace string, ref capi.Ref) (*unstructured.Unstructured, error)
-
-// Read follows the way of a commit backward from a Cluster: to its HelmRelease, the Kustomization or Application of either, and the source
-// of that Kustomization. It ends at an object that is missing, or that the hub may not read.
-func Read(ctx context.Context, get Getter, cluster capi.Meta) (t Tool, err error) {
-	const maxObjects = 4 // HelmReleases can form a cycle.
-	for ref := RefOf(cluster.Labels, cluster.Annotations); ref.isReadable() && len(t) < maxObjects; {
-		u, err := get(ctx, ref.Namespace, capi.Ref{Group: groups[ref.Kind], Kind: ref.Kind, Name: ref.Name})
-		if err != nil && !apierrors.IsForbidden(err) {
-			return nil, err
-		}
-		if u == nil {
-			break
-		}
-		o, err := decode(ref, u)
-		if err != nil {
-			return nil, fmt.Errorf("reading %s: %w", ref, err)
-		}
-		if t, ref = append(t, o), o.Spec.SourceRef; o.ref.Kind == helmRelease {
-			ref = RefOf(u.GetLabels(), u.GetAnnotations())
-		}
-		ref.Namespace = cmp.Or(ref.Namespace, o.ref.Namespace)
-	}
-	return t, nil
-}
-
-func (r Ref) isReadable() bool {
-	return groups[r.Kind] != "" && len(validation.IsDNS1123Label(r.Namespace))+len(validation.IsDNS1123Subdomain(r.Name)) == 0
-}
-
 func decode(ref Ref, u *unstructured.Unstructured) (object, error) {
-	o := object{ref: ref}
+	o := object{ref: ref, parent: RefOf(u.GetLabels(), u.GetAnnotations())}
 	data, err := u.MarshalJSON()
 	if err == nil {
 		err = json.Unmarshal(data, &o)
@@ -138,6 +170,9 @@ func decode(ref Ref, u *unstructured.Unstructured) (object, error) {
 	if automated := o.Spec.SyncPolicy.Automated; ref.Kind == application {
 		disabled := automated != nil && !ptr.Deref(automated.Enabled, true)
 		o.Spec.Suspend = disabled || u.GetAnnotations()["argocd.argoproj.io/skip-reconcile"] == "true"
+	}
+	if len(o.Spec.Sources) == 0 && o.Spec.Source != nil {
+		o.Spec.Sources = []applicationSource{*o.Spec.Source}
 	}
 	return o, err
 }

@@ -6,8 +6,9 @@ package gitops
 import (
 	"cmp"
 	"fmt"
-	"regexp"
+	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,12 +18,19 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// Tool has the objects through which a commit reaches a cluster, nearest first. It is empty if the hub cannot read them.
-type Tool []object
+// Tool is the way of a commit from a branch to a cluster. It is zero if the hub has not read it.
+type Tool struct {
+	// chain starts with the object that applies the cluster. unread would be the next one.
+	chain      []object
+	unread     Ref
+	repository fleetv1.ClusterRepositorySpec
+	// unsigned means that the hub has no signing key, and clientSide that the tool can remove the deferrals in a Cluster.
+	unsigned, clientSide bool
+}
 
 // first returns the first finding, after the name of its object.
 func (t Tool) first(find func(object) string) string {
-	for _, o := range t {
+	for _, o := range t.chain {
 		if finding := find(o); finding != "" {
 			return o.ref.String() + " " + finding
 		}
@@ -30,36 +38,17 @@ func (t Tool) first(find func(object) string) string {
 	return ""
 }
 
-// Refusal names a setting with which the tool would undo a commit. A held pool never becomes ready for Helm's wait.
-func (t Tool) Refusal() string {
-	return t.first(func(o object) string {
-		remediation := o.Spec.Upgrade.Remediation
-		if remediates := remediation.Retries != 0 || remediation.RemediateLastFailure; remediates && o.helmWaits() && o.Spec.Upgrade.Strategy.Name != "RetryOnFailure" {
-			return "waits for the machines and has spec.upgrade.remediation, so it would time out and undo the upgrade of the control plane; " +
-				"set its spec.upgrade.disableWait to true"
-		}
-		return ""
-	})
-}
+// Refusal names the settings with which a commit is certain to fail or to be unsafe.
+func (t Tool) Refusal() string { return strings.Join(t.differences(true), ". ") }
 
-// helmWaits is false for the strategy of Helm 3, which ignores custom resources.
-func (o object) helmWaits() bool {
-	return o.ref.Kind == helmRelease && !o.Spec.Upgrade.DisableWait && o.Spec.WaitStrategy.Name != "legacy"
-}
-
-// Warning names a setting that is safe, but has an effect that users would not expect.
+// Warning names the other settings that are not known to work, and the end of a chain that is incomplete.
 func (t Tool) Warning() string {
-	return t[:min(len(t), 1)].first(func(o object) string {
-		switch {
-		case o.helmWaits():
-			return "waits for the machines, so it will report an upgrade as failed; set its spec.upgrade.disableWait to true"
-		case o.Spec.Wait:
-			return "has wait: true, so it is not ready while a pool is held, and those that depend on it get no changes meanwhile"
-		case o.ref.Kind == application && o.Spec.SyncPolicy.Automated == nil:
-			return "has no spec.syncPolicy.automated, so the control plane is upgraded whenever it is synced, even outside a window"
-		}
-		return ""
-	})
+	all := t.differences(false)
+	if t.unread != (Ref{}) {
+		all = append(all, t.unread.String()+" was not read, so the hub cannot tell whether it gets commits to branch "+t.repository.Branch+
+			" (docs/gitops.md#prepare-the-gitops-tool)")
+	}
+	return strings.Join(all, ". ")
 }
 
 // Suspension names an object that is suspended.
@@ -72,22 +61,50 @@ func (t Tool) Suspension() string {
 	})
 }
 
-var waitTimedOut = regexp.MustCompile(`timeout waiting for|timed out waiting|resource \S* ?not ready|: context deadline exceeded$`)
+// attemptResults are the reasons with which Flux reports the outcome of a change that it has attempted. It still attempts the next
+// one, which may be the repair.
+var attemptResults = []string{
+	"HealthCheckFailed", "HealthCheckCanceled", "InstallFailed", "UpgradeFailed", "TestFailed", "RollbackSucceeded", "RollbackFailed",
+}
 
-// Blocker explains why the tool would not apply a commit now. A failed health check or wait does not count: the tool still applies the next
-// commit, which may be the repair.
+// Blocker explains why the tool would not apply a commit now.
 func (t Tool) Blocker() string {
 	return cmp.Or(t.Suspension(), t.first(func(o object) string {
-		c := o.condition()
-		if waited := c.Reason == "UpgradeFailed" && waitTimedOut.MatchString(c.Message); waited || c.Reason == "HealthCheckFailed" || c.Status != metav1.ConditionFalse {
-			return ""
+		if c := o.condition(); c.Status == metav1.ConditionFalse && !slices.Contains(attemptResults, c.Reason) {
+			return o.describe()
 		}
-		return o.describe()
+		checking := meta.IsStatusConditionPresentAndEqual(o.Status.Conditions, "Healthy", metav1.ConditionUnknown)
+		if late := t.exceedsTimeout(o.healthTimeout()); checking && late != "" {
+			return "is running a health check with a spec.timeout of " + late
+		}
+		return ""
 	}))
 }
 
+// Operation names an Application that is syncing. It retries the commit with which it started, whatever status.sync shows.
+func (t Tool) Operation() string {
+	return t.first(func(o object) string {
+		if phase := o.Status.OperationState.Phase; o.Operation != nil || phase == "Running" || phase == "Terminating" {
+			return "has a sync operation in progress"
+		}
+		return ""
+	})
+}
+
+// Rollback names a HelmRelease that remediates an upgrade which has failed since some time, and the fix. Flux reports the rollback
+// itself only after its wait, which times out on a held pool.
+func (t Tool) Rollback(since time.Time) string {
+	return t.first(func(o object) string {
+		c := meta.FindStatusCondition(o.Status.Conditions, "Released")
+		if c == nil || c.Status != metav1.ConditionFalse || c.LastTransitionTime.Time.Before(since) || !o.remediates() {
+			return ""
+		}
+		return "rolls back a failed upgrade, which can downgrade the control plane; " + retryOnFailure + ". It " + quote(*c)
+	})
+}
+
 // State names the object that a commit waits for, and quotes its condition.
-func (t Tool) State() string { return cmp.Or(t.Blocker(), t.first(object.describe)) }
+func (t Tool) State() string { return cmp.Or(t.Blocker(), t.Operation(), t.first(object.describe)) }
 
 // condition returns Ready, or its equivalent for Argo CD.
 func (o object) condition() metav1.Condition {
@@ -101,18 +118,23 @@ func (o object) condition() metav1.Condition {
 
 func (o object) describe() string {
 	if c := o.condition(); c.Reason != "" {
-		return fmt.Sprintf("reports %.64s: %.300q", c.Reason, c.Message)
+		return quote(c)
 	}
 	return "has no status yet"
 }
 
+func quote(c metav1.Condition) string {
+	return fmt.Sprintf("reports %.64s: %.300q", c.Reason, c.Message)
+}
+
 // HasApplied reports whether the cluster is known to be from a commit. A HelmRelease does not show that.
 func (t Tool) HasApplied(hash string) bool {
-	if len(t) == 0 || hash == "" {
+	if len(t.chain) == 0 || hash == "" || t.Operation() != "" {
 		return false
 	}
-	s := t[0].Status
-	synced := s.Sync.Status == "Synced" && s.Sync.Revision == hash
+	s := t.chain[0].Status
+	compared := s.Sync.Revision == hash || slices.Contains(s.Sync.Revisions, hash)
+	synced := compared && s.Sync.Status == "Synced"
 	return synced || strings.HasSuffix(s.LastAppliedRevision, ":"+hash)
 }
 
@@ -122,7 +144,7 @@ func (t Tool) Status(cluster capi.Meta) *fleetv1.GitOpsStatus {
 	if ref == (Ref{}) {
 		return nil
 	}
-	s := &fleetv1.GitOpsStatus{Object: fleetv1.Bound(ref.String()), Refusal: fleetv1.Bound(t.Refusal()), Read: len(t) > 0}
+	s := &fleetv1.GitOpsStatus{Object: fleetv1.Bound(ref.String()), Refusal: fleetv1.Bound(t.Refusal()), Read: len(t.chain) > 0}
 	if blocker := t.Blocker(); blocker != "" {
 		s.Warning = fleetv1.Bound(blocker + "; the hub pushes nothing meanwhile")
 	} else if s.Refusal == "" {

@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -101,6 +102,8 @@ type Repository struct {
 	VerifiedValues map[string]string
 	// ReplacedValues are those of fleetv1.ReplacedValuesAnnotation.
 	ReplacedValues []string
+	// Hub reads the ClusterRepository and its Secret.
+	Hub client.Reader
 }
 
 // Engine describes the engine of a management cluster.

@@ -6,6 +6,8 @@ package replace
 import (
 	"context"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/gitops"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
@@ -23,7 +25,7 @@ func inspectTool(ctx context.Context, u method.Upgrade) error {
 	if c.Phase != cluster.CommitDue && c.Phase != cluster.CommitPushed && !rolledBack {
 		return nil
 	}
-	tool, err := gitops.Read(ctx, u.Writer.Config, u.State.Cluster.Meta)
+	tool, err := gitops.Read(ctx, u.Writer.Config, u.State.Cluster, u.Repository.Hub, client.ObjectKey{Namespace: u.Object.Namespace, Name: c.Repository})
 	if c.Phase == cluster.CommitDue && u.Observation.Intent == policy.Run && err != nil {
 		return err
 	}
@@ -40,13 +42,16 @@ func (Method) ObserveTool(u method.Upgrade, tool gitops.Tool) {
 	if c == nil {
 		return
 	}
+	if c.Phase == cluster.CommitPushed {
+		c.Rollback = tool.Rollback(c.Since)
+	}
 	switch c.Tool = tool.State(); {
 	case c.Phase == cluster.CommitDue && c.Problem.Reason == "":
 		c.Problem = toolProblem(u, tool)
 	case c.Phase != cluster.CommitPushed:
 	case c.Reverted != "" && tool.HasApplied(u.Repository.Head):
 		c.Revert = cluster.RevertApplied
-	case tool.Blocker() != "":
+	case tool.Blocker() != "", tool.Operation() != "":
 		c.Revert = cluster.RevertBlocked
 	}
 }
