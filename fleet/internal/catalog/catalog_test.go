@@ -196,6 +196,15 @@ func TestAMirrorMayForbidOnlyOldMarkers(t *testing.T) {
 	s.want(pages{"/stable.txt": "v1.34.2", "/stable-1.33.txt": "403", "/stable-1.32.txt": "v1.32.11"}, "v1.34.2@2 v1.32.11@2 Available")
 }
 
+func TestAMissingMarkerWithdrawsNothing(t *testing.T) {
+	const want = "v1.34.2@1 v1.33.5@1 v1.32.11@1 Available"
+	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes, URL: "$"})
+	markers := pages{"/stable.txt": "v1.34.2", "/stable-1.33.txt": "v1.33.5", "/stable-1.32.txt": "v1.32.11"}
+	s.want(markers, want)
+	delete(markers, "/stable-1.33.txt")
+	s.want(markers, want)
+}
+
 func TestFailedReadsBackOffFromSeconds(t *testing.T) {
 	s := newSource(t, fleetv1.VersionCatalogSpec{Source: fleetv1.SourceK3s, URL: "$/channels"})
 	var got []float64

@@ -45,7 +45,8 @@ type statusError struct {
 
 func (e *statusError) Error() string { return fmt.Sprintf("the server returned status %d", e.code) }
 
-// offers are the newest releases by minor version. A snap channel has one for each architecture.
+// offers are the newest releases by minor version. A snap channel has one for each architecture. An empty entry means that
+// the release is unknown.
 type offers map[string][]string
 
 // revisions are those that the channels of a snap offer, by version.
@@ -166,10 +167,14 @@ func (f fetcher) markers(ctx context.Context, base string) (offers, error) {
 	for i := 1; i <= olderMinors; i++ {
 		minor := stable.Minor(-i)
 		v, err := marker("stable-" + strings.TrimPrefix(minor, "v"))
-		if err != nil && !isMissing(err) { // a mirror may lack old ones
+		switch {
+		case isMissing(err): // a mirror may lack old ones
+			byMinor[minor] = nil
+		case err != nil:
 			return nil, err
+		default:
+			byMinor[minor] = []string{v}
 		}
-		byMinor[minor] = []string{v}
 	}
 	return byMinor, nil
 }

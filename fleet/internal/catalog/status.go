@@ -114,8 +114,8 @@ func (o offers) all() []string { return slices.Concat(slices.Collect(maps.Values
 
 // behind reports whether the source has only older releases than v. Dropping its oldest minor versions withdraws nothing.
 func (o offers) behind(v string) bool {
-	if own := o[version.MinorOf(v)]; len(own) > 0 {
-		return version.CompareReleases(slices.MaxFunc(own, version.CompareReleases), v) < 0
+	if own, found := o[version.MinorOf(v)]; found {
+		return len(own) > 0 && version.CompareReleases(slices.MaxFunc(own, version.CompareReleases), v) < 0
 	}
 	return slices.ContainsFunc(o.all(), func(other string) bool { return version.LaterMinor(v, other) })
 }
