@@ -65,6 +65,12 @@ type Why struct {
 // Required returns all problems that require action, starting with those that have the widest impact.
 func Required(s *hubstate.State, now time.Time) []Item {
 	a := advisor{s, now}
+	return slices.DeleteFunc(a.problems(), a.isBriefOutage)
+}
+
+// problems includes brief outages, so that their effects on clusters are not listed in their place.
+func (a advisor) problems() []Item {
+	s := a.State
 	var failing, halted, open, ended []Item
 	for _, ro := range s.Relevant() {
 		failing = append(failing, a.failedRequests(ro)...)

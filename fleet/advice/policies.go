@@ -5,12 +5,12 @@ package advice
 
 import (
 	"slices"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -102,7 +102,7 @@ func (s subject) catalogName() string {
 	return s.ownPolicy().Spec.Target.Catalog()
 }
 
-// catalog omits a withdrawn release that is listed for a policy or a rollout, whose steps resolve it.
+// catalog omits a withdrawn release that is listed for a policy or a rollout, whose steps resolve it, or that concerns no cluster.
 func (a advisor) catalog(c *fleetv1.VersionCatalog, listed []Item) []Item {
 	s, why := a.subjectOf(c), conditionProblem(c.Status.Conditions, fleetv1.ReadyCondition, metav1.ConditionTrue)
 	withdrawal := func(item Item) bool {
@@ -111,20 +111,27 @@ func (a advisor) catalog(c *fleetv1.VersionCatalog, listed []Item) []Item {
 	}
 	switch {
 	case why == nil:
-	case a.isBriefOutage(c, why):
-		return nil
 	case c.Status.Failures > 0:
 		why.Message += "; the next attempt is at " + fleetv1.UntilText(c.Status.NextReadAt)
-	case why.Reason == fleetv1.SourceWentBackwardsReason && slices.ContainsFunc(listed, withdrawal):
+	case why.Reason != fleetv1.SourceWentBackwardsReason:
+	case slices.ContainsFunc(listed, withdrawal), !a.runsWithdrawnMinor(c):
 		return nil
 	}
 	return s.itemsFor(why, "VersionCatalog "+s.label()+" is not ready")
 }
 
-// isBriefOutage reports whether a source that the hub has read before may still recover by itself.
-func (a advisor) isBriefOutage(c *fleetv1.VersionCatalog, why *Why) bool {
-	const patience = 24 * time.Hour
-	return why.Reason == fleetv1.SourceUnavailableReason && c.Status.ReadAt != nil && a.now.Sub(why.Since.Time) < patience
+// runsWithdrawnMinor reports whether a cluster has the minor version of a withdrawn release that is neither blocked nor accepted.
+func (a advisor) runsWithdrawnMinor(c *fleetv1.VersionCatalog) bool {
+	minors := map[string]bool{}
+	for _, v := range c.Status.Versions {
+		if v.Withdrawn && !c.Blocks(v.Version) && !c.Accepts(v.Version) {
+			minors[version.MinorOf(v.Version)] = true
+		}
+	}
+	return slices.ContainsFunc(a.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
+		kubelets := hubstate.Kubelets(wc, "")
+		return wc.Namespace == c.Namespace && slices.ContainsFunc(kubelets, func(v string) bool { return minors[version.MinorOf(v)] })
+	})
 }
 
 func (a advisor) check(c *fleetv1.Check) []Item {

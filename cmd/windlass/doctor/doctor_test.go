@@ -420,6 +420,7 @@ func TestTheTextFitsATerminal(t *testing.T) {
 	e.StartHub()
 	e.Settle()
 	virtual.Edit(e, "mgmt-c", func(mc *fleetv1.ManagementCluster) { mc.Spec.Access = fleetv1.AccessReadOnly })
+	e.Clock.SetTime(now.Add(-time.Hour)) // A brief outage requires no action.
 	e.SetUnreachable("mgmt-b", virtual.ProbeError("mgmt-b"))
 	for _, mc := range virtual.List[*fleetv1.ManagementCluster](e) {
 		w.more = append(w.more, mc.DeepCopy())
