@@ -9,11 +9,13 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // explained returns the outcome of a step for the status. If it has nothing to start, that names a release which needs a user.
 func (s *step) explained() Outcome {
-	o := s.Outcome
+	o := s.withLaterRelease()
 	hasNamedRollout := s.policy.Following == nil && s.Last.Name != ""
 	o.Relevant = s.needed || hasNamedRollout
 	if !s.needed && o.Reason == policy.ReasonStepCancelled {
@@ -27,6 +29,22 @@ func (s *step) explained() Outcome {
 		return o.showing(missing)
 	}
 	return o
+}
+
+// withLaterRelease returns the outcome of a step. If no cluster needs the release that has qualified, that names a newer one which waits.
+func (s *step) withLaterRelease() Outcome {
+	o := s.Outcome
+	if s.policy.Following == nil || !s.offer.qualifies() || o.Reason != policy.ReasonNoNewerVersion {
+		return o
+	}
+	newestFirst := slices.SortedStableFunc(slices.Values(s.Releases), func(a, b plan.Release) int { return version.CompareReleases(b.Version, a.Version) })
+	offered := slices.IndexFunc(newestFirst, func(r plan.Release) bool { return r.Version == s.offer.Version && r.Retained == s.offer.Retained })
+	next, waiting := s.policy.Following.Choose(newestFirst[:offered], s.Last.Version, s.now)
+	if next.Version == "" {
+		return o
+	}
+	o.NotBefore = waiting.Until
+	return o.showing(Offer{Version: next.Version, Waiting: waiting})
 }
 
 func (o Outcome) hasNothingNewer() bool {

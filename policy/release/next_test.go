@@ -225,3 +225,21 @@ func TestClustersWithoutAStepAreIneligible(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestAReleaseThatNoClusterNeedsHidesNoNewerOne(t *testing.T) {
+	patched := func(p *release.Policy) {
+		p.Steps[0] = release.Step{Minor: 33, Releases: []plan.Release{{Version: "v1.33.7"}}}
+		previews(release.Preview{AtTarget: true})(p)
+	}
+	firstImage := func(p *release.Policy) {
+		p.Steps[0].Releases = []plan.Release{{Version: "v1.33.7", ValuesSince: noon}, {Version: "v1.33.7", Retained: "installed"}}
+	}
+	cases{
+		"the first image":          {following(patched, minAge, firstImage), "VersionTooNew v1.33.7"},
+		"before the first release": {following(patched, minAge), "NoNewerVersion"},
+		"the first release":        {following(patched, minAge, newPatch), "VersionTooNew v1.33.8"},
+	}.run(t)
+	if diff := cmp.Diff(noon.Add(71*time.Hour), release.Next(following(patched, minAge, newPatch), noon).Recheck); diff != "" {
+		t.Errorf("the next decision (-want +got):\n%s", diff)
+	}
+}
