@@ -41,8 +41,11 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	}
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
-	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(x.selected())...)
-	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool { return policyName != "" && !x.concerns(item, members, clusters) })
+	selected := x.selected()
+	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(selected)...)
+	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
+		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)
+	})
 	for _, item := range r.Required {
 		if item.Hold != nil {
 			r.Holds = append(r.Holds, *item.Hold)
@@ -71,13 +74,26 @@ func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*Clu
 	case "ManagementCluster":
 		return members[key{item.Namespace, item.Name}]
 	case "WorkloadCluster":
-		return slices.ContainsFunc(clusters, func(c *Cluster) bool { return c.Namespace == item.Namespace && c.Name == item.Name })
+		return item.Policy == x.policy || slices.ContainsFunc(clusters, func(c *Cluster) bool { return c.Namespace == item.Namespace && c.Name == item.Name })
 	case "VersionCatalog":
 		return p.Spec.Target.Catalog() == item.Name
 	case "Check":
 		return slices.ContainsFunc(p.Spec.Checks, func(c fleetv1.PolicyCheck) bool { return c.Name == item.Name })
 	}
 	return item.Policy == "" || item.Policy == x.policy
+}
+
+// isAboutAny reports whether an item is about one of some clusters, or about its management cluster.
+func isAboutAny(item advice.Item, clusters []*fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(clusters, func(wc *fleetv1.WorkloadCluster) bool {
+		switch {
+		case item.Namespace != wc.Namespace:
+			return false
+		case item.Kind == "ManagementCluster":
+			return item.Name == wc.Spec.ManagementCluster
+		}
+		return item.Kind == "WorkloadCluster" && item.Name == wc.Path()
+	})
 }
 
 func hubOf(l *hubstate.Leader, required []advice.Item) *Hub {
