@@ -123,6 +123,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	return objects.Join(
 		crmetrics.Registry.Register(leaderMetrics{lock.MayWrite, append(messages.Metrics(), &metrics.Collector{Hub: hub, Elected: mgr.Elected()})}),
 		local.Add(messages),
+		local.Add(&notify.RequiredActions{Hub: hub, Events: messages, Clock: now}),
 		(&member.Reconciler{
 			Hub: hub, Live: live, Provider: members, Outbound: o.outbound, Clock: now, ProbeInterval: o.probeInterval,
 			MaxClusters: o.maxClusters, InFlight: upgrades.InFlight, Events: messages,

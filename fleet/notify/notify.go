@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package notify posts events of rollouts and management clusters to chat webhooks.
+// Package notify posts required actions, and events of rollouts and management clusters, to chat webhooks.
 package notify
 
 import (
@@ -34,8 +34,8 @@ const (
 	maxNote = 1024
 )
 
-// Recorder records events, and posts those of Rollouts and ManagementClusters to the chats of their namespace. It must be
-// started for that.
+// Recorder records events, and posts those of Rollouts, ManagementClusters and RequiredActions to the chats of their namespace.
+// It must be started for that.
 type Recorder struct {
 	events.EventRecorder
 
@@ -95,6 +95,9 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 		about, in = "rollout "+o.Name, o.Namespace
 	case *fleetv1.ManagementCluster:
 		about, in = "management cluster "+o.Name, o.Namespace
+	case *corev1.ObjectReference:
+		about = o.Kind + " " + o.Name
+		in = o.Namespace
 	default:
 		return
 	}

@@ -88,6 +88,27 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 	return all
 }
 
+// HasEvent reports whether a rollout has had an event for a reason that requires action: one of Changes, or that of a check.
+func HasEvent(s *fleetv1.RolloutStatus, reason string) bool {
+	ofChecks := []string{
+		policy.ReasonCheckFailed, policy.ReasonCheckBlocked, policy.ReasonCheckUnknown,
+		policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonSoakCheckFailed,
+	}
+	switch {
+	case s.EndedAt != nil:
+		return s.Phase != fleetv1.RolloutSucceeded
+	case s.IsOverdue(reason), slices.Contains(ofChecks, reason):
+		return true
+	case reason == policy.ReasonAwaitingApproval:
+		return s.Phase == fleetv1.RolloutAwaitingApproval
+	case s.Waiting == nil, s.Waiting.Reason != reason:
+		return false
+	case reason == policy.ReasonSoakStopped:
+		return s.IsOverdue(policy.ReasonSoaking)
+	}
+	return isHalted(s) || reason == policy.ReasonStopFailed
+}
+
 // isHalted is false while the hub expects to end a halt by itself, or is retrying a cluster for that.
 func isHalted(s *fleetv1.RolloutStatus) bool {
 	w := ptr.Deref(s.Waiting, fleetv1.Waiting{})

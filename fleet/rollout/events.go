@@ -29,13 +29,22 @@ func (r *Reconciler) reportStatus(
 		}
 		r.event(ro, e)
 	}
-	if missed := ro.Status.Missed; missed != nil && d.Missed != nil && !equality.Semantic.DeepEqual(missed, before.Missed) {
+	if missed := ro.Status.Missed; missed != nil && needsAttention(d.Missed, &before) && !equality.Semantic.DeepEqual(missed, before.Missed) {
 		r.event(ro, report.WindowMissed(*d.Missed))
 	}
 	if pending := countNotStarted(f); pending > 0 && calendarsRemoved(before.Settings, ro.Status.Settings) {
 		r.event(ro, report.AnyTime(pending))
 	}
 	return nil
+}
+
+// needsAttention reports whether a window was missed because the hub was down or action was required. Other waits, such as a soak, end
+// by themselves.
+func needsAttention(missed *policy.Missed, before *fleetv1.RolloutStatus) bool {
+	if missed == nil {
+		return false
+	}
+	return missed.Reason == policy.ReasonHubDown || before.Until == fleetv1.UntilAct
 }
 
 // calendarsRemoved reports whether the policy named calendars before and now sets anyTime.
