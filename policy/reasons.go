@@ -140,7 +140,7 @@ var (
 	ReasonMemberUnreachable = declare(OfCluster, "MemberUnreachable", ByEvent,
 		"its management cluster is unreachable or not ready", ReleasesSlot)
 	ReasonAccessReadOnly = declare(OfCluster, "AccessReadOnly", ByPerson,
-		"its management cluster has `access: ReadOnly`, or the hub lacks an RBAC permission there", ReleasesSlot)
+		"its management cluster has `access: ReadOnly`, or the hub lacks an RBAC permission there, or the workload access for a check", ReleasesSlot)
 	ReasonClaimedByOther = declare(OfCluster, "ClaimedByOther", ByEvent, "another rollout or hub is upgrading it", ReleasesSlot, Slow)
 	ReasonClusterPaused  = declare(OfCluster, "ClusterPaused", ByPerson,
 		"the Cluster is paused; the hub starts nothing there, and lifts no hold", ReleasesSlot)
@@ -176,7 +176,7 @@ var (
 	ReasonRepositoryUnreachable = declare(OfCluster, "RepositoryUnreachable", ByEvent,
 		"the server of its ClusterRepository is unreachable; the hub retries every minute", ReleasesSlot)
 	ReasonSyncBlocked = declare(OfCluster, "SyncBlocked", ByEvent,
-		"its Kustomization, HelmRelease or Application is suspended or fails, so the hub does not push; it checks every minute", ReleasesSlot)
+		"its Kustomization, HelmRelease or Application is suspended, fails or runs a long health check, so the hub does not push; it checks every minute", ReleasesSlot)
 	ReasonPushRejected = declare(OfCluster, "PushRejected", ByPerson,
 		"the Git server rejects the push, for example to a protected branch; the hub retries for ten minutes, and then hourly", ReleasesSlot, ShowsAtWork)
 	ReasonCheckBlocked = declare(OfCluster, "CheckBlocked", ByEvent,
@@ -255,7 +255,7 @@ var (
 	ReasonWaitingForSync = declare(OfUpgrade, "WaitingForSync", AtInstant,
 		"the commit is pushed, and Flux or Argo CD has not applied it yet. The cluster keeps its slot and its holds, also after a cancel")
 	ReasonSyncTimedOut = declare(OfUpgrade, "SyncTimedOut", ByPerson,
-		"the commit was not applied within `syncTimeout`: fix the GitOps tool, revert the commit, or skip the cluster")
+		"the commit was not applied within `syncTimeout`, or Helm rolls it back: fix the GitOps tool, revert the commit, or skip the cluster")
 	ReasonWindowUnknown = declare(OfUpgrade, "WindowUnknown", ByEvent,
 		"the hub is computing the start deadline for the next node group")
 	ReasonWaitingForOwner = declare(OfUpgrade, "WaitingForOwner", ByEvent,

@@ -78,7 +78,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: The credential for management cluster {{ $labels.member }} expires in {{ $value | humanizeDuration }}
-      description: "Renew it: windlass register -n {{ $labels.namespace }} {{ $labels.member }} --member-context <its context>"
+      description: "Renew it: windlass register -n {{ $labels.namespace }} {{ $labels.member }} --member-context <its context> --renew-token"
       runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-credential-expires
   - alert: WindlassHubWithoutLeader
     expr: absent(windlass_leader == 1)

@@ -164,7 +164,7 @@ tests:
     - exp_labels: {severity: warning, namespace: fleet, member: mgmt-b}
       exp_annotations:
         summary: The credential for management cluster mgmt-b expires in 10d 0h 0m 0s
-        description: "Renew it: windlass register -n fleet mgmt-b --member-context <its context>"
+        description: "Renew it: windlass register -n fleet mgmt-b --member-context <its context> --renew-token"
         runbook_url: https://github.com/windlass-dev/windlass/blob/main/docs/on-call.md#a-credential-expires
 - name: a hub in which no replica leads
   interval: 1m
