@@ -155,7 +155,7 @@ func (e Edit) checkRole() error {
 		return fmt.Errorf("%q is not a valid label value, which has up to 63 letters, digits and -._; %s", e.To, advice)
 	case (e.role == ownName || e.role == otherName) && becomesInvalid(validation.IsDNS1123Subdomain):
 		return fmt.Errorf("%q is not a valid object name, which has only lowercase letters, digits, - and .; %s", e.To, advice)
-	case e.role == shellCommand:
+	case e.role == shellCommand, commandField.MatchString(e.Field):
 		return e.checkCommand()
 	}
 	return nil

@@ -23,6 +23,8 @@ type Marker struct {
 	Template, Value string
 	// Document is the YAML document with the line. It is zero in a file that is not YAML until it is rendered.
 	Document Document
+	// Field is the place of the value in its document, such as /pools/gpu/version. An item of a list is its name, or else a dash.
+	Field string
 
 	// offset is the position of Value in the file.
 	offset int

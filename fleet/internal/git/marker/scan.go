@@ -99,6 +99,7 @@ func scanFile(f git.File) ([]Marker, error) {
 	case len(f.Data) > maxFileBytes:
 		return nil, found[0].locate(fmt.Errorf("the file exceeds %d MiB; move the marked values to a smaller file", maxFileBytes>>20))
 	}
+	addFields(string(content), found)
 	err := addStructure(f.Data, found)
 	if err != nil && hasLoneCR(content) { // YAML counts other lines then.
 		return nil, found[0].locate(errCR)

@@ -4,7 +4,6 @@
 package marker
 
 import (
-	"bytes"
 	"fmt"
 	"regexp"
 	"strings"
@@ -17,6 +16,8 @@ var (
 	quotedAssignment = regexp.MustCompile(`^` + quotedAssignmentPattern + `$`)
 	// commandList matches the keys whose items a shell runs, such as preKubeadmCommands. No shell runs the command of a container.
 	commandList = regexp.MustCompile(`(?i)commands$|^(?:run|boot)cmd$`)
+	// commandField matches the Field of such an item, also in a patch or a variable, and a single command such as postBootstrapCommand.
+	commandField = regexp.MustCompile(`(?i)(?:commands|/runcmd|/bootcmd)(?:(?:/-|/\d+)?/value(?:From/template)?)?(?:/-)?$|\wcommand$`)
 )
 
 // shellQuote returns the quote of KEY="value"; empty for any other text.
@@ -52,18 +53,4 @@ func (e Edit) checkCommand() error {
 		advice += ", or quote it in the marker: # windlass: " + e.quotedTemplate(otherQuote(e.quote))
 	}
 	return fmt.Errorf("a shell would split %.100q at the space; %s", e.To, advice)
-}
-
-// inCommandList reports whether the last line of some text is an item of a commandList. It is for files that are not YAML until they are rendered.
-func inCommandList(text []byte) bool {
-	for len(text) > 0 {
-		start := max(bytes.LastIndexByte(text, '\n'), 0)
-		line := bytes.TrimSpace(text[start:])
-		text = text[:start]
-		if len(line) > 0 && !bytes.ContainsAny(line[:1], "-#{") {
-			key, _, _ := bytes.Cut(line, []byte(":"))
-			return commandList.Match(key)
-		}
-	}
-	return false
 }

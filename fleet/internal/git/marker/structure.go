@@ -52,11 +52,6 @@ type leaf struct {
 func addStructure(content []byte, markers []Marker) error {
 	leaves, isYAML := leavesOf(content)
 	if !isYAML {
-		for i, m := range markers {
-			if inCommandList(content[:m.offset]) {
-				markers[i].role = shellCommand
-			}
-		}
 		return nil
 	}
 	blocks := map[*yaml.Node][]leaf{}
