@@ -59,7 +59,7 @@ var _ = JustAfterEach(func() {
 	if CurrentSpecReport().Failed() {
 		out, _ := exec.Command("bash", "-c", "windlass status; kubectl get -A pods,machines; kubectl get -A -o yaml cluster-api,clusterupgrades > "+
 			filepath.Join(sandbox.LogDir, "objects.yaml")).CombinedOutput()
-		GinkgoWriter.Printf("%s\nThe logs of all nodes and Pods are in bin/e2e/logs.\n", out)
+		GinkgoWriter.Printf("%s\nThis output (suite.log) and the logs of all nodes and Pods are in bin/e2e/logs.\n", out)
 	}
 })
 

@@ -82,8 +82,13 @@ init() {
   ip address add 10.77.0.1/24 dev nodes
   ip link set nodes up
   echo 1 > /proc/sys/net/ipv4/ip_forward
+  local log=/dev/shm/logs/suite.log
+  touch "$log"
   env -i WINDLASS_SANDBOX=true HOME=/dev/shm/home TMPDIR=/dev/shm/tmp PATH="$bin:/dev/shm/bin/clients:$(go env GOROOT)/bin:$PATH" \
-    GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" GOPROXY=off GOGC=400 "$@" 9>&-
+    GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)" GOPROXY=off GOGC=400 "$@" 9>&- &>> "$log" &
+  # A pipe to tee would stay open as long as any process that the command leaves behind.
+  tail --lines +1 --follow --pid $! "$log" 9>&-
+  wait $!
 }
 
 "$@"
