@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -67,6 +68,19 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestPlanAndDoctorRefuseTheHelmValuesOfAnotherCluster(t *testing.T) {
+	const file = "clusters/shop/eu-3/values-eu-1.yaml"
+	const refusal = file + ":5: the marker is in the values of cluster mgmt/shop/eu-1"
+	s := newGitSession(t)
+	s.serve()
+	s.server.Commit("Add", map[string]string{file: strings.ReplaceAll(sampleFiles(t)[sampleValues], "eu-3", "frozen")})
+	s.expect(planSample, refusal, "The hub would refuse")
+	s.expect("doctor", refusal)
+
+	s.replace(sampleValues, "kubernetesVersion:", "eu-3:\n  v: v1.33.4 # windlass: ${version}\neu-1:\n  v: v1.33.4 # windlass: ${version}\nkubernetesVersion:")
+	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", sampleValues+":8: the marker is in the values of cluster mgmt/shop/eu-1")
 }
 
 func TestPlanAndDoctorOnlyWarnOfACommentThatResemblesAMarker(t *testing.T) {

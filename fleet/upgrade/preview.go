@@ -61,6 +61,9 @@ func Edits(markers []Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClu
 
 // CheckVersions compares the markers with a cluster that has a control plane, as for an upgrade to its current version.
 func CheckVersions(markers []Marker, wc *fleetv1.WorkloadCluster) error {
+	if err := marker.CheckOwners(markers); err != nil {
+		return err
+	}
 	return marker.Compare(markers, commit.DeclaredVersions(&wc.Status), wc.Status.ControlPlane.Version)
 }
 

@@ -45,12 +45,13 @@ func (c Content) Explain(refusal error) error {
 type Scanner struct {
 	// byName has the clusters by their own names, and by those of their node groups.
 	byName   map[string][]*fleetv1.WorkloadCluster
+	clusters []*fleetv1.WorkloadCluster
 	catalogs []*fleetv1.VersionCatalog
 }
 
 // NewScanner takes all clusters of the namespace, whether or not a repository declares them.
 func NewScanner(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Scanner {
-	s := Scanner{map[string][]*fleetv1.WorkloadCluster{}, catalogs}
+	s := Scanner{map[string][]*fleetv1.WorkloadCluster{}, clusters, catalogs}
 	for _, wc := range clusters {
 		for _, name := range namesOf(wc) {
 			s.byName[name] = append(s.byName[name], wc)
@@ -84,6 +85,7 @@ func (s Scanner) Scan(wc *fleetv1.WorkloadCluster, path string, files []git.File
 	if !marker.HasVersion(markers) && !s.implyVersion(wc, markers, files) {
 		return Content{}, content.Explain(marker.MissingVersion(path, files))
 	}
+	content.Doubts = append(content.Doubts, s.newLayout(wc, path, files, markers).markForeign()...)
 	content.Unmarked = marker.FindUnmarked(files, markers, marker.Texts(markers...))
 	return content, nil
 }

@@ -6,6 +6,7 @@
 package marker
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -25,6 +26,8 @@ type Marker struct {
 	Document Document
 	// Field is the place of the value in its document, such as /pools/gpu/version. An item of a list is its name, or else a dash.
 	Field string
+	// Foreign is why the value may be that of another cluster. It prevents a new commit, but not the verification of an earlier one.
+	Foreign string
 
 	// offset is the position of Value in the file.
 	offset int
@@ -71,6 +74,16 @@ func (m Marker) bareTemplate() string {
 func (m Marker) UsesValues() bool { return strings.Contains(m.Template, "${values.") }
 
 func (m Marker) locate(err error) error { return fmt.Errorf("%s:%d: %w", m.Path, m.Line, err) }
+
+// CheckOwners refuses the first marker that is Foreign.
+func CheckOwners(markers []Marker) error {
+	for _, m := range markers {
+		if m.Foreign != "" {
+			return m.locate(errors.New(m.Foreign))
+		}
+	}
+	return nil
+}
 
 // Compare checks that the marked versions are those in the specs of the running cluster, that the target lowers none of them, and
 // that no marker would destroy text.

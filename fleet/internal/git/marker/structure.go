@@ -15,13 +15,15 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Document describes a YAML document. Helm values have at most a Cluster.
+// Document describes a YAML document. Helm values have at most a Cluster and a Release.
 type Document struct {
 	// Line is its first.
 	Line                  int
 	Kind, Namespace, Name string
 	// Cluster is the name of the Cluster that it is, or says that it belongs to.
 	Cluster string
+	// Release is the name that Helm values in it give their cluster or their release.
+	Release string
 }
 
 // role is the use of a value, where that limits what can be written.
@@ -54,6 +56,7 @@ func addStructure(content []byte, markers []Marker) error {
 	if !isYAML {
 		return nil
 	}
+	var documents []*Document
 	blocks := map[*yaml.Node][]leaf{}
 	for i, m := range markers {
 		last, found := leafAt(leaves, m.Line)
@@ -64,11 +67,16 @@ func addStructure(content []byte, markers []Marker) error {
 			}
 			if inner, found := leafAt(blocks[last.Node], m.Line-last.Line); found && inner.Value == m.Value {
 				last.role = inner.role
+				last.document.Release = cmp.Or(last.document.Release, inner.document.Release)
 			}
 		case !found, last.Line != m.Line, last.Value != m.Value:
 			return m.locate(errAmbiguous)
 		}
-		markers[i].Document, markers[i].role = *last.document, last.role
+		markers[i].role = last.role
+		documents = append(documents, last.document)
+	}
+	for i, d := range documents { // A later block may have completed it.
+		markers[i].Document = *d
 	}
 	return nil
 }
@@ -140,7 +148,24 @@ func describe(root *yaml.Node) *Document {
 	if d.Kind == "Cluster" {
 		d.Cluster = d.Name
 	}
+	d.Release = releaseName(root)
 	return d
+}
+
+// releaseName searches a values file, a HelmRelease or an Application for the keys with which charts name a cluster.
+func releaseName(root *yaml.Node) string {
+	for _, values := range []string{"", "global.", "spec.values.", "spec.values.global.", "spec.source.helm.valuesObject.", "spec.source.helm.", "spec."} {
+		for _, name := range []string{"clusterName", "cluster.name", "global.metadata.name", "fullnameOverride", "nameOverride", "releaseName", "name"} {
+			node := root
+			for key := range strings.SplitSeq(values+name, ".") {
+				node = field(node, key)
+			}
+			if node.Value != "" {
+				return node.Value
+			}
+		}
+	}
+	return ""
 }
 
 // field returns the value under a key of a mapping, or an empty node.

@@ -24,6 +24,9 @@ func (Method) Edits(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fle
 	if err != nil {
 		return nil, err
 	}
+	if err := marker.CheckOwners(markers); err != nil && len(edits) > 0 {
+		return nil, err
+	}
 	specs := commit.DeclaredVersions(wc)
 	if err := marker.Compare(markers, append(specs, revertedVersions(markers, cu, specs)...), versionToCommit(cu, wc)); err != nil {
 		return nil, err

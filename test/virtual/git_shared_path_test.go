@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"testing"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// sharePath puts Helm values of the cluster us, which no repository declares, under the path of eu.
+func (f gitFixture) sharePath(version string) {
+	f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.Path = "clusters/shop" })
+	f.CommitFile("clusters/shop/values-us.yaml", "kubernetesVersion: "+version+" # windlass: ${version}\n")
+}
+
+func TestHelmValuesOfAnotherClusterGetNoCommit(t *testing.T) {
+	runChartScenarios(t, map[string]func(gitFixture){
+		"before the commit": refusedUntil("CommitRefused .*values-us.yaml:1: .*cluster mgmt/shop/us",
+			func(f gitFixture) { f.sharePath(virtual.InitialVersion) },
+			func(f gitFixture) {
+				f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.Path = "clusters/shop/eu" })
+			}),
+		"an earlier release has committed both": func(f gitFixture) {
+			f.pushUnapplied()
+			f.sharePath(newVersion)
+			f.StartHub()
+			f.Run(time.Minute)
+			f.SuspendSync(false)
+			f.wantDone(1)
+		},
+	}, regional("us"))
+}
