@@ -114,7 +114,7 @@ func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since, why.Until = c.Since, m.reported(c).Until
 	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable
-	if c.deferredLocally() {
+	if c.reportsRequiredAction() {
 		why.NeedsPerson = c.NeedsPerson
 	}
 	return why
@@ -173,10 +173,15 @@ func (w *wave) allDeferred(first ClusterWait, m *decisionTime) *Waiting {
 
 // blockedIndefinitely reports whether the wait of a cluster has no end, and is not reported for a management cluster or another rollout.
 func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
-	if c.deferredLocally() {
+	if c.reportsRequiredAction() {
 		return c.NeedsPerson
 	}
 	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && c.Reason != ReasonClaimedByOther
+}
+
+// reportsRequiredAction reports whether a deferred cluster is expected to recover by itself, until its own status requires action.
+func (c *Cluster) reportsRequiredAction() bool {
+	return c.deferredLocally() || c.Reason == ReasonRepositoryUnreachable
 }
 
 // waitSummary aggregates the waits of a wave's clusters.

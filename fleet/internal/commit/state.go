@@ -19,6 +19,8 @@ const (
 	doubtPeriod = 2 * time.Minute
 	// maxFailures is how many pushes may fail in a row without a refusal before they count as rejected.
 	maxFailures = 3
+	// outagePeriod is how long they must also have failed, if the server gives no answer or is unavailable.
+	outagePeriod = 30 * time.Minute
 )
 
 // Reading is the result of reading the files of one cluster.
@@ -50,7 +52,13 @@ type State struct {
 	PushError string
 	Rejected  bool
 
-	failures int
+	failures     int
+	failingSince time.Time
+}
+
+// keepsFailing reports whether pushes have failed for longer than a short outage explains.
+func (s *State) keepsFailing(now time.Time) bool {
+	return s.failures >= maxFailures && now.Sub(s.failingSince) >= outagePeriod
 }
 
 // searched records a read that looked for the commit of a push without a response.
@@ -58,7 +66,8 @@ func (s *State) searched(hash string) {
 	if hash != "" {
 		s.pushed(hash, s.At)
 	} else if !s.At.Before(s.DoubtUntil) {
-		s.DoubtUntil, s.Rejected = time.Time{}, s.failures >= maxFailures
+		s.DoubtUntil = time.Time{}
+		s.Rejected = s.keepsFailing(s.At)
 	}
 }
 
@@ -67,6 +76,9 @@ func (s *State) pushed(hash string, now time.Time) {
 }
 
 func (s *State) pushFailed(repository string, err error, now time.Time) {
+	if s.failures == 0 {
+		s.failingSince = now
+	}
 	s.failures++
 	s.PushError = fmt.Sprintf("pushing to ClusterRepository %s: %v", repository, err)
 	switch {
@@ -75,7 +87,8 @@ func (s *State) pushFailed(repository string, err error, now time.Time) {
 	case errors.Is(err, git.ErrMoved):
 		s.Rejected = s.failures >= maxFailures
 	case errors.As(err, new(*git.UnavailableError)):
-		s.Rejected, s.ReadOnly = s.failures >= maxFailures, problem(policy.ReasonRepositoryUnreachable, repository, err)
+		s.Rejected = s.keepsFailing(now)
+		s.ReadOnly = problem(policy.ReasonRepositoryUnreachable, repository, err)
 	default:
 		s.DoubtUntil, s.At = now.Add(doubtPeriod), time.Time{} // The next read is due at once.
 	}
