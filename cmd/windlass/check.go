@@ -76,14 +76,15 @@ func (t *checkFlags) onHub(c *cobra.Command, hub client.Client, namespace, id st
 }
 
 func (t *checkFlags) print(c *cobra.Command, runs []*preflight.Run) error {
+	unknown := preflight.NewReport(t.to, runs).Unknown // An unread fact about obstacles stops no upgrade, and some are never read.
 	r := preflight.NewReport(t.to, append(runs, t.known...))
 	switch err := format.Print(c.OutOrStdout(), t.output, r, r.Text); {
 	case err != nil:
 		return err
 	case r.Failed > 0:
 		return &findingError{format.Plural(r.Failed, "check") + " failed"}
-	case r.Unknown > 0:
-		return fmt.Errorf("the result of %s is unknown", format.Plural(r.Unknown, "check"))
+	case unknown > 0:
+		return fmt.Errorf("the result of %s is unknown", format.Plural(unknown, "check"))
 	}
 	return nil
 }

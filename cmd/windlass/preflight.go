@@ -41,7 +41,7 @@ func preflightCommand(o *options) *cobra.Command {
 			"changes nothing in them. The hub needs register --workload-access Read. With --member-context no hub is used, and you\n" +
 			"need to read the kubeconfig Secrets of the clusters.\n" +
 			"It also lists known obstacles, such as removed flags. With -f it checks only those, in the output of windlass inventory.\n" +
-			"The exit code is 2 if a check fails, and otherwise 1 if a result is unknown.",
+			"The exit code is 2 if a check fails, and otherwise 1 if a result other than KnownObstacles is unknown.",
 		Example: "  windlass preflight k8s-1-34\n  windlass preflight --cluster eu-1 --to v1.34\n  windlass preflight --member-context mgmt-eu -o json\n" +
 			"  windlass preflight -f inventory.yaml --to v1.34.8",
 		Args: onePolicy, ValidArgsFunction: o.completePolicies,

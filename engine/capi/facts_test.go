@@ -30,15 +30,42 @@ func asReadAndCached(t *testing.T, text string) (all []*unstructured.Unstructure
 }
 
 func TestFlagsOfBothAPIVersions(t *testing.T) {
-	for _, args := range []string{`{feature-gates: "A=true, kube:B=false", v: a=b}`, `[{name: v, value: a=b}, {name: feature-gates, value: "B=true,A=true"}]`} {
+	for _, args := range []string{`{feature-gates: "A=true, kube:B=false", v: a=b}`, `[{name: v, value: a=b}, {name: feature-gates, value: "B=true,A=1,B=False"}]`} {
 		for _, u := range asReadAndCached(t, `{kind: KubeadmControlPlane, spec: {kubeadmConfigSpec: {clusterConfiguration: {scheduler: {extraArgs: `+args+`}},
  initConfiguration: {nodeRegistration: {kubeletExtraArgs: {unused: x}}}}}}`) {
 			var want []capi.Flag
 			for _, name := range []string{"--feature-gates", "--v", "A", "B"} {
-				want = append(want, capi.Flag{Component: "kube-scheduler", Field: "spec.kubeadmConfigSpec.clusterConfiguration.scheduler.extraArgs", Name: name})
+				want = append(want, capi.Flag{
+					Component: "kube-scheduler", Field: "spec.kubeadmConfigSpec.clusterConfiguration.scheduler.extraArgs", Name: name,
+					Value: map[string]string{"A": "true", "B": "false"}[name],
+				})
 			}
 			if diff := cmp.Diff(want, capi.ParseControlPlane(u).Flags); diff != "" {
 				t.Errorf("%s (-want +got):\n%s", args, diff)
+			}
+		}
+	}
+}
+
+func TestFlagsOfOtherProviders(t *testing.T) {
+	for manifest, want := range map[string][]string{
+		`RKE2ControlPlane, spec: {serverConfig: {kubeAPIServer: {extraArgs: [--token=secret, "disable-admission-plugins=A, B"]}}}`: {
+			"kube-apiserver --disable-admission-plugins=", "kube-apiserver --token=", "kube-apiserver plugin:A=", "kube-apiserver plugin:B=",
+		},
+		`KThreesControlPlane, spec: {kthreesConfigSpec: {agentConfig: {kubeletArgs: [feature-gates=A=false]}, serverConfig: {kubeAPIServerArg: [v=2]}}}`: {
+			"kubelet --feature-gates=", "kubelet A=false", "kube-apiserver --v=",
+		},
+		`KamajiControlPlane, spec: {admissionControllers: [A], apiServer: {extraArgs: [--profiling, two words]}}`: {
+			"kube-apiserver --profiling=", "kube-apiserver plugin:A=",
+		},
+	} {
+		for _, u := range asReadAndCached(t, "{kind: "+manifest+"}") {
+			var got []string
+			for _, f := range capi.ParseControlPlane(u).Flags {
+				got = append(got, f.Component+" "+f.Name+"="+f.Value)
+			}
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("%s (-want +got):\n%s", manifest, diff)
 			}
 		}
 	}
@@ -72,7 +99,8 @@ func TestInstalledRelease(t *testing.T) {
 	const clusterctl = "{apiVersion: clusterctl.cluster.x-k8s.io/v1alpha3, kind: Provider, version: v1.12.7, metadata: "
 	const operator = "{apiVersion: operator.cluster.x-k8s.io/v1alpha2, kind: CoreProvider, metadata: {name: cluster-api}, spec: {version: v1.14.0}"
 	for want, texts := range map[string][]string{
-		"v1.12.7":         {image(":v1.9.0"), clusterctl + "{name: cluster-api}}"},
+		"v1.12.7":         {image(":latest"), clusterctl + "{name: cluster-api}}"},
+		"v1.14.2":         {clusterctl + "{name: cluster-api}}", image(":v1.14.2")},
 		"v1.13.1":         {operator + ", status: {installedVersion: v1.13.1}}"},
 		"v1.9.0":          {operator + "}", image(":v1.9.0@sha256:ab")},
 		"v1.9.3+vendor.1": {image(":v1.9.3_vendor.1")},

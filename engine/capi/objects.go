@@ -178,7 +178,7 @@ type ControlPlane struct {
 	Preinstalled bool
 	// ConfigHash changes with its MachineConfig. It is empty if there is none.
 	ConfigHash string
-	// Flags are those of its kubeadm configuration.
+	// Flags are those that its spec gives to the components, if ReadsFlags is true for its kind.
 	Flags []Flag
 	// RenewsCertificates means that it replaces machines before their certificates expire.
 	RenewsCertificates bool

@@ -5,7 +5,9 @@ package capi
 
 import (
 	"cmp"
+	"path"
 	"regexp"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -32,25 +34,39 @@ func ReleaseSources() []ReleaseSource {
 // releaseTag matches a release of Cluster API, alone or as the tag of an image.
 var releaseTag = regexp.MustCompile(`(?:^|:)v?(1\.\d{1,3}\.\d{1,3})(?:[-+_]([-.\w]{1,40}))?(?:@|$)`)
 
-// InstalledRelease returns the release in the first of the ReleaseSources that is among some objects; empty if there is none. Any
-// suffix becomes a build, such as v1.9.3+vendor.1.
-func InstalledRelease(objects []*unstructured.Unstructured) string {
-	for _, source := range ReleaseSources() {
+// ReportedRelease is the release of Cluster API according to one object. Any suffix becomes a build, such as v1.9.3+vendor.1.
+type ReportedRelease struct{ Object, Release string }
+
+// ReportedReleases reads the ReleaseSources among some objects. The controller is first, because the objects of an installer remain
+// when another tool upgrades it.
+func ReportedReleases(objects []*unstructured.Unstructured) (all []ReportedRelease) {
+	for _, source := range slices.Backward(ReleaseSources()) {
 		for _, u := range objects {
 			if u.GetName() != source.Name || u.GroupVersionKind().GroupKind() != source.Kind.GroupKind() {
 				continue
 			}
-			o := object{u.Object}
-			switch found := releaseTag.FindStringSubmatch(cmp.Or(o.text("version"), o.text("status", "installedVersion"), o.managerImage())); {
-			case found == nil:
-			case found[2] == "":
-				return "v" + found[1]
-			default:
-				return "v" + found[1] + "+" + found[2]
+			if release := (object{u.Object}).release(); release != "" {
+				all = append(all, ReportedRelease{u.GetKind() + " " + path.Join(u.GetNamespace(), u.GetName()), release})
 			}
 		}
 	}
-	return ""
+	return all
+}
+
+// InstalledRelease returns the first of the ReportedReleases; empty if there is none.
+func InstalledRelease(objects []*unstructured.Unstructured) string {
+	return cmp.Or(ReportedReleases(objects)...).Release
+}
+
+func (o object) release() string {
+	switch found := releaseTag.FindStringSubmatch(cmp.Or(o.text("version"), o.text("status", "installedVersion"), o.managerImage())); {
+	case found == nil:
+		return ""
+	case found[2] == "":
+		return "v" + found[1]
+	default:
+		return "v" + found[1] + "+" + found[2]
+	}
 }
 
 func (o object) managerImage() string {

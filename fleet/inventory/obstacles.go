@@ -4,10 +4,12 @@
 package inventory
 
 import (
+	"cmp"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/obstacle"
 	"github.com/windlass-dev/windlass/fleet/member"
@@ -15,17 +17,27 @@ import (
 )
 
 func removedFlags(g member.Owner) []fleetv1.RemovedFlag {
+	if g.ControlPlane {
+		return obstacle.Removed(g.ID(), g.Flags, g.Version)
+	}
 	return obstacle.Removed(g.Kubeadm.Kind+"/"+g.Kubeadm.Name, g.Flags, g.Version)
 }
 
 // withObstacleFacts adds the fields that package obstacle reads.
 func withObstacleFacts(w *member.World, g member.Owner, s fleetv1.OwnerStatus) fleetv1.OwnerStatus {
 	s.RemovedFlags, s.FlagsUnread = removedFlags(g), g.FlagsUnread()
+	if len(s.RemovedFlags) > 0 && g.FlagsFromClass != nil {
+		s.FlagsFromClass = &fleetv1.ClassInputs{Variables: slices.Clone(g.FlagsFromClass.Variables)}
+	}
+	if kind := cmp.Or(g.BootstrapRef.Kind, g.PoolBootstrapKind); !capi.ReadsFlags(kind) {
+		s.UncheckedBootstrap = fleetv1.BoundTo(fleetv1.MaxText, kind)
+	}
 	s.KubeletSource = g.Source.DeepCopy()
 	inPlace := w.NotInPlace() == ""
 	for _, m := range w.MachinesOf(g) {
 		s.DrainTimeoutSeconds = max(s.DrainTimeoutSeconds, int64(m.DrainTimeout.Seconds()))
-		if inPlace && m.OSImage+m.Kernel != "" {
+		matters := inPlace || obstacle.IsTalos(m.OSImage)
+		if matters && m.OSImage+m.Kernel != "" {
 			s.Systems = append(s.Systems, fleetv1.BoundTo(fleetv1.MaxText, known(m.OSImage)+" with kernel "+known(m.Kernel)))
 		}
 		if !m.CertificatesExpire.IsZero() && !m.Deleting && !g.RenewsCertificates {

@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/fingerprint"
 	"github.com/windlass-dev/windlass/fleet/internal/integers"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/internal/obstacle"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
@@ -73,6 +74,7 @@ func DescribeInstallation(s *fleetv1.ManagementClusterStatus, objects []*unstruc
 		}
 	}
 	s.ClusterAPIRelease, s.Fingerprints = capi.InstalledRelease(objects), fingerprint.OfNodes("", append(controlPlane, workers...))
+	s.ClusterAPIReleases = obstacle.ConflictingReleases(capi.ReportedReleases(objects))
 }
 
 // newWorkloadCluster returns the record of a cluster, without its status.

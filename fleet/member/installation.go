@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/fingerprint"
+	"github.com/windlass-dev/windlass/fleet/internal/obstacle"
 )
 
 // installationProbes is after how many probe intervals an installation is read again.
@@ -26,16 +27,18 @@ const installationProbes = 10
 // installation has the facts about a management cluster for which the permissions are optional.
 type installation struct {
 	release      string
+	conflicting  []fleetv1.ReportedRelease
 	fingerprints []string
 	readAt       time.Time
 }
 
 // readInstallation keeps a stored fact after an error, which must neither stop upgrades nor hide an obstacle.
 func readInstallation(ctx context.Context, m Member, stored *fleetv1.ManagementClusterStatus, now time.Time) installation {
-	is, live := installation{stored.ClusterAPIRelease, stored.Fingerprints, now}, m.Cluster.GetAPIReader()
+	is, live := installation{stored.ClusterAPIRelease, stored.ClusterAPIReleases, stored.Fingerprints, now}, m.Cluster.GetAPIReader()
 	sources, releaseErr := ReadReleaseSources(ctx, live)
 	if releaseErr == nil {
 		is.release = capi.InstalledRelease(sources)
+		is.conflicting = obstacle.ConflictingReleases(capi.ReportedReleases(sources))
 	}
 	fingerprints, err := fingerprint.Read(ctx, live, m.Cluster.GetConfig().Host)
 	if err == nil {
@@ -57,9 +60,6 @@ func ReadReleaseSources(ctx context.Context, live client.Reader) (all []*unstruc
 		}
 		for i := range list.Items {
 			all = append(all, &list.Items[i])
-		}
-		if capi.InstalledRelease(all) != "" {
-			break
 		}
 	}
 	return all, nil

@@ -92,6 +92,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	setCondition(s, generation, fleetv1.WriteConfinedCondition, f.confined, now)
 	s.ServerVersion, s.ClusterAPIVersions, s.MachinePoolsUnread = f.health.ServerVersion, f.served, f.machinePoolsUnread
 	s.ClusterAPIRelease, s.Fingerprints = f.installation.release, f.installation.fingerprints
+	s.ClusterAPIReleases = f.installation.conflicting
 	s.Engine = engineStatus(s.Engine, f.info)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
 	if s.LastProbeTime == nil || now.Sub(s.LastProbeTime.Time) >= probeTimeInterval {

@@ -23,6 +23,9 @@ type Obstacles []fleetv1.Finding
 // FindObstacles evaluates the table.
 func FindObstacles(u PlannedUpgrade) Obstacles { return obstacle.Find(u) }
 
+// CheckObstacles is FindObstacles with warnings about what Windlass has not examined. It reports whether any fact is unread.
+func CheckObstacles(u PlannedUpgrade) (found Obstacles, unread bool) { return obstacle.Check(u) }
+
 // Certain describes the obstacles that make a cluster wait; empty if there is none.
 func (all Obstacles) Certain() string { return strings.Join(all.texts(false), "; ") }
 

@@ -89,6 +89,44 @@ func TestAPoolThatGetsARemovedFlagDuringTheUpgradeWaits(t *testing.T) {
 	f.wantSuccess()
 }
 
+func TestARemovedFlagFromAClassStopsAClusterUntilItIsCorrected(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, derivedByClass, func(c *virtual.Cluster) { c.Version = "v1.32.8" })
+	f.built(newVersion, "node-"+newVersion)
+	f.setAPIServerArgs("{feature-gates: SidecarContainers=false}")
+	f.apply(to(newVersion))
+	f.wantObstacle("sets SidecarContainers=false .* ClusterClass eu-class")
+	f.setAPIServerArgs("{feature-gates: SidecarContainers=true}")
+	f.wantSuccess()
+}
+
+func TestAFailureNamesARemovedFlagInsteadOfTheImage(t *testing.T) {
+	t.Parallel()
+	f := kubeadmFleet(t, "", "v1.32.8")
+	target := to(newVersion)
+	target.ClusterAPI = replaceWith("bad").ClusterAPI
+	f.apply(target)
+	f.awaitStart("eu-cp")
+	f.setAPIServerArgs("{cloud-provider: external}")
+	f.await(3*time.Hour, "eu", "^Failed .*KubeadmControlPlane/eu-cp sets --cloud-provider")
+}
+
+func TestAnOldTalosStopsAClusterUntilItGetsOtherTemplates(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Talos, Version: "v1.34.2", ControlPlane: 3})
+	f.distort("Machine", "eu-cp", func(s status) {
+		if info, found := s["nodeInfo"].(status); found {
+			info["osImage"] = "Talos (v1.11.5)"
+		}
+	})
+	f.apply(to("v1.35.1"))
+	f.wantObstacle("TalosControlPlane/eu-cp runs Talos v1.11")
+	target := to("v1.35.1")
+	target.ClusterAPI = replaceWith("good").ClusterAPI
+	f.retarget(target)
+	f.awaitStart("eu-cp")
+}
+
 func TestAnOldClusterAPIStopsACluster(t *testing.T) {
 	t.Parallel()
 	for name, resolve := range map[string]func(*fixture){

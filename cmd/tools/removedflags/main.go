@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command removedflags lists the flags and feature gates that each minor version of Kubernetes has removed. It compares the source of
-// consecutive releases, which it downloads as Go modules.
+// Command removedflags lists the flags, feature gates and admission plugins that each minor version of Kubernetes has removed, and the
+// values of gates that it has locked out. It compares the source of consecutive releases, which it downloads as Go modules.
 package main
 
 import (
@@ -16,7 +16,7 @@ import (
 
 const (
 	// first and last are the minor versions whose removals are listed.
-	first, last = 30, 36
+	first, last = 30, 37
 	output      = "fleet/internal/obstacle/removed.txt"
 	header      = `# SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
@@ -24,7 +24,9 @@ const (
 `
 )
 
-var components = []string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"}
+const apiServer = "kube-apiserver"
+
+var components = []string{apiServer, "kube-controller-manager", "kube-scheduler", "kubelet"}
 
 func main() {
 	if err := run(); err != nil {
@@ -40,9 +42,13 @@ func run() error {
 		if err != nil {
 			return err
 		}
-		current, err := src.components()
+		current, err := src.components(minor)
 		if err != nil {
 			return err
+		}
+		for _, name := range removed(current, previous) {
+			// The list cannot express a setting that has come back, and must not refuse it.
+			lines = slices.DeleteFunc(lines, func(line string) bool { return strings.HasSuffix(line, " "+name+"\n") })
 		}
 		for _, name := range removed(previous, current) {
 			lines = append(lines, fmt.Sprintf("v1.%d %s\n", minor, name))
@@ -52,20 +58,20 @@ func run() error {
 	return os.WriteFile(output, []byte(header+strings.Join(lines, "")), 0o600)
 }
 
-// removed returns "<component> --<flag>" and "<feature gate>" for each one that was defined, and whose name is no longer in the code.
-// A name that has only moved, or is defined in an unusual way, is therefore not listed.
-func removed(before, after map[string]names) []string {
-	flags, gates := []string{}, map[string]bool{}
+// removed returns "<component> --<flag>", "plugin:<name>", "<gate>" and "<gate>=<value>" for each setting that is no longer accepted.
+// A flag whose name has only moved, or that is defined in an unusual way, is not listed.
+func removed(before, after map[string]names) (all []string) {
 	for _, component := range components {
-		maps.Copy(gates, before[component].gates)
 		for _, flag := range slices.Sorted(maps.Keys(before[component].flags)) {
 			if !after[component].flags[flag] && !after[component].nearFlags[flag] {
-				flags = append(flags, component+" --"+flag)
+				all = append(all, component+" --"+flag)
 			}
 		}
 	}
-	for _, found := range after {
-		maps.DeleteFunc(gates, func(gate string, _ bool) bool { return found.literals[gate] })
+	for _, plugin := range slices.Sorted(maps.Keys(before[apiServer].plugins)) {
+		if !after[apiServer].plugins[plugin] {
+			all = append(all, "plugin:"+plugin)
+		}
 	}
-	return append(flags, slices.Sorted(maps.Keys(gates))...)
+	return append(all, removedGates(gateSettings(before), gateSettings(after))...)
 }

@@ -13,8 +13,10 @@ import (
 
 func TestRemoved(t *testing.T) {
 	const options = `package options; import "github.com/spf13/pflag"; `
+	const beta = "Default: true, PreRelease: Beta"
+	const locked = "Default: true, PreRelease: GA, LockToDefault: true"
 	release := func(files ...string) map[string]names {
-		found := newNames()
+		found := newNames(33)
 		for _, text := range files {
 			file, err := parser.ParseFile(token.NewFileSet(), "", text, 0)
 			if err != nil {
@@ -22,12 +24,17 @@ func TestRemoved(t *testing.T) {
 			}
 			found.add(file)
 		}
-		return map[string]names{"kubelet": found}
+		return map[string]names{apiServer: found}
 	}
 	before := release(options+`func add() { fs.StringVar(&a, "gone", "", ""); fs.Bool("kept", false, ""); fs.Var(&b, "moved", "") }`,
-		`package features; const (Old = "Old"; Kept = "Kept")`)
-	after := release(options+`const name = "moved"; func add() { fs.Bool("kept", false, "") }`, `package roles; const account, gate = "gone", "Kept"`)
-	if diff := cmp.Diff([]string{"kubelet --gone", "Old"}, removed(before, after)); diff != "" {
+		options+`func adopt() { registerDeprecated(global, local, "boot_id", "") }`,
+		`package label; const PluginName = "Label"`, `package policy; const PluginName = "Policy"`,
+		`package features; const Short = "LongName"; var gates = specs{Short: {`+beta+`}, other.Policy: {`+beta+`}, Locked: {`+beta+`}, Later: {`+beta+`}}`)
+	after := release(options+`const name = "moved"; func add() { fs.Bool("kept", false, "") }`, `package roles; const account = "gone"`,
+		`package policy; const PluginName = "Policy"`,
+		`package features; var gates = specs{Locked: {{`+beta+`}, {Version: parse("1.33"), `+locked+`}}, Later: {{`+beta+`}, {Version: parse("1.34"), `+locked+`}}}`)
+	want := []string{"kube-apiserver --boot-id", "kube-apiserver --gone", "plugin:Label", "Locked=false", "LongName", "Policy"}
+	if diff := cmp.Diff(want, removed(before, after)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -51,18 +51,26 @@ func download(minor int) (source, error) {
 	return src, nil
 }
 
-// names are the flags and feature gates that some code defines, all its string literals, and those in the files that handle flags.
-type names struct{ flags, gates, literals, nearFlags map[string]bool }
+// names are the settings that some code defines.
+type names struct {
+	// minor is the version of that code.
+	minor int
+	// nearFlags are the string literals in the files that handle flags.
+	flags, nearFlags, plugins map[string]bool
+	// gates has the accepted values of each registered feature gate, and gateNames its name, by the name of its constant.
+	gates     map[string][]string
+	gateNames map[string]string
+}
 
-func newNames() names {
-	return names{map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string]bool{}}
+func newNames(minor int) names {
+	return names{minor, map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string][]string{}, map[string]string{}}
 }
 
 // components returns the names in each component, including the packages that it imports.
-func (s source) components() (map[string]names, error) {
+func (s source) components(minor int) (map[string]names, error) {
 	all := map[string]names{}
 	for _, component := range components {
-		all[component] = newNames()
+		all[component] = newNames(minor)
 		if err := s.read(component, "k8s.io/kubernetes/cmd/"+component, all[component], map[string]bool{}); err != nil {
 			return nil, err
 		}
@@ -117,7 +125,7 @@ var (
 	unusedFile  = regexp.MustCompile(`_test\.go$|^deprecated_insecure_serving`)
 	definesFlag = regexp.MustCompile(`VarP?$|^(Bool|Duration|Int|Int32|Int64|Register|String|StringSlice|Uint)$`)
 	flagName    = regexp.MustCompile(`^[a-z][-a-z0-9]+$`)
-	gateName    = regexp.MustCompile(`^[A-Z][A-Za-z0-9]+$`)
+	pluginName  = regexp.MustCompile(`^[A-Z][A-Za-z0-9]+$`)
 )
 
 func (n names) add(file *ast.File) {
@@ -125,18 +133,37 @@ func (n names) add(file *ast.File) {
 	for node := range ast.Preorder(file) {
 		switch node := node.(type) {
 		case *ast.BasicLit:
-			if n.literals[literal(node)] = true; handlesFlags {
+			if handlesFlags {
 				n.nearFlags[literal(node)] = true
 			}
 		case *ast.CallExpr:
-			if method, is := node.Fun.(*ast.SelectorExpr); is && handlesFlags && len(node.Args) >= 2 && definesFlag.MatchString(method.Sel.Name) {
-				addFirst(n.flags, flagName, node.Args[:2])
+			if handlesFlags {
+				n.addFlag(node)
 			}
 		case *ast.ValueSpec:
-			if file.Name.Name == "features" {
-				addFirst(n.gates, gateName, node.Values)
-			}
+			n.addConstant(file, node)
+		case *ast.KeyValueExpr:
+			n.addGate(node)
 		}
+	}
+}
+
+func (n names) addFlag(call *ast.CallExpr) {
+	switch method, isMethod := call.Fun.(*ast.SelectorExpr); {
+	case isMethod && len(call.Args) >= 2 && definesFlag.MatchString(method.Sel.Name):
+		addFirst(n.flags, flagName, call.Args[:2])
+	case identifier(call.Fun) == "registerDeprecated" && len(call.Args) > 2: // The kubelet adopts the flags of cAdvisor in this way.
+		n.flags[strings.ReplaceAll(literal(call.Args[2]), "_", "-")] = true
+	}
+}
+
+func (n names) addConstant(file *ast.File, constant *ast.ValueSpec) {
+	switch name := constant.Names[0].Name; {
+	case len(constant.Values) == 0:
+	case name == "PluginName":
+		addFirst(n.plugins, pluginName, constant.Values)
+	case file.Name.Name == "features", identifier(constant.Type) == "Feature":
+		n.gateNames[name] = literal(constant.Values[0])
 	}
 }
 

@@ -276,6 +276,11 @@ type ManagementClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ClusterAPIRelease string `json:"clusterAPIRelease,omitempty"`
+	// clusterAPIReleases lists the sources of clusterAPIRelease if they disagree.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	ClusterAPIReleases []ReportedRelease `json:"clusterAPIReleases,omitempty"`
 	// fingerprints are hashes of its endpoint and of the provider IDs of some Nodes. A WorkloadCluster with one of them is this cluster.
 	// +optional
 	// +listType=atomic

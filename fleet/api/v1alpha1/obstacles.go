@@ -6,7 +6,7 @@ package v1alpha1
 // MaxRemovedFlags is the longest list of RemovedFlags of a node group.
 const MaxRemovedFlags = 10
 
-// RemovedFlag is a flag or a feature gate in a kubeadm configuration that a later Kubernetes version has removed.
+// RemovedFlag is a flag, a feature gate or an admission plugin that a later Kubernetes version rejects.
 type RemovedFlag struct {
 	// object that sets it, as <kind>/<name>.
 	// +required
@@ -16,7 +16,8 @@ type RemovedFlag struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Field string `json:"field"`
-	// name of the flag, such as --cloud-provider, or of the feature gate.
+	// name of the flag, such as --cloud-provider, or of the feature gate. It is `<gate>=<value>` if the gate gets locked to the
+	// other value, and `plugin:<name>` for an admission plugin.
 	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Name string `json:"name"`
@@ -24,4 +25,32 @@ type RemovedFlag struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=16
 	RemovedIn string `json:"removedIn"`
+}
+
+// MaxClassVariables is the longest list of ClassInputs.Variables.
+const MaxClassVariables = 20
+
+// ClassInputs are the inputs from which a ClusterClass generates an object.
+type ClassInputs struct {
+	// variables are those of the Cluster that the patches of that object use.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	// +kubebuilder:validation:items:MaxLength=512
+	Variables []string `json:"variables,omitempty"`
+}
+
+// MaxReportedReleases is the longest list of ClusterAPIReleases.
+const MaxReportedReleases = 10
+
+// ReportedRelease is the release of Cluster API according to one object.
+type ReportedRelease struct {
+	// object is its kind, namespace and name.
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	Object string `json:"object"`
+	// release that it names, such as v1.13.2.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Release string `json:"release"`
 }

@@ -301,7 +301,7 @@ type OwnerStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	PinnedKind string `json:"pinnedKind,omitempty"`
-	// removedFlags are the flags and feature gates in its kubeadm configuration that a later version has removed, the earliest first.
+	// removedFlags are the flags, feature gates and admission plugins in its configuration that a later version rejects, the earliest first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
@@ -309,7 +309,14 @@ type OwnerStatus struct {
 	// flagsUnread is true if its kubeadm configuration could not be read.
 	// +optional
 	FlagsUnread bool `json:"flagsUnread,omitempty"`
-	// systems are the operating systems and kernels of its nodes, if they can be upgraded in place.
+	// flagsFromClass is set if it has removedFlags from a ClusterClass that generates them regardless of the version.
+	// +optional
+	FlagsFromClass *ClassInputs `json:"flagsFromClass,omitempty"`
+	// uncheckedBootstrap is the kind of its bootstrap configuration, if Windlass does not read the flags of that kind.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	UncheckedBootstrap string `json:"uncheckedBootstrap,omitempty"`
+	// systems are the operating systems and kernels of its nodes, if they run Talos or can be upgraded in place.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20

@@ -31,6 +31,8 @@ type Facts struct {
 	script   script
 	// versioned are the kinds that a ClusterClass patches depending on the version, or anyKind.
 	versioned []string
+	// inputs has the words in the conditions and computed values of its patches, by the kind that they patch.
+	inputs map[string][]string
 }
 
 const anyKind = "*"
@@ -41,7 +43,7 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	case o == nil:
 		return Facts{}
 	case o.GetKind() == "ClusterClass":
-		return Facts{Found: true, versioned: versionedKinds(o)}
+		return Facts{Found: true, versioned: versionedKinds(o), inputs: patchInputs(o)}
 	case o.GetKind() == capi.SnapConfigKind:
 		return Facts{Found: true, Snap: capi.ParseSnapConfig(o)}
 	case capi.HasFlags(o.GetKind()):
@@ -79,4 +81,42 @@ func versionedKinds(class *unstructured.Unstructured) (kinds []string) {
 		}
 	}
 	return kinds
+}
+
+// Inputs returns the variables from which a ClusterClass generates the objects of a kind. It is nil if those may depend on more, such as
+// the version.
+func (f Facts) Inputs(kind string, variables []capi.Variable) *fleetv1.ClassInputs {
+	var used []string
+	words := f.inputs[strings.TrimSuffix(kind, "Template")]
+	for _, v := range variables {
+		if slices.Contains(words, v.Name) && !slices.Contains(used, v.Name) {
+			used = append(used, v.Name)
+		}
+	}
+	if !f.Found || f.DependsOnVersion(kind) || len(used) > fleetv1.MaxClassVariables {
+		return nil
+	}
+	return &fleetv1.ClassInputs{Variables: used}
+}
+
+var variableName = regexp.MustCompile(`[-\w]+`)
+
+func patchInputs(class *unstructured.Unstructured) map[string][]string {
+	leaves := capi.Leaves(class, "spec", "patches")
+	byPatch := map[string][]string{}
+	for _, l := range leaves {
+		if slices.Contains(l.Keys, "enabledIf") || slices.Contains(l.Keys, "valueFrom") {
+			byPatch[l.Keys[0]] = append(byPatch[l.Keys[0]], variableName.FindAllString(l.Value, -1)...)
+		}
+	}
+	byKind := map[string][]string{}
+	for _, l := range leaves {
+		if strings.HasSuffix(l.Path(), ".selector.kind") {
+			kind := strings.TrimSuffix(l.Value, "Template")
+			words := slices.Concat(byKind[kind], byPatch[l.Keys[0]])
+			slices.Sort(words)
+			byKind[kind] = slices.Compact(words)
+		}
+	}
+	return byKind
 }

@@ -155,7 +155,7 @@ func (g NodeGroup) doubt(s *fleetv1.KubeletSource) string {
 		return "its bootstrap commands install the kubelet"
 	case g.Kubeadm.Name == "" && g.Distribution != "kubeadm":
 		return "its bootstrap provider installs the kubelet"
-	case movingImage.MatchString(s.Field + "=" + s.Image()):
+	case IsMoving(s):
 		return "that name now stands for an image with that version"
 	}
 	return ""
@@ -163,6 +163,11 @@ func (g NodeGroup) doubt(s *fleetv1.KubeletSource) string {
 
 // movingImage matches FIELD=VALUE if that selects the newest of several images.
 var movingImage = regexp.MustCompile(`imageFamily=|/family/|\blatest$`)
+
+// IsMoving reports whether the image of a source may change without a change of its template.
+func IsMoving(s *fleetv1.KubeletSource) bool {
+	return movingImage.MatchString(s.Field + "=" + s.Image())
+}
 
 // IsFixed reports whether a new version alone does not change the kubelet of a source, which may be nil.
 func IsFixed(s *fleetv1.KubeletSource) bool {

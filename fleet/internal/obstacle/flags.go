@@ -18,7 +18,7 @@ import (
 //go:embed removed.txt
 var removedList string
 
-// removedIn has the minor version for each "<component> --<flag>" and each feature gate.
+// removedIn has the minor version for each "<component> --<flag>", "plugin:<name>", "<gate>" and "<gate>=<value>".
 var removedIn = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
 	for line := range strings.Lines(removedList) {
@@ -29,13 +29,125 @@ var removedIn = sync.OnceValue(func() map[string]string {
 	return all
 })
 
-// Removed returns the flags of an object that a version after the current one has removed, the earliest first.
-func Removed(object string, flags []capi.Flag, current string) (all []fleetv1.RemovedFlag) {
+// rejected returns the flags of an object that any version rejects, the earliest first.
+func rejected(object string, flags []capi.Flag) (all []fleetv1.RemovedFlag) {
 	for _, f := range flags {
-		if minor := cmp.Or(removedIn()[f.Component+" "+f.Name], removedIn()[f.Name]); minor != "" && version.LaterMinor(minor, current) {
-			all = append(all, fleetv1.RemovedFlag{Object: object, Field: f.Field, Name: f.Name, RemovedIn: minor})
+		name := f.Name
+		if setting := f.Name + "=" + f.Value; removedIn()[setting] != "" && !emulates(flags, f.Component) {
+			name = setting
+		}
+		if minor := cmp.Or(removedIn()[f.Component+" "+name], removedIn()[name]); minor != "" {
+			all = append(all, fleetv1.RemovedFlag{Object: object, Field: f.Field, Name: name, RemovedIn: minor})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b fleetv1.RemovedFlag) int { return cmp.Compare(a.RemovedIn, b.RemovedIn) })
+	return all
+}
+
+// emulates reports whether a component takes the locks of its feature gates from a fixed version, which an upgrade does not change.
+func emulates(flags []capi.Flag, component string) bool {
+	return slices.ContainsFunc(flags, func(f capi.Flag) bool { return f.Component == component && f.Name == "--emulated-version" })
+}
+
+// Removed returns the flags of an object that a version after the current one rejects, the earliest first.
+func Removed(object string, flags []capi.Flag, current string) (all []fleetv1.RemovedFlag) {
+	for _, f := range rejected(object, flags) {
+		if version.LaterMinor(f.RemovedIn, current) {
+			all = append(all, f)
+		}
+	}
 	return all[:min(len(all), fleetv1.MaxRemovedFlags)]
+}
+
+// RejectedBy describes a flag of an object that the minor version of a target is the first to reject; empty if there is none.
+func RejectedBy(target, object string, flags []capi.Flag) string {
+	for _, f := range rejected(object, flags) {
+		if version.Fits(target, f.RemovedIn) {
+			return object + " " + describeFlag(f)
+		}
+	}
+	return ""
+}
+
+func describeFlag(f fleetv1.RemovedFlag) string {
+	change := "removed it"
+	if strings.Contains(f.Name, "=") {
+		change = "locked that feature gate to the other value"
+	}
+	name := strings.Replace(f.Name, capi.PluginPrefix, "the admission plugin ", 1)
+	return "sets " + name + " in " + f.Field + " although " + f.RemovedIn + " has " + change
+}
+
+func removedFlags(s subject) (all []match) {
+	if s.InPlace || !s.changesMinor() {
+		return nil
+	}
+	if s.group.FlagsUnread {
+		return []match{{object: "the kubeadm configuration of workers", text: "is unknown, and may have removed flags", unknown: seeUnknownFacts}}
+	}
+	place := "that field"
+	if s.Cluster.ClusterClass != "" {
+		place = "the template, patch or variable of ClusterClass " + s.Cluster.ClusterClass + " that sets it"
+	}
+	for _, f := range s.group.RemovedFlags {
+		if version.LaterMinor(f.RemovedIn, s.group.Version) && !version.LaterMinor(f.RemovedIn, s.Target) {
+			all = append(all, match{object: f.Object, text: describeFlag(f), unless: s.mayLoseFlags(), fix: place})
+		}
+	}
+	return all
+}
+
+// uncheckedFlags finds the configurations that removedFlags never covers.
+func uncheckedFlags(s subject) []match {
+	m := match{text: "were not read", unknown: "compare them with the release notes of " + version.MinorOf(s.Target)}
+	switch {
+	case !s.changesMinor():
+		return nil
+	case s.InPlace:
+		m.object = "the flags on nodes that are upgraded in place"
+	case s.isControlPlane() && !capi.ReadsFlags(s.group.Kind):
+		m.object = "the flags in " + s.id()
+	case s.group.UncheckedBootstrap != "":
+		m.object = "the flags in the " + s.group.UncheckedBootstrap + " of workers"
+	default:
+		return nil
+	}
+	return []match{m}
+}
+
+// mayLoseFlags describes why no new machine of the group may get its current configuration; empty if one does.
+func (s subject) mayLoseFlags() string {
+	switch {
+	case s.Cluster.ClusterClass != "" && !s.classKeepsFlags():
+		return "its ClusterClass omits it for that version"
+	case s.Declared && s.mayBeRendered():
+		return "the files in Git omit it for that version"
+	case s.group.Replicas == 0 && !s.isControlPlane():
+		return s.id() + " stays without machines"
+	}
+	return ""
+}
+
+// classKeepsFlags reports whether the upgrade changes nothing from which the ClusterClass generates the flags of the group.
+func (s subject) classKeepsFlags() bool {
+	inputs := s.group.FlagsFromClass
+	t := cmp.Or(s.ClusterAPI, &fleetv1.ClusterAPITarget{})
+	switch {
+	case inputs == nil, s.Declared, cmp.Or(t.ClusterClass, s.Cluster.ClusterClass) != s.Cluster.ClusterClass:
+		return false
+	case s.Cluster.ControlPlane == nil, s.Cluster.ControlPlane.Version != s.group.Version:
+		return false // A deferred pool keeps its old template even after the class is fixed.
+	}
+	changes, err := t.VariableChanges(s.Cluster.Variables)
+	if err != nil {
+		return len(inputs.Variables) == 0
+	}
+	return !slices.ContainsFunc(changes, func(c fleetv1.VariableChange) bool { return slices.Contains(inputs.Variables, c.Name) })
+}
+
+// mayBeRendered reports whether a commit can change the flags: through a chart, or by giving workers another template.
+func (s subject) mayBeRendered() bool {
+	tool := s.Cluster.GitOps
+	byChart := tool != nil && !strings.HasPrefix(tool.Object, "Kustomization")
+	return byChart || !s.isControlPlane()
 }

@@ -45,7 +45,7 @@ func unknownKubelet(s subject) []match {
 		}}
 	case source.Type != fleetv1.KubeletUnknown, source.TemplateKind == "", !s.needsNewKubelet(), s.changesSource():
 	case source.TemplateUnread:
-		return []match{{object: "its " + source.TemplateKind, text: "was not read, and may have a fixed node image", unknown: "see docs/obstacles.md#unknown-facts"}}
+		return []match{{object: "its " + source.TemplateKind, text: "was not read, and may have a fixed node image", unknown: seeUnknownFacts}}
 	default:
 		return []match{{
 			object: "its " + source.TemplateKind, text: "has no known image field, so new machines may keep the old kubelet",

@@ -5,6 +5,7 @@
 package obstacle
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -34,21 +35,43 @@ type Upgrade struct {
 }
 
 // Find returns the obstacles of an upgrade. Each is a warning unless the failure is certain.
-func Find(u Upgrade) (all []fleetv1.Finding) {
-	for i := range rules {
+func Find(u Upgrade) []fleetv1.Finding {
+	all, _ := evaluate(u, rules[:])
+	return all
+}
+
+// Check is Find for a caller that reports a verdict. It also warns of what Windlass has not examined, and reports whether a fact is unread.
+func Check(u Upgrade) (all []fleetv1.Finding, unread bool) {
+	all, unread = evaluate(u, append(rules[:], rule{fact: uncheckedFlags}))
+	gap := u.Cluster.Unsupported
+	if u.Cluster.ControlPlane == nil {
+		gap = cmp.Or(gap, "its control plane is not in the inventory")
+	}
+	if u.Target == "" {
+		gap = cmp.Or(gap, "its next version is unknown")
+	}
+	if gap == "" {
+		return all, unread
+	}
+	return append(all, fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "was not fully checked: " + gap, Fix: seeUnknownFacts, Warning: true}), true
+}
+
+func evaluate(u Upgrade, table []rule) (all []fleetv1.Finding, unread bool) {
+	for i := range table {
 		for k := range u.Groups {
-			s := subject{&u, &u.Groups[k], &rules[i]}
+			s := subject{&u, &u.Groups[k], &table[i]}
 			if !s.applies() {
 				continue
 			}
 			for _, m := range s.rule.fact(s) {
+				unread = unread || m.unknown != ""
 				if f := s.finding(m); !slices.Contains(all, f) {
 					all = append(all, f)
 				}
 			}
 		}
 	}
-	return all
+	return all, unread
 }
 
 // subject is one rule for one node group.
@@ -75,6 +98,10 @@ func (s subject) runs() (all []string) {
 	return all
 }
 
+func (s subject) changesMinor() bool {
+	return slices.ContainsFunc(s.runs(), func(v string) bool { return version.LaterMinor(s.Target, v) })
+}
+
 func (s subject) applies() bool {
 	from := s.rule.from
 	return len(from) == 0 || has(s.Target, from) && slices.ContainsFunc(s.runs(), func(v string) bool { return !has(v, from) })
@@ -87,8 +114,8 @@ func has(v string, first []string) bool {
 }
 
 func (s subject) finding(m match) fleetv1.Finding {
-	if m.unknown != "" {
-		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: m.unknown, Warning: true}
+	if m.unknown != "" || m.disputed {
+		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix), Warning: true}
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
 	f := fleetv1.Finding{Object: m.object, Problem: m.text + ", " + fill(s.rule.effect), Fix: fill(s.rule.fix), Warning: !s.rule.certain}

@@ -21,10 +21,58 @@ func release(v string) func(*Upgrade) {
 	return func(u *Upgrade) { u.Management.Status.ClusterAPIRelease = v }
 }
 
-func sets(component, name string) func(*Upgrade) {
+func reported(controller, provider string) func(*Upgrade) {
 	return func(u *Upgrade) {
-		u.Groups[0].RemovedFlags = Removed("config", []capi.Flag{{Component: component, Name: name}}, u.Groups[0].Version)
+		u.Management.Status.ClusterAPIRelease = controller
+		u.Management.Status.ClusterAPIReleases = ConflictingReleases([]capi.ReportedRelease{{Release: controller}, {Release: provider}})
 	}
+}
+
+func servesV1beta2(u *Upgrade) {
+	u.Management.Status.ClusterAPIVersions = []string{"v1beta1", "v1beta2"}
+}
+
+func sets(component string, settings ...string) func(*Upgrade) {
+	var flags []capi.Flag
+	for _, setting := range settings {
+		name, value, _ := strings.Cut(setting, "=")
+		flags = append(flags, capi.Flag{Component: component, Name: name, Value: value})
+	}
+	return func(u *Upgrade) { u.Groups[0].RemovedFlags = Removed("config", flags, u.Groups[0].Version) }
+}
+
+// classUses generates the flags from some variables. The target changes the variable image.
+func classUses(variables ...string) func(*Upgrade) {
+	return func(u *Upgrade) {
+		u.Cluster.ClusterClass = "base"
+		u.Cluster.Variables = []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "image"}, Value: "old"}}
+		u.ClusterAPI = &fleetv1.ClusterAPITarget{Variables: &[]fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "image"}, Value: "new"}}}
+		u.Groups[0].FlagsFromClass = &fleetv1.ClassInputs{Variables: variables}
+	}
+}
+
+func poolBehind(controlPlane string) func(*Upgrade) {
+	return func(u *Upgrade) {
+		u.Cluster.ControlPlane = &fleetv1.OwnerStatus{Kind: "KubeadmControlPlane", Version: controlPlane}
+		u.Groups[0].Kind = "MachineDeployment"
+		u.Groups[0].Replicas = 1
+	}
+}
+
+func runsTalos(releases ...string) func(*Upgrade) {
+	return func(u *Upgrade) {
+		g := &u.Groups[0]
+		g.Kind = "TalosControlPlane"
+		g.MachineTemplate = "old"
+		g.KubeletSource = &fleetv1.KubeletSource{Type: fleetv1.KubeletDownload}
+		for _, r := range releases {
+			g.Systems = append(g.Systems, "Talos ("+r+") with kernel 6.12.0")
+		}
+	}
+}
+
+func getsTemplate(u *Upgrade) {
+	u.ClusterAPI = &fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{ControlPlane: "new"}}
 }
 
 func runsInPlace(system string) func(*Upgrade) {
@@ -75,7 +123,35 @@ var upgrades = map[string]struct {
 	"an unknown release":        {"v1.33.4", "v1.34.8", edits{release("")}, "unknown"},
 	"one that does not matter":  {"v1.33.4", "v1.33.9", edits{release("")}, ""},
 	"an untested version":       {"v1.34.2", "v1.35.1", edits{release("v1.12.0")}, "warning"},
-	"a future version":          {"v1.36.2", "v1.37.1", nil, "unknown"},
+	"a future version":          {"v1.37.2", "v1.38.1", nil, "unknown"},
+	"a patch of that version":   {"v1.38.1", "v1.38.2", nil, ""},
+	"the newest known version":  {"v1.36.2", "v1.37.1", nil, ""},
+
+	"a leftover Provider":       {"v1.33.4", "v1.34.8", edits{reported("v1.14.2", "v1.9.3")}, "warning"},
+	"an older controller":       {"v1.34.2", "v1.34.8", edits{reported("v1.12.1", "v1.14.2")}, "warning"},
+	"two old releases":          {"v1.34.2", "v1.34.8", edits{reported("v1.12.1", "v1.9.3")}, "certain"},
+	"two fixed releases":        {"v1.34.2", "v1.34.8", edits{reported("v1.14.2", "v1.13.2")}, ""},
+	"a release without v1beta2": {"v1.34.2", "v1.34.8", edits{release("v1.9.3"), servesV1beta2}, "unknown"},
+
+	"a locked gate":              {"v1.32.8", "v1.33.4", edits{sets("kubelet", "SidecarContainers=false")}, "certain"},
+	"its locked value":           {"v1.32.8", "v1.33.4", edits{sets("kubelet", "SidecarContainers=true")}, ""},
+	"an emulated version":        {"v1.32.8", "v1.33.4", edits{sets("kube-apiserver", "SidecarContainers=false", "--emulated-version")}, ""},
+	"a gate named like a plugin": {"v1.31.8", "v1.32.4", edits{sets("kube-apiserver", "ValidatingAdmissionPolicy=true")}, "certain"},
+	"that plugin":                {"v1.31.8", "v1.32.4", edits{sets("kube-apiserver", "plugin:ValidatingAdmissionPolicy")}, ""},
+	"a removed plugin":           {"v1.30.8", "v1.31.4", edits{sets("kube-apiserver", "plugin:PersistentVolumeLabel")}, "certain"},
+
+	"a class that keeps a flag": {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses("region")}, "certain"},
+	"one whose input changes":   {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses("image")}, "warning"},
+	"another class":             {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses(), func(u *Upgrade) { u.ClusterAPI.ClusterClass = "next" }}, "warning"},
+	"a pool of a class":         {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses(), poolBehind("v1.32.8")}, "certain"},
+	"a deferred pool":           {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses(), poolBehind("v1.33.4")}, "warning"},
+
+	"an old Talos":              {"v1.34.2", "v1.35.1", edits{runsTalos("v1.11.5")}, "certain"},
+	"a recent Talos":            {"v1.34.2", "v1.35.1", edits{runsTalos("v1.12.0")}, ""},
+	"Talos with a new template": {"v1.34.2", "v1.35.1", edits{runsTalos("v1.11.5"), getsTemplate}, ""},
+	"two releases of Talos":     {"v1.34.2", "v1.35.1", edits{runsTalos("v1.11.5", "v1.12.0")}, "warning"},
+	"a Talos without the check": {"v1.33.2", "v1.34.1", edits{runsTalos("v1.10.5")}, "warning"},
+	"a patch on that Talos":     {"v1.34.1", "v1.34.2", edits{runsTalos("v1.10.5")}, ""},
 
 	"a removed flag":              {"v1.32.8", "v1.33.4", edits{cloudProvider}, "certain"},
 	"one that is still there":     {"v1.31.8", "v1.32.4", edits{cloudProvider}, ""},

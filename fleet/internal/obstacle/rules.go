@@ -4,7 +4,7 @@
 package obstacle
 
 // newestKnown is the newest minor version whose obstacles are in the table.
-const newestKnown = "v1.36"
+const newestKnown = "v1.37"
 
 const (
 	supportMatrix = "https://cluster-api.sigs.k8s.io/reference/versions"
@@ -45,7 +45,7 @@ var rules = [...]rule{
 	{from: []string{"v1.36.0"}, fact: oldClusterAPI, releases: []string{"v1.12.8", "v1.13.1"}, effect: untested, fix: upgradeCAPI, source: supportMatrix},
 	{from: []string{"v1.37.0"}, fact: oldClusterAPI, releases: []string{"v1.13.6", "v1.14.1"}, effect: untested, fix: upgradeCAPI, source: supportMatrix},
 	{
-		fact: removedFlags, certain: true, effect: "so that component does not start with ${target}", fix: "remove it from that field",
+		fact: removedFlags, certain: true, effect: "so that component does not start with ${target}", fix: "remove it from ${fix}",
 		source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
 	},
 	{
@@ -54,6 +54,10 @@ var rules = [...]rule{
 		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
 	},
 	{fact: unknownKubelet},
+	{
+		fact: oldTalos, certain: true, effect: "so new machines would not run ${target}", fix: "use an image with a newer Talos: ${fix}",
+		source: "https://github.com/siderolabs/talos/tree/main/pkg/machinery/compatibility",
+	},
 	{
 		// Neither the cgroup version nor failCgroupV1 is in nodeInfo, so this is never certain.
 		from:   []string{"v1.35.0"},

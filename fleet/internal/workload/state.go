@@ -57,6 +57,8 @@ type NodeGroup struct {
 	// Bootstrap is the name of a MachineDeployment's bootstrap template, and BootstrapRef the whole reference.
 	Bootstrap    string
 	BootstrapRef capi.Ref
+	// PoolBootstrapKind is the kind of a MachinePool's bootstrap config.
+	PoolBootstrapKind string
 	// TemplateRelease is the release annotation in its machine template, which is copied to new and existing Machines.
 	TemplateRelease string
 	// SnapConfig is nil unless it has a bootstrap configuration of Canonical Kubernetes. Workers have it only after ReadUnwatched.
@@ -67,6 +69,8 @@ type NodeGroup struct {
 	Kubeadm   capi.Ref
 	Flags     []capi.Flag
 	FlagsRead bool
+	// FlagsFromClass is set by ReadUnwatched if a ClusterClass generates the Flags regardless of the version.
+	FlagsFromClass *fleetv1.ClassInputs
 	// RenewsCertificates is copied from capi.ControlPlane.
 	RenewsCertificates bool
 	// UnappliedVariable is a variable that Windlass has changed, and that its templates do not have yet; empty if there is none.

@@ -46,9 +46,15 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 		return nodeimage.Object{Ref: ref, Facts: known[ref]}
 	}
 	c := &w.Cluster
+	class := func() nodeimage.Object {
+		return object(cmp.Or(c.ClassNamespace, c.Namespace), capi.Ref{Group: capi.Group, Kind: "ClusterClass", Name: c.Class})
+	}
 	w.Owners = slices.Clone(w.Owners)
 	for i := range w.Owners {
 		g := &w.Owners[i]
+		if len(g.Flags) > 0 || g.FlagsUnread() {
+			g.FlagsFromClass = class().Inputs(cmp.Or(g.Kubeadm.Kind, g.GVK.Kind), c.Variables)
+		}
 		if g.Hosted() && g.Template.Name == "" {
 			continue
 		}
@@ -57,7 +63,7 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 			Stated:   cmp.Or(g.Annotations[fleetv1.KubeletSourceAnnotation], c.Annotations[fleetv1.KubeletSourceAnnotation]),
 			Template: object(g.Namespace, cmp.Or(g.Template.Ref, g.InfrastructurePool)),
 			Kubeadm:  object(g.Namespace, g.Kubeadm),
-			Class:    object(cmp.Or(c.ClassNamespace, c.Namespace), capi.Ref{Group: capi.Group, Kind: "ClusterClass", Name: c.Class}),
+			Class:    class(),
 		}
 		g.Source = nodeimage.Source(in)
 		if g.BootstrapRef.Kind == capi.SnapConfigKind {

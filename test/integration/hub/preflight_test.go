@@ -127,7 +127,8 @@ func (c checkedCluster) preflight(ctx context.Context) {
 		c.Expect(code).To(Equal(2))
 		all := map[string]string{}
 		for _, r := range results {
-			c.Expect(r.Result).NotTo(Equal("Unknown"), r.Message)
+			// The flags on nodes that are upgraded in place are not read.
+			c.Expect(r.Result == "Unknown").To(Equal(r.Check == "KnownObstacles"), "%+v", r)
 			for _, f := range r.Findings {
 				c.Expect(f.Fix).NotTo(BeEmpty())
 				if !f.Warning {

@@ -57,6 +57,9 @@ func table(objects *files.Objects) string {
 	}
 	for _, mc := range objects.Members {
 		details.WriteString("  " + mc.Name + ": Cluster API " + cmp.Or(mc.Status.ClusterAPIRelease, "of an unknown release") + "\n")
+		for _, r := range mc.Status.ClusterAPIReleases {
+			details.WriteString("    " + format.Line(r.Object) + " has " + r.Release + "\n")
+		}
 	}
 	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows) + images.Sources(objects.Clusters...)
 	if details.Len() > 0 {

@@ -61,10 +61,12 @@ func Obstacles(wc *fleetv1.WorkloadCluster, u observe.PlannedUpgrade) *Run {
 	if current, err := version.Parse(observe.OldestKubelet(wc)); err == nil && u.Target == "" {
 		u.Target = current.Minor(1)
 	}
-	found := observe.FindObstacles(u)
+	found, unread := observe.CheckObstacles(u)
 	r := &Run{Cluster: wc.Path(), Check: "KnownObstacles", Result: fleetv1.CheckPassed, Findings: found}
 	if found.Certain() != "" {
 		r.Result = fleetv1.CheckFailed
+	} else if unread {
+		r.Result = fleetv1.CheckUnknown
 	}
 	return r
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
+	"github.com/windlass-dev/windlass/fleet/internal/obstacle"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -177,8 +178,20 @@ func missingNode(g group, m capi.Machine) cluster.Blocker {
 	reported := startingMachine(g, m)
 	return cluster.Blocker{
 		Cause: cmp.Or(reported.Cause, "machine "+m.Name+" has no Node"), Routine: true, Quoted: reported.Quoted,
-		Advice: "Check its infrastructure machine and bootstrap log. If the node image is at fault, " + correctImage,
+		Advice: missingNodeAdvice(g),
 	}
+}
+
+// missingNodeAdvice suspects the flags before the image during a minor upgrade. Only those of a control plane are in the cache.
+func missingNodeAdvice(g group) string {
+	if flag := obstacle.RejectedBy(g.Version, g.ID(), g.Flags); flag != "" {
+		return flag + ": remove it there, or from the ClusterClass or the file that sets it"
+	}
+	check := "Check its infrastructure machine and bootstrap log"
+	if slices.ContainsFunc(g.machines, func(m capi.Machine) bool { return version.LaterMinor(g.Version, m.Version) }) {
+		check += ", also for flags that " + version.MinorOf(g.Version) + " rejects"
+	}
+	return check + ". If the node image is at fault, " + correctImage
 }
 
 // unhealthyEtcd is routine if only the Pod is not ready, as happens while another member leaves.
