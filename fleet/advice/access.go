@@ -147,8 +147,37 @@ func grantAccess(s subject) []Step {
 	}
 	inv := s.Inventory(s.namespace)
 	needed := neededAccess([]*fleetv1.RolloutPolicy{s.ownPolicy()}, inv, s.ChecksIn(s.namespace))[mc.Name]
+	checks := s.rolloutChecks()
+	for _, cu := range s.filter(s.ownRollout(), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.ManagementCluster == mc.Name }) {
+		level, _ := checks.NeededAccess(cu)
+		needed.workloads = union(needed.workloads, level)
+	}
 	flags := needed.with(s.ownRollout().Spec.Target.ClusterAPI).flags(mc, inv.Clusters)
 	return register("grant the hub the access that the message names", flags...)(s)
+}
+
+func (s subject) rolloutChecks() observe.Checks {
+	ro := s.ownRollout()
+	return observe.NewChecks(ro, ro.Status.Checks, s.ChecksIn(s.namespace), nil)
+}
+
+// allowChecks is grantAccess for the first cluster in which the hub may not run a check.
+func allowChecks(s subject) []Step {
+	checks := s.rolloutChecks()
+	for _, cu := range s.clusters {
+		level, _ := checks.NeededAccess(cu)
+		if mc := s.ManagementCluster(s.namespace, cu.Spec.ManagementCluster); mc != nil && !mc.Spec.WorkloadAccess.Allows(level) {
+			return grantAccess(s.with(cu))
+		}
+	}
+	return nil
+}
+
+// allowChecksOfWave is allowChecks for a wait that any cluster of the current wave can cause.
+func allowChecksOfWave(s subject) []Step {
+	ro := s.ownRollout()
+	wave := s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave == ro.Status.Wave })
+	return allowChecks(s.with(slices.Concat(wave, s.clusters)...))
 }
 
 // allowCopies is grantAccess for the first cluster whose machine templates the hub may not copy.

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
@@ -44,7 +46,25 @@ func (r *Reconciler) readChecks(ctx context.Context, s *clusterSnapshot, ro *fle
 	for _, run := range s.checks.OfUpgrade(cu, now) {
 		s.Observation.Checks = append(s.Observation.Checks, s.checks.State(run, cu.Path()))
 	}
-	return nil
+	return s.findDeniedCheck(ctx, r.Hub, now)
+}
+
+// findDeniedCheck sets Observation.DeniedCheck. It stops neither a rollback nor an upgrade that has reached a node group, because
+// waiting would leave those clusters broken or half upgraded.
+func (s *clusterSnapshot) findDeniedCheck(ctx context.Context, hub client.Reader, now time.Time) error {
+	cu := s.Object
+	level, name := s.checks.NeededAccess(cu)
+	reached := slices.ContainsFunc(s.Observation.Owners, func(o cluster.Owner) bool { return !o.GrantedAt.IsZero() })
+	if name == "" || reached || s.checks.Rollout.IsRollback() || hubobserve.Bypasses(cu, fleetv1.BypassChecks, now) {
+		return nil
+	}
+	mc := &fleetv1.ManagementCluster{}
+	err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}, mc, client.UnsafeDisableDeepCopy)
+	if !mc.Spec.WorkloadAccess.Allows(level) {
+		s.Observation.DeniedCheck = fmt.Sprintf("check %s cannot run: management cluster %s is not registered with --workload-access=%s",
+			name, cu.Spec.ManagementCluster, level)
+	}
+	return client.IgnoreNotFound(err)
 }
 
 // verifiedMachines describes the verified machines, whatever their order. A node group without Machines has only their number.

@@ -49,6 +49,14 @@ func (s *clusterSnapshot) lastCheckedAt() (last time.Time) {
 	return last
 }
 
+// deniedCheck is the wait of a cluster whose upgrade could not be checked.
+func (s *clusterSnapshot) deniedCheck() policy.Waiting {
+	if s.DeniedCheck == "" {
+		return policy.Waiting{}
+	}
+	return waiting(policy.ReasonAccessReadOnly, "%s", s.DeniedCheck)
+}
+
 // stillBlockedByCheck is the wait of a cluster that was deferred by a check, until that passes. A Job gets a new run after a while.
 func (s *clusterSnapshot) stillBlockedByCheck() policy.Waiting {
 	if s.Phase != policy.Deferred || s.Reason != policy.ReasonCheckBlocked {

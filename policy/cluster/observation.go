@@ -110,6 +110,8 @@ type Observation struct {
 	// RefusedClass is the name of the cluster's ClusterClass if the policy refuses clusters that have one.
 	RefusedClass string
 	Claim        Claim
+	// DeniedCheck describes a check of this upgrade that the registration does not allow.
+	DeniedCheck string
 	// Checks are the runs before and after this upgrade attempt.
 	Checks   []policy.Check
 	Deferral Deferral

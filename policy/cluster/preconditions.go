@@ -27,6 +27,7 @@ func (s *clusterSnapshot) startBlocker() policy.Waiting {
 		s.k8sdBlocker(),
 		s.joinBlocker(),
 		s.retryBackoff(),
+		s.deniedCheck(),
 		s.stillBlockedByCheck(),
 	)
 }

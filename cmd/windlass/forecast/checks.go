@@ -33,8 +33,10 @@ func (r *Rollout) checkWarnings() (warnings []string) {
 			}
 		}
 		if len(lacking) > 0 {
-			register := hint.ForHub("windlass register", r.HubFlags) + " <name> -n " + r.Hub.Rollout.Namespace + " --workload-access " + string(needs)
-			warnings = append(warnings, fmt.Sprintf("Check %s needs %s for %s", rule.Name, register, policy.JoinNames(slices.Sorted(maps.Keys(lacking)))))
+			register := hint.ForHub("windlass register", r.HubFlags) + " <name> -n " + r.Hub.Rollout.Namespace +
+				" --member-context=… --workload-access=" + string(needs) + " --namespaces=…"
+			warnings = append(warnings, fmt.Sprintf("Check %s cannot run in the clusters of %s, so those that need it do not start until you run %s",
+				rule.Name, policy.JoinNames(slices.Sorted(maps.Keys(lacking))), register))
 		}
 	}
 	return slices.Compact(slices.Sorted(slices.Values(warnings)))
