@@ -110,6 +110,16 @@ rules:
   resources: [events]
   verbs: [create]
 ---
+# access: Upgrade, clusterAPI: true, with workloadAccess. A KubeadmConfig can hold a join token of its workload cluster.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: windlass-member-kubeadm-configs
+rules:
+- apiGroups: [bootstrap.cluster.x-k8s.io]
+  resources: [kubeadmconfigs] # to find removed flags of MachinePools
+  verbs: [get]
+---
 # access: Upgrade, clusterAPI: true. The custom verb replace is checked by writes.yaml: it allows setting the version and machine
 # template of a Cluster, control plane or pool. writes.yaml also limits deletions to control plane machines without a Node, which
 # block the rollout of a corrected template.
@@ -141,9 +151,6 @@ rules:
   verbs: [get]
 - apiGroups: [bootstrap.cluster.x-k8s.io]
   resources: [eksconfigtemplates, kubeadmconfigtemplates, rke2configtemplates, talosconfigtemplates] # to verify values
-  verbs: [get]
-- apiGroups: [bootstrap.cluster.x-k8s.io]
-  resources: [kubeadmconfigs] # to find removed flags of MachinePools
   verbs: [get]
 - apiGroups: [cluster.x-k8s.io]
   resources: [clusterclasses] # to find a fixed node image

@@ -27,7 +27,7 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 	read := []string{machinePools, "azure" + infrastructure, "azureaso" + infrastructure, "gcp" + infrastructure}
 	const templates = "configtemplates.bootstrap.cluster.x-k8s.io"
 	bootstrapTemplates := []string{
-		"eks" + templates, "kubeadm" + templates, "rke2" + templates, "talos" + templates, "kubeadmconfigs.bootstrap.cluster.x-k8s.io",
+		"eks" + templates, "kubeadm" + templates, "rke2" + templates, "talos" + templates,
 		"k0sworker" + templates, "kthrees" + templates, "k0sworkerconfigs.bootstrap.cluster.x-k8s.io", "kthreesconfigs.bootstrap.cluster.x-k8s.io",
 	}
 	optional := func(verb string, resources ...string) (all []permission) {
@@ -57,6 +57,11 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, Engine: fleetv1.EngineHub, Refresh: fleetv1.RefreshProvider, ClusterAPI: true},
 			false,
 			replacing,
+		},
+		"clusterAPI: true, with workload access": {
+			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, WorkloadAccess: fleetv1.WorkloadAccessRead},
+			false,
+			slices.Concat(replacing, optional("get", "secrets", "kubeadmconfigs.bootstrap.cluster.x-k8s.io")),
 		},
 		"copyTemplates": {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, CopyTemplates: []string{"AWSMachineTemplate", "VMTemplate.example.com"}},

@@ -10,8 +10,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"reflect"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,7 +21,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -85,6 +82,9 @@ func (p *Registrar) Register(ctx context.Context, old *fleetv1.ManagementCluster
 		return err
 	}
 	if err := p.check(ctx, old, r, o); err != nil {
+		return err
+	}
+	if r.KeepsKubeadmConfigs, err = p.keepsKubeadmConfigs(ctx, r, o.Settings); err != nil {
 		return err
 	}
 	if err := p.applyMemberObjects(ctx, r, o.MemberOut); err != nil {
@@ -200,35 +200,12 @@ func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r
 	if err := errors.Join(p.checkGranted(ctx, old, r, o), p.checkKeptVariables(ctx, r, o)); err != nil {
 		return err
 	}
-	same, err := Settings{RenewToken: o.RenewToken}.Registration(old)
-	same.Spec.WorkloadAccess = r.Spec.WorkloadAccess // an upgrade may be waiting for it
-	if len(without(same.Spec.Variables, r.Spec.Variables)) == 0 {
-		same.Spec.Variables = r.Spec.Variables // likewise
-	}
-	if len(without(same.Spec.CopyTemplates, r.Spec.CopyTemplates)) == 0 {
-		same.Spec.CopyTemplates = r.Spec.CopyTemplates // likewise
-	}
-	same.Spec.WebhookFields = r.Spec.WebhookFields               // likewise
-	same.Spec.CompleteK8sdUpgrades = r.Spec.CompleteK8sdUpgrades // likewise
-	if r.Spec.SetWorkerRelease {                                 // It cannot be revoked, since an upgrade may have removed the annotation.
-		same.Spec.SetWorkerRelease = true
-	}
-	dropsKind := slices.ContainsFunc(same.Agent.kinds(), func(kind string) bool { return !slices.Contains(r.Agent.kinds(), kind) })
-	if old.UID != "" && (err != nil || same.Drain != r.Drain || dropsKind || !reflect.DeepEqual(same.Spec, r.Spec)) {
-		if err := p.refuseWhileUpgrading(ctx, r.Name, "the hub's permissions cannot be changed during an upgrade", r.unblocks); err != nil {
-			return err
-		}
+	if err := p.checkUpgrades(ctx, old, r); err != nil {
+		return err
 	}
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, nil)
 	trying := Hub{Client: client.NewDryRunClient(p.Hub), Namespace: p.Hub.Namespace}
 	return trying.write(ctx, old, secret, mc)
-}
-
-// unblocks reports whether an upgrade waits because nothing refreshes machines, and can continue with this registration.
-func (r Registration) unblocks(cu *fleetv1.ClusterUpgrade) bool {
-	waits := cu.Status.Reason == policy.ReasonProviderAbsent || cu.Status.Reason == policy.ReasonEngineAbsent
-	return waits && r.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Engine == fleetv1.EngineHub &&
-		(len(r.Spec.Namespaces) == 0 || slices.Contains(r.Spec.Namespaces, cu.Spec.Cluster.Namespace))
 }
 
 // refuseWhileUpgrading returns an error while clusters of a management cluster are being upgraded. exempt may be nil.

@@ -129,12 +129,12 @@ func TestOmittedSettingsKeepTheirValues(t *testing.T) {
 
 func TestRegisteringAgainRenewsTheTokenAndUpdatesRBAC(t *testing.T) {
 	w := newFixture(t)
-	text, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade"}})
+	text, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade", RenewToken: new(true)}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	golden.Equal(t, "testdata/register.txt", text)
-	if _, err := w.register(register.Options{Settings: register.Settings{Access: "ReadOnly", Namespaces: []string{"shop"}}}); err != nil {
+	if _, err := w.register(register.Options{Settings: register.Settings{Access: "ReadOnly", Namespaces: []string{"shop"}, RenewToken: new(false)}}); err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
@@ -231,8 +231,8 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 		t.Errorf("a new token: %v", err)
 	}
 	const says = "1 cluster of mgmt-eu being upgraded (shop/eu-1 by rollout k8s-1-33-7c2f1)"
-	if _, err := w.register(register.Options{Settings: register.Settings{Access: "Upgrade"}}); err == nil || !strings.Contains(err.Error(), says) {
-		t.Errorf("other rights: %v", err)
+	if _, err := w.register(register.Options{Settings: register.Settings{Namespaces: []string{"bank"}}}); err == nil || !strings.Contains(err.Error(), says) {
+		t.Errorf("without the namespace of that cluster: %v", err)
 	}
 	p, mc, _ := w.person()
 	if err := p.Unregister(t.Context(), mc, false); err == nil || !strings.Contains(err.Error(), says) {

@@ -47,6 +47,8 @@ type Registration struct {
 	Spec fleetv1.ManagementClusterSpec
 	// Drain allows the hub to drain nodes. Draining is always allowed with refresh: K8sd, and never with engine: Agent.
 	Drain bool
+	// KeepsKubeadmConfigs lets the hub read KubeadmConfigs even without workload access.
+	KeepsKubeadmConfigs bool
 	// EngineImage is the agent's image. If it is empty, the agent's Deployment is not changed.
 	EngineImage string
 	// Agent has the settings of the agent.
@@ -88,6 +90,9 @@ func (r Registration) roles() []string {
 	}
 	if r.replacesMachines() {
 		roles = append(roles, clusterAPIRole)
+	}
+	if r.readsKubeadmConfigs() {
+		roles = append(roles, kubeadmConfigsRole)
 	}
 	if r.copiesTemplates() {
 		roles = append(roles, copiesRole)

@@ -64,7 +64,7 @@ func describeToken(r Registration, mc *fleetv1.ManagementCluster, expires time.T
 	case c != nil && c.Reason == fleetv1.RenewalFailedReason:
 		return "Warning: " + c.Reason + ": " + c.Message
 	case r.Spec.RenewToken:
-		return "The hub renews its token when half of its lifetime has passed."
+		return "The hub renews its token automatically."
 	}
 	return fmt.Sprintf("The hub's token expires on %s. To renew it, run this command again.", formatTime(expires))
 }
