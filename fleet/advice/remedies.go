@@ -30,7 +30,6 @@ var (
 	promote        = act("end the soak without the check", "promote")
 	bypassChecks   = bypass("checks", "continue without its checks")
 	bypassCalendar = bypass("calendar", "upgrade a cluster outside its maintenance windows")
-	renew          = register("renew the registration")
 	editCluster    = inManagementCluster("fix the cause in its management cluster, and it continues", "edit")
 	inspectCluster = inManagementCluster("fix the cause, and it continues. See the state of the cluster", "describe")
 )
@@ -118,6 +117,15 @@ func register(when string, flags ...string) remedy {
 		step := Step{When: when, Verb: "register", Args: []string{s.member}, Flags: append([]string{"--member-context=…"}, flags...)}
 		return stepsIf(s.ManagementCluster(s.namespace, s.member) != nil, step)
 	}
+}
+
+// renew adds --renew-token if the token expires or has expired, since the next one may last only a day.
+func renew(s subject) []Step {
+	mc := s.ManagementCluster(s.namespace, s.member)
+	if mc != nil && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.CredentialExpiresCondition) {
+		return register("renew the registration, and allow the hub to renew its token", "--renew-token")(s)
+	}
+	return register("renew the registration")(s)
 }
 
 func pods(subject) []Step { return kubectl("check its pods", "get", []string{"pods"}) }

@@ -79,8 +79,8 @@ func TestCredentialExpiryIsReportedTwoWeeksAhead(t *testing.T) {
 	}{
 		"the expiry is unknown":     {},
 		"in two weeks and a second": {expires: new(metav1.NewTime(now.Add(14*24*time.Hour + time.Second)))},
-		"in less than two weeks":    {new(metav1.NewTime(now.Add(48 * time.Hour))), "the hub's credential expires on 2026-12-03 00:00 UTC; register the management cluster again to renew it"},
-		"already expired":           {new(metav1.NewTime(now.Add(-48 * time.Hour))), "the hub's credential expires on 2026-11-29 00:00 UTC; register the management cluster again to renew it"},
+		"in less than two weeks":    {new(metav1.NewTime(now.Add(48 * time.Hour))), "the hub's credential expires on 2026-12-03 00:00 UTC; register the management cluster again with --renew-token"},
+		"already expired":           {new(metav1.NewTime(now.Add(-48 * time.Hour))), "the hub's credential expires on 2026-11-29 00:00 UTC; register the management cluster again with --renew-token"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := fleetv1.ManagementClusterStatus{}

@@ -112,6 +112,8 @@ type entry struct {
 	info         info
 	installation installation
 	credential   credential
+	// renewalFailingSince is never reset, because a renewed token gets a new connection.
+	renewalFailingSince time.Time
 }
 
 // Provider holds the connected management clusters. It implements multicluster.Provider and

@@ -160,8 +160,8 @@ func (r *Reconciler) inspect(
 	if err != nil {
 		return f, err
 	}
-	c, renewAt := token.current(r.Clock.Now())
-	f.expires, f.renewAt = c.expires, renewAt
+	c, _ := token.current(r.Clock.Now())
+	f.setCredential(mc, c, r.Clock.Now())
 	err = r.Provider.Connect(ctx, name, Connection{
 		Config: c.config,
 		Hash:   fmt.Sprint(c.hash, mc.Spec.Namespaces, mc.Spec.Engine, mc.Spec.Refresh, mc.Spec.Access),
@@ -175,13 +175,18 @@ func (r *Reconciler) inspect(
 		f.health = r.Provider.Health(name)
 		return f, nil //nolint:nilerr // an unreachable management cluster is a finding
 	}
-	r.Provider.entry(name).credential = registered
+	e := r.Provider.entry(name)
+	e.credential = registered
 	f.health = r.Provider.Probe(ctx, name)
 	if f.health.State != Ready {
 		return f, nil
 	}
-	r.renewIfDue(ctx, mc, token, &f)
+	r.renewIfDue(ctx, mc, e, token, &f)
 	err = r.readDetails(ctx, name, mc, &f)
+	if f.readError != nil && stateOf(f.readError) == Unreachable { // An outage can begin just after the probe.
+		f.health.State = Unreachable
+		f.health.Message = stableText(f.readError)
+	}
 	return f, err
 }
 

@@ -445,3 +445,19 @@ func TestTooManyClustersAreReportedWhileReadyStaysTrue(t *testing.T) {
 		t.Errorf("it says %q", got)
 	}
 }
+
+func TestAnOutageAfterTheProbeIsNotAMissingPermission(t *testing.T) {
+	s := serve(t, func(s *server) {
+		s.tokens = func(w http.ResponseWriter, r *http.Request) bool {
+			fails := strings.HasSuffix(r.URL.Path, "/leases")
+			if fails {
+				http.Error(w, "no healthy upstream", http.StatusServiceUnavailable)
+			}
+			return fails
+		}
+	})
+	want := conditions("False Unreachable", "False Unreachable", "Unknown Unreachable", "Unknown Unreachable")
+	if diff := cmp.Diff(want, conditionSummary(newHub(t, kubeconfigFor(s)).reconcile())); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

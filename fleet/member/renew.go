@@ -12,6 +12,8 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/rest"
@@ -27,6 +29,15 @@ const (
 	// renewedFromKey is the hash of the kubeconfig that the token descends from. A new registration makes the token obsolete.
 	renewedFromKey = "kubeconfig-hash"
 )
+
+const (
+	// renewalsPerLifetime leaves 21 hours of a 24-hour token for an outage. Each renewal costs a new connection, with its lists.
+	renewalsPerLifetime = 8
+	// renewalPatience is how long renewals may fail before that requires action.
+	renewalPatience = time.Hour
+)
+
+var errNotRenewable = errors.New("the kubeconfig has no ServiceAccount token that expires")
 
 // renewal is the state of the token of one management cluster.
 type renewal struct {
@@ -57,7 +68,19 @@ func (n renewal) current(now time.Time) (c credential, renewAt time.Time) {
 	c.config = withToken(c.config, token)
 	c.expires = credentialExpiry(c.config)
 	c.hash += claims.expiry().String()
-	return c, claims.expiry().Add(-claims.lifetime() / 2)
+	return c, claims.expiry().Add(c.renewalInterval() - claims.lifetime())
+}
+
+// renewalInterval is not positive for a credential that cannot be renewed.
+func (c credential) renewalInterval() time.Duration {
+	return claimsOf(c.config.BearerToken).lifetime() / renewalsPerLifetime
+}
+
+// setCredential records the credential in use.
+func (f *findings) setCredential(mc *fleetv1.ManagementCluster, c credential, now time.Time) {
+	f.expires = c.expires
+	interval := c.renewalInterval()
+	f.renewing = mc.Spec.RenewToken && interval > 0 && c.expires != nil && c.expires.Sub(now) > interval
 }
 
 func withToken(cfg *rest.Config, token string) *rest.Config {
@@ -66,22 +89,38 @@ func withToken(cfg *rest.Config, token string) *rest.Config {
 	return cfg
 }
 
-// renewIfDue replaces the token when half of its lifetime has passed. The next reconcile connects with the new one. After a crash
+// renewIfDue replaces the token once in each renewalInterval. The next reconcile connects with the new one. After a crash
 // before it is stored the old one is still valid, and the renewal is repeated.
-func (r *Reconciler) renewIfDue(ctx context.Context, mc *fleetv1.ManagementCluster, n renewal, f *findings) {
+func (r *Reconciler) renewIfDue(ctx context.Context, mc *fleetv1.ManagementCluster, e *entry, n renewal, f *findings) {
 	now := r.Clock.Now()
-	if !mc.Spec.RenewToken || now.Before(f.renewAt) {
+	c, renewAt := n.current(now)
+	if !mc.Spec.RenewToken || now.Before(renewAt) {
 		return
 	}
-	c, _ := n.current(now)
 	token, err := r.requestToken(ctx, c.config, claimsOf(n.registered.config.BearerToken))
 	if err == nil {
 		err = r.storeToken(ctx, mc, n, token)
 	}
-	if f.renewalError = err; err == nil {
-		c, f.renewAt = n.current(now)
-		f.expires = c.expires
+	if err == nil {
+		c, _ = n.current(now)
+		f.setCredential(mc, c, now)
+		return
 	}
+	if e.renewalFailingSince.IsZero() {
+		e.renewalFailingSince = now
+	}
+	neverAllowed := renewAt.IsZero() && apierrors.IsForbidden(err)
+	misconfigured := neverAllowed || errors.Is(err, errNotRenewable)
+	lasting := now.Sub(e.renewalFailingSince) >= min(renewalPatience, c.renewalInterval())
+	if misconfigured || lasting || !f.renewing || reportsFailedRenewal(mc) {
+		f.renewalError = err
+	}
+}
+
+// reportsFailedRenewal keeps a restart of the hub from clearing that condition.
+func reportsFailedRenewal(mc *fleetv1.ManagementCluster) bool {
+	c := meta.FindStatusCondition(mc.Status.Conditions, fleetv1.CredentialExpiresCondition)
+	return c != nil && c.Reason == fleetv1.RenewalFailedReason
 }
 
 // requestToken returns a new token like the registered one, after the management cluster has accepted it.
@@ -89,7 +128,7 @@ func (r *Reconciler) requestToken(ctx context.Context, cfg *rest.Config, like to
 	account, isAccount := strings.CutPrefix(like.Subject, "system:serviceaccount:")
 	namespace, name, _ := strings.Cut(account, ":")
 	if !isAccount || like.expiry().IsZero() {
-		return "", errors.New("the kubeconfig has no ServiceAccount token that expires")
+		return "", errNotRenewable
 	}
 	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: new(int64(like.lifetime().Seconds()))}}
 	err := r.withClient(cfg, func(c client.Client) error {

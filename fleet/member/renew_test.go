@@ -16,7 +16,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	clocktesting "k8s.io/utils/clock/testing"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
@@ -53,6 +55,22 @@ func (i *issuer) handle(w http.ResponseWriter, r *http.Request) bool {
 	return true
 }
 
+func hubWithTokens(t *testing.T, renew bool) (*hub, *server, *issuer) {
+	t.Helper()
+	h := newHub(t, "not yet one")
+	tokens := &issuer{clock: h.clock}
+	s := serve(t, func(s *server) { s.tls, s.tokens = true, tokens.handle })
+	h.register(kubeconfig("insecure-skip-tls-verify: true, server: '"+s.URL+"'", "token: "+tokenFrom(now)))
+	h.edit(func(s *fleetv1.ManagementClusterSpec) { s.RenewToken = renew })
+	return h, s, tokens
+}
+
+func (h *hub) restart() {
+	h.reconciler.Provider.Disconnect(member.Name("fleet", "a"))
+	p, _ := started(h.t, member.Options{})
+	h.reconciler = &member.Reconciler{Hub: h.client, Live: h.client, Provider: p, Outbound: h.reconciler.Outbound, Clock: h.clock}
+}
+
 func TestTokenRenewal(t *testing.T) {
 	type state struct {
 		Ready, Expires string
@@ -61,9 +79,9 @@ func TestTokenRenewal(t *testing.T) {
 		Issued int32
 	}
 	type step struct {
-		at            time.Duration
-		deny, restart bool
-		want          state
+		at                  time.Duration
+		deny, gone, restart bool
+		want                state
 	}
 	const ready, failed = "True Available", "True RenewalFailed"
 	for name, c := range map[string]struct {
@@ -74,16 +92,32 @@ func TestTokenRenewal(t *testing.T) {
 			{want: state{ready, "True ExpiresSoon", day, 0}},
 			{at: day, want: state{"False Unauthorized", "True ExpiresSoon", day, 0}},
 		}},
-		"at once, then at half of the lifetime, also after a restart": {renew: true, steps: []step{
+		"at once, then after an eighth of the lifetime, also after a restart": {renew: true, steps: []step{
 			{at: time.Hour, want: state{ready, "", 25 * time.Hour, 1}},
-			{at: 12 * time.Hour, want: state{ready, "", 25 * time.Hour, 1}},
-			{at: 13 * time.Hour, want: state{ready, "", 37 * time.Hour, 2}},
-			{at: 30 * time.Hour, restart: true, want: state{ready, "", 54 * time.Hour, 3}},
-			{at: 40 * time.Hour, want: state{ready, "", 54 * time.Hour, 3}},
+			{at: 3 * time.Hour, want: state{ready, "", 25 * time.Hour, 1}},
+			{at: 4 * time.Hour, want: state{ready, "", 28 * time.Hour, 2}},
+			{at: 27 * time.Hour, restart: true, want: state{ready, "", 51 * time.Hour, 3}},
+			{at: 29 * time.Hour, want: state{ready, "", 51 * time.Hour, 3}},
 		}},
-		"a failure is reported while the token still works": {renew: true, steps: []step{
+		"a permission that was never granted is reported at once": {renew: true, steps: []step{
+			{deny: true, want: state{ready, failed, day, 0}},
+		}},
+		"a failure shortly before the expiry is reported at once": {renew: true, steps: []step{
 			{want: state{ready, "", day, 1}},
-			{at: 12 * time.Hour, deny: true, want: state{ready, failed, day, 1}},
+			{at: 21 * time.Hour, deny: true, restart: true, want: state{ready, failed, day, 1}},
+		}},
+		"an outage reports the token only shortly before its expiry": {renew: true, steps: []step{
+			{want: state{ready, "", day, 1}},
+			{at: 20 * time.Hour, gone: true, want: state{"False Unreachable", "", day, 1}},
+			{at: 21 * time.Hour, gone: true, want: state{"False Unreachable", "True ExpiresSoon", day, 1}},
+			{at: 23 * time.Hour, want: state{ready, "", 47 * time.Hour, 2}},
+		}},
+		"a failure is reported after an hour, until a renewal succeeds": {renew: true, steps: []step{
+			{want: state{ready, "", day, 1}},
+			{at: 3 * time.Hour, deny: true, want: state{ready, "", day, 1}},
+			{at: 4*time.Hour - time.Second, deny: true, want: state{ready, "", day, 1}},
+			{at: 4 * time.Hour, deny: true, want: state{ready, failed, day, 1}},
+			{at: 12 * time.Hour, deny: true, restart: true, want: state{ready, failed, day, 1}},
 			{at: 13 * time.Hour, want: state{ready, "", 37 * time.Hour, 2}},
 		}},
 		"a hub that was down for too long": {renew: true, steps: []step{
@@ -92,17 +126,13 @@ func TestTokenRenewal(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			h := newHub(t, "not yet one")
-			tokens := &issuer{clock: h.clock}
-			s := serve(t, func(s *server) { s.tls, s.tokens = true, tokens.handle })
-			h.register(kubeconfig("insecure-skip-tls-verify: true, server: '"+s.URL+"'", "token: "+tokenFrom(now)))
-			h.edit(func(s *fleetv1.ManagementClusterSpec) { s.RenewToken = c.renew })
+			h, s, tokens := hubWithTokens(t, c.renew)
 			for _, step := range c.steps {
 				h.clock.SetTime(now.Add(step.at))
 				tokens.denies.Store(step.deny)
+				s.gone.Store(step.gone)
 				if step.restart {
-					p, _ := started(t, member.Options{})
-					h.reconciler = &member.Reconciler{Hub: h.client, Live: h.client, Provider: p, Outbound: h.reconciler.Outbound, Clock: h.clock}
+					h.restart()
 				}
 				status := h.reconcile()
 				got := state{
@@ -114,5 +144,49 @@ func TestTokenRenewal(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// The alert WindlassCredentialExpires is silent while the condition CredentialExpires is absent.
+func TestSixMonthsOfDailyTokensWithOutagesRequireNoAction(t *testing.T) {
+	h, s, tokens := hubWithTokens(t, true)
+	after := func(d time.Duration) {
+		t.Helper()
+		h.clock.Step(d)
+		mc := registered("a", now)
+		mc.Spec.RenewToken = true
+		mc.Status = h.reconcile()
+		if c := conditionSummary(mc.Status)[fleetv1.CredentialExpiresCondition]; c != "" {
+			t.Fatalf("after %s, CredentialExpires is %s", h.clock.Since(now), c)
+		}
+		state := &hubstate.State{Objects: hubstate.Objects{ManagementClusters: []*fleetv1.ManagementCluster{mc}}}
+		if required := advice.Required(state, h.clock.Now()); len(required) > 0 && !s.gone.Load() {
+			t.Fatalf("after %s, action is required: %+v", h.clock.Since(now), required)
+		}
+	}
+	during := func(fault *atomic.Bool, d time.Duration) {
+		t.Helper()
+		fault.Store(true)
+		after(time.Minute)
+		after(d)
+		fault.Store(false)
+		after(time.Minute)
+	}
+	const untilAlmostDue = 3*time.Hour - time.Minute // the worst time for an outage to start
+	after(0)
+	for h.clock.Since(now) < 183*day {
+		after(untilAlmostDue)
+		during(&tokens.denies, 50*time.Minute)
+
+		after(untilAlmostDue)
+		during(&s.gone, 17*time.Hour)
+
+		after(untilAlmostDue)
+		h.restart()
+		after(21 * time.Hour)
+
+		h.clock.Step(20 * time.Hour)
+		h.restart()
+		during(&tokens.denies, time.Minute)
 	}
 }

@@ -54,8 +54,9 @@ type findings struct {
 	clustersUntil *metav1.Time
 	overLimit     int
 	expires       *metav1.Time
-	// renewAt is when the hub renews its token next; zero if it has renewed none. renewalError is why that failed just now.
-	renewAt      time.Time
+	// renewing means that the hub renews its token, and that more than one renewal interval is left for that.
+	renewing bool
+	// renewalError is why the renewal has failed just now, if that requires action.
 	renewalError error
 	// machinePoolsUnread means that the hub may not list MachinePools.
 	machinePoolsUnread bool
@@ -130,19 +131,19 @@ func setCondition(s *fleetv1.ManagementClusterStatus, generation int64, kind str
 	meta.SetStatusCondition(&s.Conditions, c)
 }
 
-// credentialExpires is the condition CredentialExpires. It is absent while the hub renews the token on schedule.
+// credentialExpires is the condition CredentialExpires. It is absent while the hub is expected to renew the token in time.
 func credentialExpires(f findings, now time.Time) *metav1.Condition {
 	switch {
 	case f.renewalError != nil:
 		c := trueCondition(fleetv1.CredentialExpiresCondition, fleetv1.RenewalFailedReason)
 		c.Message = "the hub cannot renew its token: " + stableText(f.renewalError) + "; register the management cluster again with --renew-token"
 		return &c
-	case now.Before(f.renewAt), f.expires == nil, f.expires.Sub(now) >= 14*24*time.Hour: // as in the alert WindlassCredentialExpires
+	case f.renewing, f.expires == nil, f.expires.Sub(now) >= 14*24*time.Hour: // as in the alert WindlassCredentialExpires
 		return nil
 	}
 	c := trueCondition(fleetv1.CredentialExpiresCondition, fleetv1.ExpiresSoonReason)
 	c.Message = "the hub's credential expires on " + f.expires.UTC().Format("2006-01-02 15:04 UTC") +
-		"; register the management cluster again to renew it"
+		"; register the management cluster again with --renew-token"
 	return &c
 }
 

@@ -24,7 +24,7 @@ const (
 	// absent with access: ReadOnly.
 	WriteConfinedCondition = "WriteConfined"
 	// CredentialExpiresCondition is True from 14 days before the hub's credential for a management cluster expires, or, with
-	// spec.renewToken, while the renewal fails; else it is absent.
+	// spec.renewToken, while renewals keep failing or the token is about to expire; else it is absent.
 	CredentialExpiresCondition = "CredentialExpires" //nolint:gosec // it holds no credential
 
 	// HealthyCondition reports whether a workload cluster is healthy as Cluster API sees it.
@@ -85,7 +85,7 @@ const (
 	// NotConfinedReason means that no admission policy restricts the hub's writes; run `windlass register`.
 	// +windlass:reason=ManagementCluster;act
 	NotConfinedReason = "NotConfined"
-	// ExpiresSoonReason means that the credential expires within 14 days; run `windlass register`.
+	// ExpiresSoonReason means that the credential expires within 14 days; run `windlass register --renew-token`.
 	// +windlass:reason=ManagementCluster;act
 	ExpiresSoonReason = "ExpiresSoon"
 	// RenewalFailedReason means that the hub cannot renew its token; run `windlass register --renew-token`.

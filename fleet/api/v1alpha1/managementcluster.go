@@ -156,7 +156,7 @@ type ManagementClusterSpec struct {
 	// grant is deprecated and has no effect: the engine orders the machines in every management cluster.
 	// +optional
 	Grant Grant `json:"grant,omitempty"`
-	// renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
+	// renewToken lets the hub renew its ServiceAccount token after an eighth of its lifetime. The ServiceAccount needs the
 	// permission to create its own tokens, so a stolen token can be renewed too. Default: false.
 	// +optional
 	RenewToken bool `json:"renewToken,omitempty"`
