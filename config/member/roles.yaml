@@ -162,6 +162,9 @@ rules:
 - apiGroups: [helm.toolkit.fluxcd.io]
   resources: [helmreleases]
   verbs: [get]
+- apiGroups: [""]
+  resources: [configmaps] # valuesFrom of a HelmRelease
+  verbs: [get]
 - apiGroups: [kustomize.toolkit.fluxcd.io]
   resources: [kustomizations]
   verbs: [get]

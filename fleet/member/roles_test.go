@@ -38,7 +38,7 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 	}
 	replacing := slices.Concat(optional("delete", "machines.cluster.x-k8s.io"), optional("get", machinePools), optional("get", bootstrapTemplates...),
 		optional("patch", read...), optional("get", "helmreleases.helm.toolkit.fluxcd.io", "kustomizations.kustomize.toolkit.fluxcd.io",
-			"gitrepositories.source.toolkit.fluxcd.io", "applications.argoproj.io"),
+			"gitrepositories.source.toolkit.fluxcd.io", "applications.argoproj.io", "configmaps"),
 		optional("get", "clusterclasses.cluster.x-k8s.io", "vspheremachinetemplates.vmware."+capi.InfrastructureGroup))
 	copied := []string{"awsmachinetemplates." + capi.InfrastructureGroup, "vmtemplates.example.com"}
 	drain := permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
