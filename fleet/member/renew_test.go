@@ -20,6 +20,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 const day = 24 * time.Hour
@@ -148,7 +149,7 @@ func TestTokenRenewal(t *testing.T) {
 }
 
 // The alert WindlassCredentialExpires is silent while the condition CredentialExpires is absent.
-func TestSixMonthsOfDailyTokensWithOutagesRequireNoAction(t *testing.T) {
+func TestDailyTokensRequireNoActionAtAnyPointInSixMonthsWithOutages(t *testing.T) {
 	h, s, tokens := hubWithTokens(t, true)
 	after := func(d time.Duration) {
 		t.Helper()
@@ -173,8 +174,12 @@ func TestSixMonthsOfDailyTokensWithOutagesRequireNoAction(t *testing.T) {
 		after(time.Minute)
 	}
 	const untilAlmostDue = 3*time.Hour - time.Minute // the worst time for an outage to start
+	length := 7 * day
+	if sample.Runs(t, false) {
+		length = 183 * day
+	}
 	after(0)
-	for h.clock.Since(now) < 183*day {
+	for h.clock.Since(now) < length {
 		after(untilAlmostDue)
 		during(&tokens.denies, 50*time.Minute)
 
