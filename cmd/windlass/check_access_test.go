@@ -61,7 +61,7 @@ func TestNoClusterStartsWhoseChecksCannotRun(t *testing.T) {
 		{rule: "AfterCluster", check: "builtin: Workloads", want: canaryWaits},
 		{rule: "Soak, waves: [canaries]", check: "builtin: Webhooks", want: canaryWaits},
 		{rule: "Finally", check: jobCheckSpec, want: canaryWaits},
-		{"AfterCluster, waves: [rest]", jobCheckSpec, fleetv1.WorkloadAccessRead, "NoSuccessYet: register skip cancel", []string{"eu-1"}},
+		{"AfterCluster, waves: [rest]", jobCheckSpec, fleetv1.WorkloadAccessRead, "AccessReadOnly: register skip cancel", []string{"eu-1"}},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
 			s := rolloutWithCheck(t, c.check, c.rule)
@@ -105,7 +105,7 @@ func TestATrialDoesNotStartWithoutAccessForTheChecksOfTheCanaries(t *testing.T) 
 	virtual.Edit(s.env, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Recovery = fleetv1.RecoveryAutomatic })
 	s.env.RevokeWorkloadAccess(mgmt)
 	before := s.env.Nodes()
-	steps := s.expect(4*time.Hour, "AccessReadOnly: register skip cancel")
+	steps := s.expect(4*time.Hour, "NoSuccessYet: register skip cancel")
 	if diff := cmp.Diff(before, s.env.Nodes()); diff != "" {
 		t.Errorf("nodes (-before +after):\n%s", diff)
 	}

@@ -173,10 +173,12 @@ func allowChecks(s subject) []Step {
 	return nil
 }
 
-// allowChecksOfWave is allowChecks for a wait that any cluster of the current wave can cause.
+// allowChecksOfWave is allowChecks for a wait that any cluster of the current wave, or one that soaks, can cause.
 func allowChecksOfWave(s subject) []Step {
 	ro := s.ownRollout()
-	wave := s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave == ro.Status.Wave })
+	wave := s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Wave == ro.Status.Wave || cu.Status.Phase == fleetv1.UpgradeSucceeded
+	})
 	return allowChecks(s.with(slices.Concat(wave, s.clusters)...))
 }
 
