@@ -155,10 +155,10 @@ func (s *clusterSnapshot) workloadCommand(step cluster.Step) string {
 }
 
 // writeK8sdUpgrade completes or deletes the Upgrade that the decision has seen.
-func (r *Reconciler) writeK8sdUpgrade(ctx context.Context, s *clusterSnapshot, action cluster.Action) error {
+func (dial workloadDialer) writeK8sdUpgrade(ctx context.Context, s *clusterSnapshot, action cluster.Action) error {
 	ctx, cancel := context.WithTimeout(ctx, workloadTimeout)
 	defer cancel()
-	c, err := r.dialer().connect(ctx, s)
+	c, err := dial.connect(ctx, s)
 	if err != nil {
 		return err
 	}
@@ -166,7 +166,6 @@ func (r *Reconciler) writeK8sdUpgrade(ctx context.Context, s *clusterSnapshot, a
 	if err := s.Writer.CheckClaim(ctx, s.State.Cluster); err != nil {
 		return err
 	}
-	defer r.workloads.forget(s.State.Cluster.UID)
 	if action == cluster.DeleteK8sdUpgrade {
 		err = s.k8sdUpgrade.Delete(ctx, c)
 	} else {

@@ -352,7 +352,8 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	case cluster.PushCommit:
 		r.commits().queuePush(ctx, *s)
 	case cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade:
-		err = r.writeK8sdUpgrade(ctx, s, step.Action)
+		err = r.dialer().writeK8sdUpgrade(ctx, s, step.Action)
+		r.workloads.forget(s.State.Cluster.UID)
 	default:
 		err = s.execute(ctx, step, now)
 	}
