@@ -124,7 +124,7 @@ test-oldest-readme: build controller-manager
 
 # The sandbox has no network, so all modules and binaries are downloaded first.
 .PHONY: test-e2e
-test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. Needs root (docs/testing.md).
+test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. Needs root (docs/development/testing.md).
 	@test/e2e/sandbox/isolate.sh check
 	go mod download
 	go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
@@ -166,14 +166,14 @@ tour: ## Play an upgrade of 500 clusters in virtual time and print its calendar:
 	@go run ./test/tour
 
 .PHONY: bench
-bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/benchmarks.md).
+bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/operations/benchmarks.md).
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
 	go test -run '^$$' -bench . -benchtime 1x ./cmd/windlass/dryrun
 	go test -run '^$$' -bench . ./cmd/windlass/board
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 
 .PHONY: bench-season
-bench-season: ## Run fleets for six months in virtual time, with images and in place (docs/benchmarks.md).
+bench-season: ## Run fleets for six months in virtual time, with images and in place (docs/operations/benchmarks.md).
 	GOGC=800 go test -v -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/virtual
 
 # BENCH selects the parts of bench-scale, as go test -bench does.
@@ -279,7 +279,7 @@ IMAGES := registry.example.com/windlass
 URL := https://example.com/windlass/$(VERSION)
 PLATFORMS := linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
 .PHONY: release
-release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.1.0 IMAGES=… URL=… (docs/release.md).
+release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.1.0 IMAGES=… URL=… (docs/development/publishing-a-release.md).
 	@go run ./cmd/tools/release/cmd/release -version '$(VERSION)' -images '$(IMAGES)' -url '$(URL)' -platforms '$(PLATFORMS)' \
 		-cyclonedx-gomod $(CYCLONEDX_GOMOD)
 	cat dist/checksums.txt

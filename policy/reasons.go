@@ -56,7 +56,7 @@ var (
 	ReasonNothingProven = declare(OfRollout, "NothingProven", ByPerson,
 		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that")
 	ReasonRolledBack = declare(OfRollout, "RolledBack", ByEvent,
-		"an image has failed, and the clusters that it has broken are [rolled back](recovery.md#a-bad-image-is-undone); the next release supersedes the rollout", Covered, Idle)
+		"an image has failed, and the clusters that it has broken are [rolled back](guides/automatic-recovery.md#a-bad-image-is-undone); the next release supersedes the rollout", Covered, Idle)
 	ReasonRetrying = declare(OfRollout, "Retrying", ByEvent,
 		"Halted: only retried clusters run; the rollout continues when they succeed", Covered)
 )
@@ -65,7 +65,7 @@ var (
 var (
 	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", Routine, Covered)
 	ReasonWaitingForTrial = declare(OfRollout, "WaitingForTrial", ByEvent,
-		"another cluster [tries the version or image first](policy.md#whoever-goes-first-is-a-canary); the message names it", Routine, Covered)
+		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary); the message names it", Routine, Covered)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
 		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", Routine, Covered)
 	ReasonBudgetReserved = declare(OfRollout, "BudgetReserved", ByEvent,
@@ -261,7 +261,7 @@ var (
 	ReasonWaitingForOwner = declare(OfUpgrade, "WaitingForOwner", ByEvent,
 		"a node group has a machine in progress, which finishes first", ReleasesSlot, ShowsAtWork)
 	ReasonStaleOwnerRelease = declare(OfUpgrade, "StaleOwnerRelease", ByEvent,
-		"the hub is removing a [release annotation](provider.md#annotations-on-node-groups) that would downgrade machines")
+		"the hub is removing a [release annotation](reference/canonical-controllers.md#annotations-on-node-groups) that would downgrade machines")
 	ReasonEngineWaits = declare(OfUpgrade, "EngineWaits", ByEvent,
 		"the engine is waiting before the next machine; the message has [its reason](engine.md#order-of-machines)", ReleasesSlot, ShowsAtWork)
 	ReasonEngineError = declare(OfUpgrade, "EngineError", ByEvent,
@@ -273,7 +273,7 @@ var (
 	ReasonMachineNotProven = declare(OfUpgrade, "MachineNotProven", ByEvent,
 		"a refreshed machine is not verified yet: it is unhealthy, or has an older kubelet", ReleasesSlot)
 	ReasonNotVerified = declare(OfUpgrade, "NotVerified", ByEvent,
-		"the machines of a node group are upgraded, but [other evidence](concepts.md#verification) contradicts the target, or none confirms it. "+
+		"the machines of a node group are upgraded, but [other evidence](concepts/overview.md#verification) contradicts the target, or none confirms it. "+
 			"The cluster fails at its progress deadline", Covered)
 	ReasonConfirming = declare(OfUpgrade, "Confirming", AtInstant,
 		"all machines are verified, and are checked once more")

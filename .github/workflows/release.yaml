@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Releases a tag: docs/release.md. The repository needs the variable IMAGES, for example registry.example.com/windlass, and the secrets
+# Releases a tag: docs/development/publishing-a-release.md. The repository needs the variable IMAGES, for example registry.example.com/windlass, and the secrets
 # REGISTRY_USER and REGISTRY_PASSWORD, which may push there.
 name: Release
 on:

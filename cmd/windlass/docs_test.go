@@ -220,10 +220,14 @@ func TestDocumentationLinksResolve(t *testing.T) {
 
 func TestEveryPageIsInAnIndex(t *testing.T) {
 	for _, name := range pages(t) {
-		folder, base := filepath.Split(name)
-		if base == "README.md" {
+		if filepath.Base(name) == "README.md" {
 			continue
 		}
+		folder := "docs/"
+		if strings.HasPrefix(name, "docs/spec/") {
+			folder = "docs/spec/"
+		}
+		base := strings.TrimPrefix(name, folder)
 		if !strings.Contains(page(t, folder+"README.md"), "]("+base+")") {
 			t.Errorf("%sREADME.md does not list %s", folder, base)
 		}
@@ -232,14 +236,14 @@ func TestEveryPageIsInAnIndex(t *testing.T) {
 
 func TestCommandExamplesMatchTheOutput(t *testing.T) {
 	const example = "cmd/windlass/testdata/inventory.txt"
-	if !strings.Contains(page(t, "docs/cli.md"), page(t, example)) {
-		t.Errorf("docs/cli.md does not show %s as it is", example)
+	if !strings.Contains(page(t, "docs/guides/cli.md"), page(t, example)) {
+		t.Errorf("docs/guides/cli.md does not show %s as it is", example)
 	}
 }
 
 func TestTheCommandReferenceIsCurrent(t *testing.T) {
-	header, _, _ := strings.Cut(page(t, "docs/cli.md"), "# ")
-	text := header + "# Command reference\n\nGenerated from `--help`. The [CLI guide](cli.md) has examples.\n"
+	header, _, _ := strings.Cut(page(t, "docs/guides/cli.md"), "# ")
+	text := header + "# Command reference\n\nGenerated from `--help`. The [CLI guide](../guides/cli.md) has examples.\n"
 	var add func(c *cobra.Command)
 	add = func(c *cobra.Command) {
 		var help strings.Builder
@@ -252,5 +256,5 @@ func TestTheCommandReferenceIsCurrent(t *testing.T) {
 		}
 	}
 	add(root("windlass", dependencies{}))
-	golden.Equal(t, filepath.Join(repository, "docs/commands.md"), regexp.MustCompile(`\(default ".*\.kube/cache"\)`).ReplaceAllString(text, `(default "~/.kube/cache")`))
+	golden.Equal(t, filepath.Join(repository, "docs/reference/commands.md"), regexp.MustCompile(`\(default ".*\.kube/cache"\)`).ReplaceAllString(text, `(default "~/.kube/cache")`))
 }

@@ -44,7 +44,7 @@ var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h")
 
 func patchingBlocks(t *testing.T, language string) (blocks []string) {
 	t.Helper()
-	for _, match := range regexp.MustCompile("(?s)\n\n```"+language+"\n(.*?)```").FindAllStringSubmatch(page(t, "docs/patching.md"), -1) {
+	for _, match := range regexp.MustCompile("(?s)\n\n```"+language+"\n(.*?)```").FindAllStringSubmatch(page(t, "docs/guides/keep-a-fleet-patched.md"), -1) {
 		blocks = append(blocks, match[1])
 	}
 	return blocks

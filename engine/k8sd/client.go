@@ -6,7 +6,7 @@
 //
 // The connection uses only credentials that the management cluster already has. The kubeconfig Secret has the address of
 // the workload API server. That server forwards a port to the k8sd-proxy pod on the node, and the pod forwards to k8sd
-// (see docs/protocol.md). The connection uses TLS. The certificate is self-signed, so the client pins the first one that
+// (see docs/development/in-place-upgrade-protocol.md). The connection uses TLS. The certificate is self-signed, so the client pins the first one that
 // it sees.
 package k8sd
 

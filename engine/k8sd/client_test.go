@@ -30,7 +30,7 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-// The expected values are specified in docs/protocol.md (calls to k8sd).
+// The expected values are specified in docs/development/in-place-upgrade-protocol.md (calls to k8sd).
 func TestRequestsFollowTheProtocol(t *testing.T) {
 	w := newFixture(t, "n0")
 	c := w.client(defaults)

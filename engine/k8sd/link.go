@@ -40,7 +40,7 @@ func newLink(node Node, w *workload, opts Options, verify func(tls.ConnectionSta
 	l.semaphore <- struct{}{}
 	l.transport = &http.Transport{
 		DialContext: l.dial,
-		// k8sd's certificate is self-signed, so it is pinned on first use (docs/protocol.md).
+		// k8sd's certificate is self-signed, so it is pinned on first use (docs/development/in-place-upgrade-protocol.md).
 		TLSClientConfig: &tls.Config{
 			InsecureSkipVerify: true, //nolint:gosec // VerifyConnection checks the pin
 			VerifyConnection:   verify,

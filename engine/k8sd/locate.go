@@ -25,7 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 )
 
-// Names of the Secrets and pods that are needed to connect to a node (docs/protocol.md, connecting to k8sd).
+// Names of the Secrets and pods that are needed to connect to a node (docs/development/in-place-upgrade-protocol.md, connecting to k8sd).
 const (
 	kubeconfigSuffix = "-" + string(capisecret.Kubeconfig)
 	kubeconfigKey    = capisecret.KubeconfigDataName

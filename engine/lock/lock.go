@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package lock lets one control plane machine of a cluster be upgraded at a time, across controllers and processes. The
-// lock is a ConfigMap next to the Cluster, in the format of the Canonical Kubernetes providers (docs/protocol.md), so that
+// lock is a ConfigMap next to the Cluster, in the format of the Canonical Kubernetes providers (docs/development/in-place-upgrade-protocol.md), so that
 // they and this engine exclude each other. It is always read live. It is created to acquire the lock and deleted to
 // release it, and only if it has not changed since it was read.
 package lock

@@ -126,7 +126,7 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-// The expected values are specified in docs/protocol.md (the lock).
+// The expected values are specified in docs/development/in-place-upgrade-protocol.md (the lock).
 func TestTheLockHasTheFormatOfTheProtocol(t *testing.T) {
 	f := locked(t, interceptor.Funcs{}, nil)
 	same(t, "held", true, f.acquire("m0"))

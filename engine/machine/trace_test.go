@@ -35,7 +35,7 @@ func same(t *testing.T, what string, want, got any) {
 	}
 }
 
-// The expected values are specified in docs/protocol.md (one machine).
+// The expected values are specified in docs/development/in-place-upgrade-protocol.md (one machine).
 func TestASuccessfulUpgradeFollowsTheProtocol(t *testing.T) {
 	w := newFixture(t, map[string]string{keys.To: target})
 	w.node.refreshes, w.node.statuses, w.node.becomes = accepts("42"), reports(doing, doing, done), ""
@@ -55,7 +55,7 @@ func TestASuccessfulUpgradeFollowsTheProtocol(t *testing.T) {
 	same(t, "polls", 3, w.node.polls)
 }
 
-// The sequence is that of docs/protocol.md (one machine), with backoff and a limit on attempts.
+// The sequence is that of docs/development/in-place-upgrade-protocol.md (one machine), with backoff and a limit on attempts.
 func TestFailuresFollowTheProtocolWithBackoffAndALimit(t *testing.T) {
 	w := newFixture(t, requested())
 	w.node.refreshes, w.node.statuses = accepts("1", "2", "3"), reports(failed)

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// These tests check that the engine avoids known defects of the providers' orchestrators (docs/protocol.md).
+// These tests check that the engine avoids known defects of the providers' orchestrators (docs/development/in-place-upgrade-protocol.md).
 
 func TestAnEmptyOldMachineSetDoesNotMakeAPoolDone(t *testing.T) {
 	w := newFixture(t, 1, 2)

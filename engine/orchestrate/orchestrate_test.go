@@ -27,7 +27,7 @@ const (
 	finished = "{status=done,release=" + target + "}"
 )
 
-// The sequence is that of docs/protocol.md (one node group). As with the providers, there is no plan.
+// The sequence is that of docs/development/in-place-upgrade-protocol.md (one node group). As with the providers, there is no plan.
 func TestASuccessfulControlPlaneUpgradeFollowsTheProtocol(t *testing.T) {
 	w := newFixture(t, 3, 0)
 	w.annotate("cp", map[string]string{keys.To: target})

@@ -5,7 +5,7 @@ package protocol
 
 import "time"
 
-// ProviderFresh is the maximum time since the renewal of a leader Lease for its holder to count as running (docs/provider.md).
+// ProviderFresh is the maximum time since the renewal of a leader Lease for its holder to count as running (docs/reference/canonical-controllers.md).
 const ProviderFresh = time.Minute
 
 // AgentLease is the name of the leader election Lease of windlass-engine.

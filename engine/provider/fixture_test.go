@@ -97,7 +97,7 @@ func (w *fixture) permit(until time.Time) {
 	w.Annotate(kinds.Cluster, "eu", map[string]string{protocol.StartBeforeKey: protocol.FormatStartBefore(until)})
 }
 
-// controllers runs one reconcile of the providers (docs/protocol.md), and reports whether they did anything.
+// controllers runs one reconcile of the providers (docs/development/in-place-upgrade-protocol.md), and reports whether they did anything.
 func (w *fixture) controllers() bool {
 	marks := providerKeys.Read(w.machine().GetAnnotations())
 	switch {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package provider refreshes machines through the Canonical Kubernetes providers: it writes their request annotations on
-// the Machine and reads their status annotations (docs/provider.md). It requests one machine at a time and never writes to
+// the Machine and reads their status annotations (docs/reference/canonical-controllers.md). It requests one machine at a time and never writes to
 // a node group.
 //
 // The providers retry a failed refresh within 50 to 100 ms, for as long as the request exists. A request is therefore

@@ -25,7 +25,7 @@ import (
 // objectCache caches a few kinds of one management cluster as unstructured objects, indexed by their Cluster. The
 // goroutine that watches a kind also stores its objects and calls the handlers. The controller-runtime cache needs
 // about ten goroutines per kind and a buffer per handler, which would dominate the cost of a management cluster
-// (docs/architecture.md).
+// (docs/development/architecture.md).
 type objectCache struct {
 	kinds map[schema.GroupVersionKind]*kindCache
 }

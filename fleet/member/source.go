@@ -39,7 +39,7 @@ const workers = 256
 type Map func(ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured) []mcreconcile.Request
 
 // Controller watches objects on the hub and in every management cluster. A controller of multicluster-runtime would
-// keep a goroutine for each connection and source, also when the connection has ended (docs/architecture.md).
+// keep a goroutine for each connection and source, also when the connection has ended (docs/development/architecture.md).
 type Controller struct {
 	controller.TypedController[mcreconcile.Request]
 

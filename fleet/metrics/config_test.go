@@ -33,7 +33,7 @@ func TestRulesDashboardAndDocsMatchTheMetrics(t *testing.T) {
 	for _, name := range metricName.FindAllString(read("../notify/notify.go"), -1) {
 		known[name] = true
 	}
-	for _, file := range []string{"config/chart/files/alerts.yaml", "config/chart/files/dashboard.json", "docs/metrics.md"} {
+	for _, file := range []string{"config/chart/files/alerts.yaml", "config/chart/files/dashboard.json", "docs/operations/monitoring.md"} {
 		text := read("../../" + file)
 		if strings.HasSuffix(file, ".json") && !json.Valid([]byte(text)) {
 			t.Errorf("%s is no JSON", file)
@@ -44,10 +44,10 @@ func TestRulesDashboardAndDocsMatchTheMetrics(t *testing.T) {
 			}
 		}
 	}
-	page := read("../../docs/metrics.md")
+	page := read("../../docs/operations/monitoring.md")
 	for name := range known {
 		if !strings.Contains(page, "`"+name+"`") {
-			t.Errorf("docs/metrics.md lacks %s", name)
+			t.Errorf("docs/operations/monitoring.md lacks %s", name)
 		}
 	}
 }

@@ -24,7 +24,7 @@ import (
 
 // progressDelay returns how long progress is batched into one status write, given the number of other clusters
 // with pending writes. A canary is thus reported promptly, and a large wave does not overload the API server
-// (docs/architecture.md).
+// (docs/development/architecture.md).
 func progressDelay(others int) time.Duration {
 	return min(time.Duration(1+others)*3*time.Second, time.Minute)
 }

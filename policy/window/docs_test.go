@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-const page = "../../docs/calendars.md"
+const page = "../../docs/guides/maintenance-windows.md"
 
 func TestInvalidExamplesInTheDocsAreRejected(t *testing.T) {
 	text, err := os.ReadFile(page)

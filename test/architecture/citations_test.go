@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// citedPage is a page as comments name it: docs/laws.md, or README.md.
+	// citedPage is a page as comments name it: docs/development/invariants.md, or README.md.
 	citedPage = regexp.MustCompile(`\b(?:docs/[\w/-]+|[A-Z][A-Z-]+)\.md\b`)
 	// namedPath matches a file or directory in the guide for contributors.
 	namedPath = regexp.MustCompile("`((?:cmd|config|docs|engine|fleet|policy|test)/[\\w./-]+)`")

@@ -58,7 +58,7 @@ func Machine(name, node, kubelet string, annotations ...map[string]string) *unst
 	return o
 }
 
-// Marks formats upgrade annotations as docs/protocol.md does: "{to,status=done,change-id=1,last-failed}". It appends more to the list.
+// Marks formats upgrade annotations as docs/development/in-place-upgrade-protocol.md does: "{to,status=done,change-id=1,last-failed}". It appends more to the list.
 func Marks(keys protocol.Keys, annotations map[string]string, more ...string) string {
 	m := keys.Read(annotations)
 	var words []string

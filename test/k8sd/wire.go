@@ -11,7 +11,7 @@ import (
 	"net/http"
 )
 
-// These are k8sd's error messages (docs/protocol.md, calls to k8sd). They name neither the node nor the cause.
+// These are k8sd's error messages (docs/development/in-place-upgrade-protocol.md, calls to k8sd). They name neither the node nor the cause.
 const (
 	errMissingToken = `missing header "node-token"`
 	errInvalidToken = "invalid token"

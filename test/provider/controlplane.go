@@ -19,7 +19,7 @@ import (
 // initialRetryDelay is the initial delay of the providers' rate limiter.
 const initialRetryDelay = 5 * time.Millisecond
 
-// controlPlanes is the orchestrator of control planes (docs/protocol.md, one node group).
+// controlPlanes is the orchestrator of control planes (docs/development/in-place-upgrade-protocol.md, one node group).
 type controlPlanes struct{ owners }
 
 // Reconcile tracks the machine that holds the lock, or lets another one take it.

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
-// deployments is the orchestrator of MachineDeployments (docs/protocol.md, one node group).
+// deployments is the orchestrator of MachineDeployments (docs/development/in-place-upgrade-protocol.md, one node group).
 type deployments struct{ owners }
 
 // Reconcile goes through the machines in the order of their UIDs and acts on the first that is not at the target.

@@ -353,7 +353,7 @@ func (w *fixture) must(err error) {
 	}
 }
 
-// describe writes the five annotations as docs/protocol.md does: "{to,status=done,change-id=1,last-failed}".
+// describe writes the five annotations as docs/development/in-place-upgrade-protocol.md does: "{to,status=done,change-id=1,last-failed}".
 func describe(annotations map[string]string) string {
 	m := keys.Read(annotations)
 	var words []string

@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// lock is the ConfigMap that lets one control plane machine of a cluster be upgraded (docs/protocol.md, the lock).
+// lock is the ConfigMap that lets one control plane machine of a cluster be upgraded (docs/development/in-place-upgrade-protocol.md, the lock).
 type lock struct {
 	member
 	cluster *unstructured.Unstructured

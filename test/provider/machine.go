@@ -27,7 +27,7 @@ import (
 // the next refresh two reconciles after a failure, which is 50 to 100 ms in total.
 const connectDelay = 25 * time.Millisecond
 
-// machines is the controller that refreshes one machine (docs/protocol.md).
+// machines is the controller that refreshes one machine (docs/development/in-place-upgrade-protocol.md).
 type machines struct {
 	member
 	events record.EventRecorder

@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// owners holds the logic that the two orchestrators share (docs/protocol.md, one node group).
+// owners holds the logic that the two orchestrators share (docs/development/in-place-upgrade-protocol.md, one node group).
 type owners struct {
 	member
 	events record.EventRecorder

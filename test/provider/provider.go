@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package provider simulates the three controllers of the Canonical Kubernetes providers that act on the v1beta2.k8sd.io/
-// annotations. It reproduces their write order, delays, events, lock and known defects (docs/protocol.md), so that the
+// annotations. It reproduces their write order, delays, events, lock and known defects (docs/development/in-place-upgrade-protocol.md), so that the
 // engine and the hub can be tested against them.
 //
 // Like the real controllers, they read from a cache that may lag behind their writes, and ignore who wrote an annotation.

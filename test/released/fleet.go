@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package released records what a release of Windlass has stored in the middle of its rollouts, and restores that on real API servers.
-// docs/release.md says how a release is recorded.
+// docs/development/publishing-a-release.md says how a release is recorded.
 package released
 
 import (

@@ -167,7 +167,7 @@ func TestInstalledRevisionIsNeverRequested(t *testing.T) {
 	onEachEngine(t, "a lost response", snap, func(f *fixture) {
 		f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
 		f.PublishSnap(virtual.InitialVersion)
-		// The provider repeats its request until the engine revokes it after 2m, and would install a faster refresh twice (docs/provider.md).
+		// The provider repeats its request until the engine revokes it after 2m, and would install a faster refresh twice (docs/reference/canonical-controllers.md).
 		f.RefreshTime = 150 * time.Second
 		f.script("eu-md-1", virtual.LosesResponse, virtual.Refused)
 		f.installRevisions(true)

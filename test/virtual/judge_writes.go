@@ -17,7 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// The judge spells out the annotations of docs/annotations.md, so that it shares no code with Windlass.
+// The judge spells out the annotations of docs/reference/annotations.md, so that it shares no code with Windlass.
 const (
 	clusterNameLabel   = "cluster.x-k8s.io/cluster-name"
 	claimKey           = "fleet.windlass.dev/claim"
@@ -31,7 +31,7 @@ const (
 	byWindlass = "windlass"
 )
 
-// Judge checks the invariants of docs/laws.md at each write of Windlass to one management cluster, and at each push or refresh for it. It
+// Judge checks the invariants of docs/development/invariants.md at each write of Windlass to one management cluster, and at each push or refresh for it. It
 // reads that cluster, Git and the nodes, and derives the gates of each cluster from its policy, never from the wave in the hub's plan.
 type Judge struct {
 	// Closed returns what forbids a start at this instant, such as a closed window or a Freeze; empty if nothing does.

@@ -22,7 +22,7 @@ const (
 	providerRepeat = 100 * time.Millisecond
 )
 
-// reconcileProvider is the Canonical Kubernetes controller that refreshes one machine (docs/protocol.md). It returns when to run again.
+// reconcileProvider is the Canonical Kubernetes controller that refreshes one machine (docs/development/in-place-upgrade-protocol.md). It returns when to run again.
 func (e *Env) reconcileProvider(k key) time.Duration {
 	m, found := e.objects.get(k).(*unstructured.Unstructured)
 	if !found {

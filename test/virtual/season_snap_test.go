@@ -33,7 +33,7 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 	}
 }
 
-// BenchmarkSeasonInPlace reports the figures of docs/benchmarks.md.
+// BenchmarkSeasonInPlace reports the figures of docs/operations/benchmarks.md.
 func BenchmarkSeasonInPlace(b *testing.B) {
 	badBuilds := map[int]flaw{
 		2:  {damage: breaksApplication, tier: "production"},

@@ -163,7 +163,7 @@ func shortSeason(t *testing.T, spec seasonSpec) *season {
 	return s
 }
 
-// BenchmarkSeason reports the figures of docs/benchmarks.md.
+// BenchmarkSeason reports the figures of docs/operations/benchmarks.md.
 func BenchmarkSeason(b *testing.B) {
 	for _, cadence := range []time.Duration{week, patchInterval} {
 		for seed := uint64(1); seed <= 10; seed++ {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package release makes the files of a release: programs, archives and images. The same commit gives the same bytes,
-// wherever they are made: docs/release.md.
+// wherever they are made: docs/development/publishing-a-release.md.
 package release
 
 import (

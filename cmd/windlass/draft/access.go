@@ -30,7 +30,7 @@ func (r Request) registrations(objects *files.Objects, text string) (steps []Ste
 		steps = append(steps, Step{"Allow these upgrades in " + step.Args[0], step.Command("", r.HubFlags)})
 	}
 	for _, step := range advice.OptionalAccess(drafted.Policies, inv) {
-		steps = append(steps, Step{"Optionally, " + step.When + " (docs/canonical.md)", step.Command("", r.HubFlags)})
+		steps = append(steps, Step{"Optionally, " + step.When + " (docs/guides/canonical-kubernetes.md)", step.Command("", r.HubFlags)})
 	}
 	return steps, nil
 }

@@ -48,13 +48,13 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 	case len(imagesFor(clusters).Values) > 0:
 		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
 	case slices.ContainsFunc(clusters, hasFixedKubelet):
-		text += "This policy cannot change the image or the script that has their kubelet (docs/node-images.md#troubleshooting)."
+		text += "This policy cannot change the image or the script that has their kubelet (docs/guides/node-images.md#troubleshooting)."
 	case source == fromDownload:
 		text += "They download Kubernetes, and keep their operating system image."
 	case source == fromLookup:
 		text += "Their provider or ClusterClass looks up the image of the version. If there is none, the first cluster fails."
 	default:
-		text += "If Kubernetes is part of your node images, name them here first (docs/node-images.md)."
+		text += "If Kubernetes is part of your node images, name them here first (docs/guides/node-images.md)."
 	}
 	return strings.TrimSuffix(format.Wrap(format.Width, "    # ", "    # ", text), "\n")
 }
@@ -91,7 +91,7 @@ func (r *Result) addNotes(d *draft, g group) {
 	}
 	fixed := slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return !hasFixedKubelet(wc) })
 	if len(fixed) > 0 {
-		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/node-images.md#troubleshooting)")
+		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/guides/node-images.md#troubleshooting)")
 	}
 }
 

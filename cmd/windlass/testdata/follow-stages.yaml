@@ -1,6 +1,6 @@
 # Warning: the hub has no workload access in mgmt-eu, mgmt-us, so the draft does
 # not stop a release that breaks workloads. Register with --workload-access Read
-# and --namespaces, and draft again (docs/checks.md).
+# and --namespaces, and draft again (docs/guides/checks.md).
 # Clusters by management cluster: mgmt-us (1)
 # Machines by version: v1.33.4 (5)
 apiVersion: fleet.windlass.dev/v1alpha1
@@ -40,7 +40,7 @@ spec:
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
   # Only nodes are checked. To stop a release that breaks workloads, register
-  # with --workload-access Read, and draft again (docs/checks.md).
+  # with --workload-access Read, and draft again (docs/guides/checks.md).
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
@@ -90,7 +90,7 @@ spec:
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
   # Only nodes are checked. To stop a release that breaks workloads, register
-  # with --workload-access Read, and draft again (docs/checks.md).
+  # with --workload-access Read, and draft again (docs/guides/checks.md).
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# Alert rules for Prometheus over the metrics of the hub (docs/metrics.md). Their tests are in *_test.yaml.
+# Alert rules for Prometheus over the metrics of the hub (docs/operations/monitoring.md). Their tests are in *_test.yaml.
 groups:
 - name: windlass
   rules:

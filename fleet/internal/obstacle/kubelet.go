@@ -49,7 +49,7 @@ func unknownKubelet(s subject) []match {
 	default:
 		return []match{{
 			object: "its " + source.TemplateKind, text: "has no known image field, so new machines may keep the old kubelet",
-			unknown: "give the policy a node image (docs/node-images.md), or " + stateSource,
+			unknown: "give the policy a node image (docs/guides/node-images.md), or " + stateSource,
 		}}
 	}
 	return nil

@@ -60,7 +60,7 @@ func given(ctx context.Context, with func(build.ClusterSpec) build.ClusterSpec) 
 	s := &fixture{Cluster: c, member: testEnv.member, requested: map[string][]string{}}
 	s.recordRequests(ctx)
 	DeferCleanup(s.reportOnFailure)
-	Eventually(func(g Gomega) { // An event during a refresh request makes the providers send another (docs/protocol.md).
+	Eventually(func(g Gomega) { // An event during a refresh request makes the providers send another (docs/development/in-place-upgrade-protocol.md).
 		for _, m := range spec.Machines() {
 			if capi.ParseMachine(s.object(ctx, g, m.Name)).ControlPlane {
 				g.Expect(fmt.Sprint(s.object(ctx, g, m.Name).Object["status"])).To(ContainSubstring("EtcdMemberHealthy"))

@@ -125,7 +125,7 @@ func (c checkedCluster) startPrometheus(ctx context.Context) {
 	c.secret(ctx, "prometheus", "http://"+address)
 }
 
-// guide upgrades the cluster with the objects of docs/checks.md.
+// guide upgrades the cluster with the objects of docs/guides/checks.md.
 func (c checkedCluster) guide(ctx context.Context) {
 	requests, approved := make(chan string, 1000), atomic.Bool{}
 	c.secret(ctx, "change-system", serve(ctx, func(w http.ResponseWriter, r *http.Request) {
@@ -133,7 +133,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 		requests <- string(body)
 		_, _ = io.WriteString(w, map[bool]string{false: `{"result": "Failed", "message": "CHG42 is not approved"}`, true: `{"result": "Passed"}`}[approved.Load()])
 	}).URL)
-	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "checks.md"))
+	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "guides", "checks.md"))
 	c.Expect(err).NotTo(HaveOccurred())
 	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s").Replace(string(page)))
 	c.deploy(ctx, "guide", 2, 2)

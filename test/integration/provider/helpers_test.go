@@ -131,7 +131,7 @@ func script(path, machine string, steps ...k8sd.Step) {
 
 // posts counts, by machine, the refreshes that started on the nodes of a cluster. On a busy machine the
 // controllers may see an old copy of a Machine and send a request twice; k8sd refuses the second one while the
-// first runs (docs/provider.md).
+// first runs (docs/reference/canonical-controllers.md).
 func posts(ctx context.Context, g Gomega, path string) map[string]int {
 	GinkgoHelper()
 	of, err := testEnv.Objects(ctx, path)

@@ -8,7 +8,7 @@ metadata:
 spec:
   target:
     # Cluster API replaces the machines. If Kubernetes is part of your node
-    # images, name them here first (docs/node-images.md).
+    # images, name them here first (docs/guides/node-images.md).
     clusterAPI: {}
     # No catalog or cluster has this minor version, so no patch of it is known.
     # Choose one with --version, or stay on patches with --follow.

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	guide    = " (docs/canonical.md)"
+	guide    = " (docs/guides/canonical-kubernetes.md)"
 	holdSnap = "snap refresh k8s --hold"
 )
 

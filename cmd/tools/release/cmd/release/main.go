@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command release makes a release of the commit that is checked out, below dist: docs/release.md.
+// Command release makes a release of the commit that is checked out, below dist: docs/development/publishing-a-release.md.
 package main
 
 import (
