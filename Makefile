@@ -83,7 +83,7 @@ RAPID_SEED ?= 20261130
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
-SHORT := ./test/virtual ./cmd/windlass $(SHORT_SUITES) ./engine ./policy/simulate
+SHORT := ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SHORT_SUITES) ./engine ./policy/simulate
 LONG := $(addprefix ./test/integration/,provider hub clusterapi capi upgrade install scale security host engine ...) ./test/env
 .PHONY: test test-long test-sweeps
 test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
@@ -105,8 +105,8 @@ SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
 # The virtual tests come last, because they can use all CPUs when the other stages have ended.
 test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
-	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/property*_test.go | paste -sd'|' -)
-	RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass
+	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/internal/properties/*_test.go | paste -sd'|' -)
+	RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass/internal/properties
 	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios' $(SAMPLED)
 
 # These suites depend most on the version of the hub's API server.
@@ -210,7 +210,7 @@ fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZ
 
 # A failure prints the seed to repeat it with: make test RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000
-PROPERTIES = $(shell go list -f '{{range .XTestImports}}{{if eq . "pgregory.net/rapid"}}{{$$.ImportPath}}{{end}}{{end}}' ./...) ./cmd/windlass
+PROPERTIES = $(shell go list -f '{{range .XTestImports}}{{if eq . "pgregory.net/rapid"}}{{$$.ImportPath}}{{end}}{{end}}' ./...)
 .PHONY: search
 search: ## Try each property with SEARCHCHECKS (3000) new inputs: an hour or two. Not part of CI.
 	RAPID_SEED=0 RAPID_CHECKS=$(SEARCHCHECKS) go test -count=1 -timeout 4h $(PROPERTIES)

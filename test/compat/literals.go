@@ -10,11 +10,15 @@ import (
 	"io/fs"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // trees are the directories with the code that is published.
 var trees = []string{"cmd", "config", "engine", "fleet", "policy"}
+
+// commandPackages are the names of the packages that define commands. Their JSON keys are recorded under "main".
+var commandPackages = []string{"main", "cli"}
 
 // literals are names that users depend on although they need not be exported. Each pattern has the name as its group.
 var literals = map[string]*regexp.Regexp{
@@ -57,7 +61,7 @@ func literalsOf(tree string, file *ast.File) []string {
 			case match == nil:
 			case kind != "json":
 				facts = append(facts, kind+" "+match[1])
-			case tree == "cmd" && file.Name.Name == "main": // goFacts has the keys of exported types
+			case tree == "cmd" && slices.Contains(commandPackages, file.Name.Name): // goFacts has the keys of exported types
 				facts = append(facts, "json main "+match[1])
 			}
 		}

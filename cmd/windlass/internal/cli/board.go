@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"bytes"
+	"context"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/board"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+)
+
+const defaultBoardPort = 8765
+
+func boardCommand(o *options) *cobra.Command {
+	port, hubNamespace := 0, ""
+	command := &cobra.Command{
+		Use:   "board",
+		Short: "Show the fleet in a browser",
+		Long: "board serves a live dashboard of required actions, the fleet, rollouts, clusters and versions.\n" +
+			"It runs until Ctrl-C, with the permissions of your kubeconfig. It listens only on localhost, and requires\n" +
+			"the secret URL that it prints.",
+		Example: "  windlass board\n  windlass board --port 9000 --context hub-eu",
+		Args:    flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			hub, namespace, err := o.hub()
+			if err != nil {
+				return err
+			}
+			return withAdvice(board.Serve(c.Context(), board.Options{
+				Hub: hub, Namespace: namespace, HubNamespace: hubNamespace, Port: port, Out: c.OutOrStdout(), Now: o.Now, Zone: time.Local,
+				HubFlags: hubFlags(c),
+				Run:      func(ctx context.Context, args []string) (string, error) { return o.runWithHub(ctx, hub, args) },
+				Preview: func(ctx context.Context, args []string) (text string, exact []string, err error) {
+					w := o.Dependencies
+					w.exact = func(args []string) { exact = args }
+					text, err = w.runWithHub(ctx, hub, args)
+					return text, exact, err
+				},
+			}))
+		},
+	}
+	command.Flags().IntVar(&port, "port", defaultBoardPort, "Port on this machine; 0 chooses a free one")
+	hubNamespaceFlag(command.Flags(), &hubNamespace)
+	return command
+}
+
+// runWithHub runs another command with the given hub client and returns its output.
+func (w Dependencies) runWithHub(ctx context.Context, hub client.WithWatch, args []string) (string, error) {
+	w.hubClient = hub
+	var out bytes.Buffer
+	command := root("windlass", w)
+	command.SetArgs(args)
+	command.SetOut(format.Escaped{Writer: &out})
+	command.SetErr(format.Escaped{Writer: &out})
+	err := command.ExecuteContext(ctx)
+	return out.String(), err
+}

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+func TestAnEndOfLifeIsListedUntilItsStepsResolveIt(t *testing.T) {
+	e := virtual.New(t, time.Date(2026, 9, 1, 12, 0, 0, 0, time.UTC))
+	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
+	for _, name := range []string{"test-1", "eu-1"} {
+		e.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 1})
+	}
+	e.StartHub()
+	s := newSession(t, e)
+	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.33.7}], minors: [{minor: v1.33, endOfLife: '2026-10-02'}]}}")
+	s.addPolicy("staging", "target: {follow: {catalog: upstream}, clusterAPI: {}}", "clusters: {names: [mgmt/shop/test-1]}", oneWave)
+	s.addPolicy("prod", "target: {follow: {catalog: upstream, after: staging}, clusterAPI: {}}", "clusters: {names: [mgmt/shop/eu-1]}", oneWave)
+	s.expect(11 * time.Hour)
+	s.expect(time.Hour, "EndOfLife: catalog add patch patch edit", "EndOfLife: catalog add patch edit") //nolint:dupword // both policies
+	s.windlass("explain eu-1")
+	s.windlass("catalog add upstream v1.34.2")
+	e.Run(time.Minute)
+
+	state, err := hubstate.Read(t.Context(), e.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range advice.Required(state, e.Clock.Now())[0].Steps[:2] {
+		patch := client.RawPatch(types.MergePatchType, []byte(step.Flags[len(step.Flags)-1]))
+		if err := e.Operator().Patch(t.Context(), state.Policy(step.Namespace, step.Args[1]).DeepCopy(), patch); err != nil {
+			t.Fatal(err)
+		}
+	}
+	s.expect(time.Minute)
+	s.expect(3 * time.Hour)
+	s.windlass("versions")
+	golden.Equal(t, "testdata/stop-end-of-life.txt", s.transcript.String())
+}
+
+func TestADraftPointsOutThatAnExistingCatalogHasNoDates(t *testing.T) {
+	s := kubeadmSituation(t)
+	s.StopHub() // It must not read the source.
+	catalog := &fleetv1.VersionCatalog{Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceKubernetes}}
+	catalog.Name = "upstream"
+	s.Create(catalog)
+	s.prints("policy new --follow", "catalog: upstream", "no end-of-life dates", "!kind: VersionCatalog")
+}

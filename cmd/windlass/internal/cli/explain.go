@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/act"
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/why"
+)
+
+func explainCommand(o *options) *cobra.Command {
+	hubNamespace := ""
+	var paths []string
+	command := &cobra.Command{
+		Use: "explain <cluster>", Short: "Explain why a cluster is waiting",
+		Long: "explain repeats the decision of the hub and prints each start condition with yes, no, or until when it is\n" +
+			"not met. For a cluster that has started, it prints the progress or the result.\n" +
+			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by a unique suffix.\n" +
+			"It also shows where each node group gets its kubelet. With -f, it shows only that, and needs no hub.",
+		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1\n  windlass explain eu-1 -f fleet.yaml",
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) != 1 {
+				return fmt.Errorf("specify one cluster: %s", usage(c))
+			}
+			return nil
+		},
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(paths) > 0 {
+				return explainOffline(c, paths, args[0])
+			}
+			hub, namespace, err := o.oneNamespace(c)
+			if err != nil {
+				return err
+			}
+			in := why.In{Namespace: namespace, HubNamespace: hubNamespace}
+			found, err := why.Find(c.Context(), hub, in, args[0], o.Now())
+			if err != nil {
+				return withAdvice(err)
+			}
+			found.HubFlags = hubFlags(c)
+			return found.Text(c.OutOrStdout(), c.Root().CommandPath())
+		},
+	}
+	hubNamespaceFlag(command.Flags(), &hubNamespace)
+	command.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File or directory with an inventory, or - for standard input; can be repeated")
+	return command
+}
+
+func explainOffline(c *cobra.Command, paths []string, name string) error {
+	objects, err := files.Read(c.InOrStdin(), paths...)
+	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
+		return err
+	}
+	if len(objects.Clusters) == 0 {
+		return errors.New("the files have no WorkloadCluster; create an inventory with windlass inventory -o yaml")
+	}
+	wc, err := act.WorkloadCluster(name, "the inventory", objects.Clusters)
+	if err != nil {
+		return err
+	}
+	summary := fmt.Sprintf("%s runs %s. Only a hub knows its rollouts.", wc.Path(), cmp.Or(wc.Status.Kubelets, "an unknown version"))
+	_, err = fmt.Fprint(c.OutOrStdout(), format.Wrap(format.Width, "", "  ", summary), images.Sources(wc))
+	return err
+}

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	k8sversion "github.com/windlass-dev/windlass/policy/version"
+)
+
+func policyCommand(o *options) *cobra.Command {
+	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
+	var paths []string
+	var request draft.Request
+	generate := &cobra.Command{
+		Use: "new [name]", Short: "Generate a starter policy for your clusters",
+		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
+			"the rest. A mixed fleet gets one policy for each distribution, and for each source of node images.\n" +
+			"Standard error names the clusters that it does not patch, and the register and catalog add commands that it needs.\n" +
+			"With --follow it installs each patch release, in staging first if the labels suggest that. With --version it installs that\n" +
+			"version. Otherwise it targets the current snap channel, or the newest known patch of the next minor version.\n" +
+			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +
+			"With workload access, temporary CheckRuns test whether the hub reaches each cluster. Nothing else is created.",
+		Example: "  windlass policy new --follow > policy.yaml\n  windlass policy new -f fleet.yaml --version v1.34.2 > policy.yaml\n" +
+			"  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
+		Args: onePolicy,
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := checkDraftFlags(request); err != nil {
+				return err
+			}
+			objects, namespace, err := o.draftInput(c, paths)
+			if err != nil {
+				return err
+			}
+			request.Namespace, request.Name = namespace, strings.Join(args, "")
+			request.HubFlags = hubFlags(c)
+			result, err := request.Generate(objects, o.Now(), func(clusters []*fleetv1.WorkloadCluster) error {
+				err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
+				if len(paths) == 0 {
+					err = o.probeWorkloads(c, clusters)
+				}
+				if err != nil {
+					// A comment keeps the YAML valid if both streams are redirected.
+					c.PrintErrln("# Warning: the check of workloads is commented out:", format.Line(err.Error()))
+				}
+				return err
+			})
+			if err := cmp.Or(err, c.Context().Err()); err != nil {
+				return err
+			}
+			for _, warning := range result.Warnings {
+				c.PrintErrln("# Warning:", format.Line(warning))
+			}
+			for _, risk := range result.Risks {
+				c.PrintErr(format.Wrap(format.Width, "# ", "#   ", "Warning: "+risk+"."))
+			}
+			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
+				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
+			}
+			printSteps(c, result.Steps)
+			_, err = io.WriteString(c.OutOrStdout(), result.YAML)
+			return err
+		},
+	}
+	generate.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File with the output of windlass inventory -o yaml, or - for standard input")
+	generate.Flags().BoolVar(&request.Follow, "follow", false, "Install each patch release of a cluster's minor version")
+	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
+	command.AddCommand(generate)
+	return command
+}
+
+// printSteps prints the commands of a draft as comments. Consecutive ones share a reason.
+func printSteps(c *cobra.Command, steps []draft.Step) {
+	for i, step := range steps {
+		if i == 0 || step.Reason != steps[i-1].Reason {
+			c.PrintErr(format.Wrap(format.Width, "# ", "# ", format.Line(step.Reason)+":"))
+		}
+		c.PrintErrln("#  ", format.Line(step.Command))
+	}
+}
+
+// warnOfWorkloadAccess names the registrations that keep a draft from checking workloads.
+func warnOfWorkloadAccess(c *cobra.Command, members []string) {
+	if len(members) == 0 {
+		return
+	}
+	warning := "Warning: the hub has no workload access in " + policy.JoinNames(members) + ", so the draft does not stop a release " +
+		"that breaks workloads. Register with --workload-access Read and --namespaces, and draft again (docs/guides/checks.md)."
+	c.PrintErr(format.Wrap(format.Width, "# ", "# ", warning))
+}
+
+func checkDraftFlags(r draft.Request) error {
+	switch _, err := k8sversion.Parse(r.Target); {
+	case r.Target == "":
+	case r.Follow:
+		return errors.New("--follow and --version are mutually exclusive")
+	case err != nil, k8sversion.OnlyMinor(r.Target), !strings.HasPrefix(r.Target, "v"):
+		return fmt.Errorf("--version %q must be a whole Kubernetes version, for example v1.34.2", r.Target)
+	}
+	return nil
+}
+
+// probeWorkloads implements draft.Probe.
+func (o *options) probeWorkloads(c *cobra.Command, clusters []*fleetv1.WorkloadCluster) error {
+	hub, namespace, err := o.oneNamespace(c)
+	if err != nil {
+		return err
+	}
+	progress := progressOn(c.ErrOrStderr())
+	progress("Testing whether the hub reaches the clusters")
+	defer progress("")
+	return preflight.Probe(c.Context(), hub, namespace, o.Suffix(), clusters)
+}
+
+// draftInput reads an inventory and its namespace from files, or else from the hub.
+func (o *options) draftInput(c *cobra.Command, paths []string) (*files.Objects, string, error) {
+	if len(paths) == 0 {
+		_, namespace, err := o.oneNamespace(c)
+		if err != nil {
+			return nil, "", err
+		}
+		objects, err := o.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
+		return objects, namespace, err
+	}
+	objects, err := files.Read(c.InOrStdin(), paths...)
+	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
+		return nil, "", err
+	}
+	if len(objects.Clusters) == 0 {
+		return nil, "", errors.New("the files have no WorkloadCluster; create an inventory with windlass inventory -o yaml")
+	}
+	namespace := cmp.Or(*o.flags.Namespace, objects.Clusters[0].Namespace, config.FleetNamespace)
+	if i := slices.IndexFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return cmp.Or(wc.Namespace, namespace) != namespace }); i >= 0 {
+		return nil, "", fmt.Errorf("cluster %s is in namespace %s, not %s; use an inventory of one namespace",
+			objects.Clusters[i].Path(), objects.Clusters[i].Namespace, namespace)
+	}
+	return objects, namespace, nil
+}

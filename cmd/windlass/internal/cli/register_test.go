@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"k8s.io/client-go/tools/clientcmd"
+)
+
+func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
+	text := page(t, "docs/register.md")
+	if !strings.Contains(text, page(t, "cmd/windlass/register/testdata/register.txt")) {
+		t.Error("docs/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
+	}
+	commands := regexp.MustCompile(`(?m)^(?:\$ )?windlass (.*)$`).FindAllStringSubmatch(text+page(t, "docs/gitops.md"), -1)
+	if len(commands) < 4 {
+		t.Fatalf("only %d commands found", len(commands))
+	}
+	for _, line := range commands {
+		c, args, err := root("windlass", Dependencies{}).Find(strings.Fields(line[1]))
+		if err == nil {
+			err = c.ParseFlags(args)
+		}
+		if err == nil {
+			err = c.ValidateArgs(c.Flags().Args())
+		}
+		if err != nil {
+			t.Errorf("windlass %s: %v", line[1], err)
+		}
+	}
+}
+
+// Flags without the "member" prefix apply to the hub, as in every command.
+func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
+	h := newHub(t)
+	for args, says := range map[string]string{
+		"register mgmt-a":                                  "--member-context is required",
+		"register --member-context=hub":                    "specify one management cluster: windlass register <name>",
+		"register mgmt-a --member-context=nowhere":         `loading the management cluster's kubeconfig: context "nowhere" does not exist`,
+		"register mgmt-a --member-context=hub":             "; specify the address",
+		"register mgmt-a --member-context=hub -A":          "use --namespace instead of --all-namespaces",
+		"register mgmt-a --member-context=hub --access=rw": `--access "rw" is unknown; use ReadOnly or Upgrade`,
+		"unregister mgmt-a":                                "there is no ManagementCluster mgmt-a in namespace fleet",
+		"unregister mgmt-a --context=nowhere":              "nowhere",
+	} {
+		if code, _, errs := windlass(t, strings.Fields(args)...); code != exitError || !strings.Contains(errs, says) {
+			t.Errorf("%s: exit %d: %s", args, code, errs)
+		}
+	}
+	for _, asked := range h.asked {
+		if !strings.HasPrefix(asked, "GET ") {
+			t.Errorf("asked %s", asked)
+		}
+	}
+	if _, err := (&memberFlags{kubeconfig: "/nowhere"}).config(clientcmd.RecommendedHomeFile); err == nil {
+		t.Error("a kubeconfig that does not exist is accepted")
+	}
+}

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+)
+
+// findingError means that a command ran successfully and found a problem.
+type findingError struct{ found string }
+
+func (e *findingError) Error() string { return e.found }
+
+// statusCommand prints the report once.
+func statusCommand(o *options) *cobra.Command {
+	var output, hubNamespace string
+	var failOn []string
+	var all bool
+	command := &cobra.Command{
+		Use:   "status [policy]",
+		Short: "Show the state of the fleet, or of one policy",
+		Long: "status lists required actions with their commands, then running upgrades, then waiting clusters.\n" +
+			"With a policy it lists every cluster and machine of its rollout.\n" +
+			"UNTIL is a time in UTC, \"event\" if another event ends the wait, or \"act\" if action is required.",
+		Example: "  windlass status\n  windlass status k8s-1-33 -o json\n  windlass status --fail-on=halted,unreachable",
+		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
+		RunE: func(c *cobra.Command, args []string) error {
+			troubles, err := parseTroubles(failOn)
+			if err != nil {
+				return err
+			}
+			r, err := o.report(c, strings.Join(args, ""), hubNamespace)
+			if err != nil {
+				return err
+			}
+			if err := format.Print(c.OutOrStdout(), output, r, func(w io.Writer) error { return r.Text(w, all) }); err != nil {
+				return err
+			}
+			return findings(r, troubles)
+		},
+	}
+	outputFlag(command, &output, "table")
+	command.Flags().BoolVar(&all, "all", false, "Also list ended rollouts and healthy objects; JSON and YAML always do")
+	command.Flags().StringSliceVar(&failOn, "fail-on", nil,
+		"Exit with code 2 if the report contains one of: halted, failed, skipped, stalled, unreachable; or if the hub is not running")
+	hubNamespaceFlag(command.Flags(), &hubNamespace)
+	return command
+}
+
+// report reads the hub and builds the report of a policy; an empty name means all.
+func (o *options) report(c *cobra.Command, policy, hubNamespace string) (report.Report, error) {
+	hub, namespace, err := o.hub()
+	if err != nil {
+		return report.Report{}, err
+	}
+	s, err := hubstate.Read(c.Context(), hub, hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.Lease})
+	if err != nil {
+		return report.Report{}, withAdvice(err)
+	}
+	r, err := report.Of(s, policy, o.Now())
+	r.HubFlags = hubFlags(c)
+	return r, err
+}
+
+func parseTroubles(texts []string) ([]report.Trouble, error) {
+	var list []report.Trouble
+	for _, text := range texts {
+		t, err := report.ParseTrouble(text)
+		if err != nil {
+			return nil, fmt.Errorf("--fail-on: %w", err)
+		}
+		list = append(list, t)
+	}
+	return list, nil
+}
+
+// findings returns an error if the report contains a problem of one of the given kinds.
+func findings(r report.Report, troubles []report.Trouble) error {
+	var found []string
+	for _, t := range troubles {
+		for _, text := range r.Find(t) {
+			found = append(found, format.Line(string(t)+": "+text))
+		}
+	}
+	if found == nil {
+		return nil
+	}
+	return &findingError{"--fail-on: " + strings.Join(found, "; ")}
+}

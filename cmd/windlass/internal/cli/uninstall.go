@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/client-go/discovery"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/install"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/cleanup"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+)
+
+func uninstallCommand(o *options) *cobra.Command {
+	var force bool
+	var timeout time.Duration
+	command := &cobra.Command{
+		Use:   "uninstall",
+		Short: "Remove the hub from the current context",
+		Long: "uninstall removes the Helm release of the hub, and the finalizers of Rollouts, so that their namespaces can be\n" +
+			"deleted. It also completes a helm uninstall. The CRDs are kept, with all policies and records.",
+		Args: flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			client, _, err := o.hub()
+			if err != nil {
+				return err
+			}
+			hub := install.Hub{Getter: o.flags, Client: client, Timeout: timeout, Out: c.OutOrStdout(), Flags: hubFlags(c)}
+			if err := hub.Uninstall(c.Context(), force); err != nil {
+				return withSetupAdvice(err)
+			}
+			_, err = fmt.Fprint(c.OutOrStdout(), "The CRDs and namespaces are kept. To delete all policies and records, run:\n"+
+				"  "+hint.ForHub("kubectl delete crd", hubFlags(c))+" -l app.kubernetes.io/part-of=windlass\n")
+			return err
+		},
+	}
+	command.Flags().BoolVar(&force, "force", false, "Proceed even while clusters are being upgraded; windlass cleanup removes the "+
+		"remaining annotations")
+	command.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the objects are deleted")
+	return command
+}
+
+// cleanupCommand removes the leftovers of upgrades from a management cluster.
+func cleanupCommand(o *options) *cobra.Command {
+	var there memberFlags
+	var dryRun bool
+	var namespaces []string
+	var hold string
+	command := &cobra.Command{
+		Use:   "cleanup --member-context <context>",
+		Short: "Remove all claims, holds, locks and annotations of Windlass from a management cluster",
+		Long: "cleanup removes what interrupted upgrades have left in a management cluster. It needs no hub, and no hub may be\n" +
+			"upgrading clusters there. Cluster API continues to replace the machines of a MachineDeployment whose hold is\n" +
+			"removed, so try --dry-run first.",
+		Example: "  windlass cleanup --member-context mgmt-eu --dry-run\n  windlass cleanup --member-context mgmt-eu",
+		Args:    flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			config, err := there.config(*o.flags.KubeConfig)
+			if err != nil {
+				return err
+			}
+			if config == nil {
+				return errors.New("--member-context is required: the context of your kubeconfig for the management cluster")
+			}
+			client, err := o.Connect(config)
+			if err != nil {
+				return err
+			}
+			if c.Flags().Changed("hold") {
+				return cleanup.Cleaner{Client: client, DryRun: dryRun, Out: c.OutOrStdout()}.ReleaseHold(c.Context(), hold)
+			}
+			served, err := discovery.NewDiscoveryClientForConfig(config)
+			if err != nil {
+				return err
+			}
+			return cleanup.Cleaner{Client: client, Discovery: served, Namespaces: namespaces, DryRun: dryRun, Out: c.OutOrStdout()}.Run(c.Context())
+		},
+	}
+	there.flags(command.Flags())
+	command.Flags().StringSliceVar(&namespaces, "namespaces", nil, "The namespaces to clean, or '*'. Default: all, unless the management cluster has several registrations")
+	command.Flags().StringVar(&hold, "hold", "", "Release only the hold on this `kind/namespace/name`, as windlass status prints it. The hub may be running")
+	command.Flags().BoolVar(&dryRun, "dry-run", false, "Print what would be removed, and change nothing")
+	command.MarkFlagsMutuallyExclusive("hold", "namespaces")
+	return command
+}

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"runtime"
+
+	"github.com/spf13/cobra"
+
+	"github.com/windlass-dev/windlass/cmd/release"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// version describes this build.
+type version struct {
+	Windlass    string `json:"windlass"`
+	HubImage    string `json:"hubImage,omitempty"`
+	EngineImage string `json:"engineImage,omitempty"`
+	HubAPI      string `json:"hubAPI"`
+	Report      string `json:"report"`
+	Go          string `json:"go"`
+	Platform    string `json:"platform"`
+}
+
+func (v version) text(out io.Writer) error {
+	const none = "(no embedded image: this is not a release)"
+	_, err := fmt.Fprintf(out, "windlass %s\nhub     %s\nengine  %s\nhub API %s\nreport  %s\nbuilt   %s %s\n", v.Windlass,
+		cmp.Or(v.HubImage, none), cmp.Or(v.EngineImage, none), v.HubAPI, v.Report, v.Go, v.Platform)
+	return err
+}
+
+// versionCommand prints the version of the CLI and of the API that it reads.
+func versionCommand() *cobra.Command {
+	output := ""
+	command := &cobra.Command{
+		Use:   "version",
+		Short: "Print the version of this CLI and its API",
+		Args:  flagsOnly,
+		RunE: func(c *cobra.Command, _ []string) error {
+			v := version{
+				release.Describe(), release.HubImage, release.EngineImage, fleetv1.GroupVersion.String(), report.APIVersion,
+				runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH,
+			}
+			return format.Print(c.OutOrStdout(), output, v, v.text)
+		},
+	}
+	outputFlag(command, &output, "text")
+	return command
+}

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// releaseReport is the part of the output of versions that needs a hub.
+type releaseReport struct {
+	Releases []releases.Progress `json:"releases,omitempty"`
+	Lags     []lagGroup          `json:"lags,omitempty"`
+}
+
+// lagGroup holds the clusters of a policy that have the same lag.
+type lagGroup struct {
+	Policy   string    `json:"policy"`
+	Since    time.Time `json:"since"`
+	Clusters []string  `json:"clusters"`
+}
+
+func releaseReportOf(s *hubstate.State, catalog string, now time.Time) releaseReport {
+	r := releaseReport{Releases: releases.List(s, catalog, now)}
+	for _, p := range releases.Following(s, catalog) {
+		var since time.Time
+		for _, l := range s.Series(p).Lags(now) {
+			if !l.Since.Equal(since) {
+				since = l.Since
+				r.Lags = append(r.Lags, lagGroup{Policy: p.Name, Since: since})
+			}
+			group := &r.Lags[len(r.Lags)-1]
+			group.Clusters = append(group.Clusters, l.Cluster.Path())
+		}
+	}
+	return r
+}
+
+// releasesText has a heading for each artifact, and below it a line for each policy.
+func (r releaseReport) releasesText(now time.Time) string {
+	if len(r.Releases) == 0 {
+		return ""
+	}
+	lines := []string{"\nRELEASES\n"}
+	previous := ""
+	for _, p := range r.Releases {
+		heading := p.Artifact + ", no longer in the catalog"
+		if !p.Published.IsZero() {
+			heading = p.Artifact + ", published " + shortAge(p.Published, now) + " ago"
+		}
+		if heading != previous {
+			lines = append(lines, format.Wrap(format.Width, "  ", "      ", format.Line(heading)))
+		}
+		previous = heading
+		state := p.State
+		if p.TriedIn != "" {
+			state += " (tried in " + p.TriedIn + ")"
+		}
+		line := fmt.Sprintf("%s: %d of %s, %s", p.Policy, p.Installed, format.Plural(p.Clusters, "cluster"), state)
+		if p.Message != "" {
+			line += ": " + p.Message
+		}
+		lines = append(lines, format.Wrap(format.Width, "    ", "      ", format.Line(line)))
+	}
+	return strings.Join(lines, "")
+}
+
+func shortAge(since, now time.Time) string {
+	return duration.ShortHumanDuration(max(0, now.Sub(since)))
+}
+
+func (r releaseReport) lagsTable(now time.Time) string {
+	if len(r.Lags) == 0 {
+		return ""
+	}
+	var rows []format.Row
+	for _, g := range r.Lags {
+		rows = append(rows, format.Row{Cells: []string{g.Policy, shortAge(g.Since, now), policy.JoinNames(g.Clusters)}})
+	}
+	return "\n" + format.Table("", "POLICY PATCH-LAG CLUSTERS", rows)
+}

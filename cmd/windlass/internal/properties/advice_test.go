@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package properties_test
+
+import (
+	"context"
+	"html"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/board"
+	"github.com/windlass-dev/windlass/cmd/windlass/doctor"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// advised remembers what checkAdvice has checked.
+type advised struct {
+	revision int
+	// tried are the reasons and verbs of the steps that a hub has accepted.
+	tried []string
+}
+
+func (f *randomFleet) state() *hubstate.State {
+	s, err := hubstate.Read(context.Background(), f.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	return s
+}
+
+// required returns the items that windlass status lists.
+func (f *randomFleet) required() []advice.Item {
+	r, _ := report.Of(f.state(), "", f.Clock.Now())
+	return r.Required
+}
+
+// checkAdvice compares doctor, the dashboard and the metrics with status, and tries the steps.
+func (f *randomFleet) checkAdvice() {
+	if f.advised.revision == f.Revision() {
+		return
+	}
+	f.advised.revision = f.Revision()
+	items := f.required()
+	f.checkDoctor(items)
+	f.checkDashboard(items)
+	want := map[string]float64{}
+	for _, item := range items {
+		want[item.Kind+" "+item.Policy+" "+item.Reason]++
+		f.checkSteps(item)
+	}
+	if diff := cmp.Diff(want, clitest.RequiredByMetrics(f.Env)); diff != "" {
+		f.violates("disagreement", "(-status +metrics):\n%s", diff)
+	}
+	for _, ro := range f.unfinished() {
+		if ro.Status.Until == fleetv1.UntilAct && !slices.ContainsFunc(items, func(item advice.Item) bool { return item.Name == ro.Name }) {
+			f.violates("disagreement", "rollout %s requires action, and is not listed", ro.Name)
+		}
+	}
+}
+
+// fleetOnly may list only the kinds of the fleet API.
+type fleetOnly struct{ client.WithWatch }
+
+func (c fleetOnly) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	if reflect.TypeOf(list).Elem().PkgPath() != reflect.TypeFor[fleetv1.Rollout]().PkgPath() {
+		return apierrors.NewForbidden(schema.GroupResource{}, "", nil)
+	}
+	return c.WithWatch.List(ctx, list, opts...)
+}
+
+func (f *randomFleet) diagnose() []doctor.Finding {
+	seen, err := doctor.Collect(context.Background(), fleetOnly{f.Operator()}, virtual.Namespace)
+	if err != nil {
+		f.t.Fatal(err)
+	}
+	seen.Fleet.Leader = nil // a hub that is down has no metrics to compare
+	return doctor.Diagnose(seen, doctor.Own{}, f.Clock.Now()).ToDo
+}
+
+func (f *randomFleet) checkDoctor(items []advice.Item) {
+	got := f.diagnose()
+	if !slices.EqualFunc(items, got, func(item advice.Item, found doctor.Finding) bool {
+		return strings.Contains(found.Message, item.Name) && found.Steps == hint.Steps("    ", "", item.Steps, "")
+	}) {
+		f.violates("disagreement", "doctor lists %q", got)
+	}
+}
+
+// actionsPage shows shownFleet. All cases share it, since parsing its templates is slow.
+var (
+	shownFleet  *randomFleet
+	actionsPage = sync.OnceValue(func() http.HandlerFunc {
+		return board.ActionsPage(func() (*hubstate.State, time.Time) { return shownFleet.state(), shownFleet.Clock.Now() })
+	})
+)
+
+func (f *randomFleet) checkDashboard(items []advice.Item) {
+	response := httptest.NewRecorder()
+	shownFleet = f
+	actionsPage()(response, httptest.NewRequest(http.MethodGet, "/actions", nil))
+	page := html.UnescapeString(response.Body.String())
+	items = items[:min(len(items), 12)] // the first page
+	agrees := response.Code == http.StatusOK && strings.Count(page, `<ul class="next">`) == len(items)
+	for _, item := range items {
+		agrees = agrees && strings.Contains(page, item.What)
+		for _, step := range item.Steps {
+			agrees = agrees && (!isAction(step) || strings.Contains(page, "/act?"+url.Values{"w": step.Words()}.Encode()))
+		}
+	}
+	if !agrees {
+		f.violates("disagreement", "the dashboard shows\n%s", page)
+	}
+}
+
+// isAction reports whether a step is a complete windlass command that changes the hub.
+func isAction(step advice.Step) bool {
+	return step.Tool == "" && !step.ReadOnly && !slices.Contains([]string{"register", "cleanup", "policy new", "catalog add"}, step.Verb)
+}
+
+// checkSteps runs each step against a copy of the hub. A rollout needs more than cancel, unless its plan or its canaries are lost.
+func (f *randomFleet) checkSteps(item advice.Item) {
+	justChanged := func(cu *fleetv1.ClusterUpgrade) bool {
+		return f.Clock.Since(fleetv1.Instant(cu.Status.Since)) < time.Second
+	}
+	if f.Hub == nil || slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), justChanged) {
+		return // the hub has yet to react
+	}
+	for _, step := range item.Steps {
+		if kind := item.Reason + " " + step.Verb; isAction(step) && !slices.Contains(f.advised.tried, kind) {
+			f.advised.tried = append(f.advised.tried, kind)
+			fork := f.Fork(f.t)
+			fork.StartHub()
+			if out, code := f.windlassIn(fork, append(step.Words(), "--reason=test")...); code != 0 {
+				f.violates("dead end", "%s is refused: %s", step.Command("", ""), out)
+			}
+		}
+	}
+	continues := func(step advice.Step) bool {
+		return step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
+	}
+	if item.Kind == "Rollout" && item.Reason != policy.ReasonPlanIncomplete && !slices.ContainsFunc(item.Steps, continues) && !f.lostCanary(item.Name) {
+		f.violates("dead end", "no step continues after: %s", item.What)
+	}
+}
+
+func (f *randomFleet) lostCanary(rollout string) bool {
+	return slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Rollout.Name == rollout && cu.Spec.Canary && (cu.Status.Phase == fleetv1.UpgradeRemoved || cu.Status.Phase == fleetv1.UpgradeIneligible)
+	})
+}

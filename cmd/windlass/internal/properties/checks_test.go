@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package properties_test
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"pgregory.net/rapid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// drawChecks gives half of the fleets some checks.
+func (f *randomFleet) drawChecks() {
+	if f.provenAt = map[string]time.Time{}; rapid.Bool().Draw(f.t, "without checks") {
+		return
+	}
+	for _, name := range f.names("Cluster") {
+		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
+		f.provenAt[name] = time.Time{}
+	}
+	f.setChecks(false)
+	for _, point := range []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
+		if name := rapid.SampledFrom([]string{"", "workloads", "smoke"}).Draw(f.t, string(point)); name != "" {
+			f.checks = append(f.checks, fleetv1.PolicyCheck{Name: name, At: point})
+			f.note("check %s at %s", name, point)
+		}
+	}
+}
+
+func (f *randomFleet) checkEvents() []fleetEvent {
+	if len(f.checks) == 0 {
+		return nil
+	}
+	set := func(state virtual.Workloads) func() {
+		return f.with(f.clusters, func(name string) { f.setWorkloads(name, state) })
+	}
+	return append(f.editorEvents(), []fleetEvent{
+		{"break the canary during its upgrade", 25, f.breakCanary},
+		{"break workloads", 6, set(virtual.WorkloadsBroken)},
+		{"disconnect workloads", 6, set(virtual.WorkloadsUnreachable)},
+		{"repair workloads", 2, set(virtual.WorkloadsAvailable)},
+	}...)
+}
+
+// judgeRun compares a result with the workload cluster, at the instant at which it is written.
+func (f *randomFleet) judgeRun(before client.Object, run *fleetv1.CheckRun) {
+	was, is := before.(*fleetv1.CheckRun)
+	if !is || was.Status.Result == run.Status.Result || run.Status.Result == fleetv1.CheckUnknown || run.Spec.Cluster == nil {
+		return
+	}
+	name := run.Spec.Cluster.Name
+	state := f.Workloads(mgmt, name)
+	if state == virtual.WorkloadsUnreachable || run.Spec.Check == "workloads" && run.Status.Result == fleetv1.CheckFailed && state != virtual.WorkloadsBroken {
+		f.lies = append(f.lies, fmt.Sprintf("run %s has %s while the workloads are %s", run.Name, run.Status.Result, state))
+	}
+	if run.Spec.At == fleetv1.AfterCluster && run.Status.Result == fleetv1.CheckPassed {
+		f.provenAt[name] = run.CreationTimestamp.Time
+	}
+}
+
+// judgeChecks requires of a cluster that succeeds a passed run that was created after its last machine had ended.
+func (f *randomFleet) judgeChecks(cu *fleetv1.ClusterUpgrade) {
+	checked := slices.ContainsFunc(f.checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster })
+	proven := f.provenAt[cu.Spec.Cluster.Name]
+	later := slices.ContainsFunc(cu.Status.Machines, func(m fleetv1.MachineProgress) bool { return fleetv1.Instant(m.EndedAt).After(proven) })
+	if checked && cu.Spec.Urgent == nil && (proven.Before(cu.CreationTimestamp.Time) || later) {
+		f.lies = append(f.lies, fmt.Sprintf("%s has succeeded (%s), and its check last passed at %s", cu.Name, cu.Status.Reason, proven))
+	}
+}

@@ -1,0 +1,334 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package properties_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"pgregory.net/rapid"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+const mgmt = clitest.Management
+
+// randomFleet is a hub with one management cluster, and up to three clusters and policies.
+type randomFleet struct {
+	advised advised
+	*virtual.Env
+
+	t *rapid.T
+	// replace is the upgrade method. With builds, all clusters run RKE2. With git, a ClusterRepository declares most clusters.
+	replace, builds, git bool
+	judge                *virtual.Judge
+	stops                stops
+	pipeline             imagePipeline
+	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
+	rollouts map[string]knownRollout
+	verified map[string]bool
+	lies     []string
+	writes   map[writePeriod]int
+	commands int
+	// checks are those of the policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
+	checks   []fleetv1.PolicyCheck
+	provenAt map[string]time.Time
+	canary   canaryState
+	// jobKeepers are the hubs, or nil, that were running when a CheckRun was deleted before its Job.
+	jobKeepers []*virtual.Hub
+	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
+	failedAt, movedAt map[string]time.Time
+	repairedAt        time.Time
+	// advisedAt is when the operator last followed advice that makes a cluster fail.
+	advisedAt map[string]time.Time
+	// failures counts by "<ClusterUpgrade> <reason>".
+	failures map[string]int
+	// starts counts the machines and node groups that Windlass has started, and addedPools the pools that owners have added.
+	starts, addedPools int
+	// deletedUpgrades are the ClusterUpgrades that no longer exist, in their last state.
+	deletedUpgrades []*fleetv1.ClusterUpgrade
+}
+
+type knownRollout struct {
+	policy string
+	// target is its own, and declared that of its policy when it was created.
+	target, declared fleetv1.Target
+}
+
+// replacedKinds have a control plane of each shape.
+var replacedKinds = []string{virtual.Kubeadm, virtual.Kubeadm, virtual.Talos, virtual.K0s, virtual.Kamaji, virtual.GKE}
+
+// images are those beside the initial one.
+func (f *randomFleet) images() map[string]virtual.Image {
+	return map[string]virtual.Image{
+		"good": {}, "other": {}, "never-boots": {NeverBoots: true}, "old-kubelet": {Kubelet: f.release(virtual.InitialVersion)}, "broken-class": {BrokenClass: true},
+	}
+}
+
+// oneOf draws with equal probabilities, which the generators of rapid do not.
+func oneOf[T any](f *randomFleet, label string, all ...T) T {
+	return all[rapid.Custom(func(t *rapid.T) (n int) {
+		for range 12 {
+			if n *= 2; rapid.Bool().Draw(t, "bit") {
+				n++
+			}
+		}
+		return n * len(all) >> 12
+	}).Draw(f.t, label)]
+}
+
+// oneIn is true once in n draws.
+func (f *randomFleet) oneIn(n int, label string) bool {
+	return oneOf(f, label, append(make([]bool, n-1), true)...)
+}
+
+// pick calls a function with one of some things, if there are any.
+func pick[T any](f *randomFleet, all []T, do func(T)) {
+	if len(all) > 0 {
+		do(oneOf(f, "which", all...))
+	}
+}
+
+// note adds a line to the history of a case.
+func (f *randomFleet) note(format string, args ...any) {
+	f.t.Logf("%s > %s", f.Clock.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
+}
+
+func newRandomFleet(t *rapid.T) *randomFleet {
+	f := &randomFleet{
+		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
+		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
+		advisedAt: map[string]time.Time{},
+	}
+	f.replace = *onlyValues || *onlyCopies || *onlyGit || !f.oneIn(3, "in place")
+	f.builds = f.replace && f.oneIn(4, "builds")
+	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
+	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
+	for _, risk := range []string{"stable", "candidate", "edge"} {
+		f.Releases["channel=1.34/"+risk] = "v1.34.2"
+	}
+	mc := virtual.ManagementCluster{OldPermissions: f.replace && f.oneIn(4, "old registration")}
+	if !f.replace && !f.oneIn(3, "k8sd") {
+		mc.Refresh, mc.ProviderWinsRace = fleetv1.RefreshProvider, f.oneIn(2, "provider wins race")
+	}
+	f.note("management cluster %+v", mc)
+	f.AddManagementCluster(mgmt, mc)
+	f.judge = f.StartJudge(mgmt)
+	f.judge.Closed = f.closed
+	for _, name := range []string{"good", "other", "never-boots", "old-kubelet", "broken-class"} {
+		f.AddImage(mgmt, name, f.images()[name])
+	}
+	f.drawGit()
+	f.drawPipeline()
+	for i := range oneOf(f, "clusters", 1, 1, 1, 2, 2, 3) {
+		f.drawCluster(i)
+	}
+	if !f.replace && f.oneIn(2, "slow nodes") {
+		f.slowDown(f.Nodes()...)
+	}
+	f.drawChecks()
+	f.drawStops()
+	if f.git && f.oneIn(2, "a fault before the first push") {
+		f.happen(f.gitEvents())
+	}
+	f.StartHub()
+	for range oneOf(f, "policies", 1, 1, 2) {
+		f.addPolicy()
+	}
+	return f
+}
+
+func (f *randomFleet) drawCluster(i int) {
+	c := virtual.Cluster{
+		Name: fmt.Sprint("eu-", i+1), Version: f.release(virtual.InitialVersion), ControlPlane: oneOf(f, "control plane", 1, 1, 3),
+		Pools: rapid.SliceOfN(rapid.IntRange(1, 2), 1, 2).Draw(f.t, "pools"), Class: f.replace && f.oneIn(2, "class"),
+	}
+	if i == 1 && f.oneIn(2, "newer") {
+		c.Version = f.release("v1.34.0")
+	}
+	if f.builds {
+		c.Kind = virtual.RKE2
+	} else if f.replace {
+		c.Kind = oneOf(f, "provider", replacedKinds...)
+	}
+	if f.replace || i == 2 {
+		c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(f.t, "MachinePools"), f.oneIn(2, "with Machines")
+	}
+	if f.pipeline.field != "" {
+		f.drawVariables(&c)
+	}
+	f.drawMarkers(&c)
+	f.note("cluster %+v", c)
+	f.AddCluster(mgmt, c)
+	if c.Git == virtual.MarkVersionAndImage && !c.Class && f.oneIn(6, "a pool without a marker") {
+		f.note("  the image of md has no marker")
+		f.Owner(mgmt, c.Name).UnmarkPool("md")
+	}
+	if f.oneIn(5, "an excluded pool") {
+		f.drawExclusion(c)
+	}
+}
+
+func (f *randomFleet) drawExclusion(c virtual.Cluster) {
+	kind, name, how := "MachineDeployment", c.Name+"-md", virtual.Exclusion{Deferred: !f.oneIn(4, "not deferred"), Paused: f.oneIn(2, "paused")}
+	if len(c.MachinePools) > 0 && f.oneIn(3, "a MachinePool") {
+		kind, name, how.Paused = "MachinePool", c.Name+"-mp", false
+	}
+	f.note("  %s is excluded: %+v", name, how)
+	f.Owner(mgmt, c.Name).Exclude(kind, name, how)
+}
+
+// release is the first build of a version.
+func (f *randomFleet) release(version string) string {
+	if f.builds {
+		return version + "+rke2r1"
+	}
+	return version
+}
+
+// versions are those of targets.
+func (f *randomFleet) versions() []string {
+	if f.builds {
+		return []string{"v1.33.9+rke2r1", "v1.33.9+rke2r2", "v1.33.9+rke2r10", "v1.33.4+rke2r2", "v1.34.2+rke2r1"}
+	}
+	return []string{"v1.33.9", "v1.33.9", "v1.33.10", "v1.33.10", "v1.34.2", "v1.34.2", virtual.InitialVersion, virtual.InitialVersion}
+}
+
+// drawTarget draws a target with one version, with two, or with those of the catalog.
+func (f *randomFleet) drawTarget() fleetv1.Target {
+	t := f.drawVersion()
+	shapes := []string{"one", "one", "one", "one", "several", "follow"}
+	if f.pipeline.field != "" {
+		shapes = append(shapes, "follow", "follow", "follow")
+		t.Version = oneOf(f, "or only the image", t.Version, t.Version, f.release(virtual.InitialVersion))
+	}
+	switch shape := oneOf(f, "shape", shapes...); {
+	case strings.HasPrefix(t.Version, "v1.34"):
+		t.MinorUpgrade = fleetv1.MinorUpgradeAllow
+	case shape == "several":
+		t.Versions, t.Version = []string{t.Version, f.release("v1.34.2")}, ""
+		t.MinorUpgrade = oneOf(f, "minor", fleetv1.MinorUpgradeAllow, fleetv1.MinorUpgradeRefuse)
+	case shape == "follow":
+		t.Follow, t.Version = &fleetv1.Follow{Catalog: catalogName}, ""
+		if f.createCatalog(); t.Channel != nil {
+			t.Channel = new("1.33/edge") // the hub cannot know that another one is older than a release of the catalog
+		}
+	}
+	if t.Channel != nil && t.Version == "" {
+		t.Channel = new(strings.Replace(*t.Channel, "1.33", "${minor}", 1))
+	}
+	if f.pipeline.field != "" {
+		f.useVariable(&t)
+	}
+	return t
+}
+
+func (f *randomFleet) drawVersion() fleetv1.Target {
+	if !f.replace {
+		channel := oneOf(f, "channel", "1.33/stable", "1.33/candidate", "1.33/edge", "1.34/stable")
+		return fleetv1.Target{Channel: &channel, Version: f.Releases["channel="+channel]}
+	}
+	image := func(of string) string {
+		if f.oneIn(6, "bad "+of) {
+			return oneOf(f, of, "never-boots", "old-kubelet", "broken-class")
+		}
+		return oneOf(f, of, "good", "good", "other", "")
+	}
+	class := image("class and control plane template")
+	if f.git { // no marker changes the class
+		class = ""
+	}
+	return fleetv1.Target{
+		Version:    oneOf(f, "version", f.versions()...),
+		ClusterAPI: &fleetv1.ClusterAPITarget{ClusterClass: class, Templates: fleetv1.MachineTemplates{ControlPlane: class, Workers: image("worker template")}},
+	}
+}
+
+func (f *randomFleet) policies() (names []string) {
+	for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// addPolicy creates the first of three policies that does not exist. All select all clusters.
+func (f *randomFleet) addPolicy() {
+	free := slices.DeleteFunc([]string{"k8s", "second", "third"}, func(name string) bool { return slices.Contains(f.policies(), name) })
+	if len(free) == 0 {
+		return
+	}
+	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: free[0]}, Spec: fleetv1.RolloutPolicySpec{
+		Target: f.drawTarget(), Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
+		Waves:  []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(oneOf(f, "maxFailures", 0, 1)))}},
+		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)),
+		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
+		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
+	}}
+	p.Spec.Recovery = oneOf(f, "recovery", fleetv1.RecoveryManual, fleetv1.RecoveryAutomatic)
+	soak := oneOf(f, "soak", nil, nil, &metav1.Duration{Duration: 20 * time.Minute})
+	if p.Spec.Waves[0].SoakDuration = soak; f.oneIn(2, "canary") {
+		p.Spec.Canaries = fleetv1.Canaries{Names: []string{"mgmt/shop/eu-1"}, SoakDuration: soak}
+	}
+	if !f.replace {
+		p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
+	}
+	f.note("%s policy %s with priority %d, canaries %v, soak %v and target %s", p.Spec.Recovery, p.Name, *p.Spec.Priority, p.Spec.Canaries.Names, soak,
+		targetText(p.Spec.Target))
+	delete(f.stops.pausedAt, p.Name)
+	f.stops.restrict(p)
+	f.Create(p)
+}
+
+func (f *randomFleet) names(kind string) []string {
+	var names []string
+	for _, o := range f.Objects(mgmt, kind) {
+		names = append(names, o.GetName())
+	}
+	return names
+}
+
+// clusters are those that are not being moved.
+func (f *randomFleet) clusters() []string {
+	return slices.DeleteFunc(f.names("Cluster"), func(name string) bool { return f.movedAt[name].After(f.Clock.Now()) })
+}
+
+// repair ends all faults, moves, pauses and freezes, and removes the calendar. A bad image stays bad, and a blocked release blocked.
+func (f *randomFleet) repair() {
+	for _, at := range f.movedAt {
+		f.Run(max(at.Sub(f.Clock.Now()), 0))
+	}
+	f.repairGit()
+	f.note("repair")
+	f.repairedAt = f.Clock.Now()
+	f.setUnreachable("")
+	f.ClearWriteTimeouts(mgmt)
+	f.allowWrites()
+	for _, name := range f.Nodes() {
+		f.EditNode(name, func(n *virtual.Node) { n.Outcomes, n.NotReady, n.DisruptionBudget = nil, false, "" })
+	}
+	for _, name := range f.names("Cluster") {
+		f.Annotate(mgmt, "Cluster", name, nil, virtual.HookAnnotation)
+		f.Owner(mgmt, name).SetPaused(false)
+	}
+	for name := range f.provenAt {
+		f.setWorkloads(name, virtual.WorkloadsAvailable)
+	}
+	if len(f.checks) > 0 {
+		f.setChecks(false)
+	}
+	if f.pipeline.field != "" {
+		f.registerImages()
+	}
+	f.endStops()
+	if f.Hub == nil {
+		f.StartHub()
+	}
+}

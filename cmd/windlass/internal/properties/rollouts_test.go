@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package properties_test tests the controllers and the CLI together on random fleets. It is below cmd/windlass because
+// it runs the commands that windlass status prints.
+package properties_test
+
+import (
+	"fmt"
+	"path"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"pgregory.net/rapid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+const (
+	machineTimeout = 10 * time.Minute
+	// catchUp outlasts all events.
+	catchUp = 6 * time.Hour
+)
+
+// TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind mixes faults, crashes, edits, deletions, commands and what cluster owners
+// do, for both upgrade methods.
+func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
+	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
+	defer debug.SetGCPercent(debug.SetGCPercent(800)) // a case keeps little memory and throws much away
+	checkProperty(t, func(t *rapid.T) {
+		f := newRandomFleet(t)
+		for range oneOf(f, "events", 1, 2, 3, 4, 5, 6, 7) {
+			f.wait()
+			f.checkJudges()
+			if f.disturb(); f.oneIn(4, "the faults persist") {
+				f.checkStalls()
+			}
+		}
+		f.Run(oneOf(f, "until the repair", 0, 5*time.Minute, 5*time.Minute, time.Hour))
+		f.checkStalls()
+		f.repair()
+		for more := true; more; more = len(f.unfinished()) > 0 { // a policy may start its next step
+			f.finish()
+			f.Run(machineTimeout)
+		}
+		f.checkNewestImage()
+		f.checkGit()
+		f.checkLeftovers()
+	})
+}
+
+func (f *randomFleet) checkJudges() {
+	f.t.Helper()
+	if len(f.judge.Violations) > 0 {
+		f.violates("judge", "%s", strings.Join(f.judge.Violations, "\n"))
+	}
+	if len(f.lies) > 0 {
+		f.violates("truth", "%s", strings.Join(f.lies, "\n"))
+	}
+	f.checkAdvice()
+}
+
+func (f *randomFleet) violates(invariant, format string, args ...any) {
+	f.t.Helper()
+	status, _ := f.windlass("status", "--all")
+	f.t.Fatalf("%s: %s\nat %s windlass status prints:\n%s", invariant, fmt.Sprintf(format, args...), f.Clock.Now().Format(time.TimeOnly), status)
+}
+
+// observe is called after each write by any client.
+func (f *randomFleet) observe(before, after client.Object) {
+	switch o := after.(type) {
+	case nil:
+		if cu, is := before.(*fleetv1.ClusterUpgrade); is {
+			f.deletedUpgrades = append(f.deletedUpgrades, cu)
+		}
+		return
+	case *fleetv1.Rollout:
+		if before == nil {
+			known := knownRollout{policy: o.Spec.Policy.Name, target: o.Spec.Target}
+			for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
+				if p.Name == known.policy {
+					known.declared = p.Spec.Target
+				}
+			}
+			f.rollouts[o.Name] = known
+		}
+		f.judgeCopy(o, before == nil)
+	case *fleetv1.WorkloadCluster:
+		if strings.Contains(fmt.Sprint(o.Status.Variables), virtual.Password) {
+			f.lies = append(f.lies, "the inventory has the password of "+o.Name)
+		}
+	case *fleetv1.ClusterUpgrade:
+		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
+			f.failedAt[o.Name] = f.Clock.Now()
+			f.failures[o.Name+" "+o.Status.Reason]++
+		}
+	}
+	f.judgeResult(before, after)
+	f.countWrite(after)
+}
+
+// writePeriod is an object in one period of five minutes.
+type writePeriod struct {
+	object types.UID
+	start  time.Time
+}
+
+// countWrite finds controllers that keep writing an object (invariant "Bounded objects and writes"). A loop is expensive, so the case ends at once.
+func (f *randomFleet) countWrite(o client.Object) {
+	const most = 150
+	period := writePeriod{o.GetUID(), f.Clock.Now().Truncate(5 * time.Minute)}
+	if f.writes[period]++; f.writes[period] == most {
+		f.After(0, func() { f.violates("invariant 18", "%s is written %d times within five minutes", period.object, most) })
+	}
+}
+
+// judgeResult compares each claim of success with the management cluster and the nodes, at the instant at which it is written.
+func (f *randomFleet) judgeResult(before, after client.Object) {
+	verify := func(rollout, cluster string, target fleetv1.Target) {
+		f.verified[rollout+" "+cluster] = true
+		if problems := f.NotAtTarget(mgmt, cluster, target); len(problems) > 0 {
+			f.lies = append(f.lies, fmt.Sprintf("rollout %s reports %s at its target: %s", rollout, cluster, strings.Join(problems, "; ")))
+		}
+	}
+	switch o := after.(type) {
+	case *fleetv1.Rollout:
+		if was, is := before.(*fleetv1.Rollout); is && (was.Status.Plan == nil || o.Status.EndedAt != nil) {
+			f.acceptWeakChecks()
+		}
+		// A step has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
+		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step && !f.stops.unreachable {
+			for _, c := range f.Objects(mgmt, "Cluster") {
+				planned := func(cu *fleetv1.ClusterUpgrade) bool {
+					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()
+				}
+				if !slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), planned) {
+					verify(o.Name, c.GetName(), o.Spec.Target)
+				}
+			}
+		}
+	case *fleetv1.ClusterUpgrade:
+		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
+			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name, f.rollouts[o.Spec.Rollout.Name].target)
+			f.judgeChecks(o)
+		}
+		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Spec.Intent == fleetv1.IntentWait && o.Spec.Intent == fleetv1.IntentRun {
+			f.judgeWaveStart(o)
+		}
+	case *fleetv1.CheckRun:
+		f.judgeRun(before, o)
+	case *fleetv1.RolloutRecord:
+		for _, c := range o.Spec.Clusters {
+			if name := path.Base(c.Name); c.Result == fleetv1.UpgradeSucceeded && !f.verified[o.Spec.Rollout.Name+" "+name] {
+				f.lies = append(f.lies, fmt.Sprintf("record %s reports that %s succeeded", o.Name, name))
+			}
+		}
+	}
+}
+
+// checkLeftovers runs the commands that status lists for holds. Nothing may be left after that.
+func (f *randomFleet) checkLeftovers() {
+	f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
+	f.checkJudges()
+	f.releaseHolds()
+	if f.git {
+		f.Run(time.Minute) // the hub removes the record of a commit after its last hold
+	}
+	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
+	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
+		f.Run(24 * time.Hour) // only its TTL removes the Job of a moved cluster, or of a run that was deleted before a restart of the hub
+	}
+	if left := f.Leftovers(mgmt); len(left) > 0 {
+		f.violates("left behind", "status does not list:\n%s", strings.Join(left, "\n"))
+	}
+}
