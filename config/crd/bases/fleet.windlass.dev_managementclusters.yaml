@@ -197,7 +197,7 @@ spec:
                 type: string
               renewToken:
                 description: |-
-                  renewToken lets the hub renew its ServiceAccount token when half of its lifetime has passed. The ServiceAccount needs the
+                  renewToken lets the hub renew its ServiceAccount token after an eighth of its lifetime. The ServiceAccount needs the
                   permission to create its own tokens, so a stolen token can be renewed too. Default: false.
                 type: boolean
               setWorkerRelease:
@@ -265,6 +265,28 @@ spec:
                   API, such as v1.13.2. It is absent if the hub cannot read it.
                 maxLength: 64
                 type: string
+              clusterAPIReleases:
+                description: clusterAPIReleases lists the sources of clusterAPIRelease
+                  if they disagree.
+                items:
+                  description: ReportedRelease is the release of Cluster API according
+                    to one object.
+                  properties:
+                    object:
+                      description: object is its kind, namespace and name.
+                      maxLength: 512
+                      type: string
+                    release:
+                      description: release that it names, such as v1.13.2.
+                      maxLength: 64
+                      type: string
+                  required:
+                  - object
+                  - release
+                  type: object
+                maxItems: 10
+                type: array
+                x-kubernetes-list-type: atomic
               clusterAPIVersions:
                 description: clusterAPIVersions are the versions of cluster.x-k8s.io
                   that are served there.

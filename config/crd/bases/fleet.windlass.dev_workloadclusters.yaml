@@ -285,6 +285,20 @@ spec:
                     format: int64
                     minimum: 0
                     type: integer
+                  flagsFromClass:
+                    description: flagsFromClass is set if it has removedFlags from
+                      a ClusterClass that generates them regardless of the version.
+                    properties:
+                      variables:
+                        description: variables are those of the Cluster that the patches
+                          of that object use.
+                        items:
+                          maxLength: 512
+                          type: string
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   flagsUnread:
                     description: flagsUnread is true if its kubeadm configuration
                       could not be read.
@@ -452,20 +466,21 @@ spec:
                     minimum: 0
                     type: integer
                   removedFlags:
-                    description: removedFlags are the flags and feature gates in its
-                      kubeadm configuration that a later version has removed, the
+                    description: removedFlags are the flags, feature gates and admission
+                      plugins in its configuration that a later version rejects, the
                       earliest first.
                     items:
-                      description: RemovedFlag is a flag or a feature gate in a kubeadm
-                        configuration that a later Kubernetes version has removed.
+                      description: RemovedFlag is a flag, a feature gate or an admission
+                        plugin that a later Kubernetes version rejects.
                       properties:
                         field:
                           description: field of that object.
                           maxLength: 128
                           type: string
                         name:
-                          description: name of the flag, such as --cloud-provider,
-                            or of the feature gate.
+                          description: |-
+                            name of the flag, such as --cloud-provider, or of the feature gate. It is `<gate>=<value>` if the gate gets locked to the
+                            other value, and `plugin:<name>` for an admission plugin.
                           maxLength: 128
                           type: string
                         object:
@@ -562,13 +577,18 @@ spec:
                     type: object
                   systems:
                     description: systems are the operating systems and kernels of
-                      its nodes, if they can be upgraded in place.
+                      its nodes, if they run Talos or can be upgraded in place.
                     items:
                       maxLength: 512
                       type: string
                     maxItems: 20
                     type: array
                     x-kubernetes-list-type: atomic
+                  uncheckedBootstrap:
+                    description: uncheckedBootstrap is the kind of its bootstrap configuration,
+                      if Windlass does not read the flags of that kind.
+                    maxLength: 512
+                    type: string
                   version:
                     description: version is the version of new machines.
                     maxLength: 128
@@ -848,6 +868,20 @@ spec:
                       format: int64
                       minimum: 0
                       type: integer
+                    flagsFromClass:
+                      description: flagsFromClass is set if it has removedFlags from
+                        a ClusterClass that generates them regardless of the version.
+                      properties:
+                        variables:
+                          description: variables are those of the Cluster that the
+                            patches of that object use.
+                          items:
+                            maxLength: 512
+                            type: string
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
                     flagsUnread:
                       description: flagsUnread is true if its kubeadm configuration
                         could not be read.
@@ -1017,21 +1051,21 @@ spec:
                       minimum: 0
                       type: integer
                     removedFlags:
-                      description: removedFlags are the flags and feature gates in
-                        its kubeadm configuration that a later version has removed,
+                      description: removedFlags are the flags, feature gates and admission
+                        plugins in its configuration that a later version rejects,
                         the earliest first.
                       items:
-                        description: RemovedFlag is a flag or a feature gate in a
-                          kubeadm configuration that a later Kubernetes version has
-                          removed.
+                        description: RemovedFlag is a flag, a feature gate or an admission
+                          plugin that a later Kubernetes version rejects.
                         properties:
                           field:
                             description: field of that object.
                             maxLength: 128
                             type: string
                           name:
-                            description: name of the flag, such as --cloud-provider,
-                              or of the feature gate.
+                            description: |-
+                              name of the flag, such as --cloud-provider, or of the feature gate. It is `<gate>=<value>` if the gate gets locked to the
+                              other value, and `plugin:<name>` for an admission plugin.
                             maxLength: 128
                             type: string
                           object:
@@ -1128,13 +1162,19 @@ spec:
                       type: object
                     systems:
                       description: systems are the operating systems and kernels of
-                        its nodes, if they can be upgraded in place.
+                        its nodes, if they run Talos or can be upgraded in place.
                       items:
                         maxLength: 512
                         type: string
                       maxItems: 20
                       type: array
                       x-kubernetes-list-type: atomic
+                    uncheckedBootstrap:
+                      description: uncheckedBootstrap is the kind of its bootstrap
+                        configuration, if Windlass does not read the flags of that
+                        kind.
+                      maxLength: 512
+                      type: string
                     version:
                       description: version is the version of new machines.
                       maxLength: 128

@@ -281,6 +281,20 @@ spec:
                     format: int64
                     minimum: 0
                     type: integer
+                  flagsFromClass:
+                    description: flagsFromClass is set if it has removedFlags from
+                      a ClusterClass that generates them regardless of the version.
+                    properties:
+                      variables:
+                        description: variables are those of the Cluster that the patches
+                          of that object use.
+                        items:
+                          maxLength: 512
+                          type: string
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   flagsUnread:
                     description: flagsUnread is true if its kubeadm configuration
                       could not be read.
@@ -448,20 +462,21 @@ spec:
                     minimum: 0
                     type: integer
                   removedFlags:
-                    description: removedFlags are the flags and feature gates in its
-                      kubeadm configuration that a later version has removed, the
+                    description: removedFlags are the flags, feature gates and admission
+                      plugins in its configuration that a later version rejects, the
                       earliest first.
                     items:
-                      description: RemovedFlag is a flag or a feature gate in a kubeadm
-                        configuration that a later Kubernetes version has removed.
+                      description: RemovedFlag is a flag, a feature gate or an admission
+                        plugin that a later Kubernetes version rejects.
                       properties:
                         field:
                           description: field of that object.
                           maxLength: 128
                           type: string
                         name:
-                          description: name of the flag, such as --cloud-provider,
-                            or of the feature gate.
+                          description: |-
+                            name of the flag, such as --cloud-provider, or of the feature gate. It is `<gate>=<value>` if the gate gets locked to the
+                            other value, and `plugin:<name>` for an admission plugin.
                           maxLength: 128
                           type: string
                         object:
@@ -558,13 +573,18 @@ spec:
                     type: object
                   systems:
                     description: systems are the operating systems and kernels of
-                      its nodes, if they can be upgraded in place.
+                      its nodes, if they run Talos or can be upgraded in place.
                     items:
                       maxLength: 512
                       type: string
                     maxItems: 20
                     type: array
                     x-kubernetes-list-type: atomic
+                  uncheckedBootstrap:
+                    description: uncheckedBootstrap is the kind of its bootstrap configuration,
+                      if Windlass does not read the flags of that kind.
+                    maxLength: 512
+                    type: string
                   version:
                     description: version is the version of new machines.
                     maxLength: 128
@@ -844,6 +864,20 @@ spec:
                       format: int64
                       minimum: 0
                       type: integer
+                    flagsFromClass:
+                      description: flagsFromClass is set if it has removedFlags from
+                        a ClusterClass that generates them regardless of the version.
+                      properties:
+                        variables:
+                          description: variables are those of the Cluster that the
+                            patches of that object use.
+                          items:
+                            maxLength: 512
+                            type: string
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      type: object
                     flagsUnread:
                       description: flagsUnread is true if its kubeadm configuration
                         could not be read.
@@ -1013,21 +1047,21 @@ spec:
                       minimum: 0
                       type: integer
                     removedFlags:
-                      description: removedFlags are the flags and feature gates in
-                        its kubeadm configuration that a later version has removed,
+                      description: removedFlags are the flags, feature gates and admission
+                        plugins in its configuration that a later version rejects,
                         the earliest first.
                       items:
-                        description: RemovedFlag is a flag or a feature gate in a
-                          kubeadm configuration that a later Kubernetes version has
-                          removed.
+                        description: RemovedFlag is a flag, a feature gate or an admission
+                          plugin that a later Kubernetes version rejects.
                         properties:
                           field:
                             description: field of that object.
                             maxLength: 128
                             type: string
                           name:
-                            description: name of the flag, such as --cloud-provider,
-                              or of the feature gate.
+                            description: |-
+                              name of the flag, such as --cloud-provider, or of the feature gate. It is `<gate>=<value>` if the gate gets locked to the
+                              other value, and `plugin:<name>` for an admission plugin.
                             maxLength: 128
                             type: string
                           object:
@@ -1124,13 +1158,19 @@ spec:
                       type: object
                     systems:
                       description: systems are the operating systems and kernels of
-                        its nodes, if they can be upgraded in place.
+                        its nodes, if they run Talos or can be upgraded in place.
                       items:
                         maxLength: 512
                         type: string
                       maxItems: 20
                       type: array
                       x-kubernetes-list-type: atomic
+                    uncheckedBootstrap:
+                      description: uncheckedBootstrap is the kind of its bootstrap
+                        configuration, if Windlass does not read the flags of that
+                        kind.
+                      maxLength: 512
+                      type: string
                     version:
                       description: version is the version of new machines.
                       maxLength: 128
