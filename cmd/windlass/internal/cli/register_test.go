@@ -16,7 +16,8 @@ func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
 	if !strings.Contains(text, page(t, "cmd/windlass/register/testdata/register.txt")) {
 		t.Error("docs/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
 	}
-	commands := regexp.MustCompile(`(?m)^(?:\$ )?windlass (.*)$`).FindAllStringSubmatch(text+page(t, "docs/gitops.md"), -1)
+	text += page(t, "docs/gitops.md") + page(t, "docs/operations/keep-windlass-in-git.md")
+	commands := regexp.MustCompile(`(?m)^(?:\$ )?windlass (.*)$`).FindAllStringSubmatch(text, -1)
 	if len(commands) < 4 {
 		t.Fatalf("only %d commands found", len(commands))
 	}
