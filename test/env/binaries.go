@@ -103,6 +103,7 @@ func builtDir(root string) string { return filepath.Join(root, "bin", "k8s", Kub
 
 // download returns a directory with prebuilt binaries, or "" if no source has them.
 func (s Search) download(ctx context.Context, want versions, conda string) string {
+	logf(s.Log, "downloading an API server with setup-envtest")
 	if err := s.Fetch(ctx, want.newest); err != nil {
 		logf(s.Log, "setup-envtest cannot download an API server: %v", err)
 	} else if dir := s.stored(want); dir != "" {

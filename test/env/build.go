@@ -46,8 +46,9 @@ func kubernetesRecipe(name, usual string) Recipe {
 // setupEnvtest is controller-runtime's tool for downloading prebuilt test binaries.
 const setupEnvtest = "sigs.k8s.io/controller-runtime/tools/setup-envtest@v0.24.1"
 
-// fetchTimeout is long enough for a download. Without a network, setup-envtest fails within seconds.
-const fetchTimeout = 90 * time.Second
+// fetchTimeout allows for compiling setup-envtest and for a download over a slow line.
+// Without a network, the connection fails and nothing waits for this timeout.
+const fetchTimeout = 15 * time.Minute
 
 // fetchBinaries downloads the newest patch release of a minor version into setup-envtest's store.
 func fetchBinaries(ctx context.Context, minor string) error {
