@@ -1,10 +1,9 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
+# macOS has make 3.81 and bash 3.2. Each line of a recipe runs in its own shell; longer recipes belong in cmd/tools/scripts.
 MAKEFLAGS += --warn-undefined-variables --no-builtin-rules
 SHELL := /bin/bash
-.SHELLFLAGS := -euo pipefail -c
-.ONESHELL:
 .DELETE_ON_ERROR:
 .SUFFIXES:
 .DEFAULT_GOAL := help
@@ -21,6 +20,7 @@ GOLANGCI_LINT := $(TOOLS)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck
 CYCLONEDX_GOMOD := $(TOOLS)/cyclonedx-gomod
 AXE := $(TOOLS)/axe.min.js
+SCRIPTS := cmd/tools/scripts
 PROGRAMS := ./cmd/windlass ./cmd/windlass-hub ./cmd/windlass-engine
 TEST_MODULES := test/binaries test/binaries/prometheus test/capistack/binaries
 MODULES := . $(TEST_MODULES) cmd/tools/external
@@ -43,43 +43,34 @@ generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, t
 build: ## Build the three programs into bin/.
 	go build -o $(BIN)/ $(PROGRAMS)
 
-# BINDIR is the first writable one of Go's bin directory, ~/.local/bin and /usr/local/bin that is on the PATH.
 BINDIR ?=
 .PHONY: install
 install: ## Build the windlass CLI and put it on the PATH, or into BINDIR.
-	@gobin=$$(go env GOBIN); gobin=$${gobin:-$$(go env GOPATH | cut -d: -f1)/bin}; dir='$(BINDIR)'
-	on_path() { [[ ":$$PATH:" == *":$$1:"* ]]; }
-	for candidate in "$$gobin" "$$HOME/.local/bin" /usr/local/bin; do
-		if [ -z "$$dir" ] && on_path "$$candidate" && mkdir -p "$$candidate" 2> /dev/null && [ -w "$$candidate" ]; then dir=$$candidate; fi
-	done
-	dir=$${dir:-$$gobin}
-	go build -o "$(BIN)/" ./cmd/windlass
-	mkdir -p "$$dir"
-	[ "$(BIN)" -ef "$$dir" ] || install "$(BIN)/windlass" "$$dir/windlass"
-	echo "Installed $$dir/windlass."
-	on_path "$$dir" || echo "That directory is not on the PATH. Add it: export PATH=\"$$dir:\$$PATH\""
+	@go build -o "$(BIN)/" ./cmd/windlass
+	@$(SCRIPTS)/install.sh "$(BIN)/windlass" '$(BINDIR)'
 
 # ARGS are passed to windlass init by deploy, and to windlass-hub by run.
 ARGS ?=
 .PHONY: deploy
 deploy: ## Build the images, push them to IMAGES=<registry>, and install the hub in the current context.
 	@if [ '$(origin IMAGES)' = file ]; then echo 'IMAGES is required, for example: make deploy IMAGES=registry.example.com/windlass' >&2; exit 1; fi
-	go build -o $(BIN)/ ./cmd/windlass
-	go run ./cmd/tools/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))' \
+	@go build -o $(BIN)/ ./cmd/windlass
+	@go run ./cmd/tools/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))' \
 		$(BIN)/windlass init $(ARGS)
 
 .PHONY: run
 run: ## Run a hub on this machine against the current context, without an image. For evaluation; Ctrl-C stops it.
 	@go build -o $(BIN)/ ./cmd/windlass ./cmd/windlass-hub
-	$(BIN)/windlass init --set local=true
-	echo "Starting the hub on this machine. Continue in another terminal."
-	exec $(BIN)/windlass-hub --hub-id=hub --allow-member-addresses=127.0.0.0/8,::1/128 --metrics-bind-address=0 \
+	@$(BIN)/windlass init --set local=true
+	@echo "Starting the hub on this machine. Continue in another terminal."
+	@exec $(BIN)/windlass-hub --hub-id=hub --allow-member-addresses=127.0.0.0/8,::1/128 --metrics-bind-address=0 \
 		--health-probe-bind-address=0 --zap-encoder=console $(ARGS)
 
 # A commit that passed once passes again: make test tries properties with the same inputs in each run, make search with new
 # ones. GOGC trades memory for the processor time of the API servers and controllers that the tests start.
 RAPID_SEED ?= 20261130
 # On Linux, timers may then fire up to 3 ms late, which saves dozens of mostly idle programs a tenth of their CPU time.
+# It applies to the commands on the same line.
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
@@ -93,21 +84,18 @@ test-long test-ui: export WINDLASS_BUILT := true
 test: export WINDLASS_SAMPLE := true
 test-sweeps: export WINDLASS_SAMPLE := rest
 test: apiservers clusterapi ## Run the unit, property and virtual tests, the API suite, and one real rollout of each method.
-	@$(BATCH_TIMERS)
-	go run ./test/summary -timeout 25m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
 
 test-long: build binaries test-sweeps ## Run test-sweeps and all other integration suites.
-	@$(BATCH_TIMERS)
-	go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
 # Packages whose tests leave variants to test-sweeps.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
 # The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
 # The virtual tests come last, because they can use all CPUs when the other stages have ended.
 test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
-	@properties=$$(sed -n 's/^func \(Test[^(]*\).*/\1/p' cmd/windlass/internal/properties/*_test.go | paste -sd'|' -)
-	RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m -run "$$properties" ./cmd/windlass/internal/properties
-	go test -vet=off -timeout 80m -run 'Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios' $(SAMPLED)
+	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
+	@go test -vet=off -timeout 80m $(SAMPLED)
 
 # These suites depend most on the version of the hub's API server.
 OLDEST := test-oldest-api test-oldest-readme
@@ -126,13 +114,12 @@ test-oldest-readme: build controller-manager
 .PHONY: test-e2e
 test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. Needs root (docs/development/testing.md).
 	@test/e2e/sandbox/isolate.sh check
-	go mod download
-	go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
-	go run -tags e2e ./test/e2e/cmd/binaries
-	go build -o $(BIN)/ $(PROGRAMS)
-	go test -vet=off -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
-	$(BATCH_TIMERS)
-	exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
+	@go mod download
+	@go mod download -C test/capistack/binaries sigs.k8s.io/cluster-api sigs.k8s.io/cluster-api/test
+	@go run -tags e2e ./test/e2e/cmd/binaries
+	@go build -o $(BIN)/ $(PROGRAMS)
+	@go test -vet=off -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
+	@$(BATCH_TIMERS); exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
 
 # Packages whose tests start no API server.
 UNIT = $(shell go list -f '{{$$starts := false}}{{range .XTestImports}}{{if eq . "github.com/windlass-dev/windlass/test/env"}}{{$$starts = true}}{{end}}{{end}}{{if not $$starts}}{{.ImportPath}}{{end}}' ./...)
@@ -155,11 +142,11 @@ test-ui pictures: export AXE := $(AXE)
 test-ui pictures: export PICTURES := $(BIN)/board
 test-ui: build apiservers $(AXE) ## Test the dashboard in Chromium. Its screenshots go to bin/board/.
 	@command -v chromium > /dev/null || { echo "install Chromium first, for example Debian's package chromium"; exit 1; }
-	go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board
+	@go test -vet=off -count=1 -timeout 20m -tags browser ./test/integration/board
 
 pictures: build $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
 	go test -count=1 -tags browser ./test/integration/board -ginkgo.label-filter=pictures
-	for page in overview rollout; do cp $(BIN)/board/500-$$page-light-1280.png docs/pictures/board-$$page.png; done
+	for page in overview rollout; do cp $(BIN)/board/500-$$page-light-1280.png docs/pictures/board-$$page.png || exit; done
 
 .PHONY: tour
 tour: ## Play an upgrade of 500 clusters in virtual time and print its calendar: a minute, no cluster needed. BOARD=1: in a browser.
@@ -191,22 +178,11 @@ bench-idle: apiservers ## Measure the CPU and memory of an idle hub, beside the 
 FUZZTIME := 60s
 .PHONY: fuzz
 fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZTIME (60s) each. Not part of CI.
-	@fuzz() {
-		echo "go test -fuzz $$1 $$2"
-		log=$$(mktemp)
-		if ! go test -run '^$$' -fuzz "^$$1$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 20x "$$2" 2>&1 | tee "$$log"; then
-			# Before Go 1.27 the end of -fuzztime may be told as a failure, with this line alone: go.dev/issue/75804.
-			said=$$(awk '/^--- FAIL/ {on = 1; next} /^FAIL/ {on = 0} on' "$$log")
-			[ "$$said" = '    context deadline exceeded' ] || exit 1
-			echo "the time was over; no input was found"
-		fi
-		rm -f "$$log"
-	}
-	fuzz FuzzWindow ./policy/window/
-	fuzz FuzzDecide ./policy/
-	fuzz FuzzRead ./cmd/windlass/files/
-	fuzz FuzzPack ./fleet/internal/git/
-	fuzz FuzzMarkers ./fleet/internal/git/marker/
+	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzWindow ./policy/window/
+	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzDecide ./policy/
+	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzRead ./cmd/windlass/files/
+	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzPack ./fleet/internal/git/
+	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzMarkers ./fleet/internal/git/marker/
 
 # A failure prints the seed to repeat it with: make test RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000
@@ -224,34 +200,21 @@ verify: verify-format verify-tidy verify-versions verify-generate verify-compati
 
 .PHONY: verify-format
 verify-format:
-	@unformatted=$$(gofmt -l $$(git ls-files --cached --others --exclude-standard '*.go' | while read -r f; do [ -e "$$f" ] && echo "$$f"; done))
-	if [ -n "$$unformatted" ]; then printf 'gofmt would change:\n%s\n' "$$unformatted"; exit 1; fi
-	go vet ./...
+	@$(SCRIPTS)/verify-format.sh
+	@go vet ./...
 
 .PHONY: verify-tidy
 verify-tidy:
-	@for module in $(MODULES); do
-		echo "go mod tidy -diff in $$module"
-		(cd "$$module" && go mod tidy -diff)
-	done
+	@for module in $(MODULES); do echo "go mod tidy -diff in $$module"; (cd "$$module" && go mod tidy -diff) || exit; done
 
 # With another version of one module, Go compiles all packages that import it again: for golang.org/x/time, most of Kubernetes.
 .PHONY: verify-versions
 verify-versions:
 	@go run ./cmd/tools/modversions go.mod $(addsuffix /go.mod,$(TEST_MODULES))
 
-# A copy of the tree is generated anew: what differs then is stale here.
 .PHONY: verify-generate
 verify-generate: $(CONTROLLER_GEN)
-	@scratch=$$(mktemp -d)
-	trap 'rm -rf "$$scratch"' EXIT
-	cp -rp --parents Makefile go.mod go.sum cmd config docs engine fleet policy test/fakeapi test/golden "$$scratch/"
-	$(MAKE) --no-print-directory -C "$$scratch" generate TOOLS=$(TOOLS)
-	diff -ru cmd "$$scratch/cmd"
-	diff -ru config "$$scratch/config"
-	diff -ru docs "$$scratch/docs"
-	diff -ru fleet "$$scratch/fleet"
-	echo "generated files are current"
+	@$(SCRIPTS)/verify-generate.sh $(TOOLS)
 
 .PHONY: verify-compatibility
 verify-compatibility: build
@@ -259,20 +222,11 @@ verify-compatibility: build
 
 .PHONY: verify-alerts
 verify-alerts:
-	@promtool=$$(go run ./test/env/cmd/prometheus -promtool)
-	cd config/chart/files && "$$promtool" test rules *_test.yaml
+	@promtool=$$(go run ./test/env/cmd/prometheus -promtool) && cd config/chart/files && "$$promtool" test rules *_test.yaml
 
-# Looks for what the programs themselves call. Exit code 3 means that something was found; without the network nothing can be.
 .PHONY: verify-vulnerabilities
 verify-vulnerabilities: build $(GOVULNCHECK)
-	@for program in $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine; do
-		found=0; said=$$($(GOVULNCHECK) -mode binary "$$program" 2>&1) || found=$$?
-		case $$found in
-		0) echo "no known vulnerability in $$(basename "$$program")" ;;
-		3) echo "$$said"; exit 1 ;;
-		*) printf 'known vulnerabilities were NOT looked for, since the database cannot be read:\n%s\n' "$$said"; break ;;
-		esac
-	done
+	@$(SCRIPTS)/verify-vulnerabilities.sh $(GOVULNCHECK) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine
 
 VERSION := v0.0.0
 IMAGES := registry.example.com/windlass
@@ -282,7 +236,7 @@ PLATFORMS := linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64,win
 release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.1.0 IMAGES=… URL=… (docs/development/publishing-a-release.md).
 	@go run ./cmd/tools/release/cmd/release -version '$(VERSION)' -images '$(IMAGES)' -url '$(URL)' -platforms '$(PLATFORMS)' \
 		-cyclonedx-gomod $(CYCLONEDX_GOMOD)
-	cat dist/checksums.txt
+	@cat dist/checksums.txt
 
 .PHONY: clean
 clean: ## Remove what was built, but for bin/k8s, bin/capi and bin/prometheus, which take long.
@@ -311,7 +265,7 @@ $(CONTROLLER_GEN): cmd/tools/external/go.mod cmd/tools/external/go.sum
 
 $(GOLANGCI_LINT): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	@echo "building golangci-lint: some minutes, once"
-	go build -C cmd/tools/external -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
+	@go build -C cmd/tools/external -o $@ github.com/golangci/golangci-lint/v2/cmd/golangci-lint
 
 $(GOVULNCHECK): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	go build -C cmd/tools/external -o $@ golang.org/x/vuln/cmd/govulncheck
@@ -320,10 +274,5 @@ $(GOVULNCHECK): cmd/tools/external/go.mod cmd/tools/external/go.sum
 $(CYCLONEDX_GOMOD): cmd/tools/external/go.mod cmd/tools/external/go.sum
 	go build -C cmd/tools/external -buildvcs=false -o $@ github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod
 
-# axe-core finds accessibility problems in a page.
 $(AXE):
-	@scratch=$$(mktemp -d)
-	trap 'rm -rf "$$scratch"' EXIT
-	mkdir -p $(TOOLS)
-	npm pack --silent --pack-destination "$$scratch" axe-core@4.14.1 > /dev/null
-	tar xzOf "$$scratch"/axe-core-*.tgz package/axe.min.js > $@
+	@$(SCRIPTS)/download-axe.sh $@

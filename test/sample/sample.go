@@ -2,29 +2,28 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package sample divides the variants of long tests between make test, which runs a sample, and make test-sweeps, which runs the rest.
-// A plain go test runs all.
+// The latter runs all tests of each package that imports this one. A plain go test runs all variants.
 package sample
 
 import (
 	"os"
-	"regexp"
 	"testing"
 )
-
-// sweeps selects the tests that make test-sweeps runs in each package that imports this one.
-const sweeps = "Crash|Commit|Push|Git|EachForm|AnyStage|OneSource|EachProvider|AnyPoint|EachPoint|RandomScenarios"
-
-var swept = regexp.MustCompile(`^\w*(` + sweeps + `)`)
 
 // Runs reports whether this run includes a variant of a test.
 // Do not call it in a variant that it has selected: no run would try the remaining combinations.
 func Runs(t testing.TB, inSample bool) bool {
 	t.Helper()
-	if !swept.MatchString(t.Name()) {
-		t.Fatalf("make test-sweeps runs the other variants only for a test whose name matches %s", sweeps)
-	}
 	share := os.Getenv("WINDLASS_SAMPLE")
 	return share == "" || inSample != (share == "rest")
+}
+
+// SkipInSweeps keeps make test-sweeps from repeating a long test that make test runs completely.
+func SkipInSweeps(t testing.TB) {
+	t.Helper()
+	if !Runs(t, true) {
+		t.Skip("make test runs this test")
+	}
 }
 
 // Below returns the numbers from 0 to limit-1 that belong to this run, such as seeds or crash points. The sample has every fifth.

@@ -4,8 +4,6 @@
 package sample
 
 import (
-	"os"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -22,12 +20,21 @@ func TestEachCrashPointRunsInOneTarget(t *testing.T) {
 	}
 }
 
-func TestTheSweepsSelectEachSampledTest(t *testing.T) {
-	makefile, err := os.ReadFile("../../Makefile")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if run := "-run '" + sweeps + "' $(SAMPLED)"; !strings.Contains(string(makefile), run) {
-		t.Errorf("make test-sweeps lacks %s", run)
+// skipRecorder records a skip instead of ending the test.
+type skipRecorder struct {
+	testing.TB
+	skipped bool
+}
+
+func (r *skipRecorder) Skip(...any) { r.skipped = true }
+
+func TestOnlyTheSweepsSkipALongTest(t *testing.T) {
+	for share, want := range map[string]bool{"": false, "true": false, "rest": true} {
+		t.Setenv("WINDLASS_SAMPLE", share)
+		r := &skipRecorder{TB: t}
+		SkipInSweeps(r)
+		if r.skipped != want {
+			t.Errorf("WINDLASS_SAMPLE=%q: skipped = %t, want %t", share, r.skipped, want)
+		}
 	}
 }
