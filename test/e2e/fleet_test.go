@@ -133,10 +133,10 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		Eventually(canary.failedCalls).ShouldNot(BeEmpty())
 	})
 
-	It("leaves only the templates in use after the README's removal", func() {
-		readme, err := os.ReadFile("README.md")
+	It("leaves only the templates in use after the documented removal", func() {
+		guide, err := os.ReadFile("docs/install.md")
 		Expect(err).NotTo(HaveOccurred())
-		run(string(regexp.MustCompile("(?m)^windlass unregister [^`]+").Find(readme)))
+		run(string(regexp.MustCompile("(?m)^windlass unregister [^`]+").Find(guide)))
 
 		for _, kubectl := range []string{"kubectl ", canary.kubectl, other.kubectl} {
 			kinds := kubectl + "api-resources --verbs list -o name | grep -v '^events\\|^componentstatuses\\|^endpoints$' | paste -sd,"

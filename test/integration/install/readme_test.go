@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -77,14 +78,23 @@ func pull(image, root string) (v1.Config, error) {
 
 var codeBlock = regexp.MustCompile("(?s)```\n(.*?)\n```")
 
-// quickStart returns the commands of that section of the README, without their comments.
+// quickStart returns the commands of that section of the README, and of the upgrade and the removal that it links to.
 func quickStart() []string {
 	GinkgoHelper()
-	text, err := os.ReadFile(filepath.Join(testEnv.Root(), "README.md"))
+	readme, err := os.ReadFile(filepath.Join(testEnv.Root(), "README.md"))
+	Expect(string(readme), err).To(ContainSubstring("\nmake install "))
+	guide, err := os.ReadFile(filepath.Join(testEnv.Root(), "docs", "install.md"))
 	Expect(err).NotTo(HaveOccurred())
-	Expect(string(text)).To(ContainSubstring("\nmake install "))
-	_, section, _ := strings.Cut(string(text), "\n## Quick start\n")
-	section, _, _ = strings.Cut(section, "\n## ")
+	commands := slices.Concat(sectionCommands(readme, "Quick start"),
+		sectionCommands(guide, "Try an upgrade now"), sectionCommands(guide, "Uninstalling"))
+	Expect(commands).To(ContainElements(HavePrefix("make deploy "), "windlass watch k8s-1-33 --until-done", "windlass uninstall"))
+	return commands
+}
+
+// sectionCommands returns the commands between a heading and the next one, without their comments.
+func sectionCommands(page []byte, heading string) []string {
+	_, section, _ := strings.Cut(string(page), "\n## "+heading+"\n")
+	section, _, _ = strings.Cut(section, "\n##")
 	var commands []string
 	for _, block := range codeBlock.FindAllStringSubmatch(section, -1) {
 		for line := range strings.Lines(block[1]) {
@@ -92,7 +102,6 @@ func quickStart() []string {
 			commands = append(commands, strings.TrimSpace(line))
 		}
 	}
-	Expect(commands).To(ContainElements(HavePrefix("make deploy "), "windlass watch k8s-1-33 --until-done", "windlass uninstall"))
 	return commands
 }
 

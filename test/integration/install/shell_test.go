@@ -69,7 +69,7 @@ func (s shell) run(ctx context.Context, line string) string {
 	return out
 }
 
-// kubectl sends the requests of the kubectl commands in the README, so that the tests need no kubectl. Deletions wait, as kubectl's do.
+// kubectl sends the requests of the documented kubectl commands, so that the tests need no kubectl. Deletions wait, as kubectl's do.
 func (s shell) kubectl(ctx context.Context, args []string) {
 	GinkgoHelper()
 	var deleted []client.Object
