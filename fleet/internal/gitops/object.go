@@ -75,6 +75,7 @@ type object struct {
 
 		Suspend  bool            `json:"suspend"`
 		Interval metav1.Duration `json:"interval"`
+		Timeout  metav1.Duration `json:"timeout"`
 	} `json:"spec"`
 	Operation *present `json:"operation"`
 	Status    struct {
@@ -103,22 +104,23 @@ type helmReleaseSpec struct {
 		} `json:"spec"`
 	} `json:"chart"`
 	Upgrade struct {
-		DisableWait     bool   `json:"disableWait"`
-		ServerSideApply string `json:"serverSideApply"`
-		Strategy        named  `json:"strategy"`
+		Timeout         metav1.Duration `json:"timeout"`
+		DisableWait     bool            `json:"disableWait"`
+		ServerSideApply string          `json:"serverSideApply"`
+		Strategy        named           `json:"strategy"`
 		Remediation     struct {
-			Retries              int  `json:"retries"`
-			RemediateLastFailure bool `json:"remediateLastFailure"`
+			Retries              int    `json:"retries"`
+			RemediateLastFailure bool   `json:"remediateLastFailure"`
+			Strategy             string `json:"strategy"`
 		} `json:"remediation"`
 	} `json:"upgrade"`
 }
 
 type kustomizationSpec struct {
-	SourceRef Ref             `json:"sourceRef"`
-	Wait      bool            `json:"wait"`
-	Timeout   metav1.Duration `json:"timeout"`
-	PostBuild *present        `json:"postBuild"`
-	Patches   []present       `json:"patches"`
+	SourceRef Ref       `json:"sourceRef"`
+	Wait      bool      `json:"wait"`
+	PostBuild *present  `json:"postBuild"`
+	Patches   []present `json:"patches"`
 }
 
 type gitRepositorySpec struct {

@@ -51,6 +51,11 @@ func (o object) helmWaits() bool {
 	return o.ref.Kind == helmRelease && !o.Spec.Upgrade.DisableWait && o.Spec.WaitStrategy.Name != "legacy"
 }
 
+// helmTimeout is how long a HelmRelease waits before it takes the next values.
+func (o object) helmTimeout() time.Duration {
+	return cmp.Or(o.Spec.Upgrade.Timeout.Duration, o.Spec.Timeout.Duration, 5*time.Minute)
+}
+
 func (o object) remediates() bool {
 	remediation := o.Spec.Upgrade.Remediation
 	configured := remediation.Retries != 0 || remediation.RemediateLastFailure
@@ -62,6 +67,8 @@ const retryOnFailure = "set its spec.upgrade.strategy.name to RetryOnFailure"
 // helmUpgrade finds a wait, which a held pool never satisfies, and a remediation.
 func helmUpgrade(t Tool, o object) difference {
 	switch {
+	case o.remediates() && o.Spec.Upgrade.Remediation.Strategy == "uninstall":
+		return difference{certain: true, text: "has spec.upgrade.remediation.strategy: uninstall, so one rejected write would delete the cluster; " + retryOnFailure}
 	case o.helmWaits() && o.remediates():
 		return difference{certain: true, text: "waits for the machines and has spec.upgrade.remediation, so it would time out and undo the upgrade " +
 			"of the control plane; " + retryOnFailure + ", and spec.upgrade.disableWait to true"}

@@ -47,6 +47,7 @@ func TestAChainIsComparedWithTheKnownConfigurations(t *testing.T) {
 		"an unread source":    {flux, objects{ks: "spec: {" + sourceRef + "}"}, "", git + " was not read"},
 		"a long wait":         {flux, objects{ks: "spec: {wait: true, interval: 1h}"}, "", "all its clusters"},
 		"only disableWait":    {helm, objects{hr: "spec: {upgrade: {disableWait: true, remediation: {retries: 3}}}"}, "", "RetryOnFailure"},
+		"an uninstall":        {helm, objects{hr: "spec: {upgrade: {disableWait: true, remediation: {retries: 1, strategy: uninstall}}}"}, "delete the cluster", ""},
 		"slow values":         {helm, objects{hr: release("1h", "values"), values: marked}, values + " only every 1h", ""},
 		"watched values":      {helm, objects{hr: release("1h", "values"), values: marked + "metadata: {labels: {reconcile.fluxcd.io/watch: Enabled}}"}, "", ""},
 		"unmarked values":     {helm, objects{hr: release("1h", "values"), values: "data: {a: b}"}, "", ""},
@@ -81,6 +82,28 @@ func TestOnlyAFailureAfterThePushIsItsRollback(t *testing.T) {
 	for day, want := range map[int]string{1: "RetryOnFailure", 3: ""} {
 		if got := tool.Rollback(time.Date(2026, 1, day, 0, 0, 0, 0, time.UTC)); !matches(want, got) {
 			t.Errorf("pushed on day %d: got %q, want %q", day, got, want)
+		}
+	}
+}
+
+func TestARepeatedFailureIsARollback(t *testing.T) {
+	for ready, want := range map[string]string{"status: 'False', reason: UpgradeFailed": "RetryOnFailure", "status: Unknown, reason: Progressing": ""} {
+		tool, _ := read(t, helm, objects{hr: "spec: {upgrade: {remediation: {retries: 1}}}\n" +
+			"status: {conditions: [{type: Released, status: 'False', lastTransitionTime: '2026-01-01T00:00:00Z'}, " +
+			"{type: Ready, lastTransitionTime: '2026-01-03T00:00:00Z', " + ready + "}]}"})
+		if got := tool.Rollback(time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC)); !matches(want, got) {
+			t.Errorf("%s: got %q, want %q", ready, got, want)
+		}
+	}
+}
+
+func TestALongWaitOfHelmBlocksThePush(t *testing.T) {
+	for spec, want := range map[string]string{
+		"": "", "timeout: 1h": "timeout of 1h", "timeout: 1m, upgrade: {timeout: 2h}": "timeout of 2h", "timeout: 1h, upgrade: {disableWait: true}": "",
+	} {
+		tool, _ := read(t, helm, objects{hr: "spec: {" + spec + "}\nstatus: {conditions: [{type: Ready, status: Unknown}]}"})
+		if got := tool.Blocker(); !matches(want, got) {
+			t.Errorf("%q: got %q, want %q", spec, got, want)
 		}
 	}
 }

@@ -77,6 +77,10 @@ func (t Tool) Blocker() string {
 		if late := t.exceedsTimeout(o.healthTimeout()); checking && late != "" {
 			return "is running a health check with a spec.timeout of " + late
 		}
+		waiting := o.helmWaits() && o.condition().Status == metav1.ConditionUnknown
+		if late := t.exceedsTimeout(o.helmTimeout()); waiting && late != "" {
+			return "is waiting for an earlier change with a timeout of " + late
+		}
 		return ""
 	}))
 }
@@ -96,7 +100,13 @@ func (t Tool) Operation() string {
 func (t Tool) Rollback(since time.Time) string {
 	return t.first(func(o object) string {
 		c := meta.FindStatusCondition(o.Status.Conditions, "Released")
-		if c == nil || c.Status != metav1.ConditionFalse || c.LastTransitionTime.Time.Before(since) || !o.remediates() {
+		if c == nil || c.Status != metav1.ConditionFalse || !o.remediates() {
+			return ""
+		}
+		// Released keeps its time if an upgrade fails like the previous one. Ready changes with each attempt.
+		ready := o.condition()
+		failedAgain := slices.Contains(attemptResults, ready.Reason) && ready.LastTransitionTime.After(since)
+		if c.LastTransitionTime.Time.Before(since) && !failedAgain {
 			return ""
 		}
 		return "rolls back a failed upgrade, which can downgrade the control plane; " + retryOnFailure + ". It " + quote(*c)
