@@ -91,8 +91,6 @@ test-long: build binaries test-sweeps ## Run test-sweeps and all other integrati
 
 # Packages whose tests leave variants to test-sweeps.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
-# The timeout allows for .ci/run, which gives these tests only the CPU time that others leave.
-# The virtual tests come last, because they can use all CPUs when the other stages have ended.
 test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
 	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
 	@go test -vet=off -timeout 80m $(SAMPLED)
