@@ -151,7 +151,8 @@ func (rc *rolloutCluster) applyStep(step cluster.Step) {
 	case cluster.Settle:
 		rc.granted, rc.startBefore = 0, time.Time{}
 	case cluster.None, cluster.ClearReleases, cluster.RetireOwner, cluster.ReturnRelease, cluster.DeleteMachine,
-		cluster.RefillPool, cluster.DisownPools, cluster.AnnounceCommit, cluster.PushCommit, cluster.RecordValues: // never needed here
+		cluster.RefillPool, cluster.DisownPools, cluster.AnnounceCommit, cluster.PushCommit, cluster.RecordValues,
+		cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade, cluster.SetTemplateRelease: // never needed here
 	}
 }
 

@@ -38,8 +38,7 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 		}
 	}
 	for _, g := range c.groups {
-		if _, listed := deferrals(cluster)[strings.TrimPrefix(g.object.GetName(), name+"-")]; deleting(g.object) || g.excluded() ||
-			!listed && !g.isControlPlane() && specVersion(cluster) != "" {
+		if deleting(g.object) || g.excluded() || g.leftTopologyOf(cluster) {
 			continue // its owner has deleted or excluded it
 		}
 		want(g.object.GetName(), "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas()))
@@ -59,6 +58,12 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 		}
 	}
 	return problems
+}
+
+// leftTopologyOf reports whether a pool was removed from the topology of a cluster that has one.
+func (g *group) leftTopologyOf(cluster *unstructured.Unstructured) bool {
+	_, listed := deferrals(cluster)[strings.TrimPrefix(g.object.GetName(), cluster.GetName()+"-")]
+	return !listed && !g.isControlPlane() && specVersion(cluster) != ""
 }
 
 // VersionRange returns the oldest and the newest version that a cluster runs or requests. In-place upgrades leave the specs behind, so

@@ -44,7 +44,7 @@ func (c clusterView) refreshBreaksSnap(node, target string) string {
 	case failsHook && c.registration().CompleteK8sdUpgrades:
 		return "its hook fails, because the finished Upgrade " + r.upgradeName() + " exists"
 	case !strings.HasPrefix(target, "revision="):
-	case r.number == n.reported.number && r.number == state.Revision:
+	case r.number == state.Revision && n.reported.number == state.Revision:
 		return "it already runs that revision"
 	case claimed.Revision != nil: // The user has chosen it.
 	case r.number == "":
