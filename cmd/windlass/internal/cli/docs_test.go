@@ -111,7 +111,7 @@ func documentedReasons(t *testing.T) map[string]bool {
 		t.Fatal("docs/status.md has no reasons")
 	}
 	rows := map[string]bool{}
-	for _, row := range regexp.MustCompile("(?m)^\\| `([A-Za-z]+)` \\|").FindAllStringSubmatch(reasons, -1) {
+	for _, row := range regexp.MustCompile("(?m)^\\| `([A-Za-z0-9]+)` \\|").FindAllStringSubmatch(reasons, -1) {
 		rows[row[1]] = true
 	}
 	return rows
