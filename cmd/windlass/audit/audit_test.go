@@ -32,7 +32,7 @@ func started(t *testing.T) *virtual.Env {
 	e.RefreshTime, e.Releases["channel=1.33-classic/stable"] = 9*time.Minute, "v1.33.9"
 	e.AddManagementCluster("mgmt-a", virtual.ManagementCluster{})
 	e.AddManagementCluster("mgmt-b", virtual.ManagementCluster{})
-	for _, c := range []virtual.Cluster{{Name: "eu-1"}, {Name: "eu-2"}, {Name: "eu-3"}, {Name: "eu-4", Version: "v1.34.1"}, {Name: "eu-5", Version: "v1.33.9"}} {
+	for _, c := range []virtual.Cluster{{Name: "eu-1"}, {Name: "eu-2"}, {Name: "eu-3"}, {Name: "eu-4", Version: "v1.34.1"}, {Name: "eu-5", Version: "v1.33.7"}} {
 		c.ControlPlane = 3
 		e.AddCluster("mgmt-a", c)
 	}
