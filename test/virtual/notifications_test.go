@@ -46,14 +46,16 @@ func TestEachRequiredActionHasOneNotification(t *testing.T) {
 			func(f *fixture) {
 				f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "absent"}, ClusterAPI: &fleetv1.ClusterAPITarget{}})
 			},
-			"CatalogUnavailable", []string{"ActionRequired"},
+			"CatalogUnavailable",
+			[]string{"ActionRequired"},
 		},
 		"a Freeze without an end": {
 			func(f *fixture) {
 				f.freeze()
 				f.apply(replaceWith("good"))
 			},
-			"Frozen", []string{"ActionRequired"},
+			"Frozen",
+			[]string{"ActionRequired"},
 		},
 		"a held pool": {(*fixture).deleteRolloutDuringAPool, "PoolHeld", []string{"ActionRequired"}},
 		"a halt":      {func(f *fixture) { f.apply(replaceWith("bad")) }, "CanaryFailed", []string{"Halted"}},
@@ -61,7 +63,8 @@ func TestEachRequiredActionHasOneNotification(t *testing.T) {
 			func(f *fixture) {
 				f.apply(replaceWith("good"), func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} })
 			},
-			"AwaitingApproval", []string{"ApprovalWanted"},
+			"AwaitingApproval",
+			[]string{"ApprovalWanted"},
 		},
 		"a soak that has stopped": {
 			func(f *fixture) {
@@ -69,7 +72,8 @@ func TestEachRequiredActionHasOneNotification(t *testing.T) {
 				f.Run(30 * time.Minute)
 				f.EditNode(f.Created[1], func(n *virtual.Node) { n.NotReady = true })
 			},
-			"SoakStopped", []string{"Stalled"},
+			"SoakStopped",
+			[]string{"Stalled"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

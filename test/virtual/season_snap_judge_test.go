@@ -120,14 +120,11 @@ func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 }
 
 func describeAction(item advice.Item) string {
-	text := item.Reason + ": " + item.What
+	parts := []string{item.Reason + ": " + item.What}
 	for _, cause := range item.Causes {
-		text += "; " + cause.Cluster
-		if cause.Why != nil {
-			text += " " + cause.Why.Reason
-		}
+		parts = append(parts, cause.Cluster+" "+cmp.Or(cause.Why, &advice.Why{}).Reason)
 	}
-	return text
+	return strings.Join(parts, "; ")
 }
 
 // judgeLag requires each good build on time. The next minor version may also wait for one rollout of the current one.

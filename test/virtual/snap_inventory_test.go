@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -57,7 +58,7 @@ func TestTheInventoryNamesMachinesThatWereRefreshedOutsideARollout(t *testing.T)
 				t.Helper()
 				f.Run(70 * time.Minute)
 				s := f.status()
-				got := append(s.ControlPlane.Snap.DeepCopy().RefreshedOutside, s.Pools[0].Snap.RefreshedOutside...)
+				got := slices.Concat(s.ControlPlane.Snap.RefreshedOutside, s.Pools[0].Snap.RefreshedOutside)
 				if diff := cmp.Diff(want, got); diff != "" {
 					t.Errorf("%s (-want +got):\n%s", when, diff)
 				}
