@@ -86,7 +86,9 @@ func (w Want) identifiedByVersion() bool {
 // hasOtherSource reports whether the machine may have its current version from the channel or file of a record that is not the target's. A
 // refresh by revision keeps the channel.
 func (m Machine) hasOtherSource(other protocol.Installed) bool {
-	if _, recorded := m.Annotations[protocol.InstalledKey]; !recorded || protocol.RevisionOf(other.Target) != "" {
+	_, recorded := m.Annotations[protocol.InstalledKey]
+	neverRefreshed := !recorded && other.Target == ""
+	if neverRefreshed || protocol.RevisionOf(other.Target) != "" {
 		return false
 	}
 	return other.Version == "" || other.Version == m.KubeletVersion

@@ -39,6 +39,7 @@ func TestRuns(t *testing.T) {
 		"an earlier patch of the channel":   {patch, "v1.33.4", "", record(stable, "v1.33.4", ""), false},
 		"the version from another channel":  {patch, current, "", record(edge, current, ""), false},
 		"any version from another channel":  {patch, current, "", record(edge, "", ""), false},
+		"another channel, without a record": {patch, current, "", annotations{release: edge, protocol.Own.Status: "done"}, false},
 		"upgraded since another channel":    {patch, current, "", record(edge, "v1.33.4", ""), true},
 		"the version by revision":           {patch, current, "", record("revision=999", current, "999"), true},
 		"a refresh without a result":        {patch, current, "", annotations{protocol.Own.To: stable, protocol.AttemptKey: `{"sentAt":"2026-12-01T00:00:00Z"}`}, false},
