@@ -27,7 +27,7 @@ func TestStaleCacheCausesASecondRefresh(t *testing.T) {
 			ask: map[string]any{keys.To: target}, want: 1,
 		},
 		"a machine whose release is removed in the request patch, and a slow cache": {
-			slowCache: true, ask: map[string]any{keys.To: target, keys.Release: nil}, want: 1,
+			slowCache: true, ask: map[string]any{keys.To: target, keys.Release: nil, keys.Status: nil}, want: 1,
 		},
 	}
 	for name, test := range tests {

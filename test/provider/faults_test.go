@@ -119,7 +119,7 @@ func hidesRefusedRefresh(t *testing.T) {
 	w.unauthorized = 3
 	w.annotate(machineGVK, "eu-a-0", map[string]any{keys.To: target})
 	w.until("three refusals", func() bool { return w.unauthorized == 0 })
-	w.same("marks", []string{"{to,release=" + oldTarget + "}", "{to}"}, w.marks(machineGVK, "eu-a-0"))
+	w.same("marks", []string{"{to,status=done,release=" + oldTarget + "}", "{to}"}, w.marks(machineGVK, "eu-a-0"))
 	w.same("events", []string(nil), w.events["eu-a-0"])
 	w.reaches(machineGVK, "eu-a-0", upgraded)
 }
