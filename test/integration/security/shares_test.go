@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/build"
@@ -48,7 +49,7 @@ var _ = It("does not continue after a canary whose upgrade was forged in its man
 	Expect(err).NotTo(HaveOccurred())
 	for _, m := range objects.Machines {
 		before := m.DeepCopy()
-		m.SetAnnotations(map[string]string{build.Release: target})
+		m.SetAnnotations(map[string]string{build.Release: target, protocol.InstalledKey: protocol.Installed{Target: target}.Format()})
 		Expect(testEnv.Members[bank].Client.Patch(ctx, m, client.MergeFrom(before))).To(Succeed())
 	}
 	before := p.DeepCopy()
