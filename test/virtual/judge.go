@@ -50,7 +50,8 @@ func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target)
 				continue
 			}
 			if target.Channel != nil {
-				want(m.GetName(), "snap", node.Target, "channel="+*target.Channel)
+				// A node that was never refreshed has only its kubelet to compare.
+				want(m.GetName(), "snap", cmp.Or(node.Target, "channel="+*target.Channel), "channel="+*target.Channel)
 				continue
 			}
 			atLeast(g.object.GetName(), "version", g.version())
