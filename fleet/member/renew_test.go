@@ -148,7 +148,7 @@ func TestTokenRenewal(t *testing.T) {
 	}
 }
 
-// The alert WindlassCredentialExpires is silent while the condition CredentialExpires is absent.
+// The alert WindlassCredentialExpires does not fire while the condition CredentialExpires is absent.
 func TestDailyTokensRequireNoActionAtAnyPointInSixMonthsWithOutages(t *testing.T) {
 	h, s, tokens := hubWithTokens(t, true)
 	after := func(d time.Duration) {

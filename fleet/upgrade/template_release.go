@@ -81,7 +81,7 @@ func (s *clusterSnapshot) whyTemplateIsKept(g workload.NodeGroup, release string
 // a machine whose template overwrites its release annotation.
 func hasInstalledRecord(m capi.Machine) bool { return m.Annotations[protocol.InstalledKey] != "" }
 
-// templateOwner describes who would revert a change of a machine template; empty if nobody would.
+// templateOwner describes the manager that would revert a change of a machine template, if there is one.
 func (s *clusterSnapshot) templateOwner(g workload.NodeGroup) string {
 	switch {
 	case s.State.Cluster.Class != "":
