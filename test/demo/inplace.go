@@ -27,9 +27,9 @@ import (
 
 // These define the scenario of the demo.
 const (
-	policyName   = "k8s-1-33"
-	target       = "channel=1.33-classic/stable"
-	version      = "v1.33.9"
+	policyName   = "k8s-1-36"
+	target       = "channel=1.36-classic/stable"
+	version      = "v1.36.9"
 	refreshTakes = 400 * time.Millisecond
 
 	canary         = "mgmt-a/shop/a-1"
@@ -50,9 +50,9 @@ spec: {builtin: Workloads, timeout: 5s}
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
-metadata: {name: k8s-1-33, namespace: fleet}
+metadata: {name: k8s-1-36, namespace: fleet}
 spec:
-  target: {channel: 1.33-classic/stable, version: v1.33.9}
+  target: {channel: 1.36-classic/stable, version: v1.36.9}
   clusters: {selector: {matchLabels: {tier: prod}}}
   canaries: {names: [mgmt-a/shop/a-1]}
   waves:
@@ -139,7 +139,7 @@ func members() []fleet.Member {
 	cluster := func(name string) build.ClusterSpec {
 		return build.Cluster("shop", name).Label("tier", "prod").
 			ControlPlane(3).Pool("blue", 2).Pool("green", 3).
-			At("v1.33.4").Release("channel=1.33-classic/candidate")
+			At("v1.36.4").Release("channel=1.36-classic/candidate")
 	}
 	return []fleet.Member{
 		{
@@ -163,7 +163,7 @@ func script(f *fleet.Fleet) error {
 		return err
 	}
 	return sim.Script(node, k8sd.Error(refreshTakes, `cannot perform the following tasks:
-- Download snap "k8s" (3621) from channel "1.33-classic/stable" (unexpected EOF)`), k8sd.Done(refreshTakes))
+- Download snap "k8s" (3621) from channel "1.36-classic/stable" (unexpected EOF)`), k8sd.Done(refreshTakes))
 }
 
 // startProviders runs the simulated providers until ctx is done. It returns once they are running.

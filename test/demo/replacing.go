@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	kubernetesVersion = "v1.33.4"
+	kubernetesVersion = "v1.36.4"
 	// An image whose name ends in -broken does not boot.
 	firstImage, goodImage, badImage = "ubuntu-jan", "ubuntu-feb", "ubuntu-mar-broken"
 	// namespace contains the workload clusters.

@@ -53,7 +53,7 @@ func runTour(out io.Writer) error {
 	if err := inventory.Write(inventoryFile, inventory.Fleet()); err != nil {
 		return err
 	}
-	printf("This tour upgrades 500 clusters in 12 management clusters on four continents from 1.33.4 to 1.33.9. The policy,")
+	printf("This tour upgrades 500 clusters in 12 management clusters on four continents from 1.36.4 to 1.36.9. The policy,")
 	printf("calendars and a Christmas freeze are in %s; simulated failures are in %s.", sampleDir, eventsFile)
 	if err := printFile(printf, filepath.Join(sampleDir, "policy.yaml")); err != nil {
 		return err

@@ -50,7 +50,7 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 		t.Fatal(err)
 	}
 	text = strings.Join(strings.Fields(out.String()), " ")
-	if !strings.Contains(text, "staging v1.33.12 1 of 2") || strings.Contains(text, "production v1.33.12") || !strings.Contains(text, "production v1.33.15") {
+	if !strings.Contains(text, "staging v1.36.12 1 of 2") || strings.Contains(text, "production v1.36.12") || !strings.Contains(text, "production v1.36.15") {
 		t.Errorf("production must get the last release, and not the bad one:\n%s", out.String())
 	}
 	for line := range strings.Lines(out.String()) {

@@ -9,10 +9,10 @@ metadata:
   namespace: fleet
 spec:
   versions:
-  - version: v1.33.9
-  - version: v1.32.11
-  - version: v1.31.14
+  - version: v1.36.9
+  - version: v1.35.11
+  - version: v1.34.14
   minors:
-  - {minor: v1.33, endOfLife: "2027-06-28"}
-  - {minor: v1.32, endOfLife: "2027-02-28"}
-  - {minor: v1.31, endOfLife: "2026-10-28"}
+  - {minor: v1.36, endOfLife: "2027-06-28"}
+  - {minor: v1.35, endOfLife: "2027-02-28"}
+  - {minor: v1.34, endOfLife: "2026-10-28"}

@@ -20,7 +20,7 @@ import (
 
 const (
 	samples          = "../../../config/samples/"
-	simulatedRollout = "/rollout/fleet/k8s-1-33-1"
+	simulatedRollout = "/rollout/fleet/k8s-1-36-1"
 	failedCluster    = "/cluster/fleet/mgmt-eu-3/prod/eu-3-15-bank"
 )
 
@@ -55,7 +55,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 	})
 
 	It("has further accessible pages", func() {
-		inspect("500-by-version", "/?color=version&group=wave", someScreens, "v1.33.4 251", "europe 143")
+		inspect("500-by-version", "/?color=version&group=wave", someScreens, "v1.36.4 251", "europe 143")
 		inspect("500-clusters", "/clusters", someScreens, "1–50 of 500")
 		inspect("500-cluster", failedCluster, someScreens, "the store is unreachable from there")
 		inspect("500-versions", "/versions", someScreens, "Past end of life", "2027-02-28")
@@ -68,7 +68,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		Eventually(text(".group h3")).Should(Equal("canaries 2 | early 45 | europe 143 | world 294 | Ineligible 7 | In no rollout 9"))
 		Expect(get[string](`document.activeElement.name`)).To(Equal("group"))
 		press("[name=color]", kb.ArrowDown)
-		Eventually(text(".legend li")).Should(Equal("v1.33.9 245 | v1.33.4 251 | v1.32.8 3 | v1.31.2 1"))
+		Eventually(text(".legend li")).Should(Equal("v1.36.9 245 | v1.36.4 251 | v1.35.8 3 | v1.34.2 1"))
 		Expect(address()).To(Equal("/?group=wave&color=version"))
 		get[bool](`history.back(); true`)
 		Eventually(text(".legend li")).Should(HavePrefix("Up to date 238"))
@@ -116,9 +116,9 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 		click("main a", "Clear filters")
 		Eventually(address).Should(Equal("/clusters"))
 		click("thead a", "Version")
-		Eventually(text("tbody tr:first-child")).Should(ContainSubstring("v1.31.2"))
+		Eventually(text("tbody tr:first-child")).Should(ContainSubstring("v1.34.2"))
 		click("thead a", "Version")
-		Eventually(text("tbody tr:first-child")).Should(ContainSubstring("v1.33.9"))
+		Eventually(text("tbody tr:first-child")).Should(ContainSubstring("v1.36.9"))
 		Eventually(address).Should(Equal("/clusters?order=descending&sort=version"))
 	})
 

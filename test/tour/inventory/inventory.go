@@ -27,8 +27,8 @@ const Clusters = 500
 
 const (
 	namespace    = "fleet"
-	target       = "channel=1.33-classic/stable"
-	before       = "channel=1.33-classic/stable/2026-10"
+	target       = "channel=1.36-classic/stable"
+	before       = "channel=1.36-classic/stable/2026-10"
 	architecture = "amd64"
 )
 
@@ -179,7 +179,7 @@ type profile struct {
 // profileOf mixes shops, banks, small edge sites and a few special cases, as in a real fleet.
 func profileOf(i int) profile {
 	p := profile{business: "shop", controlPlane: 3, workers: int32(4 + i%5), minutes: 5 + i%4}
-	p.kubelet, p.release = "v1.33.4", before
+	p.kubelet, p.release = "v1.36.4", before
 	switch i % 10 {
 	case 3, 6:
 		p.business, p.workers = "bank", int32(6+i%7)
@@ -191,15 +191,15 @@ func profileOf(i int) profile {
 	}
 	switch i {
 	case 77, 205, 333:
-		p.kubelet, p.release = "v1.32.8", "channel=1.32-classic/stable"
+		p.kubelet, p.release = "v1.35.8", "channel=1.35-classic/stable"
 	case 121:
-		p.kubelet, p.release = "v1.31.2", "channel=1.31-classic/stable"
+		p.kubelet, p.release = "v1.34.2", "channel=1.34-classic/stable"
 	case 150, 402:
 		p.controlPlane = 1
 	case 266:
 		p.unsupported = "machine pool spot-mp: its machines belong to no MachineDeployment"
 	case 40, 41, 42, 180, 181, 290, 377, 450, 451:
-		p.kubelet, p.release = "v1.33.9", target
+		p.kubelet, p.release = "v1.36.9", target
 	}
 	return p
 }

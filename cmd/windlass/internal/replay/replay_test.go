@@ -99,7 +99,7 @@ func TestAReplayMatchesASimulationThatStopsAtTheSameTime(t *testing.T) {
 		for _, cu := range slices.DeleteFunc(hub.ClusterUpgrades, func(cu fleetv1.ClusterUpgrade) bool { return cu.Spec.Ineligible != nil }) {
 			got.Clusters[cu.Path()] = fmt.Sprint(cu.Status.Phase, " started=", cu.Status.StartedAt != nil)
 			wc := &hub.WorkloadClusters[slices.IndexFunc(hub.WorkloadClusters, func(wc fleetv1.WorkloadCluster) bool { return wc.Path() == cu.Path() })]
-			upgraded := observe.OldestKubelet(wc) == "v1.33.9"
+			upgraded := observe.OldestKubelet(wc) == "v1.36.9"
 			if phase := cu.Status.Phase; phase == fleetv1.UpgradeSucceeded && !upgraded || upgraded && (phase == fleetv1.UpgradeFailed || cu.Status.StartedAt == nil) {
 				t.Errorf("%s is %s at %s", cu.Path(), phase, observe.OldestKubelet(wc))
 			}
@@ -124,10 +124,10 @@ func TestAReplayOfSeveralVersions(t *testing.T) {
 		t.Fatal(err)
 	}
 	for date, want := range map[string]string{
-		"2026-12-02": "0 rollouts, staging v1.33.4, production v1.33.4, next []",
-		"2026-12-13": "1 rollouts, staging v1.33.10, production v1.33.4, next [production v1.33.10]",
-		"2027-02-12": "5 rollouts, staging v1.33.12, production v1.33.11, next [staging StepCancelled]",
-		"2027-06-01": "11 rollouts, staging v1.33.15, production v1.33.15, next []",
+		"2026-12-02": "0 rollouts, staging v1.36.4, production v1.36.4, next []",
+		"2026-12-13": "1 rollouts, staging v1.36.10, production v1.36.4, next [production v1.36.10]",
+		"2027-02-12": "5 rollouts, staging v1.36.12, production v1.36.11, next [staging StepCancelled]",
+		"2027-06-01": "11 rollouts, staging v1.36.15, production v1.36.15, next []",
 	} {
 		at, _ := time.Parse(time.DateOnly, date)
 		hub := load(t, course, at)
