@@ -185,7 +185,7 @@ func (p *Provider) discover(
 		known.AddSpecific(gvk, m.Resource, m.Resource, m.Scope)
 	}
 	later, err := apiutil.NewDynamicRESTMapper(cfg, requests)
-	return meta.FirstHitRESTMapper{MultiRESTMapper: meta.MultiRESTMapper{known, coreKinds, later}}, err
+	return newSparseMapper(meta.FirstHitRESTMapper{MultiRESTMapper: meta.MultiRESTMapper{known, coreKinds}}, later, d), err
 }
 
 // chooseOptionalKinds omits the kinds that registrations of earlier releases may not list.

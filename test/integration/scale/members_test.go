@@ -220,7 +220,7 @@ func BenchmarkMembers(b *testing.B) {
 // rows defines the table. The aims apply to 300 management clusters.
 var rows = [...]struct{ unit, aim string }{
 	{"members", "aim"},
-	{"MB/member", "< 2"},
+	{"MB/member", "<= 1"},
 	{"MB-peak/member", "< 3"},
 	{"MB-peak", ""},
 	{"goroutines/member", "< 25"},
