@@ -38,7 +38,11 @@ func TestAWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNothing(t *testing
 				s := upgrade(t)
 				var before map[string]int
 				started := map[string]bool{}
+				attempted := map[string]bool{}
 				s.AtPoint = func(at virtual.Point) {
+					for name, hasAttempt := range s.started() {
+						attempted[name] = attempted[name] || hasAttempt
+					}
 					p := s.Points
 					if p != point+1 {
 						return
@@ -54,7 +58,7 @@ func TestAWithdrawalAtAnyPointStopsAtAMachineBoundaryAndLeavesNothing(t *testing
 					started[at.Object] = true // decided before
 				}
 				s.Run(settleTimeout)
-				s.wantWithdrawn(before, started)
+				s.wantWithdrawn(before, started, attempted)
 			})
 		}
 	}
@@ -73,14 +77,16 @@ func (s *fixture) started() map[string]bool {
 	return started
 }
 
-// wantWithdrawn asserts the expected state after a withdrawal.
-func (s *fixture) wantWithdrawn(before map[string]int, started map[string]bool) {
+// wantWithdrawn asserts the expected state after a withdrawal. A machine that has ever had an attempt keeps a record.
+func (s *fixture) wantWithdrawn(before map[string]int, started, attempted map[string]bool) {
 	s.t.Helper()
 	got, want := map[string]any{}, map[string]any{}
 	for _, m := range s.machines {
 		got[m.Name], want[m.Name] = s.marks(m.Name), map[string]string{}
 		if m.KubeletVersion == version {
 			want[m.Name] = finished(protocol.OnMachine)
+		} else if attempted[m.Name] {
+			want[m.Name] = map[string]string{protocol.InstalledKey: protocol.Installed{}.Format()}
 		}
 		if s.NodeState(m.Name).Refreshing {
 			s.t.Errorf("machine %s is still being refreshed", m.Name)

@@ -56,7 +56,7 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 		s := write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: changeID})
 		if changeID != protocol.ChangeAsked { // after another write the providers could send the refresh twice
 			s.Patch[keys.Release] = nil
-			s.Patch[protocol.InstalledKey] = nil
+			s.Patch[protocol.InstalledKey] = protocol.Installed{}.Format() // Without a record, it would count as never refreshed.
 		}
 		started := member.Normal(protocol.EventInProgress, "Performing in place upgrade with "+o.Attempt.Target)
 		started.Action = attemptAction(o.Attempt)
@@ -176,6 +176,10 @@ func (o Observation) send(now time.Time, target protocol.Target, a protocol.Atte
 	a.Target, a.SentAt, a.Quarantined = o.Marks.To, now.UTC(), false
 	a.Count++
 	p := member.Patch{protocol.AttemptKey: a.Format()}
+	throughProviders := o.NoRequest || o.Requested
+	if !throughProviders && !o.showsEarlierRefresh() { // It no longer counts as never refreshed, even if the response is lost.
+		p[protocol.InstalledKey] = protocol.Installed{}.Format()
+	}
 	if d := o.Drain.Record; d != nil { // the node stays cordoned, the drain is finished
 		p[protocol.DrainKey] = protocol.NodeDrain{Node: d.Node, By: d.By, Target: a.Target}.Format()
 	}

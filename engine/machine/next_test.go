@@ -170,6 +170,13 @@ func checkSend(t *testing.T, o machine.Observation, s machine.Step, now time.Tim
 		t.Errorf("sends %s for %s", s.Target, o.Marks.To)
 	}
 	intent := member.Patch{protocol.AttemptKey: s.Attempt.Format()}
+	lastTarget := o.Marks.Release
+	if o.Installed != nil {
+		lastTarget = o.Installed.Target
+	}
+	if lastTarget == "" && !o.NoRequest && !o.Requested {
+		intent[protocol.InstalledKey] = "{}"
+	}
 	if d := o.Drain.Record; d != nil {
 		intent[protocol.DrainKey] = protocol.NodeDrain{Node: d.Node, By: d.By, Target: o.Marks.To}.Format()
 	}

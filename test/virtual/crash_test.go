@@ -79,7 +79,7 @@ func (f *fixture) wantEnd() {
 		"rollout": "CompletedWithFailures", "action again": "Done", "action go-on": "Done", "left": "",
 		"mgmt/shop/canary": "Succeeded", "mgmt/shop/bad": "Failed", "mgmt/shop/good": "Succeeded",
 		"canary": unmarked, "canary-cp": ownerDone, "canary-cp-1": machineDone, "canary-md": ownerDone, "canary-md-1": machineDone,
-		"bad": unmarked, "bad-cp": unmarked, "bad-cp-1": virtual.InitialVersion + " " + unmarked,
+		"bad": unmarked, "bad-cp": unmarked, "bad-cp-1": virtual.InitialVersion + " map[windlass.dev/installed:{}]",
 		"good": unmarked, "good-cp": ownerDone, "good-cp-1": machineDone, "good-md": ownerDone, "good-md-1": machineDone,
 	}
 	if diff := cmp.Diff(want, f.end()); diff != "" {

@@ -140,6 +140,49 @@ func TestInstalledRevisionChangesOnceByChannel(t *testing.T) {
 	})
 }
 
+func TestAnAbandonedRefreshToAnotherChannelIsNotVerifiedByItsVersion(t *testing.T) {
+	t.Parallel()
+	const edge = "1.33-classic/edge"
+	for name, outcome := range map[string]virtual.Outcome{"answered": virtual.Succeeds, "a lost response": virtual.LosesResponse} {
+		onEachEngine(t, name, nil, func(f *fixture) {
+			f.Releases["channel="+edge] = newVersion
+			f.script("eu-cp-1", outcome, virtual.Succeeds)
+			f.apply(fleetv1.Target{Channel: new(edge), Version: newVersion})
+			f.RunUntil(time.Hour, func() bool { return f.refreshes() > 0 })
+			f.Owner(mgmt, "eu").SetPaused(true)
+			f.request("cancel", fleetv1.VerbCancel)
+			f.Run(2 * time.Hour)
+			f.Owner(mgmt, "eu").SetPaused(false)
+			f.Run(5 * time.Minute)
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target = inPlace() })
+			f.Run(time.Minute)
+			f.await(2*time.Hour, "eu", "^Succeeded")
+			if problems := f.NotAtTarget(mgmt, "eu", inPlace()); len(problems) > 0 {
+				f.t.Errorf("the cluster has succeeded, but %v", problems)
+			}
+		})
+	}
+}
+
+func TestAFailedChangeOfTheChannelIsNotVerifiedByItsVersion(t *testing.T) {
+	t.Parallel()
+	const edge = "1.33-classic/edge"
+	onEachEngine(t, "after a retry", nil, func(f *fixture) {
+		f.Releases["channel="+edge] = newVersion
+		f.apply(fleetv1.Target{Channel: new(edge), Version: newVersion})
+		f.await(2*time.Hour, "eu", "^Succeeded")
+		f.script("eu-cp-1", virtual.Fails)
+		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target = inPlace() })
+		f.await(2*time.Hour, "eu", "^Failed")
+		f.script("eu-cp-1")
+		f.request("retry", fleetv1.VerbRetry, "eu")
+		f.await(2*time.Hour, "eu", "^Succeeded")
+		if problems := f.NotAtTarget(mgmt, "eu", inPlace()); len(problems) > 0 {
+			f.t.Errorf("the cluster has succeeded, but %v", problems)
+		}
+	})
+}
+
 func TestInstalledRevisionIsNeverRequested(t *testing.T) {
 	t.Parallel()
 	snap := &virtual.Snap{Held: true, NoUpgrades: true}
