@@ -43,6 +43,10 @@ func (c clusterView) imagePattern(g *group, t fleetv1.Target) string {
 // imageObstacle returns why the images of a target cannot be applied by copies; empty if they can.
 func (c clusterView) imageObstacle(t fleetv1.Target) string {
 	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return c.imagePattern(g, t) == "" || g.excluded() })
+	// The others are compared with the oldest. With a hosted control plane, a pool that was just added could come first by its name.
+	slices.SortStableFunc(groups, func(a, b *group) int {
+		return a.object.GetCreationTimestamp().Compare(b.object.GetCreationTimestamp().Time)
+	})
 	for _, g := range groups {
 		switch {
 		case g.bootFrom(c.wantedImage(g, t)).NeverBoots, g.boot().NeverBoots:

@@ -142,7 +142,8 @@ func (h *history) hasMissedPreviousStep(canary *seenUpgrade) bool {
 		return false
 	}
 	return slices.ContainsFunc(h.upgrades, func(earlier *seenUpgrade) bool {
-		if earlier.policy != canary.policy || earlier.clusterUID != canary.clusterUID || earlier.phase == fleetv1.UpgradeSucceeded {
+		sameCluster := earlier.server == canary.server && earlier.cluster == canary.cluster // As in a policy: a move changes the UID.
+		if earlier.policy != canary.policy || !sameCluster || earlier.phase == fleetv1.UpgradeSucceeded {
 			return false
 		}
 		isPrevious := MinorsAhead(step.Target.Version, h.rollouts[earlier.rollout].Spec.Target.Version) == 1
