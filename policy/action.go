@@ -321,7 +321,11 @@ func (a *action) promote() Outcome {
 		return a.refuseEnded()
 	}
 	o := Outcome{}
-	for i := range a.waves[:a.current] {
+	complete := a.current
+	if a.waitsOnlyForLostTrial() {
+		complete++
+	}
+	for i := range a.waves[:complete] {
 		w := &a.waves[i]
 		if w.soak.over {
 			continue

@@ -205,3 +205,14 @@ func (s *rolloutSnapshot) trialWait() *Waiting {
 	}
 	return nil
 }
+
+// waitsOnlyForLostTrial reports whether the current wave has nothing left but a trial's soak, and a removed cluster would then stop
+// the soak of the wave too.
+func (s *rolloutSnapshot) waitsOnlyForLostTrial() bool {
+	w := s.wave()
+	if w == nil || s.soakingTrial() == nil {
+		return false
+	}
+	lost := w.soak.stoppedBy
+	return lost != nil && lost.Removed && w.allMatch((*Cluster).final)
+}

@@ -153,6 +153,46 @@ func TestAClusterThatFailsAStepEntersNoLaterOne(t *testing.T) {
 	}
 }
 
+func TestAMovedCanaryThatMissesAStepIsReplacedByATrialInTheNext(t *testing.T) {
+	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.33.1", "b v1.33.1")
+	f.addImages("1.32", "1.33", "1.34")
+	f.Owner(mgmt, "a").SetPaused(true)
+	f.apply(versionsOfImages(fleetv1.MinorUpgradeAllow), func(s *fleetv1.RolloutPolicySpec) {
+		s.Recovery = fleetv1.RecoveryAutomatic
+		s.Canaries.SoakDuration = minutes(20)
+	})
+	f.Run(10 * time.Minute)
+	if _, err := f.Owner(mgmt, "a").Move(mgmt, time.Second); err != nil {
+		t.Fatal(err)
+	}
+	f.await(3*time.Hour, "a", "^Ineligible .*EarlierStepUnfinished")
+	f.await(time.Hour, "b", "^Succeeded")
+	f.Run(10 * time.Minute)
+	if ro := f.rollout(); !f.upgrade("b").Spec.Trial || ro.Status.EndedAt != nil {
+		t.Errorf("b does not soak as a trial: %+v", ro.Status)
+	}
+}
+
+func TestOnePromotionEndsBothSoaksOfARemovedTrial(t *testing.T) {
+	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.33.7", "b v1.34.0")
+	f.addImages("1.32", "1.33", "1.34")
+	f.apply(versionsOfImages(fleetv1.MinorUpgradeRefuse), func(s *fleetv1.RolloutPolicySpec) {
+		s.Canaries.SoakDuration = minutes(20)
+		s.Waves[0].SoakDuration = minutes(20)
+	})
+	f.await(time.Hour, "b", "^Succeeded")
+	f.RemoveCluster(mgmt, "b")
+	f.Run(time.Hour)
+	if w := f.rollout().Status.Waiting; w == nil || w.Reason != policy.ReasonSoakStopped || !f.upgrade("b").Spec.Trial {
+		t.Fatalf("the soak of a trial has not stopped: %+v", w)
+	}
+	f.request("promote", fleetv1.VerbPromote)
+	f.Run(time.Minute)
+	if status := f.rollout().Status; status.EndedAt == nil {
+		t.Errorf("the rollout still waits: %+v", status.Waiting)
+	}
+}
+
 func TestTheTemplatesOfAllStepsAreCheckedBeforeTheFirst(t *testing.T) {
 	for _, class := range []bool{false, true} {
 		f := mixedFleet(t, virtual.Kubeadm, class, "a v1.32.1")
