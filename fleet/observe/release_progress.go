@@ -32,6 +32,7 @@ type ArtifactProgress struct {
 // Progress returns the artifacts that the clusters of the policy run or lack. It omits untested ones that a newer version has overtaken.
 func (s Series) Progress(now time.Time) (all []ArtifactProgress) {
 	installed, evidence := s.installations(), ledger(s.Policy, s.Rollouts)
+	failedIn := s.failedClusters()
 	for _, group := range s.publicationsByMinor(now) {
 		rows := artifactRows{byName: map[string]*artifactRow{}}
 		for _, wc := range group.clusters {
@@ -39,12 +40,40 @@ func (s Series) Progress(now time.Time) (all []ArtifactProgress) {
 		}
 		for _, row := range rows.ordered {
 			progress := s.withState(row, evidence.Find(targetID(row.publication.target), row.Artifact))
+			if cluster := failedIn[row.Artifact]; cluster != "" && progress.State == string(policy.EvidenceUntested) {
+				progress.State = string(policy.EvidenceFailed)
+				progress.TriedIn = cluster
+			}
 			if row.Installed > 0 || row.wanted || progress.State != string(policy.EvidenceUntested) {
 				all = append(all, progress)
 			}
 		}
 	}
 	return all
+}
+
+// failedClusters returns, by artifact, the first path among the clusters that have failed with it. A policy without canaries has no
+// trials, so its evidence does not record these failures.
+func (s Series) failedClusters() map[string]string {
+	rollouts := ByName(s.Rollouts)
+	first := map[string]string{}
+	for _, cu := range s.Inventory.Upgrades {
+		ro := rollouts[cu.Spec.Rollout.Name]
+		if ro == nil || ro.IsRollback() || !MayBlameArtifact(cu) {
+			continue
+		}
+		if path, found := first[cu.Spec.Artifact]; !found || cu.Path() < path {
+			first[cu.Spec.Artifact] = cu.Path()
+		}
+	}
+	return first
+}
+
+// MayBlameArtifact reports whether an upgrade has failed in a way that its version or its image could have caused.
+func MayBlameArtifact(cu *fleetv1.ClusterUpgrade) bool {
+	reason := cu.Status.Reason
+	unrelated := reason == policy.ReasonChangedByOther || reason == policy.ReasonMemberUnreachable || policy.IsLocalFailure(reason)
+	return cu.Status.Phase == fleetv1.UpgradeFailed && !unrelated
 }
 
 type artifactRow struct {

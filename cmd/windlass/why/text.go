@@ -141,7 +141,11 @@ func (p *page) started(path, where string, in InRollout) {
 	if !s.Since.IsZero() {
 		row("since", s.Since.UTC().Format(time.RFC3339))
 	}
-	row("until", until(in))
+	if ro := in.rollback; ro != nil && ro.IsRollback() {
+		row("rollback", fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
+	} else {
+		row("until", until(in))
+	}
 	row("commit", repositories.Commit(in.Upgrade))
 	row("machine", s.CurrentMachine)
 	row("last error", text.Unrepeated(s.Message, s.LastError))

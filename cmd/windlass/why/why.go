@@ -61,6 +61,8 @@ type InRollout struct {
 
 	recovered bool
 	steps     []advice.Step
+	// rollback is the Rollout that undoes the upgrade, or nil.
+	rollback *fleetv1.Rollout
 }
 
 // In is the scope of a search.
@@ -154,6 +156,7 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 			continue
 		}
 		in := InRollout{Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now)}
+		in.rollback = s.Rollout(cu.Namespace, cu.Spec.RolledBackBy)
 		if last = []InRollout{in}; ro.Status.EndedAt == nil {
 			in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
 			open = append(open, in)
