@@ -67,8 +67,9 @@ var table = byReason(
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
 	// Rollouts. A stop also offers cancel, unless it is routine.
-	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, retry, act("continue without it; if no canary has passed, another cluster goes first", "resume")),
-	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, retry, act("continue without the failed clusters", "resume")),
+	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, retry, correctValues,
+		act("continue without it; if no canary has passed, another cluster goes first", "resume")),
+	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, retry, correctValues, act("continue without the failed clusters", "resume")),
 	on(policy.ReasonNothingProven).offer(cancelForSuccessor, retry, act("continue without a cluster that this rollout has upgraded", "resume")),
 	on(policy.ReasonTargetMoved).offer(act("accept the new version and continue", "resume"), retry),
 	on(policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded).offer(cancelForSuccessor, act("restart the deadline and continue", "resume"), retry),
@@ -87,7 +88,7 @@ var table = byReason(
 	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(restartOrNewPolicy),
 
 	// Clusters.
-	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, retry, skip),
+	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, retry, correctValues, skip),
 	on(clusterBroken).offer(inspectCluster, bypass("calendar", "start its repair now, even outside its maintenance windows")),
 	on(poolHeld).offer(cancelForSuccessor, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),

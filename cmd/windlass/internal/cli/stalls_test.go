@@ -185,8 +185,8 @@ func TestCountsAndAdviceMatchTheFleet(t *testing.T) {
 			s.addImageFleet()
 			e.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
 			s.createImagePolicies("bad")
-			s.expect(2*time.Hour, "FailureBudgetExceeded: retry cancel", "PoolHeld: retry cleanup")
-			s.wantExit("catalog add upstream v1.33.9 --value image=good", exitOK)
+			correct := s.expect(2*time.Hour, "FailureBudgetExceeded: retry catalog add cancel", "PoolHeld: retry cleanup")["catalog add"]
+			s.wantExit(strings.Replace(strings.Join(correct.Words(), " "), "…", "good", 1), exitOK)
 			s.take(s.expect(time.Minute, "FailureBudgetExceeded: cancel retry", "PoolHeld: cancel retry cleanup")["cancel"])
 			s.expect(4 * time.Hour)
 			s.wantImages("good")

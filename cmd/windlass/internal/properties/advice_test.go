@@ -136,6 +136,9 @@ func isAction(step advice.Step) bool {
 	return step.Tool == "" && !step.ReadOnly && !slices.Contains([]string{"register", "cleanup", "policy new", "catalog add"}, step.Verb)
 }
 
+// isCorrection reports whether a step replaces an image that has failed.
+func isCorrection(step advice.Step) bool { return strings.Contains(step.When, "publish a corrected") }
+
 // checkSteps runs each step against a copy of the hub. A rollout needs more than cancel, unless its plan or its canaries are lost.
 func (f *randomFleet) checkSteps(item advice.Item) {
 	justChanged := func(cu *fleetv1.ClusterUpgrade) bool {
@@ -155,6 +158,9 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 		}
 	}
 	continues := func(step advice.Step) bool {
+		if isCorrection(step) {
+			return false // The image may be good.
+		}
 		return step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
 	}
 	if item.Kind == "Rollout" && item.Reason != policy.ReasonPlanIncomplete && !slices.ContainsFunc(item.Steps, continues) && !f.lostCanary(item.Name) {

@@ -263,7 +263,7 @@ func (f *randomFleet) addMissingValues() {
 
 func (f *randomFleet) missingValue() (advice.Step, bool) {
 	for _, item := range f.required() {
-		if len(item.Steps) > 0 && item.Steps[0].Verb == "catalog add" {
+		if len(item.Steps) > 0 && item.Steps[0].Verb == "catalog add" && !isCorrection(item.Steps[0]) {
 			return item.Steps[0], true
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-const correctImage = "correct target.clusterAPI in the policy"
+const correctImage = "correct it in the catalog or the policy"
 
 // machineRules find the reason why a machine blocks its rollout, the most specific cause first.
 var machineRules = [...]func(group, capi.Machine) cluster.Blocker{
