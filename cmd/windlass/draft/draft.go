@@ -182,6 +182,9 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 		choose = d.chooseCanaries
 	}
 	if err := choose(objects, provider, current, labels, now); err != nil {
+		if refused := refusedClasses(objects.Clusters); refused != "" {
+			return "", fmt.Errorf("%w\n%s", err, refused)
+		}
 		return "", err
 	}
 	d.Name = cmp.Or(name, d.Name)

@@ -20,10 +20,25 @@ func withSingleControlPlane(clusters []*fleetv1.WorkloadCluster) []*fleetv1.Work
 	})
 }
 
+// refusedClasses describes the clusters that a draft does not upgrade in place because of their ClusterClass; empty if there are none.
+func refusedClasses(clusters []*fleetv1.WorkloadCluster) string {
+	refused := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		return !observe.SupportsInPlace(wc) || wc.Status.ClusterClass == ""
+	})
+	if len(refused) == 0 {
+		return ""
+	}
+	return paths(refused) + ": a cluster with a ClusterClass is patched in place only with upgrade.managedTopology: Allow, " +
+		"which no draft sets (docs/guides/canonical-kubernetes.md#clusterclasses)"
+}
+
 func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
 	if single := withSingleControlPlane(clusters); len(single) > 0 {
 		warnings = append(warnings, paths(single)+": with fewer than 3 control plane machines, the Kubernetes API is unavailable while one is "+
 			"upgraded. The draft accepts that; review upgrade.singleControlPlane")
+	}
+	if refused := refusedClasses(clusters); refused != "" {
+		warnings = append(warnings, refused)
 	}
 	return append(warnings, snaps.Unheld(clusters)...)
 }
