@@ -50,10 +50,10 @@ func checkout(ctx context.Context, member string) shell {
 	DeferCleanup(s.member.Stop)
 	s.member.WorkloadAccess = true
 	for _, name := range []string{"eu-1", "eu-2"} {
-		Expect(s.member.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1))).Error().NotTo(HaveOccurred())
+		Expect(s.member.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1).At("v1.36.4"))).Error().NotTo(HaveOccurred())
 	}
 	testEnv.Sim().Default(k8sd.Done(100 * time.Millisecond))
-	testEnv.Sim().Release("channel=1.33-classic/stable", "v1.33.9")
+	testEnv.Sim().Release("channel=1.36-classic/stable", "v1.36.9")
 	running, stop := context.WithCancel(context.Background())
 	DeferCleanup(stop)
 	go func() {
@@ -87,7 +87,7 @@ func quickStart() []string {
 	Expect(err).NotTo(HaveOccurred())
 	commands := slices.Concat(sectionCommands(readme, "Quick start"),
 		sectionCommands(guide, "Try an upgrade now"), sectionCommands(guide, "Uninstalling"))
-	Expect(commands).To(ContainElements(HavePrefix("make deploy "), "windlass watch k8s-1-33 --until-done", "windlass uninstall"))
+	Expect(commands).To(ContainElements(HavePrefix("make deploy "), "windlass watch k8s-1-36 --until-done", "windlass uninstall"))
 	return commands
 }
 
@@ -120,14 +120,14 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 	for _, line := range quickStart() {
 		if strings.HasPrefix(line, "windlass promote ") {
 			Eventually(ctx, s.rollouts).Should(ConsistOf(HaveField("Status.Waiting.Reason", "Soaking")))
-			Eventually(ctx, s.try).WithArguments("windlass status").Should(MatchRegexp(`patches +v1.33.10 `))
+			Eventually(ctx, s.try).WithArguments("windlass status").Should(MatchRegexp(`patches +v1.36.10 `))
 		}
 		if line == "kubectl apply -f policy.yaml" { // The test must not depend on the Snap Store.
 			file := filepath.Join(s.dir, "policy.yaml")
 			draft, err := os.ReadFile(file)
 			Expect(string(draft), err).To(ContainSubstring("source: Snap"))
 			Expect(string(draft)).To(ContainSubstring("\n  - {name: workloads, at: Soak"))
-			Expect(os.WriteFile(file, []byte(strings.Replace(string(draft), "source: Snap", "versions: [{version: v1.33.10}]", 1)), 0o600)).To(Succeed())
+			Expect(os.WriteFile(file, []byte(strings.Replace(string(draft), "source: Snap", "versions: [{version: v1.36.10}]", 1)), 0o600)).To(Succeed())
 		}
 		s.run(ctx, strings.Replace(line, "registry.example.com", memory.Listener.Addr().String(), 1))
 		if strings.HasPrefix(line, "windlass watch ") {
@@ -139,7 +139,7 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 
 	for _, cluster := range []string{"eu-1", "eu-2"} {
 		for _, machine := range []string{"cp-0", "cp-1", "cp-2", "a-0"} {
-			Expect(testEnv.Sim().Version(cluster + "-" + machine + ".shop.mgmt-a")).To(Equal("v1.33.9"))
+			Expect(testEnv.Sim().Version(cluster + "-" + machine + ".shop.mgmt-a")).To(Equal("v1.36.9"))
 		}
 	}
 	Expect(clusterScoped(ctx, s.hub)).NotTo(ContainElement(ContainSubstring("windlass")))

@@ -46,7 +46,7 @@ apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
 metadata: {name: patch, namespace: %s}
 spec:
-  target: {channel: 1.33-classic/stable, version: v1.33.9}
+  target: {channel: 1.36-classic/stable, version: v1.36.9}
   clusters: {names: [mgmt-b/shop/%s]}
   canaries: {none: true}
   waves: [{name: rest, rest: true}]
@@ -124,7 +124,7 @@ func (s shell) hold(ctx context.Context) (held func() bool) {
 	Expect(s.member.Client.Patch(ctx, pool, client.RawPatch(types.MergePatchType,
 		[]byte(`{"metadata":{"annotations":{"windlass.dev/held":"hub"}},"spec":{"paused":true}}`)))).To(Succeed())
 	Expect(s.member.Client.Patch(ctx, cluster, client.RawPatch(types.MergePatchType, fmt.Appendf(nil,
-		`{"spec":{"topology":{"classRef":{"name":"c"},"version":"v1.33.9","workers":{"machineDeployments":[
+		`{"spec":{"topology":{"classRef":{"name":"c"},"version":"v1.36.9","workers":{"machineDeployments":[
 			{"name":"a","class":"w","metadata":{"annotations":{%q:%q}}}]}}}}`, capi.DeferAnnotation, capi.DeferredByWindlass)))).To(Succeed())
 	Expect(read()).To(BeTrue())
 	return read

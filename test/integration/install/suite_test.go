@@ -88,7 +88,7 @@ func startClusters(ctx SpecContext) {
 			return err
 		}
 		for _, name := range []string{"eu-1", "eu-2"} {
-			if _, err = management.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1)); err != nil {
+			if _, err = management.Cluster(ctx, build.Cluster("shop", name).ControlPlane(3).Pool("a", 1).At("v1.36.4")); err != nil {
 				return err
 			}
 		}
