@@ -16,8 +16,8 @@ spec: {managementCluster: mgmt, cluster: {namespace: shop, name: eu-1, uid: eu-1
 status:
   observedTime: "2026-09-01T00:00:00Z"
   conditions: [{type: Healthy, status: "True", reason: Healthy, lastTransitionTime: "2026-09-01T00:00:00Z"}]
-  controlPlane: {kind: KubeadmControlPlane, name: eu-1, replicas: 3, ready: 3, version: v1.33.4, byKubelet: [{name: v1.33.4, count: 3}]}
-  pools: [{kind: MachineDeployment, name: eu-1-md, replicas: 2, ready: 2, version: v1.33.4, byKubelet: [{name: v1.33.4, count: 2}]}]
+  controlPlane: {kind: KubeadmControlPlane, name: eu-1, replicas: 3, ready: 3, version: v1.36.4, byKubelet: [{name: v1.36.4, count: 3}]}
+  pools: [{kind: MachineDeployment, name: eu-1-md, replicas: 2, ready: 2, version: v1.36.4, byKubelet: [{name: v1.36.4, count: 2}]}]
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: WorkloadCluster
@@ -26,8 +26,8 @@ spec: {managementCluster: mgmt, cluster: {namespace: shop, name: eu-2, uid: eu-2
 status:
   observedTime: "2026-09-01T00:00:00Z"
   conditions: [{type: Healthy, status: "True", reason: Healthy, lastTransitionTime: "2026-09-01T00:00:00Z"}]
-  controlPlane: {kind: KubeadmControlPlane, name: eu-2, replicas: 3, ready: 3, version: v1.33.4, byKubelet: [{name: v1.33.4, count: 3}]}
-  pools: [{kind: MachineDeployment, name: eu-2-md, replicas: 2, ready: 2, version: v1.33.4, byKubelet: [{name: v1.33.4, count: 2}]}]
+  controlPlane: {kind: KubeadmControlPlane, name: eu-2, replicas: 3, ready: 3, version: v1.36.4, byKubelet: [{name: v1.36.4, count: 3}]}
+  pools: [{kind: MachineDeployment, name: eu-2-md, replicas: 2, ready: 2, version: v1.36.4, byKubelet: [{name: v1.36.4, count: 2}]}]
   clusterClass: aws
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
@@ -37,5 +37,5 @@ spec: {managementCluster: mgmt, cluster: {namespace: shop, name: eu-3, uid: eu-3
 status:
   observedTime: "2026-09-01T00:00:00Z"
   conditions: [{type: Healthy, status: "True", reason: Healthy, lastTransitionTime: "2026-09-01T00:00:00Z"}]
-  controlPlane: {kind: KubeadmControlPlane, name: eu-3, replicas: 3, ready: 3, version: v1.33.4, byKubelet: [{name: v1.33.4, count: 3}]}
-  pools: [{kind: MachineDeployment, name: eu-3-md, replicas: 2, ready: 2, version: v1.33.4, byKubelet: [{name: v1.33.4, count: 2}]}]
+  controlPlane: {kind: KubeadmControlPlane, name: eu-3, replicas: 3, ready: 3, version: v1.36.4, byKubelet: [{name: v1.36.4, count: 3}]}
+  pools: [{kind: MachineDeployment, name: eu-3-md, replicas: 2, ready: 2, version: v1.36.4, byKubelet: [{name: v1.36.4, count: 2}]}]

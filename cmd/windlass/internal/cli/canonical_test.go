@@ -17,6 +17,8 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+const canonicalGuide = "docs/guides/canonical-kubernetes.md"
+
 // snapSituation has clusters with workload access, whose nodes run the snap.
 func snapSituation(t *testing.T, clusters ...virtual.Cluster) *situation {
 	t.Helper()
@@ -36,7 +38,7 @@ func snapSituation(t *testing.T, clusters ...virtual.Cluster) *situation {
 }
 
 func snapCluster(name string, controlPlane int, snap virtual.Snap) virtual.Cluster {
-	return virtual.Cluster{Name: name, ControlPlane: controlPlane, Pools: []int{1}, Snap: &snap}
+	return virtual.Cluster{Name: name, Version: guideVersion, ControlPlane: controlPlane, Pools: []int{1}, Snap: &snap}
 }
 
 // saveDraft writes a draft to a file, and returns its name.
@@ -71,10 +73,10 @@ func (s *situation) applySnapDraft(file string) {
 
 func TestCanonicalDraftInstallsARevisionOnASingleControlPlane(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 1, virtual.Snap{Held: true}))
-	s.prints("policy new --version v1.33.9", "singleControlPlane: Allow")
+	s.prints("policy new --version v1.36.9", "singleControlPlane: Allow")
 	s.applySnapDraft(s.saveDraft(s.prints("policy new --follow", "review upgrade.singleControlPlane", "!do not hold")))
 	s.prints("plan patches", "by channel, because target.snapsHeld is not set")
-	want := s.PublishSnap(virtual.InitialVersion).Revisions["amd64"]
+	want := s.PublishSnap(guideVersion).Revisions["amd64"]
 	s.Run(4 * 24 * time.Hour)
 	for _, node := range s.Nodes() {
 		if got := s.NodeState(node).Revision; got != want {
@@ -89,30 +91,30 @@ func TestCanonicalUnheldSnapsAreReported(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}), snapCluster("eu-2", 1, virtual.Snap{}), snapCluster("eu-3", 3, virtual.Snap{}))
 	s.record("policy new --follow")
 	file := s.saveDraft(strings.Replace(s.prints("policy new --follow"), "snapsHeld: false", "snapsHeld: true", 1))
-	s.PublishSnap("v1.33.9")
+	s.PublishSnap("v1.36.9")
 	s.applySnapDraft(file)
 	s.record("plan patches")
 	s.Run(8 * time.Hour)
 	s.record("status")
 	s.prints("status patches", "outside a rollout in mgmt-eu/shop/eu-2")
 	s.prints("status -o json", `"refreshedOutside": [ "eu-2-md-1" ]`, `!"refreshedOutside": [ "eu-1`)
-	s.prints("doctor", "mgmt-eu/shop/eu-1: a replacement control plane machine would install v1.33.9", "were refreshed outside", "!changed their version")
+	s.prints("doctor", "mgmt-eu/shop/eu-1: a replacement control plane machine would install v1.36.9", "were refreshed outside", "!changed their version")
 	golden.Equal(t, "testdata/canonical-unheld.txt", s.recorded.String())
 }
 
 func TestCanonicalNewMachinesAfterAMinorUpgrade(t *testing.T) {
-	const controlPlane = "a replacement control plane machine would install channel=1.33-classic/stable, although the cluster runs v1.34"
-	const workers = "new workers would install channel=1.33-classic/stable"
+	const controlPlane = "a replacement control plane machine would install channel=1.36-classic/stable, although the cluster runs v1.37"
+	const workers = "new workers would install channel=1.36-classic/stable"
 	for absent, granted := range map[string]bool{"": false, "!": true} {
 		s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}))
 		s.Register("mgmt-eu", func(spec *fleetv1.ManagementClusterSpec) {
 			spec.SetWorkerRelease = granted
 			spec.CompleteK8sdUpgrades = granted
 		})
-		s.PublishSnap("v1.34.2")
+		s.PublishSnap("v1.37.2")
 		s.Run(time.Minute)
 		s.prints("doctor", "!would install")
-		file := s.saveDraft(s.prints("policy new --version v1.34.2", absent+"--set-worker-release", "!singleControlPlane"))
+		file := s.saveDraft(s.prints("policy new --version v1.37.2", absent+"--set-worker-release", "!singleControlPlane"))
 		s.prints("plan -f "+file, controlPlane, absent+workers)
 		s.applySnapDraft(file)
 		s.Run(4 * time.Hour)
@@ -122,8 +124,8 @@ func TestCanonicalNewMachinesAfterAMinorUpgrade(t *testing.T) {
 
 func TestCanonicalOpenUpgradeHasACommand(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true, Architectures: map[string]string{"md": virtual.ARM64}}))
-	s.PublishSnap("v1.33.9")
-	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.33.9")))
+	s.PublishSnap("v1.36.9")
+	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.36.9")))
 	s.Run(3 * time.Hour)
 	s.record("status")
 	golden.Equal(t, "testdata/canonical-open-upgrade.txt", s.recorded.String())
@@ -132,24 +134,57 @@ func TestCanonicalOpenUpgradeHasACommand(t *testing.T) {
 	s.prints("status", "No action required")
 	s.prints("doctor", "!k8sd's Upgrade")
 
-	s.PublishSnap("v1.33.9")
+	s.PublishSnap("v1.36.9")
 	for _, node := range s.Nodes() {
-		s.RefreshByHand(node, "channel=1.33-classic/stable")
+		s.RefreshByHand(node, "channel=1.36-classic/stable")
 	}
 	s.Run(2 * time.Hour)
 	s.prints("doctor", "kubectl --context=… patch upgrades.k8sd.io", s.OpenK8sdUpgrade("mgmt-eu", "eu-1").Name+" --subresource=status")
+}
+
+func TestTheCanonicalGuideShowsRealOutput(t *testing.T) {
+	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}), snapCluster("eu-2", 3, virtual.Snap{Held: true}))
+	draft := strings.Replace(s.prints("policy new --follow"), "snapsHeld: false", "snapsHeld: true", 1)
+	wantDraft(t, canonicalGuide, draft)
+	s.PublishSnap(guidePatch)
+	s.applySnapDraft(s.saveDraft(draft))
+	s.record("status")
+	s.Run(80 * time.Hour)
+	s.record("versions")
+	golden.Equal(t, "testdata/canonical-patched.txt", s.recorded.String())
+
+	s = snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}))
+	s.PublishSnap("v1.37.2")
+	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.37.2")))
+	s.Run(4 * time.Hour)
+	wantExcerpts(t, canonicalGuide, s.prints("doctor")+goldenOutput(t, "canonical-patched.txt", "canonical-unheld.txt", "canonical-open-upgrade.txt"))
+}
+
+func TestCanonicalClustersWithAClusterClassAreLedToTheGuide(t *testing.T) {
+	const warning = "mgmt-eu/shop/eu-1: a cluster with a ClusterClass"
+	inClass := snapCluster("eu-1", 3, virtual.Snap{Held: true})
+	inClass.Class = true
+	snapSituation(t, inClass, snapCluster("eu-2", 3, virtual.Snap{Held: true})).prints("policy new --follow", warning, "kind: RolloutPolicy")
+
+	s := snapSituation(t, inClass)
+	s.prints("policy new --follow", warning, "!kind: RolloutPolicy")
+	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "upgrade: {", "upgrade: {managedTopology: Allow, ")
+	s.PublishSnap(guidePatch)
+	s.applySnapDraft(s.saveDraft(edit.Replace(codeBlocks(t, canonicalGuide, "yaml")[0])))
+	s.Run(4 * time.Hour)
+	s.prints("status patches", "No action required. 1 of 1 cluster done")
 }
 
 func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 1, virtual.Snap{Held: true}), snapCluster("eu-2", 1, virtual.Snap{Held: true}))
 	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "recovery: Automatic", "recovery: Manual")
 	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
-	previous := s.NewestSnap(virtual.InitialVersion)
-	withdrawn := s.PublishSnap(virtual.InitialVersion).Revisions["amd64"]
+	previous := s.NewestSnap(guideVersion)
+	withdrawn := s.PublishSnap(guideVersion).Revisions["amd64"]
 	s.RunUntil(6*time.Hour, func() bool { return s.NodeState("eu-1-md-1").Revision == withdrawn })
-	s.OfferSnap("1.33-classic/stable", previous)
+	s.OfferSnap("1.36-classic/stable", previous)
 	s.Run(2 * time.Hour)
-	block := "catalog block snap v1.33.4 -n fleet --value revisionAmd64=" + withdrawn
+	block := "catalog block snap v1.36.4 -n fleet --value revisionAmd64=" + withdrawn
 	s.prints("status", block)
 	s.prints(block)
 	s.prints("status", "VersionBlocked", "!VersionWithdrawn")
@@ -157,27 +192,27 @@ func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 
 func TestCanonicalStepsUpgradeAControlPlaneThatHasRefusedAMachine(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}))
-	s.PublishSnap("v1.33.9")
+	s.PublishSnap("v1.36.9")
 	s.RemoveObject("mgmt-eu", "Machine", "eu-1-cp-3")
 	s.Run(time.Hour)
-	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.33.9", "!singleControlPlane")))
+	s.applySnapDraft(s.saveDraft(s.prints("policy new --version v1.36.9", "!singleControlPlane")))
 	s.Run(2 * time.Hour)
 	rollout := virtual.List[*fleetv1.Rollout](s.Env)[0].Name
 	s.prints("status", "set upgrade.singleControlPlane: Allow in the policy", "restart in place of cancel: windlass cancel "+rollout, "!Or cancel")
-	virtual.Edit(s.Env, "k8s-1-33", func(p *fleetv1.RolloutPolicy) {
+	virtual.Edit(s.Env, "k8s-1-36", func(p *fleetv1.RolloutPolicy) {
 		p.Spec.Upgrade = &fleetv1.PolicyUpgrade{SingleControlPlane: fleetv1.SingleControlPlaneAllow}
 	})
 	s.prints("cancel "+rollout+" --reason=setting", "!Error")
 	s.prints("restart "+rollout+" --reason=setting", "!Error")
 	s.Run(2 * time.Hour)
-	if got, want := s.NodeState("eu-1-cp-1").Revision, s.NewestSnap("v1.33.9").Revisions["amd64"]; got != want {
+	if got, want := s.NodeState("eu-1-cp-1").Revision, s.NewestSnap("v1.36.9").Revisions["amd64"]; got != want {
 		t.Errorf("revision %s, want %s:\n%s", got, want, s.prints("status"))
 	}
 }
 
 func TestCanonicalDraftLeadsThroughARefusedControlPlaneMachine(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 3, virtual.Snap{Held: true}), snapCluster("eu-2", 3, virtual.Snap{Held: true}))
-	s.PublishSnap("v1.33.9")
+	s.PublishSnap("v1.36.9")
 	s.RemoveObject("mgmt-eu", "Machine", "eu-2-cp-1")
 	s.Run(time.Hour)
 	s.applySnapDraft(s.saveDraft(strings.Replace(s.prints("policy new --follow"), "minAge: 72h", "minAge: 1h", 1)))

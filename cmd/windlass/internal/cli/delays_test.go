@@ -22,7 +22,7 @@ func TestTheCommandsShowAForgivenCheckAndAMonthlyWindow(t *testing.T) {
 	}
 	e.Run(time.Minute)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))
-	guide := shortWaits.Replace(patchingBlocks(t, "yaml")[0])
+	guide := shortWaits.Replace(codeBlocks(t, patchingGuide, "yaml")[0])
 	s.write("guide.yaml", strings.TrimSpace(guide)+`
   checks: [{name: workloads, at: Soak}]
 ---
@@ -39,10 +39,10 @@ spec:
   clusterSelector: {matchLabels: {region: us}}
 `)
 	s.write("events.yaml", `
-- {at: 2026-09-03, kind: ReleasePublished, version: v1.33.7, values: {image: good}}
+- {at: 2026-09-03, kind: ReleasePublished, version: v1.36.7, values: {image: good}}
 - {at: "2026-09-03T06:10:00Z", kind: CheckFails, name: workloads, cluster: mgmt/shop/eu-1}
 - {at: "2026-09-03T06:40:00Z", kind: CheckPasses, name: workloads, cluster: mgmt/shop/eu-1}
-- {at: 2026-09-08, kind: ReleasePublished, version: v1.33.7, values: {image: better}}
+- {at: 2026-09-08, kind: ReleasePublished, version: v1.36.7, values: {image: better}}
 `)
 	s.windlass("simulate --policy production --from 2026-09-02 --events ./events.yaml -f ./fleet.yaml -f ./guide.yaml")
 	objects, err := files.Read(nil, filepath.Join(s.dir, "guide.yaml"))
@@ -50,7 +50,7 @@ spec:
 		t.Fatal(err)
 	}
 	e.Create(objects.Catalogs[0], objects.Checks[0], objects.Calendars[0], objects.Policies[0], objects.Policies[1])
-	s.windlass("catalog add images v1.33.7 --value image=good")
+	s.windlass("catalog add images v1.36.7 --value image=good")
 	e.Run(3 * time.Hour)
 	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
 	e.Run(30 * time.Minute)

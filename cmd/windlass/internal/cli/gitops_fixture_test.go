@@ -42,7 +42,7 @@ func newGitSession(t *testing.T) *gitSession {
 	e := virtual.New(t, fakeapi.Start)
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
 	for _, c := range []virtual.Cluster{{Name: "eu-1"}, {Name: "eu-2", ImageVariable: "amiID"}, {Name: "eu-3"}} {
-		c.Version, c.Kind, c.ControlPlane, c.Pools, c.Git = "v1.33.4", virtual.Kubeadm, 3, []int{2}, virtual.MarkVersionAndImage
+		c.Version, c.Kind, c.ControlPlane, c.Pools, c.Git = guideVersion, virtual.Kubeadm, 3, []int{2}, virtual.MarkVersionAndImage
 		e.AddCluster(mgmt, c)
 	}
 	e.StartHub()

@@ -28,16 +28,16 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 	spec := func(edit func(*fleetv1.ClusterRepositorySpec)) func(*gitSession) {
 		return func(s *gitSession) { s.editRepository(func(r *fleetv1.ClusterRepository) { edit(&r.Spec) }) }
 	}
-	const version = "version: v1.33.4 # windlass: ${version}\n"
+	const version = "version: v1.36.4 # windlass: ${version}\n"
 	for name, tc := range map[string]struct {
 		change  func(*gitSession)
 		want    string
 		refused bool
 	}{
-		"no marker":         {values("version: v1.33.4\n"), "clusters/shop/eu-3 has no version marker", true},
+		"no marker":         {values("version: v1.36.4\n"), "clusters/shop/eu-3 has no version marker", true},
 		"a misspelled one":  {values(version + "image: a # windlass: ${image}\n"), sampleValues + ":2: the marker", true},
 		"an unlisted value": {values(version + "disk: a # windlass: ${values.disk}\n"), sampleValues + ":2: ${values.disk} has no value", true},
-		"another version":   {values("version: v1.33.1 # windlass: ${version}\n"), sampleValues + ":1: the version in Git is v1.33.1", true},
+		"another version":   {values("version: v1.36.1 # windlass: ${version}\n"), sampleValues + ":1: the version in Git is v1.36.1", true},
 		"a read-only key":   {func(s *gitSession) { s.server.SetReadOnly(true) }, "can fetch, but not push", true},
 		"a false marker":    {values(version + "image: gpu-os-a # windlass: os-${values.image}\n"), sampleValues + ":2: the marker os-${values.image} does not describe", true},
 		"another cluster":   {values("clusterName: eu-1\n" + version), sampleValues + ":2: the marker is in a document of cluster mgmt/shop/eu-1", true},
@@ -79,7 +79,7 @@ func TestPlanAndDoctorRefuseTheHelmValuesOfAnotherCluster(t *testing.T) {
 	s.expect(planSample, refusal, "The hub would refuse")
 	s.expect("doctor", refusal)
 
-	s.replace(sampleValues, "kubernetesVersion:", "eu-3:\n  v: v1.33.4 # windlass: ${version}\neu-1:\n  v: v1.33.4 # windlass: ${version}\nkubernetesVersion:")
+	s.replace(sampleValues, "kubernetesVersion:", "eu-3:\n  v: v1.36.4 # windlass: ${version}\neu-1:\n  v: v1.36.4 # windlass: ${version}\nkubernetesVersion:")
 	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", sampleValues+":8: the marker is in the values of cluster mgmt/shop/eu-1")
 }
 
@@ -95,7 +95,7 @@ func TestPlanAndDoctorOnlyWarnOfACommentThatResemblesAMarker(t *testing.T) {
 func TestPlanAndDoctorReportTheGitOpsTool(t *testing.T) {
 	s := newGitSession(t)
 	for name, tool := range map[string]virtual.Tool{"us-1": virtual.WaitingHelmRelease, "us-2": virtual.Kustomization, "us-3": virtual.HelmRelease} {
-		s.env.AddCluster(mgmt, virtual.Cluster{Name: name, Kind: virtual.Kubeadm, ControlPlane: 3, Git: virtual.MarkVersionAndImage, Tool: tool})
+		s.env.AddCluster(mgmt, virtual.Cluster{Name: name, Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Git: virtual.MarkVersionAndImage, Tool: tool})
 	}
 	s.env.Owner(mgmt, "us-2").SetToolWait(true)
 	if err := s.env.Client(mgmt).Delete(t.Context(), s.env.Object(mgmt, "HelmRelease", "us-3")); err != nil {
@@ -117,8 +117,8 @@ func TestPlanCanFailOnTheMarkersOfACheckout(t *testing.T) {
 	s.expect(offline+"warning --checkout ./", "!--fail-on:")
 	s.expect(offline+"refused", "--fail-on: mgmt/shop/eu-1 is not checked")
 	s.expect(offline+"all", `"all" is not valid; use refused or warning`)
-	s.replace(sampleValues, "kubernetesVersion:", "autoscaler: v1.33.4\nkubernetesVersion:")
-	s.expect(offline+"refused --checkout ./", sampleValues+`:5 keeps "1.33.4"`, "!--fail-on:")
+	s.replace(sampleValues, "kubernetesVersion:", "autoscaler: v1.36.4\nkubernetesVersion:")
+	s.expect(offline+"refused --checkout ./", sampleValues+`:5 keeps "1.36.4"`, "!--fail-on:")
 	s.expect(offline+"warning --checkout ./", "--fail-on: mgmt/shop/eu-3 has a warning")
 	s.replace(sampleValues, "windlass: ${values", "windlas: ${values")
 	s.expect(offline+"refused --checkout ./", "--fail-on: mgmt/shop/eu-3 is refused")
@@ -159,13 +159,13 @@ func TestAFileCannotSendASecretOfTheHubElsewhere(t *testing.T) {
 		t.Errorf("%d fetches, want none", s.fetches)
 	}
 	write(s.server.HTTPS.URL, virtual.RepositoryName)
-	s.expect("plan -f ./hub", sampleValues+":5: 1.33.4 -> 1.33.7")
+	s.expect("plan -f ./hub", sampleValues+":5: 1.36.4 -> 1.36.7")
 }
 
 func TestDoctorLimitsItsFindingsAndItsAttempts(t *testing.T) {
 	s := newGitSession(t)
 	for i := range 13 {
-		s.env.AddCluster(mgmt, virtual.Cluster{Name: fmt.Sprint("us-", i), Kind: virtual.Kubeadm, ControlPlane: 1, Git: virtual.MarkVersion})
+		s.env.AddCluster(mgmt, virtual.Cluster{Name: fmt.Sprint("us-", i), Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, Git: virtual.MarkVersion})
 	}
 	s.env.Run(time.Minute)
 	s.serve()

@@ -33,7 +33,7 @@ func TestTheGitOpsGuideWorks(t *testing.T) {
 	for _, command := range []string{"explain eu-1", "report " + rollout, "report -o csv " + rollout} {
 		s.expect(command, s.env.Git.Pushed()[0].Hash)
 	}
-	s.windlass("catalog add images v1.33.7 --value image=ami-0c9")
+	s.windlass("catalog add images v1.36.7 --value image=ami-0c9")
 	s.expect("versions", "ami-0b7 (behind ami-0c9)")
 	printed := plan + "\n" + s.transcript.String() + s.env.Git.Pushed()[0].Message
 	golden.Equal(t, "testdata/gitops.txt", printed)
@@ -61,7 +61,7 @@ func TestTheGitOpsSampleIsPlannedWithoutACluster(t *testing.T) {
 }
 
 func TestPlanReadsCheckouts(t *testing.T) {
-	const offline, change = "plan -f ./hub -f ./inventory.yaml ", sampleValues + ":5: 1.33.4 -> 1.33.7"
+	const offline, change = "plan -f ./hub -f ./inventory.yaml ", sampleValues + ":5: 1.36.4 -> 1.36.7"
 	s := newGitSession(t)
 	s.serve()
 	s.expect(planSample+" --checkout ./", change)
@@ -100,10 +100,10 @@ func TestPlanPrintsCommitsAsJSON(t *testing.T) {
 func TestEachStepIsPlannedOnTheCommitsOfThePreviousOne(t *testing.T) {
 	s := newGitSession(t)
 	s.serve()
-	s.replace("hub/policy.yaml", "    version: v1.33.7", "    versions: [v1.34.2, v1.35.1]\n    minorUpgrade: Allow",
-		"  - {version: v1.33.7", "  - {version: v1.35.1, values: [{name: image, value: ami-0c1}]}\n  - {version: v1.34.2")
-	s.expect(planSample, ":5: 1.33.4 -> 1.34.2", ":5: 1.34.2 -> 1.35.1", ":6: ami-0b7 -> ami-0c1", "2 rollouts", "!Refused")
-	s.expect("simulate -f ./hub -f ./inventory.yaml --must-succeed", "2 rollouts", "v1.35.1 (3)", "!Error")
+	s.replace("hub/policy.yaml", "    version: v1.36.7", "    versions: [v1.37.2, v1.38.1]\n    minorUpgrade: Allow",
+		"  - {version: v1.36.7", "  - {version: v1.38.1, values: [{name: image, value: ami-0c1}]}\n  - {version: v1.37.2")
+	s.expect(planSample, ":5: 1.36.4 -> 1.37.2", ":5: 1.37.2 -> 1.38.1", ":6: ami-0b7 -> ami-0c1", "2 rollouts", "!Refused")
+	s.expect("simulate -f ./hub -f ./inventory.yaml --must-succeed", "2 rollouts", "v1.38.1 (3)", "!Error")
 	if s.fetches != 1 {
 		t.Errorf("%d fetches, want 1", s.fetches)
 	}
@@ -116,7 +116,7 @@ func TestACommitThatWaitsForItsSyncIsNoProblem(t *testing.T) {
 	s.env.Run(time.Minute)
 	s.serve()
 	s.server.Commit("Upgrade", map[string]string{"clusters/shop/eu-1/machines.yaml": s.env.Git.File(virtual.FileOf("eu-1"))})
-	s.expect("plan production", "eu-1: already committed as "+s.env.Git.Pushed()[0].Hash[:12], ":5: 1.33.4 -> 1.33.7", "!Refused")
+	s.expect("plan production", "eu-1: already committed as "+s.env.Git.Pushed()[0].Hash[:12], ":5: 1.36.4 -> 1.36.7", "!Refused")
 	s.expect("doctor", "valid markers for 3 of 3")
 
 	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.Clusters.MatchLabels = map[string]string{"gitops": "flux"} })
@@ -126,7 +126,7 @@ func TestACommitThatWaitsForItsSyncIsNoProblem(t *testing.T) {
 
 func TestOnlyDirectClustersHaveTemplateChangesAndTheGitOpsWarning(t *testing.T) {
 	s := newGitSession(t)
-	s.env.AddCluster(mgmt, virtual.Cluster{Name: "direct", Kind: virtual.Kubeadm, ControlPlane: 3})
+	s.env.AddCluster(mgmt, virtual.Cluster{Name: "direct", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3})
 	owner := map[string]any{"manager": "kustomize-controller", "fieldsV1": map[string]any{"f:spec": map[string]any{"f:version": map[string]any{}}}}
 	for _, name := range []string{"eu-1-cp", "direct-cp"} {
 		s.env.SetField(mgmt, virtual.Kubeadm, name, []any{owner}, "metadata", "managedFields")
@@ -152,10 +152,10 @@ func TestAnImageThatIsEditedByHandIsUnknown(t *testing.T) {
 	s := newGitSession(t)
 	s.applyPolicy()
 	s.env.Run(2 * time.Hour)
-	s.expect("versions", "v1.33.7 3 ami-0b7")
+	s.expect("versions", "v1.36.7 3 ami-0b7")
 	s.env.Owner(mgmt, "eu-3").Commit("image", "ami-own")
 	s.env.Run(time.Hour)
-	s.expect("versions", "v1.33.7 2 ami-0b7", "v1.33.7 1 unknown")
+	s.expect("versions", "v1.36.7 2 ami-0b7", "v1.36.7 1 unknown")
 	s.expect("explain eu-3", "It is behind")
 }
 
@@ -181,7 +181,7 @@ func TestStatusShowsTheCommitOfACancelledRollout(t *testing.T) {
 }
 
 func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
-	const intervening, release = "v1.33.5", "cleanup --member-context=… --hold=Cluster/shop/eu-2"
+	const intervening, release = "v1.36.5", "cleanup --member-context=… --hold=Cluster/shop/eu-2"
 	s := newGitSession(t)
 	owner := s.env.Owner(mgmt, "eu-2")
 	s.env.Git.SyncDelay = time.Minute
@@ -201,6 +201,6 @@ func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
 	s.env.Run(time.Hour)
 	s.windlass("retry production eu-2 --reason=released")
 	s.env.Run(3 * time.Hour)
-	s.expect("versions", "v1.33.7 3 ami-0b7")
+	s.expect("versions", "v1.36.7 3 ami-0b7")
 	s.expect("status", "No action required")
 }

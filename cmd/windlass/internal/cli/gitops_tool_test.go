@@ -12,7 +12,7 @@ import (
 
 func TestRetryOnFailureIsAdvisedBeforeAndAfterARollback(t *testing.T) {
 	s := newGitSession(t)
-	s.env.AddCluster(mgmt, virtual.Cluster{Name: "us-1", Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1}, Git: virtual.MarkVersionAndImage, Tool: virtual.HelmRelease})
+	s.env.AddCluster(mgmt, virtual.Cluster{Name: "us-1", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1}, Git: virtual.MarkVersionAndImage, Tool: virtual.HelmRelease})
 	s.env.Owner(mgmt, "us-1").Configure("HelmRelease", "spec: {upgrade: {strategy: null, remediation: {retries: -1}}}")
 	s.env.Run(time.Minute)
 	for _, command := range []string{planSample, "doctor"} {

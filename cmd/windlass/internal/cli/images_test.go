@@ -6,7 +6,6 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -26,7 +25,7 @@ func imageSession(t *testing.T) *session {
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{variable}})
 	for _, c := range [][3]string{{"eu-1", "prod", "eu"}, {"us-1", "prod", "us"}, {"test-eu", "staging", "eu"}, {"test-us", "staging", "us"}} {
 		e.AddCluster(mgmt, virtual.Cluster{
-			Name: c[0], Version: "v1.33.4", Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1},
+			Name: c[0], Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1},
 			ImageVariable: variable, Labels: map[string]string{"tier": c[1], "region": c[2]},
 		})
 		e.Owner(mgmt, c[0]).SetVariable("", variable, "ami-"+c[2]+"0")
@@ -35,20 +34,14 @@ func imageSession(t *testing.T) *session {
 	e.Run(2 * time.Hour)
 	s := newSession(t, e)
 	writeInventory(t, e, filepath.Join(s.dir, "fleet.yaml"))
-	s.write("guide.yaml", shortWaits.Replace(patchingBlocks(t, "yaml")[0]))
+	s.write("guide.yaml", shortWaits.Replace(codeBlocks(t, patchingGuide, "yaml")[0]))
 	return s
 }
 
 // shortWaits replaces the durations of the guide, because idle days are slow to run.
 var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h")
 
-func patchingBlocks(t *testing.T, language string) (blocks []string) {
-	t.Helper()
-	for _, match := range regexp.MustCompile("(?s)\n\n```"+language+"\n(.*?)```").FindAllStringSubmatch(page(t, "docs/guides/keep-a-fleet-patched.md"), -1) {
-		blocks = append(blocks, match[1])
-	}
-	return blocks
-}
+const patchingGuide = "docs/guides/keep-a-fleet-patched.md"
 
 func TestThePatchingGuideWorks(t *testing.T) {
 	s := imageSession(t)
@@ -56,7 +49,7 @@ func TestThePatchingGuideWorks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, commands := s.env, patchingBlocks(t, "")
+	e, commands := s.env, codeBlocks(t, patchingGuide, "")
 	follow := func(block string) {
 		for line := range strings.Lines(strings.ReplaceAll(block, `"kernel panics"`, "panics")) {
 			s.windlass(strings.TrimSpace(strings.TrimPrefix(line, "windlass")))
@@ -82,7 +75,7 @@ func TestThePatchingGuideWorks(t *testing.T) {
 		}
 	}
 	golden.Equal(t, "testdata/patching.txt", s.transcript.String())
-	for _, output := range patchingBlocks(t, "text") {
+	for _, output := range codeBlocks(t, patchingGuide, "text") {
 		if !strings.Contains(s.transcript.String(), shortWaits.Replace(output)) {
 			t.Errorf("no command printed:\n%s", output)
 		}
@@ -98,7 +91,7 @@ kind: VersionCatalog
 metadata: {name: images}
 spec:
   versions:
-  - version: v1.33.4
+  - version: v1.36.4
     values:
     - {name: image, value: ami-eu0, clusters: {matchLabels: {region: eu}}}
     - {name: image, value: ami-us1}
@@ -108,17 +101,17 @@ spec:
 }
 
 func TestImagesArePlannedFromFiles(t *testing.T) {
-	const pinned, variables = "version: v1.33.4, valuesFrom: images, ", `clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}`
+	const pinned, variables = "version: v1.36.4, valuesFrom: images, ", `clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}`
 	s := imageSession(t)
-	s.write("events.yaml", "- {at: 2026-09-05, kind: ReleasePublished, version: v1.33.4, values: {image: ami-2}}")
-	s.write("invalid.yaml", "- {at: 2026-09-05, kind: ReleasePublished, version: v1.33.4, values: {image: a;b}}")
+	s.write("events.yaml", "- {at: 2026-09-05, kind: ReleasePublished, version: v1.36.4, values: {image: ami-2}}")
+	s.write("invalid.yaml", "- {at: 2026-09-05, kind: ReleasePublished, version: v1.36.4, values: {image: a;b}}")
 	for _, c := range [][2]string{
-		{"plan", "version: v1.33.7, clusterAPI: {}"},
+		{"plan", "version: v1.36.7, clusterAPI: {}"},
 		{"plan -o json", pinned + variables},
 		{"versions -o yaml", pinned + variables},
 		{"plan", pinned + `clusterAPI: {clusterClass: "${values.class}", variables: [{name: os, value: "u-${version}"}, {name: amiID, value: ami-3}]}`},
-		{"plan", "version: v1.33.7, valuesFrom: images, " + variables},
-		{"plan", "version: v1.33.4, valuesFrom: other, " + variables},
+		{"plan", "version: v1.36.7, valuesFrom: images, " + variables},
+		{"plan", "version: v1.36.4, valuesFrom: other, " + variables},
 		{"simulate --from 2026-09-02 --events ./events.yaml", "follow: {catalog: images, minAge: 24h}, " + variables},
 		{"simulate --events ./invalid.yaml", "follow: {catalog: images}, " + variables},
 	} {
@@ -131,11 +124,11 @@ func TestImagesArePlannedFromFiles(t *testing.T) {
 
 func TestPlanWarnsAboutAVariableWithTheCurrentVersion(t *testing.T) {
 	s := imageSession(t)
-	s.env.Owner(mgmt, "eu-1").SetVariable("", "disk", "ubuntu-1.33.4")
+	s.env.Owner(mgmt, "eu-1").SetVariable("", "disk", "ubuntu-1.36.4")
 	s.env.Run(time.Hour)
 	writeInventory(t, s.env, filepath.Join(s.dir, "fleet.yaml"))
 	for target, want := range map[string]bool{"{}": true, `{variables: [{name: disk, value: "ubuntu-${version}"}]}`: false} {
-		s.write("policy.yaml", "---\n"+imagePolicy("version: v1.33.7, clusterAPI: "+target))
+		s.write("policy.yaml", "---\n"+imagePolicy("version: v1.36.7, clusterAPI: "+target))
 		out := s.windlass("plan -f ./fleet.yaml -f ./policy.yaml")
 		if got := strings.Contains(out, "mgmt/shop/eu-1: variable disk contains the current version"); got != want {
 			t.Errorf("clusterAPI %s: warns is %t, want %t:\n%s", target, got, want, out)

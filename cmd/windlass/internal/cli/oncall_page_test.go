@@ -44,6 +44,8 @@ type situation struct {
 	files string
 	// recorded has the commands that the page does not show.
 	recorded strings.Builder
+	// patch is the version that catalogs list in place of their source.
+	patch string
 	// acts counts commands.
 	acts int
 }
@@ -51,7 +53,7 @@ type situation struct {
 func newSituation(t *testing.T) *situation {
 	t.Helper()
 	e := examples(t)
-	return &situation{t: t, Env: e, hub: e.Operator(), files: t.TempDir()}
+	return &situation{t: t, Env: e, hub: e.Operator(), files: t.TempDir(), patch: "v1.33.9"}
 }
 
 var (
@@ -211,8 +213,7 @@ func (s *situation) windlass(args ...string) string {
 	return out.String()
 }
 
-// kubectlApply creates the policies and catalogs in a file, and returns the output that kubectl would print. Each catalog lists v1.33.9
-// in place of its source.
+// kubectlApply creates the policies and catalogs in a file, and returns the output that kubectl would print.
 func (s *situation) kubectlApply(file string) string {
 	s.t.Helper()
 	objects, err := files.Read(nil, file)
@@ -225,7 +226,7 @@ func (s *situation) kubectlApply(file string) string {
 		out.WriteString("rolloutpolicy.fleet.windlass.dev/" + p.Name + " created\n")
 	}
 	for _, c := range objects.Catalogs {
-		c.Spec = fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: "v1.33.9"}}}
+		c.Spec = fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: s.patch}}}
 		s.Create(c)
 		out.WriteString("versioncatalog.fleet.windlass.dev/" + c.Name + " created\n")
 	}

@@ -142,7 +142,8 @@ var situations = map[string]func(*situation){
 	},
 	fleetSection: func(s *situation) { s.apply() },
 	"Put a fleet on automatic patches": func(s *situation) {
-		s.useKubeadm()
+		s.useTutorialFleet(virtual.Kubeadm)
+		wantDraft(s.t, firstPage, s.windlass("policy", "new", "--follow"))
 		s.record("policy new --follow")
 		s.run("policy", "plan", "apply")
 		s.Run(time.Hour)
@@ -151,6 +152,7 @@ var situations = map[string]func(*situation){
 		s.record("versions")
 	},
 	"Canonical Kubernetes": func(s *situation) {
+		s.useTutorialFleet(virtual.Canonical)
 		s.record("policy new --follow")
 		s.record("policy new")
 		s.run("policy", "apply")
@@ -164,16 +166,24 @@ var situations = map[string]func(*situation){
 // examples is a hub with two management clusters of three clusters each, at midnight.
 func examples(t *testing.T) *virtual.Env {
 	t.Helper()
-	return examplesOf(t, virtual.Canonical)
+	return examplesOf(t, virtual.Canonical, virtual.InitialVersion)
 }
 
 // useKubeadm starts over with clusters whose patch upgrades Cluster API carries out.
 func (s *situation) useKubeadm() {
-	s.Env = examplesOf(s.t, virtual.Kubeadm)
+	s.Env = examplesOf(s.t, virtual.Kubeadm, virtual.InitialVersion)
 	s.hub = s.Operator()
 }
 
-func examplesOf(t *testing.T, kind string) *virtual.Env {
+// useTutorialFleet starts over with the clusters of the first rollout.
+func (s *situation) useTutorialFleet(kind string) {
+	s.Env = examplesOf(s.t, kind, guideVersion)
+	s.Releases["channel="+virtual.StableChannel(guidePatch)] = guidePatch
+	s.hub = s.Operator()
+	s.patch = guidePatch
+}
+
+func examplesOf(t *testing.T, kind, version string) *virtual.Env {
 	t.Helper()
 	e := virtual.New(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
 	e.RefreshTime = 9 * time.Minute
@@ -183,6 +193,7 @@ func examplesOf(t *testing.T, kind string) *virtual.Env {
 		for _, n := range []string{"-1", "-2", "-3"} {
 			c := exampleCluster(region + n)
 			c.Kind = kind
+			c.Version = version
 			e.AddCluster("mgmt-"+region, c)
 		}
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	k8sversion "github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -34,6 +35,8 @@ const quickStartPatch = "v1.33.9"
 type quickStart struct {
 	*session
 
+	// patch is the version that the catalogs offer.
+	patch string
 	// draft has both streams of policy new.
 	draft    string
 	catalogs []*fleetv1.VersionCatalog
@@ -41,16 +44,21 @@ type quickStart struct {
 
 func newQuickStart(t *testing.T, flags string, clusters ...virtual.Cluster) *quickStart {
 	t.Helper()
+	return newQuickStartTo(t, quickStartPatch, flags, clusters...)
+}
+
+func newQuickStartTo(t *testing.T, patch, flags string, clusters ...virtual.Cluster) *quickStart {
+	t.Helper()
 	e := virtual.New(t, fakeapi.Start)
 	e.AddManagementCluster(mgmt, virtual.ManagementCluster{})
-	e.PublishImage("kindest/node:"+quickStartPatch, virtual.Image{Kubelet: quickStartPatch})
+	e.PublishImage("kindest/node:"+patch, virtual.Image{Kubelet: patch})
 	for _, c := range clusters {
 		e.AddCluster(mgmt, c)
 		e.SetWorkloads(mgmt, c.Name, virtual.WorkloadsAvailable)
 	}
 	e.StartHub()
 	e.Run(time.Minute)
-	q := &quickStart{session: newSession(t, e)}
+	q := &quickStart{session: newSession(t, e), patch: patch}
 	q.draft = q.windlass("policy new " + flags)
 	t.Cleanup(func() {
 		if t.Failed() {
@@ -87,7 +95,7 @@ func (q *quickStart) succeeds(line string) string {
 	return out
 }
 
-// apply registers, plans and creates the draft. Its catalogs read a local mirror that offers quickStartPatch.
+// apply registers, plans and creates the draft. Its catalogs read a local mirror that offers the patch.
 func (q *quickStart) apply() {
 	q.t.Helper()
 	if kinds := q.copiedKinds(); kinds != "" {
@@ -100,10 +108,10 @@ func (q *quickStart) apply() {
 		q.t.Fatal(err)
 	}
 	mirror := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != "/stable.txt" && r.URL.Path != "/stable-1.33.txt" {
+		if r.URL.Path != "/stable.txt" && r.URL.Path != "/stable-"+strings.TrimPrefix(k8sversion.MinorOf(q.patch), "v")+".txt" {
 			w.WriteHeader(http.StatusNotFound)
 		}
-		_, _ = io.WriteString(w, quickStartPatch)
+		_, _ = io.WriteString(w, q.patch)
 	}))
 	q.t.Cleanup(mirror.Close)
 	q.catalogs = objects.Catalogs
@@ -144,12 +152,12 @@ func (q *quickStart) applyAgain() {
 // publish builds images, and runs the printed command for a cluster with them, if there is one. It returns the command with its output.
 func (q *quickStart) publish(cluster string, images ...string) string {
 	q.t.Helper()
-	line := strings.ReplaceAll(q.catalogAdd(cluster), "<version>", quickStartPatch)
+	line := strings.ReplaceAll(q.catalogAdd(cluster), "<version>", q.patch)
 	if line == "" {
 		return ""
 	}
 	for _, image := range images {
-		q.env.PublishImage(image, virtual.Image{Kubelet: quickStartPatch})
+		q.env.PublishImage(image, virtual.Image{Kubelet: q.patch})
 		line = strings.Replace(line, "…", image, 1)
 		if strings.Contains(line, "checksum") {
 			line = strings.Replace(line, "…", virtual.ChecksumOf(image), 1)
@@ -199,7 +207,7 @@ func (q *quickStart) wantUnchanged(c virtual.Cluster) {
 	q.t.Helper()
 	q.wantNodes(c.Name, virtual.InitialVersion, "")
 	for _, o := range [][2]string{{"Cluster", c.Name}, {c.Kind, c.Name + "-cp"}, {"MachineDeployment", c.Name + "-md"}} {
-		if spec, err := json.Marshal(q.env.Object(mgmt, o[0], o[1]).Object["spec"]); err != nil || strings.Contains(string(spec), quickStartPatch) {
+		if spec, err := json.Marshal(q.env.Object(mgmt, o[0], o[1]).Object["spec"]); err != nil || strings.Contains(string(spec), q.patch) {
 			q.t.Errorf("%s has the spec %s: %v", o, spec, err)
 		}
 	}

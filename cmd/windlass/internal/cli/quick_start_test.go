@@ -164,15 +164,22 @@ func TestADraftFindsAnImageVariableByItsValue(t *testing.T) {
 }
 
 func TestTheGuideToNodeImagesWorks(t *testing.T) {
-	const image = "ubuntu-2404-kube-v1.33.9-20260901"
+	const image = "ubuntu-2404-kube-v1.36.9-20260901"
 	show := func(name, text string) { generatedInGuide(t, name, "```\n"+text+"```\n") }
-	q := newQuickStart(t, "--follow", vSphereCluster("eu-1"), vSphereCluster("eu-2"))
+	clusters := []virtual.Cluster{vSphereCluster("eu-1"), vSphereCluster("eu-2")}
+	for i := range clusters {
+		clusters[i].Version = guideVersion
+		clusters[i].Image = "ubuntu-2404-kube-" + guideVersion
+	}
+	q := newQuickStartTo(t, guidePatch, "--follow", clusters...)
 	show("draft", "$ windlass policy new --follow > policy.yaml\n"+q.printed(`(?s)^(.*?)# Clusters by`))
 	show("policy", q.printed(`(?s)(  target:.*?)    # Whether`)+q.printed(`(?s)(  clusters:.*?)  canaries:`))
 	q.apply()
+	q.windlass("explain eu-1")
 	show("publish", strings.Replace(q.publish("eu-1", image), " --value", " \\\n    --value", 1))
 	show("status", "$ windlass status\n"+q.windlass("status"))
 	q.awaitRollout()
-	q.wantNodes("eu", quickStartPatch, image)
+	q.wantNodes("eu", guidePatch, image)
 	show("versions", "$ windlass versions\n"+q.windlass("versions"))
+	wantExcerpts(t, "docs/guides/node-images.md", q.transcript.String())
 }

@@ -5,6 +5,7 @@ package cli
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -13,6 +14,8 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
+
+const recoveryGuide = "docs/guides/automatic-recovery.md"
 
 func TestTheCommandsShowEachRecovery(t *testing.T) {
 	s := imageSession(t)
@@ -23,13 +26,13 @@ func TestTheCommandsShowEachRecovery(t *testing.T) {
 	e := s.env
 	e.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
 	e.Create(objects.Catalogs[0], objects.Policies[0], objects.Policies[1])
-	s.windlass("catalog add images v1.33.7 --value image=bad")
+	s.windlass("catalog add images v1.36.7 --value image=bad")
 	e.Run(40 * time.Minute)
 	s.windlass("status")
 	e.Run(time.Hour)
 	e.RemoveCluster(mgmt, "eu-1")
 	e.Owner(mgmt, "test-us").SetPaused(true)
-	s.windlass("catalog add images v1.33.7 --value image=good")
+	s.windlass("catalog add images v1.36.7 --value image=good")
 	e.Run(time.Hour)
 	s.windlass("plan --policy production")
 	e.Run(90 * time.Minute)
@@ -39,16 +42,55 @@ func TestTheCommandsShowEachRecovery(t *testing.T) {
 	golden.Equal(t, "testdata/recovery.txt", s.transcript.String())
 }
 
+// rolledBackSession has a staging policy that has installed a good image, and then undone one that does not boot.
+func rolledBackSession(t *testing.T, staging *fleetv1.RolloutPolicy) *session {
+	t.Helper()
+	s := imageSession(t)
+	objects, err := files.Read(nil, filepath.Join(s.dir, "guide.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := s.env
+	e.AddImage(mgmt, "broken", virtual.Image{NeverBoots: true})
+	e.Create(objects.Catalogs[0], staging)
+	s.windlass("catalog add images v1.36.7 --value image=good")
+	e.Run(2 * time.Hour)
+	s.windlass("catalog add images v1.36.7 --value image=broken")
+	e.Run(2 * time.Hour)
+	return s
+}
+
+func TestAnImageThatFailedWithoutCanariesIsNotUntested(t *testing.T) {
+	staging := policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0])
+	staging.Spec.Canaries = fleetv1.Canaries{None: new(true)}
+	const want = "image=broken, published 2h ago\n    staging: 0 of 2 clusters, Failed (tried in mgmt/shop/test-eu)"
+	if got := rolledBackSession(t, staging).windlass("versions"); !strings.Contains(got, want) {
+		t.Errorf("want %q in:\n%s", want, got)
+	}
+}
+
+func TestTheCommandsShowARollback(t *testing.T) {
+	s := rolledBackSession(t, policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0]))
+	s.windlass("status")
+	s.windlass("versions")
+	s.windlass("explain test-eu")
+	golden.Equal(t, "testdata/recovery-rollback.txt", s.transcript.String())
+}
+
+func TestTheRecoveryGuideShowsRealOutput(t *testing.T) {
+	wantExcerpts(t, recoveryGuide, goldenOutput(t, "recovery.txt", "recovery-rollback.txt"))
+}
+
 func TestASimulationFollowsAutomaticRecovery(t *testing.T) {
 	s := imageSession(t)
 	s.write("events.yaml", `
-- {at: 2026-09-03, kind: ReleasePublished, version: v1.33.7, values: {image: bad}}
+- {at: 2026-09-03, kind: ReleasePublished, version: v1.36.7, values: {image: bad}}
 - {at: 2026-09-03, kind: MachineFails, cluster: mgmt/shop/test-eu}
 - {at: 2026-09-04, kind: ClusterPaused, cluster: mgmt/shop/test-us}
 - {at: 2026-09-04, kind: ClusterPaused, cluster: mgmt/shop/eu-1}
-- {at: 2026-09-05, kind: ReleasePublished, version: v1.33.7, values: {image: good}}
+- {at: 2026-09-05, kind: ReleasePublished, version: v1.36.7, values: {image: good}}
 - {at: 2026-09-07, kind: ClusterResumed, cluster: mgmt/shop/eu-1}
-- {at: 2026-09-08, kind: ReleasePublished, version: v1.33.7, values: {image: better}}
+- {at: 2026-09-08, kind: ReleasePublished, version: v1.36.7, values: {image: better}}
 `)
 	s.windlass("simulate --policy production --from 2026-09-02 --events ./events.yaml -f ./fleet.yaml -f ./guide.yaml")
 	golden.Equal(t, "testdata/recovery-simulated.txt", s.transcript.String())

@@ -5,7 +5,7 @@
 kind: KubeadmControlPlane
 metadata: {name: eu-1, namespace: shop}
 spec:
-  version: v1.33.4              # windlass: ${version}
+  version: v1.36.4              # windlass: ${version}
   machineTemplate:
     spec:
       infrastructureRef:
@@ -16,7 +16,7 @@ metadata: {name: eu-1-md, namespace: shop}
 spec:
   template:
     spec:
-      version: v1.33.4          # windlass: ${version}
+      version: v1.36.4          # windlass: ${version}
       infrastructureRef:
         name: eu-1-ami-0a4      # windlass: eu-1-${values.image}
 ---

@@ -7,7 +7,7 @@ metadata: {name: eu-2, namespace: shop, labels: {gitops: "true"}}
 spec:
   topology:
     classRef: {name: aws}
-    version: v1.33.4            # windlass: ${version}
+    version: v1.36.4            # windlass: ${version}
     variables:
     - name: amiID
       value: ami-0a4            # windlass: ${values.image}
