@@ -28,6 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/outbound"
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 const (
@@ -91,6 +92,7 @@ func New(opts Options) *Client {
 // Drain cordons the node for a machine (by is its UID), unless it is cordoned already. Then it requests the eviction
 // of the pods and returns those that remain, sorted by name. Pods of DaemonSets, static pods and the k8sd-proxy stay
 // and are not returned. If some pods have no controller, no pod is evicted at all, and only those are returned.
+// Evictions also wait while kube-controller-manager has no leader.
 func (c *Client) Drain(ctx context.Context, node k8sd.Node, by string) ([]machine.Pod, error) {
 	return c.DrainSince(ctx, node, by, time.Time{})
 }
@@ -118,7 +120,18 @@ func (c *Client) DrainSince(ctx context.Context, node k8sd.Node, by string, sinc
 	if len(problems) > 0 {
 		return neverEvicted(problems), nil
 	}
-	return c.evict(ctx, helper, slices.DeleteFunc(pods.Pods(), func(p corev1.Pod) bool { return recreatedSince(&p, since) }))
+	evictable := slices.DeleteFunc(pods.Pods(), func(p corev1.Pod) bool { return recreatedSince(&p, since) })
+	if len(evictable) == 0 {
+		return []machine.Pod{}, nil
+	}
+	waits, err := awaitsControllerManager(ctx, workload, node.NodeName)
+	if err != nil {
+		return nil, fmt.Errorf("draining %s: %w", node, err)
+	}
+	if waits {
+		return []machine.Pod{{Reason: protocol.AwaitsControllerManager}}, nil
+	}
+	return c.evict(ctx, helper, evictable)
 }
 
 // recreatedSince reports whether a pod was created after a drain started. One that does not tolerate the cordon was

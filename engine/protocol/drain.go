@@ -21,6 +21,9 @@ const EventDraining = "InPlaceUpgradeDraining"
 // for earlier releases.
 const DrainTimedOut = "drain: not finished"
 
+// AwaitsControllerManager is the NodeDrain.Blocked of a drain that evicts no pod yet, and ends its error if it times out.
+const AwaitsControllerManager = "waiting for kube-controller-manager to taint the cordoned node"
+
 // NodeDrain records the drain of a node, as JSON under DrainKey on the Machine. It is written before the node is cordoned,
 // so that the cordon can be removed after a crash.
 type NodeDrain struct {

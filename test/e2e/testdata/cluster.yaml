@@ -27,6 +27,8 @@ spec:
   kubeadmConfigSpec:
     clusterConfiguration:
       imageRepository: 10.77.0.1:5000
+      # As in Canonical Kubernetes. The first drain after a refresh of the control plane then starts before there is a leader.
+      controllerManager: {extraArgs: [{name: leader-elect-lease-duration, value: 30s}]}
       etcd: {local: {imageTag: 3.6.0-0}}
     initConfiguration:
       nodeRegistration: {ignorePreflightErrors: [ImagePull, SystemVerification, Swap]}

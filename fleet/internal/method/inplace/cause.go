@@ -21,6 +21,8 @@ var (
 // localCause returns the value of cluster.Machine.Cause for the error of an attempt.
 func localCause(lastError string) string {
 	switch {
+	case strings.HasSuffix(lastError, protocol.AwaitsControllerManager):
+		return "" // The release may have broken it.
 	case strings.HasPrefix(lastError, protocol.DrainTimedOut):
 		return policy.ReasonDrainBlocked
 	case storeRequest.MatchString(lastError) && networkError.MatchString(lastError):

@@ -13,6 +13,8 @@ import (
 
 func TestOnlyKnownErrorsAreLocal(t *testing.T) {
 	for message, want := range map[string]string{
+		"drain: not finished after 10m: waiting for kube-controller-manager to taint the cordoned node": "",
+
 		"drain: not finished after 10m: pod shop/web is still terminating":         policy.ReasonDrainBlocked,
 		`Post "https://api.snapcraft.io/v2/snaps/refresh": dial tcp: no such host`: policy.ReasonStoreUnreachable,
 		"cannot query the store for updates: got unexpected HTTP status code 503":  policy.ReasonStoreUnreachable,
