@@ -36,6 +36,12 @@ func TestEndToEnd(t *testing.T) {
 	RegisterFailHandler(Fail)
 	SetDefaultEventuallyTimeout(10 * time.Minute)
 	SetDefaultEventuallyPollingInterval(3 * time.Second)
+	// Ginkgo's summary omits the messages, and the end of a long log is often all that CI shows.
+	ReportAfterEach(func(report SpecReport) {
+		if report.Failed() {
+			t.Log(report.FailureMessage())
+		}
+	})
 	RunSpecs(t, "End to end")
 }
 
