@@ -46,37 +46,6 @@ func (o Observation) next(now time.Time) Step {
 	return wait(NothingToDo)
 }
 
-// Sent decides the next step after a refresh request. err has one of the classes of package k8sd.
-func Sent(o Observation, changeID string, err error, now time.Time) Step {
-	if err != nil && !k8sd.IsUnknown(err) && o.Attempt.From == o.KubeletVersion {
-		o.Attempt.From = "" // no change was started, so a version that appears before the next attempt is not its result
-	}
-	switch {
-	case err == nil:
-		s := write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: changeID})
-		if changeID != protocol.ChangeAsked { // after another write the providers could send the refresh twice
-			s.Patch[keys.Release] = nil
-			s.Patch[protocol.InstalledKey] = protocol.Installed{}.Format() // Without a record, it would count as never refreshed.
-		}
-		started := member.Normal(protocol.EventInProgress, "Performing in place upgrade with "+o.Attempt.Target)
-		started.Action = attemptAction(o.Attempt)
-		s.Events = []member.Event{started}
-		return s
-	case k8sd.IsNotStarted(err): // a request that had no effect does not count as an attempt
-		o.Attempt.Count--
-		s := o.postpone(now, err.Error())
-		s.Unstarted = true
-		return s
-	case k8sd.IsRejected(err):
-		return o.fail(now, err.Error())
-	}
-	a := o.Attempt
-	a.LastError = err.Error()
-	s := write(member.Patch{protocol.AttemptKey: a.Format()})
-	s.Recheck = o.deadline()
-	return s
-}
-
 // requested handles a machine with a requested upgrade and no known change.
 func (o Observation) requested(now time.Time) Step {
 	if o.mayBeRunning() {
@@ -139,27 +108,6 @@ func (o Observation) willRetry(now time.Time) bool {
 	return o.continuesRevoked() && !o.Attempt.Quarantined && !o.Withdrawn && !o.VersionRefused && o.permitted(now)
 }
 
-// recoverAttempt handles an attempt that was recorded, and whose change was not.
-func (o Observation) recoverAttempt(now time.Time) Step {
-	switch {
-	case o.NoRequest: // the engine stopped between the record of an attempt and its request
-		a := o.Attempt
-		a.SentAt, a.Count = time.Time{}, max(a.Count-1, 0)
-		s := write(member.Patch{protocol.AttemptKey: a.Format()})
-		s.Unstarted = true
-		return s
-	case o.Requested: // the provider's annotations will show the result
-		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
-	case o.showsEarlierRefresh() && !o.versionReached(): // the node may have left it, even if its version stays the same
-		return write(member.Patch{keys.Release: nil, protocol.InstalledKey: protocol.Installed{}.Format()})
-	}
-	return o.decideByVersion(now, "the response of k8sd to the refresh request was lost")
-}
-
-// showsEarlierRefresh reports whether the annotations name an installed target. An empty record overrides a release that a machine
-// template keeps restoring.
-func (o Observation) showsEarlierRefresh() bool { return !o.refreshedTo("") }
-
 // checkedTarget returns the requested target, or an error if the request cannot be carried out.
 func (o Observation) checkedTarget() (protocol.Target, error) {
 	target, err := o.SnapFolders.ParseTarget(o.Marks.To)
@@ -168,22 +116,6 @@ func (o Observation) checkedTarget() (protocol.Target, error) {
 		err = errCannotDrain
 	}
 	return target, err
-}
-
-// send records the attempt and then requests the refresh.
-func (o Observation) send(now time.Time, target protocol.Target, a protocol.Attempt) Step {
-	a.From = cmp.Or(a.From, o.KubeletVersion)
-	a.Target, a.SentAt, a.Quarantined = o.Marks.To, now.UTC(), false
-	a.Count++
-	p := member.Patch{protocol.AttemptKey: a.Format()}
-	throughProviders := o.NoRequest || o.Requested
-	if !throughProviders && !o.showsEarlierRefresh() { // It no longer counts as never refreshed, even if the response is lost.
-		p[protocol.InstalledKey] = protocol.Installed{}.Format()
-	}
-	if d := o.Drain.Record; d != nil { // the node stays cordoned, the drain is finished
-		p[protocol.DrainKey] = protocol.NodeDrain{Node: d.Node, By: d.By, Target: a.Target}.Format()
-	}
-	return Step{Action: Send, Target: target, Attempt: a, Patch: p}
 }
 
 // refuse quarantines a request that can never succeed. Only a new request is tried.
