@@ -193,6 +193,24 @@ func TestOnePromotionEndsBothSoaksOfARemovedTrial(t *testing.T) {
 	}
 }
 
+func TestPromotingARemovedTrialKeepsTheSoakOfLaterClusters(t *testing.T) {
+	f := mixedFleet(t, virtual.Kubeadm, false, "a v1.33.7", "b v1.34.0", "c v1.34.0")
+	f.addImages("1.32", "1.33", "1.34")
+	f.apply(versionsOfImages(fleetv1.MinorUpgradeRefuse), func(s *fleetv1.RolloutPolicySpec) {
+		s.Canaries.SoakDuration = minutes(20)
+		s.Waves[0].SoakDuration = minutes(60)
+	})
+	f.await(time.Hour, "b", "^Succeeded")
+	f.RemoveCluster(mgmt, "b")
+	f.Run(time.Minute)
+	f.request("promote", fleetv1.VerbPromote)
+	f.await(time.Hour, "c", "^Succeeded")
+	f.Run(30 * time.Minute)
+	if status := f.rollout().Status; status.EndedAt != nil {
+		t.Errorf("c has not soaked: %+v", status)
+	}
+}
+
 func TestTheTemplatesOfAllStepsAreCheckedBeforeTheFirst(t *testing.T) {
 	for _, class := range []bool{false, true} {
 		f := mixedFleet(t, virtual.Kubeadm, class, "a v1.32.1")
