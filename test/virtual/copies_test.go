@@ -277,8 +277,8 @@ func TestAnAddedPoolKeepsAnImageOfItsOwn(t *testing.T) {
 
 func TestClustersThatShareATemplateGetACopyEach(t *testing.T) {
 	t.Parallel()
-	share := func(c *virtual.Cluster) { c.Infrastructure.Shared = "common" }
-	f := newFixture(t, virtual.ManagementCluster{CopyTemplates: []string{vsphereKind}}, onVSphere("eu", share), onVSphere("us", share))
+	f := newFixture(t, virtual.ManagementCluster{CopyTemplates: []string{vsphereKind}},
+		onVSphere("eu", shareOneOriginal), onVSphere("us", shareOneOriginal))
 	f.apply(f.built(newVersion, "new"))
 	f.wantUpgradedOnce()
 	f.wantCopies("common", "common")
@@ -295,6 +295,39 @@ func TestOnlyTheCurrentAndThePreviousCopyRemain(t *testing.T) {
 		f.wantSuccess()
 		f.wantCopies("eu-cp", "eu-cp", "eu-md", "eu-md")
 	}
+}
+
+func shareOneOriginal(c *virtual.Cluster) { c.Infrastructure.Shared = "common" }
+
+func TestOlderCopiesOfASharedOriginalAreDeleted(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, shareOneOriginal)
+	f.apply(f.built(newVersion, "a"))
+	f.wantSuccess()
+	for _, image := range []string{"b", "c", "d"} {
+		f.retarget(f.built(newVersion, image))
+		f.wantSuccess()
+		f.wantCopies("common", "common")
+	}
+}
+
+func TestAPreviousCopyThatIsNewerThanThePlanRemains(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, shareOneOriginal)
+	f.apply(f.built(newVersion, "b"), func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
+	f.Run(time.Minute)
+
+	other := &fleetv1.RolloutPolicy{Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other.Name, other.Spec.Paused, other.Spec.Target = "other", false, f.built(virtual.InitialVersion, "a")
+	f.Create(other)
+	f.awaitStart("-cp")
+	f.Delete(other) // Only the control plane gets its image.
+	f.Run(2 * time.Hour)
+
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
+	f.Run(3 * time.Hour)
+	f.wantNodeImages("b")
+	f.wantCopies("common", "common")
 }
 
 func TestACopyThatAnotherClusterUsesRemains(t *testing.T) {

@@ -140,17 +140,32 @@ func deleteOldCopies(ctx context.Context, u method.Upgrade, moved workload.NodeG
 	for _, p := range u.Groups {
 		names = append(names, p.PreviousTemplate)
 	}
-	others := map[string]bool{}
+	keptOriginals := map[string]bool{}
 	for _, current := range u.Templates.Read {
-		others[nodeimage.Original(current)] = true
+		keptOriginals[nodeimage.Original(current)] = true
 	}
-	delete(others, nodeimage.Original(previous))
+	keptOriginals[nodeimage.Original(previous)] = hasMovedFrom(u, nodeimage.Original(previous), next)
 	keep := func(o *unstructured.Unstructured) bool {
-		return others[nodeimage.Original(o)] || slices.Contains(names, o.GetName())
+		return keptOriginals[nodeimage.Original(o)] || slices.Contains(names, o.GetName())
 	}
 	if err := u.Writer.DeleteCopies(ctx, u.State.Cluster, previous.GroupVersionKind(), keep); err != nil {
 		log.FromContext(ctx).Error(err, "keeping unused copies of machine templates until the next image")
 	}
+}
+
+// hasMovedFrom reports whether a node group with this original already has its new template. The older copies were deleted then. Its
+// previous one cannot be told from them any more, because another rollout may have changed its template since the plan.
+func hasMovedFrom(u method.Upgrade, original string, next map[string]string) bool {
+	for _, p := range u.Groups {
+		g, found := u.State.Group(p.Kind + "/" + p.Name)
+		if !found || p.PreviousTemplate == "" || next[g.ID()] != "" {
+			continue
+		}
+		if current := u.Templates.Read[g.Template.Ref]; current != nil && nodeimage.Original(current) == original {
+			return true
+		}
+	}
+	return false
 }
 
 // writeTarget gives a node group the version together with its template.
