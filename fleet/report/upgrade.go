@@ -60,7 +60,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	s.CurrentMachine = machineToShow(cu, in)
 	s.MaxAttempts = cu.Spec.Upgrade.Machine.MaxAttempts
 	s.Claimed, s.Settled, s.Stopped = in.Claimed, step.Settled, step.Stopped
-	setTimes(&s, step, at)
+	setTimes(&s, cu.Status.Phase, step, at)
 	setCommit(&s, in, at)
 	setBlockedTime(&s, step, at)
 	switch {
@@ -127,13 +127,16 @@ func machineToShow(cu *fleetv1.ClusterUpgrade, in Input) string {
 	return cu.Spec.Owners[0].Kind + "/" + cu.Spec.Owners[0].Name
 }
 
-func setTimes(s *fleetv1.ClusterUpgradeStatus, step cluster.Step, at metav1.Time) {
+func setTimes(s *fleetv1.ClusterUpgradeStatus, previous fleetv1.UpgradePhase, step cluster.Step, at metav1.Time) {
 	s.ProvenSince = since(step.AllProven, s.ProvenSince, at)
 	switch {
 	case step.Starts && s.StartedAt == nil:
 		s.StartedAt = &at
 	case (step.Phase == policy.Pending || step.Phase == policy.Deferred) && step.Settled:
 		s.StartedAt = nil // Another upgrade claimed the cluster first, or the slot was released.
+	}
+	if previous == fleetv1.UpgradeFailed && step.Phase == policy.Succeeded {
+		s.EndedAt = nil // Its soak counts from the success, not from the failure.
 	}
 	s.EndedAt = since(cluster.Final(step.Phase), s.EndedAt, at)
 }
