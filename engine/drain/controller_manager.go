@@ -16,9 +16,10 @@ import (
 
 // awaitsControllerManager reports whether kube-controller-manager has yet to taint a cordoned node.
 //
-// After the refresh of a control plane node, it is healthy but idle until the Lease of its previous leader expires. A pod that
-// is evicted meanwhile is not replaced, and its Services keep sending requests to it. The taint shows that the controllers run,
-// without comparing clocks. A cluster that shows no such Lease has no election to wait for.
+// After the refresh of a control plane node, the controllers may be idle until the Lease of their previous leader expires. A pod
+// that is evicted meanwhile is not replaced, and its Services keep sending requests to it. The taint shows that the controllers
+// run, without comparing clocks. Without the Lease there is no election to wait for. A kubeconfig that may not read the Lease
+// skips the wait too, so that a drain requires no additional permission.
 func awaitsControllerManager(ctx context.Context, workload kubernetes.Interface, node string) (bool, error) {
 	_, err := workload.CoordinationV1().Leases(metav1.NamespaceSystem).Get(ctx, "kube-controller-manager", metav1.GetOptions{})
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
