@@ -109,7 +109,9 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	in.AbsentNames = absentNames(spec, selected)
 	if spec.Recovery == fleetv1.RecoveryAutomatic { // Clusters come and go without an edit of the policy.
-		in.StandIn = len(in.AbsentCanaries) > 0
+		if len(in.AbsentCanaries) > 0 && !hasCanary(in.Candidates) {
+			in.NoCanaries = true // policy.Decide lets another cluster go first.
+		}
 		in.AbsentCanaries = nil
 		in.AbsentNames = nil
 	}
@@ -322,10 +324,13 @@ func distinct(list []string) []string {
 	return slices.Compact(list)
 }
 
+func hasCanary(candidates []plan.Candidate) bool {
+	return slices.ContainsFunc(candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
+}
+
 func absentCanaries(c fleetv1.Canaries, selected map[string]bool, candidates []plan.Candidate) []string {
 	absent := missing(c.Names, selected)
-	isCanary := func(c plan.Candidate) bool { return c.CanaryMatch }
-	if c.Selector != nil && !slices.ContainsFunc(candidates, isCanary) {
+	if c.Selector != nil && !hasCanary(candidates) {
 		absent = append(absent, "selector "+metav1.FormatLabelSelector(c.Selector))
 	}
 	return absent

@@ -106,7 +106,7 @@ func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
 			c.Refusal, c.CanaryMatch = policy.Waiting{Reason: policy.ReasonEarlierStepUnfinished, Message: why}, false
 		}
 	}
-	in.NoCanaries = in.NoCanaries || !slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
+	in.NoCanaries = in.NoCanaries || !hasCanary(in.Candidates)
 	return in, nil
 }
 

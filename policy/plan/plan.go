@@ -35,9 +35,7 @@ type Plan struct {
 	// Skewed names the planned clusters whose workers are already newer than their control plane, with the versions. It is
 	// not part of the hash.
 	Skewed []string `json:"-"`
-	// StandIn is always empty.
-	//
-	// Deprecated: policy.Decide chooses the cluster that goes first (see policy.Decision.TrialChanges).
+	// StandIn is the path of the cluster that takes the place of the canaries, if any (see Input.StandIn). It is not part of the hash.
 	StandIn string `json:"-"`
 	// Hash changes whenever the target, clusters, their order or the limits do.
 	Hash string
@@ -113,6 +111,10 @@ func Make(in Input) (Plan, error) {
 	}
 	p := planner{in: in}
 	canaries, others := in.splitCanaries(all)
+	if standIn := in.chooseStandIn(canaries, others); standIn != nil {
+		p.plan.StandIn = standIn.Path
+		canaries, others = partition(all, func(e *entry) bool { return e.CanaryMatch || e == standIn })
+	}
 	if err := p.addCanaries(canaries); err != nil {
 		return Plan{}, err
 	}
