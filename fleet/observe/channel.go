@@ -15,7 +15,7 @@ import (
 )
 
 // A snap channel installs whatever it has at the time. A cluster is therefore either refreshed by revision, or only while the
-// channel has the release that qualified.
+// channel has the release that qualified. With onMoved: Continue, a rollout that exists accepts any release that is not blocked.
 
 // channelReadValidFor is twice the interval at which a catalog is read during a rollout.
 const channelReadValidFor = 10 * time.Minute
@@ -69,6 +69,8 @@ type channelOffer struct {
 	revisions *fleetv1.SnapTarget
 	// qualified means that it is the version of the target, or has qualified with that for other architectures.
 	qualified bool
+	// blocked means that the catalog blocks its version or one of its revisions.
+	blocked bool
 }
 
 func (h Hub) channel() channel {
@@ -83,12 +85,24 @@ func (h Hub) channel() channel {
 		}
 	}
 	for _, v := range f.inChannel(minorNumber(own)) {
-		beside := f.seen(own).Offered && !followsRevisions(h.Policy) && !v.FirstSeen.After(chosenAt)
-		if !v.Withdrawn {
-			c.offers = append(c.offers, channelOffer{v.Version, currentRevisions(h.Catalog, v.Version), version.Same(v.Version, own) || beside})
+		if v.Withdrawn {
+			continue
 		}
+		beside := f.seen(own).Offered && !followsRevisions(h.Policy) && !v.FirstSeen.After(chosenAt)
+		c.offers = append(c.offers, channelOffer{
+			version: v.Version, revisions: currentRevisions(h.Catalog, v.Version), qualified: version.Same(v.Version, own) || beside,
+			blocked: f.blockedTarget(fleetv1.Target{Version: v.Version, Values: h.Catalog.RevisionsOf(v.Version)}) != "",
+		})
 	}
 	return c
+}
+
+// binds reports whether a rollout may start machines only while the channel has its release.
+func (c channel) binds() bool {
+	if c.target.OnMoved == fleetv1.OnMovedContinue {
+		return slices.ContainsFunc(c.offers, func(o channelOffer) bool { return o.blocked })
+	}
+	return len(c.offers) > 0
 }
 
 // moved describes the other release that the channel would install in a cluster; empty if there is none.
@@ -129,7 +143,7 @@ func (c channel) reaches(wc *fleetv1.WorkloadCluster) bool {
 
 // channelKnownUntil returns policy.Fleet.ChannelKnownUntil.
 func (h Hub) channelKnownUntil() time.Time {
-	if len(h.channel().offers) == 0 {
+	if !h.channel().binds() {
 		return time.Time{}
 	}
 	c := h.Catalog

@@ -303,7 +303,8 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		if c.Artifact == "" { // An earlier release has planned it.
 			c.Artifact = artifact(wc, cu.Spec.Repository != nil)
 		}
-		if c.ByRevision = value(cu.Spec.Snap).ByRevision; !c.ByRevision {
+		c.ByRevision = value(cu.Spec.Snap).ByRevision
+		if !c.ByRevision && channel.binds() {
 			c.ChannelMoved = channel.moved(wc)
 		}
 		c.Calendars = calendars.of(cu, wc)

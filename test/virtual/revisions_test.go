@@ -171,6 +171,52 @@ func TestAClusterDoesNotContinueAfterItsChannelHasMoved(t *testing.T) {
 	}
 }
 
+func TestOnMovedContinueFollowsTheChannelUnlessItsReleaseIsBlocked(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		revisions, storeDown bool
+		blocks               []fleetv1.ListedVersion
+		want                 string
+		phase                fleetv1.RolloutPhase
+	}{
+		"a patch":           {want: "4006 4004", phase: fleetv1.RolloutSucceeded},
+		"with revisions":    {revisions: true, want: "4006 4004", phase: fleetv1.RolloutSucceeded},
+		"an unread store":   {storeDown: true, want: "4006 4004", phase: fleetv1.RolloutSucceeded},
+		"a blocked version": {blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", Blocked: true}}, want: "4000 4004", phase: fleetv1.RolloutHalted},
+		"blocked, with revisions": {
+			revisions: true, blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", Blocked: true}}, want: "4000 4004", phase: fleetv1.RolloutPaused,
+		},
+		"a blocked revision": {
+			revisions: true, blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", BlockedValues: &[]string{"revisionAmd64=4006"}}},
+			want: "4000 4004", phase: fleetv1.RolloutPaused,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newRevisionFleet(t, "z", "a")
+			f.PublishSnap(newRelease)
+			f.Run(3 * time.Hour)
+			f.followSnap(policyName, fleetv1.Follow{Revisions: tc.revisions, MinAge: minutes(120)}, "z", "a")
+			f.edit(func(s *fleetv1.RolloutPolicySpec) {
+				s.Target.OnMoved = fleetv1.OnMovedContinue
+				s.Canaries = fleetv1.Canaries{Names: []string{path("z")}, SoakDuration: minutes(60)}
+			})
+			f.await(2*time.Hour, "z", "^Succeeded")
+			f.PublishSnap("v1.33.6")
+			virtual.Edit(f.Env, "snap", func(c *fleetv1.VersionCatalog) {
+				c.Spec.Versions = tc.blocks
+				if tc.storeDown {
+					c.Spec.URL += "/missing"
+				}
+			})
+			a, z, _ := strings.Cut(tc.want, " ")
+			f.wantRevisions(90*time.Minute, 1, strings.Join([]string{a, a, z, z}, " "))
+			if diff := cmp.Diff(tc.phase, f.rollout().Status.Phase); diff != "" {
+				t.Errorf("phase (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
 func TestAMovedChannelDoesNotDelayTheClustersThatGoByRevision(t *testing.T) {
 	t.Parallel()
 	f := newRevisionFleet(t, "seen1", "a", "seen2")
