@@ -6,8 +6,6 @@ package observe
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/equality"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/policy"
@@ -121,7 +119,7 @@ func artifactStates(ro *fleetv1.Rollout) (all []policy.ArtifactState) {
 
 // inheritedArtifacts returns the evidence with which the Rollout starts, for the artifacts of its ClusterUpgrades.
 func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleetv1.RolloutArtifact) {
-	known, target, imported := ledger(h.Policy, h.Rollouts), targetID(h.Rollout.Spec.Target), h.verifiedWithoutArtifacts()
+	known, target := ledger(h.Policy, h.Rollouts), targetID(h.Rollout.Spec.Target)
 	listed := map[string]bool{}
 	for _, cu := range upgrades {
 		if listed[cu.Spec.Artifact] || len(all) == fleetv1.MaxArtifacts {
@@ -131,22 +129,10 @@ func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleet
 		if cu.Spec.Ineligible != nil && !e.Stopped() {
 			continue
 		}
-		if imported && e.Cluster == "" {
-			e.Evidence = policy.EvidencePassed
-		}
 		listed[cu.Spec.Artifact] = true
 		all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(e)})
 	}
 	return all
-}
-
-// verifiedWithoutArtifacts reports whether an earlier release of Windlass, which had no artifacts, has verified the same target.
-// status.verified alone does not show that, since it has neither the ClusterClass nor the templates.
-func (h Hub) verifiedWithoutArtifacts() bool {
-	t := h.Rollout.Spec.Target
-	return findTarget(h.Policy.Status.Verified, t).Version != "" && slices.ContainsFunc(succeeded(h.Policy, h.Rollouts), func(ro *fleetv1.Rollout) bool {
-		return ro.Status.Done > 0 && len(ro.Status.Artifacts) == 0 && equality.Semantic.DeepEqual(ro.Spec.Target, t)
-	})
 }
 
 // applyEvidence omits the clusters of failed and cancelled artifacts from a plan, and lets unfinished trials continue. A user's restart or

@@ -42,7 +42,7 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	spec := &h.Policy.Spec
 	s.AnyTime, s.Priority = value(spec.AnyTime) && len(spec.Calendars) == 0, int(value(spec.Priority))
 	s.Calendars, s.Checks = calendarSettings(h, f), checkSettings(h)
-	if f.Trials.Enabled && !f.HasCanaries && plannedWithArtifacts(h) {
+	if f.Trials.Enabled && !f.HasCanaries && !value(h.Rollout.Status.Plan).Migrated {
 		s.Trials = &plan.TrialSettings{Soak: f.Trials.Soak, Approvals: f.Trials.Approvals}
 	}
 	frozen := planned(h)
@@ -51,13 +51,6 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	s.SingleControlPlane = string(frozen.SingleControlPlane)
 	s.AllowManagedTopology = frozen.ManagedTopology == fleetv1.ManagedTopologyAllow
 	return s
-}
-
-// plannedWithArtifacts is false for the plan of an earlier release, whose Approvals name a digest without the gates of trials.
-func plannedWithArtifacts(h Hub) bool {
-	return slices.ContainsFunc(h.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Artifact != ""
-	})
 }
 
 // planned returns the settings that the clusters of the rollout were planned with.

@@ -290,7 +290,6 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 	}
 	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
 	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
-	artifact := artifactNamer(b.hub.Rollout.Spec.Target)
 	channel := b.hub.channel()
 	for _, cu := range b.ownUpgrades {
 		wave, found := index[cu.Spec.Wave]
@@ -300,9 +299,6 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		wc := b.recorded(cu)
 		c := clusterOf(cu, wave)
 		c.Changed = write.First(&cu.Status).Started()
-		if c.Artifact == "" { // An earlier release has planned it.
-			c.Artifact = artifact(wc, cu.Spec.Repository != nil)
-		}
 		c.ByRevision = value(cu.Spec.Snap).ByRevision
 		if !c.ByRevision && channel.binds() {
 			c.ChannelMoved = channel.moved(wc)

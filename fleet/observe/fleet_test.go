@@ -24,7 +24,7 @@ func upgrade(name string, change ...func(*fleetv1.ClusterUpgrade)) *fleetv1.Clus
 		ObjectMeta: metav1.ObjectMeta{Name: name, Generation: 1},
 		Spec: fleetv1.ClusterUpgradeSpec{
 			Rollout: fleetv1.LocalRef{Name: "ro", UID: "ro-1"}, ManagementCluster: "mgmt-a", Wave: "early",
-			Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}, Intent: fleetv1.IntentWait,
+			Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}, Intent: fleetv1.IntentWait, Artifact: "v1.33.9",
 		},
 	}
 	for _, c := range change {

@@ -103,7 +103,7 @@ func (s Series) lastInstalled(rollouts map[string]*fleetv1.Rollout, clusters map
 	for _, cu := range s.Inventory.Upgrades {
 		ro, name := rollouts[cu.Spec.Rollout.Name], cu.Spec.WorkloadCluster.Name
 		installed := cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Spec.Retries > 0 || write.First(&cu.Status).Started()
-		if ro == nil || ro.IsRollback() || clusters[name] == nil || !installed || cu.Spec.Artifact == "" {
+		if ro == nil || ro.IsRollback() || clusters[name] == nil || !installed || value(ro.Status.Plan).Migrated {
 			continue
 		}
 		if other := last[name]; other == nil || ro.Spec.Number > rollouts[other.Spec.Rollout.Name].Spec.Number {

@@ -92,7 +92,7 @@ func (r *Reconciler) actionRunner() actionRunner {
 }
 
 // Reconcile plans a new Rollout, or decides which clusters of a planned one may start. Pending RolloutActions are
-// handled first. The status of a Rollout that has ended is never written again.
+// handled first. The status of a Rollout that has ended is written only to migrate it.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	ro, err := r.read(ctx, req.NamespacedName)
 	if apierrors.IsNotFound(err) {
@@ -112,7 +112,21 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if !current {
 		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
 	}
-	ro = h.Rollout
+	if due, err := r.writer().migrateStatus(ctx, h); due {
+		return r.withRequeue(reconcile.Result{}, err) // The write triggers the next reconcile.
+	}
+	stored := h.Upgrades
+	h.Rollouts, h.Upgrades = observe.Migrate(h.Rollouts, h.Upgrades, h.WorkloadClusters)
+	result, err := r.advance(ctx, h, inv)
+	if err != nil {
+		return result, err
+	}
+	return r.withRequeue(result, r.writer().migrateUpgrades(ctx, h, stored))
+}
+
+// advance takes the next step of a Rollout.
+func (r *Reconciler) advance(ctx context.Context, h observe.Hub, inv observe.Inventory) (reconcile.Result, error) {
+	ro := h.Rollout
 	if len(h.Actions) > 0 {
 		return r.withRequeue(reconcile.Result{}, r.actionRunner().act(ctx, h, h.Actions[0])) // The write triggers the next reconcile.
 	}

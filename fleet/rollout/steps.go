@@ -68,6 +68,7 @@ func readSeries(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy
 	if s.Rollouts, err = rolloutsOf(ctx, hub, p); err != nil {
 		return s, err
 	}
+	s.Rollouts, s.Inventory.Upgrades = observe.Migrate(s.Rollouts, s.Inventory.Upgrades, s.Inventory.Clusters)
 	if s.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, hub, p.Namespace, p.Spec.Target.Catalog()); err != nil || p.Spec.Target.Follow == nil {
 		return s, err
 	}

@@ -89,8 +89,9 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 	if err := checkInventory(s.inv); err != nil {
 		return nil, err
 	}
+	rollouts, upgrades := observe.Migrate(objects.Rollouts, objects.Upgrades, s.inv.Clusters)
 	for _, p := range s.policies {
-		if err := s.restore(p, storedOf(p, objects.Rollouts, objects.Upgrades)); err != nil {
+		if err := s.restore(p, storedOf(p, rollouts, upgrades)); err != nil {
 			return nil, err
 		}
 		if err := s.startVersion(p); err != nil && p == s.chosen() {

@@ -12,7 +12,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=ro,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=6"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=7"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.policy.name`
 // +kubebuilder:selectablefield:JSONPath=`.status.phase`
@@ -341,6 +341,10 @@ type RolloutPlan struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=360
 	StandIn string `json:"standIn,omitempty"`
+	// migrated is true if an earlier release has committed the plan without artifacts, and the hub has added them. Its digest does
+	// not cover the gates of trials, and its clusters suspend no release.
+	// +optional
+	Migrated bool `json:"migrated,omitempty"`
 }
 
 // FailingCluster is a cluster that failed, and its last error.

@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "6"
+    fleet.windlass.dev/revision: "7"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -1269,6 +1269,11 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  migrated:
+                    description: |-
+                      migrated is true if an earlier release has committed the plan without artifacts, and the hub has added them. Its digest does
+                      not cover the gates of trials, and its clusters suspend no release.
+                    type: boolean
                   minor:
                     description: minor counts clusters that move to another minor.
                     format: int32
