@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -54,7 +55,7 @@ type Search struct {
 }
 
 // Binaries returns a directory that contains etcd and kube-apiserver: KUBEBUILDER_ASSETS if it is set, or else the result
-// of an earlier run. Otherwise the binaries are downloaded by setup-envtest or from conda-forge, and compiled only as a
+// of an earlier run or a directory of the PATH. Otherwise the binaries are downloaded by setup-envtest or from conda-forge, and compiled only as a
 // last resort. Progress is logged to standard error.
 func Binaries(ctx context.Context) (string, error) {
 	return Search{Log: os.Stderr}.Dir(ctx)
@@ -87,6 +88,9 @@ func (s Search) Dir(ctx context.Context) (string, error) {
 	case checkBinaries(conda) == nil:
 		return conda, nil
 	}
+	if dir := s.atHand(ctx, want, root); dir != "" {
+		return dir, nil
+	}
 	if dir := s.download(ctx, want, conda); dir != "" {
 		return dir, nil
 	}
@@ -100,6 +104,23 @@ func (s Search) Dir(ctx context.Context) (string, error) {
 }
 
 func builtDir(root string) string { return filepath.Join(root, "bin", "k8s", KubernetesVersion) }
+
+// atHand returns a directory of the PATH, or one that a run with another version has downloaded, whose API server reports a wanted
+// version. It returns "" if there is none.
+func (s Search) atHand(ctx context.Context, want versions, root string) string {
+	downloaded, _ := filepath.Glob(filepath.Join(root, "bin", "k8s", "conda-*"))
+	slices.Reverse(downloaded) // The newest comes first.
+	for _, dir := range slices.Concat(filepath.SplitList(s.Getenv("PATH")), downloaded) {
+		if checkBinaries(dir) != nil {
+			continue
+		}
+		out, _ := exec.CommandContext(ctx, filepath.Join(dir, "kube-apiserver"), "--version").Output()
+		if v, err := semver.NewVersion(strings.TrimSpace(strings.TrimPrefix(string(out), "Kubernetes"))); err == nil && want.contains(v) {
+			return dir
+		}
+	}
+	return ""
+}
 
 // download returns a directory with prebuilt binaries, or "" if no source has them.
 func (s Search) download(ctx context.Context, want versions, conda string) string {

@@ -31,6 +31,7 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		fetched string   // where setup-envtest downloads both binaries, or empty if it fails
 		version string   // KUBERNETES_VERSION
 		conda   string   // the minor version that conda-forge has
+		reports string   // the version that each API server prints
 		want    string
 		wantErr string
 		built   bool
@@ -64,6 +65,11 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 		"the newest is not used for an older version": {
 			version: "1.30", have: []string{repository}, conda: "1.30", want: "root/bin/k8s/conda-1.30",
 		},
+		"the PATH comes before a download":              {version: "any", have: []string{"path"}, reports: "v1.32.1", conda: "1.34", want: "path"},
+		"an unsupported version on the PATH is ignored": {version: "any", have: []string{"path"}, reports: "v1.29.1", want: repository, built: true},
+		"the download for another version will do": {
+			version: "any", have: []string{"root/bin/k8s/conda-1.30"}, reports: "v1.30.2", want: "root/bin/k8s/conda-1.30",
+		},
 		"an older version is not built": {version: "1.30", wantErr: "install micromamba"},
 		"an unsupported version":        {version: "1.29", wantErr: "must be a minor version from 1.30"},
 	} {
@@ -71,7 +77,7 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 			base := t.TempDir()
 			both := func(dir string) {
 				writeScript(t, filepath.Join(dir, "etcd"), "")
-				writeScript(t, filepath.Join(dir, "kube-apiserver"), "")
+				writeScript(t, filepath.Join(dir, "kube-apiserver"), "echo Kubernetes "+test.reports)
 			}
 			for _, dir := range test.have {
 				both(filepath.Join(base, dir))
@@ -86,7 +92,7 @@ func TestBinariesAreSearchedInOrder(t *testing.T) {
 					if key == "KUBEBUILDER_ASSETS" && test.assets != "" {
 						return filepath.Join(base, test.assets)
 					}
-					return map[string]string{env.VersionVariable: test.version}[key]
+					return map[string]string{env.VersionVariable: test.version, "PATH": filepath.Join(base, "path")}[key]
 				},
 				Conda: func(_ context.Context, oldest, newest, dir string) error {
 					if test.conda < oldest || test.conda > newest {
