@@ -81,17 +81,18 @@ test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-long test-sweeps test-oldest test-ui: export GOGC := 400
 test-long test-ui: export WINDLASS_BUILT := true
 # This is not go test -short, which would also run a fifth of the cases of each property test.
-test: export WINDLASS_SAMPLE := true
+unit test: export WINDLASS_SAMPLE := true
 test-sweeps: export WINDLASS_SAMPLE := rest
-test: apiservers clusterapi ## Run the unit, property and virtual tests, the API suite, and one real rollout of each method.
+test: export KUBERNETES_VERSION ?= any
+test: apiservers clusterapi ## Run the unit tests, a sample of the property and virtual tests, the API suite, and one real rollout of each method.
 	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
 
-test-long: build binaries test-sweeps ## Run test-sweeps and all other integration suites.
+test-long: build binaries ## Run all other integration suites.
 	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
 # Packages whose tests leave variants to test-sweeps.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
-test-sweeps: ## Run the crash points, variants and cases of property tests that make test omits.
+test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test omits.
 	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
 	@go test -vet=off -timeout 80m $(SAMPLED)
 
@@ -119,15 +120,15 @@ test-e2e: ## Deploy the hub and upgrade real kubeadm nodes in Linux namespaces. 
 	@go test -vet=off -c -tags e2e -o $(BIN)/e2e.test ./test/e2e
 	@$(BATCH_TIMERS); exec setpriv --pdeathsig KILL test/e2e/sandbox/isolate.sh run $(BIN)/e2e.test -ginkgo.v -ginkgo.no-color -ginkgo.timeout 40m
 
-# Packages whose tests start no API server.
-UNIT = $(shell go list -f '{{$$starts := false}}{{range .XTestImports}}{{if eq . "github.com/windlass-dev/windlass/test/env"}}{{$$starts = true}}{{end}}{{end}}{{if not $$starts}}{{.ImportPath}}{{end}}' ./...)
+# Packages whose test binaries contain neither the code that starts API servers nor the virtual fleet.
+UNIT = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | awk '$$1 ~ /\.test$$/ && !/\/(envtest|test\/virtual) / {sub(/\.test$$/, "", $$1); print $$1}')
 .PHONY: unit
 unit: export RAPID_SEED := $(RAPID_SEED)
-unit: ## Run the tests that need no API server.
+unit: ## Run the tests that need neither an API server nor a virtual fleet.
 	@go run ./test/summary -timeout 10m $(UNIT)
 
 .PHONY: demo
-demo: export KUBERNETES_VERSION ?= any
+demo demo-clusterapi: export KUBERNETES_VERSION ?= any
 demo: apiservers ## Upgrade six clusters in two management clusters before your eyes. BOARD=1: in a browser, too.
 	@go run ./test/demo
 

@@ -18,6 +18,17 @@ func Runs(t testing.TB, inSample bool) bool {
 	return share == "" || inSample != (share == "rest")
 }
 
+// LeftToSweeps is the message with which OnlyInSweeps skips a test.
+const LeftToSweeps = "make test-sweeps runs this test"
+
+// OnlyInSweeps moves a long test from make test to make test-sweeps.
+func OnlyInSweeps(t testing.TB) {
+	t.Helper()
+	if !Runs(t, false) {
+		t.Skip(LeftToSweeps)
+	}
+}
+
 // SkipInSweeps keeps make test-sweeps from repeating a long test that make test runs completely.
 func SkipInSweeps(t testing.TB) {
 	t.Helper()

@@ -28,13 +28,17 @@ type skipRecorder struct {
 
 func (r *skipRecorder) Skip(...any) { r.skipped = true }
 
-func TestOnlyTheSweepsSkipALongTest(t *testing.T) {
-	for share, want := range map[string]bool{"": false, "true": false, "rest": true} {
+func TestALongTestRunsInOneTarget(t *testing.T) {
+	type skipped struct{ SkipInSweeps, OnlyInSweeps bool }
+	want, got := map[string]skipped{"": {}, "true": {OnlyInSweeps: true}, "rest": {SkipInSweeps: true}}, map[string]skipped{}
+	for share := range want {
 		t.Setenv("WINDLASS_SAMPLE", share)
-		r := &skipRecorder{TB: t}
-		SkipInSweeps(r)
-		if r.skipped != want {
-			t.Errorf("WINDLASS_SAMPLE=%q: skipped = %t, want %t", share, r.skipped, want)
-		}
+		inTest, inSweeps := &skipRecorder{TB: t}, &skipRecorder{TB: t}
+		SkipInSweeps(inTest)
+		OnlyInSweeps(inSweeps)
+		got[share] = skipped{inTest.skipped, inSweeps.skipped}
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("skips by WINDLASS_SAMPLE (-want +got):\n%s", diff)
 	}
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command summary runs go test and prints a line for each package as it ends, the output of failures, and the
-// totals. A test that was skipped fails the run, because it verifies nothing.
+// totals. A test that was skipped fails the run, because it verifies nothing, unless make test-sweeps runs it.
 //
 // Its arguments are packages, which start in the given order.
 package main

@@ -12,6 +12,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // event is one line of `go test -json`.
@@ -24,6 +26,8 @@ type event struct {
 // counts holds test totals. specs counts Ginkgo specs, whose whole suite is one test.
 type counts struct {
 	tests, specs, failed, skipped int
+	// left counts the tests that make test-sweeps runs instead.
+	left int
 }
 
 func (c *counts) add(other counts) {
@@ -31,6 +35,7 @@ func (c *counts) add(other counts) {
 	c.specs += other.specs
 	c.failed += other.failed
 	c.skipped += other.skipped
+	c.left += other.left
 }
 
 // summary gathers events by package.
@@ -94,6 +99,10 @@ func (r *result) addOutput(line string) {
 	if strings.HasPrefix(line, "ok ") && strings.Contains(line, "(cached)") {
 		r.cached = true
 	}
+	if strings.HasSuffix(line, sample.LeftToSweeps+"\n") { // The event that skips the test follows.
+		r.left++
+		r.skipped--
+	}
 	if m := ranSpecs.FindStringSubmatch(line); m != nil {
 		n, _ := strconv.Atoi(m[1])
 		r.specs += n
@@ -155,6 +164,9 @@ func (c counts) String() string {
 	}
 	if c.skipped > 0 {
 		words = append(words, fmt.Sprintf("%d skipped", c.skipped))
+	}
+	if c.left > 0 {
+		words = append(words, fmt.Sprintf("%d left to test-sweeps", c.left))
 	}
 	return strings.Join(words, ", ")
 }

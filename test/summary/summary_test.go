@@ -48,6 +48,13 @@ func TestSummary(t *testing.T) {
 			want:      "ok     policy                                   1.0s  0 tests, 1 skipped\n1 packages with tests: 0 tests, 1 skipped\n",
 			wantError: "tests were skipped",
 		},
+		"a test that is left to the sweeps is no error": {
+			events: []string{
+				`{"Action":"output",` + pkg + `,"Test":"TestA","Output":"    a_test.go:9: make test-sweeps runs this test\n"}`,
+				`{"Action":"skip",` + pkg + `,"Test":"TestA"}`, `{"Action":"pass",` + pkg + `,"Elapsed":1}`,
+			},
+			want: "ok     policy                                   1.0s  0 tests, 1 left to test-sweeps\n1 packages with tests: 0 tests, 1 left to test-sweeps\n",
+		},
 		"a pending spec is an error": {
 			events: []string{
 				`{"Action":"output",` + pkg + `,"Output":"SUCCESS! -- 1 Passed | 0 Failed | 2 Pending | 1 Skipped\n"}`,

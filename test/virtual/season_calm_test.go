@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -34,6 +35,7 @@ type calmSeason struct {
 }
 
 func TestACalmSeasonRaisesNoAlarm(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := newCalmSeason(t)
 	s.After(2*day, func() { s.lacksMarker.Store(true) })

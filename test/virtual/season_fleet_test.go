@@ -19,7 +19,6 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
-	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -95,7 +94,6 @@ func within(all []period, t time.Time) bool {
 // emptySeason has only the calendar of its night windows.
 func emptySeason(tb testing.TB, spec seasonSpec) *season {
 	tb.Helper()
-	sample.SkipInSweeps(tb)
 	s := &season{
 		Env: virtual.New(tb, fakeapi.Start), seasonSpec: spec, tb: tb, releases: rand.New(rand.NewPCG(spec.seed, uint64(spec.cadence))),
 		seasonResults: seasonResults{recoveries: map[fleetv1.Verb]int{}, actionDays: map[int]bool{}, doubted: map[int]bool{}},

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
@@ -16,11 +18,13 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 		seed       uint64
 		byRevision bool
 		flaw       flaw
+		assign     func(testing.TB)
 	}{
-		"by revision": {1, true, flaw{damage: failsToInstall}},
-		"by channel":  {2, false, flaw{damage: breaksApplication}},
+		"by revision": {1, true, flaw{damage: failsToInstall}, sample.SkipInSweeps},
+		"by channel":  {2, false, flaw{damage: breaksApplication}, sample.OnlyInSweeps},
 	} {
 		t.Run(name, func(t *testing.T) {
+			tc.assign(t)
 			t.Parallel()
 			s := newSnapSeason(t, snapSeasonSpec{
 				seasonSpec: seasonSpec{seed: tc.seed, weeks: 4, staging: 1, production: 2, badBuilds: map[int]flaw{1: tc.flaw}},

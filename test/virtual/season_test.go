@@ -11,6 +11,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -43,6 +44,7 @@ type seasonSpec struct {
 func days(d time.Duration) float64 { return d.Hours() / 24 }
 
 func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 7, delivery: byVariable, cadence: week / 2, regional: true,
@@ -66,6 +68,7 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 }
 
 func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 8, delivery: byCopies, cadence: week, monthly: true,
@@ -84,6 +87,7 @@ func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
 }
 
 func TestASeasonWhoseRolloutsOutlastTheirReleases(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
 		weeks: 2, delivery: byVariable, cadence: day, badBuilds: map[int]flaw{},
@@ -92,6 +96,7 @@ func TestASeasonWhoseRolloutsOutlastTheirReleases(t *testing.T) {
 }
 
 func TestASeasonWithOutagesOfTheSnapStore(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
 		weeks: 7, delivery: bySnap, cadence: patchInterval, badBuilds: map[int]flaw{},
@@ -100,6 +105,7 @@ func TestASeasonWithOutagesOfTheSnapStore(t *testing.T) {
 }
 
 func TestStagingIsRolledBackInASeason(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		flaw       flaw
@@ -121,6 +127,7 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 }
 
 func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 2, delivery: byVariable, cadence: week, regional: true, badBuilds: map[int]flaw{},
@@ -132,6 +139,7 @@ func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
 }
 
 func TestASeasonInWhichStagingBreaksDuringABlockedDrain(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	for _, damage := range []damage{breaksWorkers, breaksApplication} {
 		s := newSeason(t, seasonSpec{
