@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/method"
 )
 
 func TestConcurrencyLimitsGateStarts(t *testing.T) {
@@ -169,10 +170,23 @@ func TestCanariesAreUpgradedFirst(t *testing.T) {
 			sets(done, "Run Succeeded settled v1.33.10"),
 			decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
 		},
-		"an architecture that no canary verified halts": {
-			[]int{1, 3},
-			with(sets(done, done), func(f *policy.Fleet) {
-				f.Clusters[1].Versions = map[string]string{"arm64": "v1.33.9"}
+		"another version on an architecture without a canary halts": {
+			[]int{1, 3}, with(sets(done, done), onARM("v1.33.10")), decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
+		},
+		"the version of the canaries on an architecture without one does not halt": {
+			[]int{1, 2}, with(sets(done, done), onARM("v1.33.9")), decided{"Progressing", "Progressing", "w1", "c2=Run", ""},
+		},
+		"an architecture halts if no version is verified": {
+			[]int{0, 2}, sets(done), decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
+		},
+		"a written version does not move": {
+			[]int{1, 2}, with(sets(done, done), onARM("v1.33.10"), replacing), decided{"Progressing", "Progressing", "w1", "c2=Run", ""},
+		},
+		"a stored halt of a written version remains until a resume": {
+			[]int{1, 2},
+			with(sets(done, done), onARM("v1.33.9"), replacing, func(f *policy.Fleet) {
+				f.Stopped = policy.PhaseHalted
+				f.StoppedReason = policy.ReasonTargetMoved
 			}),
 			decided{"Halted", "TargetMoved", "w1", "", "TargetMoved"},
 		},
@@ -188,6 +202,35 @@ func TestCanariesAreUpgradedFirst(t *testing.T) {
 		},
 	} {
 		t.Run(name, tc.check)
+	}
+}
+
+// onARM makes the second cluster reach a version on arm64.
+func onARM(version string) func(*policy.Fleet) {
+	return func(f *policy.Fleet) { f.Clusters[1].Versions = map[string]string{"arm64": version} }
+}
+
+func replacing(f *policy.Fleet) { f.Method = method.Replace }
+
+func TestAResumeAcceptsVersionsOnlyIfTheTargetCanMove(t *testing.T) {
+	for name, tc := range map[string]struct {
+		method method.Name
+		want   map[string]string
+	}{
+		"a channel":         {method.InPlace, map[string]string{"amd64": "v1.33.9", "arm64": "v1.33.9"}},
+		"a written version": {method.Replace, map[string]string{"amd64": "v1.33.9"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := fleet(1, 2)
+			with(sets(done, done), onARM("v1.33.9"))(&f)
+			f.Method = tc.method
+			f.Clusters[1].EndedAt = noon
+			f.ResumedAt = noon
+			d := policy.Decide(f, noon)
+			if diff := cmp.Diff(tc.want, d.Proven); diff != "" || d.Phase != policy.PhaseProgressing {
+				t.Errorf("the rollout is %s; verified versions (-want +got):\n%s", d.Phase, diff)
+			}
+		})
 	}
 }
 

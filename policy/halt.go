@@ -105,14 +105,12 @@ func nothingProven(s *rolloutSnapshot) *state {
 		w.failed, w.skipped+w.gone)
 }
 
-// targetMoved halts the rollout if a cluster reached a version that no canary verified for its architecture, which means
-// that the channel has moved (invariant "Canaries go first").
+// targetMoved halts the rollout if a cluster reached a version that no canary verified, which means that the channel has moved
+// (invariant "Canaries go first"). A version that is written to the node groups cannot move, and neither can a snap revision.
 func targetMoved(s *rolloutSnapshot) *state {
-	if !s.HasCanaries || !s.OnMovedHalt {
+	if !s.HasCanaries || !s.OnMovedHalt || s.Method.Traits().WritesVersion {
 		return nil
 	}
-	// Canaries without Machines report no architecture. The version of a replacement is exact without them.
-	compare := len(s.verified) > 0 || !s.Method.Traits().WritesVersion
 	// first holds the first successful canary of each architecture.
 	first := map[string]*Cluster{}
 	var architectures []string
@@ -130,8 +128,8 @@ func targetMoved(s *rolloutSnapshot) *state {
 				first[architecture] = c
 			case s.isCanary(c):
 				moved = canaryVersionMismatch(c, architecture, other)
-			case compare:
-				moved = verifiedVersionMismatch(c, architecture, s.verified[architecture])
+			default:
+				moved = verifiedVersionMismatch(c, architecture, s.verified)
 			}
 			if moved != "" {
 				return s.halt(ReasonTargetMoved, "%s", moved)
@@ -150,26 +148,35 @@ func canaryVersionMismatch(c *Cluster, architecture string, other *Cluster) stri
 		other.Versions[architecture], c.Path, c.Versions[architecture])
 }
 
-// verifiedVersionMismatch returns a message if a cluster reached a version that the canaries did not verify.
-func verifiedVersionMismatch(c *Cluster, architecture, proven string) string {
+// verifiedVersionMismatch returns a message if a cluster reached a version that is not verified. On an architecture that no canary
+// has, the channel has not moved as long as it installs a version that is verified on another one.
+func verifiedVersionMismatch(c *Cluster, architecture string, verified map[string]string) string {
 	reached := c.Versions[architecture]
-	switch {
-	case proven == "":
-		return fmt.Sprintf("%s ended on %s on %s, and no canary verified a version for that", c.Path, reached, architecture)
-	case !version.Same(proven, reached):
-		return fmt.Sprintf("%s ended on %s on %s, and the canaries verified %s", c.Path, reached, architecture, proven)
+	if own := verified[architecture]; own != "" {
+		if version.Same(own, reached) {
+			return ""
+		}
+		return fmt.Sprintf("%s ended on %s on %s, and the verified version is %s", c.Path, reached, architecture, own)
 	}
-	return ""
+	for _, other := range verified {
+		if version.Same(other, reached) {
+			return ""
+		}
+	}
+	return fmt.Sprintf("%s ended on %s on %s, and no canary verified that version", c.Path, reached, architecture)
 }
 
 // verifiedVersions returns the newest version that the canaries reached for each architecture, once their wave is complete.
-// After a resume, it includes the versions that any cluster had reached by then. Stored versions are kept for architectures
-// without an upgraded canary, and a trial verifies those that have neither.
+// If the target can move, a resume accepts the versions that any cluster had reached by then. Stored versions are kept for
+// architectures without an upgraded canary, and a trial verifies those that have neither.
 func (f *Fleet) verifiedVersions(current int) map[string]string {
 	proven, reached := maps.Clone(f.Proven), map[string]string{}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		verifies := f.endedBeforeResume(c) || f.isCanary(c) && c.Wave < current
+		verifies := f.endedBeforeResume(c) && !f.Method.Traits().WritesVersion
+		if f.isCanary(c) {
+			verifies = f.endedBeforeResume(c) || c.Wave < current
+		}
 		if !f.countsAsEvidence(c) || !verifies && !c.Trial {
 			continue
 		}

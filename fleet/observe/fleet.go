@@ -299,7 +299,7 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		wc := b.recorded(cu)
 		c := clusterOf(cu, wave)
 		c.Changed = write.First(&cu.Status).Started()
-		c.ByRevision = value(cu.Spec.Snap).ByRevision
+		c.ByRevision = value(cu.Spec.Snap).ByRevision || b.hub.Rollout.Spec.Target.Revision != nil
 		if !c.ByRevision && channel.binds() {
 			c.ChannelMoved = channel.moved(wc)
 		}

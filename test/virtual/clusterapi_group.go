@@ -226,6 +226,13 @@ func (g *group) reconcileMachines() (next time.Time) {
 	return next
 }
 
+const architectureAnnotation = "virtual.example.com/architecture"
+
+// SetArchitecture sets that of the current and future machines of a MachineDeployment without a Snap.
+func (e *Env) SetArchitecture(managementCluster, pool, architecture string) {
+	e.Annotate(managementCluster, "MachineDeployment", pool, map[string]string{architectureAnnotation: architecture})
+}
+
 func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 	node, status := g.node(m), fields{"phase": "Provisioning"}
 	upToDate := condition("UpToDate", !g.outdated(m) || g.isMachinePool(), "", "")
@@ -241,7 +248,7 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 		if !g.outdated(m) && node.Kubelet != text(m, "spec", "version") {
 			upToDate["status"], upToDate["reason"] = "False", "Updating"
 		}
-		architecture := cmp.Or(g.env.nodes[m.GetName()].Architecture, AMD64)
+		architecture := cmp.Or(g.env.nodes[m.GetName()].Architecture, g.object.GetAnnotations()[architectureAnnotation], AMD64)
 		status = fields{
 			"phase": "Running", "nodeRef": fields{"name": m.GetName()}, "nodeInfo": fields{"kubeletVersion": node.Kubelet, "architecture": architecture},
 		}

@@ -64,10 +64,13 @@ var (
 			objects: rolloutPolicy("p", "channel: 1.36/stable, minorUpgrade: Allow", labCanary) + workloadCluster("lab", "v1.35.1", "arm64"), want: "Succeeded on",
 		},
 		"a canary at the target": {objects: rolloutPolicy("p", oneVersion, labCanary) + workloadCluster("lab", "v1.35.6", "arm64"), want: "Succeeded on"},
+		"an architecture without a canary": {
+			objects: rolloutPolicy("p", oneVersion, labCanary) + workloadCluster("lab", "v1.35.1", "amd64"), want: "Succeeded on",
+		},
 		"a channel that moves": {
 			objects: rolloutPolicy("p", oneVersion, labCanary) + workloadCluster("lab", "v1.35.1", "arm64"),
 			events:  "- {at: 2026-12-28 03:00, kind: TargetMoves, version: v1.35.7, architecture: arm64}",
-			want:    "ended on v1.35.7 on arm64, and the canaries verified v1.35.6", wantFailure: true,
+			want:    "ended on v1.35.7 on arm64, and the verified version is v1.35.6", wantFailure: true,
 		},
 		"the attempts of the policy and the error of the event": {
 			objects: rolloutPolicy("p", oneVersion, noCanaries, "upgrade: {machine: {maxAttempts: 5}}"),

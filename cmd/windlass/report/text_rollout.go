@@ -35,7 +35,7 @@ func (p *page) rollout(ro Rollout) {
 			format.Plural(plan.Total, "cluster"), plan.Patch, plan.Minor, plan.AtTarget, plan.Ineligible))
 	}
 	for _, v := range ro.Proven {
-		about("verified", v.Version+" on "+v.Architecture+", by the canaries")
+		about("verified", v.Version+" on "+v.Architecture)
 	}
 	about("kubelets", countsText(p.Fleet.ByKubelet))
 	var waves []format.Row

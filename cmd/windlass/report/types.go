@@ -187,7 +187,7 @@ type Rollout struct {
 	Plan *Plan `json:"plan,omitempty"`
 	// Why explains the phase, or why no further upgrade starts.
 	Why *Why `json:"why,omitempty"`
-	// Proven lists the kubelet version that the canaries verified for each architecture.
+	// Proven lists the kubelet version of each architecture that a canary or a trial verified, or a resume accepted.
 	Proven []Proven `json:"proven,omitempty"`
 	// StartedAt and EndedAt are when the rollout started and finished.
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
@@ -215,7 +215,7 @@ type Plan struct {
 	Ineligible int `json:"ineligible"`
 }
 
-// Proven is a version that canaries verified on one architecture.
+// Proven is a version that is verified on one architecture.
 type Proven struct {
 	// Architecture and Version are, for example, amd64 and v1.33.9.
 	Architecture string `json:"architecture"`

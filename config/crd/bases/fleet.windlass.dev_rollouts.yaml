@@ -1307,8 +1307,8 @@ spec:
                 maxLength: 32
                 type: string
               proven:
-                description: proven lists the versions that the canaries verified,
-                  per architecture.
+                description: proven lists the version of each architecture that a
+                  canary or a trial verified, or a resume accepted.
                 items:
                   description: ProvenVersion is a kubelet version that was verified
                     for one architecture.

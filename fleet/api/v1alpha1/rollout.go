@@ -238,7 +238,7 @@ type RolloutStatus struct {
 	// missed is the last maintenance window that passed while clusters were waiting.
 	// +optional
 	Missed *MissedOpening `json:"missed,omitempty"`
-	// proven lists the versions that the canaries verified, per architecture.
+	// proven lists the version of each architecture that a canary or a trial verified, or a resume accepted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20

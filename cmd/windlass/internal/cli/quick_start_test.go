@@ -183,3 +183,32 @@ func TestTheGuideToNodeImagesWorks(t *testing.T) {
 	show("versions", "$ windlass versions\n"+q.windlass("versions"))
 	wantExcerpts(t, "docs/guides/node-images.md", q.transcript.String())
 }
+
+// awsClusters have the default machine templates of that provider.
+func awsClusters(names ...string) (clusters []virtual.Cluster) {
+	all := providerDefaults()
+	aws := all[slices.IndexFunc(all, func(p providerDefault) bool { return p.provider == "AWS" })]
+	for _, name := range names {
+		aws.cluster.Name = name
+		clusters = append(clusters, aws.cluster)
+	}
+	return clusters
+}
+
+func TestTheQuickStartPatchesAnArchitectureThatTheCanaryLacks(t *testing.T) {
+	names := []string{"a", "b", "c", "d"}
+	q := newQuickStart(t, "--follow", awsClusters(names...)...)
+	q.env.SetArchitecture(mgmt, "b-md", virtual.ARM64)
+	q.env.Run(time.Minute)
+	q.apply()
+	q.wantText(q.windlass("plan patches"), "Expected end")
+	q.awaitRollout()
+	for _, name := range names {
+		q.wantNodes(name, quickStartPatch, "")
+	}
+	status := q.windlass("status patches")
+	q.wantText(status, "No action required")
+	if !strings.Contains(status, "on amd64") || strings.Contains(status, "on arm64") {
+		t.Errorf("want only amd64 as verified:\n%s", status)
+	}
+}
