@@ -56,6 +56,8 @@ type draft struct {
 	Catalog string
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
 	Some, Canaries string
+	// Waves is nil for a small fleet, which has one wave with a fixed concurrency.
+	Waves *waves
 	// Clusters is the YAML of Selection. If it is empty, all are selected.
 	Selection selection
 	Clusters  string
@@ -199,6 +201,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	if _, err := d.parse(); err != nil {
 		return "", err
 	}
+	d.Waves = wavesFor(d.rolloutSizes(objects, now))
 	d.addCheck(objects, probe)
 	return d.text()
 }
