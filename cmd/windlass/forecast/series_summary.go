@@ -92,6 +92,7 @@ func (s *Series) summary() SeriesSummary {
 		}
 		if s.in.Quiet {
 			one.Plan = new(step.previewOf(t))
+			one.Plan.Warnings = append(one.Plan.Warnings, s.paceWarnings(step)...)
 		} else {
 			one.Simulation = new(step.Summary(t))
 		}

@@ -171,9 +171,7 @@ func (q *quickStart) publish(cluster string, images ...string) string {
 // awaitRollout skips minAge, which is slow to run, and then waits for the canaries and the other clusters.
 func (q *quickStart) awaitRollout() {
 	if strings.Contains(q.draft, "minAge: 72h") {
-		for until := q.env.Clock.Now().Add(72 * time.Hour); q.env.Clock.Now().Before(until); q.env.Settle() {
-			q.env.Jump(until)
-		}
+		jump(q.env, 72*time.Hour)
 	}
 	q.env.Run(time.Hour)
 	q.env.RunUntil(6*time.Hour, func() bool {
