@@ -90,7 +90,8 @@ func (a advisor) problems() []Item {
 	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
-	return slices.Concat(listed, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
+	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
+	return slices.Concat(listed, names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
 }
 
 type advisor struct {

@@ -189,6 +189,8 @@ func (h Hub) AbsentCanaries() []string {
 }
 
 // AbsentNames returns the names in spec.clusters and spec.waves of the policy that match no selected cluster.
+//
+// Deprecated: It includes deleted clusters. Use advice.NameWarnings.
 func (h Hub) AbsentNames() []string {
 	selected := map[string]bool{}
 	for _, wc := range (Series{Policy: h.Policy, Inventory: Inventory{Members: h.Members, Clusters: h.WorkloadClusters}}).Selected() {

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/clusternames"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -28,10 +29,11 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
 		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Steps: d.Steps, Verified: series.VerifiedForFollowers(now),
-		Unverified:  observe.Unverified(p, series.Rollouts),
-		Artifacts:   observe.Artifacts(p, series.Rollouts),
-		Suspensions: p.Status.Suspensions,
-		Behind:      &fleetv1.ClustersBehind{}, Excluded: series.Excluded(),
+		Unverified:   observe.Unverified(p, series.Rollouts),
+		Artifacts:    observe.Artifacts(p, series.Rollouts),
+		Suspensions:  p.Status.Suspensions,
+		ClusterNames: clusternames.Record(series),
+		Behind:       &fleetv1.ClustersBehind{}, Excluded: series.Excluded(),
 	}
 	if f := p.Spec.Target.Follow; f != nil {
 		s.Target = "follow=" + f.Catalog

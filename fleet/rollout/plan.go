@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/clusternames"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -48,8 +49,8 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 	if m := pl.backlog.of(ro); len(m.toCreate) > 0 {
 		return false, pl.createBatch(ctx, m)
 	}
-	if why := missingInventory(inv); why != "" {
-		h.PlanReason, h.PlanMessage = policy.ReasonInventoryIncomplete, why
+	if why := planWait(h, inv); why.Reason != "" {
+		h.PlanReason, h.PlanMessage = why.Reason, why.Message
 		return false, nil
 	}
 	in, err := h.Input(inv)
@@ -75,6 +76,19 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 	}
 	pl.backlog.of(ro).prediction = prediction{}
 	return true, pl.writer.writeStatus(ctx, ro, wanted.Rollout.Status)
+}
+
+// planWait returns why the inventory does not allow a plan yet, if it does not. A rollback has no waves, so no name delays it.
+func planWait(h *observe.Hub, inv observe.Inventory) policy.Waiting {
+	if why := missingInventory(inv); why != "" {
+		return policy.Waiting{Reason: policy.ReasonInventoryIncomplete, Message: why}
+	}
+	inv.Upgrades = h.Upgrades
+	unmatched := clusternames.Find(observe.Series{Policy: h.Policy, Inventory: inv})
+	if unmatched.Blocks && !h.Rollout.IsRollback() {
+		return policy.Waiting{Reason: policy.ReasonClusterNotFound, Message: strings.Join(unmatched.Never, "; ")}
+	}
+	return policy.Waiting{}
 }
 
 // missingInventory returns a message that lists the management clusters whose inventory is incomplete, or an empty

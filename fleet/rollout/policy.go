@@ -20,6 +20,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/clusternames"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -188,6 +189,7 @@ func (r *PolicyReconciler) report(
 	p := series.Policy
 	s := *p.Status.DeepCopy()
 	s.ObservedGeneration, s.Excluded = p.Generation, series.Excluded()
+	s.ClusterNames = clusternames.Record(series)
 	c := metav1.Condition{
 		Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason,
 		ObservedGeneration: p.Generation, LastTransitionTime: metav1.NewTime(r.Clock.Now()),

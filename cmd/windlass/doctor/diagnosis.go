@@ -94,6 +94,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.NotLookedAt = append(d.NotLookedAt, "management clusters and clusters, until the CRDs are up to date")
 	case s.Fleet != nil:
 		d.Warnings = append(d.Warnings, advice.PossibleRollbacks(state, "")...)
+		d.Warnings = append(d.Warnings, advice.DoubtfulNames(state, "")...)
 		d.Warnings = append(d.Warnings, advice.BriefOutages(state, cmp.Or(s.Clock, now))...)
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)

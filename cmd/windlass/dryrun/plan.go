@@ -84,6 +84,11 @@ func addInventory(objects *files.Objects, name *string, hub func(namespace strin
 			keepReleases(c, stored)
 		}
 	}
+	for _, policy := range objects.Policies {
+		if stored := observe.ByName(inventory.Policies)[policy.Name]; stored != nil { // Applying the file keeps the history of its names.
+			policy.Status.ClusterNames = stored.Status.ClusterNames
+		}
+	}
 	if objects.Merge(inventory); len(objects.Policies) == 0 {
 		return nil, errors.New("this namespace of the hub has no RolloutPolicy; specify one with -f policy.yaml, or choose another namespace " +
 			"with --namespace")

@@ -31,10 +31,7 @@ func (r *Rollout) recoveryWarnings() (all []string) {
 	if absent := r.Hub.AbsentCanaries(); len(absent) > 0 {
 		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.canaries, so another cluster may go first")
 	}
-	if absent := r.Hub.AbsentNames(); len(absent) > 0 {
-		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.clusters or spec.waves; check the spelling")
-	}
-	return all
+	return append(all, r.nameWarnings...)
 }
 
 // watchStandstills makes a simulation record them. Without events, blocked clusters and rare windows there are none, and it stays fast.

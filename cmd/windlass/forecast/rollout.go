@@ -52,6 +52,8 @@ type Rollout struct {
 	repositories []*fleetv1.ClusterRepository
 	// catalogs are those that events may name.
 	catalogs []*fleetv1.VersionCatalog
+	// nameWarnings are about the cluster names in the policy.
+	nameWarnings []string
 }
 
 // Missing is an unmet prerequisite for upgrading the clusters of a management cluster.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -44,6 +45,8 @@ type Series struct {
 	steps    []*seriesStep
 	// notes are warnings about the input.
 	notes []string
+	// nameWarnings are by policy. They come from the stored status, which the simulation replaces.
+	nameWarnings map[string][]string
 	// overlapping are the steps since the last instant at which none was running. They are simulated together.
 	overlapping []*seriesStep
 	in          simulate.Input
@@ -90,7 +93,11 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 		return nil, err
 	}
 	rollouts, upgrades := observe.Migrate(objects.Rollouts, objects.Upgrades, s.inv.Clusters)
+	s.nameWarnings = map[string][]string{}
 	for _, p := range s.policies {
+		withUpgrades := s.seriesOf(p)
+		withUpgrades.Inventory.Upgrades = inNamespaces(objects.Upgrades, p.Namespace)
+		s.nameWarnings[p.Name] = advice.NameWarnings(withUpgrades)
 		if err := s.restore(p, storedOf(p, rollouts, upgrades)); err != nil {
 			return nil, err
 		}
@@ -310,6 +317,7 @@ func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
 }
 
 func (s *Series) addStep(r *Rollout) {
+	r.nameWarnings = s.nameWarnings[r.Policy.Name]
 	s.rollouts, s.inv.Upgrades = append(s.rollouts, r.Hub.Rollout), slices.Concat(s.inv.Upgrades, r.Hub.Upgrades)
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.finished }) {
 		s.overlapping = nil

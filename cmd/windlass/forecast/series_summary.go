@@ -99,6 +99,9 @@ func (s *Series) summary() SeriesSummary {
 		o.Steps = append(o.Steps, one.with(needed))
 	}
 	o.Upcoming = s.upcoming()
+	if !o.hasRollout(o.Policy) {
+		o.Upcoming = append(o.Upcoming, s.nameWarnings[o.Policy]...)
+	}
 	o.Refreshes = s.nextRefreshes()
 	o.Warnings, o.patched = s.unusableChecks(), s.isPatched(s.chosen())
 	for _, p := range s.policies {

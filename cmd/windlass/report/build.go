@@ -41,6 +41,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	}
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
+	r.Warnings = append(r.Warnings, advice.DoubtfulNames(s, policyName)...)
 	selected := x.selected()
 	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(selected)...)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {

@@ -68,15 +68,3 @@ func withoutPointer(t reflect.Type) reflect.Type {
 	}
 	return t
 }
-
-// Nearest returns the known name that differs least from a misspelled one: by at most three letters, and at most half of them.
-// It is empty if there is none.
-func Nearest(name string, known []string) string {
-	best, least := "", min(3, len(name)/2)+1
-	for _, one := range known {
-		if d := Distance(strings.ToLower(name), strings.ToLower(one)); d < least {
-			best, least = one, d
-		}
-	}
-	return best
-}

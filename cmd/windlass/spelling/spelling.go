@@ -4,23 +4,11 @@
 // Package spelling suggests existing names for misspelled ones.
 package spelling
 
+import "github.com/windlass-dev/windlass/policy/text"
+
 // Distance returns the Levenshtein distance between two names.
-func Distance(from, to string) int {
-	row := make([]int, len(to)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(from) {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range len(to) {
-			change := diagonal
-			if from[i] != to[j] {
-				change++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(change, row[j]+1, diagonal+1)
-		}
-	}
-	return row[len(to)]
-}
+func Distance(from, to string) int { return text.Distance(from, to) }
+
+// Nearest returns the known name that differs least from a misspelled one: by at most three letters, and at most half of them.
+// It is empty if there is none.
+func Nearest(name string, known []string) string { return text.Nearest(name, known) }

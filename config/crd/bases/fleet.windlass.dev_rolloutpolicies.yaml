@@ -1694,6 +1694,30 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              clusterNames:
+                description: clusterNames tells the name of a deleted cluster in the
+                  spec from one that has never matched.
+                properties:
+                  matched:
+                    description: matched are the names that match a selected cluster,
+                      or once did.
+                    items:
+                      maxLength: 360
+                      type: string
+                    maxItems: 8600
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  unknown:
+                    description: |-
+                      unknown are the names that matched no cluster when a hub first recorded them for an existing policy. Their clusters may have
+                      been deleted before that.
+                    items:
+                      maxLength: 360
+                      type: string
+                    maxItems: 8600
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               conditions:
                 description: conditions contains Ready, which is True if the policy
                   is valid, its references resolve, and it is planned.

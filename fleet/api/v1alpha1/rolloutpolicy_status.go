@@ -89,8 +89,29 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=10
 	Unverified []VerifiedVersion `json:"unverified,omitempty"`
 
+	// clusterNames tells the name of a deleted cluster in the spec from one that has never matched.
+	// +optional
+	ClusterNames *ClusterNames `json:"clusterNames,omitempty"`
+
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`
+}
+
+// ClusterNames is the history of the names in spec.clusters, spec.canaries and spec.waves.
+type ClusterNames struct {
+	// matched are the names that match a selected cluster, or once did.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8600
+	// +kubebuilder:validation:items:MaxLength=360
+	Matched []string `json:"matched,omitempty"`
+	// unknown are the names that matched no cluster when a hub first recorded them for an existing policy. Their clusters may have
+	// been deleted before that.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8600
+	// +kubebuilder:validation:items:MaxLength=360
+	Unknown []string `json:"unknown,omitempty"`
 }
 
 // ClustersBehind are clusters that are not at the target of a policy.

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/internal/clusternames"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// unmatchedNames finds the cluster names in a policy that have never matched, unless a listed rollout already waits for them.
+func (a advisor) unmatchedNames(p *fleetv1.RolloutPolicy, listed []Item) []Item {
+	waits := func(item Item) bool {
+		return item.Namespace == p.Namespace && item.Policy == p.Name && item.Reason == policy.ReasonClusterNotFound
+	}
+	unmatched := clusternames.Find(a.Series(p))
+	if len(unmatched.Never) == 0 || slices.ContainsFunc(listed, waits) {
+		return nil
+	}
+	s := a.subjectOf(p)
+	s.policyName = p.Name
+	what := "policy " + s.label() + " has a cluster name that has never matched"
+	if unmatched.Blocks {
+		what = "policy " + s.label() + " plans no further rollout, because a cluster name has never matched"
+	}
+	return s.itemsFor(action(policy.ReasonClusterNotFound, strings.Join(unmatched.Never, "; "), nil), what)
+}
+
+// DoubtfulNames warns of cluster names that may be misspelled, in one policy or in all. They require no action, because their
+// clusters may have been deleted before the hub recorded names.
+func DoubtfulNames(s *hubstate.State, policyName string) (warnings []string) {
+	for _, p := range s.Policies {
+		if cmp.Or(policyName, p.Name) != p.Name {
+			continue
+		}
+		if unknown := clusternames.Find(s.Series(p)).Unknown; len(unknown) > 0 {
+			warnings = append(warnings, "Policy "+s.Qualify(p.Namespace, p.Name)+": "+doubtful(unknown))
+		}
+	}
+	slices.Sort(warnings)
+	return warnings
+}
+
+func doubtful(messages []string) string {
+	return strings.Join(messages, "; ") + ". Correct the name, or remove it if the cluster was deleted"
+}
+
+// NameWarnings describes the cluster names in a policy that are not known to have matched, for a plan. The policy may come from a
+// file, which lacks the history that a hub has.
+func NameWarnings(s observe.Series) (warnings []string) {
+	unmatched := clusternames.Find(s)
+	if len(unmatched.Never) > 0 {
+		effect := "requires action"
+		if unmatched.Blocks {
+			effect = "plans no rollout"
+		}
+		warnings = append(warnings, strings.Join(unmatched.Never, "; ")+". If the name has never matched, the hub "+effect+" until you correct or remove it")
+	}
+	if len(unmatched.Unknown) > 0 {
+		warnings = append(warnings, doubtful(unmatched.Unknown))
+	}
+	return warnings
+}

@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package clusternames_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/clusternames"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// series has two clusters, and a policy that has the names in its first wave.
+func series(names ...string) observe.Series {
+	s := observe.Series{Policy: &fleetv1.RolloutPolicy{Spec: fleetv1.RolloutPolicySpec{
+		Recovery: fleetv1.RecoveryAutomatic, Clusters: fleetv1.ClusterSelection{All: new(true)},
+		Waves: []fleetv1.Wave{{Name: "early", Names: names}},
+	}}}
+	s.Inventory.Members = map[string]*fleetv1.ManagementCluster{"m": {}, "unread": {}}
+	for _, name := range []string{"eu-1", "eu-2"} {
+		spec := fleetv1.WorkloadClusterSpec{ManagementCluster: "m", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: name}}
+		s.Inventory.Clusters = append(s.Inventory.Clusters, &fleetv1.WorkloadCluster{Spec: spec})
+	}
+	return s
+}
+
+func TestFind(t *testing.T) {
+	const (
+		typo    = "m/shop/eu-l"
+		absent  = "spec.waves[0].names: no cluster is named "
+		message = absent + typo + " (did you mean m/shop/eu-1?)"
+	)
+	unchanged := func(*observe.Series) {}
+	never := func(messages ...string) clusternames.Unmatched { return clusternames.Unmatched{Never: messages} }
+	approval := func(s *observe.Series) { s.Policy.Spec.Waves[0].Approval = &fleetv1.ApprovalGate{Count: 1} }
+	for name, tc := range map[string]struct {
+		names string
+		edit  func(*observe.Series)
+		want  clusternames.Unmatched
+	}{
+		"an existing cluster":              {"m/shop/eu-1", approval, clusternames.Unmatched{}},
+		"a misspelled name":                {typo, unchanged, never(message)},
+		"a listed name is not suggested":   {"m/shop/eu-1 " + typo, unchanged, never(absent + typo + " (did you mean m/shop/eu-2?)")},
+		"another namespace":                {"m/default/eu-2", unchanged, never(absent + "m/default/eu-2 (did you mean m/shop/eu-2?)")},
+		"an unknown management cluster":    {"n/shop/eu-2", unchanged, never(absent + "n/shop/eu-2 (did you mean m/shop/eu-2?)")},
+		"no similar name":                  {"m/shop/billing", unchanged, never(absent + "m/shop/billing")},
+		"a management cluster is not read": {"unread/shop/us-1", approval, clusternames.Unmatched{}},
+		"a wave with an approval": {
+			typo, approval, clusternames.Unmatched{Never: []string{message + ", so the cluster that was meant would lack the approval of wave early"}, Blocks: true},
+		},
+		"a wave with its own check": {
+			typo, func(s *observe.Series) { s.Policy.Spec.Checks = []fleetv1.PolicyCheck{{Waves: []string{"early"}}} },
+			clusternames.Unmatched{Never: []string{message + ", so the cluster that was meant would lack the checks of wave early"}, Blocks: true},
+		},
+		"a check of all waves": {typo, func(s *observe.Series) { s.Policy.Spec.Checks = []fleetv1.PolicyCheck{{}} }, never(message)},
+		"a cluster that is not selected": {
+			"m/shop/eu-2", func(s *observe.Series) {
+				approval(s)
+				s.Policy.Spec.Clusters = fleetv1.ClusterSelection{Names: []string{"m/shop/eu-1"}}
+			},
+			never("spec.waves[0].names: m/shop/eu-2 exists, but spec.clusters does not select it"),
+		},
+		"manual recovery": {typo, func(s *observe.Series) { s.Policy.Spec.Recovery = "" }, clusternames.Unmatched{}},
+		"a name that has matched": {
+			typo, func(s *observe.Series) { s.Policy.Status.ClusterNames = &fleetv1.ClusterNames{Matched: []string{typo}} }, clusternames.Unmatched{},
+		},
+		"a policy of an earlier release": {
+			typo, func(s *observe.Series) { s.Policy.Status.ObservedGeneration = 1 }, clusternames.Unmatched{Unknown: []string{message}},
+		},
+		"a deleted cluster that has an upgrade": {
+			typo, func(s *observe.Series) {
+				spec := fleetv1.ClusterUpgradeSpec{ManagementCluster: "m", Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: "eu-l"}}
+				s.Policy.Status.ObservedGeneration = 1
+				s.Inventory.Upgrades = []*fleetv1.ClusterUpgrade{{Spec: spec}}
+			}, clusternames.Unmatched{},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := series(strings.Fields(tc.names)...)
+			tc.edit(&s)
+			if diff := cmp.Diff(tc.want, clusternames.Find(s)); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+			s.Policy.Status.ClusterNames = clusternames.Record(s)
+			s.Policy.Status.ObservedGeneration = 1
+			s.Inventory.Upgrades = nil
+			if diff := cmp.Diff(tc.want, clusternames.Find(s)); diff != "" {
+				t.Errorf("from the stored status (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
