@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -33,4 +34,17 @@ func TestHelmValuesOfAnotherClusterGetNoCommit(t *testing.T) {
 			f.wantDone(1)
 		},
 	}, regional("us"))
+}
+
+func TestTheNameOfAClusterWithItsOwnPathIsOnlyAWarningOfTheCommit(t *testing.T) {
+	t.Parallel()
+	const entry = ":\n  kubelet: " + virtual.InitialVersion + " # windlass: ${version}\n"
+	f := gitFixture{newFixture(t, virtual.ManagementCluster{Variables: []string{"amiID"}}, inGit("eu", false), inGit("us", false)), newVersion}
+	f.CommitFile(virtual.FileOf("eu"), f.Git.File(virtual.FileOf("eu"))+"eu"+entry+"us"+entry)
+	f.setValues(newVersion, "new")
+	f.apply(fleetv1.Target{Version: newVersion, ValuesFrom: "upstream"}, imageFromValue, noCanaries)
+	f.wantDone(2)
+	if got := f.upgrade("eu").Status.Commit.Warnings; len(got) != 1 || !strings.Contains(got[0], "may be in the values of cluster mgmt/shop/us") {
+		t.Errorf("the commit has the warnings %q", got)
+	}
 }

@@ -55,7 +55,7 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 		clusters, name := repositories.InNamespace(in.WorkloadClusters, r.Namespace), "ClusterRepository "+in.Qualify(r.Namespace, r.Name)
 		if declared[r.Namespace] == nil {
 			declared[r.Namespace] = observe.Declarations(repositories.InNamespace(in.Repositories, r.Namespace), clusters)
-			scanners[r.Namespace] = upgrade.NewScanner(clusters, repositories.InNamespace(in.Catalogs, r.Namespace))
+			scanners[r.Namespace] = upgrade.NewScanner(clusters, repositories.InNamespace(in.Catalogs, r.Namespace)).WithDeclarations(declared[r.Namespace])
 		}
 		r.scanner, r.warnings = scanners[r.Namespace], &warnings.ByText{}
 		if !repositories.MatchesAny(r.ClusterRepository, clusters) {

@@ -58,7 +58,7 @@ type ReadRepository func(*fleetv1.ClusterRepository) (repositories.Content, erro
 func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 	c := committer{read: read, declared: observe.Declarations(s.inv.Repositories, s.inv.Clusters), markers: map[string]markedFiles{}}
 	if len(c.declared) > 0 {
-		c.scanner = upgrade.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace))
+		c.scanner = upgrade.NewScanner(s.inv.Clusters, inNamespaces(s.objects.Catalogs, s.chosen().Namespace)).WithDeclarations(c.declared)
 	}
 	for _, step := range o.Steps {
 		clusters := observe.ByName(step.Rollout.Hub.WorkloadClusters)

@@ -27,7 +27,7 @@ var (
 )
 
 // layout finds out whose markers are at the path of a cluster. Helm values need not name their cluster, and a name can match by
-// coincidence, so a marker must be known as this cluster's only where the files show several clusters.
+// coincidence, so a marker is refused only if the files tell two clusters apart by their names. Less than that gives a warning.
 type layout struct {
 	Scanner
 
@@ -56,15 +56,15 @@ func (s Scanner) newLayout(wc *fleetv1.WorkloadCluster, root string, files []git
 	return l
 }
 
-// markForeign sets Foreign in the markers, and returns a warning for each file for which the evidence is too weak.
+// markForeign sets Foreign in the markers, and returns warnings where the evidence is too weak, each at its first marker.
 func (l layout) markForeign() (warnings []string) {
 	warned := map[string]bool{}
 	for i, m := range l.markers {
 		switch refusal, warning := l.check(m); {
 		case refusal != "":
 			l.markers[i].Foreign = refusal
-		case warning != "" && !warned[m.Path]:
-			warned[m.Path] = true
+		case warning != "" && !warned[warning]:
+			warned[warning] = true
 			warnings = append(warnings, fmt.Sprintf("%s:%d: %s", m.Path, m.Line, warning))
 		}
 	}
@@ -72,38 +72,64 @@ func (l layout) markForeign() (warnings []string) {
 }
 
 func (l layout) check(m marker.Marker) (refusal, warning string) {
-	const foreign = "the marker is in the values of cluster %s, which a commit would upgrade too; give each cluster its own file or directory in spec.path"
-	if other := l.entryOwner(m); other != nil {
-		return fmt.Sprintf(foreign, other.Path()), ""
-	}
-	switch owner := l.owner(m); {
+	owner, certain := l.identify(m)
+	switch {
 	case l.isOwn(owner):
 		return "", ""
 	case owner == nil:
-		return l.checkUnnamed(m)
-	case l.shared, l.isRepeated(m), !l.dedicated && l.hasOtherVersion(m):
-		return fmt.Sprintf(foreign, owner.Path()), ""
-	case l.dedicated:
-		return "", ""
-	default:
-		return "", fmt.Sprintf("the file has the name of cluster %s; if it belongs to that cluster, correct spec.path, or a commit upgrades it", owner.Path())
-	}
-}
-
-// checkUnnamed checks a marker whose file names no cluster of the hub.
-func (l layout) checkUnnamed(m marker.Marker) (refusal, warning string) {
-	problem := fmt.Sprintf("the path %q may hold several clusters, and a commit would upgrade each that uses this file; set spec.path to the "+
-		"files of one cluster, or put %q into the name of this file or its directory if it belongs to that cluster alone", l.root, l.own.Spec.Cluster.Name)
-	isValues := slices.Contains([]string{"", "HelmRelease", "Application", "ConfigMap"}, m.Document.Kind) && !l.patches[m.Path]
-	switch {
-	case l.dedicated:
-	case l.shared, l.isRepeated(m) && l.anotherClusterRuns(m.Version()):
-		return problem, ""
-	case l.isRepeated(m), isValues && l.hasOtherVersion(m) && l.anotherClusterRuns(m.Version()):
-		return "", problem
+		return "", l.checkUnnamed(m)
+	case certain && !l.hasOwnPath(owner):
+		return fmt.Sprintf("the marker is in the values of cluster %s, which a commit would upgrade too; give each cluster its own file or "+
+			"directory in spec.path", owner.Path()), ""
+	case certain, !l.dedicated, l.isRepeated(m):
+		return "", fmt.Sprintf("the marker may be in the values of cluster %s; if it is, correct spec.path, or a commit upgrades that cluster too",
+			owner.Path())
 	}
 	return "", ""
 }
+
+// identify returns the cluster that a marker seems to belong to, or nil, and whether that is more than a coincidence of names.
+func (l layout) identify(m marker.Marker) (owner *fleetv1.WorkloadCluster, certain bool) {
+	if other := l.entryOwner(m); other != nil {
+		return other, true
+	}
+	owner = l.owner(m)
+	switch {
+	case owner == nil, l.isOwn(owner), l.shared:
+		return owner, owner != nil
+	case l.dedicated, !l.hasOtherVersion(m):
+		return owner, false
+	case m.Document.Release == owner.Spec.Cluster.Name:
+		return owner, true
+	}
+	file := l.relative(m.Path)
+	inOwnDirectory := l.isOwn(l.namedIn(path.Dir(file), file))
+	return owner, !inOwnDirectory && slices.ContainsFunc(l.markers, l.isNamedAsOwn)
+}
+
+// isNamedAsOwn reports whether a file or its values have the name of this cluster. A manifest has it in any layout, so that does not count.
+func (l layout) isNamedAsOwn(m marker.Marker) bool {
+	if m.Document.Cluster != "" {
+		m.Document = marker.Document{}
+	}
+	return l.isOwn(l.owner(m))
+}
+
+// checkUnnamed returns the warning for a marker whose file names no cluster of the hub. One cluster can have several such files, such as
+// base values and their overrides.
+func (l layout) checkUnnamed(m marker.Marker) string {
+	isValues := slices.Contains([]string{"", "HelmRelease", "Application", "ConfigMap"}, m.Document.Kind) && !l.patches[m.Path]
+	fitsAnother := isValues && l.hasOtherVersion(m) && l.anotherClusterRuns(m.Version())
+	doubtful := l.shared || l.isRepeated(m) || fitsAnother
+	if l.dedicated || !doubtful {
+		return ""
+	}
+	return fmt.Sprintf("the path %q may hold several clusters, and a commit would upgrade each that uses this file; set spec.path to the "+
+		"files of one cluster, or put %q into the name of this file or its directory if it belongs to that cluster alone", l.root, l.own.Spec.Cluster.Name)
+}
+
+// hasOwnPath reports whether a ClusterRepository declares a cluster. Its path cannot overlap this one, since that is refused earlier.
+func (l layout) hasOwnPath(wc *fleetv1.WorkloadCluster) bool { return l.declared[wc.Name].Path != "" }
 
 // owner returns the cluster that the document or the file of a marker names, or nil.
 func (l layout) owner(m marker.Marker) *fleetv1.WorkloadCluster {
@@ -149,9 +175,10 @@ func (l layout) hasOtherVersion(m marker.Marker) bool {
 
 func sameDocument(a, b marker.Marker) bool { return a.Path == b.Path && a.Document == b.Document }
 
+// anotherClusterRuns reports whether a cluster without a path of its own has a version.
 func (l layout) anotherClusterRuns(v string) bool {
 	return slices.ContainsFunc(l.clusters, func(wc *fleetv1.WorkloadCluster) bool {
-		return !l.isOwn(wc) && wc.Status.ControlPlane != nil && version.SpecFits(wc.Status.ControlPlane.Version, v)
+		return !l.isOwn(wc) && !l.hasOwnPath(wc) && wc.Status.ControlPlane != nil && version.SpecFits(wc.Status.ControlPlane.Version, v)
 	})
 }
 

@@ -147,11 +147,12 @@ func (r *repository) configure(ctx context.Context) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.scanner, r.byName = NewScanner(clusters, catalogs), observe.ByName(clusters)
 	if r.branch == nil || spec.URL != r.spec.URL || spec.Branch != r.spec.Branch {
 		r.branch = r.queue.Open(spec.URL, spec.Branch)
 	}
 	r.spec, r.clusters = spec, observe.Declarations(all, clusters)
+	r.scanner = NewScanner(clusters, catalogs).WithDeclarations(r.clusters)
+	r.byName = observe.ByName(clusters)
 	return r.readSecret(ctx)
 }
 

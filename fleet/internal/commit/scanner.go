@@ -24,8 +24,12 @@ type Content struct {
 	Markers []marker.Marker
 	// Unmarked are the other lines with a version or a value that one of the markers has.
 	Unmarked []marker.Unmarked
-	// Doubts are warnings that hold for any target, such as a comment that may be a misspelled marker.
+	// Doubts are warnings that hold for any target, such as a comment that may be a misspelled marker. Those about other clusters
+	// are first, because a ClusterUpgrade stores only a few.
 	Doubts []string
+
+	// markerDoubt is the first of the Doubts that are about the markers themselves.
+	markerDoubt string
 }
 
 // Warnings returns the doubts, and describes what some edits of the markers leave behind.
@@ -35,10 +39,10 @@ func (c Content) Warnings(edits []marker.Edit) []string {
 
 // Explain adds the first doubt to a refusal, because a marker that is missing may only be misspelled.
 func (c Content) Explain(refusal error) error {
-	if refusal == nil || len(c.Doubts) == 0 {
+	if refusal == nil || c.markerDoubt == "" {
 		return refusal
 	}
-	return fmt.Errorf("%w. See also %s", refusal, c.Doubts[0])
+	return fmt.Errorf("%w. See also %s", refusal, c.markerDoubt)
 }
 
 // Scanner reads the files of the clusters of one namespace.
@@ -47,16 +51,23 @@ type Scanner struct {
 	byName   map[string][]*fleetv1.WorkloadCluster
 	clusters []*fleetv1.WorkloadCluster
 	catalogs []*fleetv1.VersionCatalog
+	declared map[string]observe.Declaration
 }
 
 // NewScanner takes all clusters of the namespace, whether or not a repository declares them.
 func NewScanner(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Scanner {
-	s := Scanner{map[string][]*fleetv1.WorkloadCluster{}, clusters, catalogs}
+	s := Scanner{byName: map[string][]*fleetv1.WorkloadCluster{}, clusters: clusters, catalogs: catalogs}
 	for _, wc := range clusters {
 		for _, name := range namesOf(wc) {
 			s.byName[name] = append(s.byName[name], wc)
 		}
 	}
+	return s
+}
+
+// WithDeclarations returns a Scanner that knows which clusters have their files at another path. The argument is from observe.Declarations.
+func (s Scanner) WithDeclarations(declared map[string]observe.Declaration) Scanner {
+	s.declared = declared
 	return s
 }
 
@@ -82,10 +93,11 @@ func (s Scanner) Scan(wc *fleetv1.WorkloadCluster, path string, files []git.File
 	}
 	running := ptr.Deref(wc.Status.ControlPlane, fleetv1.OwnerStatus{}).Version
 	content := Content{Markers: markers, Doubts: slices.Concat(marker.Ignored(files), marker.Doubts(markers, running), unknownOwners(wc, markers, files))}
+	content.markerDoubt = cmp.Or(content.Doubts...)
 	if !marker.HasVersion(markers) && !s.implyVersion(wc, markers, files) {
 		return Content{}, content.Explain(marker.MissingVersion(path, files))
 	}
-	content.Doubts = append(content.Doubts, s.newLayout(wc, path, files, markers).markForeign()...)
+	content.Doubts = append(s.newLayout(wc, path, files, markers).markForeign(), content.Doubts...)
 	content.Unmarked = marker.FindUnmarked(files, markers, marker.Texts(markers...))
 	return content, nil
 }

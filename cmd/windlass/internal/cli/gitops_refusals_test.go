@@ -70,17 +70,31 @@ func TestPlanAndDoctorReportTheSameProblems(t *testing.T) {
 	}
 }
 
-func TestPlanAndDoctorRefuseTheHelmValuesOfAnotherCluster(t *testing.T) {
+func TestPlanAndDoctorRefuseTheHelmValuesOfAClusterWithoutItsOwnPath(t *testing.T) {
+	const entries = "eu-3:\n  v: v1.36.4 # windlass: ${version}\nus-1:\n  v: v1.36.4 # windlass: ${version}\n"
+	const refusal = sampleValues + ":4: the marker is in the values of cluster mgmt/shop/us-1"
+	s := newGitSession(t)
+	s.env.AddCluster(mgmt, virtual.Cluster{Name: "us-1", Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 3})
+	s.env.Run(time.Minute)
+	s.serve()
+	s.server.Commit("Edit", map[string]string{sampleValues: entries + sampleFiles(t)[sampleValues]})
+	s.expect(planSample, refusal, "The hub would refuse")
+	s.expect("doctor", refusal, "valid markers for 2 of 3")
+}
+
+func TestPlanAndDoctorOnlyWarnOfTheNameOfAClusterThatAnotherPathDeclares(t *testing.T) {
 	const file = "clusters/shop/eu-3/values-eu-1.yaml"
-	const refusal = file + ":5: the marker is in the values of cluster mgmt/shop/eu-1"
+	const warning = ": the marker may be in the values of cluster mgmt/shop/eu-1"
 	s := newGitSession(t)
 	s.serve()
-	s.server.Commit("Add", map[string]string{file: strings.ReplaceAll(sampleFiles(t)[sampleValues], "eu-3", "frozen")})
-	s.expect(planSample, refusal, "The hub would refuse")
-	s.expect("doctor", refusal)
+	s.server.Commit("Add", map[string]string{
+		file: strings.ReplaceAll(sampleFiles(t)[sampleValues], "eu-3", "frozen"), "clusters/shop/eu-3/values-eu-3.yaml": "",
+	})
+	s.expect(planSample, file+":5"+warning, file+":5: 1.36.4 -> 1.36.7", "!would refuse")
+	s.expect("doctor", file+":5"+warning, "valid markers for 3 of 3")
 
 	s.replace(sampleValues, "kubernetesVersion:", "eu-3:\n  v: v1.36.4 # windlass: ${version}\neu-1:\n  v: v1.36.4 # windlass: ${version}\nkubernetesVersion:")
-	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", sampleValues+":8: the marker is in the values of cluster mgmt/shop/eu-1")
+	s.expect("plan -f ./hub -f ./inventory.yaml --checkout ./", sampleValues+":8"+warning, "!would refuse")
 }
 
 func TestPlanAndDoctorOnlyWarnOfACommentThatResemblesAMarker(t *testing.T) {
