@@ -5,6 +5,7 @@ package marker
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -155,8 +156,8 @@ func (e Edit) checkRole() error {
 		return fmt.Errorf("%q is not a valid label value, which has up to 63 letters, digits and -._; %s", e.To, advice)
 	case (e.role == ownName || e.role == otherName) && becomesInvalid(validation.IsDNS1123Subdomain):
 		return fmt.Errorf("%q is not a valid object name, which has only lowercase letters, digits, - and .; %s", e.To, advice)
-	case e.role == shellCommand, commandField.MatchString(e.Field):
-		return e.checkCommand()
+	case e.breaksAssignment():
+		return errors.New(e.splitProblem())
 	}
 	return nil
 }

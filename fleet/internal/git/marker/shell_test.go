@@ -17,6 +17,7 @@ import (
 func TestAValueWithASpaceReachesAShellOnlyInQuotes(t *testing.T) {
 	const commands, bare, quoted = "preKubeadmCommands:\n- ", "OS=${values.os}", `OS="${values.os}"`
 	const split = `a shell would split "OS=Debian 13" at the space; use a value without spaces, or quote it in the marker: # windlass: `
+	const warned = " with a warning"
 	for name, tc := range map[string]struct{ before, value, template, want string }{
 		"no quotes":                  {commands, "OS=old", bare, split + quoted},
 		"only YAML quotes":           {commands, `"OS=old"`, bare, split + "OS='${values.os}'"},
@@ -32,6 +33,9 @@ func TestAValueWithASpaceReachesAShellOnlyInQuotes(t *testing.T) {
 		"a template in a block":      {"values: |\n  {{- if .on }}\n  bootCommands:\n  - ", "OS=old", bare, split + quoted},
 		"a template with a script":   {"{{- if .on }}\n" + commands + "|\n  date\n- ", "OS=old", bare, split + quoted},
 		"a template with pools":      {"{{- if .on }}\npools:\n- 'bootCommands':\n  - ", "OS=old", bare, split + quoted},
+		"a whole command":            {commands, "date", "${values.os}", `"Debian 13"` + warned},
+		"a key of a chart":           {"extraCommands:\n- ", "OS=old", bare, `"OS=Debian 13"` + warned},
+		"a single key of a chart":    {"sidecarCommand: ", "OS=old", bare, `"OS=Debian 13"` + warned},
 		"a list after the commands":  {"{{- if .on }}\n" + commands + "date\nenv:\n- ", "OS=old", bare, `"OS=Debian 13"`},
 		"arguments without a shell":  {"runcmd:\n- - env\n  - ", "OS=old", bare, `"OS=Debian 13"`},
 		"quotes in the marker":       {commands, "OS=old", quoted, `OS="Debian 13"`},
@@ -53,6 +57,9 @@ func TestAValueWithASpaceReachesAShellOnlyInQuotes(t *testing.T) {
 			} else {
 				edited := string(marker.Apply(files, edits)[0].Data)
 				got = strings.TrimSuffix(strings.TrimPrefix(edited, tc.before), comment)
+				if strings.Contains(strings.Join(marker.Warnings(nil, edits), ""), "a shell would split") {
+					got += warned
+				}
 				if again, err := edit("a.yaml", edited, values); again != "" || err != nil {
 					t.Errorf("a second edit returned %q, %v", again, err)
 				}

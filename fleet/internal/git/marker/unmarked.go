@@ -105,6 +105,9 @@ func Warnings(unmarked []Unmarked, edits []Edit) (all []string) {
 			all = append(all, fmt.Sprintf("%s:%d changes %s %s, which keeps its name; most providers reject that, and it replaces no machine. "+
 				"Put the value into the name and its references too", e.Path, e.Line, d.Kind, d.Name))
 		}
+		if e.splitsCommand() {
+			all = append(all, fmt.Sprintf("%s:%d: %s", e.Path, e.Line, e.splitProblem()))
+		}
 	}
 	return all
 }
