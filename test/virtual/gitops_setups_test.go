@@ -46,26 +46,35 @@ func (f gitFixture) wantFinding(want string) {
 	}
 }
 
-func TestACommitThatCannotArriveIsNotPushed(t *testing.T) {
-	sign := func(f gitFixture) {
-		virtual.Edit(f.Env, virtual.RepositoryName, func(s *corev1.Secret) { s.Data["signingKey"] = []byte("key") })
-	}
+func TestAnUnsignedCommitIsNotPushedToASourceThatVerifiesIt(t *testing.T) {
+	f := withChain(t)
+	f.eu().Configure("GitRepository", "spec: {verify: {mode: HEAD}}")
+	f.wantAfter(20*time.Minute, "CommitRefused .*signingKey")
+	f.wantFinding("signingKey")
+	f.wantCommits(0)
+	f.wantUntouched()
+	virtual.Edit(f.Env, virtual.RepositoryName, func(s *corev1.Secret) { s.Data["signingKey"] = []byte("key") })
+	f.wantDone(1)
+}
+
+func TestACommitThatMayArriveLateIsPushedAndItsTimeoutNamesTheSetting(t *testing.T) {
 	for name, tc := range map[string]struct {
 		kind, setting, want string
 		fix                 func(gitFixture)
 	}{
 		"a tag":          {"GitRepository", "spec: {ref: {tag: v1}}", "spec.ref.tag", gitFixture.followBranch},
 		"another branch": {"GitRepository", "spec: {ref: {branch: prod}}", `follows "prod"`, gitFixture.followBranch},
-		"signatures":     {"GitRepository", "spec: {verify: {mode: HEAD}}", "signingKey", sign},
 		"valuesFrom":     {"ConfigMap", "metadata: {labels: {reconcile.fluxcd.io/watch: null}}", "only every 12h", gitFixture.watchValues},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := withChain(t)
 			f.eu().Configure(tc.kind, tc.setting)
-			f.wantAfter(20*time.Minute, "CommitRefused .*"+tc.want)
-			f.wantFinding(tc.want)
-			f.wantCommits(0)
-			f.wantUntouched()
+			f.planFrozen(func() {
+				f.Run(20 * time.Minute)
+				f.wantFinding(tc.want)
+			})
+			f.wantAfter(20*time.Minute, "SyncTimedOut .*"+tc.want)
+			f.wantCommits(1)
 			tc.fix(f)
 			f.wantDone(1)
 		})

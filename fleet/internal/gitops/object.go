@@ -98,12 +98,7 @@ type object struct {
 type helmReleaseSpec struct {
 	ValuesFrom   []Ref `json:"valuesFrom"`
 	WaitStrategy named `json:"waitStrategy"`
-	Chart        struct {
-		Spec struct {
-			SourceRef Ref `json:"sourceRef"`
-		} `json:"spec"`
-	} `json:"chart"`
-	Upgrade struct {
+	Upgrade      struct {
 		Timeout         metav1.Duration `json:"timeout"`
 		DisableWait     bool            `json:"disableWait"`
 		ServerSideApply string          `json:"serverSideApply"`

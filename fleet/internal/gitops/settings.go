@@ -20,17 +20,20 @@ type difference struct {
 	text string
 	// certain means that a commit would fail or be unsafe.
 	certain bool
+	// delays means that a commit may arrive only after syncTimeout.
+	delays bool
 }
 
-// rules each compare one setting. They return zero if it is known to work.
+// rules each compare one setting. They return zero if it is known to work. A status has limited room, so the delays are first.
 var rules = []func(Tool, object) difference{
-	helmUpgrade, slowValues, clientSideApply, kustomizationWait, manualSync, otherRevision, otherRepository, unsignedCommits, slowSource,
+	otherRevision, slowValues, helmUpgrade, clientSideApply, kustomizationWait, manualSync, otherRepository, unsignedCommits, slowSource,
 }
 
-func (t Tool) differences(certain bool) (all []string) {
-	for _, o := range t.chain {
-		for _, rule := range rules {
-			if d := rule(t, o); d.text != "" && d.certain == certain {
+// differences describes those that a function selects.
+func (t Tool) differences(selects func(difference) bool) (all []string) {
+	for _, rule := range rules {
+		for _, o := range t.chain {
+			if d := rule(t, o); d.text != "" && selects(d) {
 				all = append(all, o.ref.String()+" "+d.text)
 			}
 		}
@@ -67,6 +70,8 @@ const retryOnFailure = "set its spec.upgrade.strategy.name to RetryOnFailure"
 // helmUpgrade finds a wait, which a held pool never satisfies, and a remediation.
 func helmUpgrade(t Tool, o object) difference {
 	switch {
+	case o.remediates() && !t.installsCluster(o):
+		return difference{text: "has spec.upgrade.remediation, so a failed upgrade may undo a commit or delete what it has installed; " + retryOnFailure}
 	case o.remediates() && o.Spec.Upgrade.Remediation.Strategy == "uninstall":
 		return difference{certain: true, text: "has spec.upgrade.remediation.strategy: uninstall, so one rejected write would delete the cluster; " + retryOnFailure}
 	case o.helmWaits() && o.remediates():
@@ -82,16 +87,33 @@ func helmUpgrade(t Tool, o object) difference {
 
 func (t Tool) appliesCluster(o object) bool { return o.ref == t.chain[0].ref }
 
+// installsCluster reports whether a HelmRelease applies the cluster, directly or through other HelmReleases. One that applies only a
+// ConfigMap or an Application need not wait for the machines.
+func (t Tool) installsCluster(o object) bool {
+	next := t.chain[0].ref
+	for _, link := range t.chain {
+		if link.ref != next || link.ref.Kind != helmRelease {
+			return false
+		}
+		if link.ref == o.ref {
+			return true
+		}
+		next = link.parent
+	}
+	return false
+}
+
+// slowValues is never certain, because a flag of helm-controller or a webhook can replace the label.
 func slowValues(t Tool, o object) (d difference) {
 	late := t.exceedsTimeout(o.Spec.Interval.Duration)
+	const fix = "the label " + watchLabel + ": Enabled, unless helm-controller's --watch-configs-label-selector matches it"
 	for _, v := range o.values {
 		switch {
 		case late == "", v.prompt:
 		case v.read:
-			return difference{certain: true, text: fmt.Sprintf("reads the marked values of %s only every %s; give that the label %s: Enabled", v.ref, late, watchLabel)}
+			return difference{delays: true, text: fmt.Sprintf("may read the marked values of %s only every %s; give that %s", v.ref, late, fix)}
 		default:
-			d.text = fmt.Sprintf("has an interval of %s, and values from %s, which the hub cannot read; if that has markers, it needs the label %s: Enabled",
-				late, v.ref, watchLabel)
+			d.text = fmt.Sprintf("has an interval of %s, and values from %s, which the hub cannot read; if that has markers, it needs %s", late, v.ref, fix)
 		}
 	}
 	return d

@@ -16,6 +16,9 @@ func TestAChainIsComparedWithTheKnownConfigurations(t *testing.T) {
 		sourceRef   = "sourceRef: {kind: GitRepository, name: git}"
 		marked      = "data: {values.yaml: 'version: 1.33.4 # windlass: ${version.number}'}\n"
 		class       = "\nclass: aws"
+		chart       = "HelmRelease shop/all"
+		byChart     = "metadata: {labels: {helm.toolkit.fluxcd.io/name: all, helm.toolkit.fluxcd.io/namespace: shop}}"
+		remediates  = "spec: {upgrade: {remediation: {retries: 1}}}"
 	)
 	source := func(spec string) objects {
 		return objects{ks: "spec: {" + sourceRef + "}", git: "spec: {url: " + ours + ", " + spec + "}"}
@@ -34,36 +37,38 @@ func TestAChainIsComparedWithTheKnownConfigurations(t *testing.T) {
 		objects          objects
 		refusal, warning string
 	}{
-		"the branch":          {flux, source("ref: {branch: main}, interval: 15m"), "", ""},
-		"its full name":       {flux, source("ref: {name: refs/heads/main, tag: v1}"), "", ""},
-		"the default branch":  {flux, source("ref: {}"), `follows "master"`, ""},
-		"a tag":               {flux, source("ref: {branch: main, tag: v1}"), "spec.ref.tag", ""},
-		"a range":             {flux, source("ref: {branch: main, semver: 1.x}"), "spec.ref.semver", ""},
-		"a commit":            {flux, source("ref: {name: refs/heads/main, commit: abc}"), "spec.ref.commit", ""},
-		"a tag and variables": {flux, with(source("ref: {tag: v1}"), ks, "spec: {postBuild: {}, "+sourceRef+"}"), "", "spec.ref.tag"},
-		"a mirror":            {flux, with(source(""), git, "spec: {url: 'https://a:secret@example.com/mirror'}"), "", `repository "mirror", but .* "team/fleet"`},
-		"a slow source":       {flux, source("ref: {branch: main}, interval: 1h"), "", "fetches every 1h"},
-		"verified commits":    {flux, source("ref: {branch: main}, verify: {}"), "signingKey", ""},
-		"an unread source":    {flux, objects{ks: "spec: {" + sourceRef + "}"}, "", git + " was not read"},
-		"a long wait":         {flux, objects{ks: "spec: {wait: true, interval: 1h}"}, "", "all its clusters"},
-		"only disableWait":    {helm, objects{hr: "spec: {upgrade: {disableWait: true, remediation: {retries: 3}}}"}, "", "RetryOnFailure"},
-		"an uninstall":        {helm, objects{hr: "spec: {upgrade: {disableWait: true, remediation: {retries: 1, strategy: uninstall}}}"}, "delete the cluster", ""},
-		"slow values":         {helm, objects{hr: release("1h", "values"), values: marked}, values + " only every 1h", ""},
-		"watched values":      {helm, objects{hr: release("1h", "values"), values: marked + "metadata: {labels: {reconcile.fluxcd.io/watch: Enabled}}"}, "", ""},
-		"unmarked values":     {helm, objects{hr: release("1h", "values"), values: "data: {a: b}"}, "", ""},
-		"unread values":       {helm, objects{hr: release("1h", "values")}, "", "cannot read"},
-		"generated values":    {helm, objects{hr: release("1h", "values-g9hk42tm7b")}, "", ""},
-		"a short interval":    {helm, objects{hr: release("5m", "values"), values: marked}, "", ""},
-		"values from a tag":   {helm, with(with(source("ref: {tag: v1}"), hr, release("5m", "values")), values, marked+"metadata: {"+flux+"}"), "spec.ref.tag", ""},
-		"installed by Helm 3": {helm + class, written("Update"), "", "serverSideApply to enabled"},
-		"installed by Helm 4": {helm + class, written("Apply"), "", ""},
-		"no ClusterClass":     {helm, written("Update"), "", ""},
-		"client-side Helm":    {helm + class, objects{hr: "spec: {upgrade: {disableWait: true, serverSideApply: disabled}}"}, "", "client-side"},
-		"client-side Argo CD": {argo + class, objects{app: synced}, "", "ServerSideApply=true"},
-		"server-side Argo CD": {argo + class, objects{app: "spec: {syncPolicy: {automated: {}, syncOptions: [ServerSideApply=true]}}"}, "", ""},
-		"another revision":    {argo, objects{app: syncs("source: {repoURL: 'git@example.com:team/fleet.git', targetRevision: v1}")}, "targetRevision", ""},
-		"a chart and values":  {argo, objects{app: syncs("sources: [{repoURL: " + ours + ", targetRevision: v1}, {repoURL: " + ours + "}]")}, "", ""},
-		"a parent's source":   {argo, with(source("ref: {branch: main}, verify: {}"), app, child), "signingKey", ""},
+		"the branch":           {flux, source("ref: {branch: main}, interval: 15m"), "", ""},
+		"its full name":        {flux, source("ref: {name: refs/heads/main, tag: v1}"), "", ""},
+		"the default branch":   {flux, source("ref: {}"), "", `follows "master"`},
+		"a tag":                {flux, source("ref: {branch: main, tag: v1}"), "", "spec.ref.tag"},
+		"a range":              {flux, source("ref: {branch: main, semver: 1.x}"), "", "spec.ref.semver"},
+		"a commit":             {flux, source("ref: {name: refs/heads/main, commit: abc}"), "", "spec.ref.commit"},
+		"a tag and variables":  {flux, with(source("ref: {tag: v1}"), ks, "spec: {postBuild: {}, "+sourceRef+"}"), "", "spec.ref.tag"},
+		"a mirror":             {flux, with(source(""), git, "spec: {url: 'https://a:secret@example.com/mirror'}"), "", `repository "mirror", but .* "team/fleet"`},
+		"a slow source":        {flux, source("ref: {branch: main}, interval: 1h"), "", "fetches every 1h"},
+		"verified commits":     {flux, source("ref: {branch: main}, verify: {}"), "signingKey", ""},
+		"an unread source":     {flux, objects{ks: "spec: {" + sourceRef + "}"}, "", git + " was not read"},
+		"a long wait":          {flux, objects{ks: "spec: {wait: true, interval: 1h}"}, "", "all its clusters"},
+		"only disableWait":     {helm, objects{hr: "spec: {upgrade: {disableWait: true, remediation: {retries: 3}}}"}, "", "RetryOnFailure"},
+		"an uninstall":         {helm, objects{hr: "spec: {upgrade: {disableWait: true, remediation: {retries: 1, strategy: uninstall}}}"}, "delete the cluster", ""},
+		"slow values":          {helm, objects{hr: release("1h", "values"), values: marked}, "", values + " only every 1h"},
+		"watched values":       {helm, objects{hr: release("1h", "values"), values: marked + "metadata: {labels: {reconcile.fluxcd.io/watch: Enabled}}"}, "", ""},
+		"unmarked values":      {helm, objects{hr: release("1h", "values"), values: "data: {a: b}"}, "", ""},
+		"unread values":        {helm, objects{hr: release("1h", "values")}, "", "cannot read"},
+		"generated values":     {helm, objects{hr: release("1h", "values-g9hk42tm7b")}, "", ""},
+		"a short interval":     {helm, objects{hr: release("5m", "values"), values: marked}, "", ""},
+		"values from a tag":    {helm, with(with(source("ref: {tag: v1}"), hr, release("5m", "values")), values, marked+"metadata: {"+flux+"}"), "", "spec.ref.tag"},
+		"values from a chart":  {helm, with(with(objects{hr: release("5m", "values")}, values, marked+byChart), chart, remediates), "", chart + " has spec.upgrade.remediation"},
+		"a release in a chart": {helm, objects{hr: noWait + byChart, chart: remediates}, chart + " waits for the machines", ""},
+		"installed by Helm 3":  {helm + class, written("Update"), "", "serverSideApply to enabled"},
+		"installed by Helm 4":  {helm + class, written("Apply"), "", ""},
+		"no ClusterClass":      {helm, written("Update"), "", ""},
+		"client-side Helm":     {helm + class, objects{hr: "spec: {upgrade: {disableWait: true, serverSideApply: disabled}}"}, "", "client-side"},
+		"client-side Argo CD":  {argo + class, objects{app: synced}, "", "ServerSideApply=true"},
+		"server-side Argo CD":  {argo + class, objects{app: "spec: {syncPolicy: {automated: {}, syncOptions: [ServerSideApply=true]}}"}, "", ""},
+		"another revision":     {argo, objects{app: syncs("source: {repoURL: 'git@example.com:team/fleet.git', targetRevision: v1}")}, "", "targetRevision"},
+		"a chart and values":   {argo, objects{app: syncs("sources: [{repoURL: " + ours + ", targetRevision: v1}, {repoURL: " + ours + "}]")}, "", ""},
+		"a parent's source":    {argo, with(source("ref: {branch: main}, verify: {}"), app, child), "signingKey", ""},
 	} {
 		tool, _ := read(t, tc.cluster, tc.objects)
 		if !matches(tc.refusal, tool.Refusal()) || !matches(tc.warning, tool.Warning()) {

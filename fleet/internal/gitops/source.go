@@ -9,6 +9,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // source is what a GitRepository or an Application follows.
@@ -76,24 +78,17 @@ func (o object) overridesSource() bool {
 	return o.Spec.PostBuild != nil || len(o.Spec.Patches) > 0 || slices.ContainsFunc(o.Spec.Sources, renders)
 }
 
-// hasOtherInputs reports whether a marked value could reach the object from outside its source.
-func (o object) hasOtherInputs() bool {
-	unread := slices.ContainsFunc(o.values, func(v valuesSource) bool { return !v.read })
-	return unread || o.overridesSource() || o.Spec.Chart.Spec.SourceRef.Kind == gitRepository
-}
-
 func (o object) verifiesCommits() bool { return o.Spec.Verify != nil && o.Spec.Verify.Mode != "Tag" }
 
+// otherRevision is never certain, because a pipeline may promote each commit to that revision.
 func otherRevision(t Tool, o object) difference {
 	own := t.ownSources(o)
 	if len(own) == 0 || t.followsBranch(o) {
 		return difference{}
 	}
-	return difference{
-		text: fmt.Sprintf("follows %.100q (%s), so it does not get commits to branch %s; let it follow that branch, or correct spec.branch of the "+
-			"ClusterRepository", own[0].value, own[0].field, t.repository.Branch),
-		certain: !slices.ContainsFunc(t.chain, object.hasOtherInputs),
-	}
+	return difference{delays: true, text: fmt.Sprintf("follows %.100q (%s), so a commit to branch %s upgrades the control plane whenever it is "+
+		"promoted, even outside a window; promote it within syncTimeout (%s), or use the same branch in both places",
+		own[0].value, own[0].field, t.repository.Branch, text.Duration(t.repository.TimeoutOfSync()))}
 }
 
 // otherRepository is never certain, because that may be a mirror.

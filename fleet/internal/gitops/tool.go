@@ -39,11 +39,13 @@ func (t Tool) first(find func(object) string) string {
 }
 
 // Refusal names the settings with which a commit is certain to fail or to be unsafe.
-func (t Tool) Refusal() string { return strings.Join(t.differences(true), ". ") }
+func (t Tool) Refusal() string {
+	return strings.Join(t.differences(func(d difference) bool { return d.certain }), ". ")
+}
 
 // Warning names the other settings that are not known to work, and the end of a chain that is incomplete.
 func (t Tool) Warning() string {
-	all := t.differences(false)
+	all := t.differences(func(d difference) bool { return !d.certain })
 	if t.unread != (Ref{}) {
 		all = append(all, t.unread.String()+" was not read, so the hub cannot tell whether it gets commits to branch "+t.repository.Branch+
 			" (docs/gitops.md#prepare-the-gitops-tool)")
@@ -113,8 +115,12 @@ func (t Tool) Rollback(since time.Time) string {
 	})
 }
 
-// State names the object that a commit waits for, and quotes its condition.
-func (t Tool) State() string { return cmp.Or(t.Blocker(), t.Operation(), t.first(object.describe)) }
+// State names the object that a commit waits for, and quotes its condition. A setting that can delay the commit follows.
+func (t Tool) State() string {
+	state := cmp.Or(t.Blocker(), t.Operation(), t.first(object.describe))
+	delays := t.differences(func(d difference) bool { return d.delays })
+	return strings.Join(append([]string{state}, delays...), ". ")
+}
 
 // condition returns Ready, or its equivalent for Argo CD.
 func (o object) condition() metav1.Condition {
