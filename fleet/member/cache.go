@@ -273,6 +273,14 @@ func (k *kindCache) Done() <-chan struct{} { return k.synced }
 // IsStopped reports whether the cache has ended.
 func (k *kindCache) IsStopped() bool { return k.stopped.Load() }
 
+// watchCount returns the number of watches, each of which starts with a list.
+func (c objectCache) watchCount() (n int) {
+	for _, k := range c.kinds {
+		n += len(k.watches)
+	}
+	return n
+}
+
 // failingSince returns the earliest time since which a watch has been failing, or zero if all watches work.
 func (c objectCache) failingSince() (first time.Time) {
 	for _, k := range c.kinds {

@@ -102,7 +102,6 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		return nil, "", err
 	}
 	requests := &http.Client{Transport: transport, Timeout: p.opts.RequestTimeout}
-	watches := &http.Client{Transport: watchdog.Timeouts(p.opts.RequestTimeout)(transport)}
 	probe, err := discovery.NewDiscoveryClientForConfigAndClient(cfg, requests)
 	if err != nil {
 		return nil, "", err
@@ -120,10 +119,10 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		return nil, "", err
 	}
 	defer queue.reading.Release(1)
-	ctx, cancel := context.WithTimeout(ctx, p.opts.ConnectTimeout)
+	reviewing, cancel := context.WithTimeout(ctx, p.reviewTimeout(c.Spec.Namespaces))
 	defer cancel()
 	e := &entry{Member: Member{Name: name}, hash: c.Hash, probe: probe.RESTClient()}
-	mapper, err := p.discover(ctx, e, cfg, requests, probe, &c.Spec)
+	mapper, err := p.discover(reviewing, e, cfg, requests, probe, &c.Spec)
 	if err != nil {
 		return nil, "", err
 	}
@@ -132,26 +131,33 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		_, err := p.discover(ctx, again, cfg, requests, probe, &c.Spec)
 		return again.Kinds, err
 	}
-	stream, err := newWatchClient(cfg, watches)
-	if err != nil {
+	if e.Cluster, err = p.newCluster(e, cfg, requests, mapper, c.Spec.Namespaces); err != nil {
 		return nil, "", err
 	}
-	e.Cluster, err = cluster.New(cfg, func(o *cluster.Options) {
+	if e.permissions, err = newPermissions(&c.Spec, reviewer{p, e.Cluster.GetClient(), e.probe, c.Spec.Namespaces}, e.Kinds, mapper); err != nil {
+		return nil, "", err
+	}
+	if err := e.permissions.checkFirst(reviewing, p.opts.Clock.Now()); err != nil {
+		return nil, "", err
+	}
+	return e, version, p.sync(ctx, e)
+}
+
+// newCluster returns the clients of a management cluster, and creates its cache without starting it.
+func (p *Provider) newCluster(e *entry, cfg *rest.Config, requests *http.Client, mapper meta.RESTMapper, namespaces []string) (cluster.Cluster, error) {
+	stream, err := newWatchClient(cfg, &http.Client{Transport: watchdog.Timeouts(p.opts.RequestTimeout)(requests.Transport)})
+	if err != nil {
+		return nil, err
+	}
+	return cluster.New(cfg, func(o *cluster.Options) {
 		o.Scheme, o.HTTPClient = p.opts.Scheme, requests
 		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mapper, nil }
 		o.NewCache = func(*rest.Config, cache.Options) (cache.Cache, error) {
-			e.cache = newObjectCache(e.Kinds.All(), c.Spec.Namespaces, origin{stream, mapper, p.transformFor(e), p.watchFailed(e), p.opts.Clock})
+			e.cache = newObjectCache(e.Kinds.All(), namespaces, origin{stream, mapper, p.transformFor(e), p.watchFailed(e), p.opts.Clock})
 			return e.cache, nil
 		}
 		o.Client.Cache = &client.CacheOptions{Unstructured: true}
 	})
-	if err != nil {
-		return nil, "", err
-	}
-	if e.permissions, err = newPermissions(&c.Spec, e.Kinds, mapper); err != nil {
-		return nil, "", err
-	}
-	return e, version, p.sync(ctx, e)
 }
 
 // discover finds the Cluster API kinds that a management cluster serves. The returned mapper holds only these and
@@ -173,7 +179,7 @@ func (p *Provider) discover(
 	if err != nil {
 		return nil, err
 	}
-	if err := e.chooseOptionalKinds(ctx, reviews, all, spec); err != nil {
+	if err := e.chooseOptionalKinds(ctx, reviewer{p, reviews, d.RESTClient(), spec.Namespaces}, all, spec); err != nil {
 		return nil, err
 	}
 	known := meta.NewDefaultRESTMapper(nil)
@@ -189,9 +195,9 @@ func (p *Provider) discover(
 }
 
 // chooseOptionalKinds omits the kinds that registrations of earlier releases may not list.
-func (m *Member) chooseOptionalKinds(ctx context.Context, c client.Client, mapper meta.RESTMapper, spec *fleetv1.ManagementClusterSpec) error {
+func (m *Member) chooseOptionalKinds(ctx context.Context, r reviewer, mapper meta.RESTMapper, spec *fleetv1.ManagementClusterSpec) error {
 	gvk := m.Kinds.Cluster.GroupVersion().WithKind("MachinePool")
-	switch found, err := listable(ctx, c, mapper, []schema.GroupVersionKind{gvk}, spec.Namespaces); {
+	switch found, err := listable(ctx, r, mapper, []schema.GroupVersionKind{gvk}); {
 	case meta.IsNoMatchError(err):
 	case err != nil:
 		return err
@@ -208,7 +214,7 @@ func (m *Member) chooseOptionalKinds(ctx context.Context, c client.Client, mappe
 			optional = append(optional, kind)
 		}
 	}
-	optional, err := listable(ctx, c, mapper, optional, spec.Namespaces)
+	optional, err := listable(ctx, r, mapper, optional)
 	m.Kinds.OtherControlPlanes = slices.Concat(required, optional)
 	return err
 }
@@ -227,6 +233,7 @@ var coreKinds = func() meta.RESTMapper {
 	m.Add(eventsv1.SchemeGroupVersion.WithKind("Event"), meta.RESTScopeNamespace)
 	m.Add(coordinationv1.SchemeGroupVersion.WithKind("Lease"), meta.RESTScopeNamespace)
 	m.Add(authorizationv1.SchemeGroupVersion.WithKind("SelfSubjectAccessReview"), meta.RESTScopeRoot)
+	m.Add(authorizationv1.SchemeGroupVersion.WithKind("SelfSubjectRulesReview"), meta.RESTScopeRoot)
 	return m
 }()
 
@@ -239,12 +246,8 @@ func (p *Provider) watchFailed(e *entry) func(context.Context, error) {
 	}
 }
 
-// sync starts the caches of a management cluster and waits until they have synced. After an error they are
-// stopped. It checks the hub's read permissions first, because without them the caches would never sync.
+// sync starts the caches of a management cluster and waits until they have synced. After an error they are stopped.
 func (p *Provider) sync(ctx context.Context, e *entry) error {
-	if _, err := e.permissions.check(ctx, e.Cluster.GetClient(), p.opts.Clock.Now()); err != nil {
-		return err
-	}
 	run, cancel := p.newContext()
 	e.run, e.cancel = run, cancel
 	err := p.startCaches(ctx, e)
@@ -256,14 +259,15 @@ func (p *Provider) sync(ctx context.Context, e *entry) error {
 
 func (p *Provider) startCaches(ctx context.Context, e *entry) error {
 	go func() { _ = e.Cluster.Start(e.run) }() // It stops when e.run is done.
-	ctx, cancel := context.WithCancel(ctx)
+	timeout := p.opts.ConnectTimeout + p.throttling(e.cache.watchCount())
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	defer context.AfterFunc(e.run, cancel)()
 	if !e.Cluster.GetCache().WaitForCacheSync(ctx) {
 		if e.cachedBytes.Load() > p.opts.MaxCached {
 			return errTooManyObjects
 		}
-		return fmt.Errorf("caches have not synced within %s%s", text.Duration(p.opts.ConnectTimeout), p.lastWatchError(e.Name))
+		return fmt.Errorf("caches have not synced within %s%s", text.Duration(timeout), p.lastWatchError(e.Name))
 	}
 	return nil
 }

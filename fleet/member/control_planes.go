@@ -5,13 +5,13 @@ package member
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/discovery"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 )
@@ -50,20 +50,22 @@ func otherControlPlanes(d discovery.DiscoveryInterface, inPlace []schema.GroupVe
 
 // listable returns the kinds that the hub may list. A registration of storage format 1 has no permissions for other control planes;
 // their clusters are reported as unsupported, and the management cluster stays usable.
-func listable(
-	ctx context.Context, c client.Client, mapper meta.RESTMapper, kinds []schema.GroupVersionKind, namespaces []string,
-) ([]schema.GroupVersionKind, error) {
-	var found []schema.GroupVersionKind
-	for _, gvk := range kinds {
+func listable(ctx context.Context, r reviewer, mapper meta.RESTMapper, kinds []schema.GroupVersionKind) ([]schema.GroupVersionKind, error) {
+	needed := make([]permission, len(kinds))
+	for i, gvk := range kinds {
 		mapping, err := mapper.RESTMapping(gvk.GroupKind(), gvk.Version)
 		if err != nil {
 			return nil, err
 		}
-		_, may, err := allowed(ctx, c, permission{verb: "list", resource: mapping.Resource.GroupResource()}, namespaces)
-		if err != nil {
-			return nil, err
-		}
-		if may {
+		needed[i] = permission{verb: "list", resource: mapping.Resource.GroupResource()}
+	}
+	missing, err := r.missing(ctx, needed)
+	if err != nil {
+		return nil, err
+	}
+	var found []schema.GroupVersionKind
+	for i, gvk := range kinds {
+		if !slices.ContainsFunc(missing, func(m missingPermission) bool { return m.permission == needed[i] }) {
 			found = append(found, gvk)
 		}
 	}

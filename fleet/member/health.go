@@ -34,6 +34,8 @@ const (
 	Unauthorized State = "Unauthorized"
 	// APIMissing means that the cluster is reachable, but does not serve Cluster API.
 	APIMissing State = "APIMissing"
+	// unreviewed means that the cluster is reachable, but is not connected because its access reviews fail.
+	unreviewed State = "Unreviewed"
 )
 
 // Health is the result of the last requests to a management cluster.
@@ -137,6 +139,8 @@ func stateOf(err error) State {
 		return Unauthorized
 	case meta.IsNoMatchError(err):
 		return APIMissing
+	case isUnreviewed(err):
+		return unreviewed
 	default:
 		return Unreachable
 	}

@@ -11,7 +11,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -26,9 +25,8 @@ const infoInterval = time.Minute
 type info struct {
 	// clusterID is the UID of its namespace kube-system.
 	clusterID string
-	// provider and agent report whether a provider's controllers and windlass-engine are running. drain reports
-	// whether nodes can be drained.
-	provider, agent, drain bool
+	// provider and agent report whether a provider's controllers and windlass-engine are running.
+	provider, agent bool
 	// format1Agent means that the Lease of the agent lacks the label that agents set since format 2.
 	format1Agent bool
 	// readAt is zero if not all of it could be read.
@@ -61,10 +59,6 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 		}
 		s.agent = isRenewed(leases, r.Clock.Now())
 		s.format1Agent = !slices.ContainsFunc(leases, func(l coordinationv1.Lease) bool { return l.Labels[protocol.FormatLabel] != "" })
-	}
-	secrets := permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
-	if _, s.drain, err = allowed(ctx, m.Cluster.GetClient(), secrets, spec.Namespaces); err != nil {
-		return s, fmt.Errorf("checking access to the kubeconfig Secrets of workload clusters: %w", err)
 	}
 	s.readAt = r.Clock.Now()
 	return s, nil

@@ -10,11 +10,8 @@ import (
 	"strings"
 	"time"
 
-	authorizationv1 "k8s.io/api/authorization/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -88,22 +85,29 @@ func permissionsFor(spec *fleetv1.ManagementClusterSpec, controlPlanes, others [
 	return all
 }
 
-// permissionsInterval is how often all permissions are rechecked, which takes about 25 requests.
+// permissionsInterval is how often all permissions are rechecked. That takes about 25 requests, or 50 and one for each namespace.
 const permissionsInterval = time.Hour
+
+// readSecrets is the permission to read the kubeconfigs of workload clusters, which drains need.
+var readSecrets = permission{verb: "get", resource: schema.GroupResource{Resource: "secrets"}}
 
 // permissions tracks the permissions that the hub needs in one management cluster, and those missing at the last
 // check.
 type permissions struct {
 	spec      *fleetv1.ManagementClusterSpec
+	reviewer  reviewer
 	needed    []permission
 	missing   []missingPermission
 	checkedAt time.Time
+	// drain is whether the hub had readSecrets at drainCheckedAt.
+	drain          bool
+	drainCheckedAt time.Time
 
 	confinement confinement
 }
 
 // newPermissions returns the permissions needed in a management cluster that serves these kinds.
-func newPermissions(spec *fleetv1.ManagementClusterSpec, kinds capi.Kinds, mapper meta.RESTMapper) (*permissions, error) {
+func newPermissions(spec *fleetv1.ManagementClusterSpec, r reviewer, kinds capi.Kinds, mapper meta.RESTMapper) (*permissions, error) {
 	var of [2][]schema.GroupResource
 	for i, list := range [...][]schema.GroupVersionKind{kinds.ControlPlanes, kinds.OtherControlPlanes} {
 		for _, gvk := range list {
@@ -114,7 +118,7 @@ func newPermissions(spec *fleetv1.ManagementClusterSpec, kinds capi.Kinds, mappe
 			of[i] = append(of[i], mapping.Resource.GroupResource())
 		}
 	}
-	return &permissions{spec: spec, needed: permissionsFor(spec, of[0], of[1])}, nil
+	return &permissions{spec: spec, reviewer: r, needed: permissionsFor(spec, of[0], of[1])}, nil
 }
 
 // missingPermission is a permission that the hub lacks in a namespace, or cluster-wide if the namespace is empty.
@@ -135,36 +139,53 @@ type notPermittedError struct{ text string }
 
 func (e *notPermittedError) Error() string { return e.text }
 
-// check finds the missing permissions, unless it did so recently. Missing ones are rechecked on every call, so
-// that a new role takes effect quickly. It returns the reason why clusters cannot be upgraded, or an error if the
-// management cluster cannot even be read.
-func (r *permissions) check(ctx context.Context, c client.Client, now time.Time) (notUpgraded string, err error) {
-	ask := r.needed
-	switch {
-	case len(r.missing) > 0:
-		ask = nil
-		for _, m := range r.missing {
-			ask = append(ask, m.permission)
-		}
-	case !r.checkedAt.IsZero() && now.Sub(r.checkedAt) < permissionsInterval:
-		return "", nil
+// due returns the permissions to check now. Missing ones are rechecked on every call, so that a new role takes effect quickly.
+func (r *permissions) due(now time.Time) (due []permission) {
+	for _, m := range r.missing {
+		due = append(due, m.permission)
 	}
-	var missing []missingPermission
-	for _, needed := range ask {
-		namespace, allowed, err := allowed(ctx, c, needed, r.spec.Namespaces)
-		if err != nil {
-			return "", fmt.Errorf("checking whether the hub may %s there: %w", needed, err)
-		}
-		if !allowed {
-			missing = append(missing, missingPermission{needed, namespace})
-		}
+	if len(due) == 0 && now.Sub(r.checkedAt) >= permissionsInterval {
+		due = slices.Clone(r.needed)
 	}
-	r.missing, r.checkedAt = missing, now
-	why := r.explain()
-	if slices.ContainsFunc(missing, func(m missingPermission) bool { return !m.upgrade }) {
-		return "", &notPermittedError{why}
+	if now.Sub(r.drainCheckedAt) >= infoInterval {
+		due = append(due, readSecrets)
 	}
-	return why, nil
+	return due
+}
+
+// check reviews the permissions that are due. After an error the last results stay, and the next call repeats the review.
+func (r *permissions) check(ctx context.Context, now time.Time) error {
+	due := r.due(now)
+	missing, err := r.reviewer.missing(ctx, due)
+	if err != nil {
+		return err
+	}
+	isSecrets := func(m missingPermission) bool { return m.permission == readSecrets }
+	if slices.Contains(due, readSecrets) {
+		r.drain = !slices.ContainsFunc(missing, isSecrets)
+		r.drainCheckedAt = now
+	}
+	if slices.ContainsFunc(due, func(p permission) bool { return p != readSecrets }) {
+		r.missing = slices.DeleteFunc(missing, isSecrets)
+		r.checkedAt = now
+	}
+	return nil
+}
+
+// checkFirst is check for a new connection, whose caches would never sync without the permissions to read.
+func (r *permissions) checkFirst(ctx context.Context, now time.Time) error {
+	if err := r.check(ctx, now); err != nil {
+		return err
+	}
+	return r.readError()
+}
+
+// readError returns an error if the last check found that the management cluster cannot even be read.
+func (r *permissions) readError() error {
+	if slices.ContainsFunc(r.missing, func(m missingPermission) bool { return !m.upgrade }) {
+		return &notPermittedError{r.explain()}
+	}
+	return nil
 }
 
 // explain describes the missing permissions and how to grant them.
@@ -181,30 +202,4 @@ func (r *permissions) explain() string {
 		words = append(words, fmt.Sprintf("and %d more", more))
 	}
 	return fmt.Sprintf("the hub's ServiceAccount may not %s; register the management cluster again", strings.Join(words, ", "))
-}
-
-// allowed checks whether the hub has a permission in the given namespaces, or cluster-wide if there are none. If
-// not, it returns the first namespace in which the permission is missing.
-func allowed(ctx context.Context, c client.Client, r permission, namespaces []string) (notIn string, ok bool, err error) {
-	ask := func(namespace string) (bool, error) {
-		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{
-			ResourceAttributes: &authorizationv1.ResourceAttributes{
-				Namespace: namespace, Verb: r.verb, Group: r.resource.Group, Resource: r.resource.Resource, Name: r.name,
-			},
-		}}
-		err := c.Create(ctx, review)
-		return review.Status.Allowed, err
-	}
-	// Most registrations use a ClusterRoleBinding, so one review covers any number of namespaces. A single namespace needs only its own.
-	if len(namespaces) != 1 || r.everywhere {
-		if ok, err = ask(metav1.NamespaceAll); ok || err != nil || r.everywhere {
-			return "", ok, err
-		}
-	}
-	for _, namespace := range namespaces {
-		if ok, err = ask(namespace); !ok || err != nil {
-			return namespace, false, err
-		}
-	}
-	return "", len(namespaces) > 0, nil
 }

@@ -34,7 +34,8 @@ type Options struct {
 	Scheme *runtime.Scheme
 	// ControlPlanes are the control plane kinds to watch where they are served. Default CK8sControlPlane.
 	ControlPlanes []schema.GroupKind
-	// ConnectTimeout limits one Connect, excluding its time in the queue. Default 30 s.
+	// ConnectTimeout limits the permission checks of a Connect, and then the sync of its caches. It excludes the time in the queue, and
+	// the delay that QPS causes with many namespaces. Default 30 s.
 	ConnectTimeout time.Duration
 	// MaxDialing limits the concurrent first probes of each connectQueue. It is high because an unreachable
 	// management cluster occupies its slot for ProbeTimeout. Default 128.

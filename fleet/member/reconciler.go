@@ -263,7 +263,7 @@ func (r *Reconciler) readDetails(
 	}
 	f.served, f.machinePoolsUnread = []string{e.Kinds.Cluster.Version}, e.MachinePoolsUnread
 	now := r.Clock.Now()
-	if f.notUpgraded, f.readError = e.permissions.check(ctx, e.Cluster.GetClient(), now); f.readError != nil {
+	if f.readPermissions(ctx, e.permissions, now); f.readError != nil {
 		return nil //nolint:nilerr // it is part of the findings
 	}
 	if !e.info.isFresh(&mc.Spec, now) {
@@ -282,6 +282,18 @@ func (r *Reconciler) readDetails(
 		return err
 	}
 	return r.countObjects(ctx, e, mc, f)
+}
+
+// readPermissions adds the hub's permissions to the findings. If they cannot be reviewed, the hub continues with the last result.
+func (f *findings) readPermissions(ctx context.Context, p *permissions, now time.Time) {
+	if err := p.check(ctx, now); isUnreviewed(err) {
+		f.unreviewed = stableText(err)
+	} else {
+		f.readError = err
+	}
+	f.readError = cmp.Or(f.readError, p.readError())
+	f.notUpgraded = p.explain()
+	f.drain = p.drain
 }
 
 // countObjects counts clusters and machines, and checks whether another ManagementCluster is a duplicate.

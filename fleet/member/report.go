@@ -35,6 +35,10 @@ type findings struct {
 	health                Health
 	// notUpgraded describes the missing permissions for upgrades.
 	notUpgraded string
+	// unreviewed is why the permissions of a connected management cluster could not be checked again.
+	unreviewed string
+	// drain reports whether nodes can be drained.
+	drain bool
 	// confined is the WriteConfined condition, or nil if the hub has read-only access.
 	confined *metav1.Condition
 	// registeredID is the identity that was found first. The current one, in info, is empty if it was not read.
@@ -94,7 +98,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	s.ServerVersion, s.ClusterAPIVersions, s.MachinePoolsUnread = f.health.ServerVersion, f.served, f.machinePoolsUnread
 	s.ClusterAPIRelease, s.Fingerprints = f.installation.release, f.installation.fingerprints
 	s.ClusterAPIReleases = f.installation.conflicting
-	s.Engine = engineStatus(s.Engine, f.info)
+	s.Engine = engineStatus(s.Engine, f)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
 	if s.LastProbeTime == nil || now.Sub(s.LastProbeTime.Time) >= probeTimeInterval {
 		s.LastProbeTime = new(metav1.NewTime(now))
@@ -102,9 +106,9 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 }
 
 // engineStatus keeps the key prefix that a hub of format 1 reported for as long as an agent of that format uses it.
-func engineStatus(old *fleetv1.EngineStatus, i info) *fleetv1.EngineStatus {
-	s := &fleetv1.EngineStatus{ProviderPresent: i.provider, AgentPresent: i.agent, Drain: i.drain}
-	if old != nil && old.KeyPrefix == protocol.ProviderPrefix && i.format1Agent && !i.provider {
+func engineStatus(old *fleetv1.EngineStatus, f findings) *fleetv1.EngineStatus {
+	s := &fleetv1.EngineStatus{ProviderPresent: f.provider, AgentPresent: f.agent, Drain: f.drain}
+	if old != nil && old.KeyPrefix == protocol.ProviderPrefix && f.format1Agent && !f.provider {
 		s.KeyPrefix = old.KeyPrefix
 	}
 	return s
@@ -172,12 +176,16 @@ func authorized(f findings) metav1.Condition {
 	switch {
 	case f.health.State == Unauthorized:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UnauthorizedReason, f.health.Message
+	case f.health.State == unreviewed:
+		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, fleetv1.NotObservedReason, f.health.Message
 	case f.health.State != Ready && f.health.State != APIMissing:
 		c.Status, c.Reason = metav1.ConditionUnknown, fleetv1.UnreachableReason
 	case f.readError != nil:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UnauthorizedReason, f.readError.Error()
 	case f.notUpgraded != "":
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.UpgradeNotPermittedReason, f.notUpgraded
+	case f.unreviewed != "":
+		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, fleetv1.NotObservedReason, f.unreviewed
 	}
 	return c
 }
@@ -187,7 +195,7 @@ func clusterAPIInstalled(f findings) metav1.Condition {
 	switch {
 	case f.health.State == APIMissing:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, fleetv1.NotAManagementClusterReason, f.health.Message
-	case f.health.State != Ready:
+	case f.health.State != Ready && f.health.State != unreviewed: // The reviews come after the discovery.
 		c.Status, c.Reason = metav1.ConditionUnknown, fleetv1.UnreachableReason
 	}
 	return c
@@ -203,7 +211,8 @@ func ready(f findings) metav1.Condition {
 		return c
 	}
 	for _, part := range [...]metav1.Condition{reachable(f), authorized(f), clusterAPIInstalled(f)} {
-		if part.Status != metav1.ConditionTrue && part.Reason != fleetv1.UpgradeNotPermittedReason {
+		usesLastReview := part.Reason == fleetv1.NotObservedReason && f.health.State == Ready
+		if part.Status != metav1.ConditionTrue && part.Reason != fleetv1.UpgradeNotPermittedReason && !usesLastReview {
 			c.Status, c.Reason, c.Message = metav1.ConditionFalse, part.Reason, part.Message
 			return c
 		}

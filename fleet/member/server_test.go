@@ -63,6 +63,9 @@ type server struct {
 	// followed by " in <namespace>". reviews counts the access reviews, except those for Secrets.
 	denied  atomic.Pointer[[]string]
 	reviews atomic.Int32
+	// rules returns the rules of a namespace. If it is nil, rules reviews are not served. stalled makes access reviews fail.
+	rules   func(namespace string) []authorizationv1.ResourceRule
+	stalled atomic.Bool
 	// confined makes the server deny the same writes as config/member/writes.yaml. tried counts these writes.
 	confined atomic.Bool
 	tried    atomic.Int32
@@ -135,6 +138,10 @@ func (s *server) answer(w http.ResponseWriter, r *http.Request) {
 		reply(w, http.StatusOK, object{"gitVersion": "v1.33.1"})
 	case path == "/apis/coordination.k8s.io/v1/leases":
 		reply(w, http.StatusOK, object{"kind": "LeaseList", "apiVersion": "coordination.k8s.io/v1", "items": s.leases(wants.Get("fieldSelector"))})
+	case path == "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews" && s.rules != nil:
+		s.listRules(w, r)
+	case path == "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews" && s.stalled.Load():
+		reply(w, http.StatusGatewayTimeout, object{"kind": "Status", "status": "Failure", "code": 504, "reason": "Timeout", "message": "timed out"})
 	case path == "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews":
 		s.review(w, r)
 	case path == "/api/v1/namespaces/kube-system":
@@ -202,15 +209,31 @@ func (s *server) leases(selector string) []object {
 	return []object{{"metadata": object{"name": "l", "namespace": "x", "labels": s.leaseLabels}, "spec": object{"renewTime": s.renewed}}}
 }
 
-// review handles a SelfSubjectAccessReview.
-func (s *server) review(w http.ResponseWriter, r *http.Request) {
-	asked := &authorizationv1.SelfSubjectAccessReview{}
+// decodeRequest reports whether the body of a request is valid, and answers it if not.
+func decodeRequest(w http.ResponseWriter, r *http.Request, into runtime.Object) bool {
 	body, err := io.ReadAll(r.Body)
 	if err == nil {
-		_, _, err = clientgoscheme.Codecs.UniversalDeserializer().Decode(body, nil, asked)
+		_, _, err = clientgoscheme.Codecs.UniversalDeserializer().Decode(body, nil, into)
 	}
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
+	}
+	return err == nil
+}
+
+// listRules handles a SelfSubjectRulesReview.
+func (s *server) listRules(w http.ResponseWriter, r *http.Request) {
+	if asked := (&authorizationv1.SelfSubjectRulesReview{}); decodeRequest(w, r, asked) {
+		reply(w, http.StatusCreated, object{
+			"kind": "SelfSubjectRulesReview", "apiVersion": "authorization.k8s.io/v1", "status": object{"resourceRules": s.rules(asked.Spec.Namespace)},
+		})
+	}
+}
+
+// review handles a SelfSubjectAccessReview.
+func (s *server) review(w http.ResponseWriter, r *http.Request) {
+	asked := &authorizationv1.SelfSubjectAccessReview{}
+	if !decodeRequest(w, r, asked) {
 		return
 	}
 	about := asked.Spec.ResourceAttributes

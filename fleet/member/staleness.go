@@ -23,7 +23,8 @@ const (
 
 // outdated reports whether a connection must be replaced, because its cache is stale or its kinds have changed.
 func (p *Provider) outdated(ctx context.Context, e *entry) bool {
-	if since := e.cache.failingSince(); !since.IsZero() && p.opts.Clock.Since(since) >= watchGrace {
+	grace := watchGrace + p.throttling(e.cache.watchCount())
+	if since := e.cache.failingSince(); !since.IsZero() && p.opts.Clock.Since(since) >= grace {
 		if p.Health(e.Name).State == Ready {
 			p.recordFailure(e.Name, fmt.Errorf("its objects cannot be watched%s", p.lastWatchError(e.Name)))
 		}

@@ -88,8 +88,9 @@ func (h Hub) read(ctx context.Context, mc *fleetv1.ManagementCluster) ([]fleetv1
 	case ready == nil || ready.ObservedGeneration < mc.Generation:
 		return nil, false, nil
 	case ready.Status != metav1.ConditionTrue:
-		// The cluster may not be reachable yet, or the new RBAC permissions may not have propagated. Any other reason requires action.
-		if ready.Reason == fleetv1.UnreachableReason || ready.Reason == fleetv1.UnauthorizedReason {
+		// The cluster may not be reachable yet, or the new RBAC permissions may not have propagated or been checked. Any other reason
+		// requires action.
+		if slices.Contains([]string{fleetv1.UnreachableReason, fleetv1.UnauthorizedReason, fleetv1.NotObservedReason}, ready.Reason) {
 			return nil, false, nil
 		}
 		return nil, true, h.notReady(mc, 0)

@@ -127,7 +127,7 @@ const (
 	// Stable, so a soak continues.
 	// +windlass:reason=WorkloadCluster
 	ScalingReason = "Scaling"
-	// NotObservedReason means that the health is unknown.
+	// NotObservedReason means that the health is unknown; on a ManagementCluster, the hub's permissions could not be checked.
 	// +windlass:reason=WorkloadCluster;event
 	NotObservedReason = "NotObserved"
 	// PausedReason means that the Cluster is paused.
