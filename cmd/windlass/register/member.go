@@ -10,6 +10,7 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
+	"sync"
 	"time"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
@@ -75,12 +76,42 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 	}
 	for _, o := range objects {
 		needed[key(o)] = true
+	}
+	err = forEach(objects, func(o *unstructured.Unstructured) error {
 		err := m.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), fieldOwner, client.ForceOwnership)
 		if err != nil && !lacksPolicies(o.GroupVersionKind(), err) {
 			return fmt.Errorf("applying %s: %w", key(o), err)
 		}
+		return nil
+	})
+	if err != nil {
+		return err
 	}
 	return m.remove(ctx, r.Identity.label(r.Name), needed)
+}
+
+// forEach calls do for the objects in order, and stops after an error. Consecutive RoleBindings are handled concurrently, because
+// a registration can have 900.
+func forEach(objects []*unstructured.Unstructured, do func(*unstructured.Unstructured) error) error {
+	const maxRequests = 16
+	isBinding := func(i int) bool { return i < len(objects) && objects[i].GetKind() == "RoleBinding" }
+	for len(objects) > 0 {
+		n := 1
+		for n < maxRequests && isBinding(0) && isBinding(n) {
+			n++
+		}
+		errs := make([]error, n)
+		var requests sync.WaitGroup
+		for i, o := range objects[:n] {
+			requests.Go(func() { errs[i] = do(o) })
+		}
+		requests.Wait()
+		if err := cmp.Or(errs...); err != nil {
+			return err
+		}
+		objects = objects[n:]
+	}
+	return nil
 }
 
 // lacksPolicies reports whether an error means that the management cluster predates the admission policies of Kubernetes
@@ -113,14 +144,20 @@ func (m Member) remove(ctx context.Context, label string, except map[string]bool
 		} else if err != nil {
 			return fmt.Errorf("listing the objects that were created for %s: %w", label, err)
 		}
+		var obsolete []*unstructured.Unstructured
 		for i := range made.Items {
-			o := &made.Items[i]
-			if except[key(o)] {
-				continue
+			if o := &made.Items[i]; !except[key(o)] {
+				obsolete = append(obsolete, o)
 			}
+		}
+		err := forEach(obsolete, func(o *unstructured.Unstructured) error {
 			if err := m.deleteObject(ctx, o); err != nil {
 				return fmt.Errorf("deleting %s: %w", key(o), err)
 			}
+			return nil
+		})
+		if err != nil {
+			return err
 		}
 	}
 	return nil

@@ -82,7 +82,7 @@ func (o *options) connectTo(m memberFlags) func() (client.Client, error) {
 		if config == nil {
 			return nil, errors.New("--member-context must not be empty")
 		}
-		config.Timeout, config.QPS = 30*time.Second, -1
+		config.Timeout = 30 * time.Second
 		return o.Connect(config)
 	}
 }

@@ -183,6 +183,7 @@ func (m *memberFlags) config(hubs string) (*rest.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("loading the management cluster's kubeconfig: %w; see --member-context and --member-kubeconfig", err)
 	}
+	config.QPS = -1 // Commands make several requests for each namespace, and client-go's default allows five a second.
 	return config, nil
 }
 
