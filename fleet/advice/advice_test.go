@@ -118,6 +118,8 @@ func TestAProblemOfAManagementClusterIsListedOnce(t *testing.T) {
 		"an expired token":             {fleetv1.UnauthorizedReason, 0, []string{"Unauthorized register"}},
 		"a rotated CA":                 {fleetv1.UnreachableReason, 0, []string{"Unreachable register", "ExpiresSoon register"}},
 		"a new connection":             {fleetv1.ConnectingReason, time.Minute, []string{"ExpiresSoon register"}},
+		"a failed access review":       {fleetv1.NotObservedReason, time.Minute, []string{"ExpiresSoon register"}},
+		"reviews that keep failing":    {fleetv1.NotObservedReason, 3 * time.Hour, []string{"NotObserved describe", "ExpiresSoon register"}},
 		"a connection that takes long": {fleetv1.ConnectingReason, 3 * time.Hour, []string{"Connecting describe", "ExpiresSoon register"}},
 	} {
 		mc := &fleetv1.ManagementCluster{Status: fleetv1.ManagementClusterStatus{Conditions: []metav1.Condition{

@@ -77,13 +77,16 @@ func (a advisor) managementCluster(mc *fleetv1.ManagementCluster) (items []Item)
 	s := a.subjectOf(mc)
 	s.member = mc.Name
 	name, clusters := "management cluster "+s.label(), text.Count(int(ptr.Deref(mc.Status.Clusters, 0)), "cluster")
+	ready := meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition)
 	switch why := Problem(mc); {
 	case why == nil:
 		items = s.itemsFor(a.absentRefresher(mc), name+" cannot upgrade machines in place")
-	case why.Reason == fleetv1.ConnectingReason && !a.outlasted(policy.ReasonMemberUnreachable, why.Since.Time):
+	case mayClear(why.Reason) && !a.outlasted(policy.ReasonMemberUnreachable, why.Since.Time):
 	case why.Reason == fleetv1.TooManyClustersReason:
 		items = s.itemsFor(why, name+" has more clusters than the "+fmt.Sprint(ptr.Deref(mc.Status.Clusters, 0))+" that the hub manages")
-	case meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition):
+	case ready && why.Reason == fleetv1.NotObservedReason:
+		items = s.itemsFor(why, name+" continues with the hub's permissions as last checked")
+	case ready:
 		items = s.itemsFor(why, name+" is read-only, and its "+clusters+" wait")
 	default:
 		items = s.itemsFor(why, name+" is not ready, and its "+clusters+" wait")
@@ -98,6 +101,11 @@ func (a advisor) managementCluster(mc *fleetv1.ManagementCluster) (items []Item)
 		items = append(items, s.item(poolsUnread, name+": the hub may not list MachinePools, and detects them only by the worker counts of a Cluster"))
 	}
 	return append(items, s.itemsFor(expiringCredential(mc), "the hub's credential for "+name+" expires soon")...)
+}
+
+// mayClear reports whether a problem of a management cluster usually ends by itself.
+func mayClear(reason string) bool {
+	return reason == fleetv1.ConnectingReason || reason == fleetv1.NotObservedReason
 }
 
 // expiringCredential returns nil for a credential that is already rejected, which is the Problem of its management cluster.
