@@ -22,13 +22,13 @@ func Migrate(
 	rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, clusters []*fleetv1.WorkloadCluster,
 ) ([]*fleetv1.Rollout, []*fleetv1.ClusterUpgrade) {
 	unnamed := withoutArtifact(rollouts, upgrades)
-	if len(unnamed) == 0 {
+	if len(unnamed) == 0 && !slices.ContainsFunc(rollouts, lacksCancellation) {
 		return rollouts, upgrades
 	}
 	rollouts, upgrades = slices.Clone(rollouts), slices.Clone(upgrades)
 	byName := ByName(clusters)
 	for i, ro := range rollouts {
-		if len(unnamed[ro.UID]) == 0 {
+		if len(unnamed[ro.UID]) == 0 && !lacksCancellation(ro) {
 			continue
 		}
 		var named []*fleetv1.ClusterUpgrade
@@ -63,16 +63,42 @@ func withoutArtifact(rollouts []*fleetv1.Rollout, upgrades []*fleetv1.ClusterUpg
 	return indexes
 }
 
+// lacksCancellation reports whether a Rollout was cancelled without a record of its artifacts. An export or a restored hub may
+// not have its ClusterUpgrades.
+func lacksCancellation(ro *fleetv1.Rollout) bool {
+	s := &ro.Status
+	planned := s.Plan != nil && s.Plan.Total > 0 && !s.Plan.Migrated
+	return planned && s.Phase == fleetv1.RolloutCancelled && s.EndedAt != nil && len(s.Artifacts) == 0
+}
+
 func migratedRollout(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, clusters map[string]*fleetv1.WorkloadCluster) *fleetv1.Rollout {
 	if ro.Status.Plan.Migrated {
 		return ro
 	}
 	next := ro.DeepCopy()
 	next.Status.Plan.Migrated = true
-	if ro.Status.EndedAt != nil && len(ro.Status.Artifacts) == 0 {
+	switch {
+	case ro.Status.EndedAt == nil, len(ro.Status.Artifacts) > 0:
+	case len(upgrades) == 0:
+		next.Status.Artifacts = cancelledEverywhere(ro.Spec.Target, clusters)
+	default:
 		next.Status.Artifacts = finalEvidence(ro, upgrades, clusters)
 	}
 	return next
+}
+
+// cancelledEverywhere returns status.artifacts of a cancelled Rollout whose clusters are not known.
+func cancelledEverywhere(t fleetv1.Target, clusters map[string]*fleetv1.WorkloadCluster) (all []fleetv1.RolloutArtifact) {
+	var names []string
+	artifact := artifactNamer(t)
+	for _, wc := range clusters {
+		names = append(names, artifact(wc, false), artifact(wc, true))
+	}
+	names = distinct(names)
+	for _, name := range names[:min(len(names), fleetv1.MaxArtifacts)] {
+		all = append(all, fleetv1.RolloutArtifact{Artifact: fleetv1.Artifact{Name: name, Evidence: fleetv1.ArtifactUntested, Cancelled: true}})
+	}
+	return all
 }
 
 // finalEvidence returns status.artifacts of a Rollout that has ended. An artifact has passed if the hub has installed it in a cluster,

@@ -84,10 +84,8 @@ func (s Series) abandonedAt(last release.Rollout) (at time.Time, abandoned bool)
 	if catalog.blocked(last.Version) != "" || catalog.withdrawn(last.Version) != "" || !catalog.has(last.Version) {
 		return ro.CreationTimestamp.Time, true
 	}
-	// A later Rollout lists the cancelled artifacts that it omits.
-	cancelled := ro.Status.Phase == fleetv1.RolloutCancelled || len(ro.Status.Artifacts) > 0
 	continues := slices.ContainsFunc(ro.Status.Artifacts, func(a fleetv1.RolloutArtifact) bool { return !a.Cancelled })
-	return last.EndedAt, !last.Running && cancelled && !continues
+	return last.EndedAt, !last.Running && len(ro.Status.Artifacts) > 0 && !continues
 }
 
 // withEachValues returns a release for the current values of a version, and one for each retained set. in is the plan's input

@@ -74,7 +74,7 @@ func TestAMigratedCancellationBlocksNoLaterImage(t *testing.T) {
 	f.wantArtifacts(fleetv1.Artifact{Name: newVersion + " with image=a", Evidence: fleetv1.ArtifactUntested, Cancelled: true})
 	f.wantFleet(time.Hour, 1, initial, initial)
 	f.setImages("b")
-	f.wantFleet(4*time.Hour, 2, "b", "b")
+	f.wantFleet(8*time.Hour, 2, "b", "b") // The cancelled version does not follow.
 }
 
 func TestARunningRolloutIsMigratedOnceAndKeepsItsSoak(t *testing.T) {
