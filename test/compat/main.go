@@ -5,6 +5,9 @@
 //
 // The public interface is described as facts, one per line: a CRD field with its type, an enum value, a flag, an exported Go
 // declaration. The directory released has the facts of each release, and each of them must still hold.
+//
+// Those show that a name still exists. The directory cases has inputs that show what it means, and decisions has what the last
+// release decides for them. The CLI must decide the same, except for a list of corrections.
 package main
 
 import (
@@ -35,13 +38,18 @@ func run(root, record string) error {
 	if err != nil {
 		return err
 	}
-	if record != "" {
-		return os.WriteFile(filepath.Join(records, record+".txt"), []byte(strings.Join(current, "\n")+"\n"), 0o644)
-	}
-	if err := check(os.DirFS(records), current); err != nil {
+	decisions, err := decisionsOf(root)
+	if err != nil {
 		return err
 	}
-	fmt.Println("the released interfaces are intact")
+	if record != "" {
+		err := os.WriteFile(filepath.Join(records, record+".txt"), []byte(strings.Join(current, "\n")+"\n"), 0o644)
+		return errors.Join(err, recordDecisions(record, decisions))
+	}
+	if err := errors.Join(check(os.DirFS(records), current), checkDecisions(os.DirFS(decisionDirectory), decisions)); err != nil {
+		return err
+	}
+	fmt.Println("the released interfaces and decisions are intact")
 	return nil
 }
 
