@@ -67,10 +67,11 @@ type Fleet struct {
 	// Dir has the files of the release.
 	Dir string
 
-	// held keeps the refreshes running that are in progress at the time of the record.
-	held    chan struct{}
-	stop    context.CancelFunc
-	running sync.WaitGroup
+	// held keeps the refreshes of heldNodes running, which are in progress at the time of the record.
+	held      chan struct{}
+	heldNodes []string
+	stop      context.CancelFunc
+	running   sync.WaitGroup
 }
 
 // Start starts the API servers, and creates the workload clusters and the release's RBAC permissions in the management clusters.
@@ -81,7 +82,7 @@ func Start(ctx context.Context, t gitserver.T, dir string, log io.Writer) (*Flee
 	}
 	w.Sim().Default(k8sd.Done(300 * time.Millisecond))
 	w.Sim().Release(Target, Version)
-	f := &Fleet{World: w, Dir: dir, Members: map[string]*env.Management{}, held: make(chan struct{}), stop: func() {}}
+	f := &Fleet{World: w, Dir: dir, Members: map[string]*env.Management{}, held: make(chan struct{}), heldNodes: heldInAllRecords(), stop: func() {}}
 	var parts errgroup.Group
 	var mu sync.Mutex
 	parts.Go(func() (err error) { f.Hub, err = w.APIServer(ctx, "hub", fleetv1.AddToScheme); return err })

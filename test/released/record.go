@@ -57,8 +57,8 @@ type memberSnapshot struct {
 	Specs map[string]json.RawMessage `json:"specs,omitempty"`
 }
 
-// held are the nodes whose refresh is in progress in the record: control plane machines, and one worker.
-func held() []string {
+// heldInAllRecords are nodes whose refresh is in progress: control plane machines, and one worker.
+func heldInAllRecords() []string {
 	return []string{
 		Nodes(Provider, "first")[1], Nodes(K8sd, "first")[1], Nodes(K8sd, "canceled")[1], Nodes(Beside, "first")[3], Nodes(Agent, "first")[1],
 	}
@@ -70,7 +70,7 @@ func (f *Fleet) Play(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for _, node := range held() {
+	for _, node := range f.heldNodes {
 		if err := f.World.Sim().Script(node, k8sd.Done(0).Until(f.held)); err != nil {
 			return err
 		}
@@ -80,9 +80,10 @@ func (f *Fleet) Play(ctx context.Context) error {
 		return err
 	}
 	time.Sleep(approval.AdmissionDelay) // earlier approvals are not verified
-	for _, o := range scenario {
-		if o.GetKind() == "RolloutPolicy" {
-			time.Sleep(2 * time.Second) // for the inventory
+	firstPolicy := slices.IndexFunc(scenario, func(o *unstructured.Unstructured) bool { return o.GetKind() == "RolloutPolicy" })
+	for i, o := range scenario {
+		if i == firstPolicy {
+			time.Sleep(10 * time.Second) // for the inventory
 		}
 		if o.GetKind() != "Secret" {
 			if err := f.Hub.Client.Create(ctx, o); err != nil {
@@ -107,12 +108,12 @@ func (f *Fleet) Play(ctx context.Context) error {
 
 // awaitMiddle waits until all rollouts have reached the state that is recorded.
 func (f *Fleet) awaitMiddle(ctx context.Context, scenario []*unstructured.Unstructured) error {
-	if err := errors.Join(f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.startRecovery(ctx, scenario)); err != nil {
+	if err := errors.Join(f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.startRecovery(ctx, scenario), f.startWaits(ctx, scenario)); err != nil {
 		return err
 	}
 	err := poll(ctx, func() bool {
 		ended := f.Rollout(ctx, "ended").Status.EndedAt != nil
-		return ended && !slices.ContainsFunc(held(), func(node string) bool { return f.World.Sim().Refreshes(node) == 0 })
+		return ended && !slices.ContainsFunc(f.heldNodes, func(node string) bool { return f.World.Sim().Refreshes(node) == 0 })
 	})
 	time.Sleep(3 * time.Second) // for the annotations and the status
 	return err
@@ -150,7 +151,7 @@ func (f *Fleet) decide(ctx context.Context, policy, wave, by string, decision fl
 
 // Record writes stored.yaml.
 func (f *Fleet) Record(ctx context.Context) error {
-	s := recording{Time: time.Now().UTC().Truncate(time.Second), Members: map[string]memberSnapshot{}, Refreshing: held()}
+	s := recording{Time: time.Now().UTC().Truncate(time.Second), Members: map[string]memberSnapshot{}, Refreshing: f.heldNodes}
 	for _, post := range f.World.Sim().Log() {
 		if post.ChangeID != "" && !slices.Contains(s.Refreshing, post.Node) {
 			s.Refreshed = append(s.Refreshed, post.Node)
@@ -158,7 +159,7 @@ func (f *Fleet) Record(ctx context.Context) error {
 	}
 	for _, kind := range []string{
 		"ManagementCluster", "WorkloadCluster", "MaintenanceCalendar", "RolloutPolicy", "Rollout", "ClusterUpgrade", "Approval", "RolloutRecord",
-		"VersionCatalog", "ClusterRepository",
+		"VersionCatalog", "ClusterRepository", "Freeze", "RolloutAction",
 	} {
 		list := capi.List(fleetv1.GroupVersion.WithKind(kind))
 		if err := f.Hub.Client.List(ctx, list); err != nil && !meta.IsNoMatchError(err) {

@@ -8,11 +8,9 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
-	"github.com/windlass-dev/windlass/test/env"
 )
 
 // A scenario with the policy Recovered has two rollouts to GoodPatch in Provider, whose plans automatic recovery has changed. Only a
@@ -53,7 +51,7 @@ func (f *Fleet) startRecovery(ctx context.Context, scenario []*unstructured.Unst
 	if err := f.decide(ctx, Substituted, "rest", "approver", fleetv1.DecisionApproved); err != nil {
 		return err
 	}
-	if err := f.failBadPatch(ctx); err != nil {
+	if err := f.revertVersion(ctx, Recovered, Broken, badPatch); err != nil {
 		return err
 	}
 	if err := f.publishGoodPatch(ctx); err != nil {
@@ -67,29 +65,23 @@ func (f *Fleet) startRecovery(ctx context.Context, scenario []*unstructured.Unst
 	return f.awaitControlPlane(ctx, Broken, GoodPatch)
 }
 
-// failBadPatch reverts the version of Broken as its cluster owner, and waits until that failure has halted the rollout.
-func (f *Fleet) failBadPatch(ctx context.Context) error {
-	if err := f.awaitControlPlane(ctx, Broken, badPatch); err != nil {
+// revertVersion reverts the new version of a cluster as its cluster owner, and waits until that failure has halted the rollout.
+func (f *Fleet) revertVersion(ctx context.Context, policy, cluster, version string) error {
+	if err := f.awaitControlPlane(ctx, cluster, version); err != nil {
 		return err
 	}
-	if err := f.patch(ctx, build.ControlPlaneGVK(), Broken+"-cp", `{"spec":{"version":%q}}`, clusterSpec(Broken).Version()); err != nil {
+	if err := f.patch(ctx, build.ControlPlaneGVK(), cluster+"-cp", `{"spec":{"version":%q}}`, clusterSpec(cluster).Version()); err != nil {
 		return err
 	}
-	if err := poll(ctx, func() bool { return f.Rollout(ctx, Recovered).Status.Phase == fleetv1.RolloutHalted }); err != nil {
-		return fmt.Errorf("waiting for the rollout of %s to halt: %w", badPatch, err)
+	if err := poll(ctx, func() bool { return f.Rollout(ctx, policy).Status.Phase == fleetv1.RolloutHalted }); err != nil {
+		return fmt.Errorf("waiting for the rollout of %s to halt: %w", policy, err)
 	}
 	return nil
 }
 
 // publishGoodPatch adds GoodPatch to the catalog of Recovered, and waits for its Rollout.
 func (f *Fleet) publishGoodPatch(ctx context.Context) error {
-	catalog := &fleetv1.VersionCatalog{}
-	if err := f.Hub.Client.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: "patches"}, catalog); err != nil {
-		return err
-	}
-	patch := client.MergeFrom(catalog.DeepCopy())
-	catalog.Spec.Versions = append(catalog.Spec.Versions, fleetv1.ListedVersion{Version: GoodPatch})
-	if err := f.Hub.Client.Patch(ctx, catalog, patch); err != nil {
+	if err := f.publish(ctx, "patches", fleetv1.ListedVersion{Version: GoodPatch}); err != nil {
 		return err
 	}
 	if err := poll(ctx, func() bool { return f.Rollout(ctx, Recovered).Spec.Target.Version == GoodPatch }); err != nil {

@@ -47,7 +47,7 @@ func (f *Fleet) createForClusterAPI(ctx context.Context, t gitserver.T) error {
 	if err != nil || !hasPolicy(scenario, Committed) {
 		return err
 	}
-	err = f.createWithValues(ctx, t)
+	err = errors.Join(f.createWithValues(ctx, t), f.createForWaits(ctx, scenario))
 	if err != nil || !hasPolicy(scenario, Recovered) {
 		return err
 	}

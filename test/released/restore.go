@@ -39,6 +39,11 @@ func (f *Fleet) Restore(ctx context.Context) error {
 			return err
 		}
 	}
+	if hasPolicy(scenario, staging) {
+		if err := f.replaceWithNewImage(ctx, staging); err != nil {
+			return err
+		}
+	}
 	s, err := f.load(ctx)
 	if err != nil {
 		return err

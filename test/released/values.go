@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/gitserver"
 )
@@ -42,13 +43,37 @@ func (f *Fleet) createWithValues(ctx context.Context, t gitserver.T) error {
 	if err := f.Members[Provider].InstallSchemaless(ctx, machineTemplateKind); err != nil {
 		return err
 	}
+	return errors.Join(f.createReplaceable(ctx, Committed), f.createWithImage(ctx, Imaged))
+}
+
+// createWithImage creates a cluster with a ClusterClass, and oldImage in a variable.
+func (f *Fleet) createWithImage(ctx context.Context, cluster string) error {
 	return errors.Join(
-		f.createReplaceable(ctx, Committed), f.createReplaceable(ctx, Imaged), f.backdateMachines(ctx, Imaged),
-		f.SetImage(ctx, Imaged+"-cp", oldImage), f.SetImage(ctx, Imaged+"-a", oldImage),
-		f.patch(ctx, poolKind, Imaged+"-a", `{"metadata":{"labels":{%q:"a"}}}`, clusterv1.ClusterTopologyMachineDeploymentNameLabel),
-		f.patch(ctx, clusterv1.GroupVersion.WithKind("Cluster"), Imaged, `{"spec":{"topology":{"classRef":{"name":"standard"},"version":"v1.33.4",
+		f.createReplaceable(ctx, cluster), f.backdateMachines(ctx, cluster),
+		f.SetImage(ctx, cluster+"-cp", oldImage), f.SetImage(ctx, cluster+"-a", oldImage),
+		f.patch(ctx, poolKind, cluster+"-a", `{"metadata":{"labels":{%q:"a"}}}`, clusterv1.ClusterTopologyMachineDeploymentNameLabel),
+		f.patch(ctx, clusterv1.GroupVersion.WithKind("Cluster"), cluster, `{"spec":{"topology":{"classRef":{"name":"standard"},"version":"v1.33.4",
 			"variables":[{"name":"image","value":%q}],"workers":{"machineDeployments":[{"name":"a","class":"worker"}]}}}}`, oldImage),
 	)
+}
+
+// installNewImage plays Cluster API for the policy and the cluster of one name, until their rollout has succeeded.
+func (f *Fleet) installNewImage(ctx context.Context, name string) error {
+	if err := poll(ctx, func() bool { return f.hasNewImage(ctx, name) }); err != nil {
+		return err
+	}
+	if err := f.replaceWithNewImage(ctx, name); err != nil {
+		return err
+	}
+	return poll(ctx, func() bool { return f.Rollout(ctx, name).Status.Phase == fleetv1.RolloutSucceeded })
+}
+
+func (f *Fleet) replaceWithNewImage(ctx context.Context, cluster string) error {
+	err := errors.Join(f.SetImage(ctx, cluster+"-cp", NewImage), f.SetImage(ctx, cluster+"-a", NewImage))
+	for _, machine := range []string{"-cp-0", "-cp-1", "-cp-2", "-a-0"} {
+		err = errors.Join(err, f.ReplaceMachine(ctx, cluster+machine, clusterSpec(cluster).Version()))
+	}
+	return err
 }
 
 // backdateMachines makes the Machines of a cluster older than the recorded start of its upgrade. The time is fixed, so that
@@ -95,9 +120,12 @@ func (f *Fleet) awaitValues(ctx context.Context) error {
 	if f.Git == nil {
 		return nil
 	}
-	return poll(ctx, func() bool {
-		var c clusterv1.Cluster
-		err := f.Members[Provider].Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: Imaged}, &c)
-		return err == nil && f.Git.Pushes() > 0 && strings.Contains(string(c.Spec.Topology.Variables[0].Value.Raw), NewImage)
-	})
+	return poll(ctx, func() bool { return f.Git.Pushes() > 0 && f.hasNewImage(ctx, Imaged) })
+}
+
+// hasNewImage reports whether the variable of a cluster has NewImage.
+func (f *Fleet) hasNewImage(ctx context.Context, cluster string) bool {
+	var c clusterv1.Cluster
+	err := f.Members[Provider].Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: cluster}, &c)
+	return err == nil && strings.Contains(string(c.Spec.Topology.Variables[0].Value.Raw), NewImage)
 }

@@ -74,7 +74,9 @@ func expectCommittedPlan(got, recorded fleetv1.Rollout, waves []committedWave) {
 	Expect(got.Spec.Unreadable).To(BeEmpty())
 	Expect(got.Status.Unreadable).To(BeEmpty())
 	Expect(got.Spec).To(Equal(recorded.Spec))
-	Expect(got.Status.Plan).To(Equal(recorded.Status.Plan))
+	migrated := *recorded.Status.Plan
+	migrated.Migrated = true
+	Expect(got.Status.Plan).To(Equal(&migrated))
 	Expect(got.Status.Settings).To(MatchJSON(recorded.Status.Settings))
 	Expect(got.Status.Digest).To(Equal(recorded.Status.Digest))
 	Expect(got.Status.Actions).To(ContainElements(recorded.Status.Actions))

@@ -35,12 +35,15 @@ var releases = map[string]struct {
 	values bool
 	// recovery is set if it also has a rollout in the wave "recovery", and one with a stand-in for its canary.
 	recovery bool
+	// waits is set if it also has policies that wait.
+	waits bool
 }{
 	"5f7093c":  {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"94c51d1":  {install: installation.withHelm, oldCRD: "clusterupgrades", oldPolicy: "windlass-checkruns", clusterAPI: true},
 	"85c462b8": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true},
-	"2f033e3a": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, recovery: true},
+	"2f033e3a": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, recovery: true, waits: true},
+	"bc0073df": {install: installation.withHelm, oldCRD: "rollouts", clusterAPI: true, values: true, waits: true},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
@@ -61,6 +64,7 @@ var _ = Describe("Release", func() {
 func upgradeSpecs(release string) {
 	var in installation
 	var recovered, substituted fleetv1.Rollout // as the release has stored them
+	var waits map[string][]string
 	superseded := 0
 	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
@@ -70,7 +74,10 @@ func upgradeSpecs(release string) {
 		Expect(in.Restore(ctx)).To(Succeed())
 		recovered = in.Rollout(ctx, released.Recovered)
 		substituted = in.Rollout(ctx, released.Substituted)
-		_, err := in.Run(ctx, in.Members[released.Agent].Server, in.programs["windlass-engine"], "--allow-member-addresses=127.0.0.0/8")
+		var err error
+		waits, err = in.Waits(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		_, err = in.Run(ctx, in.Members[released.Agent].Server, in.programs["windlass-engine"], "--allow-member-addresses=127.0.0.0/8")
 		Expect(err).NotTo(HaveOccurred())
 		in.runKubelet()
 	}, NodeTimeout(30*time.Minute)) // the binaries may have to be built
@@ -96,6 +103,12 @@ func upgradeSpecs(release string) {
 			Expect(out).NotTo(ContainSubstring("is older than this CLI, and lacks"), "set oldCRD of this release")
 			Expect(out).To(ContainSubstring("these CRDs are older than this CLI, or were modified"))
 		}, NodeTimeout(time.Minute))
+	}
+
+	if releases[release].waits {
+		It("lets the new CLI show which rollouts the upgrade will create", func(ctx SpecContext) {
+			in.expectPlanToShowTheStarts(ctx, release, waits)
+		}, NodeTimeout(2*time.Minute))
 	}
 
 	It("is upgraded by windlass init, which keeps its ID and who refreshes the machines", func(ctx SpecContext) {
@@ -180,12 +193,19 @@ func upgradeSpecs(release string) {
 		Expect(in.refreshes(released.Beside, "rejected")).To(Equal([]int{0, 0, 0, 0}))
 	})
 
+	if releases[release].waits {
+		It("starts and stops nothing for the policies that wait, apart from the cases in the upgrade guide", func(ctx SpecContext) {
+			in.expectWaits(ctx, release, waits)
+		}, NodeTimeout(3*time.Minute))
+	}
+
 	It("keeps each Rollout, records those that end, and removes the finalizers of all that have ended", func(ctx SpecContext) {
 		Eventually(ctx, func(g Gomega) {
 			var rollouts fleetv1.RolloutList
 			var records fleetv1.RolloutRecordList
 			g.Expect(in.Hub.Client.List(ctx, &rollouts)).To(Succeed())
 			g.Expect(in.Hub.Client.List(ctx, &records)).To(Succeed())
+			rollouts.Items = slices.DeleteFunc(rollouts.Items, func(ro fleetv1.Rollout) bool { return strings.HasPrefix(ro.Name, released.WaitPrefix) })
 			got := map[string]int{}
 			for _, ro := range rollouts.Items {
 				got[ro.Spec.Policy.Name] += len(ro.Finalizers)

@@ -185,3 +185,203 @@ spec:
   recovery: Automatic
   anyTime: true
   change: {requestedBy: requester, reference: CHG0042}
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: Freeze
+metadata: {name: waits-frozen, namespace: fleet}
+spec:
+  scope: {clusters: [provider/shop/idle]}
+  by: operator
+  reference: CHG0042
+  reason: the policies below wait; see test/released/waits.go
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-young, namespace: fleet}
+spec:
+  target: {follow: {catalog: images, minAge: 72h}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-unverified, namespace: fleet}
+spec:
+  target: {follow: {catalog: images, after: waits-young}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-without-value, namespace: fleet}
+spec:
+  versions: [{version: v1.33.7}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-without-value, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-without-value}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-paused, namespace: fleet}
+spec:
+  target: {follow: {catalog: images}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+  paused: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-frozen, namespace: fleet}
+spec:
+  target: {follow: {catalog: images}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-cancelled, namespace: fleet}
+spec:
+  versions: [{version: v1.33.7, values: [{name: image, value: image-july}]}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-cancelled, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-cancelled}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-blocked, namespace: fleet}
+spec:
+  versions: [{version: v1.33.7, values: [{name: image, value: image-july}]}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-blocked, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-blocked}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-halted, namespace: fleet}
+spec:
+  target: {version: v1.34.3, minorUpgrade: Allow, clusterAPI: {}}
+  clusters: {names: [provider/shop/waits-halted]}
+  canaries: {names: [provider/shop/waits-halted]}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-moved, namespace: fleet}
+spec:
+  versions: [{version: v1.33.9}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-moved, namespace: fleet, annotations: {fleet.windlass.dev/accept-unverified: v1.33.9}}
+spec:
+  target: {follow: {catalog: waits-moved, minAge: 72h}, channel: "${minor}-classic/stable"}
+  clusters: {names: [k8sd/shop/waits-moved]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-continued, namespace: fleet}
+spec:
+  versions: [{version: v1.33.9}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-continued, namespace: fleet, annotations: {fleet.windlass.dev/accept-unverified: v1.33.9}}
+spec:
+  target: {follow: {catalog: waits-continued, minAge: 72h}, channel: "${minor}-classic/stable", onMoved: Continue}
+  clusters: {names: [k8sd/shop/waits-continued]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-after-cancellation, namespace: fleet}
+spec:
+  versions: [{version: v1.33.7, values: [{name: image, value: image-july}]}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-after-cancellation, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-after-cancellation}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-after-block, namespace: fleet}
+spec:
+  versions: [{version: v1.33.7, values: [{name: image, value: image-july}]}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-after-block, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-after-block}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: VersionCatalog
+metadata: {name: waits-staging, namespace: fleet}
+spec:
+  versions: [{version: v1.33.4, values: [{name: image, value: image-june, clusters: {matchLabels: {name: idle}}}, {name: image, value: image-july}]}]
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-staging, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-staging}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/waits-staging]}
+  canaries: {none: true}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: waits-outside-staging, namespace: fleet}
+spec:
+  target: {follow: {catalog: waits-staging, after: waits-staging}, clusterAPI: {variables: [{name: image, value: "${values.image}"}]}}
+  clusters: {names: [provider/shop/idle]}
+  canaries: {names: [provider/shop/idle]}
+  waves: [{name: rest, rest: true}]
+  anyTime: true
+  recovery: Automatic
+  paused: true

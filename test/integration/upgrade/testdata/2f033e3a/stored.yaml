@@ -7,8 +7,8 @@ git: |
   reset refs/heads/main
   commit refs/heads/main
   mark :2
-  author Alex <alex@example.com> 1798682505 +0000
-  committer Alex <alex@example.com> 1798682505 +0000
+  author Alex <alex@example.com> 1798762544 +0000
+  committer Alex <alex@example.com> 1798762544 +0000
   data 12
   Add clustersM 100644 :1 clusters/committed/values.yaml
 
@@ -19,27 +19,27 @@ git: |
 
   commit refs/heads/main
   mark :4
-  author Windlass <hub@windlass.invalid> 1798682604 +0000
-  committer Windlass <hub@windlass.invalid> 1798682604 +0000
+  author Windlass <hub@windlass.invalid> 1798762582 +0000
+  committer Windlass <hub@windlass.invalid> 1798762582 +0000
   data 156
   Upgrade provider/shop/committed to v1.34.3
 
-  Rollout: fleet/committed-7fe8d
+  Rollout: fleet/committed-9f9d7
   From: v1.33.4
   To: v1.34.3
-  Windlass-Upgrade: 5122262e-20c2-4c90-beb1-c2b8fd0277b9
+  Windlass-Upgrade: 7d632876-04eb-48df-b343-0ed6d00bd41c
   from :2
   M 100644 :3 clusters/committed/values.yaml
 hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2026-12-31T02:02:21Z"
+    creationTimestamp: "2027-01-01T00:16:07Z"
     generation: 1
     name: agent
     namespace: fleet
-    resourceVersion: "2110"
-    uid: 7db69853-c5c0-4c96-ab6b-018c8d3558a8
+    resourceVersion: "2302"
+    uid: c9a3a980-631e-4a7c-890e-4ea091519919
   spec:
     access: Upgrade
     engine: Agent
@@ -49,57 +49,57 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: 2f1af0f3-5a65-488b-883a-bfad64746290
+    clusterID: b869d900-f191-4f28-b596-12170b0f3b90
     clusters: 1
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-30T02:02:10Z"
+    credentialExpiry: "2027-01-31T00:15:57Z"
     engine:
       agentPresent: true
     fingerprints:
-    - 87b3ce7a14935fd6
-    lastProbeTime: "2026-12-31T02:02:24Z"
+    - 637a6b62912c1130
+    lastProbeTime: "2027-01-01T00:16:08Z"
     machines: 4
     observedGeneration: 1
-    serverVersion: v1.34.3
+    serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2026-12-31T02:02:21Z"
+    creationTimestamp: "2027-01-01T00:16:07Z"
     generation: 1
     name: beside
     namespace: fleet
-    resourceVersion: "2117"
-    uid: bbd26cbb-0184-4c70-b0be-94c95cd8d5d7
+    resourceVersion: "2301"
+    uid: 1b8e0a03-35c6-4e1a-a1f7-1c3c595998ed
   spec:
     access: Upgrade
     engine: Hub
@@ -111,58 +111,58 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: eb8b908d-ffe3-429d-aae6-ace49091d512
+    clusterID: 286dfdbf-8417-4ee9-ae69-1f384c905dff
     clusters: 2
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-30T02:02:10Z"
+    credentialExpiry: "2027-01-31T00:15:57Z"
     engine:
       drain: true
       providerPresent: true
     fingerprints:
-    - ad084f3b100fa793
-    lastProbeTime: "2026-12-31T02:02:25Z"
+    - 788d3c00f6d57f66
+    lastProbeTime: "2027-01-01T00:16:08Z"
     machines: 8
     observedGeneration: 1
-    serverVersion: v1.34.3
+    serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2026-12-31T02:02:21Z"
+    creationTimestamp: "2027-01-01T00:16:07Z"
     generation: 1
     name: k8sd
     namespace: fleet
-    resourceVersion: "2118"
-    uid: 41f0629b-369b-4820-802e-1595f8825599
+    resourceVersion: "2309"
+    uid: 6f070c67-6213-44c1-9221-38bcfd5b2796
   spec:
     access: Upgrade
     engine: Hub
@@ -174,57 +174,57 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: 9cbfab69-1df5-4a95-9729-c3a5534cabb5
-    clusters: 3
+    clusterID: 3fac952d-ae96-41e4-902d-3e1e711e5306
+    clusters: 5
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-30T02:02:09Z"
+    credentialExpiry: "2027-01-31T00:15:57Z"
     engine:
       drain: true
     fingerprints:
-    - 1379560d1d21735d
-    lastProbeTime: "2026-12-31T02:02:25Z"
-    machines: 12
+    - 5a609a6ee73b71d0
+    lastProbeTime: "2027-01-01T00:16:08Z"
+    machines: 20
     observedGeneration: 1
-    serverVersion: v1.34.3
+    serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2026-12-31T02:02:20Z"
+    creationTimestamp: "2027-01-01T00:16:07Z"
     generation: 1
     name: provider
     namespace: fleet
-    resourceVersion: "2119"
-    uid: 43ee2795-1b28-4020-9dd5-29d3c2a72795
+    resourceVersion: "3242"
+    uid: 0b0cd592-d39c-4f9c-b33c-c067d2196928
   spec:
     access: Upgrade
     clusterAPI: true
@@ -237,82 +237,82 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: 8ceb49c0-2a22-42d3-8739-cee651b1cc83
-    clusters: 11
+    clusterID: 801573b2-db1a-4669-9b3c-caeb12b382b2
+    clusters: 14
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-30T02:02:09Z"
+    credentialExpiry: "2027-01-31T00:15:57Z"
     engine:
       providerPresent: true
     fingerprints:
-    - c8269e85c94606a1
-    lastProbeTime: "2026-12-31T02:02:25Z"
-    machines: 44
+    - eaa2d3ac0cc72147
+    lastProbeTime: "2027-01-01T00:16:08Z"
+    machines: 56
     observedGeneration: 1
-    serverVersion: v1.34.3
+    serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: WorkloadCluster
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:24Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: agent
-    name: agent-first-bd9eedfd59
+    name: agent-first-8a2dc4a0b3
     namespace: fleet
-    resourceVersion: "2206"
-    uid: 77e877bb-7efb-4f25-b213-1f526d380651
+    resourceVersion: "2760"
+    uid: 460bfd39-c7de-42cd-b3fa-74fa3d48760f
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 9ec473c9-454d-4129-97ff-15241cf4862a
+      uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
     managementCluster: agent
   status:
-    claimedBy: rollout fleet/waves-64c08 of hub eu
+    claimedBy: rollout fleet/waves-a1dc2 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -340,10 +340,10 @@ hub:
     - 1f45d3e50888ed2a
     - a98d65da59acf5b8
     - 72624e5ddef74003
-    joinedUpTo: "2026-12-31T02:01:27Z"
+    joinedUpTo: "2027-01-01T00:15:37Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:29Z"
+    observedTime: "2027-01-01T00:16:22Z"
     path: agent/shop/first
     pools:
     - byArchitecture:
@@ -368,35 +368,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: beside
-    name: beside-first-b899d73391
+    name: beside-first-ae3ad85bad
     namespace: fleet
-    resourceVersion: "2220"
-    uid: 64ae9cdc-d356-4cc3-b342-cf7c1186d709
+    resourceVersion: "2764"
+    uid: 5c93d9e1-8d16-4709-945e-36e526497b43
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 1a548584-74ae-4211-a86d-fd91c2aeeb33
+      uid: aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9
     managementCluster: beside
   status:
-    claimedBy: rollout fleet/waves-64c08 of hub eu
+    claimedBy: rollout fleet/waves-a1dc2 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -424,10 +424,10 @@ hub:
     - 6489252e6beb0050
     - 6ba25c40d01dca2e
     - 5f48c736e5e27065
-    joinedUpTo: "2026-12-31T02:01:28Z"
+    joinedUpTo: "2027-01-01T00:15:37Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:30Z"
+    observedTime: "2027-01-01T00:16:22Z"
     path: beside/shop/first
     pools:
     - byArchitecture:
@@ -452,34 +452,34 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: beside
-    name: beside-rejected-1a3676a3b1
+    name: beside-rejected-3f9a8ed87f
     namespace: fleet
-    resourceVersion: "2131"
-    uid: 4ff6b745-cc5f-4005-919e-892aa90af1f4
+    resourceVersion: "2306"
+    uid: 070f82d1-4d12-4b77-b74d-fbc5ecfc7eb5
   spec:
     cluster:
       name: rejected
       namespace: shop
-      uid: ac73a9a0-a69c-49aa-8c99-8abf4b3aa5da
+      uid: 93305f3a-0544-4853-8398-73a816515b34
     managementCluster: beside
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -507,10 +507,10 @@ hub:
     - 3bf27e25e527b965
     - c36d8ef14f067b47
     - 8fc7382754f9d169
-    joinedUpTo: "2026-12-31T02:01:31Z"
+    joinedUpTo: "2027-01-01T00:15:38Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:25Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: beside/shop/rejected
     pools:
     - byArchitecture:
@@ -535,35 +535,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-canceled-861d92776b
+    name: k8sd-canceled-d4325652ef
     namespace: fleet
-    resourceVersion: "2403"
-    uid: 7c081677-1838-484b-9436-871b193442ce
+    resourceVersion: "2620"
+    uid: 0316a9d5-b828-470c-b49f-70cc355d0bba
   spec:
     cluster:
       name: canceled
       namespace: shop
-      uid: 8c55b067-bc96-4120-9f96-a900d03700c7
+      uid: 6216a088-3e72-45a1-8164-023b831b51fe
     managementCluster: k8sd
   status:
-    claimedBy: rollout fleet/canceled-3ead5 of hub eu
+    claimedBy: rollout fleet/canceled-b52b2 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -591,10 +591,10 @@ hub:
     - db41a30b1d600e51
     - a75c323f6ac80ffe
     - 131daf48e2aa5e55
-    joinedUpTo: "2026-12-31T02:01:31Z"
+    joinedUpTo: "2027-01-01T00:15:38Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:46Z"
+    observedTime: "2027-01-01T00:16:20Z"
     path: k8sd/shop/canceled
     pools:
     - byArchitecture:
@@ -619,34 +619,34 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-ended-7256870bb2
+    name: k8sd-ended-d77e388c33
     namespace: fleet
-    resourceVersion: "2905"
-    uid: 37d6dc3b-5590-4917-8ec2-8d5f8af40690
+    resourceVersion: "3262"
+    uid: 473ad05e-3095-4ce6-ae56-9f2631f36419
   spec:
     cluster:
       name: ended
       namespace: shop
-      uid: 94b397df-663c-4991-888f-01243178f6a3
+      uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
     managementCluster: k8sd
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -670,18 +670,18 @@ hub:
       - Ubuntu 24.04 LTS with kernel 6.8.0-generic
       version: v1.33.4
     durations:
-    - measuredAt: "2026-12-31T02:03:12Z"
-      p90: 7s
+    - measuredAt: "2027-01-01T00:16:22Z"
+      p90: 1s
       recent:
-      - 7
-      - 7
-      - 6
+      - 1
+      - 1
+      - 1
       role: ControlPlane
       samples: 3
-    - measuredAt: "2026-12-31T02:03:25Z"
-      p90: 4s
+    - measuredAt: "2027-01-01T00:16:25Z"
+      p90: 1s
       recent:
-      - 4
+      - 1
       role: Workers
       samples: 1
     fingerprints:
@@ -689,10 +689,10 @@ hub:
     - ed2fdc5735b679d2
     - 5ebf6a63ca54c25a
     - 37187b2939b09db1
-    joinedUpTo: "2026-12-31T02:01:36Z"
+    joinedUpTo: "2027-01-01T00:15:40Z"
     kubelets: v1.33.9
     machines: 4
-    observedTime: "2026-12-31T02:03:37Z"
+    observedTime: "2027-01-01T00:16:36Z"
     path: k8sd/shop/ended
     pools:
     - byArchitecture:
@@ -718,35 +718,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-first-21bee1bd38
+    name: k8sd-first-ef845e3e70
     namespace: fleet
-    resourceVersion: "2223"
-    uid: 60206adb-92ee-4831-9dc4-aa9b2edff2b1
+    resourceVersion: "2787"
+    uid: 37327dbb-62c3-4549-905e-8fbcc7e30bd8
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 8e9ab366-c767-4c10-be83-c4685e6d23c5
+      uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
     managementCluster: k8sd
   status:
-    claimedBy: rollout fleet/waves-64c08 of hub eu
+    claimedBy: rollout fleet/waves-a1dc2 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -774,10 +774,10 @@ hub:
     - 4bb641a16e8e784a
     - 53563c8b0db36e66
     - 07cf8882e76bf9ca
-    joinedUpTo: "2026-12-31T02:01:28Z"
+    joinedUpTo: "2027-01-01T00:15:37Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:31Z"
+    observedTime: "2027-01-01T00:16:23Z"
     path: k8sd/shop/first
     pools:
     - byArchitecture:
@@ -802,34 +802,202 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
-      fleet.windlass.dev/management-cluster: provider
-    name: provider-approved-a72b48c3e8
+      fleet.windlass.dev/management-cluster: k8sd
+    name: k8sd-waits-continued-c0c131eedf
     namespace: fleet
-    resourceVersion: "2145"
-    uid: 7debcaf5-c2b5-42ca-b705-89f79b49bed3
+    resourceVersion: "2735"
+    uid: 305ac14b-9374-4e47-a04e-4360e61b4e39
   spec:
     cluster:
-      name: approved
+      name: waits-continued
       namespace: shop
-      uid: 9984d8a4-c0d4-4358-8927-6ec2439b3e21
-    managementCluster: provider
+      uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+    managementCluster: k8sd
   status:
+    claimedBy: rollout fleet/waits-continued-278c3 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Stable
+    controlPlane:
+      byArchitecture:
+      - count: 3
+        name: amd64
+      byKubelet:
+      - count: 3
+        name: v1.33.4
+      byRelease:
+      - count: 3
+        name: unknown
+      kind: CK8sControlPlane
+      machineTemplate: waits-continued-cp
+      name: waits-continued-cp
+      ready: 3
+      replicas: 3
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+    fingerprints:
+    - 16f1ec486f46bb54
+    - 2deafe90f04d6304
+    - 05b03fffc55f762e
+    - fb02e37ec5d043db
+    joinedUpTo: "2027-01-01T00:15:48Z"
+    kubelets: v1.33.4
+    machines: 4
+    observedTime: "2027-01-01T00:16:22Z"
+    path: k8sd/shop/waits-continued
+    pools:
+    - byArchitecture:
+      - count: 1
+        name: amd64
+      byKubelet:
+      - count: 1
+        name: v1.33.4
+      byRelease:
+      - count: 1
+        name: unknown
+      kind: MachineDeployment
+      machineTemplate: waits-continued-a
+      name: waits-continued-a
+      ready: 1
+      replicas: 1
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: WorkloadCluster
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:08Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/distribution: canonical
+      fleet.windlass.dev/management-cluster: k8sd
+    name: k8sd-waits-moved-bdf6710bc8
+    namespace: fleet
+    resourceVersion: "2780"
+    uid: cb96d1a0-945e-46c4-bd2f-2261f021226d
+  spec:
+    cluster:
+      name: waits-moved
+      namespace: shop
+      uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
+    managementCluster: k8sd
+  status:
+    claimedBy: rollout fleet/waits-moved-135d9 of hub eu
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Healthy
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: NotPaused
+      status: "False"
+      type: Paused
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Stable
+    controlPlane:
+      byArchitecture:
+      - count: 3
+        name: amd64
+      byKubelet:
+      - count: 3
+        name: v1.33.4
+      byRelease:
+      - count: 3
+        name: unknown
+      kind: CK8sControlPlane
+      machineTemplate: waits-moved-cp
+      name: waits-moved-cp
+      ready: 3
+      replicas: 3
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+    fingerprints:
+    - 16f1ec486f46bb54
+    - b12ac42f6ada8426
+    - 79e3a2cf09a67d93
+    - 7f00bb230e72e08d
+    joinedUpTo: "2027-01-01T00:15:47Z"
+    kubelets: v1.33.4
+    machines: 4
+    observedTime: "2027-01-01T00:16:22Z"
+    path: k8sd/shop/waits-moved
+    pools:
+    - byArchitecture:
+      - count: 1
+        name: amd64
+      byKubelet:
+      - count: 1
+        name: v1.33.4
+      byRelease:
+      - count: 1
+        name: unknown
+      kind: MachineDeployment
+      machineTemplate: waits-moved-a
+      name: waits-moved-a
+      ready: 1
+      replicas: 1
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: WorkloadCluster
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:08Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/distribution: canonical
+      fleet.windlass.dev/management-cluster: provider
+    name: provider-approved-c129bbad44
+    namespace: fleet
+    resourceVersion: "2327"
+    uid: 92469ff8-2ac2-4593-8540-a73136baec4e
+  spec:
+    cluster:
+      name: approved
+      namespace: shop
+      uid: 8061728d-6048-4d36-80d4-2f710cf386eb
+    managementCluster: provider
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Healthy
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: NotPaused
+      status: "False"
+      type: Paused
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -857,10 +1025,10 @@ hub:
     - b49cda9a26f284f4
     - 530e3337bf7de087
     - 481870979c43868e
-    joinedUpTo: "2026-12-31T02:01:32Z"
+    joinedUpTo: "2027-01-01T00:15:39Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:25Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: provider/shop/approved
     pools:
     - byArchitecture:
@@ -885,36 +1053,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: broken
-    name: provider-broken-4852955216
+    name: provider-broken-a785ab1ecf
     namespace: fleet
-    resourceVersion: "2910"
-    uid: db68e5b0-9813-46c5-b662-e39df83aa275
+    resourceVersion: "3112"
+    uid: 0600b1bf-2032-4ee5-b035-ca78186bf8ab
   spec:
     cluster:
       name: broken
       namespace: shop
-      uid: 5be1adea-9b65-4fcd-a648-1d2181cdf667
+      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/recovered-e60d0 of hub eu
+    claimedBy: rollout fleet/recovered-0bf9c of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -942,10 +1110,10 @@ hub:
     - 1bb1d978441b907b
     - 0816740ca45c76b5
     - a42b17ee9fa784f0
-    joinedUpTo: "2026-12-31T02:01:51Z"
+    joinedUpTo: "2027-01-01T00:15:52Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:03:38Z"
+    observedTime: "2027-01-01T00:16:28Z"
     path: provider/shop/broken
     pools:
     - byArchitecture:
@@ -970,35 +1138,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: canary
-    name: provider-canary-278d599ea3
+    name: provider-canary-3eb4dc6c43
     namespace: fleet
-    resourceVersion: "2135"
-    uid: cad4c2f3-7a7d-44d1-b822-0c49cedc9e65
+    resourceVersion: "2328"
+    uid: 3e10da21-6488-4b58-923f-83422c392604
   spec:
     cluster:
       name: canary
       namespace: shop
-      uid: 3943a396-a390-4f0e-98a7-97ba78d6ba10
+      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1026,10 +1194,10 @@ hub:
     - 901edc0a6e8bc91f
     - 884ae2e4bbfb99b6
     - 3bb666c05e2ddbb3
-    joinedUpTo: "2026-12-31T02:01:53Z"
+    joinedUpTo: "2027-01-01T00:15:52Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:25Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: provider/shop/canary
     pools:
     - byArchitecture:
@@ -1054,36 +1222,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: committed
-    name: provider-committed-37bfc51e65
+    name: provider-committed-f3c6e813ba
     namespace: fleet
-    resourceVersion: "2706"
-    uid: f5fd5232-314b-4079-bcc5-5ac2d4fe6dae
+    resourceVersion: "2669"
+    uid: 3f0c114d-38e4-48e7-a662-03ad70ed8afe
   spec:
     cluster:
       name: committed
       namespace: shop
-      uid: 25777f6d-3f84-4da8-9792-fc6e3c471d1f
+      uid: baf08c9c-83f7-42eb-a192-100cb6a29ae8
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/committed-7fe8d of hub eu
+    claimedBy: rollout fleet/committed-9f9d7 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1111,10 +1279,10 @@ hub:
     - b999816f1ea4d712
     - 325eee542896cbdb
     - 796c97748aa3370e
-    joinedUpTo: "2026-12-31T02:01:46Z"
+    joinedUpTo: "2027-01-01T00:15:44Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:03:11Z"
+    observedTime: "2027-01-01T00:16:21Z"
     path: provider/shop/committed
     pools:
     - byArchitecture:
@@ -1139,35 +1307,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
-    name: provider-first-757bbb62ab
+    name: provider-first-d6a5ae8f24
     namespace: fleet
-    resourceVersion: "2252"
-    uid: e13741c8-8114-4b26-b133-eb00fda84d03
+    resourceVersion: "2777"
+    uid: d9888dc7-b2d7-4e6a-836c-2459ec11101b
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 88c517ca-1cd0-44e2-871a-cce2f7496c1a
+      uid: 7bed86c4-20ed-462e-bfe3-880687a018d3
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/waves-64c08 of hub eu
+    claimedBy: rollout fleet/waves-a1dc2 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1195,10 +1363,10 @@ hub:
     - 67b2a5d28039dbac
     - 9ff85f293c123977
     - 4d12f29eb34abca2
-    joinedUpTo: "2026-12-31T02:01:28Z"
+    joinedUpTo: "2027-01-01T00:15:37Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:33Z"
+    observedTime: "2027-01-01T00:16:22Z"
     path: provider/shop/first
     pools:
     - byArchitecture:
@@ -1223,37 +1391,122 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/distribution: kubeadm
+      fleet.windlass.dev/management-cluster: provider
+      name: idle
+    name: provider-idle-91b69a1773
+    namespace: fleet
+    resourceVersion: "2333"
+    uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+  spec:
+    cluster:
+      name: idle
+      namespace: shop
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+    managementCluster: provider
+  status:
+    clusterClass: standard
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Healthy
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: NotPaused
+      status: "False"
+      type: Paused
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Stable
+    controlPlane:
+      byArchitecture:
+      - count: 3
+        name: amd64
+      byKubelet:
+      - count: 3
+        name: v1.33.4
+      byRelease:
+      - count: 3
+        name: unknown
+      kind: KubeadmControlPlane
+      name: idle-cp
+      ready: 3
+      replicas: 3
+      version: v1.33.4
+    fingerprints:
+    - 16f1ec486f46bb54
+    - 965b806216edf6bf
+    - 8acfbc892593c5cf
+    - 35088305d73eea07
+    joinedUpTo: "2026-01-01T00:00:00Z"
+    kubelets: v1.33.4
+    machines: 4
+    notInPlace: machines of a KubeadmControlPlane cannot be upgraded in place, only
+      replaced by Cluster API (target.clusterAPI)
+    observedTime: "2027-01-01T00:16:08Z"
+    path: provider/shop/idle
+    pools:
+    - byArchitecture:
+      - count: 1
+        name: amd64
+      byKubelet:
+      - count: 1
+        name: v1.33.4
+      byRelease:
+      - count: 1
+        name: unknown
+      kind: MachineDeployment
+      machineTemplate: idle-a-image-june
+      name: idle-a
+      ready: 1
+      replicas: 1
+      version: v1.33.4
+    variables:
+    - name: image
+      value: image-june
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: WorkloadCluster
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: imaged
-    name: provider-imaged-8c9efc8aa2
+    name: provider-imaged-734fb4e675
     namespace: fleet
-    resourceVersion: "2801"
-    uid: a29aad63-df6d-437c-abce-e775ba8b2c95
+    resourceVersion: "2956"
+    uid: 3968ee44-cfda-4c6b-bb84-7e1d68b5ffa3
   spec:
     cluster:
       name: imaged
       namespace: shop
-      uid: 1c34281c-9117-4994-a4c6-07b56aaeb5bb
+      uid: fc64cdb3-20f4-456f-91bb-9560d5fb7255
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/imaged-71d85 of hub eu
+    claimedBy: rollout fleet/imaged-61d24 of hub eu
     clusterClass: standard
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1285,7 +1538,7 @@ hub:
     joinedUpTo: "2026-01-01T00:00:00Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:03:25Z"
+    observedTime: "2027-01-01T00:16:26Z"
     path: provider/shop/imaged
     pools:
     - byArchitecture:
@@ -1314,35 +1567,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: production
-    name: provider-production-3c4e295642
+    name: provider-production-5f49e56bf2
     namespace: fleet
-    resourceVersion: "2160"
-    uid: 15d41252-a19f-4866-aa88-20f5c3222206
+    resourceVersion: "2336"
+    uid: 3d66c9aa-e8f2-4c1c-a2be-b4ef67b0aa10
   spec:
     cluster:
       name: production
       namespace: shop
-      uid: 1b9c1c30-b840-41db-9679-abd267e3fb4c
+      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1370,10 +1623,10 @@ hub:
     - cc71226e66b7a077
     - 2b1cb02335f02a03
     - b95909e48c43f594
-    joinedUpTo: "2026-12-31T02:01:55Z"
+    joinedUpTo: "2027-01-01T00:15:53Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:26Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: provider/shop/production
     pools:
     - byArchitecture:
@@ -1398,35 +1651,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: queued
-    name: provider-queued-bd5b16ae48
+    name: provider-queued-43d405794d
     namespace: fleet
-    resourceVersion: "2142"
-    uid: 414a76d8-10f2-4def-bf58-6917809682d9
+    resourceVersion: "2346"
+    uid: 121dc076-bba2-4756-955e-032a11a17f64
   spec:
     cluster:
       name: queued
       namespace: shop
-      uid: 26e4f3ae-3e23-4b68-adaf-3bfbdcae3937
+      uid: dca2e630-6d5b-47a3-a06e-b2b69de10465
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1454,10 +1707,10 @@ hub:
     - 6a063f5611213a31
     - 121ec960f06975bc
     - 72a51f403f8954ea
-    joinedUpTo: "2026-12-31T02:01:44Z"
+    joinedUpTo: "2027-01-01T00:15:43Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:25Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: provider/shop/queued
     pools:
     - byArchitecture:
@@ -1482,36 +1735,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: replaced
-    name: provider-replaced-b9899ac1d4
+    name: provider-replaced-b2d95b91d9
     namespace: fleet
-    resourceVersion: "2674"
-    uid: cb7989f2-da4f-4261-8777-e7cb480b7f4e
+    resourceVersion: "2975"
+    uid: 895592b7-5134-4e8b-9769-f12e2a7db6e4
   spec:
     cluster:
       name: replaced
       namespace: shop
-      uid: 1fdb977f-5ee2-4822-9fa1-5a146e9565a7
+      uid: 1c8f00cc-e8c6-43f2-a895-486c8d57227b
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/replaced-c0c52 of hub eu
+    claimedBy: rollout fleet/replaced-ab3f7 of hub eu
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:09Z"
+    - lastTransitionTime: "2027-01-01T00:16:26Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1542,10 +1795,10 @@ hub:
     - 4e3a7092e8ab91ec
     - 3bdbca626394db9d
     - 93cf1aaf4f67e949
-    joinedUpTo: "2026-12-31T02:03:06Z"
+    joinedUpTo: "2027-01-01T00:16:25Z"
     kubelets: v1.33.4 (3), v1.34.3 (1)
     machines: 4
-    observedTime: "2026-12-31T02:03:09Z"
+    observedTime: "2027-01-01T00:16:26Z"
     path: provider/shop/replaced
     pools:
     - byArchitecture:
@@ -1571,35 +1824,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: stand-in
-    name: provider-stand-in-956e3a99f2
+    name: provider-stand-in-95e5d5949b
     namespace: fleet
-    resourceVersion: "2144"
-    uid: 63708d33-9bd7-458c-a254-c7d7d55c17da
+    resourceVersion: "2338"
+    uid: b8f0772d-59d9-4ffb-9f98-039b2ec93a33
   spec:
     cluster:
       name: stand-in
       namespace: shop
-      uid: 42c71fe4-07fd-4285-8d0b-91f5f594a502
+      uid: 6076538c-7f95-4b24-87ff-5726579d014a
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:25Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1627,10 +1880,10 @@ hub:
     - f06010256f962235
     - 69ebead1f478be49
     - 196f3bbcfbcd677b
-    joinedUpTo: "2026-12-31T02:01:57Z"
+    joinedUpTo: "2027-01-01T00:15:53Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:25Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: provider/shop/stand-in
     pools:
     - byArchitecture:
@@ -1655,35 +1908,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:08Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: trailing
-    name: provider-trailing-344868b880
+    name: provider-trailing-c6f591942f
     namespace: fleet
-    resourceVersion: "2161"
-    uid: 66acd5e6-cdd1-45e7-a73f-6eb65aa0e304
+    resourceVersion: "2347"
+    uid: 7f798959-2314-42ee-979e-4947f6f4bae7
   spec:
     cluster:
       name: trailing
       namespace: shop
-      uid: 71661c86-b890-4ff8-b239-614a46c3b40b
+      uid: 87c79201-461e-431b-aa42-ddb64f9d9a85
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1711,10 +1964,10 @@ hub:
     - ed320ed7dbe392c5
     - 7dcebc37b4619098
     - 0ce4330e0f2d735c
-    joinedUpTo: "2026-12-31T02:01:59Z"
+    joinedUpTo: "2027-01-01T00:15:54Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2026-12-31T02:02:26Z"
+    observedTime: "2027-01-01T00:16:08Z"
     path: provider/shop/trailing
     pools:
     - byArchitecture:
@@ -1735,21 +1988,200 @@ hub:
       - Ubuntu 24.04 LTS with kernel 6.8.0-generic
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
+  kind: WorkloadCluster
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:08Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/distribution: canonical
+      fleet.windlass.dev/management-cluster: provider
+      name: waits-halted
+    name: provider-waits-halted-da2ec57184
+    namespace: fleet
+    resourceVersion: "3160"
+    uid: 55b67ed4-64fa-4b28-ac1a-a7ef51337c69
+  spec:
+    cluster:
+      name: waits-halted
+      namespace: shop
+      uid: 20fa0e70-e700-4c03-837f-321a67025822
+    managementCluster: provider
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Healthy
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: NotPaused
+      status: "False"
+      type: Paused
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Stable
+    controlPlane:
+      byArchitecture:
+      - count: 3
+        name: amd64
+      byKubelet:
+      - count: 3
+        name: v1.33.4
+      byRelease:
+      - count: 3
+        name: unknown
+      kind: CK8sControlPlane
+      machineTemplate: waits-halted-cp
+      name: waits-halted-cp
+      ready: 3
+      replicas: 3
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+    fingerprints:
+    - 16f1ec486f46bb54
+    - a6f8712069687e37
+    - 30b8191be80fbeb9
+    - 452a25fa6ffae5cc
+    joinedUpTo: "2027-01-01T00:15:52Z"
+    kubelets: v1.33.4
+    machines: 4
+    observedTime: "2027-01-01T00:16:29Z"
+    path: provider/shop/waits-halted
+    pools:
+    - byArchitecture:
+      - count: 1
+        name: amd64
+      byKubelet:
+      - count: 1
+        name: v1.33.4
+      byRelease:
+      - count: 1
+        name: unknown
+      kind: MachineDeployment
+      machineTemplate: waits-halted-a
+      name: waits-halted-a
+      ready: 1
+      replicas: 1
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: WorkloadCluster
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:08Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/distribution: canonical
+      fleet.windlass.dev/management-cluster: provider
+      name: waits-staging
+    name: provider-waits-staging-bb1f34fac9
+    namespace: fleet
+    resourceVersion: "3296"
+    uid: 7e7a2380-ea7f-4da3-8445-abd2c625253a
+  spec:
+    cluster:
+      name: waits-staging
+      namespace: shop
+      uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+    managementCluster: provider
+  status:
+    clusterClass: standard
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:31Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Healthy
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: NotPaused
+      status: "False"
+      type: Paused
+    - lastTransitionTime: "2027-01-01T00:16:08Z"
+      message: ""
+      reason: Healthy
+      status: "True"
+      type: Stable
+    controlPlane:
+      byArchitecture:
+      - count: 3
+        name: amd64
+      byKubelet:
+      - count: 3
+        name: v1.33.4
+      byRelease:
+      - count: 3
+        name: unknown
+      kind: CK8sControlPlane
+      machineTemplate: waits-staging-cp-image-july
+      name: waits-staging-cp
+      ready: 3
+      replicas: 3
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+    fingerprints:
+    - 16f1ec486f46bb54
+    - e1e999a627bdc251
+    - b0cacf6cbcd47439
+    - 5d51a30b3f72d788
+    joinedUpTo: "2027-01-01T00:16:30Z"
+    kubelets: v1.33.4
+    machines: 4
+    observedTime: "2027-01-01T00:16:41Z"
+    path: provider/shop/waits-staging
+    pools:
+    - byArchitecture:
+      - count: 1
+        name: amd64
+      byKubelet:
+      - count: 1
+        name: v1.33.4
+      byRelease:
+      - count: 1
+        name: unknown
+      kind: MachineDeployment
+      machineTemplate: waits-staging-a-image-july
+      name: waits-staging-a
+      ready: 1
+      replicas: 1
+      systems:
+      - Ubuntu 24.04 LTS with kernel 6.8.0-generic
+      version: v1.33.4
+    replacements:
+    - measuredAt: "2027-01-01T00:16:31Z"
+      p90: 1s
+      recent:
+      - 1
+      role: ControlPlane
+      samples: 1
+    variables:
+    - name: image
+      value: image-july
+- apiVersion: fleet.windlass.dev/v1alpha1
   kind: MaintenanceCalendar
   metadata:
-    creationTimestamp: "2026-12-31T02:02:21Z"
+    creationTimestamp: "2027-01-01T00:16:07Z"
     generation: 1
     name: always
     namespace: fleet
-    resourceVersion: "2092"
-    uid: 7535a3f5-d2f7-4fd0-ab72-9a3a44941341
+    resourceVersion: "2298"
+    uid: 93407a44-2a84-439c-a8c0-3439cc87a672
   spec:
     windows:
     - duration: 25h
       schedule: 0 0 * * *
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:21Z"
+    - lastTransitionTime: "2027-01-01T00:16:07Z"
       message: 'careful: spec.windows[0].duration: "25h": is longer than the 24h from
         one start (Fri 2027-01-01 00:00) to the next (Sat 2027-01-02 00:00), so the
         occurrences merge; write at most 24h'
@@ -1768,12 +2200,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:27Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: canceled
     namespace: fleet
-    resourceVersion: "2338"
-    uid: bea6b147-0502-4fba-b217-ab607296a4be
+    resourceVersion: "2544"
+    uid: 441faefe-318a-4a7e-a319-1d158c35ddb3
   spec:
     anyTime: true
     canaries:
@@ -1791,15 +2223,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:40Z"
-      message: 'Rollout canceled-3ead5 is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'Rollout canceled-b52b2 is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: canceled-3ead5
+    rollout: canceled-b52b2
     selected: 1
     target: channel=1.33-classic/stable
     waves:
@@ -1809,12 +2241,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:37Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: committed
     namespace: fleet
-    resourceVersion: "2541"
-    uid: 590b8392-ea35-44c3-b42a-360d1ba8b91c
+    resourceVersion: "2614"
+    uid: d4aa9fe3-c57b-4026-bbb7-e02a7f3c30e4
   spec:
     anyTime: true
     canaries:
@@ -1833,15 +2265,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:59Z"
-      message: 'Rollout committed-7fe8d is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'Rollout committed-9f9d7 is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: committed-7fe8d
+    rollout: committed-9f9d7
     selected: 1
     target: clusterAPI=v1.34.3
     waves:
@@ -1851,12 +2283,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:23Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: ended
     namespace: fleet
-    resourceVersion: "2919"
-    uid: 1b54900d-0e81-4881-8f09-a3f0e2742ef0
+    resourceVersion: "3268"
+    uid: 1b213b93-de63-470e-9733-529d81b48ea0
   spec:
     anyTime: true
     canaries:
@@ -1874,19 +2306,19 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'Rollout ended-d8994 is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: 'Rollout ended-87ede is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: ended-d8994
+    rollout: ended-87ede
     selected: 1
     target: channel=1.33-classic/stable
     verified:
-    - at: "2026-12-31T02:03:37Z"
+    - at: "2027-01-01T00:16:36Z"
       version: v1.33.9
     waves:
     - clusters: 1
@@ -1895,12 +2327,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:39Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: imaged
     namespace: fleet
-    resourceVersion: "2637"
-    uid: 60172a24-815b-4c6d-9b09-c89d94bc534f
+    resourceVersion: "2819"
+    uid: 251c34fb-7acb-4574-81ab-83abf890b2b6
   spec:
     anyTime: true
     canaries:
@@ -1922,7 +2354,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:41Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -1930,26 +2362,26 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: imaged-71d85
+    rollout: imaged-61d24
     selected: 1
     steps:
     - behind:
         count: 0
       minor: v1.33
       phase: Progressing
-      rollout: imaged-71d85
+      rollout: imaged-61d24
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.4
     target: follow=images
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:41Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: recovered
     namespace: fleet
-    resourceVersion: "2901"
-    uid: 628c9d68-2cdd-41e1-b747-7e4fc82831e2
+    resourceVersion: "3084"
+    uid: 4eac431a-2966-4882-b12b-c04e228619ad
   spec:
     anyTime: true
     canaries:
@@ -1982,7 +2414,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:46Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 3 clusters in 2 steps
       observedGeneration: 1
       reason: Planned
@@ -1990,7 +2422,7 @@ hub:
       type: Ready
     number: 2
     observedGeneration: 1
-    rollout: recovered-e60d0
+    rollout: recovered-0bf9c
     selected: 3
     steps:
     - message: VersionCatalog patches has no release of v1.33
@@ -2000,18 +2432,18 @@ hub:
         count: 0
       minor: v1.34
       phase: Progressing
-      rollout: recovered-e60d0
+      rollout: recovered-0bf9c
       version: v1.34.2
     target: follow=patches
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:30Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: rejected
     namespace: fleet
-    resourceVersion: "2356"
-    uid: c90ef442-8cda-403e-87ef-19af7ada38fd
+    resourceVersion: "2513"
+    uid: b9a7453d-b7ab-41a7-8bdc-ff67d0eff19e
   spec:
     anyTime: true
     canaries:
@@ -2033,15 +2465,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:41Z"
-      message: 'Rollout rejected-fe978 is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'Rollout rejected-4cb50 is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: rejected-fe978
+    rollout: rejected-4cb50
     selected: 1
     target: channel=1.33-classic/stable
     waves:
@@ -2051,12 +2483,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:33Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: replaced
     namespace: fleet
-    resourceVersion: "2405"
-    uid: 2d873686-15cf-402d-9986-92cd5e117d56
+    resourceVersion: "2569"
+    uid: 175079b5-dd6f-4872-9596-e0d2eaff18f7
   spec:
     anyTime: true
     canaries:
@@ -2079,15 +2511,15 @@ hub:
       count: 0
     canaries: 1
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:46Z"
-      message: 'Rollout replaced-c0c52 is planned: 2 clusters in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'Rollout replaced-ab3f7 is planned: 2 clusters in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: replaced-c0c52
+    rollout: replaced-ab3f7
     selected: 2
     target: clusterAPI=v1.34.3
     waves:
@@ -2100,12 +2532,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:45Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: substituted
     namespace: fleet
     resourceVersion: "2622"
-    uid: 161203fe-4374-4c47-864e-0b93ef02aacb
+    uid: b4bcf11d-b4c8-42d1-85eb-7ac32fa081db
   spec:
     anyTime: true
     canaries:
@@ -2135,15 +2567,15 @@ hub:
       count: 0
     canaries: 1
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:05Z"
-      message: 'Rollout substituted-24f89 is planned: 2 clusters in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'Rollout substituted-a707e is planned: 2 clusters in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: substituted-24f89
+    rollout: substituted-a707e
     selected: 2
     target: clusterAPI=v1.34.2
     waves:
@@ -2156,12 +2588,722 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2026-12-31T02:02:25Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-after-block
+    namespace: fleet
+    resourceVersion: "3199"
+    uid: ca8b6716-50cc-42dd-8ccd-16b4ef32be93
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: waits-after-block
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      clusters:
+      - provider/shop/idle
+      count: 1
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    excluded:
+    - blocked: true
+      catalogUID: 1c30f76e-9e0c-4bb7-8fe9-e1c35b71dfe3
+      version: v1.33.7
+    number: 1
+    observedGeneration: 1
+    rollout: waits-after-block-cc851
+    selected: 1
+    steps:
+    - behind:
+        clusters:
+        - provider/shop/idle
+        count: 1
+      message: rollout waits-after-block-cc851 was cancelled; windlass restart waits-after-block-cc851
+        -n fleet upgrades to v1.33.7 again
+      minor: v1.33
+      phase: Cancelled
+      reason: StepCancelled
+      rollout: waits-after-block-cc851
+      values: image=926fe623f58a626d5932f9bb756067
+      version: v1.33.7
+    target: follow=waits-after-block
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-after-cancellation
+    namespace: fleet
+    resourceVersion: "3174"
+    uid: 964fa821-0b82-41e6-82c0-26e571e37f41
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: waits-after-cancellation
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      clusters:
+      - provider/shop/idle
+      count: 1
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-after-cancellation-49f8e
+    selected: 1
+    steps:
+    - behind:
+        clusters:
+        - provider/shop/idle
+        count: 1
+      message: rollout waits-after-cancellation-49f8e was cancelled; windlass restart
+        waits-after-cancellation-49f8e -n fleet upgrades to v1.33.7 again
+      minor: v1.33
+      phase: Cancelled
+      reason: StepCancelled
+      rollout: waits-after-cancellation-49f8e
+      values: image=926fe623f58a626d5932f9bb756067
+      version: v1.33.7
+    target: follow=waits-after-cancellation
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-blocked
+    namespace: fleet
+    resourceVersion: "3143"
+    uid: 56c92999-88b2-45f6-94d0-0ef7421b7640
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: waits-blocked
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    excluded:
+    - blocked: true
+      catalogUID: f2e82cfb-f5db-4e36-8af8-6f53c1b8600b
+      version: v1.33.7
+    number: 1
+    observedGeneration: 1
+    rollout: waits-blocked-f2ed9
+    selected: 1
+    steps:
+    - behind:
+        count: 0
+      minor: v1.33
+      phase: Halted
+      rollout: waits-blocked-f2ed9
+      values: image=926fe623f58a626d5932f9bb756067
+      version: v1.33.7
+    target: follow=waits-blocked
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-cancelled
+    namespace: fleet
+    resourceVersion: "3133"
+    uid: fabb8412-b270-46e7-bee1-e7f8b267aad2
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: waits-cancelled
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      clusters:
+      - provider/shop/idle
+      count: 1
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-cancelled-bce3a
+    selected: 1
+    steps:
+    - behind:
+        clusters:
+        - provider/shop/idle
+        count: 1
+      message: rollout waits-cancelled-bce3a was cancelled; windlass restart waits-cancelled-bce3a
+        -n fleet upgrades to v1.33.7 again
+      minor: v1.33
+      phase: Cancelled
+      reason: StepCancelled
+      rollout: waits-cancelled-bce3a
+      values: image=926fe623f58a626d5932f9bb756067
+      version: v1.33.7
+    target: follow=waits-cancelled
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    annotations:
+      fleet.windlass.dev/accept-unverified: v1.33.9
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-continued
+    namespace: fleet
+    resourceVersion: "3165"
+    uid: 62651dee-052e-43e0-bebf-e02d4f4ada72
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - k8sd/shop/waits-continued
+    target:
+      channel: ${minor}-classic/stable
+      follow:
+        catalog: waits-continued
+        minAge: 72h
+      onMoved: Continue
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-continued-278c3
+    selected: 1
+    steps:
+    - behind:
+        count: 0
+      message: v1.33.10 was first seen less than 3d ago (minAge)
+      minor: v1.33
+      next: v1.33.10
+      notBefore: "2027-01-04T00:16:29Z"
+      phase: Progressing
+      reason: VersionTooNew
+      rollout: waits-continued-278c3
+      version: v1.33.9
+    target: follow=waits-continued
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-frozen
+    namespace: fleet
+    resourceVersion: "2699"
+    uid: e5071353-9e28-4135-aec1-cbce2afa4459
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: images
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-frozen-7a139
+    selected: 1
+    steps:
+    - behind:
+        count: 0
+      minor: v1.33
+      phase: Progressing
+      rollout: waits-frozen-7a139
+      values: image=926fe623f58a626d5932f9bb756067
+      version: v1.33.4
+    target: follow=images
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-halted
+    namespace: fleet
+    resourceVersion: "3157"
+    uid: 89b56e4e-8cad-4047-9b6b-cf29f138bb42
+  spec:
+    anyTime: true
+    canaries:
+      names:
+      - provider/shop/waits-halted
+    clusters:
+      names:
+      - provider/shop/waits-halted
+    target:
+      clusterAPI: {}
+      minorUpgrade: Allow
+      version: v1.34.3
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      clusters:
+      - provider/shop/waits-halted
+      count: 1
+    canaries: 1
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'Rollout waits-halted-ff863 is planned: 1 cluster in 2 waves'
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-halted-ff863
+    selected: 1
+    target: clusterAPI=v1.34.3
+    waves:
+    - clusters: 1
+      maxConcurrency: 1
+      name: canaries
+    - maxConcurrency: 1
+      name: rest
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    annotations:
+      fleet.windlass.dev/accept-unverified: v1.33.9
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-moved
+    namespace: fleet
+    resourceVersion: "3162"
+    uid: ab8962bd-cada-489f-87e6-ca4459e397dd
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - k8sd/shop/waits-moved
+    target:
+      channel: ${minor}-classic/stable
+      follow:
+        catalog: waits-moved
+        minAge: 72h
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-moved-135d9
+    selected: 1
+    steps:
+    - behind:
+        count: 0
+      message: v1.33.10 was first seen less than 3d ago (minAge)
+      minor: v1.33
+      next: v1.33.10
+      notBefore: "2027-01-04T00:16:29Z"
+      phase: Progressing
+      reason: VersionTooNew
+      rollout: waits-moved-135d9
+      version: v1.33.9
+    target: follow=waits-moved
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    name: waits-outside-staging
+    namespace: fleet
+    resourceVersion: "3310"
+    uid: 0901c787-0789-4c95-a811-fc4114aeb7e0
+  spec:
+    anyTime: true
+    canaries:
+      names:
+      - provider/shop/idle
+    clusters:
+      names:
+      - provider/shop/idle
+    paused: false
+    recovery: Automatic
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        after: waits-staging
+        catalog: waits-staging
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 2
+      reason: Planned
+      status: "True"
+      type: Ready
+    observedGeneration: 2
+    selected: 1
+    steps:
+    - message: policy waits-staging has not verified v1.33.4 with its current values
+      minor: v1.33
+      next: v1.33.4
+      reason: VersionNotVerified
+    target: follow=waits-staging
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-paused
+    namespace: fleet
+    resourceVersion: "2470"
+    uid: cea3f02e-6b7a-41cd-b0e7-5e31a79dde23
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    paused: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: images
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    observedGeneration: 1
+    selected: 1
+    steps:
+    - message: the policy is paused
+      minor: v1.33
+      next: v1.33.4
+      reason: Paused
+    target: follow=images
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-staging
+    namespace: fleet
+    resourceVersion: "3302"
+    uid: 137425d0-b60f-4762-8ed5-316a4710f3d9
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/waits-staging
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: waits-staging
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    number: 1
+    observedGeneration: 1
+    rollout: waits-staging-021e9
+    selected: 1
+    steps:
+    - behind:
+        count: 0
+      message: there is no newer version
+      minor: v1.33
+      phase: Succeeded
+      reason: NoNewerVersion
+      rollout: waits-staging-021e9
+      values: image=e8bf4dbdce1403ea5bb9a9d1fbcf24
+      version: v1.33.4
+    target: follow=waits-staging
+    verified:
+    - at: "2027-01-01T00:16:41Z"
+      values: image=e8bf4dbdce1403ea5bb9a9d1fbcf24
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-unverified
+    namespace: fleet
+    resourceVersion: "2465"
+    uid: 261c7db3-6167-4f05-80b9-a2f484c15cba
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        after: waits-young
+        catalog: images
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    observedGeneration: 1
+    selected: 1
+    steps:
+    - message: policy waits-young has not verified v1.33.4 with its current values
+      minor: v1.33
+      next: v1.33.4
+      reason: VersionNotVerified
+    target: follow=images
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-without-value
+    namespace: fleet
+    resourceVersion: "2469"
+    uid: 4df2ea55-5f8f-49d7-9a44-ba81afa6fe48
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: waits-without-value
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    observedGeneration: 1
+    selected: 1
+    steps:
+    - message: v1.33.7 has no value "image" for provider/shop/idle
+      minor: v1.33
+      next: v1.33.7
+      reason: ValueMissing
+    target: follow=waits-without-value
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-young
+    namespace: fleet
+    resourceVersion: "2464"
+    uid: c26e5bea-c7fd-4b72-9ed9-c17da5c5e79b
+  spec:
+    anyTime: true
+    canaries:
+      none: true
+    clusters:
+      names:
+      - provider/shop/idle
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      follow:
+        catalog: images
+        minAge: 72h
+    waves:
+    - name: rest
+      rest: true
+  status:
+    behind:
+      count: 0
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: 1 cluster in 1 step
+      observedGeneration: 1
+      reason: Planned
+      status: "True"
+      type: Ready
+    observedGeneration: 1
+    selected: 1
+    steps:
+    - message: v1.33.4 was first seen less than 3d ago (minAge)
+      minor: v1.33
+      next: v1.33.4
+      notBefore: "2027-01-04T00:16:17Z"
+      reason: VersionTooNew
+    target: follow=images
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutPolicy
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: waves
     namespace: fleet
-    resourceVersion: "2182"
-    uid: 8467c3be-4d48-435f-a66c-ace17b62ddab
+    resourceVersion: "2509"
+    uid: 1c6d5563-2152-49f1-849f-fcde5d3e4444
   spec:
     calendars:
     - always
@@ -2195,15 +3337,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'Rollout waves-64c08 is planned: 5 clusters in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'Rollout waves-a1dc2 is planned: 5 clusters in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waves-64c08
+    rollout: waves-a1dc2
     selected: 5
     target: channel=1.33-classic/stable
     waves:
@@ -2218,21 +3360,21 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:28Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: canceled
-    name: canceled-3ead5
+    name: canceled-b52b2
     namespace: fleet
-    resourceVersion: "2638"
-    uid: e8932287-6fd1-4fab-a8e6-56c97d7c2c30
+    resourceVersion: "2902"
+    uid: 6de3c94c-5c7d-4e37-8945-1bf557a391ed
   spec:
     number: 1
     policy:
       name: canceled
-      uid: bea6b147-0502-4fba-b217-ab607296a4be
+      uid: 441faefe-318a-4a7e-a319-1d158c35ddb3
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
@@ -2241,36 +3383,37 @@ hub:
     activeClusters:
     - k8sd/shop/canceled
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:34Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:34Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:34Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 81bf5fd173c576c2c8abf8a461ffc353420bceff0a4e3b9f88c6d23c0c8aca68
-    eta: "2026-12-31T04:02:43Z"
+    digest: 08b0482c3473da5175ded77ea1774b9b846b8c70991a020025e4cabdf0c452fc
+    eta: "2027-01-01T02:16:28Z"
+    nextCheckTime: "2027-01-01T00:26:20Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2026-12-31T02:02:38Z"
-      hash: e5800029fa3c59bc462426c6de5d97c656166e5df9a1491f03f475f29aa19f11
+      committedAt: "2027-01-01T00:16:19Z"
+      hash: 9549f140285bc804b08afbebd527cb91e2d899a45dff3f41a4192c41932e0d5f
       patch: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2026-12-31T02:02:41Z"
+    startedAt: "2027-01-01T00:16:20Z"
     total: 1
     wave: rest
     waves:
@@ -2279,27 +3422,27 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2026-12-31T02:02:50Z"
+      startedAt: "2027-01-01T00:16:25Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:38Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: committed
-    name: committed-7fe8d
+    name: committed-9f9d7
     namespace: fleet
-    resourceVersion: "2729"
-    uid: e9d69bf1-7edd-497e-a9a7-5a2fbfaf5c19
+    resourceVersion: "2853"
+    uid: 72189d2f-a768-4aaf-98e3-4e0a6ada1b1a
   spec:
     number: 1
     policy:
       name: committed
-      uid: 590b8392-ea35-44c3-b42a-360d1ba8b91c
+      uid: d4aa9fe3-c57b-4026-bbb7-e02a7f3c30e4
     target:
       clusterAPI: {}
       minorUpgrade: Allow
@@ -2309,36 +3452,36 @@ hub:
     activeClusters:
     - provider/shop/committed
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:47Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:47Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:47Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 1c9da0def0b7a8bf163f46d0c273585041fe700ce969e60dfa8a657762a7480d
-    eta: "2026-12-31T04:17:56Z"
+    digest: 764a28de5901b7cf125ad4b84e0b4e564281c783e4858e31f8ad841eb78e33d4
+    eta: "2027-01-01T02:31:29Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2026-12-31T02:02:57Z"
-      hash: ff6bba2611175692cf76735e73c9eab84ed41488389cf47343bdd4caf786ace3
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: a0d17d3899d388a501186274d98b94f406169a6466732d9abfeffe7a7bc5e46b
       minor: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2026-12-31T02:03:07Z"
+    startedAt: "2027-01-01T00:16:21Z"
     total: 1
     wave: rest
     waves:
@@ -2347,91 +3490,91 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2026-12-31T02:03:10Z"
+      startedAt: "2027-01-01T00:16:24Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:24Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: ended
-    name: ended-d8994
+    name: ended-87ede
     namespace: fleet
-    resourceVersion: "2930"
-    uid: c8292cc5-0903-4f0c-afce-e891a77c4ebe
+    resourceVersion: "3267"
+    uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
   spec:
     number: 1
     policy:
       name: ended
-      uid: 1b54900d-0e81-4881-8f09-a3f0e2742ef0
+      uid: 1b213b93-de63-470e-9733-529d81b48ea0
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:36Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "True"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:36Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:24Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "False"
       type: Stalled
-    digest: 803385fd861307cc730e9c7346a45d709c0bdaa2fb1add0aa3d465daa36b4d1e
+    digest: f2f5270ed40a59d56f6222d028eb546e7544d07d962f4b42dae1d72286ed4df8
     done: 1
-    endedAt: "2026-12-31T02:03:37Z"
+    endedAt: "2027-01-01T00:16:36Z"
     observedGeneration: 1
     phase: Succeeded
     plan:
-      committedAt: "2026-12-31T02:02:27Z"
-      hash: 77d192cfef902c20cf8aec4858f090c46c3f90254fb121033eec2b10b5005e37
+      committedAt: "2027-01-01T00:16:18Z"
+      hash: 1410e2459858e9fcf6fff85bc40869480e01c367935887bd138d72b1827287e0
       patch: 1
       total: 1
     progress: 1/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2026-12-31T02:02:27Z"
+    startedAt: "2027-01-01T00:16:18Z"
     total: 1
     waves:
-    - closedAt: "2026-12-31T02:03:37Z"
-      completedAt: "2026-12-31T02:03:37Z"
+    - closedAt: "2027-01-01T00:16:36Z"
+      completedAt: "2027-01-01T00:16:36Z"
       maxConcurrency: 1
       name: rest
       phase: Succeeded
       planned: 1
-      startedAt: "2026-12-31T02:02:38Z"
+      startedAt: "2027-01-01T00:16:21Z"
       succeeded: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:41Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: imaged
-    name: imaged-71d85
+    name: imaged-61d24
     namespace: fleet
-    resourceVersion: "2804"
-    uid: b6a24b5d-a9d0-414e-9c49-8fbdd0d6e4d0
+    resourceVersion: "3066"
+    uid: c449a9e9-18df-4d37-be57-0e5f2f6f8a47
   spec:
     number: 1
     policy:
       name: imaged
-      uid: 60172a24-815b-4c6d-9b09-c89d94bc534f
+      uid: 251c34fb-7acb-4574-81ab-83abf890b2b6
     step: true
     target:
       clusterAPI:
@@ -2447,36 +3590,36 @@ hub:
     activeClusters:
     - provider/shop/imaged
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:48Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:48Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:48Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 96508f3d1f2b6febe7bab52f4e2979cefcee394e9cba5c7f54ff6fb463461d8f
-    eta: "2026-12-31T04:02:57Z"
+    digest: a3e4e321d420dc2b17d8d12f0663bfcc71d8814036f52b9d31be4c7783798976
+    eta: "2027-01-01T02:16:29Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2026-12-31T02:03:00Z"
-      hash: 9ad22f563e72e657ab0c7e46e409fa19ca6e06f202bdcc61f6946bf8addb3711
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 03262cc01a5f863ce6e00f96b5b33d2435e896095138a268cb1b76295726a5b8
       patch: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2026-12-31T02:03:05Z"
+    startedAt: "2027-01-01T00:16:22Z"
     total: 1
     wave: rest
     waves:
@@ -2485,118 +3628,32 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2026-12-31T02:03:09Z"
+      startedAt: "2027-01-01T00:16:26Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:46Z"
-    generation: 1
-    labels:
-      fleet.windlass.dev/policy: recovered
-    name: recovered-a8451
-    namespace: fleet
-    resourceVersion: "2879"
-    uid: a1b71eae-5836-41d3-92f1-fdcfc1f28d9c
-  spec:
-    number: 1
-    policy:
-      name: recovered
-      uid: 628c9d68-2cdd-41e1-b747-7e4fc82831e2
-    step: true
-    target:
-      clusterAPI: {}
-      minorUpgrade: Allow
-      version: v1.34.1
-  status:
-    conditions:
-    - lastTransitionTime: "2026-12-31T02:02:56Z"
-      message: 'a newer rollout of the policy takes over: withdrawing 0 clusters in
-        progress, 2 not started'
-      observedGeneration: 1
-      reason: Superseded
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:27Z"
-      message: 'a newer rollout of the policy takes over: withdrawing 0 clusters in
-        progress, 2 not started'
-      observedGeneration: 1
-      reason: Superseded
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: 'a newer rollout of the policy takes over: withdrawing 0 clusters in
-        progress, 2 not started'
-      observedGeneration: 1
-      reason: Superseded
-      status: "False"
-      type: Stalled
-    digest: 39e4adedde9ec31f5d85a109979b6baca6be6a691f38174514ec97da426fadf6
-    endedAt: "2026-12-31T02:03:31Z"
-    failed: 1
-    failing:
-    - message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
-        after the hub wrote the target. To keep that change, update spec.target of
-        the policy. To overwrite it, stop that client from managing the field, then
-        retry the cluster
-      name: provider/shop/broken
-    observedGeneration: 1
-    phase: Superseded
-    plan:
-      committedAt: "2026-12-31T02:03:03Z"
-      hash: b018faae12e3a4133f06489569a6b1165ec72133899569581a81327305becc89
-      minor: 3
-      total: 3
-    progress: 0/3
-    requestedBy:
-    - requester
-    settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
-    startedAt: "2026-12-31T02:03:06Z"
-    total: 3
-    wave: canaries
-    waves:
-    - canary: true
-      failed: 1
-      maxConcurrency: 1
-      name: canaries
-      pending: 1
-      phase: Progressing
-      planned: 2
-      startedAt: "2026-12-31T02:03:10Z"
-    - approvals:
-        given: 0
-        needed: 1
-      maxConcurrency: 1
-      name: rest
-      pending: 1
-      phase: Waiting
-      planned: 1
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: Rollout
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:30Z"
+    creationTimestamp: "2027-01-01T00:16:27Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: recovered
-    name: recovered-e60d0
+    name: recovered-0bf9c
     namespace: fleet
-    resourceVersion: "2941"
-    uid: 6634379e-4f8b-4ed0-a83c-db8f1e8b619d
+    resourceVersion: "3134"
+    uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
   spec:
     number: 2
     policy:
       name: recovered
-      uid: 628c9d68-2cdd-41e1-b747-7e4fc82831e2
+      uid: 4eac431a-2966-4882-b12b-c04e228619ad
     recovery:
       first:
       - provider/shop/broken
-      reason: rollout recovered-a8451 was halted (CanaryFailed)
-      supersedes: recovered-a8451
+      reason: rollout recovered-2c445 was halted (CanaryFailed)
+      supersedes: recovered-2c445
     step: true
     target:
       clusterAPI: {}
@@ -2604,48 +3661,49 @@ hub:
       version: v1.34.2
   status:
     actions:
-    - at: "2026-12-31T02:03:30Z"
+    - at: "2027-01-01T00:16:27Z"
       automatic: true
       by: windlass-hub
-      message: rollout recovered-e60d0 supersedes it, and starts with provider/shop/broken
+      message: rollout recovered-0bf9c supersedes it, and starts with provider/shop/broken
       name: recovery-supersede
-      reason: rollout recovered-a8451 was halted (CanaryFailed)
+      reason: rollout recovered-2c445 was halted (CanaryFailed)
       verb: Restart
     active: 1
     activeClusters:
     - provider/shop/broken
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:30Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: 'wave recovery: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:36Z"
+    - lastTransitionTime: "2027-01-01T00:16:28Z"
       message: 'wave recovery: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:36Z"
+    - lastTransitionTime: "2027-01-01T00:16:28Z"
       message: 'wave recovery: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 40a7d7fc0b559b3dfa06b8576cfc228ef5aeda3d30450ea611ea2bddd94d0dc0
+    digest: 274bcdbcc0f1d4060c5c06107d491fa889cfd588a22c8f14029c5de430b2c8f0
+    nextCheckTime: "2027-01-01T00:26:28Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2026-12-31T02:03:33Z"
-      hash: 08cf7d548aed83cc37e06252f2dfcad21de0aebb3397e8c3aeb4b93ec4076fa5
+      committedAt: "2027-01-01T00:16:27Z"
+      hash: 903f25002669f0b8dedb8d4fc0e04c76d4daddf0e2d07bbbbdb4a9838bd3aca4
       minor: 3
       total: 3
     progress: 0/3
     requestedBy:
     - requester
     settings: '{"waves":[{"name":"recovery","maxConcurrency":1,"soak":7200000000000,"approvals":1},{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
-    startedAt: "2026-12-31T02:03:36Z"
+    startedAt: "2027-01-01T00:16:29Z"
     total: 3
     wave: recovery
     waves:
@@ -2660,7 +3718,7 @@ hub:
       name: recovery
       phase: Progressing
       planned: 1
-      startedAt: "2026-12-31T02:03:38Z"
+      startedAt: "2027-01-01T00:16:29Z"
     - canary: true
       maxConcurrency: 1
       name: canaries
@@ -2670,7 +3728,7 @@ hub:
       waiting:
         message: wave recovery is not complete
         reason: WaitingForWave
-        since: "2026-12-31T02:03:35Z"
+        since: "2027-01-01T00:16:27Z"
     - approvals:
         by:
         - approver
@@ -2684,57 +3742,143 @@ hub:
       waiting:
         message: wave recovery is not complete
         reason: WaitingForWave
-        since: "2026-12-31T02:03:35Z"
+        since: "2027-01-01T00:16:27Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:32Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: recovered
+    name: recovered-2c445
+    namespace: fleet
+    resourceVersion: "3104"
+    uid: d9dab969-8403-4393-b666-7be24832d64e
+  spec:
+    number: 1
+    policy:
+      name: recovered
+      uid: 4eac431a-2966-4882-b12b-c04e228619ad
+    step: true
+    target:
+      clusterAPI: {}
+      minorUpgrade: Allow
+      version: v1.34.1
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
+        progress, 2 not started'
+      observedGeneration: 1
+      reason: Superseded
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:26Z"
+      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
+        progress, 2 not started'
+      observedGeneration: 1
+      reason: Superseded
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
+      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
+        progress, 2 not started'
+      observedGeneration: 1
+      reason: Superseded
+      status: "False"
+      type: Stalled
+    digest: c0d0bf1dd9abe707aeb183aa3efd556e735b7ab89b5f896155dd72b952e02b06
+    endedAt: "2027-01-01T00:16:28Z"
+    failed: 1
+    failing:
+    - message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
+        after the hub wrote the target. To keep that change, update spec.target of
+        the policy. To overwrite it, stop that client from managing the field, then
+        retry the cluster
+      name: provider/shop/broken
+    observedGeneration: 1
+    phase: Superseded
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: c0bf2e9d66cf868eb38ae51e0a4aa74c18835cdfd4ef5b297656e0ec513e3a4b
+      minor: 3
+      total: 3
+    progress: 0/3
+    requestedBy:
+    - requester
+    settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
+    startedAt: "2027-01-01T00:16:22Z"
+    total: 3
+    wave: canaries
+    waves:
+    - canary: true
+      failed: 1
+      maxConcurrency: 1
+      name: canaries
+      pending: 1
+      phase: Progressing
+      planned: 2
+      startedAt: "2027-01-01T00:16:26Z"
+    - approvals:
+        given: 0
+        needed: 1
+      maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: rejected
-    name: rejected-fe978
+    name: rejected-4cb50
     namespace: fleet
-    resourceVersion: "2624"
-    uid: c730f773-dd93-4b42-a92e-8e0b5513486e
+    resourceVersion: "2875"
+    uid: 615bbd83-18a7-4a8a-88d0-d2442cb10533
   spec:
     number: 1
     policy:
       name: rejected
-      uid: c90ef442-8cda-403e-87ef-19af7ada38fd
+      uid: b9a7453d-b7ab-41a7-8bdc-ff67d0eff19e
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'objector rejected wave rest: reviewed'
       observedGeneration: 1
       reason: ApprovalRejected
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:59Z"
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
       message: 'objector rejected wave rest: reviewed'
       observedGeneration: 1
       reason: ApprovalRejected
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:59Z"
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
       message: 'objector rejected wave rest: reviewed'
       observedGeneration: 1
       reason: ApprovalRejected
       status: "True"
       type: Stalled
-    digest: 3e5eeb4ccc6078e8f678efdbe51fedac4976179660e72f230e18c521f1130a97
-    eta: "2026-12-31T04:02:46Z"
+    digest: 6c5790c68351b77511f6dd1e57010e54fb488645a1b60cb64fd47425a613bbf5
+    eta: "2027-01-01T02:16:28Z"
     observedGeneration: 1
     phase: AwaitingApproval
     plan:
-      committedAt: "2026-12-31T02:02:41Z"
-      hash: be45fa9fade92e3ac24245dde1637af984471c4e57a94c71d791360ff98186c1
+      committedAt: "2027-01-01T00:16:19Z"
+      hash: d6b56f185f6b1c86214c64b14416fa870fe7a82fdf7732321d792c3e67479f1a
       patch: 1
       total: 1
     progress: 0/1
@@ -2746,7 +3890,7 @@ hub:
     waiting:
       message: 'objector rejected wave rest: reviewed'
       reason: ApprovalRejected
-      since: "2026-12-31T02:03:05Z"
+      since: "2027-01-01T00:16:24Z"
     wave: rest
     waves:
     - approvals:
@@ -2762,27 +3906,27 @@ hub:
       waiting:
         message: 'objector rejected wave rest: reviewed'
         reason: ApprovalRejected
-        since: "2026-12-31T02:03:05Z"
+        since: "2027-01-01T00:16:24Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:36Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: replaced
-    name: replaced-c0c52
+    name: replaced-ab3f7
     namespace: fleet
-    resourceVersion: "2759"
-    uid: df5dd15f-72e2-42f1-9e00-c02b523291c8
+    resourceVersion: "2713"
+    uid: 12dc41d9-2b28-4542-a07e-139e0006c2e4
   spec:
     number: 1
     policy:
       name: replaced
-      uid: 2d873686-15cf-402d-9986-92cd5e117d56
+      uid: 175079b5-dd6f-4872-9596-e0d2eaff18f7
     target:
       clusterAPI: {}
       minorUpgrade: Allow
@@ -2792,35 +3936,36 @@ hub:
     activeClusters:
     - provider/shop/replaced
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:40Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave canaries: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:40Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave canaries: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:40Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave canaries: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 4b8e34fd0a43d2a7f092a804e1c9e22779d43c755018b6021b1b461ea6b32b53
+    digest: 3aa274f36fa543a00ef814918ff807dbc86335143e0ab3c219dc9d99848f04df
+    nextCheckTime: "2027-01-01T00:26:20Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2026-12-31T02:02:45Z"
-      hash: 62504a8a3ecaa4577d38779c5dc938e3f0919b8a39d7b8fd6ec3b94abcd0cd8c
+      committedAt: "2027-01-01T00:16:19Z"
+      hash: 160985fc72556f5f6edb6cab277bef33d7bb29ddbf9e5240e34511758ffb6046
       minor: 2
       total: 2
     progress: 0/2
     settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":1000000000},{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2026-12-31T02:02:53Z"
+    startedAt: "2027-01-01T00:16:20Z"
     total: 2
     wave: canaries
     waves:
@@ -2830,7 +3975,7 @@ hub:
       name: canaries
       phase: Progressing
       planned: 1
-      startedAt: "2026-12-31T02:03:02Z"
+      startedAt: "2027-01-01T00:16:22Z"
     - maxConcurrency: 1
       name: rest
       pending: 1
@@ -2839,34 +3984,34 @@ hub:
       waiting:
         message: wave canaries is not complete
         reason: WaitingForWave
-        since: "2026-12-31T02:02:53Z"
+        since: "2027-01-01T00:16:20Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:47Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: substituted
-    name: substituted-24f89
+    name: substituted-a707e
     namespace: fleet
-    resourceVersion: "2819"
-    uid: bbed7285-8477-451e-a661-705d138fb995
+    resourceVersion: "2958"
+    uid: ecfb1e1d-b9eb-4d22-9db0-25be2f30d852
   spec:
     number: 1
     policy:
       name: substituted
-      uid: 161203fe-4374-4c47-864e-0b93ef02aacb
+      uid: b4bcf11d-b4c8-42d1-85eb-7ac32fa081db
     target:
       clusterAPI: {}
       minorUpgrade: Allow
       version: v1.34.2
   status:
     actions:
-    - at: "2026-12-31T02:03:08Z"
+    - at: "2027-01-01T00:16:21Z"
       automatic: true
       by: windlass-hub
       message: provider/shop/stand-in goes first, with the soak and the checks of
@@ -2875,30 +4020,30 @@ hub:
       reason: no canary is available
       verb: UpgradeNow
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:59Z"
-      message: wave canaries has 0 of 1 approvals for plan fb91a450224f
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
       observedGeneration: 1
       reason: AwaitingApproval
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:08Z"
-      message: wave canaries has 0 of 1 approvals for plan fb91a450224f
+    - lastTransitionTime: "2027-01-01T00:16:21Z"
+      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
       observedGeneration: 1
       reason: AwaitingApproval
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:08Z"
-      message: wave canaries has 0 of 1 approvals for plan fb91a450224f
+    - lastTransitionTime: "2027-01-01T00:16:21Z"
+      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
       observedGeneration: 1
       reason: AwaitingApproval
       status: "True"
       type: Stalled
-    digest: fb91a450224f9c5c15d1b7fe2e09cbdb2969f38aa45e90c429a54f1bd2482588
+    digest: 6c44cd7590316c47eaf33553c7d8c9ad88aa59f5273e22e50268e0793ccef2fc
     observedGeneration: 1
     phase: AwaitingApproval
     plan:
-      committedAt: "2026-12-31T02:03:04Z"
-      hash: 2ced0e1a62bd67deba62dd82a783428e41176f8a3385e9ca5aade5368f4e0ec1
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 02fa668d45ab23cc05175d811fbdc30dbd5dee2595b27f7085a60ede5e8b834e
       minor: 2
       standIn: provider/shop/stand-in
       total: 2
@@ -2909,9 +4054,9 @@ hub:
     total: 2
     until: act
     waiting:
-      message: wave canaries has 0 of 1 approvals for plan fb91a450224f
+      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
       reason: AwaitingApproval
-      since: "2026-12-31T02:03:08Z"
+      since: "2027-01-01T00:16:21Z"
     wave: canaries
     waves:
     - approvals:
@@ -2924,9 +4069,9 @@ hub:
       phase: Waiting
       planned: 1
       waiting:
-        message: wave canaries has 0 of 1 approvals for plan fb91a450224f
+        message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
         reason: AwaitingApproval
-        since: "2026-12-31T02:03:08Z"
+        since: "2027-01-01T00:16:21Z"
     - approvals:
         by:
         - approver
@@ -2940,27 +4085,729 @@ hub:
       waiting:
         message: wave canaries is not complete
         reason: WaitingForWave
-        since: "2026-12-31T02:03:08Z"
+        since: "2027-01-01T00:16:21Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-after-block
+    name: waits-after-block-cc851
+    namespace: fleet
+    resourceVersion: "3200"
+    uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+  spec:
+    number: 1
+    policy:
+      name: waits-after-block
+      uid: ca8b6716-50cc-42dd-8ccd-16b4ef32be93
+    step: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+  status:
+    actions:
+    - at: "2027-01-01T00:16:30Z"
+      by: operator
+      message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+      name: waits-after-block
+      reason: wrong image
+      reference: CHG0042
+      specHash: 51516d3cd04e349c
+      uid: c10ab9c1-b9fa-43c8-9d92-ec06340af04e
+      verb: Cancel
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:30Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:30Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Stalled
+    digest: 7bb45a36d22af5ef6235daa87bd0eca78fc0b7ae3b6400812adf6033e4fd41ba
+    endedAt: "2027-01-01T00:16:30Z"
+    observedGeneration: 1
+    phase: Cancelled
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    total: 1
+    wave: rest
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-after-cancellation
+    name: waits-after-cancellation-49f8e
+    namespace: fleet
+    resourceVersion: "3180"
+    uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+  spec:
+    number: 1
+    policy:
+      name: waits-after-cancellation
+      uid: 964fa821-0b82-41e6-82c0-26e571e37f41
+    step: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+  status:
+    actions:
+    - at: "2027-01-01T00:16:29Z"
+      by: operator
+      message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+      name: waits-after-cancellation
+      reason: wrong image
+      reference: CHG0042
+      specHash: e039ee2ffcb0ef1e
+      uid: a8ef6a74-af54-4d4d-91ba-959d61f34308
+      verb: Cancel
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Stalled
+    digest: d5a03c8639c4fa845e7971eabf7c8c9a8ed7ead0dffe36fd0d52303c2a3c3bc8
+    endedAt: "2027-01-01T00:16:30Z"
+    observedGeneration: 1
+    phase: Cancelled
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    total: 1
+    wave: rest
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    finalizers:
+    - fleet.windlass.dev/rollout
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-blocked
+    name: waits-blocked-f2ed9
+    namespace: fleet
+    resourceVersion: "3140"
+    uid: a6f0ba4a-2120-4e45-a602-f1573327e87b
+  spec:
+    number: 1
+    policy:
+      name: waits-blocked
+      uid: 56c92999-88b2-45f6-94d0-0ef7421b7640
+    step: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
+        started
+      observedGeneration: 1
+      reason: VersionBlocked
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
+        started
+      observedGeneration: 1
+      reason: VersionBlocked
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:21Z"
+      message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
+        started
+      observedGeneration: 1
+      reason: VersionBlocked
+      status: "True"
+      type: Stalled
+    digest: f80b4b94180231a0caa2cf215d82187c0681c3e8ebc61104132ae5849e189b24
+    observedGeneration: 1
+    phase: Halted
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    total: 1
+    until: act
+    waiting:
+      message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
+        started
+      reason: VersionBlocked
+      since: "2027-01-01T00:16:29Z"
+    wave: rest
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Halted
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-cancelled
+    name: waits-cancelled-bce3a
+    namespace: fleet
+    resourceVersion: "3136"
+    uid: 28db363f-80d1-4447-892f-1575dada0d0d
+  spec:
+    number: 1
+    policy:
+      name: waits-cancelled
+      uid: fabb8412-b270-46e7-bee1-e7f8b267aad2
+    step: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+  status:
+    actions:
+    - at: "2027-01-01T00:16:29Z"
+      by: operator
+      message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+      name: waits-cancelled
+      reason: wrong image
+      reference: CHG0042
+      specHash: 12e551456696fde1
+      uid: 1abd2db4-67ca-43f4-ab4e-438f1973c872
+      verb: Cancel
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: 'cancelled by operator: wrong image'
+      observedGeneration: 1
+      reason: Cancelled
+      status: "False"
+      type: Stalled
+    digest: 1fe650ad61e30402e7e7da478a09ee0e71f39c08747ba6c554ef8072fe953576
+    endedAt: "2027-01-01T00:16:29Z"
+    observedGeneration: 1
+    phase: Cancelled
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    total: 1
+    wave: rest
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    finalizers:
+    - fleet.windlass.dev/rollout
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-continued
+    name: waits-continued-278c3
+    namespace: fleet
+    resourceVersion: "2942"
+    uid: 56228a43-a8cd-48c9-9a42-514322a7b4da
+  spec:
+    number: 1
+    policy:
+      name: waits-continued
+      uid: 62651dee-052e-43e0-bebf-e02d4f4ada72
+    step: true
+    target:
+      channel: 1.33-classic/stable
+      onMoved: Continue
+      version: v1.33.9
+  status:
+    active: 1
+    activeClusters:
+    - k8sd/shop/waits-continued
+    caveat: the annotation fleet.windlass.dev/accept-unverified starts v1.33.9 without
+      follow.after and follow.minAge
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "False"
+      type: Stalled
+    digest: 8d37f1ee03de5aa36bcff3d3624e7fc11dca3e4821c434e6c0f8bac415c5cb13
+    eta: "2027-01-01T02:16:30Z"
+    nextCheckTime: "2027-01-01T00:26:22Z"
+    observedGeneration: 1
+    phase: Progressing
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: ebb7fb0eaa7cf8fef90c98a4843475f52a7e74a25d0fed9488a21a0feae13dab
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    startedAt: "2027-01-01T00:16:22Z"
+    total: 1
+    wave: rest
+    waves:
+    - active: 1
+      maxConcurrency: 1
+      name: rest
+      phase: Progressing
+      planned: 1
+      startedAt: "2027-01-01T00:16:25Z"
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    finalizers:
+    - fleet.windlass.dev/rollout
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-frozen
+    name: waits-frozen-7a139
+    namespace: fleet
+    resourceVersion: "2697"
+    uid: 6b5dd4a3-65f0-4f9f-baba-c1b72b89b59e
+  spec:
+    number: 1
+    policy:
+      name: waits-frozen
+      uid: e5071353-9e28-4135-aec1-cbce2afa4459
+    step: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.4
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 0 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 0 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:21Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 0 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "True"
+      type: Stalled
+    digest: 3ea3cf9d096998ee14dfbadb05e65add7c61dfc2ce9f31fda37722cb023d38e9
+    observedGeneration: 1
+    phase: Progressing
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 7c5ede4bd7cf979003a3c5db66af53fdb3437ba6758464212fe070e5f567d815
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    total: 1
+    until: act
+    waiting:
+      freeze: waits-frozen
+      message: 'provider/shop/idle: frozen by Freeze "waits-frozen" (operator: "the
+        policies below wait; see test/released/waits.go") until further notice'
+      reason: Frozen
+      since: "2027-01-01T00:16:21Z"
+    wave: rest
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+      waiting:
+        freeze: waits-frozen
+        message: 'provider/shop/idle: frozen by Freeze "waits-frozen" (operator: "the
+          policies below wait; see test/released/waits.go") until further notice'
+        reason: Frozen
+        since: "2027-01-01T00:16:21Z"
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    finalizers:
+    - fleet.windlass.dev/rollout
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-halted
+    name: waits-halted-ff863
+    namespace: fleet
+    resourceVersion: "3224"
+    uid: eb2e4c5d-82fe-4cd4-a52b-7f6ad54f0654
+  spec:
+    number: 1
+    policy:
+      name: waits-halted
+      uid: 89b56e4e-8cad-4047-9b6b-cf29f138bb42
+    target:
+      clusterAPI: {}
+      minorUpgrade: Allow
+      version: v1.34.3
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'canary provider/shop/waits-halted failed: another client set spec.version
+        of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
+        To keep that change, update spec.target of the policy. To overwrite it, stop
+        that client from managing the field, then retry the cluster'
+      observedGeneration: 1
+      reason: CanaryFailed
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: 'canary provider/shop/waits-halted failed: another client set spec.version
+        of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
+        To keep that change, update spec.target of the policy. To overwrite it, stop
+        that client from managing the field, then retry the cluster'
+      observedGeneration: 1
+      reason: CanaryFailed
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: 'canary provider/shop/waits-halted failed: another client set spec.version
+        of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
+        To keep that change, update spec.target of the policy. To overwrite it, stop
+        that client from managing the field, then retry the cluster'
+      observedGeneration: 1
+      reason: CanaryFailed
+      status: "True"
+      type: Stalled
+    digest: cde84763403615a587b07aef7a7a5d71c4261d1d23e8c22ae88fd7a03ee03168
+    failed: 1
+    failing:
+    - message: another client set spec.version of CK8sControlPlane/waits-halted-cp
+        to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
+        of the policy. To overwrite it, stop that client from managing the field,
+        then retry the cluster
+      name: provider/shop/waits-halted
+    observedGeneration: 1
+    phase: Halted
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 9eb2b970ac89ee2ea2058fd4c6149b6f98b73e6454567704ff56c757c6175c29
+      minor: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"canaries","maxConcurrency":1},{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    startedAt: "2027-01-01T00:16:22Z"
+    total: 1
+    until: act
+    waiting:
+      message: 'canary provider/shop/waits-halted failed: another client set spec.version
+        of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
+        To keep that change, update spec.target of the policy. To overwrite it, stop
+        that client from managing the field, then retry the cluster'
+      reason: CanaryFailed
+      since: "2027-01-01T00:16:29Z"
+    wave: canaries
+    waves:
+    - canary: true
+      failed: 1
+      maxConcurrency: 1
+      name: canaries
+      phase: Halted
+      planned: 1
+      startedAt: "2027-01-01T00:16:25Z"
+    - completedAt: "2027-01-01T00:16:22Z"
+      maxConcurrency: 1
+      name: rest
+      phase: Empty
+      startedAt: "2027-01-01T00:16:22Z"
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    finalizers:
+    - fleet.windlass.dev/rollout
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-moved
+    name: waits-moved-135d9
+    namespace: fleet
+    resourceVersion: "2944"
+    uid: 6e699384-ff77-4ccd-8049-2c5fc1218158
+  spec:
+    number: 1
+    policy:
+      name: waits-moved
+      uid: ab8962bd-cada-489f-87e6-ca4459e397dd
+    step: true
+    target:
+      channel: 1.33-classic/stable
+      version: v1.33.9
+  status:
+    active: 1
+    activeClusters:
+    - k8sd/shop/waits-moved
+    caveat: the annotation fleet.windlass.dev/accept-unverified starts v1.33.9 without
+      follow.after and follow.minAge
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
+      observedGeneration: 1
+      reason: Progressing
+      status: "False"
+      type: Stalled
+    digest: b81240abccaa162c3c50cbad412fb93be8e5c00f6fe7e95575ab24ab88768606
+    eta: "2027-01-01T02:16:30Z"
+    nextCheckTime: "2027-01-01T00:26:22Z"
+    observedGeneration: 1
+    phase: Progressing
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: fb00ac610ed8caf0c92c7783b6262c18ab94e97663a0ee14b61bf60c60d729ed
+      patch: 1
+      total: 1
+    progress: 0/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    startedAt: "2027-01-01T00:16:22Z"
+    total: 1
+    wave: rest
+    waves:
+    - active: 1
+      maxConcurrency: 1
+      name: rest
+      phase: Progressing
+      planned: 1
+      startedAt: "2027-01-01T00:16:25Z"
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: waits-staging
+    name: waits-staging-021e9
+    namespace: fleet
+    resourceVersion: "3303"
+    uid: a9df86af-5011-41d5-a894-012cdb1e9208
+  spec:
+    number: 1
+    policy:
+      name: waits-staging
+      uid: 137425d0-b60f-4762-8ed5-316a4710f3d9
+    step: true
+    target:
+      clusterAPI:
+        variables:
+        - name: image
+          value: ${values.image}
+      values:
+      - clusters:
+          matchLabels:
+            name: idle
+        name: image
+        value: image-june
+      - name: image
+        value: image-july
+      version: v1.33.4
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:41Z"
+      message: 1 of 1 clusters succeeded
+      observedGeneration: 1
+      reason: Succeeded
+      status: "True"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:41Z"
+      message: 1 of 1 clusters succeeded
+      observedGeneration: 1
+      reason: Succeeded
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 1 of 1 clusters succeeded
+      observedGeneration: 1
+      reason: Succeeded
+      status: "False"
+      type: Stalled
+    digest: b40de9ae2b70076f22cda6a3f5c93f689ecc72027eb62ed3ea4707ce5b5d4aea
+    done: 1
+    endedAt: "2027-01-01T00:16:41Z"
+    observedGeneration: 1
+    phase: Succeeded
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: c116c72cc8a3d1789e6e7adb34faa0469e75cb4c7929ee0355bd607b89607476
+      patch: 1
+      total: 1
+    progress: 1/1
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    startedAt: "2027-01-01T00:16:24Z"
+    total: 1
+    waves:
+    - closedAt: "2027-01-01T00:16:41Z"
+      completedAt: "2027-01-01T00:16:41Z"
+      maxConcurrency: 1
+      name: rest
+      phase: Succeeded
+      planned: 1
+      startedAt: "2027-01-01T00:16:26Z"
+      succeeded: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waves
-    name: waves-64c08
+    name: waves-a1dc2
     namespace: fleet
-    resourceVersion: "2581"
-    uid: 0e527503-8375-4c30-8999-fd613d8781b1
+    resourceVersion: "2963"
+    uid: fb70a320-5539-4077-8efa-85dc103e862e
   spec:
     number: 1
     policy:
       name: waves
-      uid: 8467c3be-4d48-435f-a66c-ace17b62ddab
+      uid: 1c6d5563-2152-49f1-849f-fcde5d3e4444
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
@@ -2972,38 +4819,39 @@ hub:
     - k8sd/shop/first
     - provider/shop/first
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave first: 0 of 4 clusters succeeded, 4 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave first: 0 of 4 clusters succeeded, 4 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'wave first: 0 of 4 clusters succeeded, 4 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: c0ae760904b7a2aeb71efaa43f246e93190423781c11e3bf8ec8ec5ad0ac73c1
-    eta: "2026-12-31T06:02:46Z"
+    digest: f4dbc57221ba108e32f4d375ce6ea182fa9890dc122742ab6835c293bef4ea9a
+    eta: "2027-01-01T04:16:38Z"
+    nextCheckTime: "2027-01-01T00:26:22Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2026-12-31T02:02:27Z"
-      hash: 15dab8e6eba0dcf0d67deae173d2d4a29007f885d1c05f76efaf2a471fcbb8d4
+      committedAt: "2027-01-01T00:16:19Z"
+      hash: ab9b9022eab90a6808fd6a22e0258a39ecd98482f6896d88e496ea8921eb5fe5
       patch: 5
       total: 5
     progress: 0/5
     requestedBy:
     - windlass-test
     settings: '{"waves":[{"name":"first","maxConcurrency":4},{"name":"rest","maxConcurrency":1,"approvals":1}],"calendars":[{"name":"always","hash":"69b8ebb30443ad6d34f213011b1c34a1335538fbd06bb6f28138e1dc4e7edc83"}],"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"windlass-test"}'
-    startedAt: "2026-12-31T02:02:28Z"
+    startedAt: "2027-01-01T00:16:22Z"
     total: 5
     wave: first
     waves:
@@ -3012,7 +4860,7 @@ hub:
       name: first
       phase: Progressing
       planned: 4
-      startedAt: "2026-12-31T02:02:35Z"
+      startedAt: "2027-01-01T00:16:26Z"
     - approvals:
         by:
         - approver
@@ -3026,28 +4874,28 @@ hub:
       waiting:
         message: wave first is not complete
         reason: WaitingForWave
-        since: "2026-12-31T02:02:28Z"
+        since: "2027-01-01T00:16:22Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:34Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: canceled
-      fleet.windlass.dev/rollout: canceled-3ead5
+      fleet.windlass.dev/rollout: canceled-b52b2
       fleet.windlass.dev/wave: rest
-    name: canceled-3ead5-861d92776b
+    name: canceled-b52b2-d4325652ef
     namespace: fleet
-    resourceVersion: "2822"
-    uid: baa167a2-5c94-4295-a6d7-49afceb011b0
+    resourceVersion: "2624"
+    uid: 256b9316-f2fc-49b0-8f1a-18b8708de62e
   spec:
     canary: false
     cluster:
       name: canceled
       namespace: shop
-      uid: 8c55b067-bc96-4120-9f96-a900d03700c7
+      uid: 6216a088-3e72-45a1-8164-023b831b51fe
     from:
     - v1.33.4
     intent: Run
@@ -3065,11 +4913,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2026-12-31T04:02:43Z"
-      startAt: "2026-12-31T02:02:33Z"
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
     rollout:
-      name: canceled-3ead5
-      uid: e8932287-6fd1-4fab-a8e6-56c97d7c2c30
+      name: canceled-b52b2
+      uid: 6de3c94c-5c7d-4e37-8945-1bf557a391ed
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3084,44 +4932,41 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: k8sd-canceled-861d92776b
-      uid: 7c081677-1838-484b-9436-871b193442ce
+      name: k8sd-canceled-d4325652ef
+      uid: 0316a9d5-b828-470c-b49f-70cc355d0bba
   status:
-    attempts: 1
     claimed: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:34Z"
-      message: 'CK8sControlPlane/canceled-cp: machine canceled-cp-1 is being upgraded,
-        1 of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:43Z"
-      message: 'CK8sControlPlane/canceled-cp: machine canceled-cp-1 is being upgraded,
-        1 of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:34Z"
-      message: 'CK8sControlPlane/canceled-cp: machine canceled-cp-1 is being upgraded,
-        1 of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Stalled
-    currentMachine: canceled-cp-1
-    currentWindow: "2026-12-31T02:02:54Z"
-    lastProgressAt: "2026-12-31T02:03:05Z"
+    currentMachine: canceled-cp-0
     machines:
     - architecture: amd64
-      attempts: 1
+      kubelet: v1.33.4
+      name: canceled-cp-0
+      owner: canceled-cp
+      state: Idle
+    - architecture: amd64
       kubelet: v1.33.4
       name: canceled-cp-1
       owner: canceled-cp
-      startedAt: "2026-12-31T02:03:12Z"
-      state: InProgress
+      state: Idle
     - architecture: amd64
       kubelet: v1.33.4
       name: canceled-cp-2
@@ -3132,68 +4977,56 @@ hub:
       name: canceled-a-0
       owner: canceled-a
       state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:03:05Z"
-      kubelet: v1.33.9
-      name: canceled-cp-0
-      owner: canceled-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:54Z"
-      state: Idle
     maxAttempts: 3
-    message: 'CK8sControlPlane/canceled-cp: machine canceled-cp-1 is being upgraded,
-      1 of 3 done'
+    message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - done: 1
-      grantedAt: "2026-12-31T02:02:47Z"
+    - grantedAt: "2027-01-01T00:16:20Z"
       kind: CK8sControlPlane
       name: canceled-cp
-      phase: Progressing
+      phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:02:51Z"
-        state: Applied
+        since: "2027-01-01T00:16:20Z"
+        state: Sent
     - kind: MachineDeployment
       name: canceled-a
       phase: Pending
       role: Workers
       total: 1
     phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:03:05Z"
-    since: "2026-12-31T02:02:51Z"
-    startedAt: "2026-12-31T02:02:43Z"
+    reason: Starting
+    runningSince: "2027-01-01T00:16:20Z"
+    since: "2027-01-01T00:16:20Z"
+    startedAt: "2027-01-01T00:16:20Z"
     summary:
       cluster: k8sd/shop/canceled
-      cp: 1/3
-      tries: 1/3
+      cp: 0/3
+      tries: 0/3
       workers: 0/1
     until: event
-    windows: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:46Z"
+    creationTimestamp: "2027-01-01T00:16:19Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: committed
-      fleet.windlass.dev/rollout: committed-7fe8d
+      fleet.windlass.dev/rollout: committed-9f9d7
       fleet.windlass.dev/wave: rest
-    name: committed-7fe8d-37bfc51e65
+    name: committed-9f9d7-f3c6e813ba
     namespace: fleet
-    resourceVersion: "2807"
-    uid: 5122262e-20c2-4c90-beb1-c2b8fd0277b9
+    resourceVersion: "2793"
+    uid: 7d632876-04eb-48df-b343-0ed6d00bd41c
   spec:
     canary: false
     cluster:
       name: committed
       namespace: shop
-      uid: 25777f6d-3f84-4da8-9792-fc6e3c471d1f
+      uid: baf08c9c-83f7-42eb-a192-100cb6a29ae8
     clusterAPI: {}
     from:
     - v1.33.4
@@ -3212,14 +5045,14 @@ hub:
       version: v1.34.3
     position: 1
     predicted:
-      endAt: "2026-12-31T04:17:56Z"
-      startAt: "2026-12-31T02:02:46Z"
+      endAt: "2027-01-01T02:31:29Z"
+      startAt: "2027-01-01T00:16:19Z"
     repository:
       name: clusters
       syncTimeout: 15m0s
     rollout:
-      name: committed-7fe8d
-      uid: e9d69bf1-7edd-497e-a9a7-5a2fbfaf5c19
+      name: committed-9f9d7
+      uid: 72189d2f-a768-4aaf-98e3-4e0a6ada1b1a
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3235,34 +5068,34 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-committed-37bfc51e65
-      uid: f5fd5232-314b-4079-bcc5-5ac2d4fe6dae
+      name: provider-committed-f3c6e813ba
+      uid: 3f0c114d-38e4-48e7-a662-03ad70ed8afe
   status:
     claimed: true
     commit:
-      base: dd312283d2fc993ff04a10969cd0419129c2c9d4
-      hash: bf5247712ea7f266719821181d3003bd47c0b52e
-      since: "2026-12-31T02:03:25Z"
+      base: 7087711e683941924d0118c825512516ded8e728
+      hash: 30b5f80c4ed048a78b87e4e4954e2716f5a3926d
+      since: "2027-01-01T00:16:22Z"
       templates:
         CK8sControlPlane/committed-cp: committed-cp
         MachineDeployment/committed-a: committed-a,committed-a
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:48Z"
-      message: waiting for the GitOps tool to apply commit bf5247712ea7 of ClusterRepository
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
         clusters
       observedGeneration: 2
       reason: WaitingForSync
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:10Z"
-      message: waiting for the GitOps tool to apply commit bf5247712ea7 of ClusterRepository
+    - lastTransitionTime: "2027-01-01T00:16:21Z"
+      message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
         clusters
       observedGeneration: 2
       reason: WaitingForSync
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:48Z"
-      message: waiting for the GitOps tool to apply commit bf5247712ea7 of ClusterRepository
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
         clusters
       observedGeneration: 2
       reason: WaitingForSync
@@ -3291,21 +5124,21 @@ hub:
       owner: committed-a
       state: Idle
     maxAttempts: 3
-    message: waiting for the GitOps tool to apply commit bf5247712ea7 of ClusterRepository
+    message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
       clusters
     observedGeneration: 2
     owners:
-    - grantedAt: "2026-12-31T02:03:20Z"
+    - grantedAt: "2027-01-01T00:16:21Z"
       kind: CK8sControlPlane
       name: committed-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:03:25Z"
+        since: "2027-01-01T00:16:23Z"
         state: Accepted
     - hold:
-        since: "2026-12-31T02:03:14Z"
+        since: "2027-01-01T00:16:21Z"
         state: Applied
       kind: MachineDeployment
       name: committed-a
@@ -3313,40 +5146,40 @@ hub:
       role: Workers
       total: 1
       write:
-        since: "2026-12-31T02:03:25Z"
+        since: "2027-01-01T00:16:23Z"
         state: Accepted
     phase: Progressing
     reason: WaitingForSync
-    runSeconds: 8
-    since: "2026-12-31T02:03:25Z"
-    startedAt: "2026-12-31T02:03:10Z"
+    runSeconds: 2
+    since: "2027-01-01T00:16:23Z"
+    startedAt: "2027-01-01T00:16:21Z"
     summary:
       cluster: provider/shop/committed
       cp: 0/3
       tries: 0/3
       workers: 0/1
-    until: "2026-12-31T02:18:25Z"
+    until: "2027-01-01T00:31:22Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: ended
-      fleet.windlass.dev/rollout: ended-d8994
+      fleet.windlass.dev/rollout: ended-87ede
       fleet.windlass.dev/wave: rest
-    name: ended-d8994-7256870bb2
+    name: ended-87ede-d77e388c33
     namespace: fleet
-    resourceVersion: "2903"
-    uid: 6aff227c-0e08-4207-a235-5bbf895816bd
+    resourceVersion: "3261"
+    uid: 56965af0-f624-4844-a32d-47c12b1734b5
   spec:
     canary: false
     cluster:
       name: ended
       namespace: shop
-      uid: 94b397df-663c-4991-888f-01243178f6a3
+      uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
     from:
     - v1.33.4
     intent: Run
@@ -3364,11 +5197,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2026-12-31T04:02:36Z"
-      startAt: "2026-12-31T02:02:26Z"
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
     rollout:
-      name: ended-d8994
-      uid: c8292cc5-0903-4f0c-afce-e891a77c4ebe
+      name: ended-87ede
+      uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3383,68 +5216,68 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: k8sd-ended-7256870bb2
-      uid: 37d6dc3b-5590-4917-8ec2-8d5f8af40690
+      name: k8sd-ended-d77e388c33
+      uid: 473ad05e-3095-4ce6-ae56-9f2631f36419
   status:
     attempts: 1
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:36Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "True"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:36Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "False"
       type: Stalled
-    currentWindow: "2026-12-31T02:02:32Z"
-    endedAt: "2026-12-31T02:03:37Z"
-    lastProgressAt: "2026-12-31T02:03:25Z"
+    currentWindow: "2027-01-01T00:16:19Z"
+    endedAt: "2027-01-01T00:16:36Z"
+    lastProgressAt: "2027-01-01T00:16:25Z"
     machines:
     - architecture: amd64
       attempts: 1
-      endedAt: "2026-12-31T02:03:25Z"
+      endedAt: "2027-01-01T00:16:25Z"
       kubelet: v1.33.9
       name: ended-a-0
       owner: ended-a
       release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:03:21Z"
+      startedAt: "2027-01-01T00:16:24Z"
       state: Idle
     - architecture: amd64
       attempts: 1
-      endedAt: "2026-12-31T02:03:12Z"
+      endedAt: "2027-01-01T00:16:22Z"
       kubelet: v1.33.9
       name: ended-cp-2
       owner: ended-cp
       release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:03:06Z"
+      startedAt: "2027-01-01T00:16:21Z"
       state: Idle
     - architecture: amd64
       attempts: 1
-      endedAt: "2026-12-31T02:02:57Z"
+      endedAt: "2027-01-01T00:16:21Z"
       kubelet: v1.33.9
       name: ended-cp-1
       owner: ended-cp
       release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:50Z"
+      startedAt: "2027-01-01T00:16:20Z"
       state: Idle
     - architecture: amd64
       attempts: 1
-      endedAt: "2026-12-31T02:02:39Z"
+      endedAt: "2027-01-01T00:16:20Z"
       kubelet: v1.33.9
       name: ended-cp-0
       owner: ended-cp
       release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:32Z"
+      startedAt: "2027-01-01T00:16:19Z"
       state: Idle
     maxAttempts: 3
     message: 'verified in two reads; evidence: kubelet versions'
@@ -3453,34 +5286,34 @@ hub:
     - done: 3
       evidence:
       - source: Kubelets
-      grantedAt: "2026-12-31T02:02:28Z"
+      grantedAt: "2027-01-01T00:16:19Z"
       kind: CK8sControlPlane
       name: ended-cp
       phase: Succeeded
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:02:30Z"
+        since: "2027-01-01T00:16:19Z"
         state: Applied
     - done: 1
       evidence:
       - source: Kubelets
-      grantedAt: "2026-12-31T02:03:18Z"
+      grantedAt: "2027-01-01T00:16:23Z"
       kind: MachineDeployment
       name: ended-a
       phase: Succeeded
       role: Workers
       total: 1
       write:
-        since: "2026-12-31T02:03:21Z"
+        since: "2027-01-01T00:16:23Z"
         state: Applied
     phase: Succeeded
-    provenSince: "2026-12-31T02:03:26Z"
+    provenSince: "2027-01-01T00:16:26Z"
     reason: Proven
-    runSeconds: 12
+    runSeconds: 11
     settled: true
-    since: "2026-12-31T02:03:37Z"
-    startedAt: "2026-12-31T02:02:27Z"
+    since: "2027-01-01T00:16:36Z"
+    startedAt: "2027-01-01T00:16:18Z"
     summary:
       cluster: k8sd/shop/ended
       cp: 3/3
@@ -3495,22 +5328,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:48Z"
+    creationTimestamp: "2027-01-01T00:16:19Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: imaged
-      fleet.windlass.dev/rollout: imaged-71d85
+      fleet.windlass.dev/rollout: imaged-61d24
       fleet.windlass.dev/wave: rest
-    name: imaged-71d85-8c9efc8aa2
+    name: imaged-61d24-734fb4e675
     namespace: fleet
-    resourceVersion: "2825"
-    uid: bbc8b807-5c3f-48f7-9aa2-77cc20c598fe
+    resourceVersion: "3051"
+    uid: 530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611
   spec:
     canary: false
     cluster:
       name: imaged
       namespace: shop
-      uid: 1c34281c-9117-4994-a4c6-07b56aaeb5bb
+      uid: fc64cdb3-20f4-456f-91bb-9560d5fb7255
     clusterAPI:
       variables:
       - name: image
@@ -3532,11 +5365,11 @@ hub:
       version: v1.33.4
     position: 1
     predicted:
-      endAt: "2026-12-31T04:02:57Z"
-      startAt: "2026-12-31T02:02:47Z"
+      endAt: "2027-01-01T02:16:29Z"
+      startAt: "2027-01-01T00:16:19Z"
     rollout:
-      name: imaged-71d85
-      uid: b6a24b5d-a9d0-414e-9c49-8fbdd0d6e4d0
+      name: imaged-61d24
+      uid: c449a9e9-18df-4d37-be57-0e5f2f6f8a47
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3556,12 +5389,12 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-imaged-8c9efc8aa2
-      uid: a29aad63-df6d-437c-abce-e775ba8b2c95
+      name: provider-imaged-734fb4e675
+      uid: 3968ee44-cfda-4c6b-bb84-7e1d68b5ffa3
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:49Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'ClusterClass standard ignores variable image: the templates of CK8sControlPlane/imaged-cp
         still have "image-june", so it keeps its node image. Correct the patches of
         the ClusterClass, or target.clusterAPI.variables. If no template is meant
@@ -3571,7 +5404,7 @@ hub:
       reason: ReplacementBlocked
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:10Z"
+    - lastTransitionTime: "2027-01-01T00:16:23Z"
       message: 'ClusterClass standard ignores variable image: the templates of CK8sControlPlane/imaged-cp
         still have "image-june", so it keeps its node image. Correct the patches of
         the ClusterClass, or target.clusterAPI.variables. If no template is meant
@@ -3581,7 +5414,7 @@ hub:
       reason: ReplacementBlocked
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:49Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: 'ClusterClass standard ignores variable image: the templates of CK8sControlPlane/imaged-cp
         still have "image-june", so it keeps its node image. Correct the patches of
         the ClusterClass, or target.clusterAPI.variables. If no template is meant
@@ -3620,18 +5453,18 @@ hub:
       change, remove the annotation windlass.dev/previous-variables from the Cluster'
     observedGeneration: 2
     owners:
-    - grantedAt: "2026-12-31T02:03:20Z"
+    - grantedAt: "2027-01-01T00:16:25Z"
       kind: CK8sControlPlane
       name: imaged-cp
       phase: Progressing
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:03:26Z"
+        since: "2027-01-01T00:16:26Z"
         state: Applied
       written: true
     - hold:
-        since: "2026-12-31T02:03:20Z"
+        since: "2027-01-01T00:16:25Z"
         state: Applied
       kind: MachineDeployment
       name: imaged-a
@@ -3639,14 +5472,14 @@ hub:
       role: Workers
       total: 1
       write:
-        since: "2026-12-31T02:03:26Z"
+        since: "2027-01-01T00:16:26Z"
         state: Applied
       written: true
     phase: Progressing
     reason: ReplacementBlocked
-    runningSince: "2026-12-31T02:03:13Z"
-    since: "2026-12-31T02:03:24Z"
-    startedAt: "2026-12-31T02:03:10Z"
+    runningSince: "2027-01-01T00:16:24Z"
+    since: "2027-01-01T00:16:26Z"
+    startedAt: "2027-01-01T00:16:23Z"
     summary:
       cluster: provider/shop/imaged
       cp: 0/3
@@ -3658,22 +5491,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:56Z"
+    creationTimestamp: "2027-01-01T00:16:27Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-a8451
+      fleet.windlass.dev/rollout: recovered-0bf9c
       fleet.windlass.dev/wave: canaries
-    name: recovered-a8451-278d599ea3
+    name: recovered-0bf9c-3eb4dc6c43
     namespace: fleet
-    resourceVersion: "2537"
-    uid: b537eb19-37ba-43f2-9222-eef469258ce8
+    resourceVersion: "3046"
+    uid: 990915c0-06c2-4066-b3f3-7f5db7958b7e
   spec:
     canary: true
     cluster:
       name: canary
       namespace: shop
-      uid: 3943a396-a390-4f0e-98a7-97ba78d6ba10
+      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
     clusterAPI: {}
     from:
     - v1.33.4
@@ -3683,20 +5516,17 @@ hub:
     - kind: CK8sControlPlane
       name: canary-cp
       role: ControlPlane
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
     - kind: MachineDeployment
       name: canary-a
       role: Workers
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
     position: 2
-    predicted:
-      endAt: "2026-12-31T06:03:15Z"
-      startAt: "2026-12-31T04:03:05Z"
     rollout:
-      name: recovered-a8451
-      uid: a1b71eae-5836-41d3-92f1-fdcfc1f28d9c
+      name: recovered-0bf9c
+      uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3712,23 +5542,23 @@ hub:
       workersWithin: 24h0m0s
     wave: canaries
     workloadCluster:
-      name: provider-canary-278d599ea3
-      uid: cad4c2f3-7a7d-44d1-b822-0c49cedc9e65
+      name: provider-canary-3eb4dc6c43
+      uid: 3e10da21-6488-4b58-923f-83422c392604
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:57Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:57Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:57Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -3773,7 +5603,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2026-12-31T02:02:57Z"
+    since: "2027-01-01T00:16:27Z"
     summary:
       cluster: provider/shop/canary
       cp: 0/3
@@ -3785,22 +5615,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:55Z"
+    creationTimestamp: "2027-01-01T00:16:27Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-a8451
+      fleet.windlass.dev/rollout: recovered-0bf9c
       fleet.windlass.dev/wave: rest
-    name: recovered-a8451-3c4e295642
+    name: recovered-0bf9c-5f49e56bf2
     namespace: fleet
-    resourceVersion: "2529"
-    uid: 87d98e4c-b5f0-4a53-b4d7-22144b4cf162
+    resourceVersion: "3045"
+    uid: f9a03482-e4fb-49cf-88e9-64447d94c71d
   spec:
     canary: false
     cluster:
       name: production
       namespace: shop
-      uid: 1b9c1c30-b840-41db-9679-abd267e3fb4c
+      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
     clusterAPI: {}
     from:
     - v1.33.4
@@ -3810,17 +5640,17 @@ hub:
     - kind: CK8sControlPlane
       name: production-cp
       role: ControlPlane
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
     - kind: MachineDeployment
       name: production-a
       role: Workers
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
     position: 3
     rollout:
-      name: recovered-a8451
-      uid: a1b71eae-5836-41d3-92f1-fdcfc1f28d9c
+      name: recovered-0bf9c
+      uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3836,23 +5666,23 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-production-3c4e295642
-      uid: 15d41252-a19f-4866-aa88-20f5c3222206
+      name: provider-production-5f49e56bf2
+      uid: 3d66c9aa-e8f2-4c1c-a2be-b4ef67b0aa10
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:57Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:57Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:57Z"
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -3897,7 +5727,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2026-12-31T02:02:57Z"
+    since: "2027-01-01T00:16:27Z"
     summary:
       cluster: provider/shop/production
       cp: 0/3
@@ -3909,22 +5739,402 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:56Z"
-    generation: 3
+    creationTimestamp: "2027-01-01T00:16:27Z"
+    generation: 2
     labels:
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-a8451
-      fleet.windlass.dev/wave: canaries
-    name: recovered-a8451-4852955216
+      fleet.windlass.dev/rollout: recovered-0bf9c
+      fleet.windlass.dev/wave: recovery
+    name: recovered-0bf9c-a785ab1ecf
     namespace: fleet
-    resourceVersion: "2843"
-    uid: 621a1820-1f86-46f2-9798-dc1a56a51df4
+    resourceVersion: "3114"
+    uid: fd6bf311-3536-43cf-8d7d-b4873523ee74
   spec:
     canary: true
     cluster:
       name: broken
       namespace: shop
-      uid: 5be1adea-9b65-4fcd-a648-1d2181cdf667
+      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: broken-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
+    - kind: MachineDeployment
+      name: broken-a
+      role: Workers
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
+    position: 1
+    repair: true
+    rollout:
+      name: recovered-0bf9c
+      uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: recovery
+    workloadCluster:
+      name: provider-broken-a785ab1ecf
+      uid: 0600b1bf-2032-4ee5-b035-ca78186bf8ab
+  status:
+    claimed: true
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
+      message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:28Z"
+      message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
+      observedGeneration: 2
+      reason: Starting
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:27Z"
+      message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/broken-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-cp-0
+      owner: broken-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-cp-1
+      owner: broken-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-cp-2
+      owner: broken-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-a-0
+      owner: broken-a
+      state: Idle
+    maxAttempts: 3
+    message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
+    observedGeneration: 2
+    owners:
+    - grantedAt: "2027-01-01T00:16:28Z"
+      kind: CK8sControlPlane
+      name: broken-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:16:28Z"
+        state: Sent
+    - kind: MachineDeployment
+      name: broken-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Progressing
+    reason: Starting
+    runningSince: "2027-01-01T00:16:28Z"
+    since: "2027-01-01T00:16:28Z"
+    startedAt: "2027-01-01T00:16:28Z"
+    summary:
+      cluster: provider/shop/broken
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "2"
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: recovered
+      fleet.windlass.dev/rollout: recovered-2c445
+      fleet.windlass.dev/wave: canaries
+    name: recovered-2c445-3eb4dc6c43
+    namespace: fleet
+    resourceVersion: "3053"
+    uid: 5fdf4fcf-1e84-46d5-b529-052fb28a322b
+  spec:
+    canary: true
+    cluster:
+      name: canary
+      namespace: shop
+      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: canary-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    - kind: MachineDeployment
+      name: canary-a
+      role: Workers
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    position: 2
+    rollout:
+      name: recovered-2c445
+      uid: d9dab969-8403-4393-b666-7be24832d64e
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: canaries
+    workloadCluster:
+      name: provider-canary-3eb4dc6c43
+      uid: 3e10da21-6488-4b58-923f-83422c392604
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 2
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 2
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 2
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/canary-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-cp-0
+      owner: canary-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-cp-1
+      owner: canary-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-cp-2
+      owner: canary-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-a-0
+      owner: canary-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 2
+    owners:
+    - kind: CK8sControlPlane
+      name: canary-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: canary-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:19Z"
+    summary:
+      cluster: provider/shop/canary
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: recovered
+      fleet.windlass.dev/rollout: recovered-2c445
+      fleet.windlass.dev/wave: rest
+    name: recovered-2c445-5f49e56bf2
+    namespace: fleet
+    resourceVersion: "2526"
+    uid: da523bf6-d162-4ab4-ac8a-3cf8dc86fc4d
+  spec:
+    canary: false
+    cluster:
+      name: production
+      namespace: shop
+      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: production-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    - kind: MachineDeployment
+      name: production-a
+      role: Workers
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    position: 3
+    rollout:
+      name: recovered-2c445
+      uid: d9dab969-8403-4393-b666-7be24832d64e
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: rest
+    workloadCluster:
+      name: provider-production-5f49e56bf2
+      uid: 3d66c9aa-e8f2-4c1c-a2be-b4ef67b0aa10
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/production-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-cp-0
+      owner: production-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-cp-1
+      owner: production-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-cp-2
+      owner: production-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-a-0
+      owner: production-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 1
+    owners:
+    - kind: CK8sControlPlane
+      name: production-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: production-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:19Z"
+    summary:
+      cluster: provider/shop/production
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 3
+    labels:
+      fleet.windlass.dev/policy: recovered
+      fleet.windlass.dev/rollout: recovered-2c445
+      fleet.windlass.dev/wave: canaries
+    name: recovered-2c445-a785ab1ecf
+    namespace: fleet
+    resourceVersion: "3077"
+    uid: 15b9fb4c-53fa-426c-b41e-40dea5e0ff18
+  spec:
+    canary: true
+    cluster:
+      name: broken
+      namespace: shop
+      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
     clusterAPI: {}
     from:
     - v1.33.4
@@ -3943,11 +6153,11 @@ hub:
       version: v1.34.1
     position: 1
     predicted:
-      endAt: "2026-12-31T04:03:05Z"
-      startAt: "2026-12-31T02:02:55Z"
+      endAt: "2027-01-01T02:16:29Z"
+      startAt: "2027-01-01T00:16:19Z"
     rollout:
-      name: recovered-a8451
-      uid: a1b71eae-5836-41d3-92f1-fdcfc1f28d9c
+      name: recovered-2c445
+      uid: d9dab969-8403-4393-b666-7be24832d64e
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -3963,11 +6173,11 @@ hub:
       workersWithin: 24h0m0s
     wave: canaries
     workloadCluster:
-      name: provider-broken-4852955216
-      uid: db68e5b0-9813-46c5-b662-e39df83aa275
+      name: provider-broken-a785ab1ecf
+      uid: 0600b1bf-2032-4ee5-b035-ca78186bf8ab
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:58Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
         after the hub wrote the target. To keep that change, update spec.target of
         the policy. To overwrite it, stop that client from managing the field, then
@@ -3976,7 +6186,7 @@ hub:
       reason: ChangedByOther
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:26Z"
       message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
         after the hub wrote the target. To keep that change, update spec.target of
         the policy. To overwrite it, stop that client from managing the field, then
@@ -3985,7 +6195,7 @@ hub:
       reason: ChangedByOther
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:26Z"
       message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
         after the hub wrote the target. To keep that change, update spec.target of
         the policy. To overwrite it, stop that client from managing the field, then
@@ -3995,7 +6205,7 @@ hub:
       status: "True"
       type: Stalled
     currentMachine: CK8sControlPlane/broken-cp
-    endedAt: "2026-12-31T02:03:26Z"
+    endedAt: "2027-01-01T00:16:26Z"
     machines:
     - architecture: amd64
       kubelet: v1.33.4
@@ -4024,14 +6234,14 @@ hub:
       the cluster
     observedGeneration: 3
     owners:
-    - grantedAt: "2026-12-31T02:03:12Z"
+    - grantedAt: "2027-01-01T00:16:23Z"
       kind: CK8sControlPlane
       name: broken-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:03:26Z"
+        since: "2027-01-01T00:16:26Z"
         state: Reverted
       written: true
     - kind: MachineDeployment
@@ -4041,10 +6251,10 @@ hub:
       total: 1
     phase: Failed
     reason: ChangedByOther
-    runSeconds: 14
+    runSeconds: 3
     settled: true
-    since: "2026-12-31T02:03:26Z"
-    startedAt: "2026-12-31T02:03:09Z"
+    since: "2027-01-01T00:16:26Z"
+    startedAt: "2027-01-01T00:16:23Z"
     stopped: true
     summary:
       cluster: provider/shop/broken
@@ -4057,409 +6267,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:30Z"
-    generation: 1
-    labels:
-      fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-e60d0
-      fleet.windlass.dev/wave: canaries
-    name: recovered-e60d0-278d599ea3
-    namespace: fleet
-    resourceVersion: "2861"
-    uid: 88c6061f-4f08-482e-970a-0a910bece977
-  spec:
-    canary: true
-    cluster:
-      name: canary
-      namespace: shop
-      uid: 3943a396-a390-4f0e-98a7-97ba78d6ba10
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Wait
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: canary-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    - kind: MachineDeployment
-      name: canary-a
-      role: Workers
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    position: 2
-    rollout:
-      name: recovered-e60d0
-      uid: 6634379e-4f8b-4ed0-a83c-db8f1e8b619d
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: canaries
-    workloadCluster:
-      name: provider-canary-278d599ea3
-      uid: cad4c2f3-7a7d-44d1-b822-0c49cedc9e65
-  status:
-    conditions:
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/canary-cp
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-cp-0
-      owner: canary-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-cp-1
-      owner: canary-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-cp-2
-      owner: canary-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-a-0
-      owner: canary-a
-      state: Idle
-    maxAttempts: 3
-    message: waiting for its turn in the wave
-    observedGeneration: 1
-    owners:
-    - kind: CK8sControlPlane
-      name: canary-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-    - kind: MachineDeployment
-      name: canary-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Pending
-    reason: Waiting
-    settled: true
-    since: "2026-12-31T02:03:31Z"
-    summary:
-      cluster: provider/shop/canary
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:30Z"
-    generation: 1
-    labels:
-      fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-e60d0
-      fleet.windlass.dev/wave: rest
-    name: recovered-e60d0-3c4e295642
-    namespace: fleet
-    resourceVersion: "2862"
-    uid: faa50317-837a-44f8-bb83-0f84c1cab13f
-  spec:
-    canary: false
-    cluster:
-      name: production
-      namespace: shop
-      uid: 1b9c1c30-b840-41db-9679-abd267e3fb4c
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Wait
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: production-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    - kind: MachineDeployment
-      name: production-a
-      role: Workers
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    position: 3
-    rollout:
-      name: recovered-e60d0
-      uid: 6634379e-4f8b-4ed0-a83c-db8f1e8b619d
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: rest
-    workloadCluster:
-      name: provider-production-3c4e295642
-      uid: 15d41252-a19f-4866-aa88-20f5c3222206
-  status:
-    conditions:
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/production-cp
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-cp-0
-      owner: production-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-cp-1
-      owner: production-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-cp-2
-      owner: production-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-a-0
-      owner: production-a
-      state: Idle
-    maxAttempts: 3
-    message: waiting for its turn in the wave
-    observedGeneration: 1
-    owners:
-    - kind: CK8sControlPlane
-      name: production-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-    - kind: MachineDeployment
-      name: production-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Pending
-    reason: Waiting
-    settled: true
-    since: "2026-12-31T02:03:31Z"
-    summary:
-      cluster: provider/shop/production
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:30Z"
-    generation: 2
-    labels:
-      fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-e60d0
-      fleet.windlass.dev/wave: recovery
-    name: recovered-e60d0-4852955216
-    namespace: fleet
-    resourceVersion: "2939"
-    uid: e30983ad-4a01-48b1-a9d9-21eb31546a4f
-  spec:
-    canary: true
-    cluster:
-      name: broken
-      namespace: shop
-      uid: 5be1adea-9b65-4fcd-a648-1d2181cdf667
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Run
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: broken-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    - kind: MachineDeployment
-      name: broken-a
-      role: Workers
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    position: 1
-    predicted:
-      endAt: "2026-12-31T04:03:40Z"
-      startAt: "2026-12-31T02:03:30Z"
-    repair: true
-    rollout:
-      name: recovered-e60d0
-      uid: 6634379e-4f8b-4ed0-a83c-db8f1e8b619d
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: recovery
-    workloadCluster:
-      name: provider-broken-4852955216
-      uid: db68e5b0-9813-46c5-b662-e39df83aa275
-  status:
-    claimed: true
-    conditions:
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: 'CK8sControlPlane/broken-cp: Cluster API is replacing its machines,
-        0 of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:37Z"
-      message: 'CK8sControlPlane/broken-cp: Cluster API is replacing its machines,
-        0 of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "True"
-      type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:31Z"
-      message: 'CK8sControlPlane/broken-cp: Cluster API is replacing its machines,
-        0 of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/broken-cp
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-cp-0
-      owner: broken-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-cp-1
-      owner: broken-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-cp-2
-      owner: broken-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-a-0
-      owner: broken-a
-      state: Idle
-    maxAttempts: 3
-    message: 'CK8sControlPlane/broken-cp: Cluster API is replacing its machines, 0
-      of 3 done'
-    observedGeneration: 2
-    owners:
-    - grantedAt: "2026-12-31T02:03:38Z"
-      kind: CK8sControlPlane
-      name: broken-cp
-      phase: Progressing
-      role: ControlPlane
-      total: 3
-      write:
-        since: "2026-12-31T02:03:40Z"
-        state: Applied
-      written: true
-    - kind: MachineDeployment
-      name: broken-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:03:38Z"
-    since: "2026-12-31T02:03:40Z"
-    startedAt: "2026-12-31T02:03:37Z"
-    summary:
-      cluster: provider/shop/broken
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:37Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: rejected
-      fleet.windlass.dev/rollout: rejected-fe978
+      fleet.windlass.dev/rollout: rejected-4cb50
       fleet.windlass.dev/wave: rest
-    name: rejected-fe978-1a3676a3b1
+    name: rejected-4cb50-3f9a8ed87f
     namespace: fleet
-    resourceVersion: "2303"
-    uid: fb27482c-ab9a-41b6-8734-dfb5f280d035
+    resourceVersion: "2436"
+    uid: 21ad9761-8d69-4fc2-a9ae-7c5db0e092e5
   spec:
     canary: false
     cluster:
       name: rejected
       namespace: shop
-      uid: ac73a9a0-a69c-49aa-8c99-8abf4b3aa5da
+      uid: 93305f3a-0544-4853-8398-73a816515b34
     from:
     - v1.33.4
     intent: Wait
@@ -4477,11 +6300,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2026-12-31T04:02:46Z"
-      startAt: "2026-12-31T02:02:36Z"
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
     rollout:
-      name: rejected-fe978
-      uid: c730f773-dd93-4b42-a92e-8e0b5513486e
+      name: rejected-4cb50
+      uid: 615bbd83-18a7-4a8a-88d0-d2442cb10533
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -4496,23 +6319,23 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: beside-rejected-1a3676a3b1
-      uid: 4ff6b745-cc5f-4005-919e-892aa90af1f4
+      name: beside-rejected-3f9a8ed87f
+      uid: 070f82d1-4d12-4b77-b74d-fbc5ecfc7eb5
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -4557,7 +6380,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2026-12-31T02:02:37Z"
+    since: "2027-01-01T00:16:18Z"
     summary:
       cluster: beside/shop/rejected
       cp: 0/3
@@ -4569,169 +6392,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:40Z"
-    generation: 2
-    labels:
-      fleet.windlass.dev/policy: replaced
-      fleet.windlass.dev/rollout: replaced-c0c52
-      fleet.windlass.dev/wave: canaries
-    name: replaced-c0c52-b9899ac1d4
-    namespace: fleet
-    resourceVersion: "2751"
-    uid: b70cce7a-648c-4d77-9b2c-3ae532dbe42b
-  spec:
-    canary: true
-    cluster:
-      name: replaced
-      namespace: shop
-      uid: 1fdb977f-5ee2-4822-9fa1-5a146e9565a7
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Run
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: replaced-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.3
-      version: v1.34.3
-    - kind: MachineDeployment
-      name: replaced-a
-      role: Workers
-      target: clusterAPI=v1.34.3
-      version: v1.34.3
-    position: 1
-    predicted:
-      endAt: "2026-12-31T04:02:50Z"
-      startAt: "2026-12-31T02:02:40Z"
-    rollout:
-      name: replaced-c0c52
-      uid: df5dd15f-72e2-42f1-9e00-c02b523291c8
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: canaries
-    workloadCluster:
-      name: provider-replaced-b9899ac1d4
-      uid: cb7989f2-da4f-4261-8777-e7cb480b7f4e
-  status:
-    attempts: 1
-    claimed: true
-    conditions:
-    - lastTransitionTime: "2026-12-31T02:02:44Z"
-      message: 'CK8sControlPlane/replaced-cp: Cluster API is replacing its machines,
-        1 of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:55Z"
-      message: 'CK8sControlPlane/replaced-cp: Cluster API is replacing its machines,
-        1 of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "True"
-      type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:44Z"
-      message: 'CK8sControlPlane/replaced-cp: Cluster API is replacing its machines,
-        1 of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/replaced-cp
-    currentWindow: "2026-12-31T02:03:06Z"
-    lastProgressAt: "2026-12-31T02:03:09Z"
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-cp-1
-      owner: replaced-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-cp-2
-      owner: replaced-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-a-0
-      owner: replaced-a
-      state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:03:09Z"
-      kubelet: v1.34.3
-      name: replaced-cp-0-new
-      owner: replaced-cp
-      release: clusterAPI=v1.34.3
-      startedAt: "2026-12-31T02:03:06Z"
-      state: Idle
-    maxAttempts: 3
-    message: 'CK8sControlPlane/replaced-cp: Cluster API is replacing its machines,
-      1 of 3 done'
-    observedGeneration: 2
-    owners:
-    - done: 1
-      grantedAt: "2026-12-31T02:02:59Z"
-      kind: CK8sControlPlane
-      name: replaced-cp
-      phase: Progressing
-      role: ControlPlane
-      total: 3
-      write:
-        since: "2026-12-31T02:03:05Z"
-        state: Applied
-      written: true
-    - kind: MachineDeployment
-      name: replaced-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:03:09Z"
-    since: "2026-12-31T02:03:05Z"
-    startedAt: "2026-12-31T02:02:55Z"
-    summary:
-      cluster: provider/shop/replaced
-      cp: 1/3
-      tries: 1/3
-      workers: 0/1
-    until: event
-    windows: 1
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:40Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: replaced
-      fleet.windlass.dev/rollout: replaced-c0c52
+      fleet.windlass.dev/rollout: replaced-ab3f7
       fleet.windlass.dev/wave: rest
-    name: replaced-c0c52-bd5b16ae48
+    name: replaced-ab3f7-43d405794d
     namespace: fleet
-    resourceVersion: "2387"
-    uid: c1bfa485-adb8-4065-87fc-cee3bdd5d6bd
+    resourceVersion: "2496"
+    uid: 3dcef05d-c7d9-40de-84e1-9290356ebce9
   spec:
     canary: false
     cluster:
       name: queued
       namespace: shop
-      uid: 26e4f3ae-3e23-4b68-adaf-3bfbdcae3937
+      uid: dca2e630-6d5b-47a3-a06e-b2b69de10465
     clusterAPI: {}
     from:
     - v1.33.4
@@ -4750,8 +6426,8 @@ hub:
       version: v1.34.3
     position: 2
     rollout:
-      name: replaced-c0c52
-      uid: df5dd15f-72e2-42f1-9e00-c02b523291c8
+      name: replaced-ab3f7
+      uid: 12dc41d9-2b28-4542-a07e-139e0006c2e4
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -4767,23 +6443,23 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-queued-bd5b16ae48
-      uid: 414a76d8-10f2-4def-bf58-6917809682d9
+      name: provider-queued-43d405794d
+      uid: 121dc076-bba2-4756-955e-032a11a17f64
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:44Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:44Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:44Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -4828,7 +6504,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2026-12-31T02:02:44Z"
+    since: "2027-01-01T00:16:18Z"
     summary:
       cluster: provider/shop/queued
       cp: 0/3
@@ -4840,42 +6516,45 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:59Z"
-    generation: 1
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
     labels:
-      fleet.windlass.dev/policy: substituted
-      fleet.windlass.dev/rollout: substituted-24f89
-      fleet.windlass.dev/wave: rest
-    name: substituted-24f89-344868b880
+      fleet.windlass.dev/policy: replaced
+      fleet.windlass.dev/rollout: replaced-ab3f7
+      fleet.windlass.dev/wave: canaries
+    name: replaced-ab3f7-b2d95b91d9
     namespace: fleet
-    resourceVersion: "2569"
-    uid: 01e7c2b9-c456-4e63-a33a-d3ce2ce24ffe
+    resourceVersion: "2649"
+    uid: e6047776-c54a-451e-8551-cde5fa8e3c39
   spec:
-    canary: false
+    canary: true
     cluster:
-      name: trailing
+      name: replaced
       namespace: shop
-      uid: 71661c86-b890-4ff8-b239-614a46c3b40b
+      uid: 1c8f00cc-e8c6-43f2-a895-486c8d57227b
     clusterAPI: {}
     from:
     - v1.33.4
-    intent: Wait
+    intent: Run
     managementCluster: provider
     owners:
     - kind: CK8sControlPlane
-      name: trailing-cp
+      name: replaced-cp
       role: ControlPlane
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
+      target: clusterAPI=v1.34.3
+      version: v1.34.3
     - kind: MachineDeployment
-      name: trailing-a
+      name: replaced-a
       role: Workers
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    position: 2
+      target: clusterAPI=v1.34.3
+      version: v1.34.3
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
     rollout:
-      name: substituted-24f89
-      uid: bbed7285-8477-451e-a661-705d138fb995
+      name: replaced-ab3f7
+      uid: 12dc41d9-2b28-4542-a07e-139e0006c2e4
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -4889,72 +6568,78 @@ hub:
       progressDeadline: 30m0s
       singleControlPlane: Refuse
       workersWithin: 24h0m0s
-    wave: rest
+    wave: canaries
     workloadCluster:
-      name: provider-trailing-344868b880
-      uid: 66acd5e6-cdd1-45e7-a73f-6eb65aa0e304
+      name: provider-replaced-b2d95b91d9
+      uid: 895592b7-5134-4e8b-9769-f12e2a7db6e4
   status:
+    claimed: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:01Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+      observedGeneration: 2
+      reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:01Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+      observedGeneration: 2
+      reason: Starting
+      status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:01Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+      observedGeneration: 2
+      reason: Starting
       status: "False"
       type: Stalled
-    currentMachine: CK8sControlPlane/trailing-cp
+    currentMachine: CK8sControlPlane/replaced-cp
     machines:
     - architecture: amd64
       kubelet: v1.33.4
-      name: trailing-cp-0
-      owner: trailing-cp
+      name: replaced-cp-0
+      owner: replaced-cp
       state: Idle
     - architecture: amd64
       kubelet: v1.33.4
-      name: trailing-cp-1
-      owner: trailing-cp
+      name: replaced-cp-1
+      owner: replaced-cp
       state: Idle
     - architecture: amd64
       kubelet: v1.33.4
-      name: trailing-cp-2
-      owner: trailing-cp
+      name: replaced-cp-2
+      owner: replaced-cp
       state: Idle
     - architecture: amd64
       kubelet: v1.33.4
-      name: trailing-a-0
-      owner: trailing-a
+      name: replaced-a-0
+      owner: replaced-a
       state: Idle
     maxAttempts: 3
-    message: waiting for its turn in the wave
-    observedGeneration: 1
+    message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+    observedGeneration: 2
     owners:
-    - kind: CK8sControlPlane
-      name: trailing-cp
+    - grantedAt: "2027-01-01T00:16:21Z"
+      kind: CK8sControlPlane
+      name: replaced-cp
       phase: Pending
       role: ControlPlane
       total: 3
+      write:
+        since: "2027-01-01T00:16:21Z"
+        state: Sent
     - kind: MachineDeployment
-      name: trailing-a
+      name: replaced-a
       phase: Pending
       role: Workers
       total: 1
-    phase: Pending
-    reason: Waiting
-    settled: true
-    since: "2026-12-31T02:03:01Z"
+    phase: Progressing
+    reason: Starting
+    runningSince: "2027-01-01T00:16:21Z"
+    since: "2027-01-01T00:16:20Z"
+    startedAt: "2027-01-01T00:16:20Z"
     summary:
-      cluster: provider/shop/trailing
+      cluster: provider/shop/replaced
       cp: 0/3
       tries: 0/3
       workers: 0/1
@@ -4964,22 +6649,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:59Z"
+    creationTimestamp: "2027-01-01T00:16:19Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: substituted
-      fleet.windlass.dev/rollout: substituted-24f89
+      fleet.windlass.dev/rollout: substituted-a707e
       fleet.windlass.dev/wave: canaries
-    name: substituted-24f89-956e3a99f2
+    name: substituted-a707e-95e5d5949b
     namespace: fleet
-    resourceVersion: "2585"
-    uid: 5547058f-94c1-41a0-9746-a39a853196a9
+    resourceVersion: "2557"
+    uid: ebc29d40-877a-40fa-88da-e4579699ef2d
   spec:
     canary: true
     cluster:
       name: stand-in
       namespace: shop
-      uid: 42c71fe4-07fd-4285-8d0b-91f5f594a502
+      uid: 6076538c-7f95-4b24-87ff-5726579d014a
     clusterAPI: {}
     from:
     - v1.33.4
@@ -4998,11 +6683,11 @@ hub:
       version: v1.34.2
     position: 1
     predicted:
-      endAt: "2026-12-31T04:03:09Z"
-      startAt: "2026-12-31T02:02:59Z"
+      endAt: "2027-01-01T02:16:29Z"
+      startAt: "2027-01-01T00:16:19Z"
     rollout:
-      name: substituted-24f89
-      uid: bbed7285-8477-451e-a661-705d138fb995
+      name: substituted-a707e
+      uid: ecfb1e1d-b9eb-4d22-9db0-25be2f30d852
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5018,23 +6703,23 @@ hub:
       workersWithin: 24h0m0s
     wave: canaries
     workloadCluster:
-      name: provider-stand-in-956e3a99f2
-      uid: 63708d33-9bd7-458c-a254-c7d7d55c17da
+      name: provider-stand-in-95e5d5949b
+      uid: b8f0772d-59d9-4ffb-9f98-039b2ec93a33
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:01Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:03:01Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:03:01Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -5079,7 +6764,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2026-12-31T02:03:01Z"
+    since: "2027-01-01T00:16:19Z"
     summary:
       cluster: provider/shop/stand-in
       cp: 0/3
@@ -5091,44 +6776,696 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
-    generation: 2
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 1
     labels:
-      fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-64c08
-      fleet.windlass.dev/wave: first
-    name: waves-64c08-21bee1bd38
+      fleet.windlass.dev/policy: substituted
+      fleet.windlass.dev/rollout: substituted-a707e
+      fleet.windlass.dev/wave: rest
+    name: substituted-a707e-c6f591942f
     namespace: fleet
-    resourceVersion: "2739"
-    uid: b6e4415a-a67b-4749-81df-9e9502c51428
+    resourceVersion: "2558"
+    uid: 1f52f76c-afab-4f87-b2f6-2f9624bbd967
   spec:
     canary: false
     cluster:
-      name: first
+      name: trailing
       namespace: shop
-      uid: 8e9ab366-c767-4c10-be83-c4685e6d23c5
+      uid: 87c79201-461e-431b-aa42-ddb64f9d9a85
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: trailing-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
+    - kind: MachineDeployment
+      name: trailing-a
+      role: Workers
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
+    position: 2
+    rollout:
+      name: substituted-a707e
+      uid: ecfb1e1d-b9eb-4d22-9db0-25be2f30d852
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: rest
+    workloadCluster:
+      name: provider-trailing-c6f591942f
+      uid: 7f798959-2314-42ee-979e-4947f6f4bae7
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/trailing-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: trailing-cp-0
+      owner: trailing-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: trailing-cp-1
+      owner: trailing-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: trailing-cp-2
+      owner: trailing-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: trailing-a-0
+      owner: trailing-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 1
+    owners:
+    - kind: CK8sControlPlane
+      name: trailing-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: trailing-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:19Z"
+    summary:
+      cluster: provider/shop/trailing
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "3"
+    creationTimestamp: "2027-01-01T00:16:20Z"
+    generation: 3
+    labels:
+      fleet.windlass.dev/policy: waits-after-block
+      fleet.windlass.dev/rollout: waits-after-block-cc851
+      fleet.windlass.dev/wave: rest
+    name: waits-after-block-cc851-91b69a1773
+    namespace: fleet
+    resourceVersion: "3186"
+    uid: 8770fef8-66a5-45b1-82ff-dcdf651d2a2a
+  spec:
+    canary: false
+    cluster:
+      name: idle
+      namespace: shop
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+    clusterAPI:
+      variables:
+      - name: image
+        value: image-july
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      role: ControlPlane
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    - kind: MachineDeployment
+      name: idle-a
+      role: Workers
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    position: 1
+    rollout:
+      name: waits-after-block-cc851
+      uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    variables:
+    - from: image-june
+      name: image
+      to: image-july
+    wave: rest
+    workloadCluster:
+      name: provider-idle-91b69a1773
+      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: KubeadmControlPlane/idle-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-0
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-1
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-2
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-a-0
+      owner: idle-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 3
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: idle-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:30Z"
+    summary:
+      cluster: provider/shop/idle
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "3"
+    creationTimestamp: "2027-01-01T00:16:20Z"
+    generation: 3
+    labels:
+      fleet.windlass.dev/policy: waits-after-cancellation
+      fleet.windlass.dev/rollout: waits-after-cancellation-49f8e
+      fleet.windlass.dev/wave: rest
+    name: waits-after-cancellation-49f8e-91b69a1773
+    namespace: fleet
+    resourceVersion: "3173"
+    uid: 7ce72129-807f-4aa1-a3d3-434faec39b6f
+  spec:
+    canary: false
+    cluster:
+      name: idle
+      namespace: shop
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+    clusterAPI:
+      variables:
+      - name: image
+        value: image-july
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      role: ControlPlane
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    - kind: MachineDeployment
+      name: idle-a
+      role: Workers
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    position: 1
+    rollout:
+      name: waits-after-cancellation-49f8e
+      uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    variables:
+    - from: image-june
+      name: image
+      to: image-july
+    wave: rest
+    workloadCluster:
+      name: provider-idle-91b69a1773
+      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: KubeadmControlPlane/idle-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-0
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-1
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-2
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-a-0
+      owner: idle-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 3
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: idle-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:30Z"
+    summary:
+      cluster: provider/shop/idle
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "3"
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 3
+    labels:
+      fleet.windlass.dev/policy: waits-blocked
+      fleet.windlass.dev/rollout: waits-blocked-f2ed9
+      fleet.windlass.dev/wave: rest
+    name: waits-blocked-f2ed9-91b69a1773
+    namespace: fleet
+    resourceVersion: "3141"
+    uid: 85d1e719-cb83-44d1-ba67-057c74891e25
+  spec:
+    canary: false
+    cluster:
+      name: idle
+      namespace: shop
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+    clusterAPI:
+      variables:
+      - name: image
+        value: image-july
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      role: ControlPlane
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    - kind: MachineDeployment
+      name: idle-a
+      role: Workers
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    position: 1
+    rollout:
+      name: waits-blocked-f2ed9
+      uid: a6f0ba4a-2120-4e45-a602-f1573327e87b
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    variables:
+    - from: image-june
+      name: image
+      to: image-july
+    wave: rest
+    workloadCluster:
+      name: provider-idle-91b69a1773
+      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: KubeadmControlPlane/idle-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-0
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-1
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-2
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-a-0
+      owner: idle-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 3
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: idle-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:29Z"
+    summary:
+      cluster: provider/shop/idle
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "3"
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 3
+    labels:
+      fleet.windlass.dev/policy: waits-cancelled
+      fleet.windlass.dev/rollout: waits-cancelled-bce3a
+      fleet.windlass.dev/wave: rest
+    name: waits-cancelled-bce3a-91b69a1773
+    namespace: fleet
+    resourceVersion: "3130"
+    uid: a04db60f-7631-4b20-b589-d2e80fb4a743
+  spec:
+    canary: false
+    cluster:
+      name: idle
+      namespace: shop
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+    clusterAPI:
+      variables:
+      - name: image
+        value: image-july
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      role: ControlPlane
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    - kind: MachineDeployment
+      name: idle-a
+      role: Workers
+      target: clusterAPI=v1.33.7
+      version: v1.33.7
+    position: 1
+    rollout:
+      name: waits-cancelled-bce3a
+      uid: 28db363f-80d1-4447-892f-1575dada0d0d
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    variables:
+    - from: image-june
+      name: image
+      to: image-july
+    wave: rest
+    workloadCluster:
+      name: provider-idle-91b69a1773
+      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 3
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: KubeadmControlPlane/idle-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-0
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-1
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-2
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-a-0
+      owner: idle-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 3
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: idle-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:16:29Z"
+    summary:
+      cluster: provider/shop/idle
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:20Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waits-continued
+      fleet.windlass.dev/rollout: waits-continued-278c3
+      fleet.windlass.dev/wave: rest
+    name: waits-continued-278c3-c0c131eedf
+    namespace: fleet
+    resourceVersion: "2743"
+    uid: 849cc5bf-8df7-4cb0-98f3-9084b1929569
+  spec:
+    canary: false
+    cluster:
+      name: waits-continued
+      namespace: shop
+      uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
     from:
     - v1.33.4
     intent: Run
     managementCluster: k8sd
     owners:
     - kind: CK8sControlPlane
-      name: first-cp
+      name: waits-continued-cp
       role: ControlPlane
       target: channel=1.33-classic/stable
       version: v1.33.9
     - kind: MachineDeployment
-      name: first-a
+      name: waits-continued-a
       role: Workers
       target: channel=1.33-classic/stable
       version: v1.33.9
-    position: 3
+    position: 1
     predicted:
-      endAt: "2026-12-31T04:02:36Z"
-      startAt: "2026-12-31T02:02:26Z"
+      endAt: "2027-01-01T02:16:30Z"
+      startAt: "2027-01-01T00:16:20Z"
     rollout:
-      name: waves-64c08
-      uid: 0e527503-8375-4c30-8999-fd613d8781b1
+      name: waits-continued-278c3
+      uid: 56228a43-a8cd-48c9-9a42-514322a7b4da
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5141,122 +7478,699 @@ hub:
       order: ControlPlaneFirst
       progressDeadline: 4h0m0s
       singleControlPlane: Refuse
-    wave: first
+    wave: rest
     workloadCluster:
-      name: k8sd-first-21bee1bd38
-      uid: 60206adb-92ee-4831-9dc4-aa9b2edff2b1
+      name: k8sd-waits-continued-c0c131eedf
+      uid: 305ac14b-9374-4e47-a04e-4360e61b4e39
   status:
-    attempts: 1
     claimed: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:29Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
+      message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Stalled
-    currentMachine: first-cp-1
-    currentWindow: "2026-12-31T02:02:41Z"
-    lastProgressAt: "2026-12-31T02:02:52Z"
+    currentMachine: waits-continued-cp-0
     machines:
     - architecture: amd64
-      attempts: 1
       kubelet: v1.33.4
-      name: first-cp-1
-      owner: first-cp
-      startedAt: "2026-12-31T02:03:01Z"
-      state: InProgress
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: first-cp-2
-      owner: first-cp
+      name: waits-continued-cp-0
+      owner: waits-continued-cp
       state: Idle
     - architecture: amd64
       kubelet: v1.33.4
-      name: first-a-0
-      owner: first-a
+      name: waits-continued-cp-1
+      owner: waits-continued-cp
       state: Idle
     - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:02:52Z"
-      kubelet: v1.33.9
-      name: first-cp-0
-      owner: first-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:41Z"
+      kubelet: v1.33.4
+      name: waits-continued-cp-2
+      owner: waits-continued-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-continued-a-0
+      owner: waits-continued-a
       state: Idle
     maxAttempts: 3
-    message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1 of
-      3 done'
+    message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - done: 1
-      grantedAt: "2026-12-31T02:02:31Z"
+    - grantedAt: "2027-01-01T00:16:22Z"
       kind: CK8sControlPlane
-      name: first-cp
-      phase: Progressing
+      name: waits-continued-cp
+      phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:02:38Z"
-        state: Applied
+        since: "2027-01-01T00:16:22Z"
+        state: Sent
     - kind: MachineDeployment
-      name: first-a
+      name: waits-continued-a
       phase: Pending
       role: Workers
       total: 1
     phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:02:52Z"
-    since: "2026-12-31T02:02:38Z"
-    startedAt: "2026-12-31T02:02:29Z"
+    reason: Starting
+    runningSince: "2027-01-01T00:16:22Z"
+    since: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:16:22Z"
     summary:
-      cluster: k8sd/shop/first
-      cp: 1/3
-      tries: 1/3
+      cluster: k8sd/shop/waits-continued
+      cp: 0/3
+      tries: 0/3
       workers: 0/1
     until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "2"
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waits-frozen
+      fleet.windlass.dev/rollout: waits-frozen-7a139
+      fleet.windlass.dev/wave: rest
+    name: waits-frozen-7a139-91b69a1773
+    namespace: fleet
+    resourceVersion: "2698"
+    uid: 2482f91e-cb23-40ee-a3ba-a14fe19ec57c
+  spec:
+    canary: false
+    cluster:
+      name: idle
+      namespace: shop
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+    clusterAPI:
+      variables:
+      - name: image
+        value: image-july
+    from:
+    - v1.33.4
+    hold:
+      freeze: waits-frozen
+      message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+        see test/released/waits.go") until further notice'
+      reason: Frozen
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      role: ControlPlane
+      target: clusterAPI=v1.33.4
+      version: v1.33.4
+    - kind: MachineDeployment
+      name: idle-a
+      role: Workers
+      target: clusterAPI=v1.33.4
+      version: v1.33.4
+    position: 1
+    rollout:
+      name: waits-frozen-7a139
+      uid: 6b5dd4a3-65f0-4f9f-baba-c1b72b89b59e
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    variables:
+    - from: image-june
+      name: image
+      to: image-july
+    wave: rest
+    workloadCluster:
+      name: provider-idle-91b69a1773
+      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+        see test/released/waits.go") until further notice'
+      observedGeneration: 2
+      reason: Frozen
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+        see test/released/waits.go") until further notice'
+      observedGeneration: 2
+      reason: Frozen
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
+      message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+        see test/released/waits.go") until further notice'
+      observedGeneration: 2
+      reason: Frozen
+      status: "False"
+      type: Stalled
+    currentMachine: KubeadmControlPlane/idle-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-0
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-1
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-cp-2
+      owner: idle-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: idle-a-0
+      owner: idle-a
+      state: Idle
+    maxAttempts: 3
+    message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+      see test/released/waits.go") until further notice'
+    observedGeneration: 2
+    owners:
+    - kind: KubeadmControlPlane
+      name: idle-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: idle-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Frozen
+    settled: true
+    since: "2027-01-01T00:16:21Z"
+    summary:
+      cluster: provider/shop/idle
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:19Z"
+    generation: 3
+    labels:
+      fleet.windlass.dev/policy: waits-halted
+      fleet.windlass.dev/rollout: waits-halted-ff863
+      fleet.windlass.dev/wave: canaries
+    name: waits-halted-ff863-da2ec57184
+    namespace: fleet
+    resourceVersion: "3220"
+    uid: 03e73a1c-f0da-4473-a8c1-03184296a27f
+  spec:
+    canary: true
+    cluster:
+      name: waits-halted
+      namespace: shop
+      uid: 20fa0e70-e700-4c03-837f-321a67025822
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Withdraw
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: waits-halted-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.3
+      version: v1.34.3
+    - kind: MachineDeployment
+      name: waits-halted-a
+      role: Workers
+      target: clusterAPI=v1.34.3
+      version: v1.34.3
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:16:29Z"
+      startAt: "2027-01-01T00:16:19Z"
+    rollout:
+      name: waits-halted-ff863
+      uid: eb2e4c5d-82fe-4cd4-a52b-7f6ad54f0654
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: canaries
+    workloadCluster:
+      name: provider-waits-halted-da2ec57184
+      uid: 55b67ed4-64fa-4b28-ac1a-a7ef51337c69
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: another client set spec.version of CK8sControlPlane/waits-halted-cp
+        to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
+        of the policy. To overwrite it, stop that client from managing the field,
+        then retry the cluster
+      observedGeneration: 3
+      reason: ChangedByOther
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: another client set spec.version of CK8sControlPlane/waits-halted-cp
+        to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
+        of the policy. To overwrite it, stop that client from managing the field,
+        then retry the cluster
+      observedGeneration: 3
+      reason: ChangedByOther
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:29Z"
+      message: another client set spec.version of CK8sControlPlane/waits-halted-cp
+        to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
+        of the policy. To overwrite it, stop that client from managing the field,
+        then retry the cluster
+      observedGeneration: 3
+      reason: ChangedByOther
+      status: "True"
+      type: Stalled
+    currentMachine: CK8sControlPlane/waits-halted-cp
+    endedAt: "2027-01-01T00:16:29Z"
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-halted-cp-0
+      owner: waits-halted-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-halted-cp-1
+      owner: waits-halted-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-halted-cp-2
+      owner: waits-halted-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-halted-a-0
+      owner: waits-halted-a
+      state: Idle
+    maxAttempts: 3
+    message: another client set spec.version of CK8sControlPlane/waits-halted-cp to
+      v1.33.4 after the hub wrote the target. To keep that change, update spec.target
+      of the policy. To overwrite it, stop that client from managing the field, then
+      retry the cluster
+    observedGeneration: 3
+    owners:
+    - grantedAt: "2027-01-01T00:16:22Z"
+      kind: CK8sControlPlane
+      name: waits-halted-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:16:29Z"
+        state: Reverted
+      written: true
+    - kind: MachineDeployment
+      name: waits-halted-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Failed
+    reason: ChangedByOther
+    runSeconds: 7
+    settled: true
+    since: "2027-01-01T00:16:29Z"
+    startedAt: "2027-01-01T00:16:22Z"
+    stopped: true
+    summary:
+      cluster: provider/shop/waits-halted
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: act
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:20Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waits-moved
+      fleet.windlass.dev/rollout: waits-moved-135d9
+      fleet.windlass.dev/wave: rest
+    name: waits-moved-135d9-bdf6710bc8
+    namespace: fleet
+    resourceVersion: "2811"
+    uid: 9818d63e-b9c8-4563-b156-2606cf69148b
+  spec:
+    canary: false
+    cluster:
+      name: waits-moved
+      namespace: shop
+      uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: k8sd
+    owners:
+    - kind: CK8sControlPlane
+      name: waits-moved-cp
+      role: ControlPlane
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    - kind: MachineDeployment
+      name: waits-moved-a
+      role: Workers
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:16:30Z"
+      startAt: "2027-01-01T00:16:20Z"
+    rollout:
+      name: waits-moved-135d9
+      uid: 6e699384-ff77-4ccd-8049-2c5fc1218158
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 4h0m0s
+      singleControlPlane: Refuse
+    wave: rest
+    workloadCluster:
+      name: k8sd-waits-moved-bdf6710bc8
+      uid: cb96d1a0-945e-46c4-bd2f-2261f021226d
+  status:
+    claimed: true
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
+      message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Stalled
+    currentMachine: waits-moved-cp-0
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-moved-cp-0
+      owner: waits-moved-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-moved-cp-1
+      owner: waits-moved-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-moved-cp-2
+      owner: waits-moved-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: waits-moved-a-0
+      owner: waits-moved-a
+      state: Idle
+    maxAttempts: 3
+    message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
+    observedGeneration: 2
+    owners:
+    - grantedAt: "2027-01-01T00:16:23Z"
+      kind: CK8sControlPlane
+      name: waits-moved-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:16:23Z"
+        state: Sent
+    - kind: MachineDeployment
+      name: waits-moved-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Progressing
+    reason: Starting
+    runningSince: "2027-01-01T00:16:22Z"
+    since: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:16:22Z"
+    summary:
+      cluster: k8sd/shop/waits-moved
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:20Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waits-staging
+      fleet.windlass.dev/rollout: waits-staging-021e9
+      fleet.windlass.dev/wave: rest
+    name: waits-staging-021e9-bb1f34fac9
+    namespace: fleet
+    resourceVersion: "3295"
+    uid: e622a42b-5f53-4e0a-b7ba-cb5dc927ade8
+  spec:
+    canary: false
+    cluster:
+      name: waits-staging
+      namespace: shop
+      uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+    clusterAPI:
+      variables:
+      - name: image
+        value: image-july
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: waits-staging-cp
+      role: ControlPlane
+      target: clusterAPI=v1.33.4
+      version: v1.33.4
+    - kind: MachineDeployment
+      name: waits-staging-a
+      role: Workers
+      target: clusterAPI=v1.33.4
+      version: v1.33.4
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:16:30Z"
+      startAt: "2027-01-01T00:16:20Z"
+    rollout:
+      name: waits-staging-021e9
+      uid: a9df86af-5011-41d5-a894-012cdb1e9208
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    variables:
+    - from: image-june
+      name: image
+      to: image-july
+    wave: rest
+    workloadCluster:
+      name: provider-waits-staging-bb1f34fac9
+      uid: 7e7a2380-ea7f-4da3-8445-abd2c625253a
+  status:
+    attempts: 1
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:41Z"
+      message: 'verified in two reads; evidence: kubelet versions'
+      observedGeneration: 2
+      reason: Proven
+      status: "True"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:41Z"
+      message: 'verified in two reads; evidence: kubelet versions'
+      observedGeneration: 2
+      reason: Proven
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:20Z"
+      message: 'verified in two reads; evidence: kubelet versions'
+      observedGeneration: 2
+      reason: Proven
+      status: "False"
+      type: Stalled
+    currentWindow: "2027-01-01T00:16:30Z"
+    endedAt: "2027-01-01T00:16:41Z"
+    lastProgressAt: "2027-01-01T00:16:31Z"
+    machines:
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:16:31Z"
+      kubelet: v1.33.4
+      name: waits-staging-cp-1-new
+      owner: waits-staging-cp
+      release: clusterAPI=v1.33.4
+      startedAt: "2027-01-01T00:16:30Z"
+      state: Idle
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:16:31Z"
+      kubelet: v1.33.4
+      name: waits-staging-cp-2-new
+      owner: waits-staging-cp
+      release: clusterAPI=v1.33.4
+      startedAt: "2027-01-01T00:16:31Z"
+      state: Idle
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:16:31Z"
+      kubelet: v1.33.4
+      name: waits-staging-a-0-new
+      owner: waits-staging-a
+      release: clusterAPI=v1.33.4
+      startedAt: "2027-01-01T00:16:31Z"
+      state: Idle
+    - architecture: amd64
+      endedAt: "2027-01-01T00:16:30Z"
+      kubelet: v1.33.4
+      name: waits-staging-cp-0-new
+      owner: waits-staging-cp
+      release: clusterAPI=v1.33.4
+      state: Idle
+    maxAttempts: 3
+    message: 'verified in two reads; evidence: kubelet versions'
+    observedGeneration: 2
+    owners:
+    - done: 3
+      evidence:
+      - source: Kubelets
+      grantedAt: "2027-01-01T00:16:26Z"
+      kind: CK8sControlPlane
+      name: waits-staging-cp
+      phase: Succeeded
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:16:27Z"
+        state: Applied
+      written: true
+    - done: 1
+      evidence:
+      - source: Kubelets
+      kind: MachineDeployment
+      name: waits-staging-a
+      phase: Succeeded
+      role: Workers
+      total: 1
+      write:
+        since: "2027-01-01T00:16:27Z"
+        state: Applied
+      written: true
+    phase: Succeeded
+    provenSince: "2027-01-01T00:16:31Z"
+    reason: Proven
+    runSeconds: 10
+    settled: true
+    since: "2027-01-01T00:16:41Z"
+    startedAt: "2027-01-01T00:16:25Z"
+    summary:
+      cluster: provider/shop/waits-staging
+      cp: 3/3
+      tries: 1/3
+      workers: 1/1
+    versions:
+    - architecture: amd64
+      version: v1.33.4
     windows: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-64c08
+      fleet.windlass.dev/rollout: waves-a1dc2
       fleet.windlass.dev/wave: first
-    name: waves-64c08-757bbb62ab
+    name: waves-a1dc2-8a2dc4a0b3
     namespace: fleet
-    resourceVersion: "2602"
-    uid: 0d645c46-edb2-42a1-9c4b-c0fb8ed7b04f
+    resourceVersion: "2767"
+    uid: 56ae45ef-ded1-4aa8-b05b-be08152657c8
   spec:
     canary: false
     cluster:
       name: first
       namespace: shop
-      uid: 88c517ca-1cd0-44e2-871a-cce2f7496c1a
+      uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
     from:
     - v1.33.4
     intent: Run
-    managementCluster: provider
+    managementCluster: agent
     owners:
     - kind: CK8sControlPlane
       name: first-cp
@@ -5268,13 +8182,13 @@ hub:
       role: Workers
       target: channel=1.33-classic/stable
       version: v1.33.9
-    position: 4
+    position: 1
     predicted:
-      endAt: "2026-12-31T04:02:36Z"
-      startAt: "2026-12-31T02:02:26Z"
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
     rollout:
-      name: waves-64c08
-      uid: 0e527503-8375-4c30-8999-fd613d8781b1
+      name: waves-a1dc2
+      uid: fb70a320-5539-4077-8efa-85dc103e862e
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5289,44 +8203,41 @@ hub:
       singleControlPlane: Refuse
     wave: first
     workloadCluster:
-      name: provider-first-757bbb62ab
-      uid: e13741c8-8114-4b26-b133-eb00fda84d03
+      name: agent-first-8a2dc4a0b3
+      uid: 460bfd39-c7de-42cd-b3fa-74fa3d48760f
   status:
-    attempts: 1
     claimed: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:31Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Stalled
-    currentMachine: first-cp-1
-    currentWindow: "2026-12-31T02:02:45Z"
-    lastProgressAt: "2026-12-31T02:02:54Z"
+    currentMachine: first-cp-0
     machines:
     - architecture: amd64
-      attempts: 1
+      kubelet: v1.33.4
+      name: first-cp-0
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
       kubelet: v1.33.4
       name: first-cp-1
       owner: first-cp
-      startedAt: "2026-12-31T02:02:58Z"
-      state: InProgress
+      state: Idle
     - architecture: amd64
       kubelet: v1.33.4
       name: first-cp-2
@@ -5337,68 +8248,187 @@ hub:
       name: first-a-0
       owner: first-a
       state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:02:54Z"
-      kubelet: v1.33.9
-      name: first-cp-0
-      owner: first-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:45Z"
-      state: Idle
     maxAttempts: 3
-    message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1 of
-      3 done'
+    message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - done: 1
-      grantedAt: "2026-12-31T02:02:34Z"
+    - grantedAt: "2027-01-01T00:16:22Z"
       kind: CK8sControlPlane
       name: first-cp
-      phase: Progressing
+      phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:02:45Z"
-        state: Applied
+        since: "2027-01-01T00:16:22Z"
+        state: Sent
     - kind: MachineDeployment
       name: first-a
       phase: Pending
       role: Workers
       total: 1
     phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:02:54Z"
-    since: "2026-12-31T02:02:45Z"
-    startedAt: "2026-12-31T02:02:31Z"
+    reason: Starting
+    runningSince: "2027-01-01T00:16:22Z"
+    since: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:16:22Z"
     summary:
-      cluster: provider/shop/first
-      cp: 1/3
-      tries: 1/3
+      cluster: agent/shop/first
+      cp: 0/3
+      tries: 0/3
       workers: 0/1
     until: event
-    windows: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waves
+      fleet.windlass.dev/rollout: waves-a1dc2
+      fleet.windlass.dev/wave: first
+    name: waves-a1dc2-ae3ad85bad
+    namespace: fleet
+    resourceVersion: "2779"
+    uid: 0b0155a8-46d7-4e67-8f9f-00bf3087935f
+  spec:
+    canary: false
+    cluster:
+      name: first
+      namespace: shop
+      uid: aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: beside
+    owners:
+    - kind: CK8sControlPlane
+      name: first-cp
+      role: ControlPlane
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    - kind: MachineDeployment
+      name: first-a
+      role: Workers
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    position: 2
+    predicted:
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
+    rollout:
+      name: waves-a1dc2
+      uid: fb70a320-5539-4077-8efa-85dc103e862e
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 4h0m0s
+      singleControlPlane: Refuse
+    wave: first
+    workloadCluster:
+      name: beside-first-ae3ad85bad
+      uid: 5c93d9e1-8d16-4709-945e-36e526497b43
+  status:
+    claimed: true
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Stalled
+    currentMachine: first-cp-0
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-cp-0
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-cp-1
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-cp-2
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-a-0
+      owner: first-a
+      state: Idle
+    maxAttempts: 3
+    message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+    observedGeneration: 2
+    owners:
+    - grantedAt: "2027-01-01T00:16:22Z"
+      kind: CK8sControlPlane
+      name: first-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:16:22Z"
+        state: Sent
+    - kind: MachineDeployment
+      name: first-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Progressing
+    reason: Starting
+    runningSince: "2027-01-01T00:16:22Z"
+    since: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:16:22Z"
+    summary:
+      cluster: beside/shop/first
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-64c08
+      fleet.windlass.dev/rollout: waves-a1dc2
       fleet.windlass.dev/wave: rest
-    name: waves-64c08-a72b48c3e8
+    name: waves-a1dc2-c129bbad44
     namespace: fleet
-    resourceVersion: "2171"
-    uid: 57853695-e86f-4b30-86e4-2832fa176675
+    resourceVersion: "2476"
+    uid: 980b0d2d-9d7d-4b17-a396-77deb1e5455e
   spec:
     canary: false
     cluster:
       name: approved
       namespace: shop
-      uid: 9984d8a4-c0d4-4358-8927-6ec2439b3e21
+      uid: 8061728d-6048-4d36-80d4-2f710cf386eb
     from:
     - v1.33.4
     intent: Wait
@@ -5416,11 +8446,11 @@ hub:
       version: v1.33.9
     position: 5
     predicted:
-      endAt: "2026-12-31T06:02:46Z"
-      startAt: "2026-12-31T04:02:36Z"
+      endAt: "2027-01-01T04:16:38Z"
+      startAt: "2027-01-01T02:16:28Z"
     rollout:
-      name: waves-64c08
-      uid: 0e527503-8375-4c30-8999-fd613d8781b1
+      name: waves-a1dc2
+      uid: fb70a320-5539-4077-8efa-85dc103e862e
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5435,23 +8465,23 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: provider-approved-a72b48c3e8
-      uid: 7debcaf5-c2b5-42ca-b705-89f79b49bed3
+      name: provider-approved-c129bbad44
+      uid: 92469ff8-2ac2-4593-8540-a73136baec4e
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -5496,7 +8526,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2026-12-31T02:02:27Z"
+    since: "2027-01-01T00:16:18Z"
     summary:
       cluster: provider/shop/approved
       cp: 0/3
@@ -5508,26 +8538,26 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
+    creationTimestamp: "2027-01-01T00:16:18Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-64c08
+      fleet.windlass.dev/rollout: waves-a1dc2
       fleet.windlass.dev/wave: first
-    name: waves-64c08-b899d73391
+    name: waves-a1dc2-d6a5ae8f24
     namespace: fleet
-    resourceVersion: "2826"
-    uid: b19eee03-9c9c-4cd9-a927-29d10d57daf5
+    resourceVersion: "2785"
+    uid: 24a9e8f6-2670-4d78-8bcd-0856adf2e56d
   spec:
     canary: false
     cluster:
       name: first
       namespace: shop
-      uid: 1a548584-74ae-4211-a86d-fd91c2aeeb33
+      uid: 7bed86c4-20ed-462e-bfe3-880687a018d3
     from:
     - v1.33.4
     intent: Run
-    managementCluster: beside
+    managementCluster: provider
     owners:
     - kind: CK8sControlPlane
       name: first-cp
@@ -5539,13 +8569,13 @@ hub:
       role: Workers
       target: channel=1.33-classic/stable
       version: v1.33.9
-    position: 2
+    position: 4
     predicted:
-      endAt: "2026-12-31T04:02:36Z"
-      startAt: "2026-12-31T02:02:26Z"
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
     rollout:
-      name: waves-64c08
-      uid: 0e527503-8375-4c30-8999-fd613d8781b1
+      name: waves-a1dc2
+      uid: fb70a320-5539-4077-8efa-85dc103e862e
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5560,204 +8590,41 @@ hub:
       singleControlPlane: Refuse
     wave: first
     workloadCluster:
-      name: beside-first-b899d73391
-      uid: 64ae9cdc-d356-4cc3-b342-cf7c1186d709
+      name: provider-first-d6a5ae8f24
+      uid: d9888dc7-b2d7-4e6a-836c-2459ec11101b
   status:
-    attempts: 1
     claimed: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0
-        of 1 done'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:28Z"
-      message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0
-        of 1 done'
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0
-        of 1 done'
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
-      reason: Upgrading
+      reason: Starting
       status: "False"
       type: Stalled
-    currentMachine: first-a-0
-    currentWindow: "2026-12-31T02:02:36Z"
-    lastProgressAt: "2026-12-31T02:03:05Z"
+    currentMachine: first-cp-0
     machines:
     - architecture: amd64
-      attempts: 1
       kubelet: v1.33.4
-      name: first-a-0
-      owner: first-a
-      startedAt: "2026-12-31T02:03:16Z"
-      state: InProgress
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:03:05Z"
-      kubelet: v1.33.9
-      name: first-cp-2
-      owner: first-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:59Z"
-      state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:02:56Z"
-      kubelet: v1.33.9
-      name: first-cp-1
-      owner: first-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:49Z"
-      state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:02:44Z"
-      kubelet: v1.33.9
       name: first-cp-0
       owner: first-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:36Z"
       state: Idle
-    maxAttempts: 3
-    message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0 of
-      1 done'
-    observedGeneration: 2
-    owners:
-    - done: 3
-      evidence:
-      - source: Kubelets
-      grantedAt: "2026-12-31T02:02:30Z"
-      kind: CK8sControlPlane
-      name: first-cp
-      phase: Succeeded
-      role: ControlPlane
-      total: 3
-      write:
-        since: "2026-12-31T02:02:32Z"
-        state: Applied
-    - grantedAt: "2026-12-31T02:03:09Z"
-      kind: MachineDeployment
-      name: first-a
-      phase: Progressing
-      role: Workers
-      total: 1
-      write:
-        since: "2026-12-31T02:03:16Z"
-        state: Applied
-    phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:03:05Z"
-    since: "2026-12-31T02:03:16Z"
-    startedAt: "2026-12-31T02:02:28Z"
-    summary:
-      cluster: beside/shop/first
-      cp: 3/3
-      tries: 1/3
-      workers: 0/1
-    until: event
-    windows: 1
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:02:26Z"
-    generation: 2
-    labels:
-      fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-64c08
-      fleet.windlass.dev/wave: first
-    name: waves-64c08-bd9eedfd59
-    namespace: fleet
-    resourceVersion: "2562"
-    uid: 797d779b-003c-43c0-8371-1253a8ccde68
-  spec:
-    canary: false
-    cluster:
-      name: first
-      namespace: shop
-      uid: 9ec473c9-454d-4129-97ff-15241cf4862a
-    from:
-    - v1.33.4
-    intent: Run
-    managementCluster: agent
-    owners:
-    - kind: CK8sControlPlane
-      name: first-cp
-      role: ControlPlane
-      target: channel=1.33-classic/stable
-      version: v1.33.9
-    - kind: MachineDeployment
-      name: first-a
-      role: Workers
-      target: channel=1.33-classic/stable
-      version: v1.33.9
-    position: 1
-    predicted:
-      endAt: "2026-12-31T04:02:36Z"
-      startAt: "2026-12-31T02:02:26Z"
-    rollout:
-      name: waves-64c08
-      uid: 0e527503-8375-4c30-8999-fd613d8781b1
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 4h0m0s
-      singleControlPlane: Refuse
-    wave: first
-    workloadCluster:
-      name: agent-first-bd9eedfd59
-      uid: 77e877bb-7efb-4f25-b213-1f526d380651
-  status:
-    attempts: 1
-    claimed: true
-    conditions:
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2026-12-31T02:02:28Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "True"
-      type: Reconciling
-    - lastTransitionTime: "2026-12-31T02:02:27Z"
-      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
-        of 3 done'
-      observedGeneration: 2
-      reason: Upgrading
-      status: "False"
-      type: Stalled
-    currentMachine: first-cp-1
-    currentWindow: "2026-12-31T02:02:33Z"
-    lastProgressAt: "2026-12-31T02:02:37Z"
-    machines:
     - architecture: amd64
-      attempts: 1
       kubelet: v1.33.4
       name: first-cp-1
       owner: first-cp
-      startedAt: "2026-12-31T02:02:40Z"
-      state: InProgress
+      state: Idle
     - architecture: amd64
       kubelet: v1.33.4
       name: first-cp-2
@@ -5768,68 +8635,187 @@ hub:
       name: first-a-0
       owner: first-a
       state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2026-12-31T02:02:37Z"
-      kubelet: v1.33.9
-      name: first-cp-0
-      owner: first-cp
-      release: channel=1.33-classic/stable
-      startedAt: "2026-12-31T02:02:33Z"
-      state: Idle
     maxAttempts: 3
-    message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1 of
-      3 done'
+    message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - done: 1
-      grantedAt: "2026-12-31T02:02:29Z"
+    - grantedAt: "2027-01-01T00:16:23Z"
       kind: CK8sControlPlane
       name: first-cp
-      phase: Progressing
+      phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2026-12-31T02:02:32Z"
-        state: Applied
+        since: "2027-01-01T00:16:23Z"
+        state: Sent
     - kind: MachineDeployment
       name: first-a
       phase: Pending
       role: Workers
       total: 1
     phase: Progressing
-    reason: Upgrading
-    runningSince: "2026-12-31T02:02:37Z"
-    since: "2026-12-31T02:02:32Z"
-    startedAt: "2026-12-31T02:02:28Z"
+    reason: Starting
+    runningSince: "2027-01-01T00:16:22Z"
+    since: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:16:22Z"
     summary:
-      cluster: agent/shop/first
-      cp: 1/3
-      tries: 1/3
+      cluster: provider/shop/first
+      cp: 0/3
+      tries: 0/3
       workers: 0/1
     until: event
-    windows: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waves
+      fleet.windlass.dev/rollout: waves-a1dc2
+      fleet.windlass.dev/wave: first
+    name: waves-a1dc2-ef845e3e70
+    namespace: fleet
+    resourceVersion: "2821"
+    uid: 47ee2086-03d1-43c0-8034-921e45d98703
+  spec:
+    canary: false
+    cluster:
+      name: first
+      namespace: shop
+      uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: k8sd
+    owners:
+    - kind: CK8sControlPlane
+      name: first-cp
+      role: ControlPlane
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    - kind: MachineDeployment
+      name: first-a
+      role: Workers
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    position: 3
+    predicted:
+      endAt: "2027-01-01T02:16:28Z"
+      startAt: "2027-01-01T00:16:18Z"
+    rollout:
+      name: waves-a1dc2
+      uid: fb70a320-5539-4077-8efa-85dc103e862e
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 4h0m0s
+      singleControlPlane: Refuse
+    wave: first
+    workloadCluster:
+      name: k8sd-first-ef845e3e70
+      uid: 37327dbb-62c3-4549-905e-8fbcc7e30bd8
+  status:
+    claimed: true
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Stalled
+    currentMachine: first-cp-0
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-cp-0
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-cp-1
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-cp-2
+      owner: first-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: first-a-0
+      owner: first-a
+      state: Idle
+    maxAttempts: 3
+    message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+    observedGeneration: 2
+    owners:
+    - grantedAt: "2027-01-01T00:16:23Z"
+      kind: CK8sControlPlane
+      name: first-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:16:23Z"
+        state: Sent
+    - kind: MachineDeployment
+      name: first-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Progressing
+    reason: Starting
+    runningSince: "2027-01-01T00:16:23Z"
+    since: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:16:22Z"
+    summary:
+      cluster: k8sd/shop/first
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2026-12-31T02:03:35Z"
+    creationTimestamp: "2027-01-01T00:16:28Z"
     generation: 1
     name: recovered-recovery-approver
     namespace: fleet
-    resourceVersion: "2893"
-    uid: 512ca1d3-727a-46c4-843c-cab1e1c3218f
+    resourceVersion: "3080"
+    uid: a6332ec4-6e3b-4efd-b1c5-a34bb3f8997f
   spec:
     by: approver
     decision: Approved
-    planDigest: 40a7d7fc0b559b3dfa06b8576cfc228ef5aeda3d30450ea611ea2bddd94d0dc0
+    planDigest: 274bcdbcc0f1d4060c5c06107d491fa889cfd588a22c8f14029c5de430b2c8f0
     reason: reviewed
     reference: CHG0042
-    rollout: recovered-e60d0
+    rollout: recovered-0bf9c
     wave: recovery
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:36Z"
+    - lastTransitionTime: "2027-01-01T00:16:28Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -5839,24 +8825,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2026-12-31T02:03:37Z"
+    creationTimestamp: "2027-01-01T00:16:28Z"
     generation: 1
     name: recovered-rest-approver
     namespace: fleet
-    resourceVersion: "2908"
-    uid: 09deef87-5439-4caf-aa15-11d90fd773c5
+    resourceVersion: "3103"
+    uid: 1cae2b57-881e-4db4-b77f-2b2efb2cf268
   spec:
     by: approver
     decision: Approved
-    planDigest: 40a7d7fc0b559b3dfa06b8576cfc228ef5aeda3d30450ea611ea2bddd94d0dc0
+    planDigest: 274bcdbcc0f1d4060c5c06107d491fa889cfd588a22c8f14029c5de430b2c8f0
     reason: reviewed
     reference: CHG0042
-    rollout: recovered-e60d0
+    rollout: recovered-0bf9c
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:37Z"
+    - lastTransitionTime: "2027-01-01T00:16:28Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -5866,24 +8852,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2026-12-31T02:03:02Z"
+    creationTimestamp: "2027-01-01T00:16:24Z"
     generation: 1
     name: rejected-rest-approver
     namespace: fleet
-    resourceVersion: "2589"
-    uid: 0ecf610e-9ad6-4c3c-ad2b-e1363c4d29b7
+    resourceVersion: "2874"
+    uid: 94a95437-cdb9-460d-923b-2889efc85952
   spec:
     by: approver
     decision: Approved
-    planDigest: 3e5eeb4ccc6078e8f678efdbe51fedac4976179660e72f230e18c521f1130a97
+    planDigest: 6c5790c68351b77511f6dd1e57010e54fb488645a1b60cb64fd47425a613bbf5
     reason: reviewed
     reference: CHG0042
-    rollout: rejected-fe978
+    rollout: rejected-4cb50
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:02Z"
+    - lastTransitionTime: "2027-01-01T00:16:24Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -5893,24 +8879,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2026-12-31T02:03:00Z"
+    creationTimestamp: "2027-01-01T00:16:23Z"
     generation: 1
     name: rejected-rest-objector
     namespace: fleet
-    resourceVersion: "2561"
-    uid: 070fdb02-c147-420c-b10b-f0e9d6f5193d
+    resourceVersion: "2848"
+    uid: ac12e99f-7369-464e-adc3-00e161c452ba
   spec:
     by: objector
     decision: Rejected
-    planDigest: 3e5eeb4ccc6078e8f678efdbe51fedac4976179660e72f230e18c521f1130a97
+    planDigest: 6c5790c68351b77511f6dd1e57010e54fb488645a1b60cb64fd47425a613bbf5
     reason: reviewed
     reference: CHG0042
-    rollout: rejected-fe978
+    rollout: rejected-4cb50
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:00Z"
+    - lastTransitionTime: "2027-01-01T00:16:24Z"
       message: no cluster of wave rest starts while this rejection exists
       observedGeneration: 1
       reason: Counted
@@ -5920,24 +8906,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2026-12-31T02:03:25Z"
+    creationTimestamp: "2027-01-01T00:16:26Z"
     generation: 1
     name: substituted-rest-approver
     namespace: fleet
-    resourceVersion: "2816"
-    uid: 4b512b90-ff51-4a59-9bad-890c1c12e5b2
+    resourceVersion: "2957"
+    uid: 69164bd2-cb52-4e45-aa7c-5f13ef845742
   spec:
     by: approver
     decision: Approved
-    planDigest: fb91a450224f9c5c15d1b7fe2e09cbdb2969f38aa45e90c429a54f1bd2482588
+    planDigest: 6c44cd7590316c47eaf33553c7d8c9ad88aa59f5273e22e50268e0793ccef2fc
     reason: reviewed
     reference: CHG0042
-    rollout: substituted-24f89
+    rollout: substituted-a707e
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:03:26Z"
+    - lastTransitionTime: "2027-01-01T00:16:26Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -5947,24 +8933,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2026-12-31T02:02:46Z"
+    creationTimestamp: "2027-01-01T00:16:22Z"
     generation: 1
     name: waves-rest-approver
     namespace: fleet
-    resourceVersion: "2430"
-    uid: ccd7f19f-cde3-48aa-8529-2d255c410529
+    resourceVersion: "2774"
+    uid: 650c8366-4b30-4129-9a50-7775fda16ee2
   spec:
     by: approver
     decision: Approved
-    planDigest: c0ae760904b7a2aeb71efaa43f246e93190423781c11e3bf8ec8ec5ad0ac73c1
+    planDigest: f4dbc57221ba108e32f4d375ce6ea182fa9890dc122742ab6835c293bef4ea9a
     reason: reviewed
     reference: CHG0042
-    rollout: waves-64c08
+    rollout: waves-a1dc2
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:48Z"
+    - lastTransitionTime: "2027-01-01T00:16:22Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -5976,29 +8962,29 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:38Z"
+    creationTimestamp: "2027-01-01T00:16:36Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: ended
-      fleet.windlass.dev/rollout: ended-d8994
+      fleet.windlass.dev/rollout: ended-87ede
       fleet.windlass.dev/target: 17f726e219a129b4c4d4
-    name: ended-d8994-1
+    name: ended-87ede-1
     namespace: fleet
-    resourceVersion: "2914"
-    uid: 699a27fd-f800-4c63-ac9a-e5cee8d59422
+    resourceVersion: "3264"
+    uid: 48993f04-dd1e-4576-a075-6fa177584519
   spec:
-    createdAt: "2026-12-31T02:02:24Z"
-    digest: 803385fd861307cc730e9c7346a45d709c0bdaa2fb1add0aa3d465daa36b4d1e
+    createdAt: "2027-01-01T00:16:17Z"
+    digest: f2f5270ed40a59d56f6222d028eb546e7544d07d962f4b42dae1d72286ed4df8
     done: 1
-    endedAt: "2026-12-31T02:03:37Z"
+    endedAt: "2027-01-01T00:16:36Z"
     message: 1 of 1 clusters succeeded
     part: 1
     parts: 2
     phase: Succeeded
     plan:
-      committedAt: "2026-12-31T02:02:27Z"
-      hash: 77d192cfef902c20cf8aec4858f090c46c3f90254fb121033eec2b10b5005e37
+      committedAt: "2027-01-01T00:16:18Z"
+      hash: 1410e2459858e9fcf6fff85bc40869480e01c367935887bd138d72b1827287e0
       patch: 1
       total: 1
     policy: ended
@@ -6017,87 +9003,87 @@ hub:
         rest: true
     reason: Succeeded
     rollout:
-      name: ended-d8994
-      uid: c8292cc5-0903-4f0c-afce-e891a77c4ebe
+      name: ended-87ede
+      uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2026-12-31T02:02:27Z"
+    startedAt: "2027-01-01T00:16:18Z"
     target: channel=1.33-classic/stable
     version: v1.33.9
     waves:
-    - closedAt: "2026-12-31T02:03:37Z"
-      completedAt: "2026-12-31T02:03:37Z"
+    - closedAt: "2027-01-01T00:16:36Z"
+      completedAt: "2027-01-01T00:16:36Z"
       maxConcurrency: 1
       name: rest
       phase: Succeeded
       planned: 1
-      startedAt: "2026-12-31T02:02:38Z"
+      startedAt: "2027-01-01T00:16:21Z"
       succeeded: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:38Z"
+    creationTimestamp: "2027-01-01T00:16:36Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: ended
-      fleet.windlass.dev/rollout: ended-d8994
+      fleet.windlass.dev/rollout: ended-87ede
       fleet.windlass.dev/target: 17f726e219a129b4c4d4
-    name: ended-d8994-2
+    name: ended-87ede-2
     namespace: fleet
-    resourceVersion: "2909"
-    uid: 77beb47c-6627-4d12-a496-dfe71737faf1
+    resourceVersion: "3263"
+    uid: 04f8e054-b168-4a89-a637-49a287cee402
   spec:
     clusters:
     - attempts: 1
-      endedAt: "2026-12-31T02:03:37Z"
+      endedAt: "2027-01-01T00:16:36Z"
       from:
       - v1.33.4
       message: 'verified in two reads; evidence: kubelet versions'
       name: k8sd/shop/ended
       reason: Proven
       result: Succeeded
-      startedAt: "2026-12-31T02:02:27Z"
+      startedAt: "2027-01-01T00:16:18Z"
       to:
       - v1.33.9
-      uid: 94b397df-663c-4991-888f-01243178f6a3
+      uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
       wave: rest
       windows: 1
     part: 2
     parts: 2
     rollout:
-      name: ended-d8994
-      uid: c8292cc5-0903-4f0c-afce-e891a77c4ebe
+      name: ended-87ede
+      uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:32Z"
+    creationTimestamp: "2027-01-01T00:16:28Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-a8451
+      fleet.windlass.dev/rollout: recovered-2c445
       fleet.windlass.dev/target: 7aefd5b19e06cfbf831e
-    name: recovered-a8451-1
+    name: recovered-2c445-1
     namespace: fleet
-    resourceVersion: "2868"
-    uid: e51a1afc-dcc8-4b99-92a6-f0843af2c090
+    resourceVersion: "3098"
+    uid: 1299c14e-6b70-4614-835c-a0f0f4c1516a
   spec:
-    createdAt: "2026-12-31T02:02:46Z"
-    digest: 39e4adedde9ec31f5d85a109979b6baca6be6a691f38174514ec97da426fadf6
-    endedAt: "2026-12-31T02:03:31Z"
+    createdAt: "2027-01-01T00:16:18Z"
+    digest: c0d0bf1dd9abe707aeb183aa3efd556e735b7ab89b5f896155dd72b952e02b06
+    endedAt: "2027-01-01T00:16:28Z"
     failed: 1
-    message: 'a newer rollout of the policy takes over: withdrawing 0 clusters in
-      progress, 2 not started'
+    message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in progress,
+      2 not started'
     part: 1
     parts: 2
     phase: Superseded
     plan:
-      committedAt: "2026-12-31T02:03:03Z"
-      hash: b018faae12e3a4133f06489569a6b1165ec72133899569581a81327305becc89
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: c0bf2e9d66cf868eb38ae51e0a4aa74c18835cdfd4ef5b297656e0ec513e3a4b
       minor: 3
       total: 3
     policy: recovered
@@ -6133,10 +9119,10 @@ hub:
     reference: CHG0042
     requestedBy: requester
     rollout:
-      name: recovered-a8451
-      uid: a1b71eae-5836-41d3-92f1-fdcfc1f28d9c
+      name: recovered-2c445
+      uid: d9dab969-8403-4393-b666-7be24832d64e
     settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
-    startedAt: "2026-12-31T02:03:06Z"
+    startedAt: "2027-01-01T00:16:22Z"
     target: clusterAPI=v1.34.1
     version: v1.34.1
     waves:
@@ -6147,7 +9133,7 @@ hub:
       pending: 1
       phase: Progressing
       planned: 2
-      startedAt: "2026-12-31T02:03:10Z"
+      startedAt: "2027-01-01T00:16:26Z"
     - approvals:
         given: 0
         needed: 1
@@ -6161,20 +9147,20 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2026-12-31T02:03:31Z"
+    creationTimestamp: "2027-01-01T00:16:28Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-a8451
+      fleet.windlass.dev/rollout: recovered-2c445
       fleet.windlass.dev/target: 7aefd5b19e06cfbf831e
-    name: recovered-a8451-2
+    name: recovered-2c445-2
     namespace: fleet
-    resourceVersion: "2860"
-    uid: 0eb03384-ed08-48ab-b4c6-7f5fbfb7d919
+    resourceVersion: "3094"
+    uid: 179f3bb6-b84a-4b63-99b5-7dcf2931c531
   spec:
     clusters:
-    - endedAt: "2026-12-31T02:03:26Z"
+    - endedAt: "2027-01-01T00:16:26Z"
       from:
       - v1.33.4
       message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
@@ -6184,10 +9170,10 @@ hub:
       name: provider/shop/broken
       reason: ChangedByOther
       result: Failed
-      startedAt: "2026-12-31T02:03:09Z"
+      startedAt: "2027-01-01T00:16:23Z"
       to:
       - v1.33.4
-      uid: 5be1adea-9b65-4fcd-a648-1d2181cdf667
+      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
       wave: canaries
     - from:
       - v1.33.4
@@ -6195,7 +9181,7 @@ hub:
       name: provider/shop/canary
       reason: Waiting
       result: Pending
-      uid: 3943a396-a390-4f0e-98a7-97ba78d6ba10
+      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
       wave: canaries
     - from:
       - v1.33.4
@@ -6203,22 +9189,486 @@ hub:
       name: provider/shop/production
       reason: Waiting
       result: Pending
-      uid: 1b9c1c30-b840-41db-9679-abd267e3fb4c
+      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
       wave: rest
     part: 2
     parts: 2
     rollout:
-      name: recovered-a8451
-      uid: a1b71eae-5836-41d3-92f1-fdcfc1f28d9c
+      name: recovered-2c445
+      uid: d9dab969-8403-4393-b666-7be24832d64e
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:30Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "1"
+      fleet.windlass.dev/policy: waits-after-block
+      fleet.windlass.dev/rollout: waits-after-block-cc851
+      fleet.windlass.dev/target: 5c30f11817d80b745861
+    name: waits-after-block-cc851-1
+    namespace: fleet
+    resourceVersion: "3194"
+    uid: b88b96e1-667a-4d83-9b4b-ed2aeb99c807
+  spec:
+    actions:
+    - at: "2027-01-01T00:16:30Z"
+      by: operator
+      message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+      name: waits-after-block
+      reason: wrong image
+      reference: CHG0042
+      specHash: 51516d3cd04e349c
+      uid: c10ab9c1-b9fa-43c8-9d92-ec06340af04e
+      verb: Cancel
+    createdAt: "2027-01-01T00:16:19Z"
+    digest: 7bb45a36d22af5ef6235daa87bd0eca78fc0b7ae3b6400812adf6033e4fd41ba
+    endedAt: "2027-01-01T00:16:30Z"
+    freezes:
+    - by: operator
+      effect: NoNewMachines
+      from: "2027-01-01T00:16:18Z"
+      name: waits-frozen
+      reason: the policies below wait; see test/released/waits.go
+      reference: CHG0042
+      scope: clusters provider/shop/idle
+    message: 'cancelled by operator: wrong image'
+    part: 1
+    parts: 2
+    phase: Cancelled
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    policy: waits-after-block
+    policySpec: |
+      anyTime: true
+      canaries:
+        none: true
+      clusters:
+        names:
+        - provider/shop/idle
+      target:
+        clusterAPI:
+          variables:
+          - name: image
+            value: ${values.image}
+        follow:
+          catalog: waits-after-block
+      waves:
+      - name: rest
+        rest: true
+    reason: Cancelled
+    rollout:
+      name: waits-after-block-cc851
+      uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    target: clusterAPI=v1.33.7
+    values:
+    - name: image
+      value: image-july
+    version: v1.33.7
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:30Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "2"
+      fleet.windlass.dev/policy: waits-after-block
+      fleet.windlass.dev/rollout: waits-after-block-cc851
+      fleet.windlass.dev/target: 5c30f11817d80b745861
+    name: waits-after-block-cc851-2
+    namespace: fleet
+    resourceVersion: "3193"
+    uid: fcf0f242-af03-4c7f-bf60-ce6ada5eb1e1
+  spec:
+    clusters:
+    - from:
+      - v1.33.4
+      message: waiting for its turn in the wave
+      name: provider/shop/idle
+      reason: Waiting
+      result: Pending
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      variables:
+      - from: image-june
+        name: image
+        to: image-july
+      wave: rest
+    part: 2
+    parts: 2
+    rollout:
+      name: waits-after-block-cc851
+      uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:30Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "1"
+      fleet.windlass.dev/policy: waits-after-cancellation
+      fleet.windlass.dev/rollout: waits-after-cancellation-49f8e
+      fleet.windlass.dev/target: 5c30f11817d80b745861
+    name: waits-after-cancellation-49f8e-1
+    namespace: fleet
+    resourceVersion: "3170"
+    uid: c0dd7b1b-3588-440b-a4a5-72a106d649ce
+  spec:
+    actions:
+    - at: "2027-01-01T00:16:29Z"
+      by: operator
+      message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+      name: waits-after-cancellation
+      reason: wrong image
+      reference: CHG0042
+      specHash: e039ee2ffcb0ef1e
+      uid: a8ef6a74-af54-4d4d-91ba-959d61f34308
+      verb: Cancel
+    createdAt: "2027-01-01T00:16:19Z"
+    digest: d5a03c8639c4fa845e7971eabf7c8c9a8ed7ead0dffe36fd0d52303c2a3c3bc8
+    endedAt: "2027-01-01T00:16:30Z"
+    freezes:
+    - by: operator
+      effect: NoNewMachines
+      from: "2027-01-01T00:16:18Z"
+      name: waits-frozen
+      reason: the policies below wait; see test/released/waits.go
+      reference: CHG0042
+      scope: clusters provider/shop/idle
+    message: 'cancelled by operator: wrong image'
+    part: 1
+    parts: 2
+    phase: Cancelled
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    policy: waits-after-cancellation
+    policySpec: |
+      anyTime: true
+      canaries:
+        none: true
+      clusters:
+        names:
+        - provider/shop/idle
+      target:
+        clusterAPI:
+          variables:
+          - name: image
+            value: ${values.image}
+        follow:
+          catalog: waits-after-cancellation
+      waves:
+      - name: rest
+        rest: true
+    reason: Cancelled
+    rollout:
+      name: waits-after-cancellation-49f8e
+      uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    target: clusterAPI=v1.33.7
+    values:
+    - name: image
+      value: image-july
+    version: v1.33.7
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:30Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "2"
+      fleet.windlass.dev/policy: waits-after-cancellation
+      fleet.windlass.dev/rollout: waits-after-cancellation-49f8e
+      fleet.windlass.dev/target: 5c30f11817d80b745861
+    name: waits-after-cancellation-49f8e-2
+    namespace: fleet
+    resourceVersion: "3168"
+    uid: 7d05ba30-2bac-463c-8977-6c6ebda7407e
+  spec:
+    clusters:
+    - from:
+      - v1.33.4
+      message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+        see test/released/waits.go") until further notice'
+      name: provider/shop/idle
+      reason: Frozen
+      result: Pending
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      variables:
+      - from: image-june
+        name: image
+        to: image-july
+      wave: rest
+    part: 2
+    parts: 2
+    rollout:
+      name: waits-after-cancellation-49f8e
+      uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:29Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "1"
+      fleet.windlass.dev/policy: waits-cancelled
+      fleet.windlass.dev/rollout: waits-cancelled-bce3a
+      fleet.windlass.dev/target: 5c30f11817d80b745861
+    name: waits-cancelled-bce3a-1
+    namespace: fleet
+    resourceVersion: "3126"
+    uid: 5da6dd11-fc3a-4fd2-a029-1d6c02df0cf8
+  spec:
+    actions:
+    - at: "2027-01-01T00:16:29Z"
+      by: operator
+      message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+      name: waits-cancelled
+      reason: wrong image
+      reference: CHG0042
+      specHash: 12e551456696fde1
+      uid: 1abd2db4-67ca-43f4-ab4e-438f1973c872
+      verb: Cancel
+    createdAt: "2027-01-01T00:16:18Z"
+    digest: 1fe650ad61e30402e7e7da478a09ee0e71f39c08747ba6c554ef8072fe953576
+    endedAt: "2027-01-01T00:16:29Z"
+    freezes:
+    - by: operator
+      effect: NoNewMachines
+      from: "2027-01-01T00:16:18Z"
+      name: waits-frozen
+      reason: the policies below wait; see test/released/waits.go
+      reference: CHG0042
+      scope: clusters provider/shop/idle
+    message: 'cancelled by operator: wrong image'
+    part: 1
+    parts: 2
+    phase: Cancelled
+    plan:
+      committedAt: "2027-01-01T00:16:20Z"
+      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      patch: 1
+      total: 1
+    policy: waits-cancelled
+    policySpec: |
+      anyTime: true
+      canaries:
+        none: true
+      clusters:
+        names:
+        - provider/shop/idle
+      target:
+        clusterAPI:
+          variables:
+          - name: image
+            value: ${values.image}
+        follow:
+          catalog: waits-cancelled
+      waves:
+      - name: rest
+        rest: true
+    reason: Cancelled
+    rollout:
+      name: waits-cancelled-bce3a
+      uid: 28db363f-80d1-4447-892f-1575dada0d0d
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    target: clusterAPI=v1.33.7
+    values:
+    - name: image
+      value: image-july
+    version: v1.33.7
+    waves:
+    - maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:29Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "2"
+      fleet.windlass.dev/policy: waits-cancelled
+      fleet.windlass.dev/rollout: waits-cancelled-bce3a
+      fleet.windlass.dev/target: 5c30f11817d80b745861
+    name: waits-cancelled-bce3a-2
+    namespace: fleet
+    resourceVersion: "3125"
+    uid: 021e6563-0218-4201-98bc-e57124b81bb8
+  spec:
+    clusters:
+    - from:
+      - v1.33.4
+      message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
+        see test/released/waits.go") until further notice'
+      name: provider/shop/idle
+      reason: Frozen
+      result: Pending
+      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      variables:
+      - from: image-june
+        name: image
+        to: image-july
+      wave: rest
+    part: 2
+    parts: 2
+    rollout:
+      name: waits-cancelled-bce3a
+      uid: 28db363f-80d1-4447-892f-1575dada0d0d
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:41Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "1"
+      fleet.windlass.dev/policy: waits-staging
+      fleet.windlass.dev/rollout: waits-staging-021e9
+      fleet.windlass.dev/target: 0aa250addbe5e6b00ca7
+    name: waits-staging-021e9-1
+    namespace: fleet
+    resourceVersion: "3299"
+    uid: ca908f5c-3592-4420-8d69-fcfd0140f854
+  spec:
+    createdAt: "2027-01-01T00:16:19Z"
+    digest: b40de9ae2b70076f22cda6a3f5c93f689ecc72027eb62ed3ea4707ce5b5d4aea
+    done: 1
+    endedAt: "2027-01-01T00:16:41Z"
+    message: 1 of 1 clusters succeeded
+    part: 1
+    parts: 2
+    phase: Succeeded
+    plan:
+      committedAt: "2027-01-01T00:16:21Z"
+      hash: c116c72cc8a3d1789e6e7adb34faa0469e75cb4c7929ee0355bd607b89607476
+      patch: 1
+      total: 1
+    policy: waits-staging
+    policySpec: |
+      anyTime: true
+      canaries:
+        none: true
+      clusters:
+        names:
+        - provider/shop/waits-staging
+      target:
+        clusterAPI:
+          variables:
+          - name: image
+            value: ${values.image}
+        follow:
+          catalog: waits-staging
+      waves:
+      - name: rest
+        rest: true
+    reason: Succeeded
+    rollout:
+      name: waits-staging-021e9
+      uid: a9df86af-5011-41d5-a894-012cdb1e9208
+    settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
+    startedAt: "2027-01-01T00:16:24Z"
+    target: clusterAPI=v1.33.4
+    values:
+    - clusters:
+        matchLabels:
+          name: idle
+      name: image
+      value: image-june
+    - name: image
+      value: image-july
+    version: v1.33.4
+    waves:
+    - closedAt: "2027-01-01T00:16:41Z"
+      completedAt: "2027-01-01T00:16:41Z"
+      maxConcurrency: 1
+      name: rest
+      phase: Succeeded
+      planned: 1
+      startedAt: "2027-01-01T00:16:26Z"
+      succeeded: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutRecord
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:16:41Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/part: "2"
+      fleet.windlass.dev/policy: waits-staging
+      fleet.windlass.dev/rollout: waits-staging-021e9
+      fleet.windlass.dev/target: 0aa250addbe5e6b00ca7
+    name: waits-staging-021e9-2
+    namespace: fleet
+    resourceVersion: "3298"
+    uid: 03946de1-82d4-412e-88e5-21b8e7282f88
+  spec:
+    clusters:
+    - attempts: 1
+      endedAt: "2027-01-01T00:16:41Z"
+      from:
+      - v1.33.4
+      message: 'verified in two reads; evidence: kubelet versions'
+      name: provider/shop/waits-staging
+      reason: Proven
+      result: Succeeded
+      startedAt: "2027-01-01T00:16:25Z"
+      to:
+      - v1.33.4
+      uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+      variables:
+      - from: image-june
+        name: image
+        to: image-july
+      wave: rest
+      windows: 1
+    part: 2
+    parts: 2
+    rollout:
+      name: waits-staging-021e9
+      uid: a9df86af-5011-41d5-a894-012cdb1e9208
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2026-12-31T02:02:34Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: images
     namespace: fleet
-    resourceVersion: "2269"
-    uid: 3965c0d4-1dec-4190-a20b-7dc1c420df8a
+    resourceVersion: "2396"
+    uid: f5865f05-0b06-428c-beda-8a9590dfca46
   spec:
     versions:
     - values:
@@ -6227,7 +9677,7 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:35Z"
+    - lastTransitionTime: "2027-01-01T00:16:17Z"
       message: ""
       observedGeneration: 1
       reason: Available
@@ -6235,27 +9685,27 @@ hub:
       type: Ready
     observedGeneration: 1
     versions:
-    - firstSeen: "2026-12-31T02:02:35Z"
+    - firstSeen: "2027-01-01T00:16:17Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2026-12-31T02:02:35Z"
+        since: "2027-01-01T00:16:17Z"
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2026-12-31T02:02:39Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 2
     name: patches
     namespace: fleet
-    resourceVersion: "2844"
-    uid: dfda9a80-b26d-44f4-9915-bb215f9932d0
+    resourceVersion: "3004"
+    uid: 86c65141-f9fe-4d68-b6ac-bc9802323153
   spec:
     versions:
     - version: v1.34.1
     - version: v1.34.2
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:40Z"
+    - lastTransitionTime: "2027-01-01T00:16:17Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -6263,19 +9713,272 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2026-12-31T02:03:29Z"
+    - firstSeen: "2027-01-01T00:16:26Z"
       version: v1.34.2
-    - firstSeen: "2026-12-31T02:02:39Z"
+    - firstSeen: "2027-01-01T00:16:17Z"
       version: v1.34.1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 3
+    name: waits-after-block
+    namespace: fleet
+    resourceVersion: "3202"
+    uid: 1c30f76e-9e0c-4bb7-8fe9-e1c35b71dfe3
+  spec:
+    versions:
+    - blocked: true
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+    - values:
+      - name: image
+        value: image-july
+      version: v1.33.4
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 3
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 3
+    versions:
+    - firstSeen: "2027-01-01T00:16:18Z"
+      values:
+      - fingerprint: image=926fe623f58a626d5932f9bb756067
+        since: "2027-01-01T00:16:18Z"
+      version: v1.33.7
+    - firstSeen: "2027-01-01T00:16:30Z"
+      values:
+      - fingerprint: image=926fe623f58a626d5932f9bb756067
+        since: "2027-01-01T00:16:30Z"
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    name: waits-after-cancellation
+    namespace: fleet
+    resourceVersion: "3178"
+    uid: 1564f4a1-7665-4783-929a-4eef8ce1be0f
+  spec:
+    versions:
+    - values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+    - values:
+      - name: image
+        value: image-july
+      version: v1.33.4
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 2
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 2
+    versions:
+    - firstSeen: "2027-01-01T00:16:18Z"
+      values:
+      - fingerprint: image=926fe623f58a626d5932f9bb756067
+        since: "2027-01-01T00:16:18Z"
+      version: v1.33.7
+    - firstSeen: "2027-01-01T00:16:30Z"
+      values:
+      - fingerprint: image=926fe623f58a626d5932f9bb756067
+        since: "2027-01-01T00:16:30Z"
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    name: waits-blocked
+    namespace: fleet
+    resourceVersion: "3137"
+    uid: f2e82cfb-f5db-4e36-8af8-6f53c1b8600b
+  spec:
+    versions:
+    - blocked: true
+      values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 2
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 2
+    versions:
+    - firstSeen: "2027-01-01T00:16:18Z"
+      values:
+      - fingerprint: image=926fe623f58a626d5932f9bb756067
+        since: "2027-01-01T00:16:18Z"
+      version: v1.33.7
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-cancelled
+    namespace: fleet
+    resourceVersion: "2426"
+    uid: 03009895-a63f-4471-b102-494df8025010
+  spec:
+    versions:
+    - values:
+      - name: image
+        value: image-july
+      version: v1.33.7
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 1
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 1
+    versions:
+    - firstSeen: "2027-01-01T00:16:18Z"
+      values:
+      - fingerprint: image=926fe623f58a626d5932f9bb756067
+        since: "2027-01-01T00:16:18Z"
+      version: v1.33.7
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    name: waits-continued
+    namespace: fleet
+    resourceVersion: "3164"
+    uid: bacc14d8-f5d2-4df0-bddb-7d5941ccc11e
+  spec:
+    versions:
+    - version: v1.33.9
+    - version: v1.33.10
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 2
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 2
+    versions:
+    - firstSeen: "2027-01-01T00:16:29Z"
+      version: v1.33.10
+    - firstSeen: "2027-01-01T00:16:18Z"
+      version: v1.33.9
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    name: waits-moved
+    namespace: fleet
+    resourceVersion: "3161"
+    uid: dd45c372-8418-421c-bb8c-5ac6a0aec7a4
+  spec:
+    versions:
+    - version: v1.33.9
+    - version: v1.33.10
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 2
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 2
+    versions:
+    - firstSeen: "2027-01-01T00:16:29Z"
+      version: v1.33.10
+    - firstSeen: "2027-01-01T00:16:18Z"
+      version: v1.33.9
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 2
+    name: waits-staging
+    namespace: fleet
+    resourceVersion: "3307"
+    uid: 02c70fef-a0bf-4d48-a055-cb5b66efde1b
+  spec:
+    versions:
+    - values:
+      - clusters:
+          matchLabels:
+            name: idle
+        name: image
+        value: image-august
+      - name: image
+        value: image-july
+      version: v1.33.4
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 2
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 2
+    versions:
+    - firstSeen: "2027-01-01T00:16:18Z"
+      values:
+      - fingerprint: image=1fd0c855054e00ccd770dd331b39a0
+        since: "2027-01-01T00:16:41Z"
+      version: v1.33.4
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: VersionCatalog
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-without-value
+    namespace: fleet
+    resourceVersion: "2410"
+    uid: 87b9ca3d-f0a9-4902-bbf2-9456ee0e25b2
+  spec:
+    versions:
+    - version: v1.33.7
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: ""
+      observedGeneration: 1
+      reason: Available
+      status: "True"
+      type: Ready
+    observedGeneration: 1
+    versions:
+    - firstSeen: "2027-01-01T00:16:18Z"
+      version: v1.33.7
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterRepository
   metadata:
-    creationTimestamp: "2026-12-31T02:02:34Z"
+    creationTimestamp: "2027-01-01T00:16:17Z"
     generation: 1
     name: clusters
     namespace: fleet
-    resourceVersion: "2434"
-    uid: 2e6c3ab7-9ea0-44ec-9f2d-0504c6abfc3b
+    resourceVersion: "2549"
+    uid: 57620cc5-db91-489d-803f-9107991b8c9c
   spec:
     branch: main
     clusters:
@@ -6287,22 +9990,115 @@ hub:
     url: https://git.example.com/clusters.git
   status:
     conditions:
-    - lastTransitionTime: "2026-12-31T02:02:49Z"
+    - lastTransitionTime: "2027-01-01T00:16:19Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Freeze
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:18Z"
+    generation: 1
+    name: waits-frozen
+    namespace: fleet
+    resourceVersion: "2406"
+    uid: 1592c78b-b83e-41ee-8acf-f12cc35e23f4
+  spec:
+    by: operator
+    reason: the policies below wait; see test/released/waits.go
+    reference: CHG0042
+    scope:
+      clusters:
+      - provider/shop/idle
+  status:
+    clusters: 1
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: 'no machine starts until further notice: the policies below wait; see
+        test/released/waits.go (operator)'
+      observedGeneration: 1
+      reason: InForce
+      status: "True"
+      type: Active
+    - lastTransitionTime: "2027-01-01T00:16:18Z"
+      message: no further machine can start
+      observedGeneration: 1
+      reason: Stopped
+      status: "True"
+      type: Holding
+    effect: NoNewMachines
+    observedGeneration: 1
+    scope: clusters provider/shop/idle
+    until: act
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutAction
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:30Z"
+    generation: 1
+    name: waits-after-block
+    namespace: fleet
+    resourceVersion: "3198"
+    uid: c10ab9c1-b9fa-43c8-9d92-ec06340af04e
+  spec:
+    by: operator
+    reason: wrong image
+    reference: CHG0042
+    rollout: waits-after-block-cc851
+    verb: Cancel
+  status:
+    at: "2027-01-01T00:16:30Z"
+    message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+    result: Done
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutAction
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:29Z"
+    generation: 1
+    name: waits-after-cancellation
+    namespace: fleet
+    resourceVersion: "3175"
+    uid: a8ef6a74-af54-4d4d-91ba-959d61f34308
+  spec:
+    by: operator
+    reason: wrong image
+    reference: CHG0042
+    rollout: waits-after-cancellation-49f8e
+    verb: Cancel
+  status:
+    at: "2027-01-01T00:16:29Z"
+    message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+    result: Done
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: RolloutAction
+  metadata:
+    creationTimestamp: "2027-01-01T00:16:29Z"
+    generation: 1
+    name: waits-cancelled
+    namespace: fleet
+    resourceVersion: "3131"
+    uid: 1abd2db4-67ca-43f4-ab4e-438f1973c872
+  spec:
+    by: operator
+    reason: wrong image
+    reference: CHG0042
+    rollout: waits-cancelled-bce3a
+    verb: Cancel
+  status:
+    at: "2027-01-01T00:16:29Z"
+    message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
+    result: Done
 members:
   agent:
-    clusterID: 2f1af0f3-5a65-488b-883a-bfad64746290
+    clusterID: b869d900-f191-4f28-b596-12170b0f3b90
     locks:
     - data:
         lock-information: '{"machineName":"first-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: first-cp-1/702b8a8a-e183-4ee1-a4f4-49bbc9ff6a03
-        creationTimestamp: "2026-12-31T02:02:39Z"
+          windlass.dev/lock-machine: first-cp-1/4aa4ece2-5c31-40dd-a76c-1996eab947a3
+        creationTimestamp: "2027-01-01T00:16:24Z"
         labels:
           cluster.x-k8s.io/cluster-name: first
         name: first-cp-inplace-upgrade-lock
@@ -6311,40 +10107,40 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: first
-          uid: 9ec473c9-454d-4129-97ff-15241cf4862a
+          uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-64c08","uid":"797d779b-003c-43c0-8371-1253a8ccde68","cluster":"9ec473c9-454d-4129-97ff-15241cf4862a","since":"2026-12-31T02:02:29Z"}'
-          windlass.dev/start-before: "2026-12-31T03:02:29Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"56ae45ef-ded1-4aa8-b05b-be08152657c8","cluster":"45be0aed-32fb-4415-9e96-fafc8bb1048e","since":"2027-01-01T00:16:22Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:22Z"
         name: first
         namespace: shop
-        uid: 9ec473c9-454d-4129-97ff-15241cf4862a
+        uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/797d779b-003c-43c0-8371-1253a8ccde68
+          windlass.dev/holder: eu/56ae45ef-ded1-4aa8-b05b-be08152657c8
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1}'
         name: first-cp
         namespace: shop
-        uid: f63e7663-6f26-4bd7-82c2-426bb524ca87
+        uid: 4a1126c4-4814-463d-9c4a-c436837979d6
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: first-a
         namespace: shop
-        uid: b45fdd12-3ced-40ae-a8de-7689b347a75f
+        uid: b5284372-5b66-4682-b271-c646515c246d
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-a-0
         namespace: shop
-        uid: 14bcab64-7c25-4027-b0f9-2f67630c017f
+        uid: 4d3db2c4-e962-42d0-91ca-8690d9a0139e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6353,14 +10149,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: 1e1c8d23-828c-4c48-8c5b-4cd78b54cbac
+        uid: c911b456-8449-4975-bef9-79fc14d3593a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2026-12-31T02:02:40.493640702Z"}'
-          windlass.dev/holder: eu/797d779b-003c-43c0-8371-1253a8ccde68
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:24.550967922Z"}'
+          windlass.dev/holder: eu/56ae45ef-ded1-4aa8-b05b-be08152657c8
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -6368,72 +10164,72 @@ members:
           windlass.dev/skip-remediation: set
         name: first-cp-1
         namespace: shop
-        uid: 702b8a8a-e183-4ee1-a4f4-49bbc9ff6a03
+        uid: 4aa4ece2-5c31-40dd-a76c-1996eab947a3
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-cp-2
         namespace: shop
-        uid: ca2706af-44e9-4921-bd71-fd9814bae5ab
+        uid: 0c04e0b5-3743-4f00-a137-f5763a9f8f77
   beside:
-    clusterID: eb8b908d-ffe3-429d-aae6-ace49091d512
+    clusterID: 286dfdbf-8417-4ee9-ae69-1f384c905dff
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-64c08","uid":"b19eee03-9c9c-4cd9-a927-29d10d57daf5","cluster":"1a548584-74ae-4211-a86d-fd91c2aeeb33","since":"2026-12-31T02:02:29Z"}'
-          windlass.dev/start-before: "2026-12-31T03:02:30Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"0b0155a8-46d7-4e67-8f9f-00bf3087935f","cluster":"aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9","since":"2027-01-01T00:16:22Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:22Z"
         name: first
         namespace: shop
-        uid: 1a548584-74ae-4211-a86d-fd91c2aeeb33
+        uid: aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: rejected
         namespace: shop
-        uid: ac73a9a0-a69c-49aa-8c99-8abf4b3aa5da
+        uid: 93305f3a-0544-4853-8398-73a816515b34
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/b19eee03-9c9c-4cd9-a927-29d10d57daf5
+          windlass.dev/holder: eu/0b0155a8-46d7-4e67-8f9f-00bf3087935f
           windlass.dev/in-place-upgrade-release: channel=1.33-classic/stable
           windlass.dev/in-place-upgrade-status: done
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-cp
         namespace: shop
-        uid: 1c14808f-8dcd-448b-842b-0c38bd7aae20
+        uid: 0958710e-fcac-41b7-ba11-c989f69c72e1
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: rejected-cp
         namespace: shop
-        uid: e982955e-cd36-4250-bffb-3a1cb22e832f
+        uid: 3b6d98ed-019e-41b3-b96c-0d7fbcddf891
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         annotations:
-          windlass.dev/holder: eu/b19eee03-9c9c-4cd9-a927-29d10d57daf5
+          windlass.dev/holder: eu/0b0155a8-46d7-4e67-8f9f-00bf3087935f
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-a
         namespace: shop
-        uid: ea851ca7-12e1-4dc1-81c2-50da31e7fb32
+        uid: 54a800d6-06ab-4769-a618-f3a34c76dd93
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: rejected-a
         namespace: shop
-        uid: caf79c4d-5582-4464-b295-69f8757207c4
+        uid: 57399840-b457-4950-81c4-18521fd27077
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2026-12-31T02:03:16.152995255Z"}'
-          windlass.dev/holder: eu/b19eee03-9c9c-4cd9-a927-29d10d57daf5
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:28.930225646Z"}'
+          windlass.dev/holder: eu/0b0155a8-46d7-4e67-8f9f-00bf3087935f
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -6441,7 +10237,7 @@ members:
           windlass.dev/skip-remediation: set
         name: first-a-0
         namespace: shop
-        uid: 5355559c-bca0-4c30-b170-c116acdd7954
+        uid: e6eef710-547a-425b-a781-d6af8165a999
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6450,7 +10246,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: b2a88316-fea6-47f3-8d55-99416dda3650
+        uid: 383abac9-bf79-4b05-9efa-d362521f6405
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6459,7 +10255,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-1
         namespace: shop
-        uid: 1d7467dc-e315-4419-8736-524172846ac3
+        uid: 01947ae2-e32a-41af-8cae-1b22173bbd90
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6468,40 +10264,40 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-2
         namespace: shop
-        uid: b0a70c74-9e46-435c-9fea-39f19b421a84
+        uid: 8f169599-8c44-46ff-9dd2-0d38d33fe374
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-a-0
         namespace: shop
-        uid: eb5aa853-b222-4ac5-8572-afdebe87f6c8
+        uid: 5ded9f3d-a171-4fe0-bc6e-97c9eafced9e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-cp-0
         namespace: shop
-        uid: 912dcdcd-056c-4eb0-bebb-05fe758e445e
+        uid: b79bd0a8-de5e-4655-9d99-0aa82ecaa650
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-cp-1
         namespace: shop
-        uid: 8df507be-5dff-4db9-88cd-5b3db8fda675
+        uid: 68c9b146-f90b-4ffb-a292-8036dc1f7837
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-cp-2
         namespace: shop
-        uid: 8bf8c2c4-9b49-43c6-ab16-98f00bdb744f
+        uid: 88a56c22-3ede-4a78-9f95-e3252e442016
   k8sd:
-    clusterID: 9cbfab69-1df5-4a95-9729-c3a5534cabb5
+    clusterID: 3fac952d-ae96-41e4-902d-3e1e711e5306
     locks:
     - data:
         lock-information: '{"machineName":"canceled-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: canceled-cp-1/0688bb49-d618-497d-ac6b-2f25c307113c
-        creationTimestamp: "2026-12-31T02:03:11Z"
+          windlass.dev/lock-machine: canceled-cp-1/41a506d2-3662-4b1e-9c98-d3cd88fad341
+        creationTimestamp: "2027-01-01T00:16:22Z"
         labels:
           cluster.x-k8s.io/cluster-name: canceled
         name: canceled-cp-inplace-upgrade-lock
@@ -6510,13 +10306,13 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: canceled
-          uid: 8c55b067-bc96-4120-9f96-a900d03700c7
+          uid: 6216a088-3e72-45a1-8164-023b831b51fe
     - data:
         lock-information: '{"machineName":"first-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: first-cp-1/6b4da951-96a8-499b-a931-f5723651f5e0
-        creationTimestamp: "2026-12-31T02:02:59Z"
+          windlass.dev/lock-machine: first-cp-1/7dcb3de3-b823-4426-ac3e-d4aabcd14b7c
+        creationTimestamp: "2027-01-01T00:16:28Z"
         labels:
           cluster.x-k8s.io/cluster-name: first
         name: first-cp-inplace-upgrade-lock
@@ -6525,43 +10321,91 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: first
-          uid: 8e9ab366-c767-4c10-be83-c4685e6d23c5
+          uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+    - data:
+        lock-information: '{"machineName":"waits-continued-cp-1","machineNamespace":"shop"}'
+      metadata:
+        annotations:
+          windlass.dev/lock-machine: waits-continued-cp-1/c13b1c1e-067b-4bd1-b498-e951a21f1e86
+        creationTimestamp: "2027-01-01T00:16:27Z"
+        labels:
+          cluster.x-k8s.io/cluster-name: waits-continued
+        name: waits-continued-cp-inplace-upgrade-lock
+        namespace: shop
+        ownerReferences:
+        - apiVersion: cluster.x-k8s.io/v1beta1
+          kind: Cluster
+          name: waits-continued
+          uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+    - data:
+        lock-information: '{"machineName":"waits-moved-cp-1","machineNamespace":"shop"}'
+      metadata:
+        annotations:
+          windlass.dev/lock-machine: waits-moved-cp-1/1b4fa1ff-f419-48a1-b867-04e9d10e771a
+        creationTimestamp: "2027-01-01T00:16:27Z"
+        labels:
+          cluster.x-k8s.io/cluster-name: waits-moved
+        name: waits-moved-cp-inplace-upgrade-lock
+        namespace: shop
+        ownerReferences:
+        - apiVersion: cluster.x-k8s.io/v1beta1
+          kind: Cluster
+          name: waits-moved
+          uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/canceled-3ead5","uid":"baa167a2-5c94-4295-a6d7-49afceb011b0","cluster":"8c55b067-bc96-4120-9f96-a900d03700c7","since":"2026-12-31T02:02:44Z"}'
-          windlass.dev/start-before: "2026-12-31T03:02:46Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/canceled-b52b2","uid":"256b9316-f2fc-49b0-8f1a-18b8708de62e","cluster":"6216a088-3e72-45a1-8164-023b831b51fe","since":"2027-01-01T00:16:20Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:20Z"
         name: canceled
         namespace: shop
-        uid: 8c55b067-bc96-4120-9f96-a900d03700c7
+        uid: 6216a088-3e72-45a1-8164-023b831b51fe
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: ended
         namespace: shop
-        uid: 94b397df-663c-4991-888f-01243178f6a3
+        uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-64c08","uid":"b6e4415a-a67b-4749-81df-9e9502c51428","cluster":"8e9ab366-c767-4c10-be83-c4685e6d23c5","since":"2026-12-31T02:02:30Z"}'
-          windlass.dev/start-before: "2026-12-31T03:02:31Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"47ee2086-03d1-43c0-8034-921e45d98703","cluster":"08b3f80d-8254-4c7c-b498-75a821fb050e","since":"2027-01-01T00:16:22Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:23Z"
         name: first
         namespace: shop
-        uid: 8e9ab366-c767-4c10-be83-c4685e6d23c5
+        uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata:
+        annotations:
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waits-continued-278c3","uid":"849cc5bf-8df7-4cb0-98f3-9084b1929569","cluster":"a78dd9a9-8610-4918-a10f-5107b5a7752c","since":"2027-01-01T00:16:22Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+        name: waits-continued
+        namespace: shop
+        uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata:
+        annotations:
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waits-moved-135d9","uid":"9818d63e-b9c8-4563-b156-2606cf69148b","cluster":"34986a6b-a14d-4614-9fde-a65e8c4e52aa","since":"2027-01-01T00:16:22Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+        name: waits-moved
+        namespace: shop
+        uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/baa167a2-5c94-4295-a6d7-49afceb011b0
+          windlass.dev/holder: eu/256b9316-f2fc-49b0-8f1a-18b8708de62e
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: canceled-cp
         namespace: shop
-        uid: 22557354-7f49-42a4-b29f-88f6c6a61a14
+        uid: be2a4dce-c407-45f8-9305-143b16e2850c
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
@@ -6570,24 +10414,46 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp
         namespace: shop
-        uid: c7af16ea-e280-42fb-b2b3-36b86865f451
+        uid: 5b485849-fcee-494e-aa98-06a1c641eef9
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/b6e4415a-a67b-4749-81df-9e9502c51428
+          windlass.dev/holder: eu/47ee2086-03d1-43c0-8034-921e45d98703
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-cp
         namespace: shop
-        uid: 571165f1-4db9-4735-9a69-ffa356098ec6
+        uid: b28e03b9-6e4c-4d5d-951a-77ec069aef83
+    - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: CK8sControlPlane
+      metadata:
+        annotations:
+          windlass.dev/holder: eu/849cc5bf-8df7-4cb0-98f3-9084b1929569
+          windlass.dev/in-place-upgrade-status: in-progress
+          windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
+          windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
+        name: waits-continued-cp
+        namespace: shop
+        uid: fd92bc4c-0449-444a-a303-1972d4701505
+    - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: CK8sControlPlane
+      metadata:
+        annotations:
+          windlass.dev/holder: eu/9818d63e-b9c8-4563-b156-2606cf69148b
+          windlass.dev/in-place-upgrade-status: in-progress
+          windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
+          windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
+        name: waits-moved-cp
+        namespace: shop
+        uid: 8b4fdfd9-ad0f-47db-8677-3603802dcfba
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: canceled-a
         namespace: shop
-        uid: 22d5ff88-7553-45ee-ae1e-e74e3701e502
+        uid: f3f24408-4054-40e8-a129-eb82d7187362
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
@@ -6596,19 +10462,31 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-a
         namespace: shop
-        uid: ae6fec2b-13ad-43ac-a3c5-d712c52b4745
+        uid: 0fb176a7-df5b-4544-b48d-fd6bbbc249f1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: first-a
         namespace: shop
-        uid: 47dc2f15-d00a-4ae0-b4a2-5832e12ca1b5
+        uid: 1520e477-6ca7-488c-8b06-17c5b888bc00
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineDeployment
+      metadata:
+        name: waits-continued-a
+        namespace: shop
+        uid: 1a99ca92-d56b-4071-9ca2-d736937efdca
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineDeployment
+      metadata:
+        name: waits-moved-a
+        namespace: shop
+        uid: d8390e05-e048-4870-90ec-81cb22a9a2b1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canceled-a-0
         namespace: shop
-        uid: bbd51fcd-5449-4e46-80dc-0b2e455a4f90
+        uid: bf1e0dfb-78c0-42ef-8a07-df4af3c19e13
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6617,14 +10495,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: canceled-cp-0
         namespace: shop
-        uid: 38f90cf1-243f-4cd2-8b52-fd768b73321c
+        uid: 2cf6c37c-40b3-4ee7-838d-5c172dc6c4c6
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2026-12-31T02:03:12.467673854Z"}'
-          windlass.dev/holder: eu/baa167a2-5c94-4295-a6d7-49afceb011b0
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:22.950678583Z"}'
+          windlass.dev/holder: eu/256b9316-f2fc-49b0-8f1a-18b8708de62e
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -6632,13 +10510,13 @@ members:
           windlass.dev/skip-remediation: set
         name: canceled-cp-1
         namespace: shop
-        uid: 0688bb49-d618-497d-ac6b-2f25c307113c
+        uid: 41a506d2-3662-4b1e-9c98-d3cd88fad341
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canceled-cp-2
         namespace: shop
-        uid: 0ee8f436-e549-4067-9ed9-79a98f37adbe
+        uid: 29324000-84c8-4653-87c5-bbefd19f333f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6647,7 +10525,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-a-0
         namespace: shop
-        uid: 1393c862-815f-42e2-9ecf-e03fe36a4866
+        uid: 5de395ab-85ab-4cfc-a4cc-4bd76a6d6d4e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6656,7 +10534,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp-0
         namespace: shop
-        uid: 9f0109ed-3667-453e-a334-4d007342b23d
+        uid: 4744c8eb-9e12-4e63-90eb-c4f490d1eb38
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6665,7 +10543,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp-1
         namespace: shop
-        uid: d4265a49-8694-4ead-84a6-a2b562d9e838
+        uid: 72c6e281-a8c6-4314-a413-c4f2e13ccbb7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6674,13 +10552,13 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp-2
         namespace: shop
-        uid: 732654ac-b073-49cd-b987-690eaa0c21c4
+        uid: 83d2a59b-67a3-4d9b-95ec-99f8e87d8bdb
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-a-0
         namespace: shop
-        uid: 0a3615df-e55e-4b01-9599-427be0c36544
+        uid: fce6680a-829c-4f47-8aa7-b80d5963ef46
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -6689,14 +10567,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: 1165f4b2-7fc9-49da-a059-14753fd1ed28
+        uid: 37eef522-6c22-4b7d-b814-dd00d7f657b5
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2026-12-31T02:03:01.411376121Z"}'
-          windlass.dev/holder: eu/b6e4415a-a67b-4749-81df-9e9502c51428
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:28.131701269Z"}'
+          windlass.dev/holder: eu/47ee2086-03d1-43c0-8034-921e45d98703
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -6704,346 +10582,472 @@ members:
           windlass.dev/skip-remediation: set
         name: first-cp-1
         namespace: shop
-        uid: 6b4da951-96a8-499b-a931-f5723651f5e0
+        uid: 7dcb3de3-b823-4426-ac3e-d4aabcd14b7c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-cp-2
         namespace: shop
-        uid: a327f5e1-1552-4123-962f-bd816abf0859
+        uid: 981c1f11-9e1a-4fb0-a500-ac355e683a8e
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-continued-a-0
+        namespace: shop
+        uid: 543fa012-43ac-4ea6-bfbe-396dea28221c
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        annotations:
+          v1beta2.k8sd.io/in-place-upgrade-release: channel=1.33-classic/stable
+          windlass.dev/in-place-upgrade-status: done
+        name: waits-continued-cp-0
+        namespace: shop
+        uid: 3b0687e8-933a-4607-9c77-54af6338cf0f
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        annotations:
+          cluster.x-k8s.io/skip-remediation: ""
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:27.745755842Z"}'
+          windlass.dev/holder: eu/849cc5bf-8df7-4cb0-98f3-9084b1929569
+          windlass.dev/in-place-upgrade-change-id: "1"
+          windlass.dev/in-place-upgrade-status: in-progress
+          windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
+          windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
+          windlass.dev/skip-remediation: set
+        name: waits-continued-cp-1
+        namespace: shop
+        uid: c13b1c1e-067b-4bd1-b498-e951a21f1e86
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-continued-cp-2
+        namespace: shop
+        uid: c33d87e4-0aae-4601-80d5-c1f27ba1edea
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-moved-a-0
+        namespace: shop
+        uid: 301b6035-8c65-45ef-a05b-d203eaa57759
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        annotations:
+          v1beta2.k8sd.io/in-place-upgrade-release: channel=1.33-classic/stable
+          windlass.dev/in-place-upgrade-status: done
+        name: waits-moved-cp-0
+        namespace: shop
+        uid: 13112b06-6cb5-49c2-96c9-f2e818176477
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        annotations:
+          cluster.x-k8s.io/skip-remediation: ""
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:28.064371552Z"}'
+          windlass.dev/holder: eu/9818d63e-b9c8-4563-b156-2606cf69148b
+          windlass.dev/in-place-upgrade-change-id: "1"
+          windlass.dev/in-place-upgrade-status: in-progress
+          windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
+          windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
+          windlass.dev/skip-remediation: set
+        name: waits-moved-cp-1
+        namespace: shop
+        uid: 1b4fa1ff-f419-48a1-b867-04e9d10e771a
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-moved-cp-2
+        namespace: shop
+        uid: 59db04b5-a079-4bda-9a0c-30e61a087586
   provider:
-    clusterID: 8ceb49c0-2a22-42d3-8739-cee651b1cc83
+    clusterID: 801573b2-db1a-4669-9b3c-caeb12b382b2
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: approved
         namespace: shop
-        uid: 9984d8a4-c0d4-4358-8927-6ec2439b3e21
+        uid: 8061728d-6048-4d36-80d4-2f710cf386eb
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/recovered-e60d0","uid":"e30983ad-4a01-48b1-a9d9-21eb31546a4f","cluster":"5be1adea-9b65-4fcd-a648-1d2181cdf667","since":"2026-12-31T02:03:37Z"}'
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/recovered-0bf9c","uid":"fd6bf311-3536-43cf-8d7d-b4873523ee74","cluster":"bdabdb4c-2a74-4df1-9505-7f8b018b7d00","since":"2027-01-01T00:16:28Z"}'
         name: broken
         namespace: shop
-        uid: 5be1adea-9b65-4fcd-a648-1d2181cdf667
+        uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: canary
         namespace: shop
-        uid: 3943a396-a390-4f0e-98a7-97ba78d6ba10
+        uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/committed-7fe8d","uid":"5122262e-20c2-4c90-beb1-c2b8fd0277b9","cluster":"25777f6d-3f84-4da8-9792-fc6e3c471d1f","since":"2026-12-31T02:03:10Z"}'
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/committed-9f9d7","uid":"7d632876-04eb-48df-b343-0ed6d00bd41c","cluster":"baf08c9c-83f7-42eb-a192-100cb6a29ae8","since":"2027-01-01T00:16:21Z"}'
           windlass.dev/pending-commit: '{"version":"v1.34.3","markers":"0e456e1cacd7636dd58ca9e4a1b25adf"}'
-          windlass.dev/replacing: eu/5122262e-20c2-4c90-beb1-c2b8fd0277b9
+          windlass.dev/replacing: eu/7d632876-04eb-48df-b343-0ed6d00bd41c
         name: committed
         namespace: shop
-        uid: 25777f6d-3f84-4da8-9792-fc6e3c471d1f
+        uid: baf08c9c-83f7-42eb-a192-100cb6a29ae8
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-64c08","uid":"0d645c46-edb2-42a1-9c4b-c0fb8ed7b04f","cluster":"88c517ca-1cd0-44e2-871a-cce2f7496c1a","since":"2026-12-31T02:02:33Z"}'
-          windlass.dev/start-before: "2026-12-31T03:02:33Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"24a9e8f6-2670-4d78-8bcd-0856adf2e56d","cluster":"7bed86c4-20ed-462e-bfe3-880687a018d3","since":"2027-01-01T00:16:22Z"}'
+          windlass.dev/start-before: "2027-01-01T01:16:22Z"
         name: first
         namespace: shop
-        uid: 88c517ca-1cd0-44e2-871a-cce2f7496c1a
+        uid: 7bed86c4-20ed-462e-bfe3-880687a018d3
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata:
+        name: idle
+        namespace: shop
+        uid: a3ba4a19-a470-4e20-818c-1a17a2352128
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/imaged-71d85","uid":"bbc8b807-5c3f-48f7-9aa2-77cc20c598fe","cluster":"1c34281c-9117-4994-a4c6-07b56aaeb5bb","since":"2026-12-31T02:03:10Z"}'
-          windlass.dev/previous-variables: '{"CK8sControlPlane/imaged-cp":{"values":{"image":"image-june"},"template":"imaged-cp-image-june","newest":"2026-01-01T00:00:00Z","machines":["imaged-cp-0","imaged-cp-1","imaged-cp-2"],"upToDate":"2026-01-01T00:00:00Z","config":"","found":{"image":"previous"},"foundIn":"967778ed"},"MachineDeployment/imaged-a":{"values":{"image":"image-june"},"template":"imaged-a-image-june","bootstrap":"imaged-a","newest":"2026-01-01T00:00:00Z","machines":["imaged-a-0"],"upToDate":"2026-12-31T02:01:49Z","found":{"image":"previous"},"foundIn":"a961666a"}}'
-          windlass.dev/replacing: eu/bbc8b807-5c3f-48f7-9aa2-77cc20c598fe
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/imaged-61d24","uid":"530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611","cluster":"fc64cdb3-20f4-456f-91bb-9560d5fb7255","since":"2027-01-01T00:16:23Z"}'
+          windlass.dev/previous-variables: '{"CK8sControlPlane/imaged-cp":{"values":{"image":"image-june"},"template":"imaged-cp-image-june","newest":"2026-01-01T00:00:00Z","machines":["imaged-cp-0","imaged-cp-1","imaged-cp-2"],"upToDate":"2026-01-01T00:00:00Z","config":"","found":{"image":"previous"},"foundIn":"967778ed"},"MachineDeployment/imaged-a":{"values":{"image":"image-june"},"template":"imaged-a-image-june","bootstrap":"imaged-a","newest":"2026-01-01T00:00:00Z","machines":["imaged-a-0"],"upToDate":"2027-01-01T00:15:45Z","found":{"image":"previous"},"foundIn":"a961666a"}}'
+          windlass.dev/replacing: eu/530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611
         name: imaged
         namespace: shop
-        uid: 1c34281c-9117-4994-a4c6-07b56aaeb5bb
+        uid: fc64cdb3-20f4-456f-91bb-9560d5fb7255
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: production
         namespace: shop
-        uid: 1b9c1c30-b840-41db-9679-abd267e3fb4c
+        uid: 635e9844-5e4c-4091-9af0-094baf0bf691
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: queued
         namespace: shop
-        uid: 26e4f3ae-3e23-4b68-adaf-3bfbdcae3937
+        uid: dca2e630-6d5b-47a3-a06e-b2b69de10465
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/replaced-c0c52","uid":"b70cce7a-648c-4d77-9b2c-3ae532dbe42b","cluster":"1fdb977f-5ee2-4822-9fa1-5a146e9565a7","since":"2026-12-31T02:02:56Z"}'
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/replaced-ab3f7","uid":"e6047776-c54a-451e-8551-cde5fa8e3c39","cluster":"1c8f00cc-e8c6-43f2-a895-486c8d57227b","since":"2027-01-01T00:16:20Z"}'
         name: replaced
         namespace: shop
-        uid: 1fdb977f-5ee2-4822-9fa1-5a146e9565a7
+        uid: 1c8f00cc-e8c6-43f2-a895-486c8d57227b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: stand-in
         namespace: shop
-        uid: 42c71fe4-07fd-4285-8d0b-91f5f594a502
+        uid: 6076538c-7f95-4b24-87ff-5726579d014a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: trailing
         namespace: shop
-        uid: 71661c86-b890-4ff8-b239-614a46c3b40b
+        uid: 87c79201-461e-431b-aa42-ddb64f9d9a85
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata:
+        name: waits-halted
+        namespace: shop
+        uid: 20fa0e70-e700-4c03-837f-321a67025822
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Cluster
+      metadata:
+        name: waits-staging
+        namespace: shop
+        uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: approved-cp
         namespace: shop
-        uid: 15979ed4-42cd-46a6-b0ab-88cd40227959
+        uid: 1c784000-b79f-4a41-8fd0-f0b5b2780e05
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/replacing: eu/e30983ad-4a01-48b1-a9d9-21eb31546a4f
+          windlass.dev/replacing: eu/fd6bf311-3536-43cf-8d7d-b4873523ee74
         name: broken-cp
         namespace: shop
-        uid: 923c9d6f-6121-42e2-b235-ca5cb89a755c
+        uid: 342a88a6-4f30-40ca-91bb-e8c8b0038873
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: canary-cp
         namespace: shop
-        uid: c199fbd6-f637-4acf-b59a-6cf225c95a0e
+        uid: bdec75ef-bc27-4517-be74-2c5db9e695ff
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: committed-cp
         namespace: shop
-        uid: 38881c33-cf2e-43fb-9b4a-ee1c1c7b2356
+        uid: 05d253e4-2e04-41fa-a3ba-c999acd3aeb0
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/0d645c46-edb2-42a1-9c4b-c0fb8ed7b04f
+          windlass.dev/holder: eu/24a9e8f6-2670-4d78-8bcd-0856adf2e56d
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-cp
         namespace: shop
-        uid: b8d07ba7-5f96-454d-aab4-0838bd0f7bab
+        uid: 667306b3-ec3b-41f6-9dc8-e14ff3703fcb
+    - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: CK8sControlPlane
+      metadata:
+        name: idle-cp
+        namespace: shop
+        uid: 8a97551b-d75e-4204-9f00-2701a1e1e50d
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: imaged-cp
         namespace: shop
-        uid: 99f6a0e2-bc80-42da-b751-5c0682adab64
+        uid: f1ca72b0-7dff-4d29-8792-2ba65e60be3b
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: production-cp
         namespace: shop
-        uid: aaa86246-1091-4623-80fb-f8bf34b79d3d
+        uid: 19bb91e9-d001-4b41-b829-95d7726b697c
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: queued-cp
         namespace: shop
-        uid: dbd5e661-5917-4232-9c4a-63cf1c63d45d
+        uid: e022dad6-ca29-4ca9-9118-1ea97e0da54f
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/replacing: eu/b70cce7a-648c-4d77-9b2c-3ae532dbe42b
+          windlass.dev/replacing: eu/e6047776-c54a-451e-8551-cde5fa8e3c39
         name: replaced-cp
         namespace: shop
-        uid: a75fc324-2551-4e89-80a4-ce55ba188359
+        uid: 452e6f59-4f02-439c-9bbc-43b08e4b74c3
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: stand-in-cp
         namespace: shop
-        uid: 6a108c9e-83cc-4694-a4c1-2bf5d727f46c
+        uid: 6d27c3b3-10dc-4a7b-9ed8-0386c3b30b74
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: trailing-cp
         namespace: shop
-        uid: 993bb015-e3bb-4805-b230-376d3fe8805d
+        uid: 728e4a80-9f15-46e3-9c88-2ba857162174
+    - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: CK8sControlPlane
+      metadata:
+        name: waits-halted-cp
+        namespace: shop
+        uid: 065b4764-0542-4cf0-a31e-aca2e6a04347
+    - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+      kind: CK8sControlPlane
+      metadata:
+        name: waits-staging-cp
+        namespace: shop
+        uid: bf9f5394-b014-41c5-a931-0b49645cb953
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: approved-a
         namespace: shop
-        uid: aeace5cd-1e10-4c5e-9378-85bb658cebca
+        uid: c090f83c-c769-4055-b298-0ef971317a91
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: broken-a
         namespace: shop
-        uid: f5b259eb-7f04-4563-8452-db4948f4f769
+        uid: f0c5307b-9827-41c2-91c2-68903e032df0
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: canary-a
         namespace: shop
-        uid: 92349b53-fbc4-45a8-bb10-8730136fe560
+        uid: 10d54dcf-d7a1-48a5-b837-57f3c0f0e41c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         annotations:
           cluster.x-k8s.io/paused: windlass
-          windlass.dev/held: eu/5122262e-20c2-4c90-beb1-c2b8fd0277b9
+          windlass.dev/held: eu/7d632876-04eb-48df-b343-0ed6d00bd41c
         name: committed-a
         namespace: shop
-        uid: 8b2fdee6-b69b-4516-acc5-f1689a757254
+        uid: 8fac6b5f-84fa-40da-aade-f742cec64cf9
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: first-a
         namespace: shop
-        uid: f264885d-4902-4aa2-ac99-1fad1d33a049
+        uid: cb342dbb-35d6-4106-b40f-60ff61135a60
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineDeployment
+      metadata:
+        name: idle-a
+        namespace: shop
+        uid: d4726ab9-71f6-4b1c-9af0-0a49bedd8adf
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         annotations:
           cluster.x-k8s.io/paused: windlass
-          windlass.dev/held: eu/bbc8b807-5c3f-48f7-9aa2-77cc20c598fe
+          windlass.dev/held: eu/530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611
         name: imaged-a
         namespace: shop
-        uid: b40b0bd9-a212-46bc-913c-fd988277d197
+        uid: d08f18dd-b106-4b01-8331-e5e43468ffa0
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: production-a
         namespace: shop
-        uid: b5f46da3-4165-4795-9914-52e02dc7b0dc
+        uid: 40e88d6a-fb39-4fb5-ac44-3bbc7c0d3652
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: queued-a
         namespace: shop
-        uid: e05e63a6-f0e3-4fdb-887c-d63605c88fd3
+        uid: 4d455320-d90c-42b6-90aa-6a4785ea5409
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: replaced-a
         namespace: shop
-        uid: 80230e04-b903-4844-8ddb-dec0c51fbc01
+        uid: 358eed4f-8126-40e0-b316-3d36e8985806
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: stand-in-a
         namespace: shop
-        uid: 72407124-c934-4ea1-91af-38db182ab4f7
+        uid: f34cfca0-0590-4399-8764-254b33ba054e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: trailing-a
         namespace: shop
-        uid: 6003dee7-2969-4fc4-8399-c328fb3b52a5
+        uid: 41450bc7-c2cd-439d-adcf-33e6f191046a
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineDeployment
+      metadata:
+        name: waits-halted-a
+        namespace: shop
+        uid: e898a479-cb6b-4712-a946-b88c69930506
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: MachineDeployment
+      metadata:
+        name: waits-staging-a
+        namespace: shop
+        uid: 7f3d7aa9-87b8-4743-be93-0cf31e506bec
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-a-0
         namespace: shop
-        uid: fc02dc43-5509-4378-a157-58cd56eb1ec4
+        uid: 63469c4a-fef5-40a2-804a-6a2274621b3b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-cp-0
         namespace: shop
-        uid: d2f5ecd9-9c63-409f-a6cf-8925888c497b
+        uid: 57435045-b138-4945-8344-c586b5c37cc7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-cp-1
         namespace: shop
-        uid: 734d70eb-824e-466d-9b4c-d49600a6f749
+        uid: 443d7763-0991-4f15-970c-3159b9f6a7f7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-cp-2
         namespace: shop
-        uid: 116edabc-ae20-44b9-9cc8-189bc7a2d762
+        uid: f837cbe3-caa5-42df-a1b7-e09a632fd13c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-a-0
         namespace: shop
-        uid: b080958d-7c0f-4b5b-acc6-709001f6d4a7
+        uid: 1fa8c8ac-dbd6-4ae7-b2e6-7b336281daec
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-cp-0
         namespace: shop
-        uid: 93a711e7-51fe-4cf7-9703-d1f00a581cb4
+        uid: 90240253-c447-40cc-8fc9-a68cf2f60ee2
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-cp-1
         namespace: shop
-        uid: 4ad8ddae-177f-49b8-8e14-c8f37f0a63b7
+        uid: 42f76402-debf-4230-a298-db89321499ac
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-cp-2
         namespace: shop
-        uid: 783970b9-2070-41e3-bcd9-3a57e30872e4
+        uid: 4e73fc4c-e497-467e-9d64-3c8b473146f4
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-a-0
         namespace: shop
-        uid: d948a3db-eaa4-4129-9593-5d281275f5c6
+        uid: 97b468bb-ec3b-487b-b663-1c65f522ffdb
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-cp-0
         namespace: shop
-        uid: d1ed5db9-abb6-4e85-9bea-d74b0af36919
+        uid: 62702df6-2815-4339-b345-b53cfeccd23f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-cp-1
         namespace: shop
-        uid: b141ffdc-974a-44fe-ac42-0b124fff3bba
+        uid: 17b36544-03c9-4268-9445-e4dd0f370d24
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-cp-2
         namespace: shop
-        uid: 0a4fa8a0-1531-44b9-9e2f-1cfa13b1c0d9
+        uid: dd7c91b5-9409-41e6-908a-e007c2e8b162
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-a-0
         namespace: shop
-        uid: c5ee7f9e-1695-43e2-8b72-61f9c63343b8
+        uid: 247ecc57-26a7-4764-a428-1f669a09fa8f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-cp-0
         namespace: shop
-        uid: f3216e54-9e5a-4573-8879-4492d6ed9bda
+        uid: 8f1f61a2-1ef2-4e06-b8fd-360ef14a00ca
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-cp-1
         namespace: shop
-        uid: e1641e7a-4a19-41ae-8382-ed799b0cebde
+        uid: 5b3e4828-129c-4c6b-a5b5-01bb816c3a31
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-cp-2
         namespace: shop
-        uid: 6f449530-1467-4ed5-8c7c-3736748e4c15
+        uid: 4a0bfd23-94e8-4653-8402-f30e208ccf40
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-a-0
         namespace: shop
-        uid: 269dacaa-e121-48fd-9179-2a9ab22fb5a1
+        uid: 498abb3b-5156-4c7c-8ba6-e6f8aa26b638
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -7053,7 +11057,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: d275d2fa-0d8a-47b4-804b-3b1ccae7df68
+        uid: 80a8bc51-f9db-4da1-bf68-30beb6bc340e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -7062,8 +11066,8 @@ members:
           v1beta2.k8sd.io/in-place-upgrade-change-id: "1"
           v1beta2.k8sd.io/in-place-upgrade-status: in-progress
           v1beta2.k8sd.io/in-place-upgrade-to: channel=1.33-classic/stable
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2026-12-31T02:02:58.750293577Z"}'
-          windlass.dev/holder: eu/0d645c46-edb2-42a1-9c4b-c0fb8ed7b04f
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:26.289880505Z"}'
+          windlass.dev/holder: eu/24a9e8f6-2670-4d78-8bcd-0856adf2e56d
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -7072,157 +11076,229 @@ members:
           windlass.dev/skip-remediation: set
         name: first-cp-1
         namespace: shop
-        uid: 863a946b-8cee-4cdb-8f43-1257d7277f29
+        uid: cbc77957-b9bd-4da7-b693-4277b58e69a2
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-cp-2
         namespace: shop
-        uid: 9f148d0b-2c5e-4b56-aa39-9252a6107dc6
+        uid: 9a056b90-e678-4526-81a0-b8bf4275f617
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: idle-a-0
+        namespace: shop
+        uid: af1be27d-936e-4751-84f8-816c120d2155
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: idle-cp-0
+        namespace: shop
+        uid: a149c6de-7a82-4706-b8c4-6515e6587b66
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: idle-cp-1
+        namespace: shop
+        uid: c5fff3d8-6506-4922-8619-1ec94a65b020
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: idle-cp-2
+        namespace: shop
+        uid: b558c472-a482-4388-967c-93dab33bd08c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-a-0
         namespace: shop
-        uid: 689e6094-1f64-42a9-be91-a472c6db2709
+        uid: 034be5e5-a339-4456-ad7b-f8cb1eef54fb
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-cp-0
         namespace: shop
-        uid: 9f4b7776-830d-4efa-af32-0e6f862d9a9b
+        uid: 81e0f06f-8772-4e83-bc1b-aabac4a0dc09
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-cp-1
         namespace: shop
-        uid: 27425e6b-9dac-403d-aa5c-fcc3e302181f
+        uid: 763a95e3-fad9-40cd-89ed-ab8d2fe4856a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-cp-2
         namespace: shop
-        uid: 5ee04ae1-c70d-490f-814f-da83e5872df2
+        uid: eacf367e-e550-46fe-aad2-92416d7d2faa
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-a-0
         namespace: shop
-        uid: 8531443c-d237-4c5f-afa0-3395be815229
+        uid: f94ae1fc-f93f-4dd0-9267-dc5d4bd777d7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-cp-0
         namespace: shop
-        uid: 8a2787f8-ff88-4432-b06b-6f7e3d996ddf
+        uid: be423d87-3b39-4e66-858f-4fc046a3bf87
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-cp-1
         namespace: shop
-        uid: 9bc5c001-c170-411c-a3c5-afbe27501594
+        uid: 2e6c4067-0983-4a10-8501-c831605eeb5c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-cp-2
         namespace: shop
-        uid: 85033c83-3a41-4da0-b89b-82b1e7efd567
+        uid: 43c246da-0f9a-42c0-874c-f017883d9bf3
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-a-0
         namespace: shop
-        uid: c2929585-0d5c-4a65-8957-6011ed534037
+        uid: ddead97c-91f7-4be3-b2d7-438642a67aca
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-cp-0
         namespace: shop
-        uid: f9cdd155-b69a-4d49-8abe-d8b8672cba74
+        uid: 46f2fe43-1ff8-4e07-98b6-de82bcc58ced
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-cp-1
         namespace: shop
-        uid: ebde2b24-cb9e-4481-b4b9-6451f304de5a
+        uid: 7d8078c9-5bbc-431b-af3e-986ddf7f68f0
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-cp-2
         namespace: shop
-        uid: 7ba1ce51-a6c7-4c04-b749-d7b450a8527e
+        uid: fa116f65-e5f2-416e-9c73-7e5d282db925
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-a-0
         namespace: shop
-        uid: 36fab2c9-b829-4205-9e7e-ec89f772117f
+        uid: 088e7fef-6039-420f-86ce-e9d6405b08a4
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-cp-0-new
         namespace: shop
-        uid: 7c6cd0ea-c98e-4101-b197-54a1e1740be8
+        uid: 830fd8f0-e20c-457b-b085-320c99cf9820
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-cp-1
         namespace: shop
-        uid: 4fb657ec-9f02-42b7-aa30-4f10e528f0b9
+        uid: cd4e72c1-dc68-4d68-95f4-003f59737c47
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-cp-2
         namespace: shop
-        uid: 4eaa9542-9798-40cf-88f5-f91ae9b6d80b
+        uid: 0e227cd9-a961-4b3b-a212-a7f428488ff9
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-a-0
         namespace: shop
-        uid: 3e11d122-5274-4058-842b-acd73d73e259
+        uid: adbd4880-83ff-48d9-8dcc-8ee6b5422bc4
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-cp-0
         namespace: shop
-        uid: b6faad3c-6ec5-4920-b435-e024334aea3e
+        uid: 9c6b0511-44f7-4cb0-a439-666c0705f9ea
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-cp-1
         namespace: shop
-        uid: c695c0ff-9e56-4ac6-a504-548515f8ab26
+        uid: 83eeee1c-628d-4d62-8fa6-6a13e0243d28
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-cp-2
         namespace: shop
-        uid: ff189bf8-fa5a-4654-9e16-5445293564d3
+        uid: e53af5b4-ea30-40eb-a4b4-4cde03a93595
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-a-0
         namespace: shop
-        uid: cd79eb03-20d7-4831-9f59-4cb97c40501e
+        uid: 92a35f51-a033-4709-974e-52fd13397808
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-cp-0
         namespace: shop
-        uid: b85b1bd6-5465-42dd-9504-0b824564c440
+        uid: 11e229e1-d623-4bec-b4a2-c48dbb047e8a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-cp-1
         namespace: shop
-        uid: 17e847cb-f617-4c90-a4f6-060fa4b2449a
+        uid: 24875212-30cf-44dd-9d92-b1db1b1da4b3
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-cp-2
         namespace: shop
-        uid: c9841f69-7eee-4aee-ba84-7d29c19cff9b
+        uid: 2e1cb496-71e8-467d-a466-4958808590b7
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-halted-a-0
+        namespace: shop
+        uid: 8e150e41-1689-4ea7-9c25-46ced870a1fa
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-halted-cp-0
+        namespace: shop
+        uid: 11091b1f-252d-4c44-be82-7020acfe343b
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-halted-cp-1
+        namespace: shop
+        uid: 1066089d-05ac-48d8-941f-687526c8775e
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-halted-cp-2
+        namespace: shop
+        uid: be3aacc7-3c72-4840-89ed-9789e6b91f7a
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-staging-a-0-new
+        namespace: shop
+        uid: 51bad7c9-f908-4c85-98d6-f60089ac0155
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-staging-cp-0-new
+        namespace: shop
+        uid: 6a7ad831-afd8-4008-8608-ab78c195c06b
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-staging-cp-1-new
+        namespace: shop
+        uid: f8c0939b-5589-43ed-aa31-c536b588ce16
+    - apiVersion: cluster.x-k8s.io/v1beta2
+      kind: Machine
+      metadata:
+        name: waits-staging-cp-2-new
+        namespace: shop
+        uid: ae43ec3f-4d3f-456e-8310-1a694e00fdc6
     specs:
       CK8sControlPlane/broken-cp:
         machineTemplate:
@@ -7234,6 +11310,16 @@ members:
         spec:
           controlPlane: {}
         version: v1.34.2
+      CK8sControlPlane/idle-cp:
+        machineTemplate:
+          infrastructureTemplate:
+            apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+            kind: DevMachineTemplate
+            name: idle-cp-image-june
+        replicas: 3
+        spec:
+          controlPlane: {}
+        version: v1.33.4
       CK8sControlPlane/imaged-cp:
         machineTemplate:
           infrastructureTemplate:
@@ -7254,6 +11340,49 @@ members:
         spec:
           controlPlane: {}
         version: v1.34.3
+      CK8sControlPlane/waits-halted-cp:
+        machineTemplate:
+          infrastructureTemplate:
+            apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+            kind: DevMachineTemplate
+            name: waits-halted-cp
+        replicas: 3
+        spec:
+          controlPlane: {}
+        version: v1.33.4
+      CK8sControlPlane/waits-staging-cp:
+        machineTemplate:
+          infrastructureTemplate:
+            apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+            kind: DevMachineTemplate
+            name: waits-staging-cp-image-july
+        replicas: 3
+        spec:
+          controlPlane: {}
+        version: v1.33.4
+      Cluster/idle:
+        controlPlaneEndpoint:
+          host: 127.0.0.1
+          port: 6443
+        controlPlaneRef:
+          apiGroup: controlplane.cluster.x-k8s.io
+          kind: KubeadmControlPlane
+          name: idle-cp
+        infrastructureRef:
+          apiGroup: infrastructure.cluster.x-k8s.io
+          kind: DevCluster
+          name: idle
+        topology:
+          classRef:
+            name: standard
+          variables:
+          - name: image
+            value: image-june
+          version: v1.33.4
+          workers:
+            machineDeployments:
+            - class: worker
+              name: a
       Cluster/imaged:
         controlPlaneEndpoint:
           host: 127.0.0.1
@@ -7277,6 +11406,53 @@ members:
             machineDeployments:
             - class: worker
               name: a
+      Cluster/waits-staging:
+        controlPlaneEndpoint:
+          host: 127.0.0.1
+          port: 6443
+        controlPlaneRef:
+          apiGroup: controlplane.cluster.x-k8s.io
+          kind: CK8sControlPlane
+          name: waits-staging-cp
+        infrastructureRef:
+          apiGroup: infrastructure.cluster.x-k8s.io
+          kind: DevCluster
+          name: waits-staging
+        topology:
+          classRef:
+            name: standard
+          variables:
+          - name: image
+            value: image-july
+          version: v1.33.4
+          workers:
+            machineDeployments:
+            - class: worker
+              name: a
+      MachineDeployment/idle-a:
+        clusterName: idle
+        replicas: 1
+        selector:
+          matchLabels:
+            cluster.x-k8s.io/cluster-name: idle
+            cluster.x-k8s.io/deployment-name: idle-a
+        template:
+          metadata:
+            labels:
+              cluster.x-k8s.io/cluster-name: idle
+              cluster.x-k8s.io/deployment-name: idle-a
+          spec:
+            bootstrap:
+              configRef:
+                apiGroup: bootstrap.cluster.x-k8s.io
+                kind: CK8sConfigTemplate
+                name: idle-a
+            clusterName: idle
+            infrastructureRef:
+              apiGroup: infrastructure.cluster.x-k8s.io
+              kind: DevMachineTemplate
+              name: idle-a-image-june
+            version: v1.33.4
       MachineDeployment/imaged-a:
         clusterName: imaged
         replicas: 1
@@ -7301,22 +11477,50 @@ members:
               kind: DevMachineTemplate
               name: imaged-a-image-june
             version: v1.33.4
+      MachineDeployment/waits-staging-a:
+        clusterName: waits-staging
+        replicas: 1
+        selector:
+          matchLabels:
+            cluster.x-k8s.io/cluster-name: waits-staging
+            cluster.x-k8s.io/deployment-name: waits-staging-a
+        template:
+          metadata:
+            labels:
+              cluster.x-k8s.io/cluster-name: waits-staging
+              cluster.x-k8s.io/deployment-name: waits-staging-a
+          spec:
+            bootstrap:
+              configRef:
+                apiGroup: bootstrap.cluster.x-k8s.io
+                kind: CK8sConfigTemplate
+                name: waits-staging-a
+            clusterName: waits-staging
+            infrastructureRef:
+              apiGroup: infrastructure.cluster.x-k8s.io
+              kind: DevMachineTemplate
+              name: waits-staging-a-image-july
+            version: v1.33.4
 refreshed:
-- first-cp-0.shop.agent
 - ended-cp-0.shop.k8sd
-- first-cp-0.shop.beside
-- first-cp-0.shop.k8sd
-- first-cp-0.shop.provider
-- first-cp-1.shop.beside
 - ended-cp-1.shop.k8sd
 - canceled-cp-0.shop.k8sd
-- first-cp-2.shop.beside
 - ended-cp-2.shop.k8sd
+- first-cp-0.shop.agent
+- first-cp-0.shop.beside
+- first-cp-0.shop.provider
 - ended-a-0.shop.k8sd
+- waits-continued-cp-0.shop.k8sd
+- waits-moved-cp-0.shop.k8sd
+- first-cp-0.shop.k8sd
+- first-cp-1.shop.beside
+- first-cp-2.shop.beside
 refreshing:
 - first-cp-1.shop.provider
 - first-cp-1.shop.k8sd
 - canceled-cp-1.shop.k8sd
 - first-a-0.shop.beside
 - first-cp-1.shop.agent
-time: "2026-12-31T02:03:43Z"
+- waits-moved-cp-1.shop.k8sd
+- waits-continued-cp-1.shop.k8sd
+time: "2027-01-01T00:16:44Z"
