@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -217,6 +218,7 @@ func (f *Fleet) publishAfterCancellation(ctx context.Context, name string) error
 	if err := f.cancel(ctx, name); err != nil {
 		return err
 	}
+	time.Sleep(2 * time.Second) // Stored times are whole seconds.
 	return f.publish(ctx, name, fleetv1.ListedVersion{
 		Version: clusterSpec(idle).Version(), Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: NewImage}},
 	})
