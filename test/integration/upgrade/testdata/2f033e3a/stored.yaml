@@ -7,8 +7,8 @@ git: |
   reset refs/heads/main
   commit refs/heads/main
   mark :2
-  author Alex <alex@example.com> 1798762544 +0000
-  committer Alex <alex@example.com> 1798762544 +0000
+  author Alex <alex@example.com> 1798763049 +0000
+  committer Alex <alex@example.com> 1798763049 +0000
   data 12
   Add clustersM 100644 :1 clusters/committed/values.yaml
 
@@ -19,27 +19,27 @@ git: |
 
   commit refs/heads/main
   mark :4
-  author Windlass <hub@windlass.invalid> 1798762582 +0000
-  committer Windlass <hub@windlass.invalid> 1798762582 +0000
+  author Windlass <hub@windlass.invalid> 1798763091 +0000
+  committer Windlass <hub@windlass.invalid> 1798763091 +0000
   data 156
   Upgrade provider/shop/committed to v1.34.3
 
-  Rollout: fleet/committed-9f9d7
+  Rollout: fleet/committed-5cbdf
   From: v1.33.4
   To: v1.34.3
-  Windlass-Upgrade: 7d632876-04eb-48df-b343-0ed6d00bd41c
+  Windlass-Upgrade: 15d5c7b9-76aa-4337-b24f-f28f8d5e79a2
   from :2
   M 100644 :3 clusters/committed/values.yaml
 hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2027-01-01T00:16:07Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     name: agent
     namespace: fleet
-    resourceVersion: "2302"
-    uid: c9a3a980-631e-4a7c-890e-4ea091519919
+    resourceVersion: "2299"
+    uid: c3eb00a9-a787-4351-ab08-2f5c71ac6f25
   spec:
     access: Upgrade
     engine: Agent
@@ -49,57 +49,57 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: b869d900-f191-4f28-b596-12170b0f3b90
+    clusterID: e8394d54-08cf-455b-91a8-e0cd2c879e24
     clusters: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-31T00:15:57Z"
+    credentialExpiry: "2027-01-31T00:24:20Z"
     engine:
       agentPresent: true
     fingerprints:
-    - 637a6b62912c1130
-    lastProbeTime: "2027-01-01T00:16:08Z"
+    - 6c28ae9ee1223aec
+    lastProbeTime: "2027-01-01T00:24:31Z"
     machines: 4
     observedGeneration: 1
     serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2027-01-01T00:16:07Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     name: beside
     namespace: fleet
     resourceVersion: "2301"
-    uid: 1b8e0a03-35c6-4e1a-a1f7-1c3c595998ed
+    uid: 20c0c14f-d205-455f-bec3-4eae5e39a178
   spec:
     access: Upgrade
     engine: Hub
@@ -111,58 +111,58 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: 286dfdbf-8417-4ee9-ae69-1f384c905dff
+    clusterID: 9205cfa9-cad1-40e5-a140-97c6603a1527
     clusters: 2
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-31T00:15:57Z"
+    credentialExpiry: "2027-01-31T00:24:20Z"
     engine:
       drain: true
       providerPresent: true
     fingerprints:
-    - 788d3c00f6d57f66
-    lastProbeTime: "2027-01-01T00:16:08Z"
+    - b9ed784f3cf8bbc2
+    lastProbeTime: "2027-01-01T00:24:31Z"
     machines: 8
     observedGeneration: 1
     serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2027-01-01T00:16:07Z"
+    creationTimestamp: "2027-01-01T00:24:30Z"
     generation: 1
     name: k8sd
     namespace: fleet
-    resourceVersion: "2309"
-    uid: 6f070c67-6213-44c1-9221-38bcfd5b2796
+    resourceVersion: "2307"
+    uid: a1b831b4-94cd-44d0-abd0-2ffacfd63c20
   spec:
     access: Upgrade
     engine: Hub
@@ -174,57 +174,57 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: 3fac952d-ae96-41e4-902d-3e1e711e5306
+    clusterID: 4eef52b1-012c-4885-8bdd-ef03d079594c
     clusters: 5
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-31T00:15:57Z"
+    credentialExpiry: "2027-01-31T00:24:20Z"
     engine:
       drain: true
     fingerprints:
-    - 5a609a6ee73b71d0
-    lastProbeTime: "2027-01-01T00:16:08Z"
+    - bcba6a8f0eb5a57e
+    lastProbeTime: "2027-01-01T00:24:31Z"
     machines: 20
     observedGeneration: 1
     serverVersion: v1.36.3
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ManagementCluster
   metadata:
-    creationTimestamp: "2027-01-01T00:16:07Z"
+    creationTimestamp: "2027-01-01T00:24:30Z"
     generation: 1
     name: provider
     namespace: fleet
-    resourceVersion: "3242"
-    uid: 0b0cd592-d39c-4f9c-b33c-c067d2196928
+    resourceVersion: "2318"
+    uid: 36e36c40-02aa-4218-8a15-68d6843832eb
   spec:
     access: Upgrade
     clusterAPI: true
@@ -237,45 +237,45 @@ hub:
   status:
     clusterAPIVersions:
     - v1beta2
-    clusterID: 801573b2-db1a-4669-9b3c-caeb12b382b2
+    clusterID: b6e36f98-c4b4-47e5-bc53-3e8ca0641b2f
     clusters: 14
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Reachable
       status: "True"
       type: Reachable
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Authorized
       status: "True"
       type: Authorized
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Installed
       status: "True"
       type: ClusterAPIInstalled
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Available
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       observedGeneration: 1
       reason: Confined
       status: "True"
       type: WriteConfined
-    credentialExpiry: "2027-01-31T00:15:57Z"
+    credentialExpiry: "2027-01-31T00:24:20Z"
     engine:
       providerPresent: true
     fingerprints:
-    - eaa2d3ac0cc72147
-    lastProbeTime: "2027-01-01T00:16:08Z"
+    - 67b40196fdf22408
+    lastProbeTime: "2027-01-01T00:24:31Z"
     machines: 56
     observedGeneration: 1
     serverVersion: v1.36.3
@@ -284,35 +284,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: agent
-    name: agent-first-8a2dc4a0b3
+    name: agent-first-7a604bcb34
     namespace: fleet
-    resourceVersion: "2760"
-    uid: 460bfd39-c7de-42cd-b3fa-74fa3d48760f
+    resourceVersion: "2498"
+    uid: bb337911-fa58-4734-938c-37071714cbae
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
+      uid: 25057e55-cd1c-49f2-837d-34bfe4ef3d5e
     managementCluster: agent
   status:
-    claimedBy: rollout fleet/waves-a1dc2 of hub eu
+    claimedBy: rollout fleet/waves-98a35 of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -340,10 +340,10 @@ hub:
     - 1f45d3e50888ed2a
     - a98d65da59acf5b8
     - 72624e5ddef74003
-    joinedUpTo: "2027-01-01T00:15:37Z"
+    joinedUpTo: "2027-01-01T00:24:03Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:22Z"
+    observedTime: "2027-01-01T00:24:42Z"
     path: agent/shop/first
     pools:
     - byArchitecture:
@@ -368,35 +368,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: beside
-    name: beside-first-ae3ad85bad
+    name: beside-first-49754ba2e0
     namespace: fleet
-    resourceVersion: "2764"
-    uid: 5c93d9e1-8d16-4709-945e-36e526497b43
+    resourceVersion: "2503"
+    uid: 974b3321-1c4c-4bc9-9313-6eefc088643c
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9
+      uid: 503fe23c-be82-49bc-b770-78b4514c584e
     managementCluster: beside
   status:
-    claimedBy: rollout fleet/waves-a1dc2 of hub eu
+    claimedBy: rollout fleet/waves-98a35 of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -424,10 +424,10 @@ hub:
     - 6489252e6beb0050
     - 6ba25c40d01dca2e
     - 5f48c736e5e27065
-    joinedUpTo: "2027-01-01T00:15:37Z"
+    joinedUpTo: "2027-01-01T00:24:03Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:22Z"
+    observedTime: "2027-01-01T00:24:42Z"
     path: beside/shop/first
     pools:
     - byArchitecture:
@@ -452,34 +452,34 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: beside
-    name: beside-rejected-3f9a8ed87f
+    name: beside-rejected-70950cf7c1
     namespace: fleet
-    resourceVersion: "2306"
-    uid: 070f82d1-4d12-4b77-b74d-fbc5ecfc7eb5
+    resourceVersion: "2305"
+    uid: beb870cf-a914-4304-8f41-26ccae32e6c9
   spec:
     cluster:
       name: rejected
       namespace: shop
-      uid: 93305f3a-0544-4853-8398-73a816515b34
+      uid: 3ae6e1c5-c38a-48d7-a87b-0fe7dd76d905
     managementCluster: beside
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -507,10 +507,10 @@ hub:
     - 3bf27e25e527b965
     - c36d8ef14f067b47
     - 8fc7382754f9d169
-    joinedUpTo: "2027-01-01T00:15:38Z"
+    joinedUpTo: "2027-01-01T00:24:04Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:31Z"
     path: beside/shop/rejected
     pools:
     - byArchitecture:
@@ -535,35 +535,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-canceled-d4325652ef
+    name: k8sd-canceled-ba02437622
     namespace: fleet
-    resourceVersion: "2620"
-    uid: 0316a9d5-b828-470c-b49f-70cc355d0bba
+    resourceVersion: "2709"
+    uid: 47b4cee3-ddf8-44b1-bd8c-e61080bee66c
   spec:
     cluster:
       name: canceled
       namespace: shop
-      uid: 6216a088-3e72-45a1-8164-023b831b51fe
+      uid: 9b054842-2f3a-4b8e-9cbd-a44957d387ca
     managementCluster: k8sd
   status:
-    claimedBy: rollout fleet/canceled-b52b2 of hub eu
+    claimedBy: rollout fleet/canceled-a2c0a of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -591,10 +591,10 @@ hub:
     - db41a30b1d600e51
     - a75c323f6ac80ffe
     - 131daf48e2aa5e55
-    joinedUpTo: "2027-01-01T00:15:38Z"
+    joinedUpTo: "2027-01-01T00:24:04Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:20Z"
+    observedTime: "2027-01-01T00:24:46Z"
     path: k8sd/shop/canceled
     pools:
     - byArchitecture:
@@ -619,34 +619,34 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-ended-d77e388c33
+    name: k8sd-ended-2242a28cdd
     namespace: fleet
-    resourceVersion: "3262"
-    uid: 473ad05e-3095-4ce6-ae56-9f2631f36419
+    resourceVersion: "3282"
+    uid: 3bfbaf95-c670-4f8e-8bd9-ace3bc15d37d
   spec:
     cluster:
       name: ended
       namespace: shop
-      uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
+      uid: 31e03e85-4bc1-44f6-9b57-92b8911fd533
     managementCluster: k8sd
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -670,7 +670,7 @@ hub:
       - Ubuntu 24.04 LTS with kernel 6.8.0-generic
       version: v1.33.4
     durations:
-    - measuredAt: "2027-01-01T00:16:22Z"
+    - measuredAt: "2027-01-01T00:24:53Z"
       p90: 1s
       recent:
       - 1
@@ -678,7 +678,7 @@ hub:
       - 1
       role: ControlPlane
       samples: 3
-    - measuredAt: "2027-01-01T00:16:25Z"
+    - measuredAt: "2027-01-01T00:24:55Z"
       p90: 1s
       recent:
       - 1
@@ -689,10 +689,10 @@ hub:
     - ed2fdc5735b679d2
     - 5ebf6a63ca54c25a
     - 37187b2939b09db1
-    joinedUpTo: "2027-01-01T00:15:40Z"
+    joinedUpTo: "2027-01-01T00:24:05Z"
     kubelets: v1.33.9
     machines: 4
-    observedTime: "2027-01-01T00:16:36Z"
+    observedTime: "2027-01-01T00:25:05Z"
     path: k8sd/shop/ended
     pools:
     - byArchitecture:
@@ -718,35 +718,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-first-ef845e3e70
+    name: k8sd-first-cded7325a2
     namespace: fleet
-    resourceVersion: "2787"
-    uid: 37327dbb-62c3-4549-905e-8fbcc7e30bd8
+    resourceVersion: "2512"
+    uid: a12dd590-5ec4-4f73-b8a8-31e4a94df370
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+      uid: f9f46508-b0bf-4422-9a5a-1c56fa9dea72
     managementCluster: k8sd
   status:
-    claimedBy: rollout fleet/waves-a1dc2 of hub eu
+    claimedBy: rollout fleet/waves-98a35 of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -774,10 +774,10 @@ hub:
     - 4bb641a16e8e784a
     - 53563c8b0db36e66
     - 07cf8882e76bf9ca
-    joinedUpTo: "2027-01-01T00:15:37Z"
+    joinedUpTo: "2027-01-01T00:24:03Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:23Z"
+    observedTime: "2027-01-01T00:24:42Z"
     path: k8sd/shop/first
     pools:
     - byArchitecture:
@@ -802,35 +802,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-waits-continued-c0c131eedf
+    name: k8sd-waits-continued-f95c4859d2
     namespace: fleet
-    resourceVersion: "2735"
-    uid: 305ac14b-9374-4e47-a04e-4360e61b4e39
+    resourceVersion: "2913"
+    uid: f6b5d1aa-a0ab-4104-b14d-411d38789aef
   spec:
     cluster:
       name: waits-continued
       namespace: shop
-      uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+      uid: 78ea92fe-eb5a-427a-8594-806930980a2c
     managementCluster: k8sd
   status:
-    claimedBy: rollout fleet/waits-continued-278c3 of hub eu
+    claimedBy: rollout fleet/waits-continued-f0c1b of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -858,10 +858,10 @@ hub:
     - 2deafe90f04d6304
     - 05b03fffc55f762e
     - fb02e37ec5d043db
-    joinedUpTo: "2027-01-01T00:15:48Z"
+    joinedUpTo: "2027-01-01T00:24:12Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:22Z"
+    observedTime: "2027-01-01T00:24:49Z"
     path: k8sd/shop/waits-continued
     pools:
     - byArchitecture:
@@ -886,35 +886,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: k8sd
-    name: k8sd-waits-moved-bdf6710bc8
+    name: k8sd-waits-moved-4ee72896fa
     namespace: fleet
-    resourceVersion: "2780"
-    uid: cb96d1a0-945e-46c4-bd2f-2261f021226d
+    resourceVersion: "2934"
+    uid: 10a69fe1-566f-444d-ad25-80e9ed79aadd
   spec:
     cluster:
       name: waits-moved
       namespace: shop
-      uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
+      uid: c771d7c8-49d6-4ee3-b420-90837ad8711c
     managementCluster: k8sd
   status:
-    claimedBy: rollout fleet/waits-moved-135d9 of hub eu
+    claimedBy: rollout fleet/waits-moved-6edf6 of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -942,10 +942,10 @@ hub:
     - b12ac42f6ada8426
     - 79e3a2cf09a67d93
     - 7f00bb230e72e08d
-    joinedUpTo: "2027-01-01T00:15:47Z"
+    joinedUpTo: "2027-01-01T00:24:12Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:22Z"
+    observedTime: "2027-01-01T00:24:50Z"
     path: k8sd/shop/waits-moved
     pools:
     - byArchitecture:
@@ -970,34 +970,34 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:32Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
-    name: provider-approved-c129bbad44
+    name: provider-approved-8e51cc0be5
     namespace: fleet
-    resourceVersion: "2327"
-    uid: 92469ff8-2ac2-4593-8540-a73136baec4e
+    resourceVersion: "2343"
+    uid: ba263d62-2e14-47cd-a720-ff6f28b1fe23
   spec:
     cluster:
       name: approved
       namespace: shop
-      uid: 8061728d-6048-4d36-80d4-2f710cf386eb
+      uid: ecb2747d-4d35-4f2e-a050-c29ad60c8b8c
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1025,10 +1025,10 @@ hub:
     - b49cda9a26f284f4
     - 530e3337bf7de087
     - 481870979c43868e
-    joinedUpTo: "2027-01-01T00:15:39Z"
+    joinedUpTo: "2027-01-01T00:24:04Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:32Z"
     path: provider/shop/approved
     pools:
     - byArchitecture:
@@ -1053,36 +1053,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: broken
-    name: provider-broken-a785ab1ecf
+    name: provider-broken-bab5c51d3c
     namespace: fleet
-    resourceVersion: "3112"
-    uid: 0600b1bf-2032-4ee5-b035-ca78186bf8ab
+    resourceVersion: "3102"
+    uid: b93dcd99-c167-408e-a1b1-9a000edbe4af
   spec:
     cluster:
       name: broken
       namespace: shop
-      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
+      uid: c9caeca4-af51-4d8e-bd87-cf0d22bd08ef
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/recovered-0bf9c of hub eu
+    claimedBy: rollout fleet/recovered-c2f10 of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1110,10 +1110,10 @@ hub:
     - 1bb1d978441b907b
     - 0816740ca45c76b5
     - a42b17ee9fa784f0
-    joinedUpTo: "2027-01-01T00:15:52Z"
+    joinedUpTo: "2027-01-01T00:24:17Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:28Z"
+    observedTime: "2027-01-01T00:24:53Z"
     path: provider/shop/broken
     pools:
     - byArchitecture:
@@ -1138,35 +1138,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: canary
-    name: provider-canary-3eb4dc6c43
+    name: provider-canary-bd6e44bab1
     namespace: fleet
-    resourceVersion: "2328"
-    uid: 3e10da21-6488-4b58-923f-83422c392604
+    resourceVersion: "2332"
+    uid: 18a043ac-a57f-4d18-87c8-1710903f4b8d
   spec:
     cluster:
       name: canary
       namespace: shop
-      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
+      uid: c79d55de-d8f0-40eb-8bd3-3e2707fdda62
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1194,10 +1194,10 @@ hub:
     - 901edc0a6e8bc91f
     - 884ae2e4bbfb99b6
     - 3bb666c05e2ddbb3
-    joinedUpTo: "2027-01-01T00:15:52Z"
+    joinedUpTo: "2027-01-01T00:24:17Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:31Z"
     path: provider/shop/canary
     pools:
     - byArchitecture:
@@ -1222,36 +1222,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: committed
-    name: provider-committed-f3c6e813ba
+    name: provider-committed-5ee6ea5669
     namespace: fleet
-    resourceVersion: "2669"
-    uid: 3f0c114d-38e4-48e7-a662-03ad70ed8afe
+    resourceVersion: "2928"
+    uid: 4dac9c3c-9c5b-4daa-9e9c-bf438bd9494a
   spec:
     cluster:
       name: committed
       namespace: shop
-      uid: baf08c9c-83f7-42eb-a192-100cb6a29ae8
+      uid: 4a90945f-0f82-4645-a49d-ca2f57f7b2b3
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/committed-9f9d7 of hub eu
+    claimedBy: rollout fleet/committed-5cbdf of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1279,10 +1279,10 @@ hub:
     - b999816f1ea4d712
     - 325eee542896cbdb
     - 796c97748aa3370e
-    joinedUpTo: "2027-01-01T00:15:44Z"
+    joinedUpTo: "2027-01-01T00:24:09Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:21Z"
+    observedTime: "2027-01-01T00:24:50Z"
     path: provider/shop/committed
     pools:
     - byArchitecture:
@@ -1307,35 +1307,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:32Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
-    name: provider-first-d6a5ae8f24
+    name: provider-first-1e7b7d553e
     namespace: fleet
-    resourceVersion: "2777"
-    uid: d9888dc7-b2d7-4e6a-836c-2459ec11101b
+    resourceVersion: "2519"
+    uid: 91e76485-dcdc-4e40-bdeb-8ad8d354e99f
   spec:
     cluster:
       name: first
       namespace: shop
-      uid: 7bed86c4-20ed-462e-bfe3-880687a018d3
+      uid: 5bb671ea-74e9-40ed-abab-39e2eece51c7
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/waves-a1dc2 of hub eu
+    claimedBy: rollout fleet/waves-98a35 of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1363,10 +1363,10 @@ hub:
     - 67b2a5d28039dbac
     - 9ff85f293c123977
     - 4d12f29eb34abca2
-    joinedUpTo: "2027-01-01T00:15:37Z"
+    joinedUpTo: "2027-01-01T00:24:03Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:22Z"
+    observedTime: "2027-01-01T00:24:42Z"
     path: provider/shop/first
     pools:
     - byArchitecture:
@@ -1391,36 +1391,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: kubeadm
       fleet.windlass.dev/management-cluster: provider
       name: idle
-    name: provider-idle-91b69a1773
+    name: provider-idle-c4994acb21
     namespace: fleet
-    resourceVersion: "2333"
-    uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+    resourceVersion: "2331"
+    uid: 70b8958f-204a-4908-85dc-48136eae33be
   spec:
     cluster:
       name: idle
       namespace: shop
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
     managementCluster: provider
   status:
     clusterClass: standard
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1450,7 +1450,7 @@ hub:
     machines: 4
     notInPlace: machines of a KubeadmControlPlane cannot be upgraded in place, only
       replaced by Cluster API (target.clusterAPI)
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:31Z"
     path: provider/shop/idle
     pools:
     - byArchitecture:
@@ -1476,37 +1476,37 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: imaged
-    name: provider-imaged-734fb4e675
+    name: provider-imaged-9e416decad
     namespace: fleet
-    resourceVersion: "2956"
-    uid: 3968ee44-cfda-4c6b-bb84-7e1d68b5ffa3
+    resourceVersion: "2946"
+    uid: 6d9f6abc-f1e3-42b0-a8a9-83708f5bfe4b
   spec:
     cluster:
       name: imaged
       namespace: shop
-      uid: fc64cdb3-20f4-456f-91bb-9560d5fb7255
+      uid: 27895be2-4e26-484d-b5e7-afdf72eec2db
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/imaged-61d24 of hub eu
+    claimedBy: rollout fleet/imaged-97ba6 of hub eu
     clusterClass: standard
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1538,7 +1538,7 @@ hub:
     joinedUpTo: "2026-01-01T00:00:00Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:26Z"
+    observedTime: "2027-01-01T00:24:50Z"
     path: provider/shop/imaged
     pools:
     - byArchitecture:
@@ -1567,35 +1567,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:32Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: production
-    name: provider-production-5f49e56bf2
+    name: provider-production-a5a137ee46
     namespace: fleet
-    resourceVersion: "2336"
-    uid: 3d66c9aa-e8f2-4c1c-a2be-b4ef67b0aa10
+    resourceVersion: "2346"
+    uid: a93f3b6a-87c8-41ba-b38a-e2ba134f42b2
   spec:
     cluster:
       name: production
       namespace: shop
-      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
+      uid: 07ea7ea2-9edc-4876-8660-176533c3fc2e
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1623,10 +1623,10 @@ hub:
     - cc71226e66b7a077
     - 2b1cb02335f02a03
     - b95909e48c43f594
-    joinedUpTo: "2027-01-01T00:15:53Z"
+    joinedUpTo: "2027-01-01T00:24:18Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:32Z"
     path: provider/shop/production
     pools:
     - byArchitecture:
@@ -1651,35 +1651,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:32Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: queued
-    name: provider-queued-43d405794d
+    name: provider-queued-43392cac50
     namespace: fleet
-    resourceVersion: "2346"
-    uid: 121dc076-bba2-4756-955e-032a11a17f64
+    resourceVersion: "2340"
+    uid: 0d865377-f2c1-408d-ad34-ddf69ed610a3
   spec:
     cluster:
       name: queued
       namespace: shop
-      uid: dca2e630-6d5b-47a3-a06e-b2b69de10465
+      uid: c41ddfb1-1067-42b9-8947-834dfe8e6aef
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1707,10 +1707,10 @@ hub:
     - 6a063f5611213a31
     - 121ec960f06975bc
     - 72a51f403f8954ea
-    joinedUpTo: "2027-01-01T00:15:43Z"
+    joinedUpTo: "2027-01-01T00:24:09Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:32Z"
     path: provider/shop/queued
     pools:
     - byArchitecture:
@@ -1735,36 +1735,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:32Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: replaced
-    name: provider-replaced-b2d95b91d9
+    name: provider-replaced-29737c5242
     namespace: fleet
-    resourceVersion: "2975"
-    uid: 895592b7-5134-4e8b-9769-f12e2a7db6e4
+    resourceVersion: "2964"
+    uid: 5add1d98-512a-492c-aad9-766f1aec19c5
   spec:
     cluster:
       name: replaced
       namespace: shop
-      uid: 1c8f00cc-e8c6-43f2-a895-486c8d57227b
+      uid: 2d07aeac-d189-4c8e-aa9e-d4e2325b4c37
     managementCluster: provider
   status:
-    claimedBy: rollout fleet/replaced-ab3f7 of hub eu
+    claimedBy: rollout fleet/replaced-97d5e of hub eu
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:26Z"
+    - lastTransitionTime: "2027-01-01T00:24:50Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1795,10 +1795,10 @@ hub:
     - 4e3a7092e8ab91ec
     - 3bdbca626394db9d
     - 93cf1aaf4f67e949
-    joinedUpTo: "2027-01-01T00:16:25Z"
+    joinedUpTo: "2027-01-01T00:24:49Z"
     kubelets: v1.33.4 (3), v1.34.3 (1)
     machines: 4
-    observedTime: "2027-01-01T00:16:26Z"
+    observedTime: "2027-01-01T00:24:50Z"
     path: provider/shop/replaced
     pools:
     - byArchitecture:
@@ -1824,35 +1824,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:32Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: stand-in
-    name: provider-stand-in-95e5d5949b
+    name: provider-stand-in-5f504dd2ff
     namespace: fleet
-    resourceVersion: "2338"
-    uid: b8f0772d-59d9-4ffb-9f98-039b2ec93a33
+    resourceVersion: "2342"
+    uid: eb5709d0-39ad-4480-b580-9b812dd690b6
   spec:
     cluster:
       name: stand-in
       namespace: shop
-      uid: 6076538c-7f95-4b24-87ff-5726579d014a
+      uid: 21eefcb1-7ade-4d40-88ea-aedf70002383
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:32Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1880,10 +1880,10 @@ hub:
     - f06010256f962235
     - 69ebead1f478be49
     - 196f3bbcfbcd677b
-    joinedUpTo: "2027-01-01T00:15:53Z"
+    joinedUpTo: "2027-01-01T00:24:18Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:32Z"
     path: provider/shop/stand-in
     pools:
     - byArchitecture:
@@ -1908,35 +1908,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: trailing
-    name: provider-trailing-c6f591942f
+    name: provider-trailing-e64c6900cc
     namespace: fleet
-    resourceVersion: "2347"
-    uid: 7f798959-2314-42ee-979e-4947f6f4bae7
+    resourceVersion: "2323"
+    uid: ffbcf4f4-ea17-41cf-b2e5-c736d3486224
   spec:
     cluster:
       name: trailing
       namespace: shop
-      uid: 87c79201-461e-431b-aa42-ddb64f9d9a85
+      uid: d315b7f4-d9ba-4b2f-8c47-f43ff188282e
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -1964,10 +1964,10 @@ hub:
     - ed320ed7dbe392c5
     - 7dcebc37b4619098
     - 0ce4330e0f2d735c
-    joinedUpTo: "2027-01-01T00:15:54Z"
+    joinedUpTo: "2027-01-01T00:24:18Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:08Z"
+    observedTime: "2027-01-01T00:24:31Z"
     path: provider/shop/trailing
     pools:
     - byArchitecture:
@@ -1992,35 +1992,35 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: waits-halted
-    name: provider-waits-halted-da2ec57184
+    name: provider-waits-halted-c0a11f067c
     namespace: fleet
-    resourceVersion: "3160"
-    uid: 55b67ed4-64fa-4b28-ac1a-a7ef51337c69
+    resourceVersion: "3157"
+    uid: 60a00e12-30fb-4cd7-8fb3-8b138175911a
   spec:
     cluster:
       name: waits-halted
       namespace: shop
-      uid: 20fa0e70-e700-4c03-837f-321a67025822
+      uid: 24f8ccab-0fff-488b-9bf4-1a145da4e3f1
     managementCluster: provider
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -2048,10 +2048,10 @@ hub:
     - a6f8712069687e37
     - 30b8191be80fbeb9
     - 452a25fa6ffae5cc
-    joinedUpTo: "2027-01-01T00:15:52Z"
+    joinedUpTo: "2027-01-01T00:24:16Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:29Z"
+    observedTime: "2027-01-01T00:24:55Z"
     path: provider/shop/waits-halted
     pools:
     - byArchitecture:
@@ -2076,36 +2076,36 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:08Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     labels:
       fleet.windlass.dev/distribution: canonical
       fleet.windlass.dev/management-cluster: provider
       name: waits-staging
-    name: provider-waits-staging-bb1f34fac9
+    name: provider-waits-staging-ada19683ad
     namespace: fleet
-    resourceVersion: "3296"
-    uid: 7e7a2380-ea7f-4da3-8445-abd2c625253a
+    resourceVersion: "3316"
+    uid: 1784f0c8-cee4-482d-b7f5-708c832b2744
   spec:
     cluster:
       name: waits-staging
       namespace: shop
-      uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+      uid: c620a3b4-df97-4121-a178-3e202e55befd
     managementCluster: provider
   status:
     clusterClass: standard
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:31Z"
+    - lastTransitionTime: "2027-01-01T00:25:01Z"
       message: ""
       reason: Healthy
       status: "True"
       type: Healthy
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: NotPaused
       status: "False"
       type: Paused
-    - lastTransitionTime: "2027-01-01T00:16:08Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: ""
       reason: Healthy
       status: "True"
@@ -2133,10 +2133,10 @@ hub:
     - e1e999a627bdc251
     - b0cacf6cbcd47439
     - 5d51a30b3f72d788
-    joinedUpTo: "2027-01-01T00:16:30Z"
+    joinedUpTo: "2027-01-01T00:25:00Z"
     kubelets: v1.33.4
     machines: 4
-    observedTime: "2027-01-01T00:16:41Z"
+    observedTime: "2027-01-01T00:25:10Z"
     path: provider/shop/waits-staging
     pools:
     - byArchitecture:
@@ -2156,32 +2156,25 @@ hub:
       systems:
       - Ubuntu 24.04 LTS with kernel 6.8.0-generic
       version: v1.33.4
-    replacements:
-    - measuredAt: "2027-01-01T00:16:31Z"
-      p90: 1s
-      recent:
-      - 1
-      role: ControlPlane
-      samples: 1
     variables:
     - name: image
       value: image-july
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: MaintenanceCalendar
   metadata:
-    creationTimestamp: "2027-01-01T00:16:07Z"
+    creationTimestamp: "2027-01-01T00:24:31Z"
     generation: 1
     name: always
     namespace: fleet
-    resourceVersion: "2298"
-    uid: 93407a44-2a84-439c-a8c0-3439cc87a672
+    resourceVersion: "2296"
+    uid: 6f747d0a-19cb-4f17-8f53-1f6536decee7
   spec:
     windows:
     - duration: 25h
       schedule: 0 0 * * *
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:07Z"
+    - lastTransitionTime: "2027-01-01T00:24:31Z"
       message: 'careful: spec.windows[0].duration: "25h": is longer than the 24h from
         one start (Fri 2027-01-01 00:00) to the next (Sat 2027-01-02 00:00), so the
         occurrences merge; write at most 24h'
@@ -2200,12 +2193,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: canceled
     namespace: fleet
-    resourceVersion: "2544"
-    uid: 441faefe-318a-4a7e-a319-1d158c35ddb3
+    resourceVersion: "2560"
+    uid: dff7c070-eede-42ef-ba19-1c6626445dcc
   spec:
     anyTime: true
     canaries:
@@ -2223,15 +2216,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: 'Rollout canceled-b52b2 is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
+      message: 'Rollout canceled-a2c0a is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: canceled-b52b2
+    rollout: canceled-a2c0a
     selected: 1
     target: channel=1.33-classic/stable
     waves:
@@ -2241,12 +2234,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: committed
     namespace: fleet
-    resourceVersion: "2614"
-    uid: d4aa9fe3-c57b-4026-bbb7-e02a7f3c30e4
+    resourceVersion: "2751"
+    uid: ff091ebb-3735-4893-8d3d-75272ba0243b
   spec:
     anyTime: true
     canaries:
@@ -2265,15 +2258,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
-      message: 'Rollout committed-9f9d7 is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:24:47Z"
+      message: 'Rollout committed-5cbdf is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: committed-9f9d7
+    rollout: committed-5cbdf
     selected: 1
     target: clusterAPI=v1.34.3
     waves:
@@ -2283,12 +2276,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: ended
     namespace: fleet
-    resourceVersion: "3268"
-    uid: 1b213b93-de63-470e-9733-529d81b48ea0
+    resourceVersion: "3286"
+    uid: 7bd71614-eea3-419e-a03b-db46e3bba325
   spec:
     anyTime: true
     canaries:
@@ -2306,19 +2299,19 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: 'Rollout ended-87ede is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: 'Rollout ended-e1422 is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: ended-87ede
+    rollout: ended-e1422
     selected: 1
     target: channel=1.33-classic/stable
     verified:
-    - at: "2027-01-01T00:16:36Z"
+    - at: "2027-01-01T00:25:05Z"
       version: v1.33.9
     waves:
     - clusters: 1
@@ -2327,12 +2320,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: imaged
     namespace: fleet
     resourceVersion: "2819"
-    uid: 251c34fb-7acb-4574-81ab-83abf890b2b6
+    uid: 06ae77fb-be09-4f67-9a16-b8ddc30c8989
   spec:
     anyTime: true
     canaries:
@@ -2354,7 +2347,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2362,26 +2355,26 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: imaged-61d24
+    rollout: imaged-97ba6
     selected: 1
     steps:
     - behind:
         count: 0
       minor: v1.33
       phase: Progressing
-      rollout: imaged-61d24
+      rollout: imaged-97ba6
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.4
     target: follow=images
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: recovered
     namespace: fleet
-    resourceVersion: "3084"
-    uid: 4eac431a-2966-4882-b12b-c04e228619ad
+    resourceVersion: "3074"
+    uid: 3b585446-15ec-4d5e-a9e2-f3061965270e
   spec:
     anyTime: true
     canaries:
@@ -2414,7 +2407,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 3 clusters in 2 steps
       observedGeneration: 1
       reason: Planned
@@ -2422,7 +2415,7 @@ hub:
       type: Ready
     number: 2
     observedGeneration: 1
-    rollout: recovered-0bf9c
+    rollout: recovered-c2f10
     selected: 3
     steps:
     - message: VersionCatalog patches has no release of v1.33
@@ -2432,18 +2425,18 @@ hub:
         count: 0
       minor: v1.34
       phase: Progressing
-      rollout: recovered-0bf9c
+      rollout: recovered-c2f10
       version: v1.34.2
     target: follow=patches
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: rejected
     namespace: fleet
-    resourceVersion: "2513"
-    uid: b9a7453d-b7ab-41a7-8bdc-ff67d0eff19e
+    resourceVersion: "2568"
+    uid: 387daf09-2118-460f-8d46-19b1234d3457
   spec:
     anyTime: true
     canaries:
@@ -2465,15 +2458,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: 'Rollout rejected-4cb50 is planned: 1 cluster in 1 wave'
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
+      message: 'Rollout rejected-a139a is planned: 1 cluster in 1 wave'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: rejected-4cb50
+    rollout: rejected-a139a
     selected: 1
     target: channel=1.33-classic/stable
     waves:
@@ -2483,12 +2476,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: replaced
     namespace: fleet
-    resourceVersion: "2569"
-    uid: 175079b5-dd6f-4872-9596-e0d2eaff18f7
+    resourceVersion: "2647"
+    uid: 92d03bf4-0156-4374-8b6a-fa3b9ef0577f
   spec:
     anyTime: true
     canaries:
@@ -2511,15 +2504,15 @@ hub:
       count: 0
     canaries: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: 'Rollout replaced-ab3f7 is planned: 2 clusters in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
+      message: 'Rollout replaced-97d5e is planned: 2 clusters in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: replaced-ab3f7
+    rollout: replaced-97d5e
     selected: 2
     target: clusterAPI=v1.34.3
     waves:
@@ -2532,12 +2525,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: substituted
     namespace: fleet
-    resourceVersion: "2622"
-    uid: b4bcf11d-b4c8-42d1-85eb-7ac32fa081db
+    resourceVersion: "2718"
+    uid: f51ab11d-3c8a-4421-89ab-5b30f27bb5f5
   spec:
     anyTime: true
     canaries:
@@ -2567,15 +2560,15 @@ hub:
       count: 0
     canaries: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
-      message: 'Rollout substituted-a707e is planned: 2 clusters in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
+      message: 'Rollout substituted-0a667 is planned: 2 clusters in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: substituted-a707e
+    rollout: substituted-0a667
     selected: 2
     target: clusterAPI=v1.34.2
     waves:
@@ -2588,12 +2581,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     name: waits-after-block
     namespace: fleet
-    resourceVersion: "3199"
-    uid: ca8b6716-50cc-42dd-8ccd-16b4ef32be93
+    resourceVersion: "3214"
+    uid: 45236ec9-23cd-4e30-bad3-b001bd0a386b
   spec:
     anyTime: true
     canaries:
@@ -2617,7 +2610,7 @@ hub:
       - provider/shop/idle
       count: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2625,35 +2618,35 @@ hub:
       type: Ready
     excluded:
     - blocked: true
-      catalogUID: 1c30f76e-9e0c-4bb7-8fe9-e1c35b71dfe3
+      catalogUID: b7d1216a-6e93-4c0c-adf4-97278679828c
       version: v1.33.7
     number: 1
     observedGeneration: 1
-    rollout: waits-after-block-cc851
+    rollout: waits-after-block-54931
     selected: 1
     steps:
     - behind:
         clusters:
         - provider/shop/idle
         count: 1
-      message: rollout waits-after-block-cc851 was cancelled; windlass restart waits-after-block-cc851
+      message: rollout waits-after-block-54931 was cancelled; windlass restart waits-after-block-54931
         -n fleet upgrades to v1.33.7 again
       minor: v1.33
       phase: Cancelled
       reason: StepCancelled
-      rollout: waits-after-block-cc851
+      rollout: waits-after-block-54931
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.7
     target: follow=waits-after-block
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     name: waits-after-cancellation
     namespace: fleet
-    resourceVersion: "3174"
-    uid: 964fa821-0b82-41e6-82c0-26e571e37f41
+    resourceVersion: "3180"
+    uid: 1c399199-ded6-4ffe-bcc1-7e7e893d3c93
   spec:
     anyTime: true
     canaries:
@@ -2677,7 +2670,7 @@ hub:
       - provider/shop/idle
       count: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2685,31 +2678,31 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-after-cancellation-49f8e
+    rollout: waits-after-cancellation-167e2
     selected: 1
     steps:
     - behind:
         clusters:
         - provider/shop/idle
         count: 1
-      message: rollout waits-after-cancellation-49f8e was cancelled; windlass restart
-        waits-after-cancellation-49f8e -n fleet upgrades to v1.33.7 again
+      message: rollout waits-after-cancellation-167e2 was cancelled; windlass restart
+        waits-after-cancellation-167e2 -n fleet upgrades to v1.33.7 again
       minor: v1.33
       phase: Cancelled
       reason: StepCancelled
-      rollout: waits-after-cancellation-49f8e
+      rollout: waits-after-cancellation-167e2
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.7
     target: follow=waits-after-cancellation
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-blocked
     namespace: fleet
-    resourceVersion: "3143"
-    uid: 56c92999-88b2-45f6-94d0-0ef7421b7640
+    resourceVersion: "3142"
+    uid: c6ff5d6a-6c9a-41a0-84be-65c74825f80c
   spec:
     anyTime: true
     canaries:
@@ -2731,7 +2724,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2739,30 +2732,30 @@ hub:
       type: Ready
     excluded:
     - blocked: true
-      catalogUID: f2e82cfb-f5db-4e36-8af8-6f53c1b8600b
+      catalogUID: 1525d6d7-a572-491e-91ab-4f6b91976513
       version: v1.33.7
     number: 1
     observedGeneration: 1
-    rollout: waits-blocked-f2ed9
+    rollout: waits-blocked-ca10a
     selected: 1
     steps:
     - behind:
         count: 0
       minor: v1.33
       phase: Halted
-      rollout: waits-blocked-f2ed9
+      rollout: waits-blocked-ca10a
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.7
     target: follow=waits-blocked
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-cancelled
     namespace: fleet
-    resourceVersion: "3133"
-    uid: fabb8412-b270-46e7-bee1-e7f8b267aad2
+    resourceVersion: "3128"
+    uid: efd6e10b-2e79-44ad-ab91-180a2bc98921
   spec:
     anyTime: true
     canaries:
@@ -2786,7 +2779,7 @@ hub:
       - provider/shop/idle
       count: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2794,19 +2787,19 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-cancelled-bce3a
+    rollout: waits-cancelled-a5eb2
     selected: 1
     steps:
     - behind:
         clusters:
         - provider/shop/idle
         count: 1
-      message: rollout waits-cancelled-bce3a was cancelled; windlass restart waits-cancelled-bce3a
+      message: rollout waits-cancelled-a5eb2 was cancelled; windlass restart waits-cancelled-a5eb2
         -n fleet upgrades to v1.33.7 again
       minor: v1.33
       phase: Cancelled
       reason: StepCancelled
-      rollout: waits-cancelled-bce3a
+      rollout: waits-cancelled-a5eb2
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.7
     target: follow=waits-cancelled
@@ -2815,12 +2808,12 @@ hub:
   metadata:
     annotations:
       fleet.windlass.dev/accept-unverified: v1.33.9
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-continued
     namespace: fleet
-    resourceVersion: "3165"
-    uid: 62651dee-052e-43e0-bebf-e02d4f4ada72
+    resourceVersion: "3169"
+    uid: 4a76001d-e03a-4210-8ecb-1f66b3aef0ad
   spec:
     anyTime: true
     canaries:
@@ -2841,7 +2834,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2849,7 +2842,7 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-continued-278c3
+    rollout: waits-continued-f0c1b
     selected: 1
     steps:
     - behind:
@@ -2857,21 +2850,21 @@ hub:
       message: v1.33.10 was first seen less than 3d ago (minAge)
       minor: v1.33
       next: v1.33.10
-      notBefore: "2027-01-04T00:16:29Z"
+      notBefore: "2027-01-04T00:24:55Z"
       phase: Progressing
       reason: VersionTooNew
-      rollout: waits-continued-278c3
+      rollout: waits-continued-f0c1b
       version: v1.33.9
     target: follow=waits-continued
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-frozen
     namespace: fleet
-    resourceVersion: "2699"
-    uid: e5071353-9e28-4135-aec1-cbce2afa4459
+    resourceVersion: "2860"
+    uid: 917c19eb-cd8d-45f9-beff-246cb30d2975
   spec:
     anyTime: true
     canaries:
@@ -2893,7 +2886,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2901,26 +2894,26 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-frozen-7a139
+    rollout: waits-frozen-614e2
     selected: 1
     steps:
     - behind:
         count: 0
       minor: v1.33
       phase: Progressing
-      rollout: waits-frozen-7a139
+      rollout: waits-frozen-614e2
       values: image=926fe623f58a626d5932f9bb756067
       version: v1.33.4
     target: follow=images
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-halted
     namespace: fleet
-    resourceVersion: "3157"
-    uid: 89b56e4e-8cad-4047-9b6b-cf29f138bb42
+    resourceVersion: "3155"
+    uid: a98111ea-5e8f-4a74-aefc-aad68509c8bc
   spec:
     anyTime: true
     canaries:
@@ -2943,15 +2936,15 @@ hub:
       count: 1
     canaries: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
-      message: 'Rollout waits-halted-ff863 is planned: 1 cluster in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
+      message: 'Rollout waits-halted-2896c is planned: 1 cluster in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-halted-ff863
+    rollout: waits-halted-2896c
     selected: 1
     target: clusterAPI=v1.34.3
     waves:
@@ -2965,12 +2958,12 @@ hub:
   metadata:
     annotations:
       fleet.windlass.dev/accept-unverified: v1.33.9
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-moved
     namespace: fleet
-    resourceVersion: "3162"
-    uid: ab8962bd-cada-489f-87e6-ca4459e397dd
+    resourceVersion: "3165"
+    uid: 61e78f40-42ad-4e5f-a929-c2234f29044c
   spec:
     anyTime: true
     canaries:
@@ -2990,7 +2983,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -2998,7 +2991,7 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-moved-135d9
+    rollout: waits-moved-6edf6
     selected: 1
     steps:
     - behind:
@@ -3006,21 +2999,21 @@ hub:
       message: v1.33.10 was first seen less than 3d ago (minAge)
       minor: v1.33
       next: v1.33.10
-      notBefore: "2027-01-04T00:16:29Z"
+      notBefore: "2027-01-04T00:24:55Z"
       phase: Progressing
       reason: VersionTooNew
-      rollout: waits-moved-135d9
+      rollout: waits-moved-6edf6
       version: v1.33.9
     target: follow=waits-moved
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 2
     name: waits-outside-staging
     namespace: fleet
-    resourceVersion: "3310"
-    uid: 0901c787-0789-4c95-a811-fc4114aeb7e0
+    resourceVersion: "3328"
+    uid: 15ffc877-346d-4248-be75-6b60a0539cdc
   spec:
     anyTime: true
     canaries:
@@ -3046,7 +3039,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 1 cluster in 1 step
       observedGeneration: 2
       reason: Planned
@@ -3063,12 +3056,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-paused
     namespace: fleet
-    resourceVersion: "2470"
-    uid: cea3f02e-6b7a-41cd-b0e7-5e31a79dde23
+    resourceVersion: "2468"
+    uid: 73dfc688-b85a-485b-a4ee-46629c2dc107
   spec:
     anyTime: true
     canaries:
@@ -3091,7 +3084,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -3108,12 +3101,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     name: waits-staging
     namespace: fleet
-    resourceVersion: "3302"
-    uid: 137425d0-b60f-4762-8ed5-316a4710f3d9
+    resourceVersion: "3321"
+    uid: 79981e24-8ab2-4ded-a2f6-c71cb41a049d
   spec:
     anyTime: true
     canaries:
@@ -3135,7 +3128,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -3143,7 +3136,7 @@ hub:
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waits-staging-021e9
+    rollout: waits-staging-94607
     selected: 1
     steps:
     - behind:
@@ -3152,23 +3145,23 @@ hub:
       minor: v1.33
       phase: Succeeded
       reason: NoNewerVersion
-      rollout: waits-staging-021e9
+      rollout: waits-staging-94607
       values: image=e8bf4dbdce1403ea5bb9a9d1fbcf24
       version: v1.33.4
     target: follow=waits-staging
     verified:
-    - at: "2027-01-01T00:16:41Z"
+    - at: "2027-01-01T00:25:10Z"
       values: image=e8bf4dbdce1403ea5bb9a9d1fbcf24
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-unverified
     namespace: fleet
-    resourceVersion: "2465"
-    uid: 261c7db3-6167-4f05-80b9-a2f484c15cba
+    resourceVersion: "2455"
+    uid: 39061e59-b0e2-43e0-a0aa-1a6a90d024bb
   spec:
     anyTime: true
     canaries:
@@ -3191,7 +3184,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -3208,12 +3201,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-without-value
     namespace: fleet
-    resourceVersion: "2469"
-    uid: 4df2ea55-5f8f-49d7-9a44-ba81afa6fe48
+    resourceVersion: "2462"
+    uid: 1d915498-c7a2-4c95-bc46-1fa0265f5106
   spec:
     anyTime: true
     canaries:
@@ -3235,7 +3228,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -3252,12 +3245,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-young
     namespace: fleet
-    resourceVersion: "2464"
-    uid: c26e5bea-c7fd-4b72-9ed9-c17da5c5e79b
+    resourceVersion: "2447"
+    uid: 61137c57-1992-49ab-8c05-1f9e091e3f39
   spec:
     anyTime: true
     canaries:
@@ -3280,7 +3273,7 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 1 cluster in 1 step
       observedGeneration: 1
       reason: Planned
@@ -3292,18 +3285,18 @@ hub:
     - message: v1.33.4 was first seen less than 3d ago (minAge)
       minor: v1.33
       next: v1.33.4
-      notBefore: "2027-01-04T00:16:17Z"
+      notBefore: "2027-01-04T00:24:41Z"
       reason: VersionTooNew
     target: follow=images
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutPolicy
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waves
     namespace: fleet
-    resourceVersion: "2509"
-    uid: 1c6d5563-2152-49f1-849f-fcde5d3e4444
+    resourceVersion: "2461"
+    uid: db650bc5-da04-43f4-b31d-9d4bb489141c
   spec:
     calendars:
     - always
@@ -3337,15 +3330,15 @@ hub:
     behind:
       count: 0
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: 'Rollout waves-a1dc2 is planned: 5 clusters in 2 waves'
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
+      message: 'Rollout waves-98a35 is planned: 5 clusters in 2 waves'
       observedGeneration: 1
       reason: Planned
       status: "True"
       type: Ready
     number: 1
     observedGeneration: 1
-    rollout: waves-a1dc2
+    rollout: waves-98a35
     selected: 5
     target: channel=1.33-classic/stable
     waves:
@@ -3360,21 +3353,21 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: canceled
-    name: canceled-b52b2
+    name: canceled-a2c0a
     namespace: fleet
-    resourceVersion: "2902"
-    uid: 6de3c94c-5c7d-4e37-8945-1bf557a391ed
+    resourceVersion: "2776"
+    uid: 0061c5b6-ad2d-40e6-b3c8-ea64cbcdb44d
   spec:
     number: 1
     policy:
       name: canceled
-      uid: 441faefe-318a-4a7e-a319-1d158c35ddb3
+      uid: dff7c070-eede-42ef-ba19-1c6626445dcc
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
@@ -3383,37 +3376,37 @@ hub:
     activeClusters:
     - k8sd/shop/canceled
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 08b0482c3473da5175ded77ea1774b9b846b8c70991a020025e4cabdf0c452fc
-    eta: "2027-01-01T02:16:28Z"
-    nextCheckTime: "2027-01-01T00:26:20Z"
+    digest: 0dca39e9d43814100de68afde215853f95083671ee1a0a9fe47a7fd94c860e2a
+    eta: "2027-01-01T02:24:51Z"
+    nextCheckTime: "2027-01-01T00:34:45Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:19Z"
-      hash: 9549f140285bc804b08afbebd527cb91e2d899a45dff3f41a4192c41932e0d5f
+      committedAt: "2027-01-01T00:24:42Z"
+      hash: 45a810516bbc8db6ca3eb3bee81e1cfef4f6906f8a777b59136b7e5719e400fa
       patch: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:20Z"
+    startedAt: "2027-01-01T00:24:45Z"
     total: 1
     wave: rest
     waves:
@@ -3422,27 +3415,27 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:25Z"
+      startedAt: "2027-01-01T00:24:47Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: committed
-    name: committed-9f9d7
+    name: committed-5cbdf
     namespace: fleet
-    resourceVersion: "2853"
-    uid: 72189d2f-a768-4aaf-98e3-4e0a6ada1b1a
+    resourceVersion: "2974"
+    uid: ee09ebb7-97b4-41f3-ba28-5502f616a5c4
   spec:
     number: 1
     policy:
       name: committed
-      uid: d4aa9fe3-c57b-4026-bbb7-e02a7f3c30e4
+      uid: ff091ebb-3735-4893-8d3d-75272ba0243b
     target:
       clusterAPI: {}
       minorUpgrade: Allow
@@ -3452,36 +3445,36 @@ hub:
     activeClusters:
     - provider/shop/committed
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 764a28de5901b7cf125ad4b84e0b4e564281c783e4858e31f8ad841eb78e33d4
-    eta: "2027-01-01T02:31:29Z"
+    digest: e2076e19750592c956210d9e5786a5bbe9bfbde5637388011ee41e1de6fa21ce
+    eta: "2027-01-01T02:39:52Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: a0d17d3899d388a501186274d98b94f406169a6466732d9abfeffe7a7bc5e46b
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: 18a4171f70d50252fec425f5c00ae87a66408b6f2b49200c175b2bb011b99d57
       minor: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:21Z"
+    startedAt: "2027-01-01T00:24:49Z"
     total: 1
     wave: rest
     waves:
@@ -3490,91 +3483,91 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:24Z"
+      startedAt: "2027-01-01T00:24:51Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: ended
-    name: ended-87ede
+    name: ended-e1422
     namespace: fleet
-    resourceVersion: "3267"
-    uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
+    resourceVersion: "3287"
+    uid: d39d5413-df02-4fc2-b387-8a0f0ba68791
   spec:
     number: 1
     policy:
       name: ended
-      uid: 1b213b93-de63-470e-9733-529d81b48ea0
+      uid: 7bd71614-eea3-419e-a03b-db46e3bba325
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:36Z"
+    - lastTransitionTime: "2027-01-01T00:25:05Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:36Z"
+    - lastTransitionTime: "2027-01-01T00:25:05Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "False"
       type: Stalled
-    digest: f2f5270ed40a59d56f6222d028eb546e7544d07d962f4b42dae1d72286ed4df8
+    digest: 650511cf4a5bc2462577f24531c8cb805cba20b06958601398427e230d215972
     done: 1
-    endedAt: "2027-01-01T00:16:36Z"
+    endedAt: "2027-01-01T00:25:05Z"
     observedGeneration: 1
     phase: Succeeded
     plan:
-      committedAt: "2027-01-01T00:16:18Z"
-      hash: 1410e2459858e9fcf6fff85bc40869480e01c367935887bd138d72b1827287e0
+      committedAt: "2027-01-01T00:24:42Z"
+      hash: afbcb107e25c908c939343b7b893c121585b3de6444d71045315f753dbd4e366
       patch: 1
       total: 1
     progress: 1/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:18Z"
+    startedAt: "2027-01-01T00:24:46Z"
     total: 1
     waves:
-    - closedAt: "2027-01-01T00:16:36Z"
-      completedAt: "2027-01-01T00:16:36Z"
+    - closedAt: "2027-01-01T00:25:05Z"
+      completedAt: "2027-01-01T00:25:05Z"
       maxConcurrency: 1
       name: rest
       phase: Succeeded
       planned: 1
-      startedAt: "2027-01-01T00:16:21Z"
+      startedAt: "2027-01-01T00:24:48Z"
       succeeded: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: imaged
-    name: imaged-61d24
+    name: imaged-97ba6
     namespace: fleet
-    resourceVersion: "3066"
-    uid: c449a9e9-18df-4d37-be57-0e5f2f6f8a47
+    resourceVersion: "2961"
+    uid: 9441826a-5908-471d-86f2-cf1e1780b7c7
   spec:
     number: 1
     policy:
       name: imaged
-      uid: 251c34fb-7acb-4574-81ab-83abf890b2b6
+      uid: 06ae77fb-be09-4f67-9a16-b8ddc30c8989
     step: true
     target:
       clusterAPI:
@@ -3590,36 +3583,36 @@ hub:
     activeClusters:
     - provider/shop/imaged
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: a3e4e321d420dc2b17d8d12f0663bfcc71d8814036f52b9d31be4c7783798976
-    eta: "2027-01-01T02:16:29Z"
+    digest: d5ddb741c6b632ef9e9666406f8e3355fb7b06aaa798062e4a985c7ea2661e0f
+    eta: "2027-01-01T02:24:54Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 03262cc01a5f863ce6e00f96b5b33d2435e896095138a268cb1b76295726a5b8
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: 8c9790c76bedbaedc04ac47bfdb1200e5b69b8804d3e9d0b0d5ddd3ac0af0a31
       patch: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:24:48Z"
     total: 1
     wave: rest
     waves:
@@ -3628,32 +3621,118 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:26Z"
+      startedAt: "2027-01-01T00:24:50Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:27Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: recovered
+    name: recovered-af86f
+    namespace: fleet
+    resourceVersion: "3105"
+    uid: 89a6975c-5ecd-479b-8293-301825c59f3c
+  spec:
+    number: 1
+    policy:
+      name: recovered
+      uid: 3b585446-15ec-4d5e-a9e2-f3061965270e
+    step: true
+    target:
+      clusterAPI: {}
+      minorUpgrade: Allow
+      version: v1.34.1
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
+      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
+        progress, 2 not started'
+      observedGeneration: 1
+      reason: Superseded
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:24:51Z"
+      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
+        progress, 2 not started'
+      observedGeneration: 1
+      reason: Superseded
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
+      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
+        progress, 2 not started'
+      observedGeneration: 1
+      reason: Superseded
+      status: "False"
+      type: Stalled
+    digest: 8d9e6d490919e6b84574eb46259daab04d44658ab8661419e9db214d9dfbf0a8
+    endedAt: "2027-01-01T00:24:53Z"
+    failed: 1
+    failing:
+    - message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
+        after the hub wrote the target. To keep that change, update spec.target of
+        the policy. To overwrite it, stop that client from managing the field, then
+        retry the cluster
+      name: provider/shop/broken
+    observedGeneration: 1
+    phase: Superseded
+    plan:
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: 71fed3457d383c20a9cea70c961c065eb75cb19384f62097cb6449a26271f27d
+      minor: 3
+      total: 3
+    progress: 0/3
+    requestedBy:
+    - requester
+    settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
+    startedAt: "2027-01-01T00:24:47Z"
+    total: 3
+    wave: canaries
+    waves:
+    - canary: true
+      failed: 1
+      maxConcurrency: 1
+      name: canaries
+      pending: 1
+      phase: Progressing
+      planned: 2
+      startedAt: "2027-01-01T00:24:50Z"
+    - approvals:
+        given: 0
+        needed: 1
+      maxConcurrency: 1
+      name: rest
+      pending: 1
+      phase: Waiting
+      planned: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: Rollout
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:24:52Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: recovered
-    name: recovered-0bf9c
+    name: recovered-c2f10
     namespace: fleet
-    resourceVersion: "3134"
-    uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
+    resourceVersion: "3116"
+    uid: 7671300a-2db5-4850-b820-e301f947dcf0
   spec:
     number: 2
     policy:
       name: recovered
-      uid: 4eac431a-2966-4882-b12b-c04e228619ad
+      uid: 3b585446-15ec-4d5e-a9e2-f3061965270e
     recovery:
       first:
       - provider/shop/broken
-      reason: rollout recovered-2c445 was halted (CanaryFailed)
-      supersedes: recovered-2c445
+      reason: rollout recovered-af86f was halted (CanaryFailed)
+      supersedes: recovered-af86f
     step: true
     target:
       clusterAPI: {}
@@ -3661,49 +3740,49 @@ hub:
       version: v1.34.2
   status:
     actions:
-    - at: "2027-01-01T00:16:27Z"
+    - at: "2027-01-01T00:24:52Z"
       automatic: true
       by: windlass-hub
-      message: rollout recovered-0bf9c supersedes it, and starts with provider/shop/broken
+      message: rollout recovered-c2f10 supersedes it, and starts with provider/shop/broken
       name: recovery-supersede
-      reason: rollout recovered-2c445 was halted (CanaryFailed)
+      reason: rollout recovered-af86f was halted (CanaryFailed)
       verb: Restart
     active: 1
     activeClusters:
     - provider/shop/broken
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
       message: 'wave recovery: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:28Z"
+    - lastTransitionTime: "2027-01-01T00:24:53Z"
       message: 'wave recovery: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:28Z"
+    - lastTransitionTime: "2027-01-01T00:24:53Z"
       message: 'wave recovery: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 274bcdbcc0f1d4060c5c06107d491fa889cfd588a22c8f14029c5de430b2c8f0
-    nextCheckTime: "2027-01-01T00:26:28Z"
+    digest: 3cac8e08fad5f3c246db28e84e5e19b1a4adbe6d1c3c5a9a8edab5da4c07afc1
+    nextCheckTime: "2027-01-01T00:34:53Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:27Z"
-      hash: 903f25002669f0b8dedb8d4fc0e04c76d4daddf0e2d07bbbbdb4a9838bd3aca4
+      committedAt: "2027-01-01T00:24:52Z"
+      hash: 67edd5b2ab9b526c3e2f3e79c3b3afb6113ab92c19dd0277cd858905b36879d5
       minor: 3
       total: 3
     progress: 0/3
     requestedBy:
     - requester
     settings: '{"waves":[{"name":"recovery","maxConcurrency":1,"soak":7200000000000,"approvals":1},{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
-    startedAt: "2027-01-01T00:16:29Z"
+    startedAt: "2027-01-01T00:24:54Z"
     total: 3
     wave: recovery
     waves:
@@ -3718,7 +3797,7 @@ hub:
       name: recovery
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:29Z"
+      startedAt: "2027-01-01T00:24:54Z"
     - canary: true
       maxConcurrency: 1
       name: canaries
@@ -3728,7 +3807,7 @@ hub:
       waiting:
         message: wave recovery is not complete
         reason: WaitingForWave
-        since: "2027-01-01T00:16:27Z"
+        since: "2027-01-01T00:24:52Z"
     - approvals:
         by:
         - approver
@@ -3742,143 +3821,57 @@ hub:
       waiting:
         message: wave recovery is not complete
         reason: WaitingForWave
-        since: "2027-01-01T00:16:27Z"
+        since: "2027-01-01T00:24:52Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
-    generation: 1
-    labels:
-      fleet.windlass.dev/policy: recovered
-    name: recovered-2c445
-    namespace: fleet
-    resourceVersion: "3104"
-    uid: d9dab969-8403-4393-b666-7be24832d64e
-  spec:
-    number: 1
-    policy:
-      name: recovered
-      uid: 4eac431a-2966-4882-b12b-c04e228619ad
-    step: true
-    target:
-      clusterAPI: {}
-      minorUpgrade: Allow
-      version: v1.34.1
-  status:
-    conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
-        progress, 2 not started'
-      observedGeneration: 1
-      reason: Superseded
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:26Z"
-      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
-        progress, 2 not started'
-      observedGeneration: 1
-      reason: Superseded
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
-      message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in
-        progress, 2 not started'
-      observedGeneration: 1
-      reason: Superseded
-      status: "False"
-      type: Stalled
-    digest: c0d0bf1dd9abe707aeb183aa3efd556e735b7ab89b5f896155dd72b952e02b06
-    endedAt: "2027-01-01T00:16:28Z"
-    failed: 1
-    failing:
-    - message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
-        after the hub wrote the target. To keep that change, update spec.target of
-        the policy. To overwrite it, stop that client from managing the field, then
-        retry the cluster
-      name: provider/shop/broken
-    observedGeneration: 1
-    phase: Superseded
-    plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: c0bf2e9d66cf868eb38ae51e0a4aa74c18835cdfd4ef5b297656e0ec513e3a4b
-      minor: 3
-      total: 3
-    progress: 0/3
-    requestedBy:
-    - requester
-    settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
-    startedAt: "2027-01-01T00:16:22Z"
-    total: 3
-    wave: canaries
-    waves:
-    - canary: true
-      failed: 1
-      maxConcurrency: 1
-      name: canaries
-      pending: 1
-      phase: Progressing
-      planned: 2
-      startedAt: "2027-01-01T00:16:26Z"
-    - approvals:
-        given: 0
-        needed: 1
-      maxConcurrency: 1
-      name: rest
-      pending: 1
-      phase: Waiting
-      planned: 1
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: Rollout
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: rejected
-    name: rejected-4cb50
+    name: rejected-a139a
     namespace: fleet
-    resourceVersion: "2875"
-    uid: 615bbd83-18a7-4a8a-88d0-d2442cb10533
+    resourceVersion: "2784"
+    uid: 9543666a-490b-4486-a439-5090b3601990
   spec:
     number: 1
     policy:
       name: rejected
-      uid: b9a7453d-b7ab-41a7-8bdc-ff67d0eff19e
+      uid: 387daf09-2118-460f-8d46-19b1234d3457
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'objector rejected wave rest: reviewed'
       observedGeneration: 1
       reason: ApprovalRejected
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: 'objector rejected wave rest: reviewed'
       observedGeneration: 1
       reason: ApprovalRejected
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: 'objector rejected wave rest: reviewed'
       observedGeneration: 1
       reason: ApprovalRejected
       status: "True"
       type: Stalled
-    digest: 6c5790c68351b77511f6dd1e57010e54fb488645a1b60cb64fd47425a613bbf5
-    eta: "2027-01-01T02:16:28Z"
+    digest: dfa88d4bffe962dcc674b1d327f0fdcc151bd434a0f2993d069fc8069f32edfe
+    eta: "2027-01-01T02:24:51Z"
     observedGeneration: 1
     phase: AwaitingApproval
     plan:
-      committedAt: "2027-01-01T00:16:19Z"
-      hash: d6b56f185f6b1c86214c64b14416fa870fe7a82fdf7732321d792c3e67479f1a
+      committedAt: "2027-01-01T00:24:43Z"
+      hash: f8a46086c1f2f6757320fbd7971569d92d7c8d82461192a472271fc011fc0652
       patch: 1
       total: 1
     progress: 0/1
@@ -3890,7 +3883,7 @@ hub:
     waiting:
       message: 'objector rejected wave rest: reviewed'
       reason: ApprovalRejected
-      since: "2027-01-01T00:16:24Z"
+      since: "2027-01-01T00:24:47Z"
     wave: rest
     waves:
     - approvals:
@@ -3906,27 +3899,27 @@ hub:
       waiting:
         message: 'objector rejected wave rest: reviewed'
         reason: ApprovalRejected
-        since: "2027-01-01T00:16:24Z"
+        since: "2027-01-01T00:24:47Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: replaced
-    name: replaced-ab3f7
+    name: replaced-97d5e
     namespace: fleet
-    resourceVersion: "2713"
-    uid: 12dc41d9-2b28-4542-a07e-139e0006c2e4
+    resourceVersion: "2966"
+    uid: 94b5dd3e-0989-45fb-9963-a5cded7f7c43
   spec:
     number: 1
     policy:
       name: replaced
-      uid: 175079b5-dd6f-4872-9596-e0d2eaff18f7
+      uid: 92d03bf4-0156-4374-8b6a-fa3b9ef0577f
     target:
       clusterAPI: {}
       minorUpgrade: Allow
@@ -3936,36 +3929,36 @@ hub:
     activeClusters:
     - provider/shop/replaced
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave canaries: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave canaries: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave canaries: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 3aa274f36fa543a00ef814918ff807dbc86335143e0ab3c219dc9d99848f04df
-    nextCheckTime: "2027-01-01T00:26:20Z"
+    digest: 066fe57020c6a213470c2415e6183d6d799d92e30336dec05443c671d4a29717
+    nextCheckTime: "2027-01-01T00:34:48Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:19Z"
-      hash: 160985fc72556f5f6edb6cab277bef33d7bb29ddbf9e5240e34511758ffb6046
+      committedAt: "2027-01-01T00:24:44Z"
+      hash: 7485a4e1b7372dfe2c593d286e8685a7ac70eb2334a45da179336e87ea946bb4
       minor: 2
       total: 2
     progress: 0/2
     settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":1000000000},{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:20Z"
+    startedAt: "2027-01-01T00:24:48Z"
     total: 2
     wave: canaries
     waves:
@@ -3975,7 +3968,7 @@ hub:
       name: canaries
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:22Z"
+      startedAt: "2027-01-01T00:24:51Z"
     - maxConcurrency: 1
       name: rest
       pending: 1
@@ -3984,34 +3977,34 @@ hub:
       waiting:
         message: wave canaries is not complete
         reason: WaitingForWave
-        since: "2027-01-01T00:16:20Z"
+        since: "2027-01-01T00:24:48Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: substituted
-    name: substituted-a707e
+    name: substituted-0a667
     namespace: fleet
-    resourceVersion: "2958"
-    uid: ecfb1e1d-b9eb-4d22-9db0-25be2f30d852
+    resourceVersion: "2987"
+    uid: d09ecf10-2e60-43a0-8915-23d86d17cb3d
   spec:
     number: 1
     policy:
       name: substituted
-      uid: b4bcf11d-b4c8-42d1-85eb-7ac32fa081db
+      uid: f51ab11d-3c8a-4421-89ab-5b30f27bb5f5
     target:
       clusterAPI: {}
       minorUpgrade: Allow
       version: v1.34.2
   status:
     actions:
-    - at: "2027-01-01T00:16:21Z"
+    - at: "2027-01-01T00:24:47Z"
       automatic: true
       by: windlass-hub
       message: provider/shop/stand-in goes first, with the soak and the checks of
@@ -4020,30 +4013,30 @@ hub:
       reason: no canary is available
       verb: UpgradeNow
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
+      message: wave canaries has 0 of 1 approvals for plan 25d22c06bba5
       observedGeneration: 1
       reason: AwaitingApproval
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:21Z"
-      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
+    - lastTransitionTime: "2027-01-01T00:24:47Z"
+      message: wave canaries has 0 of 1 approvals for plan 25d22c06bba5
       observedGeneration: 1
       reason: AwaitingApproval
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:21Z"
-      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
+    - lastTransitionTime: "2027-01-01T00:24:47Z"
+      message: wave canaries has 0 of 1 approvals for plan 25d22c06bba5
       observedGeneration: 1
       reason: AwaitingApproval
       status: "True"
       type: Stalled
-    digest: 6c44cd7590316c47eaf33553c7d8c9ad88aa59f5273e22e50268e0793ccef2fc
+    digest: 25d22c06bba59ab00e239600c607d7778caddfce1ca14ad71b418a33be622bac
     observedGeneration: 1
     phase: AwaitingApproval
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 02fa668d45ab23cc05175d811fbdc30dbd5dee2595b27f7085a60ede5e8b834e
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: ef075ad97416dce5b5409744b23f8a2cdd9af8f01ad710e72f23e06df17da75a
       minor: 2
       standIn: provider/shop/stand-in
       total: 2
@@ -4054,9 +4047,9 @@ hub:
     total: 2
     until: act
     waiting:
-      message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
+      message: wave canaries has 0 of 1 approvals for plan 25d22c06bba5
       reason: AwaitingApproval
-      since: "2027-01-01T00:16:21Z"
+      since: "2027-01-01T00:24:47Z"
     wave: canaries
     waves:
     - approvals:
@@ -4069,9 +4062,9 @@ hub:
       phase: Waiting
       planned: 1
       waiting:
-        message: wave canaries has 0 of 1 approvals for plan 6c44cd759031
+        message: wave canaries has 0 of 1 approvals for plan 25d22c06bba5
         reason: AwaitingApproval
-        since: "2027-01-01T00:16:21Z"
+        since: "2027-01-01T00:24:47Z"
     - approvals:
         by:
         - approver
@@ -4085,25 +4078,25 @@ hub:
       waiting:
         message: wave canaries is not complete
         reason: WaitingForWave
-        since: "2027-01-01T00:16:21Z"
+        since: "2027-01-01T00:24:47Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-after-block
-    name: waits-after-block-cc851
+    name: waits-after-block-54931
     namespace: fleet
-    resourceVersion: "3200"
-    uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+    resourceVersion: "3215"
+    uid: 20fb6083-1232-44e8-b493-11b659088c40
   spec:
     number: 1
     policy:
       name: waits-after-block
-      uid: ca8b6716-50cc-42dd-8ccd-16b4ef32be93
+      uid: 45236ec9-23cd-4e30-bad3-b001bd0a386b
     step: true
     target:
       clusterAPI:
@@ -4116,41 +4109,41 @@ hub:
       version: v1.33.7
   status:
     actions:
-    - at: "2027-01-01T00:16:30Z"
+    - at: "2027-01-01T00:24:57Z"
       by: operator
       message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
       name: waits-after-block
       reason: wrong image
       reference: CHG0042
-      specHash: 51516d3cd04e349c
-      uid: c10ab9c1-b9fa-43c8-9d92-ec06340af04e
+      specHash: cb06ff71c5e4f6e0
+      uid: ed53d6c3-af2a-4dd3-b6eb-8f2f35b093aa
       verb: Cancel
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:30Z"
+    - lastTransitionTime: "2027-01-01T00:24:57Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:30Z"
+    - lastTransitionTime: "2027-01-01T00:24:57Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Stalled
-    digest: 7bb45a36d22af5ef6235daa87bd0eca78fc0b7ae3b6400812adf6033e4fd41ba
-    endedAt: "2027-01-01T00:16:30Z"
+    digest: c2425bd38fac1f6ffc953a9be2446d86e0e3abf4b219dfbc91f06d9021689c53
+    endedAt: "2027-01-01T00:24:58Z"
     observedGeneration: 1
     phase: Cancelled
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     progress: 0/1
@@ -4168,19 +4161,19 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-after-cancellation
-    name: waits-after-cancellation-49f8e
+    name: waits-after-cancellation-167e2
     namespace: fleet
-    resourceVersion: "3180"
-    uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+    resourceVersion: "3181"
+    uid: 75284447-1423-4084-9ab9-65bb790ad035
   spec:
     number: 1
     policy:
       name: waits-after-cancellation
-      uid: 964fa821-0b82-41e6-82c0-26e571e37f41
+      uid: 1c399199-ded6-4ffe-bcc1-7e7e893d3c93
     step: true
     target:
       clusterAPI:
@@ -4193,41 +4186,41 @@ hub:
       version: v1.33.7
   status:
     actions:
-    - at: "2027-01-01T00:16:29Z"
+    - at: "2027-01-01T00:24:55Z"
       by: operator
       message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
       name: waits-after-cancellation
       reason: wrong image
       reference: CHG0042
-      specHash: e039ee2ffcb0ef1e
-      uid: a8ef6a74-af54-4d4d-91ba-959d61f34308
+      specHash: d8c7a758b78b78d1
+      uid: 9c72c0f0-4181-4de5-bd9e-c7fb81610288
       verb: Cancel
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:55Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:55Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Stalled
-    digest: d5a03c8639c4fa845e7971eabf7c8c9a8ed7ead0dffe36fd0d52303c2a3c3bc8
-    endedAt: "2027-01-01T00:16:30Z"
+    digest: 8571c0a626487bbc7f3c4db9a1440422549210b4e8c7553b175e50eb20b3824b
+    endedAt: "2027-01-01T00:24:55Z"
     observedGeneration: 1
     phase: Cancelled
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     progress: 0/1
@@ -4245,21 +4238,21 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-blocked
-    name: waits-blocked-f2ed9
+    name: waits-blocked-ca10a
     namespace: fleet
     resourceVersion: "3140"
-    uid: a6f0ba4a-2120-4e45-a602-f1573327e87b
+    uid: 778304ad-abf7-4224-a87d-f01eff7948a9
   spec:
     number: 1
     policy:
       name: waits-blocked
-      uid: 56c92999-88b2-45f6-94d0-0ef7421b7640
+      uid: c6ff5d6a-6c9a-41a0-84be-65c74825f80c
     step: true
     target:
       clusterAPI:
@@ -4272,33 +4265,33 @@ hub:
       version: v1.33.7
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
         started
       observedGeneration: 1
       reason: VersionBlocked
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:54Z"
       message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
         started
       observedGeneration: 1
       reason: VersionBlocked
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:21Z"
+    - lastTransitionTime: "2027-01-01T00:24:48Z"
       message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
         started
       observedGeneration: 1
       reason: VersionBlocked
       status: "True"
       type: Stalled
-    digest: f80b4b94180231a0caa2cf215d82187c0681c3e8ebc61104132ae5849e189b24
+    digest: 570b32d296825bc5f28e28a64b579043eff78035f77ac5fa9d05e81e71fe234d
     observedGeneration: 1
     phase: Halted
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     progress: 0/1
@@ -4309,7 +4302,7 @@ hub:
       message: VersionCatalog waits-blocked blocks v1.33.7; 1 other cluster was not
         started
       reason: VersionBlocked
-      since: "2027-01-01T00:16:29Z"
+      since: "2027-01-01T00:24:54Z"
     wave: rest
     waves:
     - maxConcurrency: 1
@@ -4322,19 +4315,19 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-cancelled
-    name: waits-cancelled-bce3a
+    name: waits-cancelled-a5eb2
     namespace: fleet
-    resourceVersion: "3136"
-    uid: 28db363f-80d1-4447-892f-1575dada0d0d
+    resourceVersion: "3129"
+    uid: 5bea53c5-5f2c-4d00-98a1-05917c9fac4a
   spec:
     number: 1
     policy:
       name: waits-cancelled
-      uid: fabb8412-b270-46e7-bee1-e7f8b267aad2
+      uid: efd6e10b-2e79-44ad-ab91-180a2bc98921
     step: true
     target:
       clusterAPI:
@@ -4347,41 +4340,41 @@ hub:
       version: v1.33.7
   status:
     actions:
-    - at: "2027-01-01T00:16:29Z"
+    - at: "2027-01-01T00:24:54Z"
       by: operator
       message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
       name: waits-cancelled
       reason: wrong image
       reference: CHG0042
-      specHash: 12e551456696fde1
-      uid: 1abd2db4-67ca-43f4-ab4e-438f1973c872
+      specHash: 180d043659ecf8ff
+      uid: 83903156-2dec-4330-a5b2-1826e640851a
       verb: Cancel
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:54Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:54Z"
       message: 'cancelled by operator: wrong image'
       observedGeneration: 1
       reason: Cancelled
       status: "False"
       type: Stalled
-    digest: 1fe650ad61e30402e7e7da478a09ee0e71f39c08747ba6c554ef8072fe953576
-    endedAt: "2027-01-01T00:16:29Z"
+    digest: 3133c6461ea2353d597c0b4e79be5abd24e617a0c6cc5512e345b0f4d746a432
+    endedAt: "2027-01-01T00:24:54Z"
     observedGeneration: 1
     phase: Cancelled
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     progress: 0/1
@@ -4399,21 +4392,21 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-continued
-    name: waits-continued-278c3
+    name: waits-continued-f0c1b
     namespace: fleet
-    resourceVersion: "2942"
-    uid: 56228a43-a8cd-48c9-9a42-514322a7b4da
+    resourceVersion: "2976"
+    uid: e5acca17-5843-479b-a468-935e2624ef88
   spec:
     number: 1
     policy:
       name: waits-continued
-      uid: 62651dee-052e-43e0-bebf-e02d4f4ada72
+      uid: 4a76001d-e03a-4210-8ecb-1f66b3aef0ad
     step: true
     target:
       channel: 1.33-classic/stable
@@ -4426,37 +4419,37 @@ hub:
     caveat: the annotation fleet.windlass.dev/accept-unverified starts v1.33.9 without
       follow.after and follow.minAge
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: 8d37f1ee03de5aa36bcff3d3624e7fc11dca3e4821c434e6c0f8bac415c5cb13
-    eta: "2027-01-01T02:16:30Z"
-    nextCheckTime: "2027-01-01T00:26:22Z"
+    digest: 582182d299e8edeb2902ddeac6247b3502fa2ad839bfe49ed5ebb0a94c9976d4
+    eta: "2027-01-01T02:24:55Z"
+    nextCheckTime: "2027-01-01T00:34:49Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: ebb7fb0eaa7cf8fef90c98a4843475f52a7e74a25d0fed9488a21a0feae13dab
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: 9629dd0f4cb4cb9317ea0dfebd0b5e083d5c12878637acf0b4ef9d0428ba12c9
       patch: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:24:49Z"
     total: 1
     wave: rest
     waves:
@@ -4465,27 +4458,27 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:25Z"
+      startedAt: "2027-01-01T00:24:51Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-frozen
-    name: waits-frozen-7a139
+    name: waits-frozen-614e2
     namespace: fleet
-    resourceVersion: "2697"
-    uid: 6b5dd4a3-65f0-4f9f-baba-c1b72b89b59e
+    resourceVersion: "2854"
+    uid: c0ba85ae-f3e6-45b8-b71b-8b424aa77f32
   spec:
     number: 1
     policy:
       name: waits-frozen
-      uid: e5071353-9e28-4135-aec1-cbce2afa4459
+      uid: 917c19eb-cd8d-45f9-beff-246cb30d2975
     step: true
     target:
       clusterAPI:
@@ -4498,30 +4491,30 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 0 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 0 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:21Z"
+    - lastTransitionTime: "2027-01-01T00:24:48Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 0 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Stalled
-    digest: 3ea3cf9d096998ee14dfbadb05e65add7c61dfc2ce9f31fda37722cb023d38e9
+    digest: 20c1722f11214f6b806cc5940254530dd8ac94d6387fb74ee97be7483c615d23
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 7c5ede4bd7cf979003a3c5db66af53fdb3437ba6758464212fe070e5f567d815
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: c00b044a32c9c6713308f9b8dbdbdb2ab6d0be104a0835f8f7d5dba6dadc274a
       patch: 1
       total: 1
     progress: 0/1
@@ -4533,7 +4526,7 @@ hub:
       message: 'provider/shop/idle: frozen by Freeze "waits-frozen" (operator: "the
         policies below wait; see test/released/waits.go") until further notice'
       reason: Frozen
-      since: "2027-01-01T00:16:21Z"
+      since: "2027-01-01T00:24:48Z"
     wave: rest
     waves:
     - maxConcurrency: 1
@@ -4546,34 +4539,34 @@ hub:
         message: 'provider/shop/idle: frozen by Freeze "waits-frozen" (operator: "the
           policies below wait; see test/released/waits.go") until further notice'
         reason: Frozen
-        since: "2027-01-01T00:16:21Z"
+        since: "2027-01-01T00:24:48Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-halted
-    name: waits-halted-ff863
+    name: waits-halted-2896c
     namespace: fleet
-    resourceVersion: "3224"
-    uid: eb2e4c5d-82fe-4cd4-a52b-7f6ad54f0654
+    resourceVersion: "3183"
+    uid: 44691f7b-27bd-4db5-a172-98f0047ed377
   spec:
     number: 1
     policy:
       name: waits-halted
-      uid: 89b56e4e-8cad-4047-9b6b-cf29f138bb42
+      uid: a98111ea-5e8f-4a74-aefc-aad68509c8bc
     target:
       clusterAPI: {}
       minorUpgrade: Allow
       version: v1.34.3
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'canary provider/shop/waits-halted failed: another client set spec.version
         of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
         To keep that change, update spec.target of the policy. To overwrite it, stop
@@ -4582,7 +4575,7 @@ hub:
       reason: CanaryFailed
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:55Z"
       message: 'canary provider/shop/waits-halted failed: another client set spec.version
         of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
         To keep that change, update spec.target of the policy. To overwrite it, stop
@@ -4591,7 +4584,7 @@ hub:
       reason: CanaryFailed
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:55Z"
       message: 'canary provider/shop/waits-halted failed: another client set spec.version
         of CK8sControlPlane/waits-halted-cp to v1.33.4 after the hub wrote the target.
         To keep that change, update spec.target of the policy. To overwrite it, stop
@@ -4600,7 +4593,7 @@ hub:
       reason: CanaryFailed
       status: "True"
       type: Stalled
-    digest: cde84763403615a587b07aef7a7a5d71c4261d1d23e8c22ae88fd7a03ee03168
+    digest: a2f577b9a7bffe9e3cdf5144b06f901b30de799f92a536d9ae94972f3aa306d3
     failed: 1
     failing:
     - message: another client set spec.version of CK8sControlPlane/waits-halted-cp
@@ -4611,13 +4604,13 @@ hub:
     observedGeneration: 1
     phase: Halted
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 9eb2b970ac89ee2ea2058fd4c6149b6f98b73e6454567704ff56c757c6175c29
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: 1b3a6d856c9f9b0956ed96fd6d3d45dfa1bf93d6218912c6bd0293fe7a637422
       minor: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"canaries","maxConcurrency":1},{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:24:48Z"
     total: 1
     until: act
     waiting:
@@ -4626,7 +4619,7 @@ hub:
         To keep that change, update spec.target of the policy. To overwrite it, stop
         that client from managing the field, then retry the cluster'
       reason: CanaryFailed
-      since: "2027-01-01T00:16:29Z"
+      since: "2027-01-01T00:24:55Z"
     wave: canaries
     waves:
     - canary: true
@@ -4635,32 +4628,32 @@ hub:
       name: canaries
       phase: Halted
       planned: 1
-      startedAt: "2027-01-01T00:16:25Z"
-    - completedAt: "2027-01-01T00:16:22Z"
+      startedAt: "2027-01-01T00:24:51Z"
+    - completedAt: "2027-01-01T00:24:48Z"
       maxConcurrency: 1
       name: rest
       phase: Empty
-      startedAt: "2027-01-01T00:16:22Z"
+      startedAt: "2027-01-01T00:24:48Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-moved
-    name: waits-moved-135d9
+    name: waits-moved-6edf6
     namespace: fleet
-    resourceVersion: "2944"
-    uid: 6e699384-ff77-4ccd-8049-2c5fc1218158
+    resourceVersion: "2978"
+    uid: fb43ac24-f035-43f3-bbbe-07a8c60bde9a
   spec:
     number: 1
     policy:
       name: waits-moved
-      uid: ab8962bd-cada-489f-87e6-ca4459e397dd
+      uid: 61e78f40-42ad-4e5f-a929-c2234f29044c
     step: true
     target:
       channel: 1.33-classic/stable
@@ -4672,37 +4665,37 @@ hub:
     caveat: the annotation fleet.windlass.dev/accept-unverified starts v1.33.9 without
       follow.after and follow.minAge
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'wave rest: 0 of 1 clusters succeeded, 1 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: b81240abccaa162c3c50cbad412fb93be8e5c00f6fe7e95575ab24ab88768606
-    eta: "2027-01-01T02:16:30Z"
-    nextCheckTime: "2027-01-01T00:26:22Z"
+    digest: aec50f65bb92e4840ed4a8478f7e5c21b749d5ba8cb1bc645de6b42d48d701a9
+    eta: "2027-01-01T02:24:55Z"
+    nextCheckTime: "2027-01-01T00:34:49Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: fb00ac610ed8caf0c92c7783b6262c18ab94e97663a0ee14b61bf60c60d729ed
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: 6d2d1057991568e9f159b103100a9faa61367db404efa4818b24e3e048a15375
       patch: 1
       total: 1
     progress: 0/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:24:49Z"
     total: 1
     wave: rest
     waves:
@@ -4711,25 +4704,25 @@ hub:
       name: rest
       phase: Progressing
       planned: 1
-      startedAt: "2027-01-01T00:16:25Z"
+      startedAt: "2027-01-01T00:24:51Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:43Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: waits-staging
-    name: waits-staging-021e9
+    name: waits-staging-94607
     namespace: fleet
-    resourceVersion: "3303"
-    uid: a9df86af-5011-41d5-a894-012cdb1e9208
+    resourceVersion: "3322"
+    uid: a833bc88-c0c2-4d87-9f2f-0e820004feb2
   spec:
     number: 1
     policy:
       name: waits-staging
-      uid: 137425d0-b60f-4762-8ed5-316a4710f3d9
+      uid: 79981e24-8ab2-4ded-a2f6-c71cb41a049d
     step: true
     target:
       clusterAPI:
@@ -4747,67 +4740,67 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:41Z"
+    - lastTransitionTime: "2027-01-01T00:25:10Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:41Z"
+    - lastTransitionTime: "2027-01-01T00:25:10Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: 1 of 1 clusters succeeded
       observedGeneration: 1
       reason: Succeeded
       status: "False"
       type: Stalled
-    digest: b40de9ae2b70076f22cda6a3f5c93f689ecc72027eb62ed3ea4707ce5b5d4aea
+    digest: 3f9a754ec97bea9dd1f5899ddbf17eb46ef3eff537d34f1f228a0b756b76615f
     done: 1
-    endedAt: "2027-01-01T00:16:41Z"
+    endedAt: "2027-01-01T00:25:10Z"
     observedGeneration: 1
     phase: Succeeded
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: c116c72cc8a3d1789e6e7adb34faa0469e75cb4c7929ee0355bd607b89607476
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: 3b3c094b9b30d69aea544c7a5b6bb30cd913152f6db5c3620f5845703eb0e651
       patch: 1
       total: 1
     progress: 1/1
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:24Z"
+    startedAt: "2027-01-01T00:24:50Z"
     total: 1
     waves:
-    - closedAt: "2027-01-01T00:16:41Z"
-      completedAt: "2027-01-01T00:16:41Z"
+    - closedAt: "2027-01-01T00:25:10Z"
+      completedAt: "2027-01-01T00:25:10Z"
       maxConcurrency: 1
       name: rest
       phase: Succeeded
       planned: 1
-      startedAt: "2027-01-01T00:16:26Z"
+      startedAt: "2027-01-01T00:24:52Z"
       succeeded: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Rollout
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     finalizers:
     - fleet.windlass.dev/rollout
     generation: 1
     labels:
       fleet.windlass.dev/policy: waves
-    name: waves-a1dc2
+    name: waves-98a35
     namespace: fleet
-    resourceVersion: "2963"
-    uid: fb70a320-5539-4077-8efa-85dc103e862e
+    resourceVersion: "2649"
+    uid: ed427445-1d9d-4d13-8a62-914a6f8e7abb
   spec:
     number: 1
     policy:
       name: waves
-      uid: 1c6d5563-2152-49f1-849f-fcde5d3e4444
+      uid: db650bc5-da04-43f4-b31d-9d4bb489141c
     target:
       channel: 1.33-classic/stable
       version: v1.33.9
@@ -4819,39 +4812,39 @@ hub:
     - k8sd/shop/first
     - provider/shop/first
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave first: 0 of 4 clusters succeeded, 4 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave first: 0 of 4 clusters succeeded, 4 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'wave first: 0 of 4 clusters succeeded, 4 in progress'
       observedGeneration: 1
       reason: Progressing
       status: "False"
       type: Stalled
-    digest: f4dbc57221ba108e32f4d375ce6ea182fa9890dc122742ab6835c293bef4ea9a
-    eta: "2027-01-01T04:16:38Z"
-    nextCheckTime: "2027-01-01T00:26:22Z"
+    digest: 93571b52b723bfd506f38eaaf239050d62e8e08bca675c24541deac1776e9989
+    eta: "2027-01-01T04:25:01Z"
+    nextCheckTime: "2027-01-01T00:34:42Z"
     observedGeneration: 1
     phase: Progressing
     plan:
-      committedAt: "2027-01-01T00:16:19Z"
-      hash: ab9b9022eab90a6808fd6a22e0258a39ecd98482f6896d88e496ea8921eb5fe5
+      committedAt: "2027-01-01T00:24:41Z"
+      hash: e17537a45673d5c1b5d8534ec81ad691459fdbae7e8f3b1ce7e12c87c7a38252
       patch: 5
       total: 5
     progress: 0/5
     requestedBy:
     - windlass-test
     settings: '{"waves":[{"name":"first","maxConcurrency":4},{"name":"rest","maxConcurrency":1,"approvals":1}],"calendars":[{"name":"always","hash":"69b8ebb30443ad6d34f213011b1c34a1335538fbd06bb6f28138e1dc4e7edc83"}],"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"windlass-test"}'
-    startedAt: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:24:42Z"
     total: 5
     wave: first
     waves:
@@ -4860,7 +4853,7 @@ hub:
       name: first
       phase: Progressing
       planned: 4
-      startedAt: "2027-01-01T00:16:26Z"
+      startedAt: "2027-01-01T00:24:44Z"
     - approvals:
         by:
         - approver
@@ -4874,28 +4867,28 @@ hub:
       waiting:
         message: wave first is not complete
         reason: WaitingForWave
-        since: "2027-01-01T00:16:22Z"
+        since: "2027-01-01T00:24:42Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: canceled
-      fleet.windlass.dev/rollout: canceled-b52b2
+      fleet.windlass.dev/rollout: canceled-a2c0a
       fleet.windlass.dev/wave: rest
-    name: canceled-b52b2-d4325652ef
+    name: canceled-a2c0a-ba02437622
     namespace: fleet
-    resourceVersion: "2624"
-    uid: 256b9316-f2fc-49b0-8f1a-18b8708de62e
+    resourceVersion: "2719"
+    uid: c584052b-9eb0-4d32-bf5b-384344a27993
   spec:
     canary: false
     cluster:
       name: canceled
       namespace: shop
-      uid: 6216a088-3e72-45a1-8164-023b831b51fe
+      uid: 9b054842-2f3a-4b8e-9cbd-a44957d387ca
     from:
     - v1.33.4
     intent: Run
@@ -4913,11 +4906,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
     rollout:
-      name: canceled-b52b2
-      uid: 6de3c94c-5c7d-4e37-8945-1bf557a391ed
+      name: canceled-a2c0a
+      uid: 0061c5b6-ad2d-40e6-b3c8-ea64cbcdb44d
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -4932,24 +4925,24 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: k8sd-canceled-d4325652ef
-      uid: 0316a9d5-b828-470c-b49f-70cc355d0bba
+      name: k8sd-canceled-ba02437622
+      uid: 47b4cee3-ddf8-44b1-bd8c-e61080bee66c
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
@@ -4981,14 +4974,14 @@ hub:
     message: requesting the upgrade of CK8sControlPlane/canceled-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:20Z"
+    - grantedAt: "2027-01-01T00:24:46Z"
       kind: CK8sControlPlane
       name: canceled-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:20Z"
+        since: "2027-01-01T00:24:46Z"
         state: Sent
     - kind: MachineDeployment
       name: canceled-a
@@ -4997,9 +4990,9 @@ hub:
       total: 1
     phase: Progressing
     reason: Starting
-    runningSince: "2027-01-01T00:16:20Z"
-    since: "2027-01-01T00:16:20Z"
-    startedAt: "2027-01-01T00:16:20Z"
+    runningSince: "2027-01-01T00:24:46Z"
+    since: "2027-01-01T00:24:45Z"
+    startedAt: "2027-01-01T00:24:45Z"
     summary:
       cluster: k8sd/shop/canceled
       cp: 0/3
@@ -5011,22 +5004,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: committed
-      fleet.windlass.dev/rollout: committed-9f9d7
+      fleet.windlass.dev/rollout: committed-5cbdf
       fleet.windlass.dev/wave: rest
-    name: committed-9f9d7-f3c6e813ba
+    name: committed-5cbdf-5ee6ea5669
     namespace: fleet
-    resourceVersion: "2793"
-    uid: 7d632876-04eb-48df-b343-0ed6d00bd41c
+    resourceVersion: "2991"
+    uid: 15d5c7b9-76aa-4337-b24f-f28f8d5e79a2
   spec:
     canary: false
     cluster:
       name: committed
       namespace: shop
-      uid: baf08c9c-83f7-42eb-a192-100cb6a29ae8
+      uid: 4a90945f-0f82-4645-a49d-ca2f57f7b2b3
     clusterAPI: {}
     from:
     - v1.33.4
@@ -5045,14 +5038,14 @@ hub:
       version: v1.34.3
     position: 1
     predicted:
-      endAt: "2027-01-01T02:31:29Z"
-      startAt: "2027-01-01T00:16:19Z"
+      endAt: "2027-01-01T02:39:52Z"
+      startAt: "2027-01-01T00:24:42Z"
     repository:
       name: clusters
       syncTimeout: 15m0s
     rollout:
-      name: committed-9f9d7
-      uid: 72189d2f-a768-4aaf-98e3-4e0a6ada1b1a
+      name: committed-5cbdf
+      uid: ee09ebb7-97b4-41f3-ba28-5502f616a5c4
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5068,34 +5061,34 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-committed-f3c6e813ba
-      uid: 3f0c114d-38e4-48e7-a662-03ad70ed8afe
+      name: provider-committed-5ee6ea5669
+      uid: 4dac9c3c-9c5b-4daa-9e9c-bf438bd9494a
   status:
     claimed: true
     commit:
-      base: 7087711e683941924d0118c825512516ded8e728
-      hash: 30b5f80c4ed048a78b87e4e4954e2716f5a3926d
-      since: "2027-01-01T00:16:22Z"
+      base: 0c588db7ffe137c55d26065d020e4183ae3d93c3
+      hash: e6e2c703ea3d4738acabf43507216e8f349e8291
+      since: "2027-01-01T00:24:51Z"
       templates:
         CK8sControlPlane/committed-cp: committed-cp
         MachineDeployment/committed-a: committed-a,committed-a
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: waiting for the GitOps tool to apply commit e6e2c703ea3d of ClusterRepository
         clusters
       observedGeneration: 2
       reason: WaitingForSync
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:21Z"
-      message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
+    - lastTransitionTime: "2027-01-01T00:24:49Z"
+      message: waiting for the GitOps tool to apply commit e6e2c703ea3d of ClusterRepository
         clusters
       observedGeneration: 2
       reason: WaitingForSync
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: waiting for the GitOps tool to apply commit e6e2c703ea3d of ClusterRepository
         clusters
       observedGeneration: 2
       reason: WaitingForSync
@@ -5124,21 +5117,21 @@ hub:
       owner: committed-a
       state: Idle
     maxAttempts: 3
-    message: waiting for the GitOps tool to apply commit 30b5f80c4ed0 of ClusterRepository
+    message: waiting for the GitOps tool to apply commit e6e2c703ea3d of ClusterRepository
       clusters
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:21Z"
+    - grantedAt: "2027-01-01T00:24:50Z"
       kind: CK8sControlPlane
       name: committed-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:23Z"
+        since: "2027-01-01T00:24:51Z"
         state: Accepted
     - hold:
-        since: "2027-01-01T00:16:21Z"
+        since: "2027-01-01T00:24:50Z"
         state: Applied
       kind: MachineDeployment
       name: committed-a
@@ -5146,40 +5139,40 @@ hub:
       role: Workers
       total: 1
       write:
-        since: "2027-01-01T00:16:23Z"
+        since: "2027-01-01T00:24:51Z"
         state: Accepted
     phase: Progressing
     reason: WaitingForSync
-    runSeconds: 2
-    since: "2027-01-01T00:16:23Z"
-    startedAt: "2027-01-01T00:16:21Z"
+    runSeconds: 1
+    since: "2027-01-01T00:24:51Z"
+    startedAt: "2027-01-01T00:24:49Z"
     summary:
       cluster: provider/shop/committed
       cp: 0/3
       tries: 0/3
       workers: 0/1
-    until: "2027-01-01T00:31:22Z"
+    until: "2027-01-01T00:39:51Z"
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: ended
-      fleet.windlass.dev/rollout: ended-87ede
+      fleet.windlass.dev/rollout: ended-e1422
       fleet.windlass.dev/wave: rest
-    name: ended-87ede-d77e388c33
+    name: ended-e1422-2242a28cdd
     namespace: fleet
-    resourceVersion: "3261"
-    uid: 56965af0-f624-4844-a32d-47c12b1734b5
+    resourceVersion: "3280"
+    uid: 84736c9b-91b4-4265-9662-6d280d91a67e
   spec:
     canary: false
     cluster:
       name: ended
       namespace: shop
-      uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
+      uid: 31e03e85-4bc1-44f6-9b57-92b8911fd533
     from:
     - v1.33.4
     intent: Run
@@ -5197,11 +5190,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
     rollout:
-      name: ended-87ede
-      uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
+      name: ended-e1422
+      uid: d39d5413-df02-4fc2-b387-8a0f0ba68791
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5216,68 +5209,68 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: k8sd-ended-d77e388c33
-      uid: 473ad05e-3095-4ce6-ae56-9f2631f36419
+      name: k8sd-ended-2242a28cdd
+      uid: 3bfbaf95-c670-4f8e-8bd9-ace3bc15d37d
   status:
     attempts: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:36Z"
+    - lastTransitionTime: "2027-01-01T00:25:05Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:36Z"
+    - lastTransitionTime: "2027-01-01T00:25:05Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "False"
       type: Stalled
-    currentWindow: "2027-01-01T00:16:19Z"
-    endedAt: "2027-01-01T00:16:36Z"
-    lastProgressAt: "2027-01-01T00:16:25Z"
+    currentWindow: "2027-01-01T00:24:47Z"
+    endedAt: "2027-01-01T00:25:05Z"
+    lastProgressAt: "2027-01-01T00:24:55Z"
     machines:
     - architecture: amd64
       attempts: 1
-      endedAt: "2027-01-01T00:16:25Z"
+      endedAt: "2027-01-01T00:24:55Z"
       kubelet: v1.33.9
       name: ended-a-0
       owner: ended-a
       release: channel=1.33-classic/stable
-      startedAt: "2027-01-01T00:16:24Z"
+      startedAt: "2027-01-01T00:24:54Z"
       state: Idle
     - architecture: amd64
       attempts: 1
-      endedAt: "2027-01-01T00:16:22Z"
+      endedAt: "2027-01-01T00:24:53Z"
       kubelet: v1.33.9
       name: ended-cp-2
       owner: ended-cp
       release: channel=1.33-classic/stable
-      startedAt: "2027-01-01T00:16:21Z"
+      startedAt: "2027-01-01T00:24:52Z"
       state: Idle
     - architecture: amd64
       attempts: 1
-      endedAt: "2027-01-01T00:16:21Z"
+      endedAt: "2027-01-01T00:24:50Z"
       kubelet: v1.33.9
       name: ended-cp-1
       owner: ended-cp
       release: channel=1.33-classic/stable
-      startedAt: "2027-01-01T00:16:20Z"
+      startedAt: "2027-01-01T00:24:49Z"
       state: Idle
     - architecture: amd64
       attempts: 1
-      endedAt: "2027-01-01T00:16:20Z"
+      endedAt: "2027-01-01T00:24:48Z"
       kubelet: v1.33.9
       name: ended-cp-0
       owner: ended-cp
       release: channel=1.33-classic/stable
-      startedAt: "2027-01-01T00:16:19Z"
+      startedAt: "2027-01-01T00:24:47Z"
       state: Idle
     maxAttempts: 3
     message: 'verified in two reads; evidence: kubelet versions'
@@ -5286,34 +5279,34 @@ hub:
     - done: 3
       evidence:
       - source: Kubelets
-      grantedAt: "2027-01-01T00:16:19Z"
+      grantedAt: "2027-01-01T00:24:47Z"
       kind: CK8sControlPlane
       name: ended-cp
       phase: Succeeded
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:19Z"
+        since: "2027-01-01T00:24:47Z"
         state: Applied
     - done: 1
       evidence:
       - source: Kubelets
-      grantedAt: "2027-01-01T00:16:23Z"
+      grantedAt: "2027-01-01T00:24:53Z"
       kind: MachineDeployment
       name: ended-a
       phase: Succeeded
       role: Workers
       total: 1
       write:
-        since: "2027-01-01T00:16:23Z"
+        since: "2027-01-01T00:24:53Z"
         state: Applied
     phase: Succeeded
-    provenSince: "2027-01-01T00:16:26Z"
+    provenSince: "2027-01-01T00:24:55Z"
     reason: Proven
-    runSeconds: 11
+    runSeconds: 10
     settled: true
-    since: "2027-01-01T00:16:36Z"
-    startedAt: "2027-01-01T00:16:18Z"
+    since: "2027-01-01T00:25:05Z"
+    startedAt: "2027-01-01T00:24:46Z"
     summary:
       cluster: k8sd/shop/ended
       cp: 3/3
@@ -5328,22 +5321,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:44Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: imaged
-      fleet.windlass.dev/rollout: imaged-61d24
+      fleet.windlass.dev/rollout: imaged-97ba6
       fleet.windlass.dev/wave: rest
-    name: imaged-61d24-734fb4e675
+    name: imaged-97ba6-9e416decad
     namespace: fleet
-    resourceVersion: "3051"
-    uid: 530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611
+    resourceVersion: "2988"
+    uid: 4436f419-8203-4faf-a051-804b2a7da597
   spec:
     canary: false
     cluster:
       name: imaged
       namespace: shop
-      uid: fc64cdb3-20f4-456f-91bb-9560d5fb7255
+      uid: 27895be2-4e26-484d-b5e7-afdf72eec2db
     clusterAPI:
       variables:
       - name: image
@@ -5365,11 +5358,11 @@ hub:
       version: v1.33.4
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:29Z"
-      startAt: "2027-01-01T00:16:19Z"
+      endAt: "2027-01-01T02:24:54Z"
+      startAt: "2027-01-01T00:24:44Z"
     rollout:
-      name: imaged-61d24
-      uid: c449a9e9-18df-4d37-be57-0e5f2f6f8a47
+      name: imaged-97ba6
+      uid: 9441826a-5908-471d-86f2-cf1e1780b7c7
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5389,12 +5382,12 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-imaged-734fb4e675
-      uid: 3968ee44-cfda-4c6b-bb84-7e1d68b5ffa3
+      name: provider-imaged-9e416decad
+      uid: 6d9f6abc-f1e3-42b0-a8a9-83708f5bfe4b
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'ClusterClass standard ignores variable image: the templates of CK8sControlPlane/imaged-cp
         still have "image-june", so it keeps its node image. Correct the patches of
         the ClusterClass, or target.clusterAPI.variables. If no template is meant
@@ -5404,7 +5397,7 @@ hub:
       reason: ReplacementBlocked
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:23Z"
+    - lastTransitionTime: "2027-01-01T00:24:48Z"
       message: 'ClusterClass standard ignores variable image: the templates of CK8sControlPlane/imaged-cp
         still have "image-june", so it keeps its node image. Correct the patches of
         the ClusterClass, or target.clusterAPI.variables. If no template is meant
@@ -5414,7 +5407,7 @@ hub:
       reason: ReplacementBlocked
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'ClusterClass standard ignores variable image: the templates of CK8sControlPlane/imaged-cp
         still have "image-june", so it keeps its node image. Correct the patches of
         the ClusterClass, or target.clusterAPI.variables. If no template is meant
@@ -5453,18 +5446,18 @@ hub:
       change, remove the annotation windlass.dev/previous-variables from the Cluster'
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:25Z"
+    - grantedAt: "2027-01-01T00:24:49Z"
       kind: CK8sControlPlane
       name: imaged-cp
       phase: Progressing
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:26Z"
+        since: "2027-01-01T00:24:50Z"
         state: Applied
       written: true
     - hold:
-        since: "2027-01-01T00:16:25Z"
+        since: "2027-01-01T00:24:49Z"
         state: Applied
       kind: MachineDeployment
       name: imaged-a
@@ -5472,14 +5465,14 @@ hub:
       role: Workers
       total: 1
       write:
-        since: "2027-01-01T00:16:26Z"
+        since: "2027-01-01T00:24:50Z"
         state: Applied
       written: true
     phase: Progressing
     reason: ReplacementBlocked
-    runningSince: "2027-01-01T00:16:24Z"
-    since: "2027-01-01T00:16:26Z"
-    startedAt: "2027-01-01T00:16:23Z"
+    runningSince: "2027-01-01T00:24:48Z"
+    since: "2027-01-01T00:24:50Z"
+    startedAt: "2027-01-01T00:24:48Z"
     summary:
       cluster: provider/shop/imaged
       cp: 0/3
@@ -5491,146 +5484,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:27Z"
+    creationTimestamp: "2027-01-01T00:24:43Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-0bf9c
-      fleet.windlass.dev/wave: canaries
-    name: recovered-0bf9c-3eb4dc6c43
-    namespace: fleet
-    resourceVersion: "3046"
-    uid: 990915c0-06c2-4066-b3f3-7f5db7958b7e
-  spec:
-    canary: true
-    cluster:
-      name: canary
-      namespace: shop
-      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Wait
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: canary-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    - kind: MachineDeployment
-      name: canary-a
-      role: Workers
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
-    position: 2
-    rollout:
-      name: recovered-0bf9c
-      uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: canaries
-    workloadCluster:
-      name: provider-canary-3eb4dc6c43
-      uid: 3e10da21-6488-4b58-923f-83422c392604
-  status:
-    conditions:
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/canary-cp
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-cp-0
-      owner: canary-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-cp-1
-      owner: canary-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-cp-2
-      owner: canary-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: canary-a-0
-      owner: canary-a
-      state: Idle
-    maxAttempts: 3
-    message: waiting for its turn in the wave
-    observedGeneration: 1
-    owners:
-    - kind: CK8sControlPlane
-      name: canary-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-    - kind: MachineDeployment
-      name: canary-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Pending
-    reason: Waiting
-    settled: true
-    since: "2027-01-01T00:16:27Z"
-    summary:
-      cluster: provider/shop/canary
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:27Z"
-    generation: 1
-    labels:
-      fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-0bf9c
+      fleet.windlass.dev/rollout: recovered-af86f
       fleet.windlass.dev/wave: rest
-    name: recovered-0bf9c-5f49e56bf2
+    name: recovered-af86f-a5a137ee46
     namespace: fleet
-    resourceVersion: "3045"
-    uid: f9a03482-e4fb-49cf-88e9-64447d94c71d
+    resourceVersion: "2615"
+    uid: 72b7ce0c-e095-4fa7-9b43-655e15a725af
   spec:
     canary: false
     cluster:
       name: production
       namespace: shop
-      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
+      uid: 07ea7ea2-9edc-4876-8660-176533c3fc2e
     clusterAPI: {}
     from:
     - v1.33.4
@@ -5640,17 +5509,17 @@ hub:
     - kind: CK8sControlPlane
       name: production-cp
       role: ControlPlane
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
     - kind: MachineDeployment
       name: production-a
       role: Workers
-      target: clusterAPI=v1.34.2
-      version: v1.34.2
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
     position: 3
     rollout:
-      name: recovered-0bf9c
-      uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
+      name: recovered-af86f
+      uid: 89a6975c-5ecd-479b-8293-301825c59f3c
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5666,23 +5535,23 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-production-5f49e56bf2
-      uid: 3d66c9aa-e8f2-4c1c-a2be-b4ef67b0aa10
+      name: provider-production-a5a137ee46
+      uid: a93f3b6a-87c8-41ba-b38a-e2ba134f42b2
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -5727,7 +5596,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:27Z"
+    since: "2027-01-01T00:24:43Z"
     summary:
       cluster: provider/shop/production
       cp: 0/3
@@ -5739,22 +5608,419 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:27Z"
-    generation: 2
+    creationTimestamp: "2027-01-01T00:24:43Z"
+    generation: 3
     labels:
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-0bf9c
-      fleet.windlass.dev/wave: recovery
-    name: recovered-0bf9c-a785ab1ecf
+      fleet.windlass.dev/rollout: recovered-af86f
+      fleet.windlass.dev/wave: canaries
+    name: recovered-af86f-bab5c51d3c
     namespace: fleet
-    resourceVersion: "3114"
-    uid: fd6bf311-3536-43cf-8d7d-b4873523ee74
+    resourceVersion: "3061"
+    uid: cc1107f6-8dea-4208-b7e4-d41c059177de
   spec:
     canary: true
     cluster:
       name: broken
       namespace: shop
-      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
+      uid: c9caeca4-af51-4d8e-bd87-cf0d22bd08ef
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Withdraw
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: broken-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    - kind: MachineDeployment
+      name: broken-a
+      role: Workers
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:24:53Z"
+      startAt: "2027-01-01T00:24:43Z"
+    rollout:
+      name: recovered-af86f
+      uid: 89a6975c-5ecd-479b-8293-301825c59f3c
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: canaries
+    workloadCluster:
+      name: provider-broken-bab5c51d3c
+      uid: b93dcd99-c167-408e-a1b1-9a000edbe4af
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
+      message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
+        after the hub wrote the target. To keep that change, update spec.target of
+        the policy. To overwrite it, stop that client from managing the field, then
+        retry the cluster
+      observedGeneration: 3
+      reason: ChangedByOther
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:24:51Z"
+      message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
+        after the hub wrote the target. To keep that change, update spec.target of
+        the policy. To overwrite it, stop that client from managing the field, then
+        retry the cluster
+      observedGeneration: 3
+      reason: ChangedByOther
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:24:51Z"
+      message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
+        after the hub wrote the target. To keep that change, update spec.target of
+        the policy. To overwrite it, stop that client from managing the field, then
+        retry the cluster
+      observedGeneration: 3
+      reason: ChangedByOther
+      status: "True"
+      type: Stalled
+    currentMachine: CK8sControlPlane/broken-cp
+    endedAt: "2027-01-01T00:24:51Z"
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-cp-0
+      owner: broken-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-cp-1
+      owner: broken-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-cp-2
+      owner: broken-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: broken-a-0
+      owner: broken-a
+      state: Idle
+    maxAttempts: 3
+    message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
+      after the hub wrote the target. To keep that change, update spec.target of the
+      policy. To overwrite it, stop that client from managing the field, then retry
+      the cluster
+    observedGeneration: 3
+    owners:
+    - grantedAt: "2027-01-01T00:24:48Z"
+      kind: CK8sControlPlane
+      name: broken-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:24:51Z"
+        state: Reverted
+      written: true
+    - kind: MachineDeployment
+      name: broken-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Failed
+    reason: ChangedByOther
+    runSeconds: 3
+    settled: true
+    since: "2027-01-01T00:24:51Z"
+    startedAt: "2027-01-01T00:24:48Z"
+    stopped: true
+    summary:
+      cluster: provider/shop/broken
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: act
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+      fleet.windlass.dev/predicted-generation: "2"
+    creationTimestamp: "2027-01-01T00:24:43Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: recovered
+      fleet.windlass.dev/rollout: recovered-af86f
+      fleet.windlass.dev/wave: canaries
+    name: recovered-af86f-bd6e44bab1
+    namespace: fleet
+    resourceVersion: "3022"
+    uid: 64e8dfe4-982c-44ed-931d-5b36ae9713f7
+  spec:
+    canary: true
+    cluster:
+      name: canary
+      namespace: shop
+      uid: c79d55de-d8f0-40eb-8bd3-3e2707fdda62
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: canary-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    - kind: MachineDeployment
+      name: canary-a
+      role: Workers
+      target: clusterAPI=v1.34.1
+      version: v1.34.1
+    position: 2
+    rollout:
+      name: recovered-af86f
+      uid: 89a6975c-5ecd-479b-8293-301825c59f3c
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: canaries
+    workloadCluster:
+      name: provider-canary-bd6e44bab1
+      uid: 18a043ac-a57f-4d18-87c8-1710903f4b8d
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 2
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 2
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:24:44Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 2
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/canary-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-cp-0
+      owner: canary-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-cp-1
+      owner: canary-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-cp-2
+      owner: canary-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: canary-a-0
+      owner: canary-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 2
+    owners:
+    - kind: CK8sControlPlane
+      name: canary-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: canary-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:24:44Z"
+    summary:
+      cluster: provider/shop/canary
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:24:52Z"
+    generation: 1
+    labels:
+      fleet.windlass.dev/policy: recovered
+      fleet.windlass.dev/rollout: recovered-c2f10
+      fleet.windlass.dev/wave: rest
+    name: recovered-c2f10-a5a137ee46
+    namespace: fleet
+    resourceVersion: "3041"
+    uid: 5c386673-4c54-4ae7-a347-592a5b203c5f
+  spec:
+    canary: false
+    cluster:
+      name: production
+      namespace: shop
+      uid: 07ea7ea2-9edc-4876-8660-176533c3fc2e
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Wait
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: production-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
+    - kind: MachineDeployment
+      name: production-a
+      role: Workers
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
+    position: 3
+    rollout:
+      name: recovered-c2f10
+      uid: 7671300a-2db5-4850-b820-e301f947dcf0
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: rest
+    workloadCluster:
+      name: provider-production-a5a137ee46
+      uid: a93f3b6a-87c8-41ba-b38a-e2ba134f42b2
+  status:
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
+      message: waiting for its turn in the wave
+      observedGeneration: 1
+      reason: Waiting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/production-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-cp-0
+      owner: production-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-cp-1
+      owner: production-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-cp-2
+      owner: production-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: production-a-0
+      owner: production-a
+      state: Idle
+    maxAttempts: 3
+    message: waiting for its turn in the wave
+    observedGeneration: 1
+    owners:
+    - kind: CK8sControlPlane
+      name: production-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+    - kind: MachineDeployment
+      name: production-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Pending
+    reason: Waiting
+    settled: true
+    since: "2027-01-01T00:24:52Z"
+    summary:
+      cluster: provider/shop/production
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:24:52Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: recovered
+      fleet.windlass.dev/rollout: recovered-c2f10
+      fleet.windlass.dev/wave: recovery
+    name: recovered-c2f10-bab5c51d3c
+    namespace: fleet
+    resourceVersion: "3107"
+    uid: 151dcbc9-408c-47e5-bb0a-8c1c3a9ced89
+  spec:
+    canary: true
+    cluster:
+      name: broken
+      namespace: shop
+      uid: c9caeca4-af51-4d8e-bd87-cf0d22bd08ef
     clusterAPI: {}
     from:
     - v1.33.4
@@ -5774,8 +6040,8 @@ hub:
     position: 1
     repair: true
     rollout:
-      name: recovered-0bf9c
-      uid: 9db2cdba-ff69-4d9d-97ca-274d5c9a575a
+      name: recovered-c2f10
+      uid: 7671300a-2db5-4850-b820-e301f947dcf0
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5791,24 +6057,24 @@ hub:
       workersWithin: 24h0m0s
     wave: recovery
     workloadCluster:
-      name: provider-broken-a785ab1ecf
-      uid: 0600b1bf-2032-4ee5-b035-ca78186bf8ab
+      name: provider-broken-bab5c51d3c
+      uid: b93dcd99-c167-408e-a1b1-9a000edbe4af
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
       message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
       observedGeneration: 2
       reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:28Z"
+    - lastTransitionTime: "2027-01-01T00:24:53Z"
       message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
       observedGeneration: 2
       reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:27Z"
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
       message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
       observedGeneration: 2
       reason: Starting
@@ -5840,14 +6106,14 @@ hub:
     message: requesting the upgrade of CK8sControlPlane/broken-cp to v1.34.2
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:28Z"
+    - grantedAt: "2027-01-01T00:24:54Z"
       kind: CK8sControlPlane
       name: broken-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:28Z"
+        since: "2027-01-01T00:24:54Z"
         state: Sent
     - kind: MachineDeployment
       name: broken-a
@@ -5856,9 +6122,9 @@ hub:
       total: 1
     phase: Progressing
     reason: Starting
-    runningSince: "2027-01-01T00:16:28Z"
-    since: "2027-01-01T00:16:28Z"
-    startedAt: "2027-01-01T00:16:28Z"
+    runningSince: "2027-01-01T00:24:54Z"
+    since: "2027-01-01T00:24:53Z"
+    startedAt: "2027-01-01T00:24:53Z"
     summary:
       cluster: provider/shop/broken
       cp: 0/3
@@ -5870,23 +6136,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-      fleet.windlass.dev/predicted-generation: "2"
-    creationTimestamp: "2027-01-01T00:16:19Z"
-    generation: 2
+    creationTimestamp: "2027-01-01T00:24:52Z"
+    generation: 1
     labels:
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-2c445
+      fleet.windlass.dev/rollout: recovered-c2f10
       fleet.windlass.dev/wave: canaries
-    name: recovered-2c445-3eb4dc6c43
+    name: recovered-c2f10-bd6e44bab1
     namespace: fleet
-    resourceVersion: "3053"
-    uid: 5fdf4fcf-1e84-46d5-b529-052fb28a322b
+    resourceVersion: "3048"
+    uid: 4390ab86-7966-4c67-a0e0-d7411c681425
   spec:
     canary: true
     cluster:
       name: canary
       namespace: shop
-      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
+      uid: c79d55de-d8f0-40eb-8bd3-3e2707fdda62
     clusterAPI: {}
     from:
     - v1.33.4
@@ -5896,17 +6161,17 @@ hub:
     - kind: CK8sControlPlane
       name: canary-cp
       role: ControlPlane
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
     - kind: MachineDeployment
       name: canary-a
       role: Workers
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
+      target: clusterAPI=v1.34.2
+      version: v1.34.2
     position: 2
     rollout:
-      name: recovered-2c445
-      uid: d9dab969-8403-4393-b666-7be24832d64e
+      name: recovered-c2f10
+      uid: 7671300a-2db5-4850-b820-e301f947dcf0
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -5922,25 +6187,25 @@ hub:
       workersWithin: 24h0m0s
     wave: canaries
     workloadCluster:
-      name: provider-canary-3eb4dc6c43
-      uid: 3e10da21-6488-4b58-923f-83422c392604
+      name: provider-canary-bd6e44bab1
+      uid: 18a043ac-a57f-4d18-87c8-1710903f4b8d
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
       message: waiting for its turn in the wave
-      observedGeneration: 2
+      observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
       message: waiting for its turn in the wave
-      observedGeneration: 2
+      observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:52Z"
       message: waiting for its turn in the wave
-      observedGeneration: 2
+      observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Stalled
@@ -5968,7 +6233,7 @@ hub:
       state: Idle
     maxAttempts: 3
     message: waiting for its turn in the wave
-    observedGeneration: 2
+    observedGeneration: 1
     owners:
     - kind: CK8sControlPlane
       name: canary-cp
@@ -5983,7 +6248,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:19Z"
+    since: "2027-01-01T00:24:52Z"
     summary:
       cluster: provider/shop/canary
       cp: 0/3
@@ -5995,294 +6260,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
-    generation: 1
-    labels:
-      fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-2c445
-      fleet.windlass.dev/wave: rest
-    name: recovered-2c445-5f49e56bf2
-    namespace: fleet
-    resourceVersion: "2526"
-    uid: da523bf6-d162-4ab4-ac8a-3cf8dc86fc4d
-  spec:
-    canary: false
-    cluster:
-      name: production
-      namespace: shop
-      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Wait
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: production-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
-    - kind: MachineDeployment
-      name: production-a
-      role: Workers
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
-    position: 3
-    rollout:
-      name: recovered-2c445
-      uid: d9dab969-8403-4393-b666-7be24832d64e
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: rest
-    workloadCluster:
-      name: provider-production-5f49e56bf2
-      uid: 3d66c9aa-e8f2-4c1c-a2be-b4ef67b0aa10
-  status:
-    conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: waiting for its turn in the wave
-      observedGeneration: 1
-      reason: Waiting
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/production-cp
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-cp-0
-      owner: production-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-cp-1
-      owner: production-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-cp-2
-      owner: production-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: production-a-0
-      owner: production-a
-      state: Idle
-    maxAttempts: 3
-    message: waiting for its turn in the wave
-    observedGeneration: 1
-    owners:
-    - kind: CK8sControlPlane
-      name: production-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-    - kind: MachineDeployment
-      name: production-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Pending
-    reason: Waiting
-    settled: true
-    since: "2027-01-01T00:16:19Z"
-    summary:
-      cluster: provider/shop/production
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
-    generation: 3
-    labels:
-      fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-2c445
-      fleet.windlass.dev/wave: canaries
-    name: recovered-2c445-a785ab1ecf
-    namespace: fleet
-    resourceVersion: "3077"
-    uid: 15b9fb4c-53fa-426c-b41e-40dea5e0ff18
-  spec:
-    canary: true
-    cluster:
-      name: broken
-      namespace: shop
-      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Withdraw
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: broken-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
-    - kind: MachineDeployment
-      name: broken-a
-      role: Workers
-      target: clusterAPI=v1.34.1
-      version: v1.34.1
-    position: 1
-    predicted:
-      endAt: "2027-01-01T02:16:29Z"
-      startAt: "2027-01-01T00:16:19Z"
-    rollout:
-      name: recovered-2c445
-      uid: d9dab969-8403-4393-b666-7be24832d64e
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: canaries
-    workloadCluster:
-      name: provider-broken-a785ab1ecf
-      uid: 0600b1bf-2032-4ee5-b035-ca78186bf8ab
-  status:
-    conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
-      message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
-        after the hub wrote the target. To keep that change, update spec.target of
-        the policy. To overwrite it, stop that client from managing the field, then
-        retry the cluster
-      observedGeneration: 3
-      reason: ChangedByOther
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:26Z"
-      message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
-        after the hub wrote the target. To keep that change, update spec.target of
-        the policy. To overwrite it, stop that client from managing the field, then
-        retry the cluster
-      observedGeneration: 3
-      reason: ChangedByOther
-      status: "False"
-      type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:26Z"
-      message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
-        after the hub wrote the target. To keep that change, update spec.target of
-        the policy. To overwrite it, stop that client from managing the field, then
-        retry the cluster
-      observedGeneration: 3
-      reason: ChangedByOther
-      status: "True"
-      type: Stalled
-    currentMachine: CK8sControlPlane/broken-cp
-    endedAt: "2027-01-01T00:16:26Z"
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-cp-0
-      owner: broken-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-cp-1
-      owner: broken-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-cp-2
-      owner: broken-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: broken-a-0
-      owner: broken-a
-      state: Idle
-    maxAttempts: 3
-    message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
-      after the hub wrote the target. To keep that change, update spec.target of the
-      policy. To overwrite it, stop that client from managing the field, then retry
-      the cluster
-    observedGeneration: 3
-    owners:
-    - grantedAt: "2027-01-01T00:16:23Z"
-      kind: CK8sControlPlane
-      name: broken-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-      write:
-        since: "2027-01-01T00:16:26Z"
-        state: Reverted
-      written: true
-    - kind: MachineDeployment
-      name: broken-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Failed
-    reason: ChangedByOther
-    runSeconds: 3
-    settled: true
-    since: "2027-01-01T00:16:26Z"
-    startedAt: "2027-01-01T00:16:23Z"
-    stopped: true
-    summary:
-      cluster: provider/shop/broken
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: act
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: rejected
-      fleet.windlass.dev/rollout: rejected-4cb50
+      fleet.windlass.dev/rollout: rejected-a139a
       fleet.windlass.dev/wave: rest
-    name: rejected-4cb50-3f9a8ed87f
+    name: rejected-a139a-70950cf7c1
     namespace: fleet
-    resourceVersion: "2436"
-    uid: 21ad9761-8d69-4fc2-a9ae-7c5db0e092e5
+    resourceVersion: "2459"
+    uid: a47fae02-c5f8-43dd-91b7-e9f568f02dca
   spec:
     canary: false
     cluster:
       name: rejected
       namespace: shop
-      uid: 93305f3a-0544-4853-8398-73a816515b34
+      uid: 3ae6e1c5-c38a-48d7-a87b-0fe7dd76d905
     from:
     - v1.33.4
     intent: Wait
@@ -6300,11 +6293,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
     rollout:
-      name: rejected-4cb50
-      uid: 615bbd83-18a7-4a8a-88d0-d2442cb10533
+      name: rejected-a139a
+      uid: 9543666a-490b-4486-a439-5090b3601990
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -6319,23 +6312,23 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: beside-rejected-3f9a8ed87f
-      uid: 070f82d1-4d12-4b77-b74d-fbc5ecfc7eb5
+      name: beside-rejected-70950cf7c1
+      uid: beb870cf-a914-4304-8f41-26ccae32e6c9
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -6380,7 +6373,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:18Z"
+    since: "2027-01-01T00:24:41Z"
     summary:
       cluster: beside/shop/rejected
       cp: 0/3
@@ -6392,22 +6385,155 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: replaced
+      fleet.windlass.dev/rollout: replaced-97d5e
+      fleet.windlass.dev/wave: canaries
+    name: replaced-97d5e-29737c5242
+    namespace: fleet
+    resourceVersion: "2859"
+    uid: 0e2673d7-6cff-4649-9ee0-a96119e4d46b
+  spec:
+    canary: true
+    cluster:
+      name: replaced
+      namespace: shop
+      uid: 2d07aeac-d189-4c8e-aa9e-d4e2325b4c37
+    clusterAPI: {}
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: provider
+    owners:
+    - kind: CK8sControlPlane
+      name: replaced-cp
+      role: ControlPlane
+      target: clusterAPI=v1.34.3
+      version: v1.34.3
+    - kind: MachineDeployment
+      name: replaced-a
+      role: Workers
+      target: clusterAPI=v1.34.3
+      version: v1.34.3
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
+    rollout:
+      name: replaced-97d5e
+      uid: 94b5dd3e-0989-45fb-9963-a5cded7f7c43
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 30m0s
+      singleControlPlane: Refuse
+      workersWithin: 24h0m0s
+    wave: canaries
+    workloadCluster:
+      name: provider-replaced-29737c5242
+      uid: 5add1d98-512a-492c-aad9-766f1aec19c5
+  status:
+    claimed: true
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:24:48Z"
+      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+      observedGeneration: 2
+      reason: Starting
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+      observedGeneration: 2
+      reason: Starting
+      status: "False"
+      type: Stalled
+    currentMachine: CK8sControlPlane/replaced-cp
+    machines:
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: replaced-cp-0
+      owner: replaced-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: replaced-cp-1
+      owner: replaced-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: replaced-cp-2
+      owner: replaced-cp
+      state: Idle
+    - architecture: amd64
+      kubelet: v1.33.4
+      name: replaced-a-0
+      owner: replaced-a
+      state: Idle
+    maxAttempts: 3
+    message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
+    observedGeneration: 2
+    owners:
+    - grantedAt: "2027-01-01T00:24:48Z"
+      kind: CK8sControlPlane
+      name: replaced-cp
+      phase: Pending
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:24:48Z"
+        state: Sent
+    - kind: MachineDeployment
+      name: replaced-a
+      phase: Pending
+      role: Workers
+      total: 1
+    phase: Progressing
+    reason: Starting
+    runningSince: "2027-01-01T00:24:48Z"
+    since: "2027-01-01T00:24:48Z"
+    startedAt: "2027-01-01T00:24:48Z"
+    summary:
+      cluster: provider/shop/replaced
+      cp: 0/3
+      tries: 0/3
+      workers: 0/1
+    until: event
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: replaced
-      fleet.windlass.dev/rollout: replaced-ab3f7
+      fleet.windlass.dev/rollout: replaced-97d5e
       fleet.windlass.dev/wave: rest
-    name: replaced-ab3f7-43d405794d
+    name: replaced-97d5e-43392cac50
     namespace: fleet
-    resourceVersion: "2496"
-    uid: 3dcef05d-c7d9-40de-84e1-9290356ebce9
+    resourceVersion: "2479"
+    uid: a796bef6-c7c7-479d-9d4f-76c2d1dc00d9
   spec:
     canary: false
     cluster:
       name: queued
       namespace: shop
-      uid: dca2e630-6d5b-47a3-a06e-b2b69de10465
+      uid: c41ddfb1-1067-42b9-8947-834dfe8e6aef
     clusterAPI: {}
     from:
     - v1.33.4
@@ -6426,8 +6552,8 @@ hub:
       version: v1.34.3
     position: 2
     rollout:
-      name: replaced-ab3f7
-      uid: 12dc41d9-2b28-4542-a07e-139e0006c2e4
+      name: replaced-97d5e
+      uid: 94b5dd3e-0989-45fb-9963-a5cded7f7c43
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -6443,23 +6569,23 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-queued-43d405794d
-      uid: 121dc076-bba2-4756-955e-032a11a17f64
+      name: provider-queued-43392cac50
+      uid: 0d865377-f2c1-408d-ad34-ddf69ed610a3
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -6504,7 +6630,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:18Z"
+    since: "2027-01-01T00:24:42Z"
     summary:
       cluster: provider/shop/queued
       cp: 0/3
@@ -6516,155 +6642,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
-    generation: 2
-    labels:
-      fleet.windlass.dev/policy: replaced
-      fleet.windlass.dev/rollout: replaced-ab3f7
-      fleet.windlass.dev/wave: canaries
-    name: replaced-ab3f7-b2d95b91d9
-    namespace: fleet
-    resourceVersion: "2649"
-    uid: e6047776-c54a-451e-8551-cde5fa8e3c39
-  spec:
-    canary: true
-    cluster:
-      name: replaced
-      namespace: shop
-      uid: 1c8f00cc-e8c6-43f2-a895-486c8d57227b
-    clusterAPI: {}
-    from:
-    - v1.33.4
-    intent: Run
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: replaced-cp
-      role: ControlPlane
-      target: clusterAPI=v1.34.3
-      version: v1.34.3
-    - kind: MachineDeployment
-      name: replaced-a
-      role: Workers
-      target: clusterAPI=v1.34.3
-      version: v1.34.3
-    position: 1
-    predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
-    rollout:
-      name: replaced-ab3f7
-      uid: 12dc41d9-2b28-4542-a07e-139e0006c2e4
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 30m0s
-      singleControlPlane: Refuse
-      workersWithin: 24h0m0s
-    wave: canaries
-    workloadCluster:
-      name: provider-replaced-b2d95b91d9
-      uid: 895592b7-5134-4e8b-9769-f12e2a7db6e4
-  status:
-    claimed: true
-    conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
-      observedGeneration: 2
-      reason: Starting
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
-      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
-      observedGeneration: 2
-      reason: Starting
-      status: "True"
-      type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
-      observedGeneration: 2
-      reason: Starting
-      status: "False"
-      type: Stalled
-    currentMachine: CK8sControlPlane/replaced-cp
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-cp-0
-      owner: replaced-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-cp-1
-      owner: replaced-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-cp-2
-      owner: replaced-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: replaced-a-0
-      owner: replaced-a
-      state: Idle
-    maxAttempts: 3
-    message: requesting the upgrade of CK8sControlPlane/replaced-cp to v1.34.3
-    observedGeneration: 2
-    owners:
-    - grantedAt: "2027-01-01T00:16:21Z"
-      kind: CK8sControlPlane
-      name: replaced-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-      write:
-        since: "2027-01-01T00:16:21Z"
-        state: Sent
-    - kind: MachineDeployment
-      name: replaced-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Progressing
-    reason: Starting
-    runningSince: "2027-01-01T00:16:21Z"
-    since: "2027-01-01T00:16:20Z"
-    startedAt: "2027-01-01T00:16:20Z"
-    summary:
-      cluster: provider/shop/replaced
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:43Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: substituted
-      fleet.windlass.dev/rollout: substituted-a707e
+      fleet.windlass.dev/rollout: substituted-0a667
       fleet.windlass.dev/wave: canaries
-    name: substituted-a707e-95e5d5949b
+    name: substituted-0a667-5f504dd2ff
     namespace: fleet
-    resourceVersion: "2557"
-    uid: ebc29d40-877a-40fa-88da-e4579699ef2d
+    resourceVersion: "2587"
+    uid: 00a296da-7880-48f2-98b5-088ee64563ab
   spec:
     canary: true
     cluster:
       name: stand-in
       namespace: shop
-      uid: 6076538c-7f95-4b24-87ff-5726579d014a
+      uid: 21eefcb1-7ade-4d40-88ea-aedf70002383
     clusterAPI: {}
     from:
     - v1.33.4
@@ -6683,11 +6676,11 @@ hub:
       version: v1.34.2
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:29Z"
-      startAt: "2027-01-01T00:16:19Z"
+      endAt: "2027-01-01T02:24:53Z"
+      startAt: "2027-01-01T00:24:43Z"
     rollout:
-      name: substituted-a707e
-      uid: ecfb1e1d-b9eb-4d22-9db0-25be2f30d852
+      name: substituted-0a667
+      uid: d09ecf10-2e60-43a0-8915-23d86d17cb3d
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -6703,23 +6696,23 @@ hub:
       workersWithin: 24h0m0s
     wave: canaries
     workloadCluster:
-      name: provider-stand-in-95e5d5949b
-      uid: b8f0772d-59d9-4ffb-9f98-039b2ec93a33
+      name: provider-stand-in-5f504dd2ff
+      uid: eb5709d0-39ad-4480-b580-9b812dd690b6
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -6764,7 +6757,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:19Z"
+    since: "2027-01-01T00:24:43Z"
     summary:
       cluster: provider/shop/stand-in
       cp: 0/3
@@ -6776,22 +6769,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:43Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: substituted
-      fleet.windlass.dev/rollout: substituted-a707e
+      fleet.windlass.dev/rollout: substituted-0a667
       fleet.windlass.dev/wave: rest
-    name: substituted-a707e-c6f591942f
+    name: substituted-0a667-e64c6900cc
     namespace: fleet
-    resourceVersion: "2558"
-    uid: 1f52f76c-afab-4f87-b2f6-2f9624bbd967
+    resourceVersion: "2599"
+    uid: 33864a13-e0a3-42d1-84a4-63b1b37e06d1
   spec:
     canary: false
     cluster:
       name: trailing
       namespace: shop
-      uid: 87c79201-461e-431b-aa42-ddb64f9d9a85
+      uid: d315b7f4-d9ba-4b2f-8c47-f43ff188282e
     clusterAPI: {}
     from:
     - v1.33.4
@@ -6810,8 +6803,8 @@ hub:
       version: v1.34.2
     position: 2
     rollout:
-      name: substituted-a707e
-      uid: ecfb1e1d-b9eb-4d22-9db0-25be2f30d852
+      name: substituted-0a667
+      uid: d09ecf10-2e60-43a0-8915-23d86d17cb3d
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -6827,23 +6820,23 @@ hub:
       workersWithin: 24h0m0s
     wave: rest
     workloadCluster:
-      name: provider-trailing-c6f591942f
-      uid: 7f798959-2314-42ee-979e-4947f6f4bae7
+      name: provider-trailing-e64c6900cc
+      uid: ffbcf4f4-ea17-41cf-b2e5-c736d3486224
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -6888,7 +6881,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:19Z"
+    since: "2027-01-01T00:24:43Z"
     summary:
       cluster: provider/shop/trailing
       cp: 0/3
@@ -6901,22 +6894,22 @@ hub:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
       fleet.windlass.dev/predicted-generation: "3"
-    creationTimestamp: "2027-01-01T00:16:20Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 3
     labels:
       fleet.windlass.dev/policy: waits-after-block
-      fleet.windlass.dev/rollout: waits-after-block-cc851
+      fleet.windlass.dev/rollout: waits-after-block-54931
       fleet.windlass.dev/wave: rest
-    name: waits-after-block-cc851-91b69a1773
+    name: waits-after-block-54931-c4994acb21
     namespace: fleet
-    resourceVersion: "3186"
-    uid: 8770fef8-66a5-45b1-82ff-dcdf651d2a2a
+    resourceVersion: "3198"
+    uid: b78478ad-6adf-409d-a572-cd44347c31e9
   spec:
     canary: false
     cluster:
       name: idle
       namespace: shop
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
     clusterAPI:
       variables:
       - name: image
@@ -6938,8 +6931,8 @@ hub:
       version: v1.33.7
     position: 1
     rollout:
-      name: waits-after-block-cc851
-      uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+      name: waits-after-block-54931
+      uid: 20fb6083-1232-44e8-b493-11b659088c40
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -6959,23 +6952,23 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-idle-91b69a1773
-      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+      name: provider-idle-c4994acb21
+      uid: 70b8958f-204a-4908-85dc-48136eae33be
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
@@ -7020,7 +7013,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:30Z"
+    since: "2027-01-01T00:24:57Z"
     summary:
       cluster: provider/shop/idle
       cp: 0/3
@@ -7033,22 +7026,22 @@ hub:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
       fleet.windlass.dev/predicted-generation: "3"
-    creationTimestamp: "2027-01-01T00:16:20Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 3
     labels:
       fleet.windlass.dev/policy: waits-after-cancellation
-      fleet.windlass.dev/rollout: waits-after-cancellation-49f8e
+      fleet.windlass.dev/rollout: waits-after-cancellation-167e2
       fleet.windlass.dev/wave: rest
-    name: waits-after-cancellation-49f8e-91b69a1773
+    name: waits-after-cancellation-167e2-c4994acb21
     namespace: fleet
-    resourceVersion: "3173"
-    uid: 7ce72129-807f-4aa1-a3d3-434faec39b6f
+    resourceVersion: "3177"
+    uid: 822b13fb-78be-43fe-a6f5-4ea6197a4762
   spec:
     canary: false
     cluster:
       name: idle
       namespace: shop
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
     clusterAPI:
       variables:
       - name: image
@@ -7070,8 +7063,8 @@ hub:
       version: v1.33.7
     position: 1
     rollout:
-      name: waits-after-cancellation-49f8e
-      uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+      name: waits-after-cancellation-167e2
+      uid: 75284447-1423-4084-9ab9-65bb790ad035
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7091,23 +7084,23 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-idle-91b69a1773
-      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+      name: provider-idle-c4994acb21
+      uid: 70b8958f-204a-4908-85dc-48136eae33be
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
@@ -7152,7 +7145,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:30Z"
+    since: "2027-01-01T00:24:55Z"
     summary:
       cluster: provider/shop/idle
       cp: 0/3
@@ -7165,22 +7158,22 @@ hub:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
       fleet.windlass.dev/predicted-generation: "3"
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 3
     labels:
       fleet.windlass.dev/policy: waits-blocked
-      fleet.windlass.dev/rollout: waits-blocked-f2ed9
+      fleet.windlass.dev/rollout: waits-blocked-ca10a
       fleet.windlass.dev/wave: rest
-    name: waits-blocked-f2ed9-91b69a1773
+    name: waits-blocked-ca10a-c4994acb21
     namespace: fleet
     resourceVersion: "3141"
-    uid: 85d1e719-cb83-44d1-ba67-057c74891e25
+    uid: 39d8de2e-44f3-428a-ae26-8df06f47a34d
   spec:
     canary: false
     cluster:
       name: idle
       namespace: shop
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
     clusterAPI:
       variables:
       - name: image
@@ -7202,8 +7195,8 @@ hub:
       version: v1.33.7
     position: 1
     rollout:
-      name: waits-blocked-f2ed9
-      uid: a6f0ba4a-2120-4e45-a602-f1573327e87b
+      name: waits-blocked-ca10a
+      uid: 778304ad-abf7-4224-a87d-f01eff7948a9
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7223,23 +7216,23 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-idle-91b69a1773
-      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+      name: provider-idle-c4994acb21
+      uid: 70b8958f-204a-4908-85dc-48136eae33be
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
@@ -7284,7 +7277,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:29Z"
+    since: "2027-01-01T00:24:54Z"
     summary:
       cluster: provider/shop/idle
       cp: 0/3
@@ -7297,22 +7290,22 @@ hub:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
       fleet.windlass.dev/predicted-generation: "3"
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 3
     labels:
       fleet.windlass.dev/policy: waits-cancelled
-      fleet.windlass.dev/rollout: waits-cancelled-bce3a
+      fleet.windlass.dev/rollout: waits-cancelled-a5eb2
       fleet.windlass.dev/wave: rest
-    name: waits-cancelled-bce3a-91b69a1773
+    name: waits-cancelled-a5eb2-c4994acb21
     namespace: fleet
-    resourceVersion: "3130"
-    uid: a04db60f-7631-4b20-b589-d2e80fb4a743
+    resourceVersion: "3125"
+    uid: c47f0b0a-414c-4f07-aa2a-6fffd988fa66
   spec:
     canary: false
     cluster:
       name: idle
       namespace: shop
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
     clusterAPI:
       variables:
       - name: image
@@ -7334,8 +7327,8 @@ hub:
       version: v1.33.7
     position: 1
     rollout:
-      name: waits-cancelled-bce3a
-      uid: 28db363f-80d1-4447-892f-1575dada0d0d
+      name: waits-cancelled-a5eb2
+      uid: 5bea53c5-5f2c-4d00-98a1-05917c9fac4a
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7355,23 +7348,23 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-idle-91b69a1773
-      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+      name: provider-idle-c4994acb21
+      uid: 70b8958f-204a-4908-85dc-48136eae33be
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: waiting for its turn in the wave
       observedGeneration: 3
       reason: Waiting
@@ -7416,7 +7409,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:29Z"
+    since: "2027-01-01T00:24:54Z"
     summary:
       cluster: provider/shop/idle
       cp: 0/3
@@ -7428,22 +7421,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:20Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waits-continued
-      fleet.windlass.dev/rollout: waits-continued-278c3
+      fleet.windlass.dev/rollout: waits-continued-f0c1b
       fleet.windlass.dev/wave: rest
-    name: waits-continued-278c3-c0c131eedf
+    name: waits-continued-f0c1b-f95c4859d2
     namespace: fleet
-    resourceVersion: "2743"
-    uid: 849cc5bf-8df7-4cb0-98f3-9084b1929569
+    resourceVersion: "2919"
+    uid: bd4c4b92-9610-418f-8e0c-63258b9c098d
   spec:
     canary: false
     cluster:
       name: waits-continued
       namespace: shop
-      uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+      uid: 78ea92fe-eb5a-427a-8594-806930980a2c
     from:
     - v1.33.4
     intent: Run
@@ -7461,11 +7454,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:30Z"
-      startAt: "2027-01-01T00:16:20Z"
+      endAt: "2027-01-01T02:24:55Z"
+      startAt: "2027-01-01T00:24:45Z"
     rollout:
-      name: waits-continued-278c3
-      uid: 56228a43-a8cd-48c9-9a42-514322a7b4da
+      name: waits-continued-f0c1b
+      uid: e5acca17-5843-479b-a468-935e2624ef88
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7480,24 +7473,24 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: k8sd-waits-continued-c0c131eedf
-      uid: 305ac14b-9374-4e47-a04e-4360e61b4e39
+      name: k8sd-waits-continued-f95c4859d2
+      uid: f6b5d1aa-a0ab-4104-b14d-411d38789aef
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:49Z"
       message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
@@ -7529,14 +7522,14 @@ hub:
     message: requesting the upgrade of CK8sControlPlane/waits-continued-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:22Z"
+    - grantedAt: "2027-01-01T00:24:49Z"
       kind: CK8sControlPlane
       name: waits-continued-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:22Z"
+        since: "2027-01-01T00:24:49Z"
         state: Sent
     - kind: MachineDeployment
       name: waits-continued-a
@@ -7545,9 +7538,9 @@ hub:
       total: 1
     phase: Progressing
     reason: Starting
-    runningSince: "2027-01-01T00:16:22Z"
-    since: "2027-01-01T00:16:22Z"
-    startedAt: "2027-01-01T00:16:22Z"
+    runningSince: "2027-01-01T00:24:49Z"
+    since: "2027-01-01T00:24:49Z"
+    startedAt: "2027-01-01T00:24:49Z"
     summary:
       cluster: k8sd/shop/waits-continued
       cp: 0/3
@@ -7560,22 +7553,22 @@ hub:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
       fleet.windlass.dev/predicted-generation: "2"
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waits-frozen
-      fleet.windlass.dev/rollout: waits-frozen-7a139
+      fleet.windlass.dev/rollout: waits-frozen-614e2
       fleet.windlass.dev/wave: rest
-    name: waits-frozen-7a139-91b69a1773
+    name: waits-frozen-614e2-c4994acb21
     namespace: fleet
-    resourceVersion: "2698"
-    uid: 2482f91e-cb23-40ee-a3ba-a14fe19ec57c
+    resourceVersion: "2856"
+    uid: faee7f42-de89-44e2-ab3e-5fba9e202495
   spec:
     canary: false
     cluster:
       name: idle
       namespace: shop
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
     clusterAPI:
       variables:
       - name: image
@@ -7602,8 +7595,8 @@ hub:
       version: v1.33.4
     position: 1
     rollout:
-      name: waits-frozen-7a139
-      uid: 6b5dd4a3-65f0-4f9f-baba-c1b72b89b59e
+      name: waits-frozen-614e2
+      uid: c0ba85ae-f3e6-45b8-b71b-8b424aa77f32
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7623,25 +7616,25 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-idle-91b69a1773
-      uid: c7a01384-d97c-4797-87c7-7afb2086f1ff
+      name: provider-idle-c4994acb21
+      uid: 70b8958f-204a-4908-85dc-48136eae33be
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
         see test/released/waits.go") until further notice'
       observedGeneration: 2
       reason: Frozen
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
         see test/released/waits.go") until further notice'
       observedGeneration: 2
       reason: Frozen
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: 'frozen by Freeze "waits-frozen" (operator: "the policies below wait;
         see test/released/waits.go") until further notice'
       observedGeneration: 2
@@ -7688,7 +7681,7 @@ hub:
     phase: Pending
     reason: Frozen
     settled: true
-    since: "2027-01-01T00:16:21Z"
+    since: "2027-01-01T00:24:48Z"
     summary:
       cluster: provider/shop/idle
       cp: 0/3
@@ -7700,22 +7693,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:19Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 3
     labels:
       fleet.windlass.dev/policy: waits-halted
-      fleet.windlass.dev/rollout: waits-halted-ff863
+      fleet.windlass.dev/rollout: waits-halted-2896c
       fleet.windlass.dev/wave: canaries
-    name: waits-halted-ff863-da2ec57184
+    name: waits-halted-2896c-c0a11f067c
     namespace: fleet
-    resourceVersion: "3220"
-    uid: 03e73a1c-f0da-4473-a8c1-03184296a27f
+    resourceVersion: "3156"
+    uid: 65e772e2-fdfa-496f-afe0-928177d3eb0d
   spec:
     canary: true
     cluster:
       name: waits-halted
       namespace: shop
-      uid: 20fa0e70-e700-4c03-837f-321a67025822
+      uid: 24f8ccab-0fff-488b-9bf4-1a145da4e3f1
     clusterAPI: {}
     from:
     - v1.33.4
@@ -7734,11 +7727,11 @@ hub:
       version: v1.34.3
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:29Z"
-      startAt: "2027-01-01T00:16:19Z"
+      endAt: "2027-01-01T02:24:55Z"
+      startAt: "2027-01-01T00:24:45Z"
     rollout:
-      name: waits-halted-ff863
-      uid: eb2e4c5d-82fe-4cd4-a52b-7f6ad54f0654
+      name: waits-halted-2896c
+      uid: 44691f7b-27bd-4db5-a172-98f0047ed377
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7754,11 +7747,11 @@ hub:
       workersWithin: 24h0m0s
     wave: canaries
     workloadCluster:
-      name: provider-waits-halted-da2ec57184
-      uid: 55b67ed4-64fa-4b28-ac1a-a7ef51337c69
+      name: provider-waits-halted-c0a11f067c
+      uid: 60a00e12-30fb-4cd7-8fb3-8b138175911a
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: another client set spec.version of CK8sControlPlane/waits-halted-cp
         to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
         of the policy. To overwrite it, stop that client from managing the field,
@@ -7767,7 +7760,7 @@ hub:
       reason: ChangedByOther
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:54Z"
       message: another client set spec.version of CK8sControlPlane/waits-halted-cp
         to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
         of the policy. To overwrite it, stop that client from managing the field,
@@ -7776,7 +7769,7 @@ hub:
       reason: ChangedByOther
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:29Z"
+    - lastTransitionTime: "2027-01-01T00:24:54Z"
       message: another client set spec.version of CK8sControlPlane/waits-halted-cp
         to v1.33.4 after the hub wrote the target. To keep that change, update spec.target
         of the policy. To overwrite it, stop that client from managing the field,
@@ -7786,7 +7779,7 @@ hub:
       status: "True"
       type: Stalled
     currentMachine: CK8sControlPlane/waits-halted-cp
-    endedAt: "2027-01-01T00:16:29Z"
+    endedAt: "2027-01-01T00:24:54Z"
     machines:
     - architecture: amd64
       kubelet: v1.33.4
@@ -7815,14 +7808,14 @@ hub:
       retry the cluster
     observedGeneration: 3
     owners:
-    - grantedAt: "2027-01-01T00:16:22Z"
+    - grantedAt: "2027-01-01T00:24:49Z"
       kind: CK8sControlPlane
       name: waits-halted-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:29Z"
+        since: "2027-01-01T00:24:54Z"
         state: Reverted
       written: true
     - kind: MachineDeployment
@@ -7832,10 +7825,10 @@ hub:
       total: 1
     phase: Failed
     reason: ChangedByOther
-    runSeconds: 7
+    runSeconds: 5
     settled: true
-    since: "2027-01-01T00:16:29Z"
-    startedAt: "2027-01-01T00:16:22Z"
+    since: "2027-01-01T00:24:54Z"
+    startedAt: "2027-01-01T00:24:49Z"
     stopped: true
     summary:
       cluster: provider/shop/waits-halted
@@ -7848,22 +7841,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:20Z"
+    creationTimestamp: "2027-01-01T00:24:45Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waits-moved
-      fleet.windlass.dev/rollout: waits-moved-135d9
+      fleet.windlass.dev/rollout: waits-moved-6edf6
       fleet.windlass.dev/wave: rest
-    name: waits-moved-135d9-bdf6710bc8
+    name: waits-moved-6edf6-4ee72896fa
     namespace: fleet
-    resourceVersion: "2811"
-    uid: 9818d63e-b9c8-4563-b156-2606cf69148b
+    resourceVersion: "2943"
+    uid: 85d19b4e-0728-4e9a-9e62-4f6d405463ef
   spec:
     canary: false
     cluster:
       name: waits-moved
       namespace: shop
-      uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
+      uid: c771d7c8-49d6-4ee3-b420-90837ad8711c
     from:
     - v1.33.4
     intent: Run
@@ -7881,11 +7874,11 @@ hub:
       version: v1.33.9
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:30Z"
-      startAt: "2027-01-01T00:16:20Z"
+      endAt: "2027-01-01T02:24:55Z"
+      startAt: "2027-01-01T00:24:45Z"
     rollout:
-      name: waits-moved-135d9
-      uid: 6e699384-ff77-4ccd-8049-2c5fc1218158
+      name: waits-moved-6edf6
+      uid: fb43ac24-f035-43f3-bbbe-07a8c60bde9a
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -7900,24 +7893,24 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: k8sd-waits-moved-bdf6710bc8
-      uid: cb96d1a0-945e-46c4-bd2f-2261f021226d
+      name: k8sd-waits-moved-4ee72896fa
+      uid: 10a69fe1-566f-444d-ad25-80e9ed79aadd
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:49Z"
       message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:45Z"
       message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
@@ -7949,14 +7942,14 @@ hub:
     message: requesting the upgrade of CK8sControlPlane/waits-moved-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:23Z"
+    - grantedAt: "2027-01-01T00:24:50Z"
       kind: CK8sControlPlane
       name: waits-moved-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:23Z"
+        since: "2027-01-01T00:24:50Z"
         state: Sent
     - kind: MachineDeployment
       name: waits-moved-a
@@ -7965,9 +7958,9 @@ hub:
       total: 1
     phase: Progressing
     reason: Starting
-    runningSince: "2027-01-01T00:16:22Z"
-    since: "2027-01-01T00:16:22Z"
-    startedAt: "2027-01-01T00:16:22Z"
+    runningSince: "2027-01-01T00:24:50Z"
+    since: "2027-01-01T00:24:49Z"
+    startedAt: "2027-01-01T00:24:49Z"
     summary:
       cluster: k8sd/shop/waits-moved
       cp: 0/3
@@ -7979,22 +7972,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:20Z"
+    creationTimestamp: "2027-01-01T00:24:46Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waits-staging
-      fleet.windlass.dev/rollout: waits-staging-021e9
+      fleet.windlass.dev/rollout: waits-staging-94607
       fleet.windlass.dev/wave: rest
-    name: waits-staging-021e9-bb1f34fac9
+    name: waits-staging-94607-ada19683ad
     namespace: fleet
-    resourceVersion: "3295"
-    uid: e622a42b-5f53-4e0a-b7ba-cb5dc927ade8
+    resourceVersion: "3315"
+    uid: b95e47f3-53ef-4def-8a54-d4edd86af900
   spec:
     canary: false
     cluster:
       name: waits-staging
       namespace: shop
-      uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+      uid: c620a3b4-df97-4121-a178-3e202e55befd
     clusterAPI:
       variables:
       - name: image
@@ -8016,11 +8009,11 @@ hub:
       version: v1.33.4
     position: 1
     predicted:
-      endAt: "2027-01-01T02:16:30Z"
-      startAt: "2027-01-01T00:16:20Z"
+      endAt: "2027-01-01T02:24:56Z"
+      startAt: "2027-01-01T00:24:46Z"
     rollout:
-      name: waits-staging-021e9
-      uid: a9df86af-5011-41d5-a894-012cdb1e9208
+      name: waits-staging-94607
+      uid: a833bc88-c0c2-4d87-9f2f-0e820004feb2
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -8040,65 +8033,61 @@ hub:
       to: image-july
     wave: rest
     workloadCluster:
-      name: provider-waits-staging-bb1f34fac9
-      uid: 7e7a2380-ea7f-4da3-8445-abd2c625253a
+      name: provider-waits-staging-ada19683ad
+      uid: 1784f0c8-cee4-482d-b7f5-708c832b2744
   status:
     attempts: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:41Z"
+    - lastTransitionTime: "2027-01-01T00:25:10Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "True"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:41Z"
+    - lastTransitionTime: "2027-01-01T00:25:10Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:20Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: 'verified in two reads; evidence: kubelet versions'
       observedGeneration: 2
       reason: Proven
       status: "False"
       type: Stalled
-    currentWindow: "2027-01-01T00:16:30Z"
-    endedAt: "2027-01-01T00:16:41Z"
-    lastProgressAt: "2027-01-01T00:16:31Z"
+    currentWindow: "2027-01-01T00:25:00Z"
+    endedAt: "2027-01-01T00:25:10Z"
+    lastProgressAt: "2027-01-01T00:25:00Z"
     machines:
     - architecture: amd64
       attempts: 1
-      endedAt: "2027-01-01T00:16:31Z"
-      kubelet: v1.33.4
-      name: waits-staging-cp-1-new
-      owner: waits-staging-cp
-      release: clusterAPI=v1.33.4
-      startedAt: "2027-01-01T00:16:30Z"
-      state: Idle
-    - architecture: amd64
-      attempts: 1
-      endedAt: "2027-01-01T00:16:31Z"
+      endedAt: "2027-01-01T00:25:00Z"
       kubelet: v1.33.4
       name: waits-staging-cp-2-new
       owner: waits-staging-cp
       release: clusterAPI=v1.33.4
-      startedAt: "2027-01-01T00:16:31Z"
+      startedAt: "2027-01-01T00:25:00Z"
       state: Idle
     - architecture: amd64
-      attempts: 1
-      endedAt: "2027-01-01T00:16:31Z"
-      kubelet: v1.33.4
-      name: waits-staging-a-0-new
-      owner: waits-staging-a
-      release: clusterAPI=v1.33.4
-      startedAt: "2027-01-01T00:16:31Z"
-      state: Idle
-    - architecture: amd64
-      endedAt: "2027-01-01T00:16:30Z"
+      endedAt: "2027-01-01T00:25:00Z"
       kubelet: v1.33.4
       name: waits-staging-cp-0-new
       owner: waits-staging-cp
+      release: clusterAPI=v1.33.4
+      state: Idle
+    - architecture: amd64
+      endedAt: "2027-01-01T00:25:00Z"
+      kubelet: v1.33.4
+      name: waits-staging-cp-1-new
+      owner: waits-staging-cp
+      release: clusterAPI=v1.33.4
+      state: Idle
+    - architecture: amd64
+      endedAt: "2027-01-01T00:25:00Z"
+      kubelet: v1.33.4
+      name: waits-staging-a-0-new
+      owner: waits-staging-a
       release: clusterAPI=v1.33.4
       state: Idle
     maxAttempts: 3
@@ -8108,35 +8097,36 @@ hub:
     - done: 3
       evidence:
       - source: Kubelets
-      grantedAt: "2027-01-01T00:16:26Z"
+      grantedAt: "2027-01-01T00:24:51Z"
       kind: CK8sControlPlane
       name: waits-staging-cp
       phase: Succeeded
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:27Z"
+        since: "2027-01-01T00:24:53Z"
         state: Applied
       written: true
     - done: 1
       evidence:
       - source: Kubelets
+      grantedAt: "2027-01-01T00:25:00Z"
       kind: MachineDeployment
       name: waits-staging-a
       phase: Succeeded
       role: Workers
       total: 1
       write:
-        since: "2027-01-01T00:16:27Z"
+        since: "2027-01-01T00:24:53Z"
         state: Applied
       written: true
     phase: Succeeded
-    provenSince: "2027-01-01T00:16:31Z"
+    provenSince: "2027-01-01T00:25:00Z"
     reason: Proven
     runSeconds: 10
     settled: true
-    since: "2027-01-01T00:16:41Z"
-    startedAt: "2027-01-01T00:16:25Z"
+    since: "2027-01-01T00:25:10Z"
+    startedAt: "2027-01-01T00:24:50Z"
     summary:
       cluster: provider/shop/waits-staging
       cp: 3/3
@@ -8151,26 +8141,26 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-a1dc2
+      fleet.windlass.dev/rollout: waves-98a35
       fleet.windlass.dev/wave: first
-    name: waves-a1dc2-8a2dc4a0b3
+    name: waves-98a35-1e7b7d553e
     namespace: fleet
-    resourceVersion: "2767"
-    uid: 56ae45ef-ded1-4aa8-b05b-be08152657c8
+    resourceVersion: "3340"
+    uid: cd021c6b-ee7a-47f2-989a-863deea61c72
   spec:
     canary: false
     cluster:
       name: first
       namespace: shop
-      uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
+      uid: 5bb671ea-74e9-40ed-abab-39e2eece51c7
     from:
     - v1.33.4
     intent: Run
-    managementCluster: agent
+    managementCluster: provider
     owners:
     - kind: CK8sControlPlane
       name: first-cp
@@ -8182,13 +8172,13 @@ hub:
       role: Workers
       target: channel=1.33-classic/stable
       version: v1.33.9
-    position: 1
+    position: 4
     predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
     rollout:
-      name: waves-a1dc2
-      uid: fb70a320-5539-4077-8efa-85dc103e862e
+      name: waves-98a35
+      uid: ed427445-1d9d-4d13-8a62-914a6f8e7abb
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -8203,41 +8193,44 @@ hub:
       singleControlPlane: Refuse
     wave: first
     workloadCluster:
-      name: agent-first-8a2dc4a0b3
-      uid: 460bfd39-c7de-42cd-b3fa-74fa3d48760f
+      name: provider-first-1e7b7d553e
+      uid: 91e76485-dcdc-4e40-bdeb-8ad8d354e99f
   status:
+    attempts: 1
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
+      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
+        of 3 done'
       observedGeneration: 2
-      reason: Starting
+      reason: Upgrading
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
-      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
+        of 3 done'
       observedGeneration: 2
-      reason: Starting
+      reason: Upgrading
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
+      message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1
+        of 3 done'
       observedGeneration: 2
-      reason: Starting
+      reason: Upgrading
       status: "False"
       type: Stalled
-    currentMachine: first-cp-0
+    currentMachine: first-cp-1
+    currentWindow: "2027-01-01T00:24:43Z"
+    lastProgressAt: "2027-01-01T00:24:44Z"
     machines:
     - architecture: amd64
-      kubelet: v1.33.4
-      name: first-cp-0
-      owner: first-cp
-      state: Idle
-    - architecture: amd64
+      attempts: 1
       kubelet: v1.33.4
       name: first-cp-1
       owner: first-cp
-      state: Idle
+      startedAt: "2027-01-01T00:24:45Z"
+      state: InProgress
     - architecture: amd64
       kubelet: v1.33.4
       name: first-cp-2
@@ -8248,56 +8241,68 @@ hub:
       name: first-a-0
       owner: first-a
       state: Idle
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:24:44Z"
+      kubelet: v1.33.9
+      name: first-cp-0
+      owner: first-cp
+      release: channel=1.33-classic/stable
+      startedAt: "2027-01-01T00:24:43Z"
+      state: Idle
     maxAttempts: 3
-    message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
+    message: 'CK8sControlPlane/first-cp: machine first-cp-1 is being upgraded, 1 of
+      3 done'
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:22Z"
+    - done: 1
+      grantedAt: "2027-01-01T00:24:42Z"
       kind: CK8sControlPlane
       name: first-cp
-      phase: Pending
+      phase: Progressing
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:22Z"
-        state: Sent
+        since: "2027-01-01T00:24:42Z"
+        state: Applied
     - kind: MachineDeployment
       name: first-a
       phase: Pending
       role: Workers
       total: 1
     phase: Progressing
-    reason: Starting
-    runningSince: "2027-01-01T00:16:22Z"
-    since: "2027-01-01T00:16:22Z"
-    startedAt: "2027-01-01T00:16:22Z"
+    reason: Upgrading
+    runningSince: "2027-01-01T00:24:44Z"
+    since: "2027-01-01T00:24:42Z"
+    startedAt: "2027-01-01T00:24:42Z"
     summary:
-      cluster: agent/shop/first
-      cp: 0/3
-      tries: 0/3
+      cluster: provider/shop/first
+      cp: 1/3
+      tries: 1/3
       workers: 0/1
     until: event
+    windows: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterUpgrade
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-a1dc2
+      fleet.windlass.dev/rollout: waves-98a35
       fleet.windlass.dev/wave: first
-    name: waves-a1dc2-ae3ad85bad
+    name: waves-98a35-49754ba2e0
     namespace: fleet
-    resourceVersion: "2779"
-    uid: 0b0155a8-46d7-4e67-8f9f-00bf3087935f
+    resourceVersion: "3335"
+    uid: 48601ae6-3630-4e5f-966a-bfd373464ea0
   spec:
     canary: false
     cluster:
       name: first
       namespace: shop
-      uid: aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9
+      uid: 503fe23c-be82-49bc-b770-78b4514c584e
     from:
     - v1.33.4
     intent: Run
@@ -8315,11 +8320,11 @@ hub:
       version: v1.33.9
     position: 2
     predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
     rollout:
-      name: waves-a1dc2
-      uid: fb70a320-5539-4077-8efa-85dc103e862e
+      name: waves-98a35
+      uid: ed427445-1d9d-4d13-8a62-914a6f8e7abb
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -8334,24 +8339,184 @@ hub:
       singleControlPlane: Refuse
     wave: first
     workloadCluster:
-      name: beside-first-ae3ad85bad
-      uid: 5c93d9e1-8d16-4709-945e-36e526497b43
+      name: beside-first-49754ba2e0
+      uid: 974b3321-1c4c-4bc9-9313-6eefc088643c
+  status:
+    attempts: 1
+    claimed: true
+    conditions:
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
+      message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0
+        of 1 done'
+      observedGeneration: 2
+      reason: Upgrading
+      status: "False"
+      type: Ready
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
+      message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0
+        of 1 done'
+      observedGeneration: 2
+      reason: Upgrading
+      status: "True"
+      type: Reconciling
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
+      message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0
+        of 1 done'
+      observedGeneration: 2
+      reason: Upgrading
+      status: "False"
+      type: Stalled
+    currentMachine: first-a-0
+    currentWindow: "2027-01-01T00:24:43Z"
+    lastProgressAt: "2027-01-01T00:24:48Z"
+    machines:
+    - architecture: amd64
+      attempts: 1
+      kubelet: v1.33.4
+      name: first-a-0
+      owner: first-a
+      startedAt: "2027-01-01T00:24:48Z"
+      state: InProgress
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:24:48Z"
+      kubelet: v1.33.9
+      name: first-cp-2
+      owner: first-cp
+      release: channel=1.33-classic/stable
+      startedAt: "2027-01-01T00:24:47Z"
+      state: Idle
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:24:46Z"
+      kubelet: v1.33.9
+      name: first-cp-1
+      owner: first-cp
+      release: channel=1.33-classic/stable
+      startedAt: "2027-01-01T00:24:45Z"
+      state: Idle
+    - architecture: amd64
+      attempts: 1
+      endedAt: "2027-01-01T00:24:44Z"
+      kubelet: v1.33.9
+      name: first-cp-0
+      owner: first-cp
+      release: channel=1.33-classic/stable
+      startedAt: "2027-01-01T00:24:43Z"
+      state: Idle
+    maxAttempts: 3
+    message: 'MachineDeployment/first-a: machine first-a-0 is being upgraded, 0 of
+      1 done'
+    observedGeneration: 2
+    owners:
+    - done: 3
+      evidence:
+      - source: Kubelets
+      grantedAt: "2027-01-01T00:24:42Z"
+      kind: CK8sControlPlane
+      name: first-cp
+      phase: Succeeded
+      role: ControlPlane
+      total: 3
+      write:
+        since: "2027-01-01T00:24:42Z"
+        state: Applied
+    - grantedAt: "2027-01-01T00:24:48Z"
+      kind: MachineDeployment
+      name: first-a
+      phase: Progressing
+      role: Workers
+      total: 1
+      write:
+        since: "2027-01-01T00:24:48Z"
+        state: Applied
+    phase: Progressing
+    reason: Upgrading
+    runningSince: "2027-01-01T00:24:48Z"
+    since: "2027-01-01T00:24:48Z"
+    startedAt: "2027-01-01T00:24:42Z"
+    summary:
+      cluster: beside/shop/first
+      cp: 3/3
+      tries: 1/3
+      workers: 0/1
+    until: event
+    windows: 1
+- apiVersion: fleet.windlass.dev/v1alpha1
+  kind: ClusterUpgrade
+  metadata:
+    annotations:
+      argocd.argoproj.io/sync-options: Prune=false
+    creationTimestamp: "2027-01-01T00:24:41Z"
+    generation: 2
+    labels:
+      fleet.windlass.dev/policy: waves
+      fleet.windlass.dev/rollout: waves-98a35
+      fleet.windlass.dev/wave: first
+    name: waves-98a35-7a604bcb34
+    namespace: fleet
+    resourceVersion: "2508"
+    uid: cd81126c-b3ff-45aa-a5fe-571f7dec0bf2
+  spec:
+    canary: false
+    cluster:
+      name: first
+      namespace: shop
+      uid: 25057e55-cd1c-49f2-837d-34bfe4ef3d5e
+    from:
+    - v1.33.4
+    intent: Run
+    managementCluster: agent
+    owners:
+    - kind: CK8sControlPlane
+      name: first-cp
+      role: ControlPlane
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    - kind: MachineDeployment
+      name: first-a
+      role: Workers
+      target: channel=1.33-classic/stable
+      version: v1.33.9
+    position: 1
+    predicted:
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
+    rollout:
+      name: waves-98a35
+      uid: ed427445-1d9d-4d13-8a62-914a6f8e7abb
+    upgrade:
+      beforeStart: CatchUp
+      deferralMax: 168h0m0s
+      machine:
+        backoff: 1m0s
+        maxAttempts: 3
+        timeout: 30m0s
+      managedTopology: Refuse
+      maxConcurrentMachines: 1
+      order: ControlPlaneFirst
+      progressDeadline: 4h0m0s
+      singleControlPlane: Refuse
+    wave: first
+    workloadCluster:
+      name: agent-first-7a604bcb34
+      uid: bb337911-fa58-4734-938c-37071714cbae
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
@@ -8383,14 +8548,14 @@ hub:
     message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:22Z"
+    - grantedAt: "2027-01-01T00:24:42Z"
       kind: CK8sControlPlane
       name: first-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:22Z"
+        since: "2027-01-01T00:24:42Z"
         state: Sent
     - kind: MachineDeployment
       name: first-a
@@ -8399,11 +8564,11 @@ hub:
       total: 1
     phase: Progressing
     reason: Starting
-    runningSince: "2027-01-01T00:16:22Z"
-    since: "2027-01-01T00:16:22Z"
-    startedAt: "2027-01-01T00:16:22Z"
+    runningSince: "2027-01-01T00:24:42Z"
+    since: "2027-01-01T00:24:42Z"
+    startedAt: "2027-01-01T00:24:42Z"
     summary:
-      cluster: beside/shop/first
+      cluster: agent/shop/first
       cp: 0/3
       tries: 0/3
       workers: 0/1
@@ -8413,22 +8578,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-a1dc2
+      fleet.windlass.dev/rollout: waves-98a35
       fleet.windlass.dev/wave: rest
-    name: waves-a1dc2-c129bbad44
+    name: waves-98a35-8e51cc0be5
     namespace: fleet
-    resourceVersion: "2476"
-    uid: 980b0d2d-9d7d-4b17-a396-77deb1e5455e
+    resourceVersion: "2410"
+    uid: 9bc1d877-52be-4218-bf15-9ba448ce5813
   spec:
     canary: false
     cluster:
       name: approved
       namespace: shop
-      uid: 8061728d-6048-4d36-80d4-2f710cf386eb
+      uid: ecb2747d-4d35-4f2e-a050-c29ad60c8b8c
     from:
     - v1.33.4
     intent: Wait
@@ -8446,11 +8611,11 @@ hub:
       version: v1.33.9
     position: 5
     predicted:
-      endAt: "2027-01-01T04:16:38Z"
-      startAt: "2027-01-01T02:16:28Z"
+      endAt: "2027-01-01T04:25:01Z"
+      startAt: "2027-01-01T02:24:51Z"
     rollout:
-      name: waves-a1dc2
-      uid: fb70a320-5539-4077-8efa-85dc103e862e
+      name: waves-98a35
+      uid: ed427445-1d9d-4d13-8a62-914a6f8e7abb
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -8465,23 +8630,23 @@ hub:
       singleControlPlane: Refuse
     wave: rest
     workloadCluster:
-      name: provider-approved-c129bbad44
-      uid: 92469ff8-2ac2-4593-8540-a73136baec4e
+      name: provider-approved-8e51cc0be5
+      uid: ba263d62-2e14-47cd-a720-ff6f28b1fe23
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
       status: "False"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: waiting for its turn in the wave
       observedGeneration: 1
       reason: Waiting
@@ -8526,7 +8691,7 @@ hub:
     phase: Pending
     reason: Waiting
     settled: true
-    since: "2027-01-01T00:16:18Z"
+    since: "2027-01-01T00:24:41Z"
     summary:
       cluster: provider/shop/approved
       cp: 0/3
@@ -8538,153 +8703,22 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     labels:
       fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-a1dc2
+      fleet.windlass.dev/rollout: waves-98a35
       fleet.windlass.dev/wave: first
-    name: waves-a1dc2-d6a5ae8f24
+    name: waves-98a35-cded7325a2
     namespace: fleet
-    resourceVersion: "2785"
-    uid: 24a9e8f6-2670-4d78-8bcd-0856adf2e56d
+    resourceVersion: "2515"
+    uid: 0832848c-be79-4d92-a14f-e5ac6b6e69d1
   spec:
     canary: false
     cluster:
       name: first
       namespace: shop
-      uid: 7bed86c4-20ed-462e-bfe3-880687a018d3
-    from:
-    - v1.33.4
-    intent: Run
-    managementCluster: provider
-    owners:
-    - kind: CK8sControlPlane
-      name: first-cp
-      role: ControlPlane
-      target: channel=1.33-classic/stable
-      version: v1.33.9
-    - kind: MachineDeployment
-      name: first-a
-      role: Workers
-      target: channel=1.33-classic/stable
-      version: v1.33.9
-    position: 4
-    predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
-    rollout:
-      name: waves-a1dc2
-      uid: fb70a320-5539-4077-8efa-85dc103e862e
-    upgrade:
-      beforeStart: CatchUp
-      deferralMax: 168h0m0s
-      machine:
-        backoff: 1m0s
-        maxAttempts: 3
-        timeout: 30m0s
-      managedTopology: Refuse
-      maxConcurrentMachines: 1
-      order: ControlPlaneFirst
-      progressDeadline: 4h0m0s
-      singleControlPlane: Refuse
-    wave: first
-    workloadCluster:
-      name: provider-first-d6a5ae8f24
-      uid: d9888dc7-b2d7-4e6a-836c-2459ec11101b
-  status:
-    claimed: true
-    conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
-      observedGeneration: 2
-      reason: Starting
-      status: "False"
-      type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
-      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
-      observedGeneration: 2
-      reason: Starting
-      status: "True"
-      type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
-      message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
-      observedGeneration: 2
-      reason: Starting
-      status: "False"
-      type: Stalled
-    currentMachine: first-cp-0
-    machines:
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: first-cp-0
-      owner: first-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: first-cp-1
-      owner: first-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: first-cp-2
-      owner: first-cp
-      state: Idle
-    - architecture: amd64
-      kubelet: v1.33.4
-      name: first-a-0
-      owner: first-a
-      state: Idle
-    maxAttempts: 3
-    message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
-    observedGeneration: 2
-    owners:
-    - grantedAt: "2027-01-01T00:16:23Z"
-      kind: CK8sControlPlane
-      name: first-cp
-      phase: Pending
-      role: ControlPlane
-      total: 3
-      write:
-        since: "2027-01-01T00:16:23Z"
-        state: Sent
-    - kind: MachineDeployment
-      name: first-a
-      phase: Pending
-      role: Workers
-      total: 1
-    phase: Progressing
-    reason: Starting
-    runningSince: "2027-01-01T00:16:22Z"
-    since: "2027-01-01T00:16:22Z"
-    startedAt: "2027-01-01T00:16:22Z"
-    summary:
-      cluster: provider/shop/first
-      cp: 0/3
-      tries: 0/3
-      workers: 0/1
-    until: event
-- apiVersion: fleet.windlass.dev/v1alpha1
-  kind: ClusterUpgrade
-  metadata:
-    annotations:
-      argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:18Z"
-    generation: 2
-    labels:
-      fleet.windlass.dev/policy: waves
-      fleet.windlass.dev/rollout: waves-a1dc2
-      fleet.windlass.dev/wave: first
-    name: waves-a1dc2-ef845e3e70
-    namespace: fleet
-    resourceVersion: "2821"
-    uid: 47ee2086-03d1-43c0-8034-921e45d98703
-  spec:
-    canary: false
-    cluster:
-      name: first
-      namespace: shop
-      uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+      uid: f9f46508-b0bf-4422-9a5a-1c56fa9dea72
     from:
     - v1.33.4
     intent: Run
@@ -8702,11 +8736,11 @@ hub:
       version: v1.33.9
     position: 3
     predicted:
-      endAt: "2027-01-01T02:16:28Z"
-      startAt: "2027-01-01T00:16:18Z"
+      endAt: "2027-01-01T02:24:51Z"
+      startAt: "2027-01-01T00:24:41Z"
     rollout:
-      name: waves-a1dc2
-      uid: fb70a320-5539-4077-8efa-85dc103e862e
+      name: waves-98a35
+      uid: ed427445-1d9d-4d13-8a62-914a6f8e7abb
     upgrade:
       beforeStart: CatchUp
       deferralMax: 168h0m0s
@@ -8721,24 +8755,24 @@ hub:
       singleControlPlane: Refuse
     wave: first
     workloadCluster:
-      name: k8sd-first-ef845e3e70
-      uid: 37327dbb-62c3-4549-905e-8fbcc7e30bd8
+      name: k8sd-first-cded7325a2
+      uid: a12dd590-5ec4-4f73-b8a8-31e4a94df370
   status:
     claimed: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "False"
       type: Ready
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
       status: "True"
       type: Reconciling
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
       observedGeneration: 2
       reason: Starting
@@ -8770,14 +8804,14 @@ hub:
     message: requesting the upgrade of CK8sControlPlane/first-cp to channel=1.33-classic/stable
     observedGeneration: 2
     owners:
-    - grantedAt: "2027-01-01T00:16:23Z"
+    - grantedAt: "2027-01-01T00:24:42Z"
       kind: CK8sControlPlane
       name: first-cp
       phase: Pending
       role: ControlPlane
       total: 3
       write:
-        since: "2027-01-01T00:16:23Z"
+        since: "2027-01-01T00:24:42Z"
         state: Sent
     - kind: MachineDeployment
       name: first-a
@@ -8786,9 +8820,9 @@ hub:
       total: 1
     phase: Progressing
     reason: Starting
-    runningSince: "2027-01-01T00:16:23Z"
-    since: "2027-01-01T00:16:22Z"
-    startedAt: "2027-01-01T00:16:22Z"
+    runningSince: "2027-01-01T00:24:42Z"
+    since: "2027-01-01T00:24:42Z"
+    startedAt: "2027-01-01T00:24:42Z"
     summary:
       cluster: k8sd/shop/first
       cp: 0/3
@@ -8798,24 +8832,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2027-01-01T00:16:28Z"
+    creationTimestamp: "2027-01-01T00:24:52Z"
     generation: 1
     name: recovered-recovery-approver
     namespace: fleet
-    resourceVersion: "3080"
-    uid: a6332ec4-6e3b-4efd-b1c5-a34bb3f8997f
+    resourceVersion: "3060"
+    uid: ab3d0260-e7eb-4b69-9407-92d8d54328e8
   spec:
     by: approver
     decision: Approved
-    planDigest: 274bcdbcc0f1d4060c5c06107d491fa889cfd588a22c8f14029c5de430b2c8f0
+    planDigest: 3cac8e08fad5f3c246db28e84e5e19b1a4adbe6d1c3c5a9a8edab5da4c07afc1
     reason: reviewed
     reference: CHG0042
-    rollout: recovered-0bf9c
+    rollout: recovered-c2f10
     wave: recovery
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:28Z"
+    - lastTransitionTime: "2027-01-01T00:24:53Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -8825,24 +8859,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2027-01-01T00:16:28Z"
+    creationTimestamp: "2027-01-01T00:24:53Z"
     generation: 1
     name: recovered-rest-approver
     namespace: fleet
-    resourceVersion: "3103"
-    uid: 1cae2b57-881e-4db4-b77f-2b2efb2cf268
+    resourceVersion: "3083"
+    uid: 3aef5d6b-f2f6-4356-aa2e-3eebbb6d1f95
   spec:
     by: approver
     decision: Approved
-    planDigest: 274bcdbcc0f1d4060c5c06107d491fa889cfd588a22c8f14029c5de430b2c8f0
+    planDigest: 3cac8e08fad5f3c246db28e84e5e19b1a4adbe6d1c3c5a9a8edab5da4c07afc1
     reason: reviewed
     reference: CHG0042
-    rollout: recovered-0bf9c
+    rollout: recovered-c2f10
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:28Z"
+    - lastTransitionTime: "2027-01-01T00:24:53Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -8852,24 +8886,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2027-01-01T00:16:24Z"
+    creationTimestamp: "2027-01-01T00:24:46Z"
     generation: 1
     name: rejected-rest-approver
     namespace: fleet
-    resourceVersion: "2874"
-    uid: 94a95437-cdb9-460d-923b-2889efc85952
+    resourceVersion: "2728"
+    uid: e2499be7-d45c-4033-89b5-a8c142c01b5e
   spec:
     by: approver
     decision: Approved
-    planDigest: 6c5790c68351b77511f6dd1e57010e54fb488645a1b60cb64fd47425a613bbf5
+    planDigest: dfa88d4bffe962dcc674b1d327f0fdcc151bd434a0f2993d069fc8069f32edfe
     reason: reviewed
     reference: CHG0042
-    rollout: rejected-4cb50
+    rollout: rejected-a139a
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:24Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -8879,24 +8913,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2027-01-01T00:16:23Z"
+    creationTimestamp: "2027-01-01T00:24:46Z"
     generation: 1
     name: rejected-rest-objector
     namespace: fleet
-    resourceVersion: "2848"
-    uid: ac12e99f-7369-464e-adc3-00e161c452ba
+    resourceVersion: "2712"
+    uid: 987e2976-3fb8-439c-b824-5a119345c0be
   spec:
     by: objector
     decision: Rejected
-    planDigest: 6c5790c68351b77511f6dd1e57010e54fb488645a1b60cb64fd47425a613bbf5
+    planDigest: dfa88d4bffe962dcc674b1d327f0fdcc151bd434a0f2993d069fc8069f32edfe
     reason: reviewed
     reference: CHG0042
-    rollout: rejected-4cb50
+    rollout: rejected-a139a
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:24Z"
+    - lastTransitionTime: "2027-01-01T00:24:46Z"
       message: no cluster of wave rest starts while this rejection exists
       observedGeneration: 1
       reason: Counted
@@ -8906,24 +8940,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2027-01-01T00:16:26Z"
+    creationTimestamp: "2027-01-01T00:24:51Z"
     generation: 1
     name: substituted-rest-approver
     namespace: fleet
-    resourceVersion: "2957"
-    uid: 69164bd2-cb52-4e45-aa7c-5f13ef845742
+    resourceVersion: "2985"
+    uid: 5b35e07c-07bc-41fa-8be1-44573165faeb
   spec:
     by: approver
     decision: Approved
-    planDigest: 6c44cd7590316c47eaf33553c7d8c9ad88aa59f5273e22e50268e0793ccef2fc
+    planDigest: 25d22c06bba59ab00e239600c607d7778caddfce1ca14ad71b418a33be622bac
     reason: reviewed
     reference: CHG0042
-    rollout: substituted-a707e
+    rollout: substituted-0a667
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:26Z"
+    - lastTransitionTime: "2027-01-01T00:24:51Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -8933,24 +8967,24 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Approval
   metadata:
-    creationTimestamp: "2027-01-01T00:16:22Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 1
     name: waves-rest-approver
     namespace: fleet
-    resourceVersion: "2774"
-    uid: 650c8366-4b30-4129-9a50-7775fda16ee2
+    resourceVersion: "2521"
+    uid: 74366628-ac81-4af1-b092-7f77c21f71f3
   spec:
     by: approver
     decision: Approved
-    planDigest: f4dbc57221ba108e32f4d375ce6ea182fa9890dc122742ab6835c293bef4ea9a
+    planDigest: 93571b52b723bfd506f38eaaf239050d62e8e08bca675c24541deac1776e9989
     reason: reviewed
     reference: CHG0042
-    rollout: waves-a1dc2
+    rollout: waves-98a35
     wave: rest
   status:
     authorVerified: true
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:22Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: ""
       observedGeneration: 1
       reason: Counted
@@ -8962,29 +8996,29 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:36Z"
+    creationTimestamp: "2027-01-01T00:25:05Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: ended
-      fleet.windlass.dev/rollout: ended-87ede
+      fleet.windlass.dev/rollout: ended-e1422
       fleet.windlass.dev/target: 17f726e219a129b4c4d4
-    name: ended-87ede-1
+    name: ended-e1422-1
     namespace: fleet
-    resourceVersion: "3264"
-    uid: 48993f04-dd1e-4576-a075-6fa177584519
+    resourceVersion: "3283"
+    uid: 9fa52f03-0c5c-4fd0-a4d8-1d48e2318f61
   spec:
-    createdAt: "2027-01-01T00:16:17Z"
-    digest: f2f5270ed40a59d56f6222d028eb546e7544d07d962f4b42dae1d72286ed4df8
+    createdAt: "2027-01-01T00:24:41Z"
+    digest: 650511cf4a5bc2462577f24531c8cb805cba20b06958601398427e230d215972
     done: 1
-    endedAt: "2027-01-01T00:16:36Z"
+    endedAt: "2027-01-01T00:25:05Z"
     message: 1 of 1 clusters succeeded
     part: 1
     parts: 2
     phase: Succeeded
     plan:
-      committedAt: "2027-01-01T00:16:18Z"
-      hash: 1410e2459858e9fcf6fff85bc40869480e01c367935887bd138d72b1827287e0
+      committedAt: "2027-01-01T00:24:42Z"
+      hash: afbcb107e25c908c939343b7b893c121585b3de6444d71045315f753dbd4e366
       patch: 1
       total: 1
     policy: ended
@@ -9003,78 +9037,78 @@ hub:
         rest: true
     reason: Succeeded
     rollout:
-      name: ended-87ede
-      uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
+      name: ended-e1422
+      uid: d39d5413-df02-4fc2-b387-8a0f0ba68791
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:18Z"
+    startedAt: "2027-01-01T00:24:46Z"
     target: channel=1.33-classic/stable
     version: v1.33.9
     waves:
-    - closedAt: "2027-01-01T00:16:36Z"
-      completedAt: "2027-01-01T00:16:36Z"
+    - closedAt: "2027-01-01T00:25:05Z"
+      completedAt: "2027-01-01T00:25:05Z"
       maxConcurrency: 1
       name: rest
       phase: Succeeded
       planned: 1
-      startedAt: "2027-01-01T00:16:21Z"
+      startedAt: "2027-01-01T00:24:48Z"
       succeeded: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:36Z"
+    creationTimestamp: "2027-01-01T00:25:05Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: ended
-      fleet.windlass.dev/rollout: ended-87ede
+      fleet.windlass.dev/rollout: ended-e1422
       fleet.windlass.dev/target: 17f726e219a129b4c4d4
-    name: ended-87ede-2
+    name: ended-e1422-2
     namespace: fleet
-    resourceVersion: "3263"
-    uid: 04f8e054-b168-4a89-a637-49a287cee402
+    resourceVersion: "3281"
+    uid: 8ee26c5f-b41a-4432-9baa-6fa955798a57
   spec:
     clusters:
     - attempts: 1
-      endedAt: "2027-01-01T00:16:36Z"
+      endedAt: "2027-01-01T00:25:05Z"
       from:
       - v1.33.4
       message: 'verified in two reads; evidence: kubelet versions'
       name: k8sd/shop/ended
       reason: Proven
       result: Succeeded
-      startedAt: "2027-01-01T00:16:18Z"
+      startedAt: "2027-01-01T00:24:46Z"
       to:
       - v1.33.9
-      uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
+      uid: 31e03e85-4bc1-44f6-9b57-92b8911fd533
       wave: rest
       windows: 1
     part: 2
     parts: 2
     rollout:
-      name: ended-87ede
-      uid: 2cc0fb65-ba15-47b5-b187-0955c51aad67
+      name: ended-e1422
+      uid: d39d5413-df02-4fc2-b387-8a0f0ba68791
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:28Z"
+    creationTimestamp: "2027-01-01T00:24:53Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-2c445
+      fleet.windlass.dev/rollout: recovered-af86f
       fleet.windlass.dev/target: 7aefd5b19e06cfbf831e
-    name: recovered-2c445-1
+    name: recovered-af86f-1
     namespace: fleet
-    resourceVersion: "3098"
-    uid: 1299c14e-6b70-4614-835c-a0f0f4c1516a
+    resourceVersion: "3090"
+    uid: 194d08a6-d393-4ad1-a72f-e3db6454010a
   spec:
-    createdAt: "2027-01-01T00:16:18Z"
-    digest: c0d0bf1dd9abe707aeb183aa3efd556e735b7ab89b5f896155dd72b952e02b06
-    endedAt: "2027-01-01T00:16:28Z"
+    createdAt: "2027-01-01T00:24:41Z"
+    digest: 8d9e6d490919e6b84574eb46259daab04d44658ab8661419e9db214d9dfbf0a8
+    endedAt: "2027-01-01T00:24:53Z"
     failed: 1
     message: 'a newer rollout of the policy takes over: withdrawing 1 cluster in progress,
       2 not started'
@@ -9082,8 +9116,8 @@ hub:
     parts: 2
     phase: Superseded
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: c0bf2e9d66cf868eb38ae51e0a4aa74c18835cdfd4ef5b297656e0ec513e3a4b
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: 71fed3457d383c20a9cea70c961c065eb75cb19384f62097cb6449a26271f27d
       minor: 3
       total: 3
     policy: recovered
@@ -9119,10 +9153,10 @@ hub:
     reference: CHG0042
     requestedBy: requester
     rollout:
-      name: recovered-2c445
-      uid: d9dab969-8403-4393-b666-7be24832d64e
+      name: recovered-af86f
+      uid: 89a6975c-5ecd-479b-8293-301825c59f3c
     settings: '{"waves":[{"name":"canaries","maxConcurrency":1,"soak":3600000000000},{"name":"rest","maxConcurrency":1,"soak":7200000000000,"approvals":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse","requestedBy":"requester"}'
-    startedAt: "2027-01-01T00:16:22Z"
+    startedAt: "2027-01-01T00:24:47Z"
     target: clusterAPI=v1.34.1
     version: v1.34.1
     waves:
@@ -9133,7 +9167,7 @@ hub:
       pending: 1
       phase: Progressing
       planned: 2
-      startedAt: "2027-01-01T00:16:26Z"
+      startedAt: "2027-01-01T00:24:50Z"
     - approvals:
         given: 0
         needed: 1
@@ -9147,20 +9181,20 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:28Z"
+    creationTimestamp: "2027-01-01T00:24:53Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: recovered
-      fleet.windlass.dev/rollout: recovered-2c445
+      fleet.windlass.dev/rollout: recovered-af86f
       fleet.windlass.dev/target: 7aefd5b19e06cfbf831e
-    name: recovered-2c445-2
+    name: recovered-af86f-2
     namespace: fleet
-    resourceVersion: "3094"
-    uid: 179f3bb6-b84a-4b63-99b5-7dcf2931c531
+    resourceVersion: "3088"
+    uid: 7be4c4d4-055e-4c52-9c4e-0512d45aea6c
   spec:
     clusters:
-    - endedAt: "2027-01-01T00:16:26Z"
+    - endedAt: "2027-01-01T00:24:51Z"
       from:
       - v1.33.4
       message: another client set spec.version of CK8sControlPlane/broken-cp to v1.33.4
@@ -9170,10 +9204,10 @@ hub:
       name: provider/shop/broken
       reason: ChangedByOther
       result: Failed
-      startedAt: "2027-01-01T00:16:23Z"
+      startedAt: "2027-01-01T00:24:48Z"
       to:
       - v1.33.4
-      uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
+      uid: c9caeca4-af51-4d8e-bd87-cf0d22bd08ef
       wave: canaries
     - from:
       - v1.33.4
@@ -9181,7 +9215,7 @@ hub:
       name: provider/shop/canary
       reason: Waiting
       result: Pending
-      uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
+      uid: c79d55de-d8f0-40eb-8bd3-3e2707fdda62
       wave: canaries
     - from:
       - v1.33.4
@@ -9189,47 +9223,47 @@ hub:
       name: provider/shop/production
       reason: Waiting
       result: Pending
-      uid: 635e9844-5e4c-4091-9af0-094baf0bf691
+      uid: 07ea7ea2-9edc-4876-8660-176533c3fc2e
       wave: rest
     part: 2
     parts: 2
     rollout:
-      name: recovered-2c445
-      uid: d9dab969-8403-4393-b666-7be24832d64e
+      name: recovered-af86f
+      uid: 89a6975c-5ecd-479b-8293-301825c59f3c
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:30Z"
+    creationTimestamp: "2027-01-01T00:24:58Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: waits-after-block
-      fleet.windlass.dev/rollout: waits-after-block-cc851
+      fleet.windlass.dev/rollout: waits-after-block-54931
       fleet.windlass.dev/target: 5c30f11817d80b745861
-    name: waits-after-block-cc851-1
+    name: waits-after-block-54931-1
     namespace: fleet
-    resourceVersion: "3194"
-    uid: b88b96e1-667a-4d83-9b4b-ed2aeb99c807
+    resourceVersion: "3207"
+    uid: 491ba515-25d1-4db7-b03e-2613ff0a60ba
   spec:
     actions:
-    - at: "2027-01-01T00:16:30Z"
+    - at: "2027-01-01T00:24:57Z"
       by: operator
       message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
       name: waits-after-block
       reason: wrong image
       reference: CHG0042
-      specHash: 51516d3cd04e349c
-      uid: c10ab9c1-b9fa-43c8-9d92-ec06340af04e
+      specHash: cb06ff71c5e4f6e0
+      uid: ed53d6c3-af2a-4dd3-b6eb-8f2f35b093aa
       verb: Cancel
-    createdAt: "2027-01-01T00:16:19Z"
-    digest: 7bb45a36d22af5ef6235daa87bd0eca78fc0b7ae3b6400812adf6033e4fd41ba
-    endedAt: "2027-01-01T00:16:30Z"
+    createdAt: "2027-01-01T00:24:42Z"
+    digest: c2425bd38fac1f6ffc953a9be2446d86e0e3abf4b219dfbc91f06d9021689c53
+    endedAt: "2027-01-01T00:24:58Z"
     freezes:
     - by: operator
       effect: NoNewMachines
-      from: "2027-01-01T00:16:18Z"
+      from: "2027-01-01T00:24:41Z"
       name: waits-frozen
       reason: the policies below wait; see test/released/waits.go
       reference: CHG0042
@@ -9239,8 +9273,8 @@ hub:
     parts: 2
     phase: Cancelled
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     policy: waits-after-block
@@ -9263,8 +9297,8 @@ hub:
         rest: true
     reason: Cancelled
     rollout:
-      name: waits-after-block-cc851
-      uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+      name: waits-after-block-54931
+      uid: 20fb6083-1232-44e8-b493-11b659088c40
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
     target: clusterAPI=v1.33.7
     values:
@@ -9282,17 +9316,17 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:30Z"
+    creationTimestamp: "2027-01-01T00:24:58Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: waits-after-block
-      fleet.windlass.dev/rollout: waits-after-block-cc851
+      fleet.windlass.dev/rollout: waits-after-block-54931
       fleet.windlass.dev/target: 5c30f11817d80b745861
-    name: waits-after-block-cc851-2
+    name: waits-after-block-54931-2
     namespace: fleet
-    resourceVersion: "3193"
-    uid: fcf0f242-af03-4c7f-bf60-ce6ada5eb1e1
+    resourceVersion: "3206"
+    uid: d0bbe9c0-27bb-43ce-9e2c-2cadc776691b
   spec:
     clusters:
     - from:
@@ -9301,7 +9335,7 @@ hub:
       name: provider/shop/idle
       reason: Waiting
       result: Pending
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
       variables:
       - from: image-june
         name: image
@@ -9310,42 +9344,42 @@ hub:
     part: 2
     parts: 2
     rollout:
-      name: waits-after-block-cc851
-      uid: 9ff78fa2-11c2-4f8f-a6f1-4fb86b51bb45
+      name: waits-after-block-54931
+      uid: 20fb6083-1232-44e8-b493-11b659088c40
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:30Z"
+    creationTimestamp: "2027-01-01T00:24:55Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: waits-after-cancellation
-      fleet.windlass.dev/rollout: waits-after-cancellation-49f8e
+      fleet.windlass.dev/rollout: waits-after-cancellation-167e2
       fleet.windlass.dev/target: 5c30f11817d80b745861
-    name: waits-after-cancellation-49f8e-1
+    name: waits-after-cancellation-167e2-1
     namespace: fleet
-    resourceVersion: "3170"
-    uid: c0dd7b1b-3588-440b-a4a5-72a106d649ce
+    resourceVersion: "3174"
+    uid: 49981a3e-f389-4f11-8774-c5ba3c770fa6
   spec:
     actions:
-    - at: "2027-01-01T00:16:29Z"
+    - at: "2027-01-01T00:24:55Z"
       by: operator
       message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
       name: waits-after-cancellation
       reason: wrong image
       reference: CHG0042
-      specHash: e039ee2ffcb0ef1e
-      uid: a8ef6a74-af54-4d4d-91ba-959d61f34308
+      specHash: d8c7a758b78b78d1
+      uid: 9c72c0f0-4181-4de5-bd9e-c7fb81610288
       verb: Cancel
-    createdAt: "2027-01-01T00:16:19Z"
-    digest: d5a03c8639c4fa845e7971eabf7c8c9a8ed7ead0dffe36fd0d52303c2a3c3bc8
-    endedAt: "2027-01-01T00:16:30Z"
+    createdAt: "2027-01-01T00:24:42Z"
+    digest: 8571c0a626487bbc7f3c4db9a1440422549210b4e8c7553b175e50eb20b3824b
+    endedAt: "2027-01-01T00:24:55Z"
     freezes:
     - by: operator
       effect: NoNewMachines
-      from: "2027-01-01T00:16:18Z"
+      from: "2027-01-01T00:24:41Z"
       name: waits-frozen
       reason: the policies below wait; see test/released/waits.go
       reference: CHG0042
@@ -9355,8 +9389,8 @@ hub:
     parts: 2
     phase: Cancelled
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     policy: waits-after-cancellation
@@ -9379,8 +9413,8 @@ hub:
         rest: true
     reason: Cancelled
     rollout:
-      name: waits-after-cancellation-49f8e
-      uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+      name: waits-after-cancellation-167e2
+      uid: 75284447-1423-4084-9ab9-65bb790ad035
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
     target: clusterAPI=v1.33.7
     values:
@@ -9398,17 +9432,17 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:30Z"
+    creationTimestamp: "2027-01-01T00:24:55Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: waits-after-cancellation
-      fleet.windlass.dev/rollout: waits-after-cancellation-49f8e
+      fleet.windlass.dev/rollout: waits-after-cancellation-167e2
       fleet.windlass.dev/target: 5c30f11817d80b745861
-    name: waits-after-cancellation-49f8e-2
+    name: waits-after-cancellation-167e2-2
     namespace: fleet
-    resourceVersion: "3168"
-    uid: 7d05ba30-2bac-463c-8977-6c6ebda7407e
+    resourceVersion: "3173"
+    uid: 4b5875ba-7244-447a-b533-39f1c6b387f5
   spec:
     clusters:
     - from:
@@ -9418,7 +9452,7 @@ hub:
       name: provider/shop/idle
       reason: Frozen
       result: Pending
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
       variables:
       - from: image-june
         name: image
@@ -9427,42 +9461,42 @@ hub:
     part: 2
     parts: 2
     rollout:
-      name: waits-after-cancellation-49f8e
-      uid: a1cc25ac-1d4d-43bc-a309-d3c52f560ef2
+      name: waits-after-cancellation-167e2
+      uid: 75284447-1423-4084-9ab9-65bb790ad035
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:29Z"
+    creationTimestamp: "2027-01-01T00:24:54Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: waits-cancelled
-      fleet.windlass.dev/rollout: waits-cancelled-bce3a
+      fleet.windlass.dev/rollout: waits-cancelled-a5eb2
       fleet.windlass.dev/target: 5c30f11817d80b745861
-    name: waits-cancelled-bce3a-1
+    name: waits-cancelled-a5eb2-1
     namespace: fleet
-    resourceVersion: "3126"
-    uid: 5da6dd11-fc3a-4fd2-a029-1d6c02df0cf8
+    resourceVersion: "3122"
+    uid: e6a81b09-5185-46e4-b066-088f3cab6a76
   spec:
     actions:
-    - at: "2027-01-01T00:16:29Z"
+    - at: "2027-01-01T00:24:54Z"
       by: operator
       message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
       name: waits-cancelled
       reason: wrong image
       reference: CHG0042
-      specHash: 12e551456696fde1
-      uid: 1abd2db4-67ca-43f4-ab4e-438f1973c872
+      specHash: 180d043659ecf8ff
+      uid: 83903156-2dec-4330-a5b2-1826e640851a
       verb: Cancel
-    createdAt: "2027-01-01T00:16:18Z"
-    digest: 1fe650ad61e30402e7e7da478a09ee0e71f39c08747ba6c554ef8072fe953576
-    endedAt: "2027-01-01T00:16:29Z"
+    createdAt: "2027-01-01T00:24:42Z"
+    digest: 3133c6461ea2353d597c0b4e79be5abd24e617a0c6cc5512e345b0f4d746a432
+    endedAt: "2027-01-01T00:24:54Z"
     freezes:
     - by: operator
       effect: NoNewMachines
-      from: "2027-01-01T00:16:18Z"
+      from: "2027-01-01T00:24:41Z"
       name: waits-frozen
       reason: the policies below wait; see test/released/waits.go
       reference: CHG0042
@@ -9472,8 +9506,8 @@ hub:
     parts: 2
     phase: Cancelled
     plan:
-      committedAt: "2027-01-01T00:16:20Z"
-      hash: 119a098853cdff61cc4b5aa484794ef3a67391f375655c0a0efc1f1fd83f184c
+      committedAt: "2027-01-01T00:24:46Z"
+      hash: d3458eafc7b8582b4ae24def17a29ad9cd3c9da08e6b8a73cb7f80d7e0c7770d
       patch: 1
       total: 1
     policy: waits-cancelled
@@ -9496,8 +9530,8 @@ hub:
         rest: true
     reason: Cancelled
     rollout:
-      name: waits-cancelled-bce3a
-      uid: 28db363f-80d1-4447-892f-1575dada0d0d
+      name: waits-cancelled-a5eb2
+      uid: 5bea53c5-5f2c-4d00-98a1-05917c9fac4a
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
     target: clusterAPI=v1.33.7
     values:
@@ -9515,17 +9549,17 @@ hub:
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:29Z"
+    creationTimestamp: "2027-01-01T00:24:54Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: waits-cancelled
-      fleet.windlass.dev/rollout: waits-cancelled-bce3a
+      fleet.windlass.dev/rollout: waits-cancelled-a5eb2
       fleet.windlass.dev/target: 5c30f11817d80b745861
-    name: waits-cancelled-bce3a-2
+    name: waits-cancelled-a5eb2-2
     namespace: fleet
-    resourceVersion: "3125"
-    uid: 021e6563-0218-4201-98bc-e57124b81bb8
+    resourceVersion: "3120"
+    uid: 3098ed11-06e5-4e38-aba2-e6306456a681
   spec:
     clusters:
     - from:
@@ -9535,7 +9569,7 @@ hub:
       name: provider/shop/idle
       reason: Frozen
       result: Pending
-      uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+      uid: 10234275-75b9-446a-b673-9253b3b51a8a
       variables:
       - from: image-june
         name: image
@@ -9544,36 +9578,36 @@ hub:
     part: 2
     parts: 2
     rollout:
-      name: waits-cancelled-bce3a
-      uid: 28db363f-80d1-4447-892f-1575dada0d0d
+      name: waits-cancelled-a5eb2
+      uid: 5bea53c5-5f2c-4d00-98a1-05917c9fac4a
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:41Z"
+    creationTimestamp: "2027-01-01T00:25:10Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "1"
       fleet.windlass.dev/policy: waits-staging
-      fleet.windlass.dev/rollout: waits-staging-021e9
+      fleet.windlass.dev/rollout: waits-staging-94607
       fleet.windlass.dev/target: 0aa250addbe5e6b00ca7
-    name: waits-staging-021e9-1
+    name: waits-staging-94607-1
     namespace: fleet
-    resourceVersion: "3299"
-    uid: ca908f5c-3592-4420-8d69-fcfd0140f854
+    resourceVersion: "3318"
+    uid: 362d03a5-f947-458c-beb9-f084f17bcdba
   spec:
-    createdAt: "2027-01-01T00:16:19Z"
-    digest: b40de9ae2b70076f22cda6a3f5c93f689ecc72027eb62ed3ea4707ce5b5d4aea
+    createdAt: "2027-01-01T00:24:43Z"
+    digest: 3f9a754ec97bea9dd1f5899ddbf17eb46ef3eff537d34f1f228a0b756b76615f
     done: 1
-    endedAt: "2027-01-01T00:16:41Z"
+    endedAt: "2027-01-01T00:25:10Z"
     message: 1 of 1 clusters succeeded
     part: 1
     parts: 2
     phase: Succeeded
     plan:
-      committedAt: "2027-01-01T00:16:21Z"
-      hash: c116c72cc8a3d1789e6e7adb34faa0469e75cb4c7929ee0355bd607b89607476
+      committedAt: "2027-01-01T00:24:47Z"
+      hash: 3b3c094b9b30d69aea544c7a5b6bb30cd913152f6db5c3620f5845703eb0e651
       patch: 1
       total: 1
     policy: waits-staging
@@ -9596,10 +9630,10 @@ hub:
         rest: true
     reason: Succeeded
     rollout:
-      name: waits-staging-021e9
-      uid: a9df86af-5011-41d5-a894-012cdb1e9208
+      name: waits-staging-94607
+      uid: a833bc88-c0c2-4d87-9f2f-0e820004feb2
     settings: '{"waves":[{"name":"rest","maxConcurrency":1}],"anyTime":true,"maxUnknown":-1,"grace":600000000000,"beforeStart":"CatchUp","deferralMax":604800000000000,"catchUpFor":2592000000000000,"onMovedHalt":true,"order":"ControlPlaneFirst","machinesAtOnce":1,"singleControlPlane":"Refuse"}'
-    startedAt: "2027-01-01T00:16:24Z"
+    startedAt: "2027-01-01T00:24:50Z"
     target: clusterAPI=v1.33.4
     values:
     - clusters:
@@ -9611,44 +9645,44 @@ hub:
       value: image-july
     version: v1.33.4
     waves:
-    - closedAt: "2027-01-01T00:16:41Z"
-      completedAt: "2027-01-01T00:16:41Z"
+    - closedAt: "2027-01-01T00:25:10Z"
+      completedAt: "2027-01-01T00:25:10Z"
       maxConcurrency: 1
       name: rest
       phase: Succeeded
       planned: 1
-      startedAt: "2027-01-01T00:16:26Z"
+      startedAt: "2027-01-01T00:24:52Z"
       succeeded: 1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutRecord
   metadata:
     annotations:
       argocd.argoproj.io/sync-options: Prune=false
-    creationTimestamp: "2027-01-01T00:16:41Z"
+    creationTimestamp: "2027-01-01T00:25:10Z"
     generation: 1
     labels:
       fleet.windlass.dev/part: "2"
       fleet.windlass.dev/policy: waits-staging
-      fleet.windlass.dev/rollout: waits-staging-021e9
+      fleet.windlass.dev/rollout: waits-staging-94607
       fleet.windlass.dev/target: 0aa250addbe5e6b00ca7
-    name: waits-staging-021e9-2
+    name: waits-staging-94607-2
     namespace: fleet
-    resourceVersion: "3298"
-    uid: 03946de1-82d4-412e-88e5-21b8e7282f88
+    resourceVersion: "3317"
+    uid: a7396e66-a21c-404a-bd73-9755e09e0b17
   spec:
     clusters:
     - attempts: 1
-      endedAt: "2027-01-01T00:16:41Z"
+      endedAt: "2027-01-01T00:25:10Z"
       from:
       - v1.33.4
       message: 'verified in two reads; evidence: kubelet versions'
       name: provider/shop/waits-staging
       reason: Proven
       result: Succeeded
-      startedAt: "2027-01-01T00:16:25Z"
+      startedAt: "2027-01-01T00:24:50Z"
       to:
       - v1.33.4
-      uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+      uid: c620a3b4-df97-4121-a178-3e202e55befd
       variables:
       - from: image-june
         name: image
@@ -9658,17 +9692,17 @@ hub:
     part: 2
     parts: 2
     rollout:
-      name: waits-staging-021e9
-      uid: a9df86af-5011-41d5-a894-012cdb1e9208
+      name: waits-staging-94607
+      uid: a833bc88-c0c2-4d87-9f2f-0e820004feb2
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: images
     namespace: fleet
-    resourceVersion: "2396"
-    uid: f5865f05-0b06-428c-beda-8a9590dfca46
+    resourceVersion: "2398"
+    uid: 0cdb8659-488f-4361-9279-ff72a46d7659
   spec:
     versions:
     - values:
@@ -9677,7 +9711,7 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:17Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 1
       reason: Available
@@ -9685,27 +9719,27 @@ hub:
       type: Ready
     observedGeneration: 1
     versions:
-    - firstSeen: "2027-01-01T00:16:17Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:17Z"
+        since: "2027-01-01T00:24:41Z"
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     name: patches
     namespace: fleet
-    resourceVersion: "3004"
-    uid: 86c65141-f9fe-4d68-b6ac-bc9802323153
+    resourceVersion: "3010"
+    uid: 30740f3b-33e0-4285-a4dc-b7ba185306d4
   spec:
     versions:
     - version: v1.34.1
     - version: v1.34.2
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:17Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -9713,19 +9747,19 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2027-01-01T00:16:26Z"
+    - firstSeen: "2027-01-01T00:24:52Z"
       version: v1.34.2
-    - firstSeen: "2027-01-01T00:16:17Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       version: v1.34.1
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 3
     name: waits-after-block
     namespace: fleet
-    resourceVersion: "3202"
-    uid: 1c30f76e-9e0c-4bb7-8fe9-e1c35b71dfe3
+    resourceVersion: "3227"
+    uid: b7d1216a-6e93-4c0c-adf4-97278679828c
   spec:
     versions:
     - blocked: true
@@ -9739,7 +9773,7 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: ""
       observedGeneration: 3
       reason: Available
@@ -9747,25 +9781,25 @@ hub:
       type: Ready
     observedGeneration: 3
     versions:
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:42Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:18Z"
+        since: "2027-01-01T00:24:42Z"
       version: v1.33.7
-    - firstSeen: "2027-01-01T00:16:30Z"
+    - firstSeen: "2027-01-01T00:25:00Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:30Z"
+        since: "2027-01-01T00:25:00Z"
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     name: waits-after-cancellation
     namespace: fleet
-    resourceVersion: "3178"
-    uid: 1564f4a1-7665-4783-929a-4eef8ce1be0f
+    resourceVersion: "3192"
+    uid: 94546827-ca96-4fa3-b03f-cdf460350b09
   spec:
     versions:
     - values:
@@ -9778,7 +9812,7 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -9786,25 +9820,25 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:42Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:18Z"
+        since: "2027-01-01T00:24:42Z"
       version: v1.33.7
-    - firstSeen: "2027-01-01T00:16:30Z"
+    - firstSeen: "2027-01-01T00:24:57Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:30Z"
+        since: "2027-01-01T00:24:57Z"
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     name: waits-blocked
     namespace: fleet
-    resourceVersion: "3137"
-    uid: f2e82cfb-f5db-4e36-8af8-6f53c1b8600b
+    resourceVersion: "3135"
+    uid: 1525d6d7-a572-491e-91ab-4f6b91976513
   spec:
     versions:
     - blocked: true
@@ -9814,7 +9848,7 @@ hub:
       version: v1.33.7
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -9822,20 +9856,20 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:18Z"
+        since: "2027-01-01T00:24:41Z"
       version: v1.33.7
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-cancelled
     namespace: fleet
-    resourceVersion: "2426"
-    uid: 03009895-a63f-4471-b102-494df8025010
+    resourceVersion: "2443"
+    uid: 30c51ec1-e447-45bc-82e6-13bf8088bada
   spec:
     versions:
     - values:
@@ -9844,7 +9878,7 @@ hub:
       version: v1.33.7
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 1
       reason: Available
@@ -9852,27 +9886,27 @@ hub:
       type: Ready
     observedGeneration: 1
     versions:
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       values:
       - fingerprint: image=926fe623f58a626d5932f9bb756067
-        since: "2027-01-01T00:16:18Z"
+        since: "2027-01-01T00:24:41Z"
       version: v1.33.7
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     name: waits-continued
     namespace: fleet
-    resourceVersion: "3164"
-    uid: bacc14d8-f5d2-4df0-bddb-7d5941ccc11e
+    resourceVersion: "3168"
+    uid: da6b840f-24cc-4abd-8b86-dcf855754908
   spec:
     versions:
     - version: v1.33.9
     - version: v1.33.10
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -9880,26 +9914,26 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2027-01-01T00:16:29Z"
+    - firstSeen: "2027-01-01T00:24:55Z"
       version: v1.33.10
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       version: v1.33.9
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 2
     name: waits-moved
     namespace: fleet
-    resourceVersion: "3161"
-    uid: dd45c372-8418-421c-bb8c-5ac6a0aec7a4
+    resourceVersion: "3164"
+    uid: 2d8e3aab-30f7-4999-abda-0da6b4d82e26
   spec:
     versions:
     - version: v1.33.9
     - version: v1.33.10
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -9907,19 +9941,19 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2027-01-01T00:16:29Z"
+    - firstSeen: "2027-01-01T00:24:55Z"
       version: v1.33.10
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       version: v1.33.9
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:42Z"
     generation: 2
     name: waits-staging
     namespace: fleet
-    resourceVersion: "3307"
-    uid: 02c70fef-a0bf-4d48-a055-cb5b66efde1b
+    resourceVersion: "3325"
+    uid: 85cb5a7b-af05-437c-8fa3-d8f239291ae2
   spec:
     versions:
     - values:
@@ -9933,7 +9967,7 @@ hub:
       version: v1.33.4
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:42Z"
       message: ""
       observedGeneration: 2
       reason: Available
@@ -9941,26 +9975,26 @@ hub:
       type: Ready
     observedGeneration: 2
     versions:
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:42Z"
       values:
       - fingerprint: image=1fd0c855054e00ccd770dd331b39a0
-        since: "2027-01-01T00:16:41Z"
+        since: "2027-01-01T00:25:10Z"
       version: v1.33.4
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: VersionCatalog
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-without-value
     namespace: fleet
-    resourceVersion: "2410"
-    uid: 87b9ca3d-f0a9-4902-bbf2-9456ee0e25b2
+    resourceVersion: "2430"
+    uid: 79076f1b-d418-4970-a395-247a0f36b6b8
   spec:
     versions:
     - version: v1.33.7
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: ""
       observedGeneration: 1
       reason: Available
@@ -9968,17 +10002,17 @@ hub:
       type: Ready
     observedGeneration: 1
     versions:
-    - firstSeen: "2027-01-01T00:16:18Z"
+    - firstSeen: "2027-01-01T00:24:41Z"
       version: v1.33.7
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: ClusterRepository
   metadata:
-    creationTimestamp: "2027-01-01T00:16:17Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: clusters
     namespace: fleet
-    resourceVersion: "2549"
-    uid: 57620cc5-db91-489d-803f-9107991b8c9c
+    resourceVersion: "2557"
+    uid: 450d0b57-36de-42ee-bc9b-4cbbcb7b7602
   spec:
     branch: main
     clusters:
@@ -9990,7 +10024,7 @@ hub:
     url: https://git.example.com/clusters.git
   status:
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:19Z"
+    - lastTransitionTime: "2027-01-01T00:24:43Z"
       message: ""
       observedGeneration: 1
       reason: Available
@@ -9999,12 +10033,12 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: Freeze
   metadata:
-    creationTimestamp: "2027-01-01T00:16:18Z"
+    creationTimestamp: "2027-01-01T00:24:41Z"
     generation: 1
     name: waits-frozen
     namespace: fleet
-    resourceVersion: "2406"
-    uid: 1592c78b-b83e-41ee-8acf-f12cc35e23f4
+    resourceVersion: "2419"
+    uid: 107e581d-8b98-45e6-9dfd-6e56629de32d
   spec:
     by: operator
     reason: the policies below wait; see test/released/waits.go
@@ -10015,14 +10049,14 @@ hub:
   status:
     clusters: 1
     conditions:
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: 'no machine starts until further notice: the policies below wait; see
         test/released/waits.go (operator)'
       observedGeneration: 1
       reason: InForce
       status: "True"
       type: Active
-    - lastTransitionTime: "2027-01-01T00:16:18Z"
+    - lastTransitionTime: "2027-01-01T00:24:41Z"
       message: no further machine can start
       observedGeneration: 1
       reason: Stopped
@@ -10035,70 +10069,70 @@ hub:
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutAction
   metadata:
-    creationTimestamp: "2027-01-01T00:16:30Z"
+    creationTimestamp: "2027-01-01T00:24:57Z"
     generation: 1
     name: waits-after-block
     namespace: fleet
-    resourceVersion: "3198"
-    uid: c10ab9c1-b9fa-43c8-9d92-ec06340af04e
+    resourceVersion: "3212"
+    uid: ed53d6c3-af2a-4dd3-b6eb-8f2f35b093aa
   spec:
     by: operator
     reason: wrong image
     reference: CHG0042
-    rollout: waits-after-block-cc851
+    rollout: waits-after-block-54931
     verb: Cancel
   status:
-    at: "2027-01-01T00:16:30Z"
+    at: "2027-01-01T00:24:57Z"
     message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
     result: Done
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutAction
   metadata:
-    creationTimestamp: "2027-01-01T00:16:29Z"
+    creationTimestamp: "2027-01-01T00:24:55Z"
     generation: 1
     name: waits-after-cancellation
     namespace: fleet
-    resourceVersion: "3175"
-    uid: a8ef6a74-af54-4d4d-91ba-959d61f34308
+    resourceVersion: "3178"
+    uid: 9c72c0f0-4181-4de5-bd9e-c7fb81610288
   spec:
     by: operator
     reason: wrong image
     reference: CHG0042
-    rollout: waits-after-cancellation-49f8e
+    rollout: waits-after-cancellation-167e2
     verb: Cancel
   status:
-    at: "2027-01-01T00:16:29Z"
+    at: "2027-01-01T00:24:55Z"
     message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
     result: Done
 - apiVersion: fleet.windlass.dev/v1alpha1
   kind: RolloutAction
   metadata:
-    creationTimestamp: "2027-01-01T00:16:29Z"
+    creationTimestamp: "2027-01-01T00:24:54Z"
     generation: 1
     name: waits-cancelled
     namespace: fleet
-    resourceVersion: "3131"
-    uid: 1abd2db4-67ca-43f4-ab4e-438f1973c872
+    resourceVersion: "3127"
+    uid: 83903156-2dec-4330-a5b2-1826e640851a
   spec:
     by: operator
     reason: wrong image
     reference: CHG0042
-    rollout: waits-cancelled-bce3a
+    rollout: waits-cancelled-a5eb2
     verb: Cancel
   status:
-    at: "2027-01-01T00:16:29Z"
+    at: "2027-01-01T00:24:54Z"
     message: 'cancelled: 0 clusters stopping after the current machine, 1 not started'
     result: Done
 members:
   agent:
-    clusterID: b869d900-f191-4f28-b596-12170b0f3b90
+    clusterID: e8394d54-08cf-455b-91a8-e0cd2c879e24
     locks:
     - data:
         lock-information: '{"machineName":"first-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: first-cp-1/4aa4ece2-5c31-40dd-a76c-1996eab947a3
-        creationTimestamp: "2027-01-01T00:16:24Z"
+          windlass.dev/lock-machine: first-cp-1/c4ae39b5-195e-4afc-877a-ac9c9861a8a8
+        creationTimestamp: "2027-01-01T00:24:44Z"
         labels:
           cluster.x-k8s.io/cluster-name: first
         name: first-cp-inplace-upgrade-lock
@@ -10107,40 +10141,40 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: first
-          uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
+          uid: 25057e55-cd1c-49f2-837d-34bfe4ef3d5e
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"56ae45ef-ded1-4aa8-b05b-be08152657c8","cluster":"45be0aed-32fb-4415-9e96-fafc8bb1048e","since":"2027-01-01T00:16:22Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-98a35","uid":"cd81126c-b3ff-45aa-a5fe-571f7dec0bf2","cluster":"25057e55-cd1c-49f2-837d-34bfe4ef3d5e","since":"2027-01-01T00:24:42Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:42Z"
         name: first
         namespace: shop
-        uid: 45be0aed-32fb-4415-9e96-fafc8bb1048e
+        uid: 25057e55-cd1c-49f2-837d-34bfe4ef3d5e
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/56ae45ef-ded1-4aa8-b05b-be08152657c8
+          windlass.dev/holder: eu/cd81126c-b3ff-45aa-a5fe-571f7dec0bf2
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1}'
         name: first-cp
         namespace: shop
-        uid: 4a1126c4-4814-463d-9c4a-c436837979d6
+        uid: 57713469-b2ad-4e88-a879-c1c6435a3958
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: first-a
         namespace: shop
-        uid: b5284372-5b66-4682-b271-c646515c246d
+        uid: d15fcf57-1b99-4ea0-b38a-a8885cced644
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-a-0
         namespace: shop
-        uid: 4d3db2c4-e962-42d0-91ca-8690d9a0139e
+        uid: 7815ba1e-3d5f-4827-b26f-8924c8cbf271
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10149,14 +10183,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: c911b456-8449-4975-bef9-79fc14d3593a
+        uid: 7fe356ca-4810-4632-babf-44baa12b2334
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:24.550967922Z"}'
-          windlass.dev/holder: eu/56ae45ef-ded1-4aa8-b05b-be08152657c8
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:44.180848789Z"}'
+          windlass.dev/holder: eu/cd81126c-b3ff-45aa-a5fe-571f7dec0bf2
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -10164,72 +10198,72 @@ members:
           windlass.dev/skip-remediation: set
         name: first-cp-1
         namespace: shop
-        uid: 4aa4ece2-5c31-40dd-a76c-1996eab947a3
+        uid: c4ae39b5-195e-4afc-877a-ac9c9861a8a8
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-cp-2
         namespace: shop
-        uid: 0c04e0b5-3743-4f00-a137-f5763a9f8f77
+        uid: e6c4be04-e456-4cee-b1f1-8aa5cfd009a5
   beside:
-    clusterID: 286dfdbf-8417-4ee9-ae69-1f384c905dff
+    clusterID: 9205cfa9-cad1-40e5-a140-97c6603a1527
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"0b0155a8-46d7-4e67-8f9f-00bf3087935f","cluster":"aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9","since":"2027-01-01T00:16:22Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-98a35","uid":"48601ae6-3630-4e5f-966a-bfd373464ea0","cluster":"503fe23c-be82-49bc-b770-78b4514c584e","since":"2027-01-01T00:24:42Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:42Z"
         name: first
         namespace: shop
-        uid: aaa183d0-4ffd-42f4-9ce8-4cda5ce45cd9
+        uid: 503fe23c-be82-49bc-b770-78b4514c584e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: rejected
         namespace: shop
-        uid: 93305f3a-0544-4853-8398-73a816515b34
+        uid: 3ae6e1c5-c38a-48d7-a87b-0fe7dd76d905
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/0b0155a8-46d7-4e67-8f9f-00bf3087935f
+          windlass.dev/holder: eu/48601ae6-3630-4e5f-966a-bfd373464ea0
           windlass.dev/in-place-upgrade-release: channel=1.33-classic/stable
           windlass.dev/in-place-upgrade-status: done
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-cp
         namespace: shop
-        uid: 0958710e-fcac-41b7-ba11-c989f69c72e1
+        uid: 7f6ad6b1-2364-4ae2-be17-b27655bfccb9
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: rejected-cp
         namespace: shop
-        uid: 3b6d98ed-019e-41b3-b96c-0d7fbcddf891
+        uid: 23ac3253-5cdc-4e71-aa8a-adf5aabc3dd8
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         annotations:
-          windlass.dev/holder: eu/0b0155a8-46d7-4e67-8f9f-00bf3087935f
+          windlass.dev/holder: eu/48601ae6-3630-4e5f-966a-bfd373464ea0
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-a
         namespace: shop
-        uid: 54a800d6-06ab-4769-a618-f3a34c76dd93
+        uid: 73b551d9-f664-4378-9833-0a2eccc9ba9f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: rejected-a
         namespace: shop
-        uid: 57399840-b457-4950-81c4-18521fd27077
+        uid: cfb0f158-9da6-48a0-8947-2202ccd554af
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:28.930225646Z"}'
-          windlass.dev/holder: eu/0b0155a8-46d7-4e67-8f9f-00bf3087935f
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:48.843541472Z"}'
+          windlass.dev/holder: eu/48601ae6-3630-4e5f-966a-bfd373464ea0
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -10237,7 +10271,7 @@ members:
           windlass.dev/skip-remediation: set
         name: first-a-0
         namespace: shop
-        uid: e6eef710-547a-425b-a781-d6af8165a999
+        uid: 311363b3-1dff-4c46-81a2-c8a24c8d2e5b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10246,7 +10280,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: 383abac9-bf79-4b05-9efa-d362521f6405
+        uid: 754b7fe6-999d-467e-a19e-394a827fd6d8
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10255,7 +10289,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-1
         namespace: shop
-        uid: 01947ae2-e32a-41af-8cae-1b22173bbd90
+        uid: f3ecd573-fc49-4cb8-abb3-ba996279c852
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10264,40 +10298,40 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-2
         namespace: shop
-        uid: 8f169599-8c44-46ff-9dd2-0d38d33fe374
+        uid: 6b32d04e-7d4b-4e06-8607-677ad643923f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-a-0
         namespace: shop
-        uid: 5ded9f3d-a171-4fe0-bc6e-97c9eafced9e
+        uid: aa0fff83-48a1-43f1-829b-4fb16c2aee02
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-cp-0
         namespace: shop
-        uid: b79bd0a8-de5e-4655-9d99-0aa82ecaa650
+        uid: d1589eb5-27a8-45a6-8c14-49873bec4e48
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-cp-1
         namespace: shop
-        uid: 68c9b146-f90b-4ffb-a292-8036dc1f7837
+        uid: 7a651856-9d2b-494c-92e4-97ef55fec39b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: rejected-cp-2
         namespace: shop
-        uid: 88a56c22-3ede-4a78-9f95-e3252e442016
+        uid: 00fadb8c-95aa-4dea-b9bb-0400a9163bf4
   k8sd:
-    clusterID: 3fac952d-ae96-41e4-902d-3e1e711e5306
+    clusterID: 4eef52b1-012c-4885-8bdd-ef03d079594c
     locks:
     - data:
         lock-information: '{"machineName":"canceled-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: canceled-cp-1/41a506d2-3662-4b1e-9c98-d3cd88fad341
-        creationTimestamp: "2027-01-01T00:16:22Z"
+          windlass.dev/lock-machine: canceled-cp-1/2c8582c0-a4a2-40ef-9079-26e64ada415d
+        creationTimestamp: "2027-01-01T00:24:48Z"
         labels:
           cluster.x-k8s.io/cluster-name: canceled
         name: canceled-cp-inplace-upgrade-lock
@@ -10306,13 +10340,13 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: canceled
-          uid: 6216a088-3e72-45a1-8164-023b831b51fe
+          uid: 9b054842-2f3a-4b8e-9cbd-a44957d387ca
     - data:
         lock-information: '{"machineName":"first-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: first-cp-1/7dcb3de3-b823-4426-ac3e-d4aabcd14b7c
-        creationTimestamp: "2027-01-01T00:16:28Z"
+          windlass.dev/lock-machine: first-cp-1/85bee089-c907-4c5f-8a19-fb0d5b093c7e
+        creationTimestamp: "2027-01-01T00:24:45Z"
         labels:
           cluster.x-k8s.io/cluster-name: first
         name: first-cp-inplace-upgrade-lock
@@ -10321,13 +10355,13 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: first
-          uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+          uid: f9f46508-b0bf-4422-9a5a-1c56fa9dea72
     - data:
         lock-information: '{"machineName":"waits-continued-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: waits-continued-cp-1/c13b1c1e-067b-4bd1-b498-e951a21f1e86
-        creationTimestamp: "2027-01-01T00:16:27Z"
+          windlass.dev/lock-machine: waits-continued-cp-1/2141ab61-b1d0-43ef-b6cc-082a7f2c5ebc
+        creationTimestamp: "2027-01-01T00:24:53Z"
         labels:
           cluster.x-k8s.io/cluster-name: waits-continued
         name: waits-continued-cp-inplace-upgrade-lock
@@ -10336,13 +10370,13 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: waits-continued
-          uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+          uid: 78ea92fe-eb5a-427a-8594-806930980a2c
     - data:
         lock-information: '{"machineName":"waits-moved-cp-1","machineNamespace":"shop"}'
       metadata:
         annotations:
-          windlass.dev/lock-machine: waits-moved-cp-1/1b4fa1ff-f419-48a1-b867-04e9d10e771a
-        creationTimestamp: "2027-01-01T00:16:27Z"
+          windlass.dev/lock-machine: waits-moved-cp-1/17671f23-d13e-4e2b-8b6a-4ff21f158531
+        creationTimestamp: "2027-01-01T00:24:53Z"
         labels:
           cluster.x-k8s.io/cluster-name: waits-moved
         name: waits-moved-cp-inplace-upgrade-lock
@@ -10351,61 +10385,61 @@ members:
         - apiVersion: cluster.x-k8s.io/v1beta1
           kind: Cluster
           name: waits-moved
-          uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
+          uid: c771d7c8-49d6-4ee3-b420-90837ad8711c
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/canceled-b52b2","uid":"256b9316-f2fc-49b0-8f1a-18b8708de62e","cluster":"6216a088-3e72-45a1-8164-023b831b51fe","since":"2027-01-01T00:16:20Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:20Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/canceled-a2c0a","uid":"c584052b-9eb0-4d32-bf5b-384344a27993","cluster":"9b054842-2f3a-4b8e-9cbd-a44957d387ca","since":"2027-01-01T00:24:45Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:46Z"
         name: canceled
         namespace: shop
-        uid: 6216a088-3e72-45a1-8164-023b831b51fe
+        uid: 9b054842-2f3a-4b8e-9cbd-a44957d387ca
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: ended
         namespace: shop
-        uid: b5697aca-7b81-47af-b7d0-b4eb2235b2d0
+        uid: 31e03e85-4bc1-44f6-9b57-92b8911fd533
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"47ee2086-03d1-43c0-8034-921e45d98703","cluster":"08b3f80d-8254-4c7c-b498-75a821fb050e","since":"2027-01-01T00:16:22Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:23Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-98a35","uid":"0832848c-be79-4d92-a14f-e5ac6b6e69d1","cluster":"f9f46508-b0bf-4422-9a5a-1c56fa9dea72","since":"2027-01-01T00:24:42Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:42Z"
         name: first
         namespace: shop
-        uid: 08b3f80d-8254-4c7c-b498-75a821fb050e
+        uid: f9f46508-b0bf-4422-9a5a-1c56fa9dea72
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waits-continued-278c3","uid":"849cc5bf-8df7-4cb0-98f3-9084b1929569","cluster":"a78dd9a9-8610-4918-a10f-5107b5a7752c","since":"2027-01-01T00:16:22Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waits-continued-f0c1b","uid":"bd4c4b92-9610-418f-8e0c-63258b9c098d","cluster":"78ea92fe-eb5a-427a-8594-806930980a2c","since":"2027-01-01T00:24:49Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:49Z"
         name: waits-continued
         namespace: shop
-        uid: a78dd9a9-8610-4918-a10f-5107b5a7752c
+        uid: 78ea92fe-eb5a-427a-8594-806930980a2c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waits-moved-135d9","uid":"9818d63e-b9c8-4563-b156-2606cf69148b","cluster":"34986a6b-a14d-4614-9fde-a65e8c4e52aa","since":"2027-01-01T00:16:22Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waits-moved-6edf6","uid":"85d19b4e-0728-4e9a-9e62-4f6d405463ef","cluster":"c771d7c8-49d6-4ee3-b420-90837ad8711c","since":"2027-01-01T00:24:50Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:50Z"
         name: waits-moved
         namespace: shop
-        uid: 34986a6b-a14d-4614-9fde-a65e8c4e52aa
+        uid: c771d7c8-49d6-4ee3-b420-90837ad8711c
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/256b9316-f2fc-49b0-8f1a-18b8708de62e
+          windlass.dev/holder: eu/c584052b-9eb0-4d32-bf5b-384344a27993
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: canceled-cp
         namespace: shop
-        uid: be2a4dce-c407-45f8-9305-143b16e2850c
+        uid: b51b1b80-2b40-4633-8039-33146bb014cd
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
@@ -10414,46 +10448,46 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp
         namespace: shop
-        uid: 5b485849-fcee-494e-aa98-06a1c641eef9
+        uid: 32c3aaa7-0ec9-4320-83f9-0825d116ccf5
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/47ee2086-03d1-43c0-8034-921e45d98703
+          windlass.dev/holder: eu/0832848c-be79-4d92-a14f-e5ac6b6e69d1
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-cp
         namespace: shop
-        uid: b28e03b9-6e4c-4d5d-951a-77ec069aef83
+        uid: ca435c18-53b0-477f-afbd-d9e5cecfcb02
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/849cc5bf-8df7-4cb0-98f3-9084b1929569
+          windlass.dev/holder: eu/bd4c4b92-9610-418f-8e0c-63258b9c098d
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: waits-continued-cp
         namespace: shop
-        uid: fd92bc4c-0449-444a-a303-1972d4701505
+        uid: 6087abf1-02b0-415d-94c9-d4e99f100fb5
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/9818d63e-b9c8-4563-b156-2606cf69148b
+          windlass.dev/holder: eu/85d19b4e-0728-4e9a-9e62-4f6d405463ef
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: waits-moved-cp
         namespace: shop
-        uid: 8b4fdfd9-ad0f-47db-8677-3603802dcfba
+        uid: 70316f17-5181-4767-9983-6b240c140822
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: canceled-a
         namespace: shop
-        uid: f3f24408-4054-40e8-a129-eb82d7187362
+        uid: 174f1518-ee3c-4914-9872-7928544cd7d5
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
@@ -10462,31 +10496,31 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-a
         namespace: shop
-        uid: 0fb176a7-df5b-4544-b48d-fd6bbbc249f1
+        uid: 2ca334ff-a2a1-4050-b4c3-b2c1d50d8062
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: first-a
         namespace: shop
-        uid: 1520e477-6ca7-488c-8b06-17c5b888bc00
+        uid: fcfd19aa-832e-4fcd-ad25-456dda9cb4b9
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: waits-continued-a
         namespace: shop
-        uid: 1a99ca92-d56b-4071-9ca2-d736937efdca
+        uid: 549c8492-0f8d-4b38-81ba-29b8a314c47b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: waits-moved-a
         namespace: shop
-        uid: d8390e05-e048-4870-90ec-81cb22a9a2b1
+        uid: ffd13916-220e-4bee-928e-ee5539feabfd
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canceled-a-0
         namespace: shop
-        uid: bf1e0dfb-78c0-42ef-8a07-df4af3c19e13
+        uid: 10f9a666-0ba8-46bd-8922-55750114b55b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10495,14 +10529,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: canceled-cp-0
         namespace: shop
-        uid: 2cf6c37c-40b3-4ee7-838d-5c172dc6c4c6
+        uid: 7b193a40-a387-4f12-843f-5d8305fca99a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:22.950678583Z"}'
-          windlass.dev/holder: eu/256b9316-f2fc-49b0-8f1a-18b8708de62e
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:49.132430952Z"}'
+          windlass.dev/holder: eu/c584052b-9eb0-4d32-bf5b-384344a27993
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -10510,13 +10544,13 @@ members:
           windlass.dev/skip-remediation: set
         name: canceled-cp-1
         namespace: shop
-        uid: 41a506d2-3662-4b1e-9c98-d3cd88fad341
+        uid: 2c8582c0-a4a2-40ef-9079-26e64ada415d
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canceled-cp-2
         namespace: shop
-        uid: 29324000-84c8-4653-87c5-bbefd19f333f
+        uid: 64fc0bf7-9a41-4797-836e-015413ab4cbb
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10525,7 +10559,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-a-0
         namespace: shop
-        uid: 5de395ab-85ab-4cfc-a4cc-4bd76a6d6d4e
+        uid: bc165b4c-e5fc-4e99-872f-ee8d5bb9ebe7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10534,7 +10568,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp-0
         namespace: shop
-        uid: 4744c8eb-9e12-4e63-90eb-c4f490d1eb38
+        uid: 97d61398-0753-44db-b894-957b88c7f1da
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10543,7 +10577,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp-1
         namespace: shop
-        uid: 72c6e281-a8c6-4314-a413-c4f2e13ccbb7
+        uid: ea78105a-1795-49fc-b287-9fc4155a0b23
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10552,13 +10586,13 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: ended-cp-2
         namespace: shop
-        uid: 83d2a59b-67a3-4d9b-95ec-99f8e87d8bdb
+        uid: 7add8f23-dd78-4ce2-b62b-8980cf85afee
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-a-0
         namespace: shop
-        uid: fce6680a-829c-4f47-8aa7-b80d5963ef46
+        uid: cbd65b6c-5d8c-4502-b759-f4ca11731c8b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10567,14 +10601,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: 37eef522-6c22-4b7d-b814-dd00d7f657b5
+        uid: 8324f907-f2d4-4172-9d62-cc5c4ed2310c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:28.131701269Z"}'
-          windlass.dev/holder: eu/47ee2086-03d1-43c0-8034-921e45d98703
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:45.495901867Z"}'
+          windlass.dev/holder: eu/0832848c-be79-4d92-a14f-e5ac6b6e69d1
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -10582,19 +10616,19 @@ members:
           windlass.dev/skip-remediation: set
         name: first-cp-1
         namespace: shop
-        uid: 7dcb3de3-b823-4426-ac3e-d4aabcd14b7c
+        uid: 85bee089-c907-4c5f-8a19-fb0d5b093c7e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-cp-2
         namespace: shop
-        uid: 981c1f11-9e1a-4fb0-a500-ac355e683a8e
+        uid: b48d2688-383b-4caa-a127-beabf28fd26e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-continued-a-0
         namespace: shop
-        uid: 543fa012-43ac-4ea6-bfbe-396dea28221c
+        uid: a04f6c1b-797e-4533-b85d-ce1e22d00312
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10603,14 +10637,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: waits-continued-cp-0
         namespace: shop
-        uid: 3b0687e8-933a-4607-9c77-54af6338cf0f
+        uid: c9b987a1-a346-4142-81e8-8591485918d5
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:27.745755842Z"}'
-          windlass.dev/holder: eu/849cc5bf-8df7-4cb0-98f3-9084b1929569
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:53.553913642Z"}'
+          windlass.dev/holder: eu/bd4c4b92-9610-418f-8e0c-63258b9c098d
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -10618,19 +10652,19 @@ members:
           windlass.dev/skip-remediation: set
         name: waits-continued-cp-1
         namespace: shop
-        uid: c13b1c1e-067b-4bd1-b498-e951a21f1e86
+        uid: 2141ab61-b1d0-43ef-b6cc-082a7f2c5ebc
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-continued-cp-2
         namespace: shop
-        uid: c33d87e4-0aae-4601-80d5-c1f27ba1edea
+        uid: 9dc1e287-242d-4107-a1f3-6e126789e94d
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-moved-a-0
         namespace: shop
-        uid: 301b6035-8c65-45ef-a05b-d203eaa57759
+        uid: b54169e0-cf56-459b-8395-7448374af183
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -10639,14 +10673,14 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: waits-moved-cp-0
         namespace: shop
-        uid: 13112b06-6cb5-49c2-96c9-f2e818176477
+        uid: 681c8ff8-7ab6-4aed-a219-b97d2ca03e6c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         annotations:
           cluster.x-k8s.io/skip-remediation: ""
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:28.064371552Z"}'
-          windlass.dev/holder: eu/9818d63e-b9c8-4563-b156-2606cf69148b
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:53.982494533Z"}'
+          windlass.dev/holder: eu/85d19b4e-0728-4e9a-9e62-4f6d405463ef
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -10654,400 +10688,400 @@ members:
           windlass.dev/skip-remediation: set
         name: waits-moved-cp-1
         namespace: shop
-        uid: 1b4fa1ff-f419-48a1-b867-04e9d10e771a
+        uid: 17671f23-d13e-4e2b-8b6a-4ff21f158531
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-moved-cp-2
         namespace: shop
-        uid: 59db04b5-a079-4bda-9a0c-30e61a087586
+        uid: 28a2a5d7-0589-42d1-b413-fd7f5227d653
   provider:
-    clusterID: 801573b2-db1a-4669-9b3c-caeb12b382b2
+    clusterID: b6e36f98-c4b4-47e5-bc53-3e8ca0641b2f
     objects:
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: approved
         namespace: shop
-        uid: 8061728d-6048-4d36-80d4-2f710cf386eb
+        uid: ecb2747d-4d35-4f2e-a050-c29ad60c8b8c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/recovered-0bf9c","uid":"fd6bf311-3536-43cf-8d7d-b4873523ee74","cluster":"bdabdb4c-2a74-4df1-9505-7f8b018b7d00","since":"2027-01-01T00:16:28Z"}'
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/recovered-c2f10","uid":"151dcbc9-408c-47e5-bb0a-8c1c3a9ced89","cluster":"c9caeca4-af51-4d8e-bd87-cf0d22bd08ef","since":"2027-01-01T00:24:53Z"}'
         name: broken
         namespace: shop
-        uid: bdabdb4c-2a74-4df1-9505-7f8b018b7d00
+        uid: c9caeca4-af51-4d8e-bd87-cf0d22bd08ef
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: canary
         namespace: shop
-        uid: 04584bb3-6c8d-4ec9-96aa-b2a2e9a8d237
+        uid: c79d55de-d8f0-40eb-8bd3-3e2707fdda62
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/committed-9f9d7","uid":"7d632876-04eb-48df-b343-0ed6d00bd41c","cluster":"baf08c9c-83f7-42eb-a192-100cb6a29ae8","since":"2027-01-01T00:16:21Z"}'
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/committed-5cbdf","uid":"15d5c7b9-76aa-4337-b24f-f28f8d5e79a2","cluster":"4a90945f-0f82-4645-a49d-ca2f57f7b2b3","since":"2027-01-01T00:24:49Z"}'
           windlass.dev/pending-commit: '{"version":"v1.34.3","markers":"0e456e1cacd7636dd58ca9e4a1b25adf"}'
-          windlass.dev/replacing: eu/7d632876-04eb-48df-b343-0ed6d00bd41c
+          windlass.dev/replacing: eu/15d5c7b9-76aa-4337-b24f-f28f8d5e79a2
         name: committed
         namespace: shop
-        uid: baf08c9c-83f7-42eb-a192-100cb6a29ae8
+        uid: 4a90945f-0f82-4645-a49d-ca2f57f7b2b3
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-a1dc2","uid":"24a9e8f6-2670-4d78-8bcd-0856adf2e56d","cluster":"7bed86c4-20ed-462e-bfe3-880687a018d3","since":"2027-01-01T00:16:22Z"}'
-          windlass.dev/start-before: "2027-01-01T01:16:22Z"
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/waves-98a35","uid":"cd021c6b-ee7a-47f2-989a-863deea61c72","cluster":"5bb671ea-74e9-40ed-abab-39e2eece51c7","since":"2027-01-01T00:24:42Z"}'
+          windlass.dev/start-before: "2027-01-01T01:24:42Z"
         name: first
         namespace: shop
-        uid: 7bed86c4-20ed-462e-bfe3-880687a018d3
+        uid: 5bb671ea-74e9-40ed-abab-39e2eece51c7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: idle
         namespace: shop
-        uid: a3ba4a19-a470-4e20-818c-1a17a2352128
+        uid: 10234275-75b9-446a-b673-9253b3b51a8a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/imaged-61d24","uid":"530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611","cluster":"fc64cdb3-20f4-456f-91bb-9560d5fb7255","since":"2027-01-01T00:16:23Z"}'
-          windlass.dev/previous-variables: '{"CK8sControlPlane/imaged-cp":{"values":{"image":"image-june"},"template":"imaged-cp-image-june","newest":"2026-01-01T00:00:00Z","machines":["imaged-cp-0","imaged-cp-1","imaged-cp-2"],"upToDate":"2026-01-01T00:00:00Z","config":"","found":{"image":"previous"},"foundIn":"967778ed"},"MachineDeployment/imaged-a":{"values":{"image":"image-june"},"template":"imaged-a-image-june","bootstrap":"imaged-a","newest":"2026-01-01T00:00:00Z","machines":["imaged-a-0"],"upToDate":"2027-01-01T00:15:45Z","found":{"image":"previous"},"foundIn":"a961666a"}}'
-          windlass.dev/replacing: eu/530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/imaged-97ba6","uid":"4436f419-8203-4faf-a051-804b2a7da597","cluster":"27895be2-4e26-484d-b5e7-afdf72eec2db","since":"2027-01-01T00:24:48Z"}'
+          windlass.dev/previous-variables: '{"CK8sControlPlane/imaged-cp":{"values":{"image":"image-june"},"template":"imaged-cp-image-june","newest":"2026-01-01T00:00:00Z","machines":["imaged-cp-0","imaged-cp-1","imaged-cp-2"],"upToDate":"2026-01-01T00:00:00Z","config":"","found":{"image":"previous"},"foundIn":"967778ed"},"MachineDeployment/imaged-a":{"values":{"image":"image-june"},"template":"imaged-a-image-june","bootstrap":"imaged-a","newest":"2026-01-01T00:00:00Z","machines":["imaged-a-0"],"upToDate":"2027-01-01T00:24:09Z","found":{"image":"previous"},"foundIn":"a961666a"}}'
+          windlass.dev/replacing: eu/4436f419-8203-4faf-a051-804b2a7da597
         name: imaged
         namespace: shop
-        uid: fc64cdb3-20f4-456f-91bb-9560d5fb7255
+        uid: 27895be2-4e26-484d-b5e7-afdf72eec2db
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: production
         namespace: shop
-        uid: 635e9844-5e4c-4091-9af0-094baf0bf691
+        uid: 07ea7ea2-9edc-4876-8660-176533c3fc2e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: queued
         namespace: shop
-        uid: dca2e630-6d5b-47a3-a06e-b2b69de10465
+        uid: c41ddfb1-1067-42b9-8947-834dfe8e6aef
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         annotations:
-          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/replaced-ab3f7","uid":"e6047776-c54a-451e-8551-cde5fa8e3c39","cluster":"1c8f00cc-e8c6-43f2-a895-486c8d57227b","since":"2027-01-01T00:16:20Z"}'
+          fleet.windlass.dev/claim: '{"v":1,"hub":"eu","rollout":"fleet/replaced-97d5e","uid":"0e2673d7-6cff-4649-9ee0-a96119e4d46b","cluster":"2d07aeac-d189-4c8e-aa9e-d4e2325b4c37","since":"2027-01-01T00:24:48Z"}'
         name: replaced
         namespace: shop
-        uid: 1c8f00cc-e8c6-43f2-a895-486c8d57227b
+        uid: 2d07aeac-d189-4c8e-aa9e-d4e2325b4c37
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: stand-in
         namespace: shop
-        uid: 6076538c-7f95-4b24-87ff-5726579d014a
+        uid: 21eefcb1-7ade-4d40-88ea-aedf70002383
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: trailing
         namespace: shop
-        uid: 87c79201-461e-431b-aa42-ddb64f9d9a85
+        uid: d315b7f4-d9ba-4b2f-8c47-f43ff188282e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: waits-halted
         namespace: shop
-        uid: 20fa0e70-e700-4c03-837f-321a67025822
+        uid: 24f8ccab-0fff-488b-9bf4-1a145da4e3f1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Cluster
       metadata:
         name: waits-staging
         namespace: shop
-        uid: cb3ae9ba-970a-40fe-be70-c492831f99a7
+        uid: c620a3b4-df97-4121-a178-3e202e55befd
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: approved-cp
         namespace: shop
-        uid: 1c784000-b79f-4a41-8fd0-f0b5b2780e05
+        uid: 04cad233-5e4f-4be0-a3b5-79efc5937948
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/replacing: eu/fd6bf311-3536-43cf-8d7d-b4873523ee74
+          windlass.dev/replacing: eu/151dcbc9-408c-47e5-bb0a-8c1c3a9ced89
         name: broken-cp
         namespace: shop
-        uid: 342a88a6-4f30-40ca-91bb-e8c8b0038873
+        uid: 52e95ece-3f60-4aba-a22e-2e798976b91c
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: canary-cp
         namespace: shop
-        uid: bdec75ef-bc27-4517-be74-2c5db9e695ff
+        uid: 377a2571-339b-473a-ab65-70ebc21d9593
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: committed-cp
         namespace: shop
-        uid: 05d253e4-2e04-41fa-a3ba-c999acd3aeb0
+        uid: 9b0290cc-f5ba-49ac-a0e8-d2e036f289cc
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/holder: eu/24a9e8f6-2670-4d78-8bcd-0856adf2e56d
+          windlass.dev/holder: eu/cd021c6b-ee7a-47f2-989a-863deea61c72
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
           windlass.dev/plan: '{"expectedVersion":"v1.33.9","timeout":"30m0s","maxAttempts":3,"backoff":"1m0s","maxConcurrentMachines":1,"hub":"eu"}'
         name: first-cp
         namespace: shop
-        uid: 667306b3-ec3b-41f6-9dc8-e14ff3703fcb
+        uid: 894beb1d-194d-4b7d-a566-7914d1f3b1b2
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: idle-cp
         namespace: shop
-        uid: 8a97551b-d75e-4204-9f00-2701a1e1e50d
+        uid: f348a173-b0c7-4e4b-8da8-f846170f0c9e
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: imaged-cp
         namespace: shop
-        uid: f1ca72b0-7dff-4d29-8792-2ba65e60be3b
+        uid: 7b54c60a-f13e-4c57-9697-f5920c63ee5b
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: production-cp
         namespace: shop
-        uid: 19bb91e9-d001-4b41-b829-95d7726b697c
+        uid: 7f3f2ab9-da08-4dbf-8877-520718145ee7
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: queued-cp
         namespace: shop
-        uid: e022dad6-ca29-4ca9-9118-1ea97e0da54f
+        uid: 9294db0a-9c0f-49fa-9c32-5d2368ea9907
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         annotations:
-          windlass.dev/replacing: eu/e6047776-c54a-451e-8551-cde5fa8e3c39
+          windlass.dev/replacing: eu/0e2673d7-6cff-4649-9ee0-a96119e4d46b
         name: replaced-cp
         namespace: shop
-        uid: 452e6f59-4f02-439c-9bbc-43b08e4b74c3
+        uid: 6aa40115-6921-4e25-8a95-f9e6cce20e20
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: stand-in-cp
         namespace: shop
-        uid: 6d27c3b3-10dc-4a7b-9ed8-0386c3b30b74
+        uid: 39203b52-b291-45e2-8d51-cbc66427b000
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: trailing-cp
         namespace: shop
-        uid: 728e4a80-9f15-46e3-9c88-2ba857162174
+        uid: 548534a2-097d-427f-8a0f-d6d8daf0e39c
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: waits-halted-cp
         namespace: shop
-        uid: 065b4764-0542-4cf0-a31e-aca2e6a04347
+        uid: 68895b9f-d808-4ab1-881d-cb068be763eb
     - apiVersion: controlplane.cluster.x-k8s.io/v1beta2
       kind: CK8sControlPlane
       metadata:
         name: waits-staging-cp
         namespace: shop
-        uid: bf9f5394-b014-41c5-a931-0b49645cb953
+        uid: dde656f9-884e-4852-b767-3a8e46630e37
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: approved-a
         namespace: shop
-        uid: c090f83c-c769-4055-b298-0ef971317a91
+        uid: ef82ec60-a9ba-44bd-8d92-0b8a34419b9e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: broken-a
         namespace: shop
-        uid: f0c5307b-9827-41c2-91c2-68903e032df0
+        uid: c6b46fd2-b5f7-4817-a46e-e18e5c517b6a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: canary-a
         namespace: shop
-        uid: 10d54dcf-d7a1-48a5-b837-57f3c0f0e41c
+        uid: 543e0993-a113-4c8f-96a6-7d179e1b9a5b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         annotations:
           cluster.x-k8s.io/paused: windlass
-          windlass.dev/held: eu/7d632876-04eb-48df-b343-0ed6d00bd41c
+          windlass.dev/held: eu/15d5c7b9-76aa-4337-b24f-f28f8d5e79a2
         name: committed-a
         namespace: shop
-        uid: 8fac6b5f-84fa-40da-aade-f742cec64cf9
+        uid: 42f67d86-e043-4a88-b890-29243aed49df
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: first-a
         namespace: shop
-        uid: cb342dbb-35d6-4106-b40f-60ff61135a60
+        uid: 54c79537-6e82-4d7c-8e3c-c9211b84e6da
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: idle-a
         namespace: shop
-        uid: d4726ab9-71f6-4b1c-9af0-0a49bedd8adf
+        uid: c708c797-4526-4255-9b85-4c2cddfeed7e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         annotations:
           cluster.x-k8s.io/paused: windlass
-          windlass.dev/held: eu/530d3c6b-a9f6-41a9-9cd5-ee0d3a6a5611
+          windlass.dev/held: eu/4436f419-8203-4faf-a051-804b2a7da597
         name: imaged-a
         namespace: shop
-        uid: d08f18dd-b106-4b01-8331-e5e43468ffa0
+        uid: d3d5d49e-4f0b-4d11-8e58-4566f9c8d10b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: production-a
         namespace: shop
-        uid: 40e88d6a-fb39-4fb5-ac44-3bbc7c0d3652
+        uid: e257935c-9fc8-44b9-8a1b-e2a53683d52c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: queued-a
         namespace: shop
-        uid: 4d455320-d90c-42b6-90aa-6a4785ea5409
+        uid: 83367443-1661-4f86-bb60-0ba8f82a9df1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: replaced-a
         namespace: shop
-        uid: 358eed4f-8126-40e0-b316-3d36e8985806
+        uid: 44c7f6aa-4917-41a9-89e5-2ac686def7f7
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: stand-in-a
         namespace: shop
-        uid: f34cfca0-0590-4399-8764-254b33ba054e
+        uid: bdc95cd5-354c-4d25-93f0-1951c0f7d6b6
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: trailing-a
         namespace: shop
-        uid: 41450bc7-c2cd-439d-adcf-33e6f191046a
+        uid: f36b8fdb-1171-478c-b092-493bd95f1927
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: waits-halted-a
         namespace: shop
-        uid: e898a479-cb6b-4712-a946-b88c69930506
+        uid: 40b4c9a2-7f87-4b6a-8da7-e88a6cb71b0a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: MachineDeployment
       metadata:
         name: waits-staging-a
         namespace: shop
-        uid: 7f3d7aa9-87b8-4743-be93-0cf31e506bec
+        uid: 6f82ffd7-97d4-4fc6-a53b-46ca5010c369
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-a-0
         namespace: shop
-        uid: 63469c4a-fef5-40a2-804a-6a2274621b3b
+        uid: e7ccb90d-e988-41c4-89c7-46d5105e8d59
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-cp-0
         namespace: shop
-        uid: 57435045-b138-4945-8344-c586b5c37cc7
+        uid: 4339ed88-9630-490c-afa0-068b2d9c6241
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-cp-1
         namespace: shop
-        uid: 443d7763-0991-4f15-970c-3159b9f6a7f7
+        uid: cbb128fe-2b40-4533-838d-9e379463a796
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: approved-cp-2
         namespace: shop
-        uid: f837cbe3-caa5-42df-a1b7-e09a632fd13c
+        uid: c222b11f-3d42-4ef0-8c64-2d0a2e499197
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-a-0
         namespace: shop
-        uid: 1fa8c8ac-dbd6-4ae7-b2e6-7b336281daec
+        uid: c97e6a48-937b-4d1f-999f-dd6d742f26c5
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-cp-0
         namespace: shop
-        uid: 90240253-c447-40cc-8fc9-a68cf2f60ee2
+        uid: 743cb204-ebb7-4399-9343-2f0bca9e6aa1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-cp-1
         namespace: shop
-        uid: 42f76402-debf-4230-a298-db89321499ac
+        uid: 77853719-a463-4b29-8875-91aa3f3910f2
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: broken-cp-2
         namespace: shop
-        uid: 4e73fc4c-e497-467e-9d64-3c8b473146f4
+        uid: d6d84c8d-a9ac-412d-ad85-8b6fd1dbc1be
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-a-0
         namespace: shop
-        uid: 97b468bb-ec3b-487b-b663-1c65f522ffdb
+        uid: 08d09a3b-eec8-45d3-bc34-96e447696d06
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-cp-0
         namespace: shop
-        uid: 62702df6-2815-4339-b345-b53cfeccd23f
+        uid: aa368945-b9d2-4945-a34e-1f1b9ca52c16
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-cp-1
         namespace: shop
-        uid: 17b36544-03c9-4268-9445-e4dd0f370d24
+        uid: ee5964e8-0e8c-4f6b-bde5-de3ebdb19b69
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: canary-cp-2
         namespace: shop
-        uid: dd7c91b5-9409-41e6-908a-e007c2e8b162
+        uid: 330c1f18-8f3f-48af-b460-044a7f0a228c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-a-0
         namespace: shop
-        uid: 247ecc57-26a7-4764-a428-1f669a09fa8f
+        uid: 198b94e7-b5ee-4bbf-a481-96e43d5e3d46
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-cp-0
         namespace: shop
-        uid: 8f1f61a2-1ef2-4e06-b8fd-360ef14a00ca
+        uid: 29e1f0f6-f58c-46ef-a4cc-fb40562c495a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-cp-1
         namespace: shop
-        uid: 5b3e4828-129c-4c6b-a5b5-01bb816c3a31
+        uid: e9c6eb02-8c29-4f5f-8b0f-c4c8db055ee1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: committed-cp-2
         namespace: shop
-        uid: 4a0bfd23-94e8-4653-8402-f30e208ccf40
+        uid: 813c9f0a-9d5c-4b21-8d8e-d4c8dc83bc94
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-a-0
         namespace: shop
-        uid: 498abb3b-5156-4c7c-8ba6-e6f8aa26b638
+        uid: 0fe092ba-f390-4e8e-a7d1-e750ba0dd27e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -11057,7 +11091,7 @@ members:
           windlass.dev/in-place-upgrade-status: done
         name: first-cp-0
         namespace: shop
-        uid: 80a8bc51-f9db-4da1-bf68-30beb6bc340e
+        uid: 52618af1-87bc-405a-8b8c-1aab18e47991
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
@@ -11066,8 +11100,8 @@ members:
           v1beta2.k8sd.io/in-place-upgrade-change-id: "1"
           v1beta2.k8sd.io/in-place-upgrade-status: in-progress
           v1beta2.k8sd.io/in-place-upgrade-to: channel=1.33-classic/stable
-          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:16:26.289880505Z"}'
-          windlass.dev/holder: eu/24a9e8f6-2670-4d78-8bcd-0856adf2e56d
+          windlass.dev/attempt: '{"target":"channel=1.33-classic/stable","count":1,"from":"v1.33.4","sentAt":"2027-01-01T00:24:45.049258737Z"}'
+          windlass.dev/holder: eu/cd021c6b-ee7a-47f2-989a-863deea61c72
           windlass.dev/in-place-upgrade-change-id: "1"
           windlass.dev/in-place-upgrade-status: in-progress
           windlass.dev/in-place-upgrade-to: channel=1.33-classic/stable
@@ -11076,229 +11110,229 @@ members:
           windlass.dev/skip-remediation: set
         name: first-cp-1
         namespace: shop
-        uid: cbc77957-b9bd-4da7-b693-4277b58e69a2
+        uid: 67eacfea-f376-484a-a690-387e10ebcf69
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: first-cp-2
         namespace: shop
-        uid: 9a056b90-e678-4526-81a0-b8bf4275f617
+        uid: 7c8f5eb7-a9bf-4ce8-acbf-37e00eb2396e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: idle-a-0
         namespace: shop
-        uid: af1be27d-936e-4751-84f8-816c120d2155
+        uid: 7c80d4e9-3033-4426-ae87-28ba29b85723
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: idle-cp-0
         namespace: shop
-        uid: a149c6de-7a82-4706-b8c4-6515e6587b66
+        uid: 0f2ce697-72c2-40d1-ad46-621f0dca2ed6
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: idle-cp-1
         namespace: shop
-        uid: c5fff3d8-6506-4922-8619-1ec94a65b020
+        uid: b8a7cca6-74d6-4ebe-84bd-52d0f5be9c3a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: idle-cp-2
         namespace: shop
-        uid: b558c472-a482-4388-967c-93dab33bd08c
+        uid: 8af7a035-5254-4c3a-abc5-1467d1dc0153
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-a-0
         namespace: shop
-        uid: 034be5e5-a339-4456-ad7b-f8cb1eef54fb
+        uid: 0d15b3a1-8744-43a0-b787-58d2eac424b1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-cp-0
         namespace: shop
-        uid: 81e0f06f-8772-4e83-bc1b-aabac4a0dc09
+        uid: f740aebb-3b93-4b74-8140-b20a5fba9e74
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-cp-1
         namespace: shop
-        uid: 763a95e3-fad9-40cd-89ed-ab8d2fe4856a
+        uid: 1f0a3340-e625-4946-8b77-538fe329702f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: imaged-cp-2
         namespace: shop
-        uid: eacf367e-e550-46fe-aad2-92416d7d2faa
+        uid: 5f07cfcb-56cd-43da-b317-6134a2fdb510
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-a-0
         namespace: shop
-        uid: f94ae1fc-f93f-4dd0-9267-dc5d4bd777d7
+        uid: d31abf3e-b5d7-4aea-a173-bddadb561dfd
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-cp-0
         namespace: shop
-        uid: be423d87-3b39-4e66-858f-4fc046a3bf87
+        uid: 6c2298a2-9e52-4b2b-b0cf-12699873c9aa
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-cp-1
         namespace: shop
-        uid: 2e6c4067-0983-4a10-8501-c831605eeb5c
+        uid: 135ef91f-840c-4de8-b60e-8cdc7b5c422e
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: production-cp-2
         namespace: shop
-        uid: 43c246da-0f9a-42c0-874c-f017883d9bf3
+        uid: 464f68ad-7d18-446e-a06d-1367f77557bf
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-a-0
         namespace: shop
-        uid: ddead97c-91f7-4be3-b2d7-438642a67aca
+        uid: 1a842f79-4edf-4b09-80c6-8d9a46c4829a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-cp-0
         namespace: shop
-        uid: 46f2fe43-1ff8-4e07-98b6-de82bcc58ced
+        uid: 227288d7-8796-494e-b03b-7f7487a6d69c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-cp-1
         namespace: shop
-        uid: 7d8078c9-5bbc-431b-af3e-986ddf7f68f0
+        uid: a783b4b4-076d-4917-b638-69536740fe12
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: queued-cp-2
         namespace: shop
-        uid: fa116f65-e5f2-416e-9c73-7e5d282db925
+        uid: 6c2ca608-8455-4179-bbf0-ca4b83f2f0b1
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-a-0
         namespace: shop
-        uid: 088e7fef-6039-420f-86ce-e9d6405b08a4
+        uid: f3809be2-100c-490c-907b-95914c5588d2
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-cp-0-new
         namespace: shop
-        uid: 830fd8f0-e20c-457b-b085-320c99cf9820
+        uid: b3f0bc8e-56c0-4be6-ab15-5c00bf07c875
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-cp-1
         namespace: shop
-        uid: cd4e72c1-dc68-4d68-95f4-003f59737c47
+        uid: 82b13b1e-d012-49e4-aaa7-1ce4b19eeebb
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: replaced-cp-2
         namespace: shop
-        uid: 0e227cd9-a961-4b3b-a212-a7f428488ff9
+        uid: cb971477-ade8-46ed-b8e3-dd7786a71f73
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-a-0
         namespace: shop
-        uid: adbd4880-83ff-48d9-8dcc-8ee6b5422bc4
+        uid: 01cab809-6bbf-490c-bfdb-653f6547a8d4
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-cp-0
         namespace: shop
-        uid: 9c6b0511-44f7-4cb0-a439-666c0705f9ea
+        uid: 0a536d6b-aea4-4386-965d-234d19971879
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-cp-1
         namespace: shop
-        uid: 83eeee1c-628d-4d62-8fa6-6a13e0243d28
+        uid: 274bdb36-d6db-46f8-8fa3-c067d77c3585
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: stand-in-cp-2
         namespace: shop
-        uid: e53af5b4-ea30-40eb-a4b4-4cde03a93595
+        uid: 6a2d1e0b-d35a-4600-91b5-6a5b5ce57737
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-a-0
         namespace: shop
-        uid: 92a35f51-a033-4709-974e-52fd13397808
+        uid: 23d79f47-2995-43c7-bf92-1fe3ea0f8882
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-cp-0
         namespace: shop
-        uid: 11e229e1-d623-4bec-b4a2-c48dbb047e8a
+        uid: d737e86a-874e-405e-826a-d184bd334a6f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-cp-1
         namespace: shop
-        uid: 24875212-30cf-44dd-9d92-b1db1b1da4b3
+        uid: 3b55fb7e-c47f-4b9c-a160-38c25576c889
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: trailing-cp-2
         namespace: shop
-        uid: 2e1cb496-71e8-467d-a466-4958808590b7
+        uid: 2b9e89e5-10e4-4b2a-8fd4-5201a6430e1b
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-halted-a-0
         namespace: shop
-        uid: 8e150e41-1689-4ea7-9c25-46ced870a1fa
+        uid: 4bb1227d-0b13-466d-b444-b4bd24a86d7c
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-halted-cp-0
         namespace: shop
-        uid: 11091b1f-252d-4c44-be82-7020acfe343b
+        uid: 64270def-d0a8-4958-8609-d55eea3a105a
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-halted-cp-1
         namespace: shop
-        uid: 1066089d-05ac-48d8-941f-687526c8775e
+        uid: dfa7e0fd-a2dd-4cd8-bae4-fdb4665c019d
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-halted-cp-2
         namespace: shop
-        uid: be3aacc7-3c72-4840-89ed-9789e6b91f7a
+        uid: 45b91a1c-3347-4a7e-95dd-1641b5f996b2
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-staging-a-0-new
         namespace: shop
-        uid: 51bad7c9-f908-4c85-98d6-f60089ac0155
+        uid: a6daa047-92b2-4a9a-b4e1-30831daa039f
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-staging-cp-0-new
         namespace: shop
-        uid: 6a7ad831-afd8-4008-8608-ab78c195c06b
+        uid: 32a89857-efae-4c19-8353-3e22756714e8
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-staging-cp-1-new
         namespace: shop
-        uid: f8c0939b-5589-43ed-aa31-c536b588ce16
+        uid: 3f29c6b6-8db1-48f1-8d5f-029155fee442
     - apiVersion: cluster.x-k8s.io/v1beta2
       kind: Machine
       metadata:
         name: waits-staging-cp-2-new
         namespace: shop
-        uid: ae43ec3f-4d3f-456e-8310-1a694e00fdc6
+        uid: 43a91882-5404-49c6-aaba-3587894abab8
     specs:
       CK8sControlPlane/broken-cp:
         machineTemplate:
@@ -11502,19 +11536,19 @@ members:
               name: waits-staging-a-image-july
             version: v1.33.4
 refreshed:
-- ended-cp-0.shop.k8sd
-- ended-cp-1.shop.k8sd
-- canceled-cp-0.shop.k8sd
-- ended-cp-2.shop.k8sd
 - first-cp-0.shop.agent
 - first-cp-0.shop.beside
 - first-cp-0.shop.provider
-- ended-a-0.shop.k8sd
-- waits-continued-cp-0.shop.k8sd
-- waits-moved-cp-0.shop.k8sd
 - first-cp-0.shop.k8sd
 - first-cp-1.shop.beside
+- canceled-cp-0.shop.k8sd
 - first-cp-2.shop.beside
+- ended-cp-0.shop.k8sd
+- ended-cp-1.shop.k8sd
+- waits-continued-cp-0.shop.k8sd
+- waits-moved-cp-0.shop.k8sd
+- ended-cp-2.shop.k8sd
+- ended-a-0.shop.k8sd
 refreshing:
 - first-cp-1.shop.provider
 - first-cp-1.shop.k8sd
@@ -11523,4 +11557,4 @@ refreshing:
 - first-cp-1.shop.agent
 - waits-moved-cp-1.shop.k8sd
 - waits-continued-cp-1.shop.k8sd
-time: "2027-01-01T00:16:44Z"
+time: "2027-01-01T00:25:13Z"
