@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -128,6 +129,7 @@ func (f *fixture) keepValues() {
 }
 
 func TestProductionFollowsTheEvidenceOfStaging(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	for name, scenario := range stagingScenarios {
 		t.Run(name, func(t *testing.T) {

@@ -269,6 +269,7 @@ func TestEachFormOfRollback(t *testing.T) {
 }
 
 func TestStagingIsRolledBackIfItBreaksAfterItsSoak(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	f := trialFleet(t, "eu1", "us1", "us2")
 	f.edit(rollsBack)

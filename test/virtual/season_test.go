@@ -68,7 +68,7 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 }
 
 func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
-	sample.OnlyInSweeps(t)
+	sample.SkipInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 8, delivery: byCopies, cadence: week, monthly: true,

@@ -12,6 +12,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -60,6 +61,7 @@ func (f *fixture) wantImageIn(image string, clusters ...string) {
 }
 
 func TestAMonthlyWindowDelaysNoOtherCluster(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	// The image a is published on day 0, and b on day 10. Without a monthly window, each takes two nights, and one more after staging.
 	for name, tc := range map[string]struct {

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -268,6 +269,7 @@ var trialScenarios = map[string]func(*fixture){
 }
 
 func TestWhoeverGoesFirstIsACanary(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	t.Parallel()
 	for name, scenario := range trialScenarios {
 		t.Run(name, func(t *testing.T) {
