@@ -375,9 +375,7 @@ func (a *action) upgradeNow() Outcome {
 		case a.artifacts.of(c).failure != nil:
 			return "would get a release that has failed in " + a.artifacts.of(c).Cluster + ": retry that cluster, or resume the rollout"
 		// A cluster that is held or waits for a check or for its health is accepted, because the action may let it continue.
-		case c.InFlight() && c.intent() != Hold && !slices.Contains([]string{
-			ReasonChecking, ReasonCheckBlocked, ReasonCheckUnknown, ReasonClusterUnhealthy, ReasonHealthUnknown,
-		}, c.Reason):
+		case c.InFlight() && c.intent() != Hold && !c.awaitsCheckOrHealth():
 			return "is already being upgraded"
 		}
 		return ""
@@ -386,6 +384,10 @@ func (a *action) upgradeNow() Outcome {
 		return *refused
 	}
 	return Outcome{Clusters: ids, Message: "next: " + JoinNames(a.affected) + a.continuationText()}
+}
+
+func (c *Cluster) awaitsCheckOrHealth() bool {
+	return c.Reason == ReasonCheckBlocked || ReasonIs(c.Reason, RunsChecks) || ReasonIs(c.Reason, ForHealth)
 }
 
 func (c *Cluster) retriable() bool { return c.Phase == Failed && !c.Skip }

@@ -119,7 +119,7 @@ func lastClosedWindow(waiting []*schedule, reported *Waiting) (*schedule, window
 
 // awaitsWindow reports whether the wait is for a maintenance window with a known start.
 func (w *Waiting) awaitsWindow() bool {
-	return (w.Reason == ReasonWindowClosed || w.Reason == ReasonNotEnoughTimeLeft) && !w.Until.IsZero()
+	return ReasonIs(w.Reason, ForWindow) && !w.Until.IsZero()
 }
 
 func (h *schedule) missed(span window.Span, wave string, reported *Waiting) *Missed {

@@ -187,7 +187,8 @@ func escalate(w *Waiting, clocks []WaitClock) *Waiting {
 	overdue := func(reason string) bool {
 		return slices.ContainsFunc(clocks, func(c WaitClock) bool { return c.Reason == reason && c.Overdue })
 	}
-	late, soaks := *w, slices.Contains([]string{ReasonSoaking, ReasonSoakStopped, ReasonSoakWaitsForCheck}, w.Reason)
+	late := *w
+	soaks := ReasonIs(w.Reason, InSoak) && !RequiresAction(w.Reason)
 	switch {
 	case soaks && overdue(ReasonSoaking):
 		late.Message += fmt.Sprintf("; since its first start, it has run more than %d times as long as it should", soakAttempts)

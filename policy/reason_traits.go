@@ -20,6 +20,8 @@ type Reason struct {
 	// Means documents the meaning of the reason and the next step.
 	Means  string
 	Traits []Trait
+	// Event names what ends a wait that has no end time, for the column UNTIL. It is empty for work in progress.
+	Event string
 }
 
 // Subject groups the reasons that share a table in docs/status.md.
@@ -53,7 +55,7 @@ const (
 // Trait is a property of a reason that affects decisions and reports.
 type Trait int
 
-// These are the traits of reasons.
+// These are the traits of reasons. Their values are released, so add new ones at the end.
 const (
 	// ReleasesSlot means that a waiting cluster frees its slot for the rest of its wave. It does so immediately if no upgrade
 	// was requested, and otherwise after ten minutes.
@@ -73,7 +75,57 @@ const (
 	// evidence about the release.
 	AgainstArtifact
 	Local
+
+	// UserStop means that a user has stopped a rollout or some of its clusters on purpose.
+	UserStop
+	// HoldsRollout marks a UserStop that keeps a newer release from superseding the rollout. The other ones concern single
+	// clusters, which must not keep a release from the rest.
+	HoldsRollout
+
+	// ForWindow means that the next maintenance window ends the wait.
+	ForWindow
+	// ForHealth means that the wait ends when the cluster is known to be healthy.
+	ForHealth
+	// ForRepository means that another read of the ClusterRepository can end the wait.
+	ForRepository
+	// ForWorkload means that another read of the workload cluster can end the wait.
+	ForWorkload
+
+	// CausedByCheck means that a check has stopped the rollout or the cluster. It is also AgainstArtifact once the check has
+	// finally failed.
+	CausedByCheck
+	// CausedByCluster means that the rollout waits for a cluster, whose own reason has the next steps.
+	CausedByCluster
+	// RunsChecks means that the upgrade keeps its slot while its own checks run.
+	RunsChecks
+	// InSoak means that a soak has not passed.
+	InSoak
+	// NormalProgress means that every upgrade may pass through the reason, and that a restarted hub can derive it from the cluster.
+	NormalProgress
+
+	// FailedTrial means that the cluster that went first did not verify its artifact, even if other artifacts continue.
+	FailedTrial
+	// NamesFailure means that the message of the halt describes a failed cluster.
+	NamesFailure
+	// EndsByRetry means that a successful retry of the failed clusters ends the halt.
+	EndsByRetry
+	// LostRelease means that the release of the rollout may no longer be installed.
+	LostRelease
+	// TemporaryHold means that a cluster that is held for the reason requires no action, although the hold has no end time.
+	TemporaryHold
+	// Transient means that a cluster that has missed a rollout for the reason can join the next one once it is healthy and not paused.
+	Transient
 )
+
+// attribute is an optional part of a declaration.
+type attribute interface{ addTo(r *Reason) }
+
+func (t Trait) addTo(r *Reason) { r.Traits = append(r.Traits, t) }
+
+// event declares Reason.Event.
+type event string
+
+func (e event) addTo(r *Reason) { r.Event = string(e) }
 
 // IsLocalFailure reports whether a reason is a failure of the class Local.
 func IsLocalFailure(reason string) bool { return ReasonIs(reason, Local) }
@@ -84,14 +136,26 @@ var declared = struct {
 }{index: map[string]int{}}
 
 // declare adds a reason, and returns its name.
-func declare(of Subject, name string, ends End, means string, traits ...Trait) string {
+func declare(of Subject, name string, ends End, means string, attributes ...attribute) string {
+	r := Reason{Name: name, Of: of, Ends: ends, Means: means}
+	for _, a := range attributes {
+		a.addTo(&r)
+	}
 	declared.index[name] = len(declared.all)
-	declared.all = append(declared.all, Reason{name, of, ends, means, traits})
+	declared.all = append(declared.all, r)
 	return name
 }
 
 // Reasons returns all declared reasons, in the order in which they are documented.
 func Reasons() []Reason { return slices.Clone(declared.all) }
+
+// LookupReason returns the declaration of a reason, or the zero value if there is none.
+func LookupReason(name string) Reason {
+	if i, found := declared.index[name]; found {
+		return declared.all[i]
+	}
+	return Reason{}
+}
 
 // ReasonIs reports whether a reason has a trait.
 func ReasonIs(reason string, t Trait) bool {

@@ -7,8 +7,8 @@ import "github.com/windlass-dev/windlass/policy/version"
 
 // These reasons explain why planning is blocked. No cluster starts until they are resolved.
 var (
-	ReasonPlanning            = declare(OfPlanning, "Planning", ByEvent, "the plan is not committed yet")
-	ReasonInventoryIncomplete = declare(OfPlanning, "InventoryIncomplete", ByEvent, "the hub has not read all clusters yet")
+	ReasonPlanning            = declare(OfPlanning, "Planning", ByEvent, "the plan is not committed yet", event("planned"))
+	ReasonInventoryIncomplete = declare(OfPlanning, "InventoryIncomplete", ByEvent, "the hub has not read all clusters yet", event("planned"))
 	ReasonInvalid             = declare(OfPlanning, "Invalid", ByPerson,
 		"a field of the policy is invalid; the message names it and an accepted value")
 	ReasonNoClusters = declare(OfPlanning, "NoClusters", ByPerson,
@@ -26,7 +26,7 @@ var (
 	ReasonProgressing = declare(OfRollout, "Progressing", ByEvent, "clusters are being upgraded, or wait for their turn", Covered)
 	ReasonCatchingUp  = declare(OfRollout, "CatchingUp", ByEvent,
 		"every wave is complete; clusters that were deferred are being upgraded", Covered)
-	ReasonPaused       = declare(OfRollout, "Paused", ByPerson, "the policy has `paused: true`")
+	ReasonPaused       = declare(OfRollout, "Paused", ByPerson, "the policy has `paused: true`", UserStop, HoldsRollout)
 	ReasonUnknownField = declare(OfRollout, "UnknownField", ByPerson,
 		"the policy has an unknown field; the message names it")
 	ReasonSucceeded            = declare(OfRollout, "Succeeded", NoWait, "every wave is complete")
@@ -43,83 +43,93 @@ var (
 // These reasons explain why a rollout is halted.
 var (
 	ReasonCanaryFailed = declare(OfRollout, "CanaryFailed", ByPerson,
-		"Halted: a canary or a trial failed, or a canary is ineligible. With automatic recovery, other images may continue")
-	ReasonCanaryRemoved  = declare(OfRollout, "CanaryRemoved", ByPerson, "Halted: a canary no longer exists")
+		"Halted: a canary or a trial failed, or a canary is ineligible. With automatic recovery, other images may continue",
+		FailedTrial, NamesFailure, EndsByRetry)
+	ReasonCanaryRemoved  = declare(OfRollout, "CanaryRemoved", ByPerson, "Halted: a canary no longer exists", FailedTrial)
 	ReasonCanaryTimedOut = declare(OfRollout, "CanaryTimedOut", ByPerson,
 		"Halted: the canaries did not finish before their deadline")
 	ReasonFailureBudgetExceeded = declare(OfRollout, "FailureBudgetExceeded", ByPerson,
-		"Halted: more clusters of a wave failed than `maxFailures` allows")
+		"Halted: more clusters of a wave failed than `maxFailures` allows", NamesFailure, EndsByRetry)
 	ReasonTargetMoved = declare(OfRollout, "TargetMoved", ByPerson,
 		"Halted: the channel has moved, and a cluster reached a version that no canary verified")
 	ReasonDeadlineExceeded = declare(OfRollout, "DeadlineExceeded", ByPerson,
 		"Halted: a wave did not finish before its deadline")
 	ReasonNothingProven = declare(OfRollout, "NothingProven", ByPerson,
-		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that")
+		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that",
+		EndsByRetry)
 	ReasonRolledBack = declare(OfRollout, "RolledBack", ByEvent,
-		"an image has failed, and the clusters that it has broken are [rolled back](guides/automatic-recovery.md#a-bad-image-is-undone); the next release supersedes the rollout", Covered, Idle)
+		"an image has failed, and the clusters that it has broken are [rolled back](guides/automatic-recovery.md#a-bad-image-is-undone); the next release supersedes the rollout",
+		event("new image"), Covered, Idle)
 	ReasonRetrying = declare(OfRollout, "Retrying", ByEvent,
-		"Halted: only retried clusters run; the rollout continues when they succeed", Covered)
+		"Halted: only retried clusters run; the rollout continues when they succeed", Covered, CausedByCluster, EndsByRetry)
 )
 
 // These reasons explain why the next cluster of a wave does not start.
 var (
-	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", Routine, Covered)
+	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", event("its turn"), Routine, Covered)
 	ReasonWaitingForTrial = declare(OfRollout, "WaitingForTrial", ByEvent,
-		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary); the message names it", Routine, Covered)
+		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary); the message names it",
+		event("trial"), Routine, Covered, TemporaryHold)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
-		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", Routine, Covered)
+		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", event("free slot"), Routine, Covered)
 	ReasonBudgetReserved = declare(OfRollout, "BudgetReserved", ByEvent,
-		"with `failureBudget: Reserved`, another cluster in progress could exceed `maxFailures`", Covered)
+		"with `failureBudget: Reserved`, another cluster in progress could exceed `maxFailures`", event("free slot"), Covered)
 	ReasonReleasingSlot = declare(OfRollout, "ReleasingSlot", ByEvent,
-		"an earlier start of the cluster is being cleaned up", Routine, Covered)
+		"an earlier start of the cluster is being cleaned up", event("cleanup"), Routine, Covered)
 	ReasonHigherPriorityRollout = declare(OfRollout, "HigherPriorityRollout", ByEvent,
-		"the rollout of a policy with higher priority, or of an older one with the same, upgrades the cluster first", Covered)
+		"the rollout of a policy with higher priority, or of an older one with the same, upgrades the cluster first", event("its turn"), Covered)
 	ReasonNoSuccessYet = declare(OfRollout, "NoSuccessYet", ByEvent,
-		"no cluster of the wave has succeeded, so the next wave waits; check the clusters in the message", Covered)
+		"no cluster of the wave has succeeded, so the next wave waits; check the clusters in the message",
+		event("verified"), Covered, CausedByCluster)
 	ReasonCanaryDeferred = declare(OfRollout, "CanaryDeferred", ByPerson,
-		"a canary or a trial was deferred, and the other clusters wait for it", Idle)
+		"a canary or a trial was deferred, and the other clusters wait for it", event("unblocked"), Idle, CausedByCluster)
 	ReasonPlanIncomplete = declare(OfRollout, "PlanIncomplete", ByPerson,
 		"a ClusterUpgrade of the plan was deleted, so limits cannot be counted: `windlass cancel`, then `windlass restart`")
 	ReasonMaxUnknown = declare(OfRollout, "MaxUnknown", ByEvent,
-		"more clusters in progress are unreachable than `unreachable.maxUnknown` allows", Covered)
+		"more clusters in progress are unreachable than `unreachable.maxUnknown` allows", event("reachable"), Covered)
 	ReasonHubIsolated = declare(OfRollout, "HubIsolated", ByEvent,
-		"more than half of the management clusters became unreachable at once, so the hub may be isolated", Covered)
+		"more than half of the management clusters became unreachable at once, so the hub may be isolated", event("reachable"), Covered)
 	ReasonSoaking = declare(OfRollout, "Soaking", AtInstant,
-		"the previous wave or a trial must stay healthy for its `soakDuration`. A soak that keeps restarting requires action", Idle)
+		"the previous wave or a trial must stay healthy for its `soakDuration`. A soak that keeps restarting requires action", Idle, InSoak)
 	ReasonSoakStopped = declare(OfRollout, "SoakStopped", ByEvent,
 		"a cluster of the previous wave is unhealthy (the soak restarts) or its health is unknown (the soak is suspended); "+
-			"if it was removed, action is required", Idle)
+			"if it was removed, action is required", event("healthy"), Idle, InSoak)
 	ReasonVersionBlocked = declare(OfRollout, "VersionBlocked", ByPerson,
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
-		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it", Idle)
+		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it",
+		Idle, LostRelease)
 	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", ByEvent,
-		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies", Idle, Covered)
+		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
+		event("release"), Idle, Covered, TemporaryHold)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
-		"paused, or not started: the release [has broken a cluster](releases.md#when-staging-breaks-later) of the policy in `follow.after`, or was cancelled there", Idle)
+		"paused, or not started: the release [has broken a cluster](releases.md#when-staging-breaks-later) of the policy in `follow.after`, or was cancelled there",
+		Idle, LostRelease)
 	ReasonValueMissing = declare(OfRollout, "ValueMissing", ByPerson,
 		"not started: the release lacks a value for some clusters; add it with `windlass catalog add`", Idle)
 	ReasonCatalogUnavailable = declare(OfRollout, "CatalogUnavailable", ByPerson,
 		"paused: the VersionCatalog is missing or cannot be decoded; apply it again, or cancel the rollout", Idle)
-	ReasonCatalogNotRead  = declare(OfRollout, "CatalogNotRead", ByEvent, "paused: the hub has not read the new or edited VersionCatalog yet", Idle)
+	ReasonCatalogNotRead = declare(OfRollout, "CatalogNotRead", ByEvent, "paused: the hub has not read the new or edited VersionCatalog yet",
+		event("next read"), Idle)
 	ReasonWaitingForCheck = declare(OfRollout, "WaitingForCheck", ByEvent,
-		"a `BeforeWave` check has not passed; after its timeout, action is required", Idle, Covered)
+		"a `BeforeWave` check has not passed; after its timeout, action is required", event("checked"), Idle, Covered, CausedByCheck)
 	ReasonSoakWaitsForCheck = declare(OfRollout, "SoakWaitsForCheck", ByEvent,
-		"a `Soak` check of the previous wave has failed (the soak restarts) or is unknown (the soak is suspended)", Idle, Covered)
+		"a `Soak` check of the previous wave has failed (the soak restarts) or is unknown (the soak is suspended)",
+		event("checked"), Idle, Covered, CausedByCheck, InSoak)
 	ReasonSoakCheckFailed = declare(OfRollout, "SoakCheckFailed", ByPerson,
-		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume", AgainstArtifact)
+		"halted: a `Soak` check has failed for its whole timeout; fix the cause, then resume", AgainstArtifact, CausedByCheck, InSoak, FailedTrial)
 	ReasonAwaitingApproval = declare(OfRollout, "AwaitingApproval", ByPerson,
-		"the wave needs more approvals: create an Approval with the digest that the Rollout shows")
+		"the wave needs more approvals: create an Approval with the digest that the Rollout shows", UserStop, HoldsRollout)
 	ReasonApprovalRejected = declare(OfRollout, "ApprovalRejected", ByPerson,
-		"a user rejected the wave; the message has the author and reason")
+		"a user rejected the wave; the message has the author and reason", UserStop, HoldsRollout)
 )
 
 // These reasons explain why a calendar or Freeze prevents machines from starting.
 var (
 	ReasonWindowClosed = declare(OfRollout, "WindowClosed", AtInstant,
-		"a calendar is closed; UNTIL is the next window that is long enough", Idle, Routine)
+		"a calendar is closed; UNTIL is the next window that is long enough", Idle, Routine, ForWindow)
 	ReasonNotEnoughTimeLeft = declare(OfRollout, "NotEnoughTimeLeft", AtInstant,
-		"the rest of the window is too short for a machine; UNTIL is the next window that is long enough", Idle, Routine)
+		"the rest of the window is too short for a machine; UNTIL is the next window that is long enough", Idle, Routine, ForWindow)
 	ReasonWindowTooShort = declare(OfRollout, "WindowTooShort", ByPerson,
 		"no window within a year is a minute longer than a machine takes: make the windows longer, or `machine.expected` shorter", Idle)
 	ReasonWorkersTooLate = declare(OfRollout, "WorkersTooLate", AtInstant,
@@ -128,9 +138,9 @@ var (
 	ReasonCalendarInvalid = declare(OfRollout, "CalendarInvalid", ByPerson,
 		"a calendar is missing, invalid or lacks the cluster's time zone, so it is closed", Idle)
 	ReasonFrozen = declare(OfRollout, "Frozen", AtInstant,
-		"a Freeze stops it; the message names it and its author. UNTIL is `act` when the Freeze has no end", Idle)
+		"a Freeze stops it; the message names it and its author. UNTIL is `act` when the Freeze has no end", Idle, UserStop, HoldsRollout)
 	ReasonWouldNotFinishBeforeFreeze = declare(OfRollout, "WouldNotFinishBeforeFreeze", AtInstant,
-		"the cluster would not finish before a Freeze starts", Idle)
+		"the cluster would not finish before a Freeze starts", Idle, UserStop)
 	ReasonHubDown = declare(OfRollout, "HubDown", NoWait,
 		"of a missed window: the hub did not run while it was open")
 )
@@ -138,63 +148,71 @@ var (
 // These reasons explain why an individual cluster waits.
 var (
 	ReasonMemberUnreachable = declare(OfCluster, "MemberUnreachable", ByEvent,
-		"its management cluster is unreachable or not ready", ReleasesSlot)
+		"its management cluster is unreachable or not ready", event("reachable"), ReleasesSlot, Transient)
 	ReasonAccessReadOnly = declare(OfCluster, "AccessReadOnly", ByPerson,
 		"its management cluster has `access: ReadOnly`, or the hub lacks an RBAC permission there, or the workload access for a check", ReleasesSlot)
-	ReasonClaimedByOther = declare(OfCluster, "ClaimedByOther", ByEvent, "another rollout or hub is upgrading it", ReleasesSlot, Slow)
-	ReasonClusterPaused  = declare(OfCluster, "ClusterPaused", ByPerson,
-		"the Cluster is paused; the hub starts nothing there, and lifts no hold", ReleasesSlot)
-	ReasonClusterDeleting  = declare(OfCluster, "ClusterDeleting", ByEvent, "the Cluster is being deleted", ReleasesSlot, Slow)
-	ReasonClusterUnhealthy = declare(OfCluster, "ClusterUnhealthy", ByEvent, "the cluster is unhealthy", ReleasesSlot)
-	ReasonHealthUnknown    = declare(OfCluster, "HealthUnknown", ByEvent,
-		"its health is not known, which counts as not healthy", ReleasesSlot)
+	ReasonClaimedByOther = declare(OfCluster, "ClaimedByOther", ByEvent, "another rollout or hub is upgrading it",
+		event("its turn"), ReleasesSlot, Slow)
+	ReasonClusterPaused = declare(OfCluster, "ClusterPaused", ByPerson,
+		"the Cluster is paused; the hub starts nothing there, and lifts no hold", ReleasesSlot, UserStop, Transient)
+	ReasonClusterDeleting  = declare(OfCluster, "ClusterDeleting", ByEvent, "the Cluster is being deleted", event("deleted"), ReleasesSlot, Slow)
+	ReasonClusterUnhealthy = declare(OfCluster, "ClusterUnhealthy", ByEvent, "the cluster is unhealthy",
+		event("healthy"), ReleasesSlot, ForHealth, Transient)
+	ReasonHealthUnknown = declare(OfCluster, "HealthUnknown", ByEvent,
+		"its health is not known, which counts as not healthy", event("healthy"), ReleasesSlot, ForHealth, Transient)
 	ReasonOwnerMissing = declare(OfCluster, "OwnerMissing", ByPerson,
 		"its control plane no longer exists, or a pool was deleted without its machines", ReleasesSlot)
 	ReasonOwnerPaused = declare(OfCluster, "OwnerPaused", ByPerson,
-		"the next node group is paused, or its control plane is being deleted", ReleasesSlot)
+		"the next node group is paused, or its control plane is being deleted", ReleasesSlot, UserStop)
 	ReasonForeignUpgrade = declare(OfCluster, "ForeignUpgrade", ByEvent,
-		"another client is upgrading or replacing its machines", ReleasesSlot, Slow)
+		"another client is upgrading or replacing its machines", event("its turn"), ReleasesSlot, Slow)
 	ReasonControlPlaneBehind = declare(OfCluster, "ControlPlaneBehind", ByEvent,
-		"its workers would be newer than its control plane", ReleasesSlot)
+		"its workers would be newer than its control plane", event("its turn"), ReleasesSlot)
 	ReasonProviderAbsent = declare(OfCluster, "ProviderAbsent", ByEvent,
-		"the Canonical Kubernetes providers have not renewed their Lease for a minute: start them, or set `refresh: K8sd`", ReleasesSlot, Covered)
+		"the Canonical Kubernetes providers have not renewed their Lease for a minute: start them, or set `refresh: K8sd`",
+		event("reachable"), ReleasesSlot, Covered)
 	ReasonEngineAbsent = declare(OfCluster, "EngineAbsent", ByEvent,
 		"`engine: Agent`, and no `windlass-engine` there has renewed its Lease within a minute: start it, or set `engine: Hub`",
-		ReleasesSlot, Covered)
+		event("reachable"), ReleasesSlot, Covered)
 	ReasonChangedByOther = declare(OfCluster, "ChangedByOther", ByPerson,
 		"another client reverts the hub's annotations or version; the message names the field manager", ReleasesSlot, ShowsAtWork, AgainstArtifact)
 	ReasonVersionRefused = declare(OfCluster, "VersionRefused", ByPerson,
-		"Cluster API rejects the version, or the upgrade could not work or be verified; the message has the cause", ReleasesSlot)
+		"Cluster API rejects the version, or the upgrade could not work or be verified; the message has the cause", ReleasesSlot, ForWorkload)
 	ReasonKnownObstacle = declare(OfCluster, "KnownObstacle", ByPerson,
 		"the upgrade is known to fail; the message names the object, the field and the fix", ReleasesSlot)
 	ReasonControlPlaneStuck = declare(OfCluster, "ControlPlaneStuck", ByPerson,
 		"a machine of an earlier version does not join the control plane, so Cluster API would not start another version", ReleasesSlot)
 	ReasonCommitRefused = declare(OfCluster, "CommitRefused", ByPerson,
-		"its path or markers in the ClusterRepository are missing or invalid, Git differs from the cluster, or Helm would roll the commit back; the message names the line or field", ReleasesSlot)
+		"its path or markers in the ClusterRepository are missing or invalid, Git differs from the cluster, or Helm would roll the commit back; the message names the line or field",
+		ReleasesSlot, ForRepository)
 	ReasonRepositoryRefused = declare(OfCluster, "RepositoryRefused", ByPerson,
-		"the hub cannot read or write its ClusterRepository because of the credentials, the host key, the branch or the size; it retries every minute", ReleasesSlot)
+		"the hub cannot read or write its ClusterRepository because of the credentials, the host key, the branch or the size; it retries every minute",
+		ReleasesSlot, ForRepository)
 	ReasonRepositoryUnreachable = declare(OfCluster, "RepositoryUnreachable", ByEvent,
-		"the server of its ClusterRepository is unreachable; the hub retries every minute", ReleasesSlot)
+		"the server of its ClusterRepository is unreachable; the hub retries every minute", event("reachable"), ReleasesSlot, ForRepository)
 	ReasonSyncBlocked = declare(OfCluster, "SyncBlocked", ByEvent,
-		"its Kustomization, HelmRelease or Application is suspended, fails or runs a long health check, so the hub does not push; it checks every minute", ReleasesSlot)
+		"its Kustomization, HelmRelease or Application is suspended, fails or runs a long health check, so the hub does not push; it checks every minute",
+		event("unblocked"), ReleasesSlot, ForRepository)
 	ReasonPushRejected = declare(OfCluster, "PushRejected", ByPerson,
 		"the Git server rejects the push, for example to a protected branch; the hub retries for ten minutes, and then hourly", ReleasesSlot, ShowsAtWork)
 	ReasonCheckBlocked = declare(OfCluster, "CheckBlocked", ByEvent,
-		"a `BeforeCluster` check fails or has no result; the cluster continues when it passes", ReleasesSlot)
+		"a `BeforeCluster` check fails or has no result; the cluster continues when it passes", event("checked"), ReleasesSlot, CausedByCheck)
 	ReasonWaitingForK8sd = declare(OfCluster, "WaitingForK8sd", ByEvent,
 		"an Upgrade of k8sd in the workload cluster is open, must be deleted first, or cannot be read; if action is required, the message has the command",
-		ReleasesSlot)
+		event("k8sd"), ReleasesSlot, ForWorkload)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
-		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot)
+		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot, UserStop)
 )
 
 // These reasons explain why a policy with several versions has not started the next one.
 var (
-	ReasonVersionTooNew       = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
-	ReasonVersionNotVerified  = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it", Brief)
+	ReasonVersionTooNew      = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
+	ReasonVersionNotVerified = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it",
+		event("verified"), Brief)
 	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent,
-		"the source has not been read since `follow.minAge` passed, or for a cluster that installs a snap channel, in the last ten minutes", Covered)
-	ReasonWaitingForStep  = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", Covered)
+		"the source has not been read since `follow.minAge` passed, or for a cluster that installs a snap channel, in the last ten minutes",
+		event("next read"), Covered, TemporaryHold)
+	ReasonWaitingForStep  = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", event("its turn"), Covered)
 	ReasonStepCancelled   = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
 	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
 	ReasonCatalogNotReady = declare(OfStep, "CatalogNotReady", ByPerson,
@@ -215,7 +233,7 @@ var (
 	ReasonDrainNotPermitted = declare(OfIneligible, "DrainNotPermitted", ByPerson,
 		"the policy requires drains, and the hub may not read kubeconfig Secrets: run `windlass register --drain`, or remove `upgrade.drain`")
 	ReasonEarlierStepUnfinished = declare(OfIneligible, "EarlierStepUnfinished", NoWait,
-		"it failed, was skipped or was left behind in the step to its current minor version, or must finish an earlier patch")
+		"it failed, was skipped or was left behind in the step to its current minor version, or must finish an earlier patch", Transient)
 	ReasonNoVersion    = declare(OfIneligible, "NoVersion", NoWait, "the policy or its VersionCatalog has no release of the minor version")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
 		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it")
@@ -237,59 +255,67 @@ var (
 	ReasonDowngrade = declare(OfIneligible, string(version.Downgrade), NoWait,
 		"it is newer than the target, if only by its patch or build. That is checked again before each write")
 	ReasonSkewTooWide = declare(OfIneligible, string(version.SkewTooWide), NoWait,
-		"control plane and workers would be too far apart, or a minor version would be skipped", ReleasesSlot)
+		"control plane and workers would be too far apart, or a minor version would be skipped", ReleasesSlot, ForWorkload)
 )
 
 // These reasons, in addition to those above, explain the phase of a ClusterUpgrade.
 var (
 	ReasonWaiting = declare(OfUpgrade, "Waiting", ByEvent,
-		"it is waiting for its turn; its wave has the reason", Covered)
+		"it is waiting for its turn; its wave has the reason", event("its turn"), Covered)
 	ReasonStarting = declare(OfUpgrade, "Starting", ByEvent,
-		"the hub is writing the claim or the upgrade request")
-	ReasonUpgrading          = declare(OfUpgrade, "Upgrading", ByEvent, "a machine is in progress", Covered)
+		"the hub is writing the claim or the upgrade request", NormalProgress)
+	ReasonUpgrading          = declare(OfUpgrade, "Upgrading", ByEvent, "a machine is in progress", Covered, NormalProgress)
 	ReasonReplacementBlocked = declare(OfUpgrade, "ReplacementBlocked", ByEvent,
-		"Cluster API cannot continue; the message names the cause and the fix. The cluster fails if that lasts for `machine.timeout`", Covered)
-	ReasonReadingRepository = declare(OfUpgrade, "ReadingRepository", ByEvent, "the hub is reading its files in the ClusterRepository")
-	ReasonCommitting        = declare(OfUpgrade, "Committing", ByEvent,
-		"the hub is pushing the commit, or checking whether a push without a response succeeded", Covered)
+		"Cluster API cannot continue; the message names the cause and the fix. The cluster fails if that lasts for `machine.timeout`",
+		event("unblocked"), Covered)
+	ReasonReadingRepository = declare(OfUpgrade, "ReadingRepository", ByEvent, "the hub is reading its files in the ClusterRepository",
+		event("next read"), NormalProgress)
+	ReasonCommitting = declare(OfUpgrade, "Committing", ByEvent,
+		"the hub is pushing the commit, or checking whether a push without a response succeeded", event("pushed"), Covered)
 	ReasonWaitingForSync = declare(OfUpgrade, "WaitingForSync", AtInstant,
 		"the commit is pushed, and Flux or Argo CD has not applied it yet. The cluster keeps its slot and its holds, also after a cancel")
 	ReasonSyncTimedOut = declare(OfUpgrade, "SyncTimedOut", ByPerson,
 		"the commit was not applied within `syncTimeout`, or Helm rolls it back: fix the GitOps tool, revert the commit, or skip the cluster")
 	ReasonWindowUnknown = declare(OfUpgrade, "WindowUnknown", ByEvent,
-		"the hub is computing the start deadline for the next node group")
+		"the hub is computing the start deadline for the next node group", event("planned"))
 	ReasonWaitingForOwner = declare(OfUpgrade, "WaitingForOwner", ByEvent,
-		"a node group has a machine in progress, which finishes first", ReleasesSlot, ShowsAtWork)
+		"a node group has a machine in progress, which finishes first", event("its turn"), ReleasesSlot, ShowsAtWork, NormalProgress)
 	ReasonStaleOwnerRelease = declare(OfUpgrade, "StaleOwnerRelease", ByEvent,
-		"the hub is removing a [release annotation](reference/canonical-controllers.md#annotations-on-node-groups) that would downgrade machines")
+		"the hub is removing a [release annotation](reference/canonical-controllers.md#annotations-on-node-groups) that would downgrade machines",
+		event("cleanup"))
 	ReasonEngineWaits = declare(OfUpgrade, "EngineWaits", ByEvent,
-		"the engine is waiting before the next machine; the message has [its reason](engine.md#order-of-machines)", ReleasesSlot, ShowsAtWork)
+		"the engine is waiting before the next machine; the message has [its reason](engine.md#order-of-machines)",
+		event("its turn"), ReleasesSlot, ShowsAtWork, NormalProgress)
 	ReasonEngineError = declare(OfUpgrade, "EngineError", ByEvent,
-		"the engine reports an error for a node group", ReleasesSlot, ShowsAtWork)
+		"the engine reports an error for a node group", event("next try"), ReleasesSlot, ShowsAtWork)
 	ReasonEngineSilent = declare(OfUpgrade, "EngineSilent", ByEvent,
-		"the engine has not reacted to the request for a minute; check that it is running", ReleasesSlot, ShowsAtWork)
+		"the engine has not reacted to the request for a minute; check that it is running", event("reachable"), ReleasesSlot, ShowsAtWork)
 	ReasonOwnerScaling = declare(OfUpgrade, "OwnerScaling", ByEvent,
-		"a node group does not have its desired number of machines", ReleasesSlot)
+		"a node group does not have its desired number of machines", event("scaled"), ReleasesSlot)
 	ReasonMachineNotProven = declare(OfUpgrade, "MachineNotProven", ByEvent,
-		"a refreshed machine is not verified yet: it is unhealthy, or has an older kubelet", ReleasesSlot)
+		"a refreshed machine is not verified yet: it is unhealthy, or has an older kubelet",
+		event("verified"), ReleasesSlot, ForWorkload, NormalProgress)
 	ReasonNotVerified = declare(OfUpgrade, "NotVerified", ByEvent,
 		"the machines of a node group are upgraded, but [other evidence](concepts/overview.md#verification) contradicts the target, or none confirms it. "+
-			"The cluster fails at its progress deadline", Covered)
+			"The cluster fails at its progress deadline", event("verified"), Covered, ForWorkload)
 	ReasonConfirming = declare(OfUpgrade, "Confirming", AtInstant,
 		"all machines are verified, and are checked once more")
-	ReasonChecking     = declare(OfUpgrade, "Checking", ByEvent, "a check before or after the upgrade has not passed yet", Covered)
+	ReasonChecking = declare(OfUpgrade, "Checking", ByEvent, "a check before or after the upgrade has not passed yet",
+		event("checked"), Covered, RunsChecks)
 	ReasonCheckUnknown = declare(OfUpgrade, "CheckUnknown", ByPerson,
-		"an `AfterCluster` check has no result after its timeout; the cluster keeps its slot, and continues when it passes")
-	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterCluster` check has failed; fix the cause, then retry", AgainstArtifact)
-	ReasonOnHold      = declare(OfUpgrade, "OnHold", ByEvent,
-		"the rollout holds it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", Covered)
+		"an `AfterCluster` check has no result after its timeout; the cluster keeps its slot, and continues when it passes",
+		CausedByCheck, RunsChecks)
+	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterCluster` check has failed; fix the cause, then retry",
+		AgainstArtifact, CausedByCheck)
+	ReasonOnHold = declare(OfUpgrade, "OnHold", ByEvent,
+		"the rollout holds it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", event("unblocked"), Covered)
 	ReasonWindowEnded = declare(OfUpgrade, "WindowEnded", ByEvent,
-		"the time in which machines may start is over", Covered)
+		"the time in which machines may start is over", event("window"), Covered, ForWindow)
 	ReasonCleaningUp = declare(OfUpgrade, "CleaningUp", ByEvent,
-		"the hub is removing its annotations, after the machine in progress has finished", Slow)
+		"the hub is removing its annotations, after the machine in progress has finished", event("cleanup"), Slow)
 	ReasonRequestFailed = declare(OfUpgrade, "RequestFailed", ByEvent,
 		"a request of the hub keeps failing, and is repeated; the message has the error. A Rollout or a policy has this reason too if the "+
-			"hub's own API server denies a write", Brief)
+			"hub's own API server denies a write", event("next try"), Brief)
 	ReasonStopFailed = declare(OfUpgrade, "StopFailed", ByPerson,
 		"the hub cannot write a stop, such as that of a Freeze, so machines may still start; the message has the error")
 	ReasonWithdrawn = declare(OfUpgrade, "Withdrawn", NoWait,
@@ -304,10 +330,11 @@ var (
 	ReasonProgressDeadlineExceeded = declare(OfUpgrade, "ProgressDeadlineExceeded", NoWait,
 		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`", AgainstArtifact)
 	ReasonDrainBlocked = declare(OfUpgrade, "DrainBlocked", ByEvent,
-		"Deferred: a node cannot be drained, although the new nodes work", Local, ReleasesSlot, Covered)
+		"Deferred: a node cannot be drained, although the new nodes work", event("unblocked"), Local, ReleasesSlot, Covered)
 	ReasonStoreUnreachable = declare(OfUpgrade, "StoreUnreachable", AtInstant,
-		"Deferred: a node cannot reach the snap store; UNTIL is the next attempt", Local, ReleasesSlot)
+		"Deferred: a node cannot reach the snap store; UNTIL is the next attempt", event("next try"), Local, ReleasesSlot)
 	ReasonWriteDenied = declare(OfUpgrade, "WriteDenied", AtInstant,
-		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error", Local, ReleasesSlot)
+		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error",
+		event("next try"), Local, ReleasesSlot)
 	ReasonClusterRemoved = declare(OfUpgrade, "ClusterRemoved", NoWait, "the cluster no longer exists")
 )

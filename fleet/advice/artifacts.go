@@ -13,8 +13,7 @@ import (
 
 // stoppedByFailure reports whether a rollout is halted, or has only the clusters of a failed artifact left.
 func stoppedByFailure(ro *fleetv1.Rollout, reason string) bool {
-	failedTrial := []string{policy.ReasonCanaryFailed, policy.ReasonCanaryRemoved, policy.ReasonSoakCheckFailed}
-	return ro.Status.Phase == fleetv1.RolloutHalted || slices.Contains(failedTrial, reason)
+	return ro.Status.Phase == fleetv1.RolloutHalted || policy.ReasonIs(reason, policy.FailedTrial)
 }
 
 // failedSoaks returns an item for each trial that has failed after its upgrade, while the rollout continues with other artifacts.

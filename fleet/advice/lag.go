@@ -21,11 +21,9 @@ import (
 // suggestedRetention is the least spec.keepValuesFor that a step suggests.
 const suggestedRetention = 30 * 24 * time.Hour
 
-// intendedWaits are the stops of users, and the waits for a maintenance window.
-var intendedWaits = []string{
-	policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected, policy.ReasonPaused, policy.ReasonClusterPaused, policy.ReasonOwnerPaused,
-	policy.ReasonDeferredByOwner, policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze,
-	policy.ReasonWindowClosed, policy.ReasonNotEnoughTimeLeft, policy.ReasonWindowEnded,
+// isIntended reports whether a wait is a user's stop, or for a maintenance window.
+func isIntended(reason string) bool {
+	return policy.ReasonIs(reason, policy.UserStop) || policy.ReasonIs(reason, policy.ForWindow)
 }
 
 // overdue finds the clusters of a following policy whose lag nothing explains, not even one of the listed items.
@@ -107,7 +105,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	}
 	own := stepOf(s.ownPolicy(), l)
 	if cu := s.upgradeIn(own.Rollout, l.Cluster); isLeftOut(cu) {
-		c.Stopped = cu.Spec.Skip || slices.Contains(intendedWaits, cu.Status.Reason) || isStopped(s.ownPolicy(), l)
+		c.Stopped = cu.Spec.Skip || isIntended(cu.Status.Reason) || isStopped(s.ownPolicy(), l)
 		return c // The next release would not change that.
 	}
 	c.Unverified = own.Reason == policy.ReasonVersionNotVerified
@@ -115,7 +113,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	for _, p := range slices.Backward(s.stages()) {
 		step := stepOf(p, l)
 		ro := s.Rollout(p.Namespace, step.Rollout)
-		waits := ro != nil && slices.Contains(intendedWaits, waitOf(ro).Reason)
+		waits := ro != nil && isIntended(waitOf(ro).Reason)
 		c.Stopped = c.Stopped || waits || isStopped(p, l)
 		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || s.advances(p, step)
 		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {

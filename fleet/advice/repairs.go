@@ -65,13 +65,10 @@ func (s subject) wasJustUpgraded(c Cause) bool {
 
 // isBackInService reports whether a cluster has missed a rollout of a policy that recovers automatically, for a reason that has ended.
 func (s subject) isBackInService(cu *fleetv1.ClusterUpgrade) bool {
-	passing := []string{
-		policy.ReasonClusterPaused, policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown, policy.ReasonMemberUnreachable, policy.ReasonEarlierStepUnfinished,
-	}
 	conditions := s.ClusterOf(cu).Status.Conditions
 	healthy := meta.FindStatusCondition(conditions, fleetv1.HealthyCondition)
 	if healthy == nil || healthy.Status != metav1.ConditionTrue && s.outlasted(policy.ReasonClusterUnhealthy, healthy.LastTransitionTime.Time) {
 		return false
 	}
-	return s.ownPolicy().RecoversAutomatically() && slices.Contains(passing, cu.Status.Reason) && !meta.IsStatusConditionTrue(conditions, fleetv1.PausedCondition)
+	return s.ownPolicy().RecoversAutomatically() && policy.ReasonIs(cu.Status.Reason, policy.Transient) && !meta.IsStatusConditionTrue(conditions, fleetv1.PausedCondition)
 }

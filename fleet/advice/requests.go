@@ -9,33 +9,37 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-var requestFailures = []string{policy.ReasonStopFailed, policy.ReasonRequestFailed}
+// isFailedRequest reports whether failedRequests has the items of a reason.
+func isFailedRequest(reason string) bool {
+	return reason == policy.ReasonStopFailed || reason == policy.ReasonRequestFailed
+}
 
 // failedRequests returns the items of requests that keep failing. They apply in any phase of a rollout and of its clusters.
-func (a advisor) failedRequests(ro *fleetv1.Rollout) (items []Item) {
+func (a advisor) failedRequests(ro *fleetv1.Rollout) []Item {
 	if ro.Status.EndedAt != nil {
 		return nil
 	}
+	stops := a.requestsFailedWith(ro, policy.ReasonStopFailed, " cannot be stopped")
+	return append(stops, a.requestsFailedWith(ro, policy.ReasonRequestFailed, " cannot continue")...)
+}
+
+// requestsFailedWith returns the item of the clusters whose requests fail with a reason, or else that of the rollout itself.
+func (a advisor) requestsFailedWith(ro *fleetv1.Rollout, reason, problem string) []Item {
 	s, own := a.rolloutSubject(ro), waitOf(ro)
-	for _, reason := range requestFailures {
-		problem := " cannot continue"
-		if reason == policy.ReasonStopFailed {
-			problem = " cannot be stopped"
-		}
-		var all []Cause
-		clusters := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
-			return report.FailureRequiresAction(cu.Status.FailedRequest) && cu.Status.FailedRequest.Reason == reason && !report.IsDeferredLocally(&cu.Status)
-		})
-		for _, cu := range clusters {
-			all = append(all, Cause{cu.Path(), action(reason, cu.Status.FailedRequest.Message, &cu.Status.FailedRequest.Since)})
-		}
-		if len(all) > 0 {
-			items = append(items, s.with(clusters...).item(reason, s.clustersText(clusters)+problem, all...))
-		} else if own.Reason == reason && own.Until == fleetv1.UntilAct {
-			items = append(items, s.itemsFor(own, "rollout "+s.label()+problem)...)
-		}
+	clusters := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+		return report.FailureRequiresAction(cu.Status.FailedRequest) && cu.Status.FailedRequest.Reason == reason && !report.IsDeferredLocally(&cu.Status)
+	})
+	var all []Cause
+	for _, cu := range clusters {
+		all = append(all, Cause{cu.Path(), action(reason, cu.Status.FailedRequest.Message, &cu.Status.FailedRequest.Since)})
 	}
-	return items
+	switch {
+	case len(all) > 0:
+		return []Item{s.with(clusters...).item(reason, s.clustersText(clusters)+problem, all...)}
+	case own.Reason == reason && own.Until == fleetv1.UntilAct:
+		return s.itemsFor(own, "rollout "+s.label()+problem)
+	}
+	return nil
 }
 
 // failedCleanup returns the item of a cluster in which the hub cannot stop a deleted upgrade.

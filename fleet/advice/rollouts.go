@@ -42,7 +42,7 @@ func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterU
 }
 
 func hasOwnWait(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	return waits(cu) && !slices.Contains(causedByCluster, cu.Status.Reason) && (cu.Status.Reason != waitOf(ro).Reason || waitOf(ro).Until != fleetv1.UntilAct)
+	return waits(cu) && !policy.ReasonIs(cu.Status.Reason, policy.CausedByCluster) && (cu.Status.Reason != waitOf(ro).Reason || waitOf(ro).Until != fleetv1.UntilAct)
 }
 
 func (a advisor) rolloutSubject(ro *fleetv1.Rollout) subject {
@@ -62,12 +62,13 @@ func (s subject) with(clusters ...*fleetv1.ClusterUpgrade) subject {
 func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	s, why := a.rolloutSubject(ro), waitOf(ro)
 	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
+	retryExpected := false
 	switch {
 	case why.Reason == policy.ReasonVersionSuspended && s.awaitsRetryInStaging():
 		covered = append(covered, why.Reason)
 	case !stopped && ro.Status.Phase == fleetv1.RolloutHalted: // A retry is expected to end the halt.
-		covered = append(covered, policy.ReasonFailureBudgetExceeded, policy.ReasonCanaryFailed)
-	case stopped && !slices.Contains(requestFailures, why.Reason):
+		retryExpected = true
+	case stopped && !isFailedRequest(why.Reason):
 		var item Item
 		item, covered = s.stop(ro, why, failed)
 		items = append(items, item)
@@ -79,7 +80,10 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	if failed = slices.DeleteFunc(failed, a.awaitsRetry); len(failed) > 0 && !halted {
 		items = append(items, s.with(failed...).item(failureReason(failed[0]), s.clustersText(failed)+" failed", causes(failed)...))
 	}
-	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool { return waits(cu) && !slices.Contains(covered, cu.Status.Reason) })
+	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)
+		return waits(cu) && !heldUntilRetry && !slices.Contains(covered, cu.Status.Reason)
+	})
 	for _, item := range s.waitingItems(waiting) {
 		if why.Reason == policy.ReasonRetrying && !stopped { // The rollout waits for these clusters, and has no item of its own.
 			item.Steps = s.withCancel(item.Steps)
@@ -123,7 +127,7 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 		all = append(all, causes(failed)...)
 	}
 	s = s.with(s.blockers(ro, reason)...)
-	if slices.Contains(causedByCluster, reason) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
+	if policy.ReasonIs(reason, policy.CausedByCluster) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
 		reason = s.clusters[0].Status.Reason
 		for _, c := range causes(s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason && !isFailed(cu) })) {
 			all = append(all, Cause{c.Cluster, &Why{Reason: reason, Since: c.Why.Since}}) // The rollout already shows the message.
@@ -134,16 +138,20 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if len(item.Steps) == 0 && ro.Status.Wave == fleetv1.WaveCanaries {
 		item.Steps = s.offer(nil, act("cancel it, then choose another canary in the policy", "cancel"))
 	}
-	if !slices.Contains(routineStops, reason) {
+	if !userWillLift(reason) {
 		item.Steps = s.withCancel(item.Steps)
 	}
 	return item, []string{why.Reason, reason}
 }
 
+// userWillLift reports whether a user has stopped a whole rollout only for a while. A rejection may be final.
+func userWillLift(reason string) bool {
+	return policy.ReasonIs(reason, policy.HoldsRollout) && reason != policy.ReasonApprovalRejected
+}
+
 // describes reports whether the message of a stop already describes all failed clusters.
 func describes(why *Why, failed []*fleetv1.ClusterUpgrade) bool {
-	byFailure := why.Reason == policy.ReasonCanaryFailed || why.Reason == policy.ReasonFailureBudgetExceeded
-	return byFailure && len(failed) == 1 && !why.Since.Before(failed[0].Status.Since)
+	return policy.ReasonIs(why.Reason, policy.NamesFailure) && len(failed) == 1 && !why.Since.Before(failed[0].Status.Since)
 }
 
 // deferredFor returns the clusters that are deferred for the reason of their rollout, if there are several. Its message names one.
@@ -151,7 +159,7 @@ func (a advisor) deferredFor(ro *fleetv1.Rollout, reason string) []Cause {
 	deferred := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Status.Phase == fleetv1.UpgradeDeferred && cu.Status.Reason == reason
 	})
-	if len(deferred) <= 1 || ro.Status.Phase != fleetv1.RolloutCatchingUp || slices.Contains(routineStops, reason) {
+	if len(deferred) <= 1 || ro.Status.Phase != fleetv1.RolloutCatchingUp || userWillLift(reason) {
 		return nil
 	}
 	return causes(deferred)
@@ -174,7 +182,7 @@ func (a advisor) blockers(ro *fleetv1.Rollout, reason string) []*fleetv1.Cluster
 	} {
 		found := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 			inTurn := cu.Spec.Wave == ro.Status.Wave || ro.Status.Wave == fleetv1.WaveCatchUp || cu.Status.Reason == reason || cu.Spec.Retries > 0
-			return inTurn && is(cu) && !slices.Contains(causedByCluster, cu.Status.Reason)
+			return inTurn && is(cu) && !policy.ReasonIs(cu.Status.Reason, policy.CausedByCluster)
 		})
 		if len(found) > 0 {
 			return found

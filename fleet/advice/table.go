@@ -25,13 +25,6 @@ const (
 	catalogStale      = "CatalogStale"
 )
 
-var (
-	// causedByCluster are the stops of a rollout that take their steps from the reason of the cluster that it waits for.
-	causedByCluster = []string{policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying}
-	// routineStops are the stops that a user has configured on purpose.
-	routineStops = []string{policy.ReasonAwaitingApproval, policy.ReasonPaused, policy.ReasonFrozen}
-)
-
 // table has the remedies for each reason that can require action, the best one first.
 var table = byReason(
 	// The hub and management clusters.
@@ -66,7 +59,7 @@ var table = byReason(
 	on(endOfLife).offer(leaveMinorVersions, editCatalog("set a later date in spec.minors, if your vendor supports it for longer")),
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
-	// Rollouts. A stop also offers cancel, unless it is routine.
+	// Rollouts. A stop also offers cancel, unless a user is expected to lift it.
 	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, retry, correctValues,
 		act("continue without it; if no canary has passed, another cluster goes first", "resume")),
 	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, retry, correctValues, act("continue without the failed clusters", "resume")),

@@ -110,18 +110,22 @@ func (r *reader) readHubFreezes(ctx context.Context, namespace string) {
 	}
 }
 
+// awaitsCheck reports whether a wait is for a check that may still pass.
+func awaitsCheck(reason string) bool {
+	return policy.ReasonIs(reason, policy.CausedByCheck) && !policy.ReasonIs(reason, policy.AgainstArtifact)
+}
+
 func (s *State) stoppedWithChecks() bool {
-	reasons := []string{policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonCheckBlocked, policy.ReasonCheckUnknown}
 	stopped := map[string]bool{} // Such a rollout may take its steps from a cluster that does not require action itself.
 	for _, ro := range s.Rollouts {
 		if ro.Status.Until != fleetv1.UntilAct {
 			continue
 		}
-		if stopped[ro.Name] = true; ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason) {
+		if stopped[ro.Name] = true; ro.Status.Waiting != nil && awaitsCheck(ro.Status.Waiting.Reason) {
 			return true
 		}
 	}
 	return slices.ContainsFunc(s.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
-		return (cu.Status.Until == fleetv1.UntilAct || stopped[cu.Spec.Rollout.Name]) && slices.Contains(reasons, cu.Status.Reason)
+		return (cu.Status.Until == fleetv1.UntilAct || stopped[cu.Spec.Rollout.Name]) && awaitsCheck(cu.Status.Reason)
 	})
 }

@@ -38,9 +38,8 @@ func RetryExpectedBy(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) time.
 // timedOut returns the clusters with a retry left. There are none if anything else keeps the Rollout halted.
 func (h Hub) timedOut() (all []*fleetv1.ClusterUpgrade) {
 	s := &h.Rollout.Status
-	byFailures := []string{policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded, policy.ReasonNothingProven, policy.ReasonRetrying}
 	halted := s.Phase == fleetv1.RolloutHalted
-	if s.Failed == 0 || h.blocked() != "" || halted && !slices.Contains(byFailures, value(s.Waiting).Reason) {
+	if s.Failed == 0 || h.blocked() != "" || halted && !policy.ReasonIs(value(s.Waiting).Reason, policy.EndsByRetry) {
 		return nil
 	}
 	for _, cu := range OwnUpgrades(h) {

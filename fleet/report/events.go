@@ -90,14 +90,10 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 
 // HasEvent reports whether a rollout has had an event for a reason that requires action: one of Changes, or that of a check.
 func HasEvent(s *fleetv1.RolloutStatus, reason string) bool {
-	ofChecks := []string{
-		policy.ReasonCheckFailed, policy.ReasonCheckBlocked, policy.ReasonCheckUnknown,
-		policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonSoakCheckFailed,
-	}
 	switch {
 	case s.EndedAt != nil:
 		return s.Phase != fleetv1.RolloutSucceeded
-	case s.IsOverdue(reason), slices.Contains(ofChecks, reason):
+	case s.IsOverdue(reason), policy.ReasonIs(reason, policy.CausedByCheck):
 		return true
 	case reason == policy.ReasonAwaitingApproval:
 		return s.Phase == fleetv1.RolloutAwaitingApproval

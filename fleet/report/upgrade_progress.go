@@ -24,11 +24,10 @@ func OnlyProgress(before, after fleetv1.ClusterUpgradeStatus) bool {
 
 // isRoutine reports whether a status is one that every upgrade passes through.
 func isRoutine(s fleetv1.ClusterUpgradeStatus) bool {
-	checking := s.Reason == policy.ReasonChecking || s.Reason == policy.ReasonCheckUnknown // CheckRun names depend on the status.
-	return s.Phase == fleetv1.UpgradeVerifying && !checking || s.Phase == fleetv1.UpgradeProgressing && slices.Contains([]string{
-		policy.ReasonStarting, policy.ReasonUpgrading, policy.ReasonWaitingForOwner, policy.ReasonMachineNotProven, policy.ReasonEngineWaits,
-		policy.ReasonReadingRepository,
-	}, s.Reason)
+	if s.Phase == fleetv1.UpgradeVerifying {
+		return !policy.ReasonIs(s.Reason, policy.RunsChecks) // CheckRun names depend on the status.
+	}
+	return s.Phase == fleetv1.UpgradeProgressing && policy.ReasonIs(s.Reason, policy.NormalProgress)
 }
 
 // wasGranted reports whether this rollout requested the upgrade, as opposed to another client

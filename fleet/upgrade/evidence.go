@@ -84,19 +84,12 @@ func (s *clusterSnapshot) needsWorkload() bool {
 		return mayRecover(s.Object) && !unfinished
 	case o.Intent == policy.Withdraw:
 		return false
-	case waitsForWorkload(o.Reason), s.workloadRead && s.installsSnap():
+	case policy.ReasonIs(o.Reason, policy.ForWorkload), s.workloadRead && s.installsSnap():
 		return true
 	case o.Intent == policy.Run:
 		return !slices.ContainsFunc(o.Owners, func(g cluster.Owner) bool { return g.InProgress() && !g.Held })
 	}
 	return !unfinished
-}
-
-// waitsForWorkload reports whether a wait may depend on the workload cluster.
-func waitsForWorkload(reason string) bool {
-	return slices.Contains([]string{
-		policy.ReasonNotVerified, policy.ReasonMachineNotProven, policy.ReasonSkewTooWide, policy.ReasonVersionRefused, policy.ReasonWaitingForK8sd,
-	}, reason)
 }
 
 // nextWorkloadRead is when to reconcile again for the sake of the workload cluster; 0 if that is not needed.
@@ -184,5 +177,5 @@ func (s *clusterSnapshot) refuseUnverifiable(g cluster.Owner, subject evidence.S
 
 func (s *clusterSnapshot) dependsOnWorkload(step cluster.Step) bool {
 	awaitsRevision := s.needsRevisions() && step.Phase == policy.Progressing
-	return waitsForWorkload(step.Reason) || s.awaitsPoolNodes() || awaitsRevision || s.Observation.K8sd.State != ""
+	return policy.ReasonIs(step.Reason, policy.ForWorkload) || s.awaitsPoolNodes() || awaitsRevision || s.Observation.K8sd.State != ""
 }

@@ -37,7 +37,7 @@ func (s *clusterSnapshot) needsRevisions() bool {
 		return mayRecover(s.Object)
 	}
 	if o.Intent == policy.Wait { // Most clusters of a large rollout only wait for their turn.
-		return o.Phase == policy.Deferred || waitsForWorkload(o.Reason)
+		return o.Phase == policy.Deferred || policy.ReasonIs(o.Reason, policy.ForWorkload)
 	}
 	return o.Intent != policy.Withdraw
 }

@@ -80,8 +80,7 @@ func (r *Reconciler) upgradeOfRun(ctx context.Context, run *fleetv1.CheckRun) []
 // rolloutToWatch is the Rollout of an upgrade whose waiting time starts when its wave opens, whose wait can become overdue, or that
 // waits for a check; empty for any other.
 func rolloutToWatch(cu *fleetv1.ClusterUpgrade) string {
-	if reason := cu.Status.Reason; policy.ReasonIs(reason, policy.ReleasesSlot) || policy.Patience(reason) > 0 ||
-		reason == policy.ReasonChecking || reason == policy.ReasonCheckUnknown {
+	if reason := cu.Status.Reason; policy.ReasonIs(reason, policy.ReleasesSlot) || policy.Patience(reason) > 0 || policy.ReasonIs(reason, policy.RunsChecks) {
 		return cu.Spec.Rollout.Name
 	}
 	return ""

@@ -6,7 +6,6 @@ package cluster
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -89,7 +88,7 @@ const repositoryReadValidFor = 3 * time.Minute
 
 // WaitsForRepository reports whether another read of the repository can end a wait.
 func WaitsForRepository(reason string) bool {
-	return slices.Contains([]string{policy.ReasonCommitRefused, policy.ReasonRepositoryRefused, policy.ReasonRepositoryUnreachable, policy.ReasonSyncBlocked}, reason)
+	return policy.ReasonIs(reason, policy.ForRepository)
 }
 
 func (c *Commit) name() string {

@@ -5,7 +5,6 @@ package cluster
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -17,8 +16,7 @@ func (s *clusterSnapshot) stopReason() policy.Waiting {
 	switch {
 	case s.Intent == policy.Hold && s.Hold.Reason != "":
 		w = s.Hold
-		endsByItself := []string{policy.ReasonWaitingForTrial, policy.ReasonChannelMoved, policy.ReasonVersionNotConfirmed}
-		w.NeedsPerson = w.Until.IsZero() && !slices.Contains(endsByItself, w.Reason)
+		w.NeedsPerson = w.Until.IsZero() && !policy.ReasonIs(w.Reason, policy.TemporaryHold)
 	case s.Intent == policy.Hold:
 		w = waiting(policy.ReasonOnHold, "the rollout has stopped it: no further machine starts")
 	case s.windowEnded():

@@ -4,17 +4,10 @@
 package release
 
 import (
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 )
-
-// standingStops are decisions of users, which a rollout that is in progress can wait for.
-var standingStops = []string{policy.ReasonFrozen, policy.ReasonAwaitingApproval, policy.ReasonApprovalRejected}
-
-// lostRelease are the pauses of a rollout whose release may no longer be installed.
-var lostRelease = []string{policy.ReasonVersionWithdrawn, policy.ReasonVersionSuspended}
 
 // WhyStopped returns why a newer release may supersede a rollout, such as "was halted (CanaryFailed)". It is
 // empty if that release must wait for its end.
@@ -36,9 +29,9 @@ func (r Rollout) whyStopped() string {
 		return "had an image that was rolled back"
 	case r.Phase == policy.PhaseHalted && r.RequiresAction, r.awaitsRetry():
 		return "was halted (" + r.Reason + ")"
-	case r.Phase == policy.PhasePaused && slices.Contains(lostRelease, r.Reason):
+	case r.Phase == policy.PhasePaused && policy.ReasonIs(r.Reason, policy.LostRelease):
 		return "could not continue (" + r.Reason + ")"
-	case !r.isWorking(), slices.Contains(standingStops, r.Reason):
+	case !r.isWorking(), policy.ReasonIs(r.Reason, policy.HoldsRollout):
 		return ""
 	case r.onlyDeferredLeft():
 		return "had only deferred clusters left"

@@ -42,7 +42,7 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 		shared.health, shared.healthSince = policy.Healthy, now
 	}
 	switch c.Reason {
-	case policy.ReasonMemberUnreachable, policy.ReasonClusterUnhealthy, policy.ReasonHealthUnknown, policy.ReasonFrozen:
+	case policy.ReasonMemberUnreachable, policy.ReasonFrozen:
 	case policy.ReasonClusterPaused:
 		shared.paused = true
 	case policy.ReasonClaimedByOther:
@@ -50,7 +50,8 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 	case policy.ReasonDeferredByOwner:
 		shared.ownerRequest = cluster.OwnerRequest{DeferUntil: c.Until, Hold: c.Until.IsZero()}
 	default:
-		if c.Phase == policy.Deferred || c.Phase == policy.Pending && policy.ReasonIs(c.Reason, policy.ReleasesSlot) {
+		blocked := c.Phase == policy.Deferred || c.Phase == policy.Pending && policy.ReasonIs(c.Reason, policy.ReleasesSlot)
+		if blocked && !policy.ReasonIs(c.Reason, policy.ForHealth) {
 			shared.blocked = &c
 		}
 	}

@@ -62,14 +62,17 @@ func (s *hubView) lags(f *fleet, now time.Time) map[*fleetv1.WorkloadCluster]lag
 	return all
 }
 
-// upcoming are the reasons of a next version that starts without an action.
-var upcoming = []string{policy.ReasonVersionNotVerified, policy.ReasonVersionNotConfirmed, policy.ReasonWaitingForStep}
+// isUpcoming reports whether a next version with this reason starts without an action.
+func isUpcoming(reason string) bool {
+	r := policy.LookupReason(reason)
+	return r.Of == policy.OfStep && r.Ends == policy.ByEvent
+}
 
 // nextOf returns the release that a policy is going to install in a cluster, or nil.
 func (s *hubView) nextOf(c *cluster) *nextVersion {
 	for _, p := range s.Policies {
 		for _, step := range p.Status.Steps {
-			starts := step.NotBefore != nil || slices.Contains(upcoming, step.Reason)
+			starts := step.NotBefore != nil || isUpcoming(step.Reason)
 			if starts && !p.Spec.Paused && version.Fits(step.Next, c.Release.Version) && s.Selects(p, c.Object) {
 				return &nextVersion{PolicyStep: step, Policy: p.Name, NextImage: s.imageOf(p, step.Next)}
 			}

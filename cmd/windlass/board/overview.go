@@ -149,7 +149,7 @@ func (s *hubView) requiredActions(needs []advice.Item, causes int) (all []requir
 // withFailure adds the fields of the one failed cluster that has halted a rollout. They replace the message of the halt, which has the same facts.
 func (s *hubView) withFailure(a requiredAction, n advice.Item) requiredAction {
 	if len(n.Causes) != 1 || n.Causes[0].Cluster != "" || n.Causes[0].Why == nil ||
-		!slices.Contains([]string{policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded}, n.Causes[0].Why.Reason) {
+		!policy.ReasonIs(n.Causes[0].Why.Reason, policy.NamesFailure) {
 		return a
 	}
 	_, ro, err := s.rollout(n.Namespace, n.Name)

@@ -138,8 +138,7 @@ func addGates(stages []stage, ro *fleetv1.Rollout, planned []policy.Wave, result
 // waitsForSoak reports whether a rollout waits for the soak of a wave: the last one with clusters that has started. A trial soaks
 // within a later wave.
 func waitsForSoak(s *fleetv1.RolloutStatus, wave int) bool {
-	reasons := []string{policy.ReasonSoaking, policy.ReasonSoakStopped, policy.ReasonSoakWaitsForCheck, policy.ReasonSoakCheckFailed}
-	return s.Waiting != nil && slices.Contains(reasons, s.Waiting.Reason) &&
+	return s.Waiting != nil && policy.ReasonIs(s.Waiting.Reason, policy.InSoak) &&
 		!slices.ContainsFunc(s.Waves[wave+1:], func(w fleetv1.WaveStatus) bool { return w.Planned > 0 && cmp.Or(w.StartedAt, w.CompletedAt) != nil })
 }
 

@@ -20,6 +20,6 @@ func TestOnlyWorkInProgressHasNoNamedEvent(t *testing.T) {
 	}
 	want := []string{policy.ReasonProgressing, policy.ReasonCatchingUp, policy.ReasonRetrying, policy.ReasonStarting, policy.ReasonUpgrading}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("reasons that are not in events (-want +got):\n%s", diff)
+		t.Errorf("reasons that declare no event (-want +got):\n%s", diff)
 	}
 }
