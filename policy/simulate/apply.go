@@ -90,7 +90,7 @@ func (s *simulation) applyEvent(e Event) {
 	}
 	for _, r := range s.rollouts {
 		if !r.outlives(e) {
-			r.addEntry(EventEntry, "", "%s", e.describe(ef.text))
+			r.addEntry(EventEntry, "", "%s", e.describe(ef.text, r.formatTime))
 		}
 	}
 	ef.apply(s, e)
@@ -105,7 +105,7 @@ func (s *simulation) applyEvent(e Event) {
 }
 
 // describe substitutes the fields of the event into a template.
-func (e Event) describe(template string) string {
+func (e Event) describe(template string, formatTime func(time.Time) string) string {
 	scope, from, expiry := cmp.Or(e.Cluster, "every cluster"), formatTime(e.From), ""
 	if e.From.IsZero() {
 		from = "now"

@@ -79,7 +79,7 @@ func (r *rollout) detectLoop(d policy.Decision) {
 	r.decisionsNow++
 	switch {
 	case !d.Recheck.IsZero() && !d.Recheck.After(r.now):
-		r.abortReason = fmt.Sprintf("the next decision is due at %s, which is not in the future", formatTime(d.Recheck))
+		r.abortReason = fmt.Sprintf("the next decision is due at %s, which is not in the future", r.formatTime(d.Recheck))
 	case r.decisionsNow > maxDecisionsNow+len(r.clusters):
 		r.abortReason = fmt.Sprintf("the decisions do not converge: %s", d)
 	}

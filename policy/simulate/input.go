@@ -46,6 +46,8 @@ type Input struct {
 	MachineTimeout time.Duration
 	// LogMachines adds an entry to the log for each machine.
 	LogMachines bool
+	// FormatTime formats the times in Result.Log and Result.Stopped. The default is UTC without a year.
+	FormatTime func(time.Time) string
 	// Lag is the longest delay until the hub sees a status, and until a cluster sees an intent. Delays are random, so the order can
 	// change; Seed makes them repeatable. The hub always sees its own writes at once (invariant "Intent before effect").
 	Lag  time.Duration

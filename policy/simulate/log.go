@@ -30,7 +30,15 @@ func (r *rollout) addEntry(kind EntryKind, cluster, format string, args ...any) 
 	r.log = append(r.log, Entry{At: r.now, Kind: kind, Cluster: cluster, Text: fmt.Sprintf(format, args...)})
 }
 
-func formatTime(t time.Time) string {
+// formatTime formats a time for the log.
+func (r *rollout) formatTime(t time.Time) string {
+	if t.IsZero() || r.in.FormatTime == nil {
+		return shortTime(t)
+	}
+	return r.in.FormatTime(t)
+}
+
+func shortTime(t time.Time) string {
 	if t.IsZero() {
 		return "further notice"
 	}
@@ -44,12 +52,12 @@ func (rc *rolloutCluster) name() string { return rc.path[strings.LastIndex(rc.pa
 func (r *rollout) logIntent(c policy.Cluster, change policy.IntentChange) {
 	until := ""
 	if !change.NotAfter.IsZero() {
-		until = ", machines may start until " + formatTime(change.NotAfter)
+		until = ", machines may start until " + r.formatTime(change.NotAfter)
 	}
 	started := r.byID[c.ID].done > 0 || c.Phase == policy.Holding || c.Phase == policy.Progressing
 	switch {
 	case change.Intent == policy.Run && c.Intent == policy.Run:
-		r.addEntry(StartEntry, c.Path, "may start machines until %s", formatTime(change.NotAfter))
+		r.addEntry(StartEntry, c.Path, "may start machines until %s", r.formatTime(change.NotAfter))
 	case change.Intent == policy.Run && started:
 		r.addEntry(StartEntry, c.Path, "continues%s", until)
 	case change.Intent == policy.Run:
@@ -136,7 +144,7 @@ func (r *rollout) logChanges() {
 	r.missed = nil
 	waits := ""
 	if d.Waiting != nil && d.Waiting.Message != d.Message {
-		waits = formatWaiting(*d.Waiting)
+		waits = r.formatWaiting(*d.Waiting)
 	}
 	logIfChanged(&r.logged.waits, waits, func(text string) {
 		if text != "" {
@@ -150,13 +158,13 @@ func (r *rollout) logChanges() {
 func (r *rollout) logClusterWaits() {
 	clusterWaits := make(map[string]string, len(r.lastDecision.ClusterWaits))
 	for _, wait := range r.lastDecision.ClusterWaits {
-		text := formatWaiting(wait.Waiting)
+		text := r.formatWaiting(wait.Waiting)
 		clusterWaits[wait.ID] = text
 		named := wait.Waiting
 		named.Message = wait.Path + ": " + named.Message
 		alreadyLogged := r.byID[wait.ID].status.Message == wait.Waiting.Message
 		if r.logged.clusterWaits[wait.ID] != text && r.logged.waits != text &&
-			r.logged.waits != formatWaiting(named) && !alreadyLogged {
+			r.logged.waits != r.formatWaiting(named) && !alreadyLogged {
 			r.addEntry(WaitEntry, wait.Path, "waits: %s", text)
 		}
 	}
@@ -170,11 +178,11 @@ func logIfChanged(before *string, now string, log func(string)) {
 	}
 }
 
-func formatWaiting(w policy.Waiting) string {
+func (r *rollout) formatWaiting(w policy.Waiting) string {
 	text := w.Reason + ": " + w.Message
 	switch {
 	case !w.Until.IsZero():
-		text += " (until " + formatTime(w.Until) + ")"
+		text += " (until " + r.formatTime(w.Until) + ")"
 	case w.NeedsPerson:
 		text += " (action required)"
 	}

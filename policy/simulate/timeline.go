@@ -119,7 +119,7 @@ func (r Result) outcome() string {
 	}
 	peak := fmt.Sprintf("at most %d in progress", r.Peak)
 	if r.Stopped == "" {
-		return fmt.Sprintf("%s at %s; %s.", end, formatTime(r.EndedAt), peak)
+		return fmt.Sprintf("%s at %s; %s.", end, shortTime(r.EndedAt), peak)
 	}
 	return fmt.Sprintf("%s, and is blocked: %s; %s.", end, r.Stopped, peak)
 }
@@ -130,9 +130,9 @@ func (c ClusterResult) describe() string {
 	if c.Began.IsZero() {
 		return line + "  untouched"
 	}
-	line += "  from " + formatTime(c.Began)
+	line += "  from " + shortTime(c.Began)
 	if !c.Ended.IsZero() {
-		line += " to " + formatTime(c.Ended)
+		line += " to " + shortTime(c.Ended)
 	}
 	var worked time.Duration
 	for _, span := range c.Spans {

@@ -41,13 +41,12 @@ var messageReaders = map[string]string{
 	"fleet/member.stableText":                     "removes the ephemeral port from a network error",
 
 	// Typesetting, which decides nothing.
-	"policy/text.Unrepeated":           "omits a repeated detail",
-	"policy/text.WithoutSubject":       "omits a repeated name",
-	"policy/simulate.plural":           "inflects the verb of merged log entries",
-	"cmd/windlass/board.phrases":       "shows timestamps as relative times",
-	"cmd/windlass/forecast.localTimes": "shows timestamps in the user's time zone",
-	"cmd/windlass/format.shellWords":   "breaks a long command outside its quotes",
-	"cmd/windlass/internal/hint.Line":  "checks whether a command fits on one line",
+	"policy/text.Unrepeated":          "omits a repeated detail",
+	"policy/text.WithoutSubject":      "omits a repeated name",
+	"policy/simulate.plural":          "inflects the verb of merged log entries",
+	"cmd/windlass/board.phrases":      "shows timestamps as relative times",
+	"cmd/windlass/format.shellWords":  "breaks a long command outside its quotes",
+	"cmd/windlass/internal/hint.Line": "checks whether a command fits on one line",
 }
 
 var (

@@ -203,6 +203,7 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	}
 	t := &Simulation{from: in.From, zone: zone, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
 	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
+	in.FormatTime = func(at time.Time) string { return at.In(zone).Format(timeLayout) }
 	if !in.Quiet {
 		in.Watch = t.waits.watch
 	}
@@ -217,10 +218,6 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 
 func (t *Simulation) finish(result simulate.Result) {
 	t.Result = result
-	t.Stopped = localTimes(t.Stopped, t.from, t.zone)
-	for i, e := range t.Log {
-		t.Log[i].Text = localTimes(e.Text, e.At, t.zone)
-	}
 	for i, c := range t.Clusters {
 		t.Clusters[i].Wave = t.waveOf(c)
 	}

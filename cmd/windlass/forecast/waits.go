@@ -164,7 +164,6 @@ func (l *waitLog) closedCalendars(m simulate.Step, wave string) {
 // add records a wait of a cluster. An empty path means the whole wave, whose wait is recorded only when its message
 // changes.
 func (l *waitLog) add(at time.Time, k waitKey, message, path string, more bool) {
-	message = localTimes(message, at, l.zone)
 	if path == "" {
 		if l.lastMessage[k] == message {
 			return
