@@ -30,6 +30,27 @@ func (r *rollout) addEntry(kind EntryKind, cluster, format string, args ...any) 
 	r.log = append(r.log, Entry{At: r.now, Kind: kind, Cluster: cluster, Text: fmt.Sprintf(format, args...)})
 }
 
+// verb starts an entry about a cluster.
+type verb struct{ singular, plural string }
+
+var (
+	toBe       = verb{"is", "are"}
+	toContinue = verb{"continues", "continue"}
+	toRelease  = verb{"releases", "release"}
+	toStart    = verb{"starts", "start"}
+	toStop     = verb{"stops", "stop"}
+	toWait     = verb{"waits", "wait"}
+)
+
+// logAction adds an entry about a cluster whose verb has a plural. The format continues the sentence.
+func (r *rollout) logAction(kind EntryKind, cluster string, v verb, format string, args ...any) {
+	if !r.logsAll() {
+		return
+	}
+	rest := fmt.Sprintf(format, args...)
+	r.log = append(r.log, Entry{At: r.now, Kind: kind, Cluster: cluster, Text: v.singular + rest, Plural: v.plural + rest})
+}
+
 // formatTime formats a time for the log.
 func (r *rollout) formatTime(t time.Time) string {
 	if t.IsZero() || r.in.FormatTime == nil {
@@ -59,15 +80,15 @@ func (r *rollout) logIntent(c policy.Cluster, change policy.IntentChange) {
 	case change.Intent == policy.Run && c.Intent == policy.Run:
 		r.addEntry(StartEntry, c.Path, "may start machines until %s", r.formatTime(change.NotAfter))
 	case change.Intent == policy.Run && started:
-		r.addEntry(StartEntry, c.Path, "continues%s", until)
+		r.logAction(StartEntry, c.Path, toContinue, "%s", until)
 	case change.Intent == policy.Run:
-		r.addEntry(StartEntry, c.Path, "starts%s", until)
+		r.logAction(StartEntry, c.Path, toStart, "%s", until)
 	case change.Intent == policy.Hold:
-		r.addEntry(StartEntry, c.Path, "is stopped: no further machine starts")
+		r.logAction(StartEntry, c.Path, toBe, " stopped: no further machine starts")
 	case change.Intent == policy.Wait:
-		r.addEntry(StartEntry, c.Path, "releases its slot")
+		r.logAction(StartEntry, c.Path, toRelease, " its slot")
 	case change.Intent == policy.Withdraw:
-		r.addEntry(StartEntry, c.Path, "is withdrawn")
+		r.logAction(StartEntry, c.Path, toBe, " withdrawn")
 	}
 }
 
@@ -79,19 +100,19 @@ func (rc *rolloutCluster) logPhase(c policy.Cluster) {
 	progress := fmt.Sprintf("%d of %d machines", rc.done, rc.total)
 	switch c.Phase {
 	case policy.Succeeded:
-		rc.addEntry(ClusterEntry, rc.path, "is done: %s", progress)
+		rc.logAction(ClusterEntry, rc.path, toBe, " done: %s", progress)
 	case policy.Failed:
 		rc.addEntry(ClusterEntry, rc.path, "failed after %s: %s", progress, c.LastError)
 	case policy.Holding:
-		rc.addEntry(ClusterEntry, rc.path, "stops after %s (%s: %s)", progress, c.Reason, c.Message)
+		rc.logAction(ClusterEntry, rc.path, toStop, " after %s (%s: %s)", progress, c.Reason, c.Message)
 	case policy.Deferred:
-		rc.addEntry(ClusterEntry, rc.path, "is deferred (%s: %s)", c.Reason, c.Message)
+		rc.logAction(ClusterEntry, rc.path, toBe, " deferred (%s: %s)", c.Reason, c.Message)
 	case policy.Skipped:
-		rc.addEntry(ClusterEntry, rc.path, "is withdrawn after %s", progress)
+		rc.logAction(ClusterEntry, rc.path, toBe, " withdrawn after %s", progress)
 	case policy.Removed:
 		rc.addEntry(ClusterEntry, rc.path, "no longer exists")
 	case policy.Ineligible:
-		rc.addEntry(ClusterEntry, rc.path, "is ineligible: %s", c.Message)
+		rc.logAction(ClusterEntry, rc.path, toBe, " ineligible: %s", c.Message)
 	case policy.Pending:
 		rc.logPending(c)
 	case policy.Progressing, policy.Verifying:
@@ -113,10 +134,10 @@ func (rc *rolloutCluster) logMachines() {
 	}
 	first, last := rc.done+1, rc.done+rc.running.Count
 	if first == last {
-		rc.addEntry(MachineEntry, rc.path, "starts machine %d of %d", first, rc.total)
+		rc.logAction(MachineEntry, rc.path, toStart, " machine %d of %d", first, rc.total)
 		return
 	}
-	rc.addEntry(MachineEntry, rc.path, "starts machines %d to %d of %d", first, last, rc.total)
+	rc.logAction(MachineEntry, rc.path, toStart, " machines %d to %d of %d", first, last, rc.total)
 }
 
 // logChanges logs changes to the phase, the waves and the reason for waiting.
@@ -165,7 +186,7 @@ func (r *rollout) logClusterWaits() {
 		alreadyLogged := r.byID[wait.ID].status.Message == wait.Waiting.Message
 		if r.logged.clusterWaits[wait.ID] != text && r.logged.waits != text &&
 			r.logged.waits != r.formatWaiting(named) && !alreadyLogged {
-			r.addEntry(WaitEntry, wait.Path, "waits: %s", text)
+			r.logAction(WaitEntry, wait.Path, toWait, ": %s", text)
 		}
 	}
 	r.logged.clusterWaits = clusterWaits

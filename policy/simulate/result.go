@@ -69,6 +69,8 @@ type Entry struct {
 	// Cluster is the path of the cluster that the text is about. It is empty if the text is a whole sentence.
 	Cluster string
 	Text    string
+	// Plural is Text for several clusters. It is empty if that is the same.
+	Plural string
 }
 
 // EntryKind is the kind of a log entry.

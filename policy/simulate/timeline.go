@@ -4,6 +4,7 @@
 package simulate
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -50,7 +51,7 @@ func mergeEntries(log []Entry) []Entry {
 		case line.Kind == EventEntry:
 			line.Text = "* " + line.Text
 		case len(names) > 1:
-			line.Text = joinNames(names) + " " + plural(line.Text)
+			line.Text = joinNames(names) + " " + cmp.Or(line.Plural, line.Text)
 		case line.Cluster != "":
 			line.Text = line.Cluster + " " + line.Text
 		}
@@ -62,20 +63,6 @@ func mergeEntries(log []Entry) []Entry {
 // sameAction reports whether two entries differ only in the cluster.
 func sameAction(a, b Entry) bool {
 	return a.At.Equal(b.At) && a.Kind == b.Kind && a.Text == b.Text && a.Cluster != "" && a.Cluster != b.Cluster
-}
-
-// plural changes the first verb of a text to the plural.
-func plural(message string) string {
-	verb, rest, _ := strings.Cut(message, " ")
-	end := strings.TrimLeft(verb, "abcdefghijklmnopqrstuvwxyz")
-	verb = strings.TrimSuffix(verb, end)
-	switch verb {
-	case "is":
-		verb = "are"
-	case "continues", "starts", "stops", "releases", "waits":
-		verb = strings.TrimSuffix(verb, "s")
-	}
-	return strings.TrimSpace(verb + end + " " + rest)
 }
 
 // maxNames is how many clusters a sentence names.

@@ -32,7 +32,6 @@ var messageReaders = map[string]string{
 	"fleet/internal/method/replace.missingLater":  "the webhook of Cluster API reports a missing ClusterClass only as text",
 	"fleet/internal/nodeimage.runsUnknownProgram": "bootstrap commands are shell code",
 	"engine/capi.snapCommands":                    "bootstrap commands are shell code",
-	"fleet/internal/method/inplace.localCause":    "k8sd passes on errors of snapd as text, and released engines store only that",
 	"fleet/drive.relevantWarning":                 "admission warnings are plain text",
 	"fleet/internal/check.holds":                  "CEL reports a missing key only as text",
 	"engine/drain.neverEvicted":                   "removes kubectl's advice to force a drain",
@@ -40,11 +39,13 @@ var messageReaders = map[string]string{
 	"engine/k8sd.maskToken":                       "removes a token from an error",
 	"fleet/member.stableText":                     "removes the ephemeral port from a network error",
 
+	// Records that earlier releases write, and would reject with a new field.
+	"fleet/internal/method/inplace.localCause": "an attempt has only the text of an error of snapd, or the constants of engine/protocol for a drain",
+
 	// Typesetting, which decides nothing.
 	"policy/text.Unrepeated":          "omits a repeated detail",
 	"policy/text.WithoutSubject":      "omits a repeated name",
-	"policy/simulate.plural":          "inflects the verb of merged log entries",
-	"cmd/windlass/board.phrases":      "shows timestamps as relative times",
+	"cmd/windlass/board.phrases":      "shows timestamps as relative times; a stored message has them only as text",
 	"cmd/windlass/format.shellWords":  "breaks a long command outside its quotes",
 	"cmd/windlass/internal/hint.Line": "checks whether a command fits on one line",
 }

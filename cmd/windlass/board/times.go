@@ -5,7 +5,6 @@ package board
 
 import (
 	"regexp"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -80,8 +79,8 @@ func (b *board) phrases(most int, message string) (all []phrase) {
 			continue
 		}
 		at := b.moment(t)
-		if distance, future := strings.CutPrefix(at.Relative, "in "); future && match[2] < 0 {
-			at.Relative = distance + " from now" // it follows a word such as "until"
+		if distance := t.Sub(b.Now()); distance >= time.Second && match[2] < 0 {
+			at.Relative = approximately(distance) + " from now" // it follows a word such as "until"
 		}
 		all, done = append(all, phrase{message[done:match[0]], at}), match[1]
 	}
