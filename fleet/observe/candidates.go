@@ -1,8 +1,6 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package observe converts the hub's objects into the plain values that package policy decides on. It uses no client
-// and no clock.
 package observe
 
 import (
@@ -10,21 +8,19 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // unknown is the name under which the inventory counts machines that do not report a value.
-const unknown = "unknown"
+const unknown = release.Unreported
 
 // Inventory holds the clusters in a namespace that a policy can select.
 type Inventory struct {
@@ -36,38 +32,10 @@ type Inventory struct {
 	Upgrades []*fleetv1.ClusterUpgrade
 }
 
-// startedAt returns when an upgrade was last started, by the name of a WorkloadCluster.
-func (inv Inventory) startedAt() map[string]time.Time {
-	all := map[string]time.Time{}
-	for _, cu := range inv.Upgrades {
-		if name := cu.Spec.WorkloadCluster.Name; cu.Status.StartedAt != nil {
-			all[name] = policy.Later(all[name], cu.Status.StartedAt.Time)
-		}
-	}
-	return all
-}
-
-// observedBefore reports whether the inventory of a cluster is from before the start of its last upgrade.
-func observedBefore(wc *fleetv1.WorkloadCluster, started map[string]time.Time) bool {
-	at, found := started[wc.Name]
-	return found && !fleetv1.Instant(wc.Status.ObservedTime).After(at)
-}
-
-// contradicted returns the names of the WorkloadClusters in which an upgrade found evidence against a version. The
-// inventory does not read every source of evidence.
-func (inv Inventory) contradicted(target string) map[string]bool {
-	all := map[string]bool{}
-	for _, cu := range inv.Upgrades {
-		if cu.Contradicted() && len(cu.Spec.Owners) > 0 && cu.Spec.Owners[0].Version == target {
-			all[cu.Spec.WorkloadCluster.Name] = true
-		}
-	}
-	return all
-}
-
-// PlanInput collects everything that the plan of a policy depends on. The error names the invalid field.
-func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inventory) (plan.Input, error) {
-	match, err := newMatcher(spec)
+// planInput implements release.Resolver.Input. The error names the invalid field.
+func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workload) (plan.Input, error) {
+	spec, members := &c.series.Policy.Spec, c.series.Inventory.Members
+	match, err := c.match()
 	if err != nil {
 		return plan.Input{}, err
 	}
@@ -87,24 +55,22 @@ func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inven
 		}
 		in.Waves = append(in.Waves, w)
 	}
-	selected, started, contradicted := map[string]bool{}, inv.startedAt(), inv.contradicted(target.Version)
-	repos, hosts := indexRepositories(inv.Repositories), NewHosts(inv.Members)
-	for _, wc := range match.selected(inv) {
-		mc, path := inv.Members[wc.Spec.ManagementCluster], wc.Path()
-		selected[path] = true
-		c, own := candidateFor(wc, mc, repos.of(wc) != nil, target, in.Order)
-		c.Path, c.CanaryMatch, c.WaveMatches = path, match.canary(wc, path), match.waves(wc, path)
-		if observedBefore(wc, started) || mayLackRevisions(wc, target, in.Order) {
-			c.AtTarget = false
-			c.Kubelets = nil
+	selected, hosts := make(map[string]bool, len(clusters)), NewHosts(members)
+	in.Candidates = slices.Grow(in.Candidates, len(clusters))
+	for _, w := range clusters {
+		wc := c.cluster(w)
+		mc := members[wc.Spec.ManagementCluster]
+		selected[w.Path] = true
+		next, own := candidateFor(w, wc, mc, target)
+		next.CanaryMatch = match.canary(wc, w.Path)
+		next.WaveMatches = match.waves(wc, w.Path)
+		next.Manages = len(hosts.Manages(wc))
+		next.DrainNotPermitted = settings.Drain != nil && !canDrain(mc)
+		next.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed)
+		if !next.AllowSingleControlPlane {
+			next.Refusal = cmp.Or(next.Refusal, restartsInPlace(&wc.Status, own))
 		}
-		c.AtTarget = c.AtTarget && !contradicted[wc.Name]
-		c.Unchecked, c.Manages = unchecked(wc, spec.Checks), len(hosts.Manages(wc))
-		if c.AllowSingleControlPlane = settings.SingleControlPlane.Allows(wc.Status.SingleControlPlaneAllowed); !c.AllowSingleControlPlane {
-			c.Refusal = cmp.Or(c.Refusal, restartsInPlace(&wc.Status, own))
-		}
-		c.DrainNotPermitted = settings.Drain != nil && !canDrain(mc)
-		in.Candidates = append(in.Candidates, c)
+		in.Candidates = append(in.Candidates, next)
 	}
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	in.AbsentNames = absentNames(spec, selected)
@@ -126,42 +92,9 @@ func valuesHash(t fleetv1.Target) string {
 	return plan.ContentHash(fleetv1.Target{ClusterAPI: t.ClusterAPI, Values: t.Values})
 }
 
-// unchecked reports whether a cluster has not passed the checks after its last upgrade, and a policy has such checks.
-func unchecked(wc *fleetv1.WorkloadCluster, rules []fleetv1.PolicyCheck) bool {
-	_, marked := wc.Annotations[fleetv1.UncheckedAnnotation]
-	return marked && slices.ContainsFunc(rules, func(r fleetv1.PolicyCheck) bool { return history.AfterUpgrade(r.At) })
-}
-
 // canDrain reports whether nodes of a management cluster can be drained. An agent always has the permissions for that.
 func canDrain(mc *fleetv1.ManagementCluster) bool {
 	return mc.Spec.Engine == fleetv1.EngineAgent || mc.Status.Engine != nil && mc.Status.Engine.Drain
-}
-
-// Text returns the target as it is written into annotations.
-func Text(t fleetv1.Target) string { return t.Text() }
-
-// Resolve returns the canonical form of a target, so that equivalent targets never result in different Rollouts. It
-// omits default values, expands the version in machine template names, and sets the version that the upgrade must
-// reach. For a channel without a version, that is the minor version with which its track starts.
-func Resolve(t fleetv1.Target) (fleetv1.Target, error) {
-	if t.MinorUpgrade == fleetv1.MinorUpgradeRefuse {
-		t.MinorUpgrade = ""
-	}
-	if t.OnMoved == fleetv1.OnMovedHalt {
-		t.OnMoved = ""
-	}
-	t.ClusterAPI = t.ClusterAPI.ForVersion(t.Version)
-	if t.Version != "" || t.Channel == nil {
-		return t, nil
-	}
-	track, _, _ := strings.Cut(*t.Channel, "/")
-	minor, _, _ := strings.Cut(track, "-")
-	if !version.OnlyMinor(minor) {
-		return t, fmt.Errorf("spec.target.version is required, for example v1.33.9, because the track of channel %q does not start with "+
-			"a minor version", *t.Channel)
-	}
-	t.Version = "v" + minor
-	return t, nil
 }
 
 // waveSpec converts a wave. It repeats the API server's validation, because the object may predate those rules.
@@ -196,9 +129,10 @@ func amount(v *intstr.IntOrString, otherwise plan.Amount) (plan.Amount, error) {
 }
 
 // candidate converts a selected cluster, except for the fields that depend on the policy's selectors.
-func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) plan.Candidate {
+func candidate(w *release.Workload, wc *fleetv1.WorkloadCluster, t plan.Target) plan.Candidate {
 	c := plan.Candidate{
-		ID: wc.Name, Member: wc.Spec.ManagementCluster, Unsupported: wc.Status.Unsupported, ClusterClass: wc.Status.ClusterClass,
+		ID: w.ID, Path: w.Path, Member: wc.Spec.ManagementCluster, Unsupported: wc.Status.Unsupported, ClusterClass: wc.Status.ClusterClass,
+		Unchecked: w.Unchecked,
 	}
 	if t.Traits().InstallsSnap {
 		c.Unsupported = cmp.Or(c.Unsupported, wc.Status.NotInPlace)
@@ -208,70 +142,21 @@ func candidate(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) p
 	}
 	cp := wc.Status.ControlPlane
 	c.ControlPlaneReplicas = int(cp.Replicas)
-	c.ControlPlaneVersions = versionsOf(*cp, t)
+	c.ControlPlaneVersions = release.Versions(w.Included(policy.ControlPlaneOnly), t)
+	c.WorkerVersions = release.Versions(w.Included(policy.WorkersOnly), t)
 	if t.Traits().KeepsArchitecture {
-		c.Architectures = architecturesOf(wc)
+		c.Architectures = w.Architectures
 	}
-	for _, pool := range wc.Status.Pools {
-		c.WorkerVersions = append(c.WorkerVersions, versionsOf(pool, t)...)
+	c.Known = true
+	c.Refusal = ReplacementRefusal(&wc.Status, t)
+	if t.Traits().WritesVersion && capi.ProviderOf(cp.Kind).ChoosesPatch {
+		c.ControlPlaneVersions = release.WithoutChosenPatches(c.ControlPlaneVersions, t.Version)
+		c.WorkerVersions = release.WithoutChosenPatches(c.WorkerVersions, t.Version)
 	}
-	c.WorkerVersions, c.Architectures = distinct(c.WorkerVersions), distinct(c.Architectures)
-	c.Known, c.Refusal = true, ReplacementRefusal(&wc.Status, t)
-	ignoreChosenPatches(&c, cp.Kind, t)
 	if len(c.ControlPlaneVersions) == 0 || cp.Replicas == 0 || t.Architecture != "" && len(c.Architectures) == 0 {
 		c.Unsupported = cmp.Or(c.Unsupported, "control plane "+cp.Name+" has no machine that reports its version")
 	}
-	c.AtTarget = c.Unsupported == "" && !slices.Contains(c.Architectures, unknown) && atTarget(wc, t, order)
-	c.Carried = carried(wc, t, order)
-	if versions := distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions)); c.AtTarget && len(versions) == 1 {
-		c.Kubelets = map[string]string{}
-		for _, architecture := range c.Architectures {
-			c.Kubelets[architecture] = versions[0]
-		}
-	}
 	return c
-}
-
-func architecturesOf(wc *fleetv1.WorkloadCluster) []string {
-	all := names(wc.Status.ControlPlane.ByArchitecture)
-	for _, pool := range wc.Status.Pools {
-		all = append(all, names(pool.ByArchitecture)...)
-	}
-	return all
-}
-
-// versionsOf returns the versions of a node group's machines. A machine without a node must not keep other clusters
-// from being planned: its own cluster is unhealthy, and waits. The node group's version stands in for it, except where
-// in-place upgrades have made that obsolete.
-func versionsOf(o fleetv1.OwnerStatus, t plan.Target) []string {
-	unreadable := func(text string) bool {
-		_, err := version.Parse(text)
-		return err != nil
-	}
-	known := slices.DeleteFunc(names(o.ByKubelet), unreadable)
-	if len(known) < len(o.ByKubelet) && (t.Traits().WritesVersion || len(known) == 0) && !unreadable(o.Version) {
-		return distinct(append(known, o.Version))
-	}
-	return known
-}
-
-// atTarget reports whether every machine that the order includes is verified: it has the target's release and a
-// matching kubelet version, and the cluster is healthy (invariant "Unknown is never success"). The inventory does not
-// record when a machine was refreshed, so with refreshedAfter no cluster is at the target.
-func atTarget(wc *fleetv1.WorkloadCluster, t plan.Target, order policy.Order) bool {
-	healthy := meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
-	changing := wc.Status.ClaimedBy != "" // The inventory lags behind an upgrade in progress.
-	if !healthy || changing || !t.RefreshedAfter.IsZero() || !hasTemplates(wc, t) {
-		return false
-	}
-	for _, o := range OwnersOf(wc, order) {
-		if !hasRelease(o, t) || lacksMachines(o) ||
-			!all(o.ByKubelet, func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) }) ||
-			(version.OnlyMinor(t.Version) && len(o.ByKubelet) > 1) {
-			return false
-		}
-	}
-	return true
 }
 
 // hasTemplates reports whether a cluster uses the target's ClusterClass, if the target names one. For a cluster without
@@ -284,16 +169,6 @@ func hasTemplates(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 	return (wc.Status.ControlPlane == nil || !changes(*wc.Status.ControlPlane)) && !slices.ContainsFunc(wc.Status.Pools, changes)
 }
 
-// hasRelease reports whether every machine of a node group has the target, apart from its kubelet. When Cluster API replaces
-// machines, that means that the group has the target version and no outdated machines.
-func hasRelease(o fleetv1.OwnerStatus, t plan.Target) bool {
-	if t.Traits().WritesVersion {
-		ahead := o.Hosted && all(o.ByKubelet, func(runs string) bool { return version.Newer(runs, t.Version) }) // A release channel upgraded it.
-		return (version.SpecFits(o.Version, t.Version) || ahead) && o.Outdated == 0
-	}
-	return runsSnap(o, t)
-}
-
 // OwnersOf returns the node groups that an order includes, in upgrade order.
 func OwnersOf(wc *fleetv1.WorkloadCluster, order policy.Order) []fleetv1.OwnerStatus {
 	var owners []fleetv1.OwnerStatus
@@ -304,10 +179,6 @@ func OwnersOf(wc *fleetv1.WorkloadCluster, order policy.Order) []fleetv1.OwnerSt
 		owners = append(owners, wc.Status.Pools...)
 	}
 	return owners
-}
-
-func all(counts []fleetv1.VersionCount, ok func(string) bool) bool {
-	return !slices.ContainsFunc(counts, func(c fleetv1.VersionCount) bool { return !ok(c.Name) })
 }
 
 func names(counts []fleetv1.VersionCount) []string {
@@ -352,14 +223,4 @@ func missing(names []string, selected map[string]bool) []string {
 		}
 	}
 	return absent
-}
-
-// lacksMachines reports whether machines of a node group do not exist yet, so that their version is unknown. The conditions of a paused
-// Cluster do not show that. A provider decides the size of a hosted control plane, and may decide that of a MachinePool.
-func lacksMachines(o fleetv1.OwnerStatus) bool {
-	missing := o.Replicas
-	for _, kubelet := range o.ByKubelet {
-		missing -= kubelet.Count
-	}
-	return missing > 0 && !o.Hosted && o.Kind != "MachinePool"
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/integers"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // ClusterTarget fills the values of a cluster into the target of a Rollout, and returns the names of those that are missing. A cluster needs
@@ -83,13 +84,12 @@ func hasVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) bool
 	return err == nil && len(changes) == 0
 }
 
-// candidateFor converts a selected cluster, and returns the target with its values.
-func candidateFor(
-	wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, declared bool, t fleetv1.Target, order policy.Order,
-) (plan.Candidate, plan.Target) {
-	filled, missing := targetFor(t, wc, declared)
+// candidateFor converts a selected cluster, and returns the target with its values. AtTarget means only that the cluster has those.
+func candidateFor(w *release.Workload, wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, t fleetv1.Target) (plan.Candidate, plan.Target) {
+	filled, missing := targetFor(t, wc, w.Declared)
 	own := Target(filled)
-	c := candidate(wc, own, order)
+	c := candidate(w, wc, own)
+	c.AtTarget = c.Known
 	_, c.MissingValues = revisionsFor(t.Snap(), wc)
 	if !c.Known || !own.Traits().WritesVersion {
 		return c, own
@@ -102,9 +102,7 @@ func candidateFor(
 	if len(missing) == 0 && len(t.Values) > 0 {
 		c.Refusal = cmp.Or(c.Refusal, invalidName(filled.ClusterAPI))
 	}
-	if len(missing)+len(hidden) > 0 || !hasValues(wc, filled) {
-		c.AtTarget, c.Kubelets = false, nil
-	}
+	c.AtTarget = len(missing)+len(hidden) == 0 && hasTemplates(wc, own) && hasValues(wc, filled)
 	return c, own
 }
 

@@ -6,17 +6,19 @@ package observe
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // These constants bound the number of samples in a duration estimate.
@@ -162,14 +164,18 @@ func (e workEstimator) machinesLeft(
 	if cu.Spec.Upgrade.RefreshedAfter != nil {
 		return seen.Replicas
 	}
-	releases := count(seen.ByRelease, func(name string) bool { return !needsRefresh(name, plan.Target{Text: o.Target, Version: o.Version}) })
+	target := release.Target{Version: o.Version, Plan: plan.Target{Text: o.Target}}
+	if channel, is := strings.CutPrefix(o.Target, string(protocol.Channel)+"="); is {
+		target.Channel = channel
+	}
+	releases := count(seen.ByRelease, func(name string) bool { return !target.NeedsRefreshAfter(name) })
 	kubelets := count(seen.ByKubelet, func(name string) bool { return e.fits(name, o.Version) })
 	switch {
 	case Traits(cu).InstallsSnap:
 	case changesImage(cu, *seen, wc):
 		return seen.Replicas
-	case version.Fits(seen.Version, o.Version) && !version.SpecFits(seen.Version, o.Version):
-		return seen.Replicas // Only the build differs, which kubelets do not report.
+	case release.ChangesOnlyBuild(seen.Version, o.Version): // Kubelets do not report that.
+		return seen.Replicas
 	default:
 		return max(seen.Replicas-kubelets, seen.Outdated) // A replaced machine has no release.
 	}
@@ -187,7 +193,7 @@ func (e workEstimator) fits(kubelet, want string) bool {
 	key := [2]string{kubelet, want}
 	fits, known := e.fitCache[key]
 	if !known {
-		fits = version.Fits(kubelet, want)
+		fits = release.Target{Version: want}.IsMetBy(kubelet)
 		e.fitCache[key] = fits
 	}
 	return fits

@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Hub is everything on the hub that a decision about a rollout depends on.
@@ -89,7 +90,7 @@ func (h *Hub) Relate() {
 
 func (h *Hub) findCatalog() {
 	for _, c := range h.Catalogs {
-		if h.usesCatalog() && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Catalog() {
+		if h.Policy != nil && c.Namespace == h.Policy.Namespace && c.Name == h.Policy.Spec.Target.Catalog() {
 			h.Catalog = c
 		}
 	}
@@ -99,6 +100,8 @@ func (h *Hub) findCatalog() {
 func Fleet(h Hub) policy.Fleet {
 	b := newBuilder(&h)
 	ro := h.Rollout
+	state, record := h.release(h.inventory())
+	channel := state.Channel(record)
 	f := policy.Fleet{
 		Name:       ro.Name,
 		Method:     Method(ro.Spec.Target.ClusterAPI),
@@ -108,8 +111,8 @@ func Fleet(h Hub) policy.Fleet {
 		Recovers:        h.Policy.RecoversAutomatically(),
 		Cancelled:       !ro.DeletionTimestamp.IsZero() || h.Policy == nil,
 		Superseded:      h.Superseded,
-		Blocked:         h.blocked(),
-		CatalogHold:     cmp.Or(h.catalogHold(), h.stagingHold()),
+		Blocked:         state.Block(record.Target),
+		CatalogHold:     state.Hold(record),
 		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
 		Members:         b.members(),
 		OtherActive:     b.otherActive,
@@ -127,17 +130,19 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
 	f.Trials = b.trials(f.Waves)
-	h.adaptToRollback(&f)
-	f.Artifacts = artifactStates(ro)
+	if ro.IsRollback() {
+		adaptToRollback(&f, state, record)
+	}
+	f.Artifacts = record.Artifacts
 	f.Stopped, f.StoppedReason, f.StoppedMessage = stoppedPhase(ro)
 	if h.Policy != nil {
 		applySettings(&f, &h.Policy.Spec)
 	}
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
-	f.Clusters, f.Calendars = b.clusters(f.Waves)
+	f.Clusters, f.Calendars = b.clusters(f.Waves, channel)
 	b.addChecks(&f)
-	f.ChannelKnownUntil = h.channelKnownUntil()
-	f.Caveat = h.caveat()
+	f.ChannelKnownUntil = channel.KnownUntil
+	f.Caveat = h.caveat(state, record.Target)
 	f.Ended = ro.Status.EndedAt != nil
 	f.Digest, _ = ApprovalDigest(h, f)
 	f.RequesterOptional = plan.IsFormat1Digest(f.Digest)
@@ -283,14 +288,13 @@ func (b *builder) members() map[string]policy.Member {
 }
 
 // clusters returns the clusters of the rollout in plan order, and the calendars that apply to them.
-func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]policy.Calendar) {
+func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]policy.Cluster, map[string]policy.Calendar) {
 	index := make(map[string]int, len(waves))
 	for i, w := range waves {
 		index[w.Name] = i
 	}
 	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
 	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
-	channel := b.hub.channel()
 	for _, cu := range b.ownUpgrades {
 		wave, found := index[cu.Spec.Wave]
 		if !found {
@@ -300,8 +304,8 @@ func (b *builder) clusters(waves []policy.Wave) ([]policy.Cluster, map[string]po
 		c := clusterOf(cu, wave)
 		c.Changed = write.First(&cu.Status).Started()
 		c.ByRevision = value(cu.Spec.Snap).ByRevision || b.hub.Rollout.Spec.Target.Revision != nil
-		if !c.ByRevision && channel.binds() {
-			c.ChannelMoved = channel.moved(wc)
+		if !c.ByRevision {
+			c.ChannelMoved = channel.Moved(func() []string { return snapArchitecturesOf(wc) })
 		}
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
@@ -403,4 +407,15 @@ func sortByPosition(upgrades []*fleetv1.ClusterUpgrade) {
 	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(cmp.Compare(a.Spec.Position, b.Spec.Position), cmp.Compare(a.Name, b.Name))
 	})
+}
+
+// countSibling counts an upgrade in progress if it is of another Rollout of the same policy.
+func (b *builder) countSibling(cu *fleetv1.ClusterUpgrade) {
+	switch own := &b.hub.Rollout.Spec; {
+	case !b.hub.Siblings[cu.Spec.Rollout.UID]:
+	case own.Step && len(cu.Spec.Owners) > 0 && !release.SameMinor(cu.Spec.Owners[0].Version, own.Target.Version):
+		b.otherStepsActive++
+	default:
+		b.otherActive++
+	}
 }

@@ -4,20 +4,16 @@
 package observe
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
-	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Limits of status.lag. The shortest lags are omitted, and start to count when there is room.
@@ -43,36 +39,10 @@ func (s Series) LackingSince(now time.Time) (since time.Time) {
 
 // Lags returns release.LagOf for the clusters of the policy that lack a release, with the longest lag first.
 func (s Series) Lags(now time.Time) (all []ClusterLag) {
-	recorded, installed := s.recordedLags(), s.installations()
-	lostCatalog := s.Policy.Spec.Target.Follow != nil && s.Catalog == nil
-	for _, group := range s.publicationsByMinor(now) {
-		var releases []release.Published
-		for _, p := range group.publications {
-			releases = append(releases, p.Published)
-		}
-		for _, wc := range group.clusters {
-			in := release.LagInput{
-				Kubelet: s.oldestIncluded(wc), Releases: releases,
-				Installed: func(i int) bool { return installed.has(wc, group.publications[i]) },
-				Artifact:  func(i int) string { return installed.artifact(wc, group.publications[i]) },
-				CreatedAt: policy.Later(wc.CreationTimestamp.Time, s.Policy.CreationTimestamp.Time),
-			}
-			lag := recorded[lagKey(wc.Name)]
-			if recorded != nil {
-				in.Recorded = new(lag)
-			}
-			if in.Kubelet != "" && !version.OnlyMinor(in.Kubelet) && !lostCatalog {
-				lag = release.LagOf(in, now.Truncate(time.Second))
-			}
-			if !lag.Since.IsZero() {
-				lag.Since = lag.Since.UTC()
-				all = append(all, ClusterLag{lag, wc})
-			}
-		}
+	c := s.convert()
+	for _, l := range c.state.Lags(now) {
+		all = append(all, ClusterLag{l.Lag, c.cluster(l.Cluster)})
 	}
-	slices.SortFunc(all, func(a, b ClusterLag) int {
-		return cmp.Or(a.Since.Compare(b.Since), cmp.Compare(a.Cluster.Name, b.Cluster.Name))
-	})
 	return all
 }
 
@@ -102,38 +72,25 @@ func (s Series) LagStatus(now time.Time) *fleetv1.PolicyLag {
 	return status
 }
 
-// recordedLags returns status.lag by lagKey, or nil if the policy has none.
-func (s Series) recordedLags() map[string]release.Lag {
-	if s.Policy.Status.Lag == nil || s.Policy.Spec.Target.Follow == nil {
+// recordedLags implements release.Status.Lag.
+func recordedLags(p *fleetv1.RolloutPolicy) func(cluster string) release.Lag {
+	if p.Status.Lag == nil || p.Spec.Target.Follow == nil {
 		return nil
 	}
-	all := map[string]release.Lag{}
-	for _, g := range s.Policy.Status.Lag.Groups {
-		for key := range strings.SplitSeq(g.Clusters, ",") {
-			all[key] = release.Lag{Since: g.Since.Time, Has: g.Has, Wants: g.Wants, Missed: int(g.Missed)}
+	byKey := sync.OnceValue(func() map[string]release.Lag {
+		all := map[string]release.Lag{}
+		for _, g := range p.Status.Lag.Groups {
+			for key := range strings.SplitSeq(g.Clusters, ",") {
+				all[key] = release.Lag{Since: g.Since.Time, Has: g.Has, Wants: g.Wants, Missed: int(g.Missed)}
+			}
 		}
-	}
-	return all
-}
-
-// addLags lets the planner order each wave by lag, if the policy recovers automatically.
-func (h Hub) addLags(in *plan.Input) {
-	if !h.Policy.RecoversAutomatically() {
-		return
-	}
-	recorded := Series{Policy: h.Policy}.recordedLags()
-	for i := range in.Candidates {
-		in.Candidates[i].LagSince = recorded[lagKey(in.Candidates[i].ID)].Since
-	}
+		return all
+	})
+	return func(cluster string) release.Lag { return byKey()[lagKey(cluster)] }
 }
 
 // lagKey identifies a cluster in eight characters.
 func lagKey(workloadCluster string) string {
 	hash := sha256.Sum256([]byte(workloadCluster))
 	return base64.RawURLEncoding.EncodeToString(hash[:6])
-}
-
-// oldestIncluded is OldestKubelet for the node groups that the policy upgrades.
-func (s Series) oldestIncluded(wc *fleetv1.WorkloadCluster) string {
-	return oldestKubelet(OwnersOf(wc, policy.Order(s.Policy.Spec.Upgrade.Settings().Order)))
 }

@@ -150,3 +150,7 @@ func hasPlannedValues(t fleetv1.Target, cu *fleetv1.ClusterUpgrade, wc *fleetv1.
 	}
 	return equality.Semantic.DeepEqual(own.ClusterAPI, cu.Spec.ClusterAPI)
 }
+
+func completed(p fleetv1.RolloutPhase) bool {
+	return p == fleetv1.RolloutSucceeded || p == fleetv1.RolloutCompletedWithFailures
+}

@@ -22,6 +22,16 @@ const (
 	retryPrefix                               = "recovery-retry-"
 )
 
+func mayRecover(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
+	return p.RecoversAutomatically() && !p.Spec.Paused && ro != nil && ro.Status.Plan != nil && ro.Status.EndedAt == nil && ro.DeletionTimestamp.IsZero()
+}
+
+// isBlocked reports whether the catalog blocks the target of the Rollout.
+func (h Hub) isBlocked() bool {
+	state, r := h.release(Inventory{})
+	return state.Block(r.Target) != ""
+}
+
 // HasRetryLeft reports whether a cluster has failed by a timeout, and the hub has not used its one retry.
 func HasRetryLeft(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) bool {
 	return p.RecoversAutomatically() && cu.Status.Phase == fleetv1.UpgradeFailed && new(clusterOf(cu, 0)).HasRetryLeft()
@@ -39,7 +49,7 @@ func RetryExpectedBy(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) time.
 func (h Hub) timedOut() (all []*fleetv1.ClusterUpgrade) {
 	s := &h.Rollout.Status
 	halted := s.Phase == fleetv1.RolloutHalted
-	if s.Failed == 0 || h.blocked() != "" || halted && !policy.ReasonIs(value(s.Waiting).Reason, policy.EndsByRetry) {
+	if s.Failed == 0 || h.isBlocked() || halted && !policy.ReasonIs(value(s.Waiting).Reason, policy.EndsByRetry) {
 		return nil
 	}
 	for _, cu := range OwnUpgrades(h) {
@@ -90,7 +100,8 @@ func (h Hub) AwaitRecovery(w *policy.Waiting, now time.Time) *policy.Waiting {
 	if w == nil || !w.NeedsPerson || !mayRecover(h.Policy, h.Rollout) {
 		return w
 	}
-	if undone := h.awaitNextImage(w, now); undone != nil {
+	state, r := h.release(h.inventory())
+	if undone := state.AwaitNextImage(r, w.Reason, now); undone != nil {
 		return undone
 	}
 	next := *w
@@ -178,7 +189,7 @@ func (h Hub) AbsentCanaries() []string {
 	}
 	selected := map[string]bool{}
 	var canaries []plan.Candidate
-	for _, wc := range match.selected(Inventory{Members: h.Members, Clusters: h.WorkloadClusters}) {
+	for _, wc := range match.selected(h.inventory()) {
 		if path := wc.Path(); match.canary(wc, path) {
 			selected[path] = true
 			canaries = append(canaries, plan.Candidate{CanaryMatch: true})
@@ -192,23 +203,8 @@ func (h Hub) AbsentCanaries() []string {
 // Deprecated: It includes deleted clusters. Use advice.NameWarnings.
 func (h Hub) AbsentNames() []string {
 	selected := map[string]bool{}
-	for _, wc := range (Series{Policy: h.Policy, Inventory: Inventory{Members: h.Members, Clusters: h.WorkloadClusters}}).Selected() {
+	for _, wc := range (Series{Policy: h.Policy, Inventory: h.inventory()}).Selected() {
 		selected[wc.Path()] = true
 	}
 	return absentNames(&h.Policy.Spec, selected)
-}
-
-// verifiedAt returns when a Rollout has shown that its release works, apart from its checks; nil if it has not.
-func verifiedAt(s *fleetv1.RolloutStatus) *metav1.Time {
-	cancelled := slices.ContainsFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Cancelled })
-	if cancelled || len(s.FailedArtifacts()) > 0 {
-		return nil
-	}
-	if a := findRecovery(s, verifiedName); a != nil && s.Failed == 0 {
-		return &a.At
-	}
-	if s.Phase == fleetv1.RolloutSucceeded {
-		return s.EndedAt
-	}
-	return nil
 }

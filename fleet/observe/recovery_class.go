@@ -47,7 +47,7 @@ func (h Hub) dueClassRetry() *fleetv1.RolloutAction {
 func (h Hub) hasCorrectedClass(cu *fleetv1.ClusterUpgrade) bool {
 	s := &cu.Status
 	timedOut := s.FailedTemplates != "" && s.Reason == policy.ReasonProgressDeadlineExceeded && s.Settled
-	if !timedOut || cu.Spec.Skip || cu.Spec.RolledBackBy != "" || h.blocked() != "" {
+	if !timedOut || cu.Spec.Skip || cu.Spec.RolledBackBy != "" || h.isBlocked() {
 		return false
 	}
 	wc := ByName(h.WorkloadClusters)[cu.Spec.WorkloadCluster.Name]

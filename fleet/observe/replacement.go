@@ -12,7 +12,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // replacementRules detect configurations in which replacing a cluster's machines would fail or do harm. The first match
@@ -94,35 +94,18 @@ func restartsInPlace(s *fleetv1.WorkloadClusterStatus, t plan.Target) policy.Wai
 }
 
 func ignoredPatch(r replacement) policy.Waiting {
-	if !r.provider.ChoosesPatch {
-		return policy.Waiting{}
-	}
-	changes := false
-	for _, o := range append([]fleetv1.OwnerStatus{*r.ControlPlane}, r.Pools...) {
-		changes = changes || !version.SpecFits(o.Version, r.target.Version)
-		for _, runs := range versionsOf(o, r.target) {
-			if !version.Fits(runs, version.MinorOf(r.target.Version)) {
-				return policy.Waiting{}
-			}
-			changes = changes || !version.Fits(runs, r.target.Version)
-		}
-	}
-	if !changes {
+	if !r.provider.ChoosesPatch || !release.ChangesOnlyPatch(groupsOf(append([]fleetv1.OwnerStatus{*r.ControlPlane}, r.Pools...)), r.target) {
 		return policy.Waiting{}
 	}
 	return refusal(policy.ReasonPatchIgnored, "it runs %s already, and the %s provider ignores the patch number of %s: %s",
-		version.MinorOf(r.target.Version), r.provider.Name, r.target.Version, r.provider.PatchAdvice)
+		release.MinorName(release.MinorNumber(r.target.Version)), r.provider.Name, r.target.Version, r.provider.PatchAdvice)
 }
 
 // unverifiableBuild finds a MachinePool whose kubelets would look the same before and after its upgrade.
 func unverifiableBuild(r replacement) policy.Waiting {
 	want := r.target.Version
 	for _, o := range r.Pools {
-		hidden := func(kubelet string) bool {
-			return version.Same(kubelet, want) && !version.SameDistribution(kubelet, want)
-		}
-		if o.Kind == capi.MachinePoolKind && version.Fits(o.Version, want) && !version.SpecFits(o.Version, want) &&
-			slices.ContainsFunc(names(o.ByKubelet), hidden) {
+		if o.Kind == capi.MachinePoolKind && groupOf(&o).HidesBuild(want) {
 			return refusal(policy.ReasonUnsupported, "%s changes only the build of MachinePool %s, which its kubelets do not report, so "+
 				"that upgrade cannot be verified: choose a newer patch version", want, o.Name)
 		}
@@ -184,18 +167,4 @@ func namedTemplate(s *fleetv1.WorkloadClusterStatus, o fleetv1.OwnerStatus, t pl
 		return ""
 	}
 	return name
-}
-
-// ignoreChosenPatches keeps a newer patch from counting as a downgrade where the provider, and not the target, has chosen it.
-func ignoreChosenPatches(c *plan.Candidate, kind string, t plan.Target) {
-	if !t.Traits().WritesVersion || !capi.ProviderOf(kind).ChoosesPatch {
-		return
-	}
-	for _, versions := range [...][]string{c.ControlPlaneVersions, c.WorkerVersions} {
-		for i, runs := range versions {
-			if version.Fits(runs, t.Version) {
-				versions[i] = t.Version
-			}
-		}
-	}
 }

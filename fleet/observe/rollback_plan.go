@@ -5,12 +5,14 @@ package observe
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // UndoneUpgrade returns the upgrade that the Rollout rolls back, or nil.
@@ -24,32 +26,18 @@ func (h Hub) UndoneUpgrade() *fleetv1.ClusterUpgrade {
 // RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. A correction
 // that is only planned has not, since its turn may be days away.
 func (h Hub) RollbackIsObsolete() bool {
-	undone := h.UndoneUpgrade()
-	if undone == nil {
-		return h.Rollout.IsRollback()
-	}
-	changes := changesOf(undone.Spec.WorkloadCluster, h.Upgrades)
-	wc := ByName(h.WorkloadClusters)[undone.Spec.WorkloadCluster.Name]
-	switch {
-	case wc == nil, len(changes) == 0, undone.Spec.Retries != h.Rollout.Spec.Rollback.Retries:
-		return true
-	case changes[0] != undone:
-		return changes[0].Spec.Rollout.UID != h.Rollout.UID
-	case h.Rollout.Status.StartedAt != nil:
+	if !h.Rollout.IsRollback() {
 		return false
 	}
-	_, remains := previousImages(Series{Policy: h.Policy, Rollouts: h.Rollouts}.sinceWorkingImage(changes), wc)
-	return !remains
+	state, r := h.release(h.inventory())
+	return state.RollbackIsObsolete(r)
 }
 
-// adaptToRollback removes the gates that protect clusters from an untested image. Cancelling the failed Rollout stops its rollbacks too.
-func (h Hub) adaptToRollback(f *policy.Fleet) {
-	if !h.Rollout.IsRollback() {
-		return
-	}
+// adaptToRollback removes the gates that protect clusters from an untested image.
+func adaptToRollback(f *policy.Fleet, state *release.State, r *release.Record) {
 	f.Trials = policy.Trials{}
-	f.Superseded = h.RollbackIsObsolete()
-	f.Cancelled = f.Cancelled || wasCancelled(ByName(h.Rollouts)[h.Rollout.Spec.Rollback.Rollout])
+	f.Superseded = state.RollbackIsObsolete(r)
+	f.Cancelled = f.Cancelled || state.RollbackIsCancelled(r)
 	for i := range f.Waves {
 		f.Waves[i].Soak = 0
 	}
@@ -89,21 +77,24 @@ func (h Hub) planRollback(cu *fleetv1.ClusterUpgrade) {
 	}
 }
 
-// omitRolledBack keeps an artifact from a cluster in which it was rolled back, even if it works elsewhere. A restart tries it again.
-func (h Hub) omitRolledBack(in *plan.Input, inv Inventory) {
-	spec := &h.Rollout.Spec
-	if !isAutomatic(spec) {
-		return
-	}
-	name := artifactNamer(spec.Target)
-	for _, cu := range h.Upgrades {
-		if cu.Spec.RolledBackBy == "" {
-			continue
-		}
-		i := slices.IndexFunc(in.Candidates, func(c plan.Candidate) bool { return c.ID == cu.Spec.WorkloadCluster.Name && !c.AtTarget })
-		if i >= 0 && name(ByName(inv.Clusters)[in.Candidates[i].ID], cu.Spec.Repository != nil) == cu.Spec.Artifact {
-			in.Candidates[i].Refusal = refusal(policy.ReasonFailedBefore,
-				"%s was rolled back in it; publish another image, or restart the rollout to try it again", cu.Spec.Artifact)
+// rollbackPrefix starts the names of recorded rollbacks.
+const rollbackPrefix = "recovery-rollback-"
+
+// recordRollbacks records the start of a rollback in its own Rollout, and its success in the one that has failed.
+func (h Hub) recordRollbacks(record func(name string, verb fleetv1.Verb, reason, message string)) {
+	for _, ro := range h.Rollouts {
+		switch r := ro.Spec.Rollback; {
+		case r == nil:
+		case ro.UID == h.Rollout.UID:
+			record(rollbackPrefix+ro.Name, fleetv1.VerbRestart, r.Reason, fmt.Sprintf("rollout %s returns it to %s", ro.Name, r.To))
+		case r.Rollout == h.Rollout.Name && h.hasRestored(ro):
+			record(rollbackPrefix+ro.Name, fleetv1.VerbRestart, "a bad image was rolled back", fmt.Sprintf("%s runs %s again (rollout %s)", r.Cluster, r.To, ro.Name))
 		}
 	}
+}
+
+func (h Hub) hasRestored(rollback *fleetv1.Rollout) bool {
+	h.Rollout = rollback
+	own := OwnUpgrades(h)
+	return len(own) == 1 && own[0].Status.Phase == fleetv1.UpgradeSucceeded
 }

@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -49,14 +51,15 @@ func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) 
 
 // Upgrades returns the ClusterUpgrades of a plan in order; those that are not eligible come last.
 func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
-	byID, repos := ByName(inv.Clusters), indexRepositories(inv.Repositories)
+	c := h.series(inv).convert()
+	byID, repos := c.clusters(), c.repositories()
 	var list []*fleetv1.ClusterUpgrade
-	last, undoes, replaced := int32(0), h.returnsToVerified(), h.replacedImages()
-	failures, policyWaves, artifact := h.earlierFailures(), h.policyWaves(inv), artifactNamer(h.Rollout.Spec.Target)
+	var last int32
+	repairs, policyWaves, artifact := c.state.Repairs(c.record(h.Rollout)), h.policyWaves(inv), artifactNamer(h.Rollout.Spec.Target)
 	newUpgrade := func(id, wave string) *fleetv1.ClusterUpgrade {
 		cu := upgradeOf(h, inv, repos, byID[id], wave)
 		cu.Spec.Artifact = artifact(byID[id], cu.Spec.Repository != nil)
-		cu.Spec.Failures = failures[id]
+		cu.Spec.Failures = int32(repairs.Failures[id])
 		return cu
 	}
 	for _, w := range p.Waves {
@@ -66,8 +69,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 				cu.Spec.PolicyWave = own
 			}
 			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
-			verified := undoes && hasVersion(byID[placed.ID], h.Rollout.Spec.Target.Version)
-			cu.Spec.Repair = verified || restores(cu, replaced[placed.ID]) || h.needsRepair(placed.Path, cu.Spec.Failures)
+			cu.Spec.Repair = repairs.Includes(c.upgrade(cu))
 			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
@@ -144,4 +146,19 @@ func Versions(kubelets []string) []string {
 // OwnUpgrades returns the ClusterUpgrades of the Rollout, in a new slice.
 func OwnUpgrades(h Hub) []*fleetv1.ClusterUpgrade {
 	return slices.DeleteFunc(slices.Clone(h.Upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != h.Rollout.UID })
+}
+
+// laterSteps returns the ClusterClasses and templates of the steps after that of a Rollout, if their values are known.
+func laterSteps(h Hub, wc *fleetv1.WorkloadCluster, declared bool, own fleetv1.Target) (later []fleetv1.ClusterAPITarget) {
+	t := h.Policy.Spec.Target
+	if own.MinorUpgrade != fleetv1.MinorUpgradeAllow {
+		return nil
+	}
+	for _, v := range release.LaterMinors(t.Versions, own.Version) {
+		next, known := storableTarget(withValues(t.ForVersion(v), h.Catalog), wc, declared)
+		if known && !equality.Semantic.DeepEqual(next.ClusterAPI, own.ClusterAPI) {
+			later = append(later, *next.ClusterAPI)
+		}
+	}
+	return later
 }

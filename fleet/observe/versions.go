@@ -5,16 +5,14 @@ package observe
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // FleetVersion groups the clusters of a namespace whose oldest kubelet has the same version, and compares that with a
@@ -40,23 +38,19 @@ type FleetVersion struct {
 
 // OldestKubelet returns the oldest version that a machine of a cluster runs, or an empty string if none is known. It
 // has no patch if it is that of a hosted control plane whose provider does not report one.
-func OldestKubelet(wc *fleetv1.WorkloadCluster) (oldest string) {
-	return oldestKubelet(OwnersOf(wc, policy.ControlPlaneFirst))
+func OldestKubelet(wc *fleetv1.WorkloadCluster) string {
+	return release.OldestKubelet(machinesOf(wc).Groups)
 }
 
-func oldestKubelet(groups []fleetv1.OwnerStatus) (oldest string) {
-	for _, o := range groups {
-		for _, v := range o.ByKubelet {
-			if o.Hosted && capi.ProviderOf(o.Kind).ChoosesPatch {
-				v.Name = version.MinorOf(v.Name)
-			}
-			older := oldest == "" || version.CompareReleases(v.Name, oldest) < 0 || version.OnlyMinor(oldest) && !version.LaterMinor(v.Name, oldest)
-			if minorNumber(v.Name) >= 0 && older {
-				oldest = v.Name
-			}
-		}
-	}
-	return oldest
+// StepMinor returns the minor version, such as v1.34, of the step that patches a cluster. That is the newest one in its control
+// plane, even if workers have an older one. It is empty if no machine reports a version.
+func StepMinor(wc *fleetv1.WorkloadCluster) string {
+	return machinesOf(wc).StepMinor()
+}
+
+// ReleaseMinor returns the minor version whose releases a policy gives a cluster. In place, new workers may join with an earlier one.
+func ReleaseMinor(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) string {
+	return settingsOf(p).ReleaseMinor(machinesOf(wc))
 }
 
 // FleetVersions is FleetVersionsAt without regard to the age of the catalogs.
@@ -70,22 +64,31 @@ func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Ve
 		namespace, version, controlPlane string
 		snap                             bool
 	}
-	compared, groups := map[kind]FleetVersion{}, map[[3]string]FleetVersion{}
+	compared, groups := map[kind]comparedVersion{}, map[[3]string]FleetVersion{}
 	catalogs = slices.SortedFunc(slices.Values(catalogs), func(a, b *fleetv1.VersionCatalog) int { return strings.Compare(a.Name, b.Name) })
 	for _, wc := range clusters {
-		k := kind{wc.Namespace, cmp.Or(OldestKubelet(wc), unknown), value(wc.Status.ControlPlane).Kind, SupportsInPlace(wc)}
-		v, found := compared[k]
-		if !found {
-			v = compare(FleetVersion{Namespace: k.namespace, Version: k.version}, catalogs, wc, now)
-			compared[k] = v
+		machines := machinesOf(wc).Groups
+		k := kind{wc.Namespace, cmp.Or(release.OldestKubelet(machines), unknown), value(wc.Status.ControlPlane).Kind, SupportsInPlace(wc)}
+		if _, found := compared[k]; !found {
+			compared[k] = compareVersion(k.version, wc, catalogs, now)
 		}
+		v := compared[k].FleetVersion
 		key := [3]string{v.Namespace, v.Version, v.Catalog}
 		v.EndOfLife = policy.Earlier(v.EndOfLife, groups[key].EndOfLife)
 		v.Clusters = groups[key].Clusters
 		v.Clusters = append(v.Clusters, wc.Path())
 		v.OldRevision = groups[key].OldRevision
 		v.UnknownRevision = groups[key].UnknownRevision
-		groups[key] = v.withRevisionOf(wc, catalogs)
+		if newest := compared[k].revisions; newest != nil {
+			switch newest.StandingOf(machines) {
+			case release.Lacks:
+				v.OldRevision = append(v.OldRevision, wc.Path())
+			case release.Unknown:
+				v.UnknownRevision = append(v.UnknownRevision, wc.Path())
+			case release.Changing, release.Has:
+			}
+		}
+		groups[key] = v
 	}
 	for _, v := range groups {
 		slices.Sort(v.Clusters)
@@ -93,108 +96,38 @@ func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Ve
 		slices.Sort(v.UnknownRevision)
 	}
 	return slices.SortedFunc(maps.Values(groups), func(a, b FleetVersion) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), version.CompareReleases(b.Version, a.Version), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Catalog, b.Catalog))
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), release.NewestFirst(a.Version, b.Version), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Catalog, b.Catalog))
 	})
 }
 
-// compare compares a version with all catalogs that have its minor version and distribution, and names the one with the newest release.
-func compare(v FleetVersion, catalogs []*fleetv1.VersionCatalog, wc *fleetv1.WorkloadCluster, now time.Time) FleetVersion {
-	stale := false
-	for _, c := range v.catalogs(catalogs, SupportsInPlace(wc)) {
-		end := EndOfSupport(c, wc, version.MinorOf(v.Version))
-		v.Catalog, v.Blocked, v.EndOfLife = cmp.Or(v.Catalog, c.Name), v.Blocked || c.Blocks(v.Version), policy.Earlier(v.EndOfLife, end)
-		i := slices.IndexFunc(c.Status.Versions, func(seen fleetv1.SeenVersion) bool { return v.related(seen) && installable(c, seen) })
-		if i < 0 || version.OnlyMinor(v.Version) {
-			continue
-		}
-		switch newest := c.Status.Versions[i].Version; {
-		case version.CompareReleases(newest, v.Version) <= 0 && !StaleSince(c, now).IsZero():
-			stale = true
-		case v.Newest == "", version.CompareReleases(newest, v.Newest) > 0:
-			v.Catalog, v.Newest = c.Name, newest
-		}
-	}
-	v.Stale = stale && v.Newest == ""
-	if v.Newest != "" && version.CompareReleases(v.Newest, v.Version) > 0 {
-		v.PatchesBehind = max(1, patchNumber(v.Newest)-patchNumber(v.Version))
-	}
-	return v
+// comparedVersion is a FleetVersion without clusters, and the newest snap revisions that they could have.
+type comparedVersion struct {
+	FleetVersion
+
+	revisions release.Revisions
 }
 
-func (v FleetVersion) related(seen fleetv1.SeenVersion) bool {
-	return minorNumber(seen.Version) == minorNumber(v.Version) && version.SameDistribution(seen.Version, v.Version)
-}
-
-// catalogs returns those with related releases. Catalogs of the snap are only for clusters that run it, and replace the others there.
-func (v FleetVersion) catalogs(all []*fleetv1.VersionCatalog, snap bool) []*fleetv1.VersionCatalog {
-	var ofSnap, others []*fleetv1.VersionCatalog
-	for _, c := range all {
-		switch {
-		case c.Namespace != v.Namespace, !slices.ContainsFunc(c.Status.Versions, v.related):
-		case c.Spec.Source == fleetv1.SourceSnap:
-			ofSnap = append(ofSnap, c)
-		default:
-			others = append(others, c)
+// compareVersion converts release.CurrencyOf for the version of a cluster.
+func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, now time.Time) comparedVersion {
+	var converted []*release.Catalog
+	objects := map[*release.Catalog]*fleetv1.VersionCatalog{}
+	for _, object := range catalogs {
+		if object.Namespace == wc.Namespace {
+			c := new(catalogOf(object))
+			converted = append(converted, c)
+			objects[c] = object
 		}
 	}
-	if snap && len(ofSnap) > 0 {
-		return ofSnap
+	currency := release.CurrencyOf(running, SupportsInPlace(wc), converted, now)
+	v := comparedVersion{FleetVersion: FleetVersion{
+		Namespace: wc.Namespace, Version: running, Catalog: value(currency.Catalog).Name,
+		Newest: currency.Newest, PatchesBehind: currency.PatchesBehind, Blocked: currency.Blocked, Stale: currency.Stale,
+	}}
+	for _, c := range currency.Related {
+		v.EndOfLife = policy.Earlier(v.EndOfLife, EndOfSupport(objects[c], wc, release.MinorName(release.MinorNumber(running))))
 	}
-	return others
-}
-
-func installable(c *fleetv1.VersionCatalog, v fleetv1.SeenVersion) bool {
-	return !c.Blocks(v.Version) && (!v.Withdrawn || c.Accepts(v.Version)) && !aheadOfChannel(c, v)
-}
-
-func patchNumber(text string) (patch int) {
-	var major, minor int
-	_, _ = fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d.%d", &major, &minor, &patch) // The patch is 0 if it is missing.
-	return patch
-}
-
-// WithListed returns the versions of a catalog with those that it lists now, newest first. New ones were first seen
-// now.
-func WithListed(c *fleetv1.VersionCatalog, published []string, now time.Time) []fleetv1.SeenVersion {
-	seen := map[string]fleetv1.SeenVersion{}
-	add := func(v string, isPublished bool) {
-		i := slices.IndexFunc(c.Status.Versions, func(old fleetv1.SeenVersion) bool { return old.Version == v })
-		entry := fleetv1.SeenVersion{Version: v, FirstSeen: *fleetv1.WholeSeconds(now), Published: isPublished || seen[v].Published, Values: seenValues(c, v, now)}
-		entry.History = valueHistory(c, v, now)
-		if i >= 0 {
-			old := c.Status.Versions[i]
-			entry.FirstSeen, entry.Offered, entry.Withdrawn = old.FirstSeen, old.Offered && entry.Published, old.Withdrawn
-			entry.Revisions = old.Revisions
-		}
-		entry.Revisions = RevisionHistory(c, entry, listedRevisions(c, v), now)
-		seen[v] = withOffer(entry, published, now)
-	}
-	for _, old := range c.Status.Versions {
-		if old.Published && c.Status.Source == c.Spec.Source {
-			add(old.Version, true)
-		}
-	}
-	for _, v := range published {
-		add(v, true)
-	}
-	for _, v := range c.Spec.Versions {
-		if !v.Blocked || c.Spec.Source == "" { // A version that is blocked before its release has no age yet.
-			add(v.Version, false)
-		}
-	}
-	all := slices.SortedFunc(maps.Values(seen), func(a, b fleetv1.SeenVersion) int {
-		return cmp.Or(version.CompareReleases(b.Version, a.Version), strings.Compare(b.Version, a.Version))
-	})
-	return all[:min(len(all), fleetv1.MaxCatalogVersions)]
-}
-
-// withOffer records whether a version is among the newest releases. One that returns after its withdrawal starts to age again.
-func withOffer(v fleetv1.SeenVersion, published []string, now time.Time) fleetv1.SeenVersion {
-	if slices.ContainsFunc(published, func(other string) bool { return version.MinorOf(other) == version.MinorOf(v.Version) }) {
-		v.Offered = slices.Contains(published, v.Version)
-	}
-	if v.Offered && v.Withdrawn {
-		v.Withdrawn, v.FirstSeen = false, *fleetv1.WholeSeconds(now)
+	if currency.Catalog != nil && SupportsInPlace(wc) {
+		v.revisions = currency.Catalog.NewestRevisions(running)
 	}
 	return v
 }

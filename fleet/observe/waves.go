@@ -137,3 +137,29 @@ func (b *builder) catchUp(waves []policy.Wave) policy.Wave {
 	}
 	return w
 }
+
+// trials returns the gates of the canaries. Without a wave for them, they come from the policy.
+func (b *builder) trials(waves []policy.Wave) policy.Trials {
+	if i := slices.IndexFunc(waves, func(w policy.Wave) bool { return w.Name == fleetv1.WaveCanaries }); i >= 0 {
+		return policy.Trials{Enabled: true, Soak: waves[i].Soak, Approvals: waves[i].Approvals}
+	}
+	if b.hub.Policy == nil || value(b.hub.Policy.Spec.Canaries.None) {
+		return policy.Trials{}
+	}
+	canaries := &b.hub.Policy.Spec.Canaries
+	return policy.Trials{Enabled: true, Soak: value(canaries.SoakDuration).Duration, Approvals: int(value(canaries.Approval).Count)}
+}
+
+// addLimitsOfOwnWaves keeps the gates of a plan in which an earlier release has moved clusters to the front: into the wave
+// "recovery", or as a stand-in for the canaries. The plan does not record their own waves, so the strictest applies.
+func (b *builder) addLimitsOfOwnWaves(w *policy.Wave) {
+	recovers := w.Name != fleetv1.WaveCanaries
+	if !recovers && value(b.hub.Rollout.Status.Plan).StandIn == "" {
+		return
+	}
+	for _, own := range b.hub.Policy.Spec.Waves {
+		if w.Approvals = max(w.Approvals, int(value(own.Approval).Count)); recovers {
+			w.Soak = max(w.Soak, value(own.SoakDuration).Duration)
+		}
+	}
+}

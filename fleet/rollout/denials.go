@@ -9,7 +9,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -28,6 +27,6 @@ func (r *PolicyReconciler) reportDenial(ctx context.Context, p *fleetv1.RolloutP
 	if !objects.IsDenied(err) {
 		return err
 	}
-	why := &notReady{policy.ReasonRequestFailed, "the hub's API server denies a write: " + err.Error()}
-	return errors.Join(err, r.report(ctx, observe.Series{Policy: p}, nil, why, nil))
+	why := policy.Waiting{Reason: policy.ReasonRequestFailed, Message: "the hub's API server denies a write: " + err.Error()}
+	return errors.Join(err, r.reportProblem(ctx, p, why))
 }

@@ -8,14 +8,15 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // startRollbacks creates a Rollout for each cluster that returns to its previous image. One that a stale cache has caused ends
 // before it has a plan.
-func (r *PolicyReconciler) startRollbacks(ctx context.Context, s observe.Series) error {
-	for _, spec := range s.DueRollbacks(r.Clock.Now()) {
-		if _, err := createRollout(ctx, r.Hub, s.Policy, spec); client.IgnoreAlreadyExists(err) != nil {
+func (r *PolicyReconciler) startRollbacks(ctx context.Context, p *fleetv1.RolloutPolicy, due []fleetv1.RolloutSpec) error {
+	for _, spec := range due {
+		if _, err := createRollout(ctx, r.Hub, p, spec); client.IgnoreAlreadyExists(err) != nil {
 			return err
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"context"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
 )
 
 // Setup adds the controller of policies to the hub's manager.
@@ -64,14 +64,7 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 // shownOnPolicy passes only the Rollout changes that affect the policy status, because each reconcile of a policy scans
 // the whole fleet.
 func shownOnPolicy() predicate.Predicate {
-	shown := func(ro *fleetv1.Rollout) []any {
-		var s fleetv1.RolloutPolicyStatus
-		setEffectiveValues(&s, ro)
-		return []any{s, ro.Status.Phase, ro.Status.Failed, ro.Status.EndedAt}
-	}
-	return objects.Changed(func(before, after *fleetv1.Rollout) bool {
-		return before.Status.Plan == nil || !equality.Semantic.DeepEqual(shown(before), shown(after))
-	})
+	return objects.Changed(report.AffectsPolicy)
 }
 
 // enqueueReferenced returns a handler that enqueues the object with the given name in the same namespace, unless the name is

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -17,20 +16,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// reviewStaging observes the clusters of a policy for its followers, and stores its suspensions. That precedes its next Rollout,
+// storeStaging stores the suspensions of a policy with followers, and observes its clusters for them. That precedes its next Rollout,
 // which may replace a suspended artifact.
-func reviewStaging(ctx context.Context, hub client.Client, s *observe.Series, now time.Time) error {
+func storeStaging(ctx context.Context, hub client.Client, s observe.Series, staging observe.Staging) error {
+	if len(s.Followers) == 0 {
+		return nil
+	}
 	p := s.Policy
-	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy)
-	if s.Followers = observe.Followers(p.Name, policies); err != nil || len(s.Followers) == 0 {
-		return err
-	}
-	if slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
-		if err := cmp.Or(readAll(ctx, hub, p.Namespace, &s.Checks), readAll(ctx, hub, p.Namespace, &s.CheckRuns)); err != nil {
-			return err
-		}
-	}
-	staging := s.Staging(now)
 	status := *p.Status.DeepCopy()
 	status.Suspensions = staging.Suspensions
 	if _, err := objects.WriteStatus(ctx, hub, p, &p.Status, status); err != nil {
@@ -44,7 +36,7 @@ func reviewStaging(ctx context.Context, hub client.Client, s *observe.Series, no
 
 // keepBaselines makes the next upgrade of a broken cluster compare with its state before the damage. Otherwise an image with the
 // same fault would pass. While its rollout runs, that maintains the annotation.
-func keepBaselines(ctx context.Context, hub client.Writer, s *observe.Series, broken []*fleetv1.ClusterUpgrade) error {
+func keepBaselines(ctx context.Context, hub client.Writer, s observe.Series, broken []*fleetv1.ClusterUpgrade) error {
 	clusters, rollouts, baselines := observe.ByName(s.Inventory.Clusters), observe.ByName(s.Rollouts), lastBaselines(s.CheckRuns)
 	for _, cu := range broken {
 		wc := clusters[cu.Spec.WorkloadCluster.Name]

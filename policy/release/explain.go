@@ -99,9 +99,9 @@ func withoutStep(c Cluster, steps []*step) (reason, message string) {
 	case nearest >= 0 && steps[nearest].Minor == c.Minor:
 		return "", ""
 	case nearest < 0, !steps[nearest].TakesMinorUpgrades:
-		return policy.ReasonNoVersion, "the policy has no version of " + minorName(c.Minor)
+		return policy.ReasonNoVersion, "the policy has no version of " + MinorName(c.Minor)
 	case steps[nearest].Minor > c.Minor+1:
-		return policy.ReasonSkewTooWide, fmt.Sprintf("it runs %s, and the policy has no version of %s", minorName(c.Minor), minorName(c.Minor+1))
+		return policy.ReasonSkewTooWide, fmt.Sprintf("it runs %s, and the policy has no version of %s", MinorName(c.Minor), MinorName(c.Minor+1))
 	}
 	return "", ""
 }

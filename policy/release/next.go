@@ -115,7 +115,7 @@ func (s *step) nextOffer() Offer {
 	following := s.policy.Following
 	switch {
 	case following != nil && s.Unpublished:
-		message := fmt.Sprintf("VersionCatalog %s has no release of %s", s.policy.Catalog, minorName(s.Minor))
+		message := fmt.Sprintf("VersionCatalog %s has no release of %s", s.policy.Catalog, MinorName(s.Minor))
 		return Offer{Waiting: policy.Waiting{Reason: policy.ReasonNoVersion, Message: message}}
 	case following != nil:
 		next, waiting := following.Choose(s.Releases, s.Last.Version, s.now)
@@ -138,5 +138,3 @@ func (p *Policy) needs(index int) bool {
 	}
 	return s.Last.Running || slices.ContainsFunc(p.Clusters, func(c Cluster) bool { return lowest <= c.Minor && c.Minor <= s.Minor })
 }
-
-func minorName(minor int) string { return fmt.Sprint("v1.", minor) }

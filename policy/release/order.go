@@ -71,7 +71,7 @@ func (s *step) lacksClusters() bool { return s.Next != "" && s.Reason == policy.
 // awaitTurn returns the outcome of a step that does not start now.
 func (s *step) awaitTurn(turn *step, steps []*step) (outcome Outcome, waits bool) {
 	if s.comesAfter(turn) {
-		return s.waitingFor(policy.ReasonWaitingForStep, "the step to "+minorName(turn.Minor)+" must end first"), true
+		return s.waitingFor(policy.ReasonWaitingForStep, "the step to "+MinorName(turn.Minor)+" must end first"), true
 	}
 	if lower := s.cancelledBelow(steps); lower != nil {
 		message := fmt.Sprintf("rollout %s of an earlier step was cancelled; %s continues", lower.Last.Name, lower.restartCommand())

@@ -1,21 +1,25 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package release decides which rollout a policy starts next. Its functions are pure, and the hub, windlass plan and
-// windlass simulate all call them.
+// Package release has every rule about releases: which ones a catalog offers, which clusters have them, what the evidence says, and
+// which rollout a policy starts next. Its functions are pure, and the hub, the forecasts and the reports all call them.
 //
 // A release is a version with its values, such as a node image for each region. An artifact is what one cluster installs from
 // it. policy.Decide gathers the evidence about the artifacts of one rollout, and a Ledger carries it to later ones.
 //
-// Start reading at Next. A policy has a step for each minor version, and Next decides in two passes:
+// Start reading at State.Decide, which returns a policy's suspensions (staging.go), its rollbacks (rollback_due.go) and its next
+// rollout. A policy has a step for each minor version. steps.go and candidates.go find the releases that may follow in each, and Next
+// decides in two passes:
 //
 //   - rules.go finds what each step would do on its own: start a rollout, supersede one, or wait.
 //   - order.go chooses the step that starts now, and tells the others what they wait for.
 //
-// input.go has the values that they read, and explain.go reports the releases and clusters that are left out. Three files
-// keep what a decision needs to know about the past: evidence.go for a policy's own clusters, suspension.go for those of the
-// policy that it follows, and history.go for values that a catalog has replaced. lag.go is the safety net: it measures
-// how long each cluster has lacked a release, whatever the cause.
+// Two questions have one answer each. catalog.go says whether a release is blocked or withdrawn, and standing.go whether a cluster
+// has it. plan_input.go and behind.go choose the clusters of a rollout by that.
+//
+// Four files keep what a decision needs to know about the past: evidence.go and verified.go for a policy's own clusters,
+// suspension.go for those of the policy that it follows, and history.go for values that a catalog has replaced. lag.go is the safety
+// net: it measures how long each cluster has lacked a release, whatever the cause.
 package release
 
 import (

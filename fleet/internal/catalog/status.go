@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/internal/catalog/seen"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -54,12 +54,12 @@ func (read readResult) record(c *fleetv1.VersionCatalog, s *fleetv1.VersionCatal
 		s.Minors = read.minors
 	}
 	if c.Spec.Source == "" || read.sourceErr != nil || read.newest.misplaced() != "" {
-		s.Versions = observe.WithListed(c, nil, at)
+		s.Versions = seen.Versions(c, nil, at)
 		return
 	}
-	s.Versions, s.ReadAt = observe.WithListed(c, read.newest.all(), at), fleetv1.WholeSeconds(at)
+	s.Versions, s.ReadAt = seen.Versions(c, read.newest.all(), at), fleetv1.WholeSeconds(at)
 	for i, v := range s.Versions {
-		s.Versions[i].Revisions = observe.RevisionHistory(c, v, read.revisions[v.Version], at)
+		s.Versions[i].Revisions = seen.Revisions(c, v, read.revisions[v.Version], at)
 		if v.Published && read.newest.behind(v.Version) {
 			s.Versions[i].Withdrawn, s.Versions[i].Offered = true, false
 		}

@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/history"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+func (c *converter) upgradesOf(objects []*fleetv1.ClusterUpgrade) []*release.Upgrade {
+	all := make([]*release.Upgrade, len(objects))
+	for i, cu := range objects {
+		all[i] = c.upgrade(cu)
+	}
+	return all
+}
+
+func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
+	spec, status := &cu.Spec, &cu.Status
+	u := &release.Upgrade{
+		Name: cu.Name, Rollout: spec.Rollout.Name, RolloutUID: string(spec.Rollout.UID),
+		Cluster: spec.WorkloadCluster.Name, ClusterUID: string(spec.WorkloadCluster.UID), Path: cu.Path(),
+		Artifact: spec.Artifact, From: spec.From, Replaces: Traits(cu).WritesVersion, Declared: spec.Repository != nil,
+		Ineligible: value(spec.Ineligible).Reason, Trial: spec.Trial, Repair: spec.Repair, Skip: spec.Skip, TriedAgain: cu.TriedAgain(),
+		Retries: int(spec.Retries), Failures: int(spec.Failures), RolledBackBy: spec.RolledBackBy,
+
+		Phase: policy.ClusterPhase(status.Phase), Reason: status.Reason, Message: status.Message, Summary: failureSummary(status),
+		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
+		Written: write.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
+		LocalFailure: value(status.LocalFailure).Reason, GraceUntil: graceOfUpgrade(cu),
+
+		Details: func() release.Details { return detailsOf(cu) },
+		Checks:  func() []policy.Check { return c.observedResults(cu) },
+	}
+	if len(spec.Owners) > 0 {
+		u.Version = spec.Owners[0].Version
+	}
+	if HasRetryLeft(c.series.Policy, cu) {
+		u.RetryUntil = u.EndedAt.Add(min(spec.Upgrade.Machine.Timeout.Duration, policy.RetryPatience))
+	}
+	return u
+}
+
+// failureSummary omits the message about a machine, whose advice a rollback makes obsolete.
+func failureSummary(s *fleetv1.ClusterUpgradeStatus) string {
+	if s.CurrentMachine == "" || s.Reason == policy.ReasonCheckFailed {
+		return cmp.Or(s.Message, s.Reason)
+	}
+	return s.Reason + " at machine " + s.CurrentMachine
+}
+
+func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
+	if commit := cu.Status.Commit; commit != nil {
+		d.Ineffective = commit.AppliedAt == nil || commit.RevertedAt != nil
+		d.Replaced = slices.Clone(commit.PreviousValues)
+		for _, m := range commit.Markers {
+			d.Markers = append(d.Markers, release.Change{Field: m.ID, From: m.From, To: m.To})
+		}
+	}
+	templates := value(cu.Spec.ClusterAPI).Templates
+	d.Installed = slices.AppendSeq([]string{templates.ControlPlane}, maps.Values(value(cu.Spec.Repository).Values))
+	for _, change := range cu.Spec.Variables {
+		d.Changes = append(d.Changes, release.Change{Field: change.Field(), Pool: change.Pool, From: change.From, To: change.To})
+		d.Replaced = append(d.Replaced, change.From)
+		d.Installed = append(d.Installed, change.To)
+	}
+	for _, o := range cu.Spec.Owners {
+		d.Replaced = append(d.Replaced, o.PreviousTemplate)
+		d.Installed = append(d.Installed, templates.ForPool(o.Name))
+	}
+	for i := range cu.Status.Owners {
+		if o := &cu.Status.Owners[i]; o.Phase == fleetv1.UpgradeSucceeded {
+			d.Verified = append(d.Verified, o.Kind+"/"+o.Name)
+		}
+	}
+	return d
+}
+
+// checksOf returns the checks of the policy's Rollout that has an upgrade.
+func (c *converter) checksOf(cu *fleetv1.ClusterUpgrade) Checks {
+	name := cu.Spec.Rollout.Name
+	if _, found := c.checks[name]; !found {
+		if ro := ByName(c.series.Rollouts)[name]; ro != nil {
+			c.checks[name] = NewChecks(ro, ro.Status.Checks, c.series.Checks, c.series.CheckRuns)
+		}
+	}
+	return c.checks[name]
+}
+
+// observedResults implements release.Upgrade.Checks.
+func (c *converter) observedResults(cu *fleetv1.ClusterUpgrade) (all []policy.Check) {
+	checks := c.checksOf(cu)
+	for _, run := range checks.observing(cu) {
+		all = append(all, checks.State(run, cu.Path()))
+	}
+	return all
+}
+
+// observing returns the runs that observe a cluster: its checks after the upgrade that only read.
+func (c Checks) observing(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
+	listed := map[string]bool{}
+	for _, rule := range c.Rules {
+		readOnly := c.Specs[rule.Name].IsReadOnly()
+		overridden := slices.ContainsFunc(c.Rollout.Status.CheckHistory.Failures, func(f fleetv1.CheckFailure) bool {
+			return f.Name == rule.Name && f.Cluster == cu.Path() && !f.PassedLater
+		})
+		if readOnly && history.AfterUpgrade(rule.At) && rule.Gates(cu) && !listed[rule.Name] && !overridden {
+			listed[rule.Name] = true
+			run := c.newRun(fleetv1.PolicyCheck{Name: rule.Name, At: fleetv1.Soak}, cu.Spec.Wave, cu, "observes")
+			run.Spec.Observes = true
+			run.Labels[PolicyLabel] = c.Rollout.Spec.Policy.Name
+			runs = append(runs, run)
+		}
+	}
+	return runs
+}
+
+// MayBlameArtifact reports whether an upgrade has failed in a way that its version or its image could have caused.
+func MayBlameArtifact(cu *fleetv1.ClusterUpgrade) bool {
+	return (&release.Upgrade{Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason}).MayBlameArtifact()
+}

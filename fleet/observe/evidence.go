@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// This file asks release.State what the Rollouts of a policy have shown.
+
+// Verified adds to the verified versions of a policy those of its Rollouts that have succeeded with a cluster, unless checks were
+// overridden without countAsVerified.
+func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
+	return verifiedVersions(Series{Policy: p, Rollouts: rollouts}.state().Verified())
+}
+
+// Unverified returns the last versions that Verified omits because of their checks.
+func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
+	return verifiedVersions(Series{Policy: p, Rollouts: rollouts}.state().Unverified())
+}
+
+// VerifiedForFollowers returns status.verified: Verified, and the releases that each follower may try itself.
+func (s Series) VerifiedForFollowers(now time.Time) []fleetv1.VerifiedVersion {
+	return verifiedVersions(s.state().VerifiedForFollowers(now))
+}
+
+func verifiedVersions(list []release.Verification) (all []fleetv1.VerifiedVersion) {
+	for _, v := range list {
+		all = append(all, fleetv1.VerifiedVersion{
+			Version: v.Version, Values: v.Values, At: metav1.NewTime(v.At), Rollout: v.Rollout, Caveat: fleetv1.BoundTo(fleetv1.MaxText, v.Caveat),
+		})
+	}
+	return all
+}
+
+// IsObserved reports whether the clusters of a Rollout are observed after its end: it has verified a release, and a follower with
+// automatic recovery has neither that nor a later one.
+func IsObserved(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy, followers []*fleetv1.RolloutPolicy) bool {
+	if p == nil || len(followers) == 0 {
+		return false
+	}
+	c := Series{Policy: p, Followers: followers}.convert()
+	return c.state.IsObserved(c.record(ro))
+}
+
+// Artifacts returns status.artifacts of a policy.
+func Artifacts(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) (all []fleetv1.PolicyArtifact) {
+	for _, e := range (Series{Policy: p, Rollouts: rollouts}).state().Evidence() {
+		all = append(all, fleetv1.PolicyArtifact{Artifact: artifactOf(e), Target: e.Target, Version: e.Version, Number: e.Number})
+	}
+	return all
+}
+
+func artifactOf(e release.Entry) fleetv1.Artifact {
+	return fleetv1.Artifact{Name: e.Artifact, Evidence: fleetv1.ArtifactEvidence(e.Evidence), Cluster: e.Cluster, Cancelled: e.Cancelled}
+}
+
+// inheritedArtifacts returns the evidence with which the Rollout starts, for the artifacts of its ClusterUpgrades.
+func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleetv1.RolloutArtifact) {
+	known, target := h.series(Inventory{}).state().Evidence(), targetID(h.Rollout.Spec.Target)
+	listed := map[string]bool{}
+	for _, cu := range upgrades {
+		if listed[cu.Spec.Artifact] || len(all) == fleetv1.MaxArtifacts {
+			continue
+		}
+		e := known.Find(target, cu.Spec.Artifact)
+		if cu.Spec.Ineligible != nil && !e.Stopped() {
+			continue
+		}
+		listed[cu.Spec.Artifact] = true
+		all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(e)})
+	}
+	return all
+}
+
+// caveat returns the value of RolloutStatus.Caveat. Once stored, it outlasts edits of the policies.
+func (h Hub) caveat(s *release.State, t release.Target) string {
+	switch {
+	case h.Rollout.Status.Caveat != "", s.Policy.Following == nil:
+		return h.Rollout.Status.Caveat
+	case s.Accepted(t):
+		return fmt.Sprintf("the annotation %s starts %s without follow.after and follow.minAge", fleetv1.AcceptUnverifiedAnnotation, t.Version)
+	}
+	return fleetv1.BoundTo(fleetv1.MaxText, s.Caveat(t))
+}

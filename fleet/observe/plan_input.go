@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// This file asks release.State which clusters a Rollout includes.
+
+// PlanInput collects everything that the plan of a policy depends on. The error names the invalid field.
+func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inventory) (plan.Input, error) {
+	c := Series{Policy: &fleetv1.RolloutPolicy{Spec: *spec}, Inventory: inv}.convert()
+	return c.state.Candidates(c.target(target), c.Selected(), c.Upgrades())
+}
+
+// PlanInput returns the planner's input for the Rollout. For a step, it includes only the clusters that run the step's
+// minor version or are upgraded to it.
+func (h Hub) PlanInput(inv Inventory) (plan.Input, error) {
+	c := h.series(inv).convert()
+	return c.state.StepInput(c.record(h.Rollout), c.Selected(), c.upgradesOf(inv.Upgrades))
+}
+
+// Input returns the planner's input for the Rollout.
+func (h Hub) Input(inv Inventory) (plan.Input, error) {
+	if h.Rollout.IsRollback() {
+		return h.rollbackInput(inv)
+	}
+	state, r := h.release(inv)
+	return state.Input(r)
+}
+
+// Behind returns the paths of the clusters that a rollout leaves behind: its policy selects them, they are eligible for
+// the target, a machine is not at the target, and the rollout will not upgrade them. A cluster that was selected after
+// the plan was committed never joins it (invariant "Fixed membership").
+func Behind(h Hub, inv Inventory) ([]string, error) {
+	state, r := h.release(inv)
+	return state.Behind(r)
+}
+
+// BehindInput returns the planner's input for a rollout of clusters that are behind. All selected clusters are placed
+// in the policy's last wave. Clusters that failed or were skipped in the previous rollout of this target are excluded.
+func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
+	state, r := h.release(inv)
+	return state.BehindInput(r)
+}
+
+// policyWaves returns the waves that the policy gives the clusters of a rollout for those that are behind, by the name of their
+// WorkloadCluster. It returns nil for any other rollout.
+func (h Hub) policyWaves(inv Inventory) map[string]string {
+	if !h.Rollout.Spec.Behind {
+		return nil
+	}
+	in, _ := h.PlanInput(inv) // The policy has been planned.
+	return in.WaveNames()
+}

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// WhyByChannel returns why the target of a policy or of a Rollout refreshes a cluster by channel. It is empty if the cluster is
+// refreshed by revision.
+func WhyByChannel(t fleetv1.Target, wc *fleetv1.WorkloadCluster) string {
+	switch {
+	case t.Follow != nil && !t.Follow.Revisions:
+		return "target.follow.revisions is not set"
+	case t.Follow == nil && t.Snap() == nil:
+		return "the release has no revisions"
+	}
+	return release.WhyByChannel(plainTarget(t), machinesOf(wc))
+}
+
+// snapTarget returns ClusterUpgradeSpec.Snap. It has all architectures, since a node group may get its first machine later.
+func snapTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) *fleetv1.SnapTarget {
+	snap := t.Snap()
+	if snap != nil {
+		snap.ByRevision = WhyByChannel(t, wc) == ""
+	}
+	return snap
+}
+
+// snapArchitecturesOf returns the known architectures of a cluster's machines.
+func snapArchitecturesOf(wc *fleetv1.WorkloadCluster) []string {
+	if wc == nil || wc.Status.ControlPlane == nil {
+		return nil
+	}
+	return slices.DeleteFunc(architecturesOf(wc), func(name string) bool { return name == unknown })
+}
+
+// revisionsFor returns the revisions for the architectures of a cluster by the names of their values, and the missing names.
+func revisionsFor(snap *fleetv1.SnapTarget, wc *fleetv1.WorkloadCluster) (own map[string]string, missing []string) {
+	if snap == nil {
+		return nil, nil
+	}
+	own = map[string]string{}
+	for _, architecture := range snapArchitecturesOf(wc) {
+		if v := fleetv1.RevisionValue(architecture, snap.RevisionFor(architecture)); v.Value != "" {
+			own[v.Name] = v.Value
+		} else {
+			missing = append(missing, v.Name)
+		}
+	}
+	return own, missing
+}
+
+// HasRevisions reports whether node groups run the snap revisions of a target, or later ones. It is true for a target without
+// revisions. Machines of an unknown revision count only if that of no machine is known.
+func HasRevisions(t fleetv1.Target, groups []fleetv1.OwnerStatus) bool {
+	return revisionsOf(t.Snap()).InstalledIn(t.Version, groupsOf(groups))
+}
+
+// UnverifiedRevisions counts the machines of node groups that are not known to run the revisions of a version, or later ones. It
+// returns 0 if want is nil.
+func UnverifiedRevisions(want *fleetv1.SnapTarget, wantVersion string, groups ...fleetv1.OwnerStatus) int32 {
+	return int32(revisionsOf(want).Unverified(wantVersion, groupsOf(groups)))
+}
+
+// HasUnjoinedControlPlane reports whether a cluster of Canonical Kubernetes is not healthy, and has a control plane machine without a Node.
+func HasUnjoinedControlPlane(wc *fleetv1.WorkloadCluster) bool {
+	cp := value(wc.Status.ControlPlane)
+	return cp.Snap != nil && !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) &&
+		slices.ContainsFunc(cp.ByKubelet, func(c fleetv1.VersionCount) bool { return c.Name == unknown })
+}

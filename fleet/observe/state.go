@@ -1,0 +1,168 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"slices"
+	"sync"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// Series is everything that the decisions about one policy depend on.
+type Series struct {
+	Policy *fleetv1.RolloutPolicy
+	// Catalog and After are the objects that the target references. Each is nil if it does not exist.
+	Catalog *fleetv1.VersionCatalog
+	After   *fleetv1.RolloutPolicy
+	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
+	Rollouts  []*fleetv1.Rollout
+	Inventory Inventory
+	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace if it has any.
+	Followers []*fleetv1.RolloutPolicy
+	Checks    []*fleetv1.Check
+	CheckRuns []*fleetv1.CheckRun
+}
+
+// Followers returns the policies that name one in follow.after.
+func Followers(name string, policies []*fleetv1.RolloutPolicy) []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(policies), func(p *fleetv1.RolloutPolicy) bool { return value(p.Spec.Target.Follow).After != name })
+}
+
+// converter implements release.Fleet for a Series. It converts each cluster, upgrade and target once, when a rule first asks for it.
+type converter struct {
+	series Series
+	state  *release.State
+
+	// match returns nil and an error if the selectors of the policy are invalid.
+	match        func() (*matcher, error)
+	repositories func() repositoryIndex
+	clusters     func() map[string]*fleetv1.WorkloadCluster
+	selected     func() []*release.Workload
+	upgrades     func() []*release.Upgrade
+
+	workloads map[*fleetv1.WorkloadCluster]*release.Workload
+	targets   map[targetKey]release.Target
+	// checks are by the name of their Rollout.
+	checks map[string]Checks
+}
+
+type targetKey struct {
+	version      string
+	minorUpgrade bool
+}
+
+func (s Series) convert() *converter {
+	c := &converter{
+		series: s, workloads: map[*fleetv1.WorkloadCluster]*release.Workload{}, targets: map[targetKey]release.Target{}, checks: map[string]Checks{},
+		match:        sync.OnceValues(func() (*matcher, error) { return newMatcher(&s.Policy.Spec) }),
+		repositories: sync.OnceValue(func() repositoryIndex { return indexRepositories(s.Inventory.Repositories) }),
+		clusters:     sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.Inventory.Clusters) }),
+	}
+	c.selected = sync.OnceValue(func() []*release.Workload {
+		match, err := c.match()
+		if err != nil {
+			return nil
+		}
+		return c.workloadsOf(match.selected(s.Inventory))
+	})
+	c.upgrades = sync.OnceValue(func() []*release.Upgrade { return c.upgradesOf(s.Inventory.Upgrades) })
+	c.state = &release.State{
+		Policy: policyOf(s.Policy), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
+	}
+	if resolved, err := PolicyTarget(s.Policy.Spec.Target, s.Catalog); c.state.Policy.OneVersion && err == nil {
+		c.state.Status.HadTarget = HadRollout(s.Policy, resolved)
+	}
+	if s.After != nil {
+		c.state.After = new(statusOf(s.After))
+	}
+	for _, f := range s.Followers {
+		c.state.Followers = append(c.state.Followers, followerOf(f))
+	}
+	for _, ro := range s.Rollouts {
+		if ro.Spec.Policy.UID == s.Policy.UID {
+			c.state.Rollouts = append(c.state.Rollouts, c.record(ro))
+		}
+	}
+	return c
+}
+
+// state returns the input of the rules about releases.
+func (s Series) state() *release.State { return s.convert().state }
+
+// series returns the objects of the Rollout's policy, with some clusters. A deleted policy has no settings.
+func (h Hub) series(inv Inventory) Series {
+	inv.Upgrades = h.Upgrades
+	s := Series{Policy: h.Policy, Catalog: h.Catalog, Rollouts: h.Rollouts, Inventory: inv}
+	if h.Policy == nil {
+		s.Policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{UID: h.Rollout.Spec.Policy.UID}}
+	}
+	if f := s.Policy.Spec.Target.Follow; f != nil {
+		s.After = ByName(h.Policies)[f.After]
+	}
+	return s
+}
+
+// inventory returns the clusters of the namespace, without their repositories.
+func (h Hub) inventory() Inventory {
+	return Inventory{Members: h.Members, Clusters: h.WorkloadClusters}
+}
+
+// release returns the State of the Rollout's policy, and the Rollout.
+func (h Hub) release(inv Inventory) (*release.State, *release.Record) {
+	c := h.series(inv).convert()
+	return c.state, c.record(h.Rollout)
+}
+
+// Target implements release.Fleet.
+func (c *converter) Target(v string, minorUpgrade bool) release.Target {
+	key := targetKey{v, minorUpgrade}
+	if t, found := c.targets[key]; found {
+		return t
+	}
+	own := c.series.Policy.Spec.Target
+	t, _ := Resolve(own) // An invalid policy starts nothing.
+	if own.HasSteps() || t.Version != v {
+		t = StepTarget(own, v)
+	}
+	if !minorUpgrade {
+		t.MinorUpgrade = ""
+	}
+	c.targets[key] = c.target(c.withCurrentValues(t))
+	return c.targets[key]
+}
+
+// Selected implements release.Fleet.
+func (c *converter) Selected() []*release.Workload { return c.selected() }
+
+// Workloads implements release.Fleet.
+func (c *converter) Workloads() []*release.Workload {
+	return c.workloadsOf(c.series.Inventory.Clusters)
+}
+
+// Workload implements release.Fleet.
+func (c *converter) Workload(id string) *release.Workload {
+	if wc := c.clusters()[id]; wc != nil {
+		return c.workload(wc)
+	}
+	return nil
+}
+
+// Upgrades implements release.Fleet.
+func (c *converter) Upgrades() []*release.Upgrade { return c.upgrades() }
+
+// Accepts implements release.Fleet.
+func (c *converter) Accepts(v string) bool {
+	return slices.ContainsFunc(c.selected(), func(w *release.Workload) bool {
+		cp := c.cluster(w).Status.ControlPlane
+		return cp != nil && capi.ProviderOf(cp.Kind).Version(v) == v
+	})
+}
+
+// cluster returns the object of a Workload.
+func (c *converter) cluster(w *release.Workload) *fleetv1.WorkloadCluster { return c.clusters()[w.ID] }

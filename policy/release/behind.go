@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// catchUpWave is the only wave of the plan that counts the clusters which are behind.
+const catchUpWave = "catch-up"
+
+// Behind has the clusters that a rollout leaves behind.
+type Behind struct{ Paths []string }
+
+// leftBehind returns nil without a rollout that has a plan.
+func (s *State) leftBehind(r *Record) *Behind {
+	if r == nil || !r.Planned {
+		return nil
+	}
+	paths, _ := s.Behind(r) // The rollout reports an invalid policy.
+	return &Behind{paths}
+}
+
+// Behind returns the paths of the clusters that a rollout leaves behind: its policy selects them, they are eligible for the target,
+// they need it, and the rollout will not upgrade them. A cluster that was selected after the plan was committed never joins it
+// (invariant "Fixed membership").
+func (s *State) Behind(r *Record) ([]string, error) {
+	upgrades := map[clusterRef]*Upgrade{}
+	for _, u := range s.upgradesOf(r) {
+		upgrades[clusterRef{u.Cluster, u.ClusterUID}] = u
+	}
+	var left []*Workload
+	for _, w := range s.withVerifiedPools(s.Fleet.Selected(), r.Version) {
+		if u := upgrades[clusterRef{w.ID, w.UID}]; !r.willUpgrade(w, u) && s.isBehind(w, u, r.Target) {
+			left = append(left, w)
+		}
+	}
+	in, err := s.StepInput(r, left, nil)
+	if err != nil {
+		return nil, err
+	}
+	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !c.Known || lacksValues(c) })
+	p, err := plan.Make(inOneWave(in, plan.WaveSpec{Name: catchUpWave}))
+	if _, is := errors.AsType[*plan.Error](err); is {
+		return nil, nil // No cluster can be planned at the moment.
+	}
+	var paths []string
+	for _, w := range p.Waves {
+		for _, c := range w.Clusters {
+			paths = append(paths, c.Path)
+		}
+	}
+	return paths, err
+}
+
+type clusterRef struct{ id, uid string }
+
+// willUpgrade reports whether the rollout will still upgrade a cluster, or has upgraded it since the inventory last observed it.
+func (r *Record) willUpgrade(w *Workload, u *Upgrade) bool {
+	switch {
+	case u == nil:
+		return false
+	case u.succeeded():
+		return !w.ObservedAt.After(u.EndedAt)
+	}
+	open := !u.Phase.Ended() || u.Phase == policy.Deferred
+	return r.Running && open
+}
+
+// isBehind reports whether a cluster needs a target after its upgrade u, which may be nil.
+func (s *State) isBehind(w *Workload, u *Upgrade, t Target) bool {
+	succeeded := u != nil && u.succeeded()
+	unfinished := u != nil && !succeeded
+	if !t.Plan.RefreshedAfter.IsZero() && !succeeded {
+		return true
+	}
+	switch s.standing(w, t) {
+	case Lacks:
+		return true
+	case Changing:
+		return unfinished || t.writesVersion()
+	case Unknown:
+		return unfinished && t.installsSnap()
+	case Has:
+	}
+	return false
+}
+
+// lacksValues reports whether only a rollout with other values can upgrade a cluster. Its policy reports that as ValueMissing.
+func lacksValues(c plan.Candidate) bool { return len(c.MissingValues) > 0 }
+
+// inOneWave returns an input whose clusters are all in one wave.
+func inOneWave(in plan.Input, wave plan.WaveSpec) plan.Input {
+	wave.Percent = 0
+	wave.Rest = true
+	in.Waves = []plan.WaveSpec{wave}
+	in.NoCanaries = true
+	in.AbsentCanaries = nil
+	in.AbsentNames = nil
+	return in
+}
+
+// BehindInput returns the planner's input for a catch-up. All selected clusters are placed in the policy's last wave. Clusters that
+// failed or were skipped in the previous rollout of this target are excluded.
+func (s *State) BehindInput(r *Record) (plan.Input, error) {
+	in, err := s.behindInput(r, s.withVerifiedPools(s.Fleet.Selected(), r.Version))
+	if err != nil {
+		return in, err
+	}
+	// A rollout that is needed anyway verifies all pools without versions again. Otherwise historyLimit would delete their last
+	// upgrades, and each catch-up would cause another one.
+	if p, err := plan.Make(in); err == nil && p.Patch+p.Minor > 0 {
+		return s.behindInput(r, s.Fleet.Selected())
+	}
+	return in, nil
+}
+
+func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error) {
+	in, err := s.StepInput(r, clusters, nil)
+	if err != nil {
+		return in, err
+	}
+	in = inOneWave(in, in.Waves[len(in.Waves)-1])
+	in.Candidates = slices.DeleteFunc(in.Candidates, lacksValues)
+	s.omitStopped(&in, r)
+	failed := s.failedBefore(r)
+	for i := range in.Candidates {
+		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
+		in.Candidates[i].Unchecked = false // Otherwise each catch-up would repeat a check that an operator has overridden.
+	}
+	return in, nil
+}
+
+// failedBefore returns the clusters that failed or were skipped in the rollout before a catch-up, and those that it had already
+// excluded for this reason.
+func (s *State) failedBefore(r *Record) map[string]bool {
+	var last *Record
+	for _, other := range s.Rollouts {
+		if !r.Supersedes(other) {
+			continue
+		}
+		if last == nil || other.Number > last.Number {
+			last = other
+		}
+	}
+	if last == nil {
+		return nil
+	}
+	failed := map[string]bool{}
+	for _, u := range s.upgradesOf(last) {
+		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped
+	}
+	return failed
+}
+
+// withVerifiedPools gives a version to the MachinePools that report none, if the last upgrade to that version has verified their
+// Nodes. They would otherwise be behind forever. Only catch-up relies on that: any other rollout reads the Nodes again.
+func (s *State) withVerifiedPools(clusters []*Workload, v string) []*Workload {
+	hasVersionless := func(w *Workload) bool {
+		return slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.Versionless })
+	}
+	if !slices.ContainsFunc(clusters, hasVersionless) {
+		return clusters
+	}
+	last := s.lastUpgradesTo(v)
+	clusters = slices.Clone(clusters)
+	for i, w := range clusters {
+		u := last[clusterRef{w.ID, w.UID}]
+		if u == nil || !u.succeeded() || !hasVersionless(w) {
+			continue
+		}
+		next, verified := *w, u.Details().Verified
+		next.Groups = slices.Clone(w.Groups)
+		for j, g := range next.Groups {
+			if g.Versionless && slices.Contains(verified, g.Kind+"/"+g.Name) {
+				next.Groups[j].Versionless = false
+				next.Groups[j].Kubelets = []string{v}
+			}
+		}
+		clusters[i] = &next
+	}
+	return clusters
+}
+
+// lastUpgradesTo returns the newest upgrade of each cluster to a version that has ended.
+func (s *State) lastUpgradesTo(v string) map[clusterRef]*Upgrade {
+	last := map[clusterRef]*Upgrade{}
+	for _, u := range s.Fleet.Upgrades() {
+		if !u.Phase.Ended() || u.Version != v {
+			continue
+		}
+		cluster := clusterRef{u.Cluster, u.ClusterUID}
+		if other := last[cluster]; other == nil || other.CreatedAt.Before(u.CreatedAt) {
+			last[cluster] = u
+		}
+	}
+	return last
+}

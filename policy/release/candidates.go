@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// candidateReleases returns the releases that may follow the last rollout of a step, the newest first. It omits older versions
+// that no cluster needs, since they would hide why a newer one waits. values is the Target.Fingerprint of that rollout.
+func (s *State) candidateReleases(versions []plan.Release, last Rollout, values string, now time.Time) (all []plan.Release) {
+	for _, r := range versions {
+		target := s.Target(r.Version)
+		if !s.Settings.UsesValues {
+			all = append(all, s.withVerification(r, target))
+			continue
+		}
+		r.ValuesSince = s.Catalog.valuesSince(target, now)
+		retained, follows := s.publishedAfter(r, target, last, values)
+		if !follows {
+			continue
+		}
+		if r.Version != last.Version && len(retained) == 0 && s.bringsNothing(target) {
+			continue
+		}
+		r.NewValues = last.Version != "" && version.CompareReleases(r.Version, last.Version) <= 0
+		in := s.inputFor(target)
+		newest := len(all) == 0 && !r.NewValues && !omitsArtifacts(in)
+		if newest || r.Version == last.Version || in.HasWork() {
+			all = append(all, s.withEachValues(r, target, in, retained)...)
+		}
+	}
+	return all
+}
+
+// bringsNothing reports whether a release has no values, and the clusters already run its version. They need no image for it.
+func (s *State) bringsNothing(t Target) bool {
+	if t.hasValues() {
+		return false
+	}
+	missing, _ := s.inputFor(t).MissingValues()
+	return len(missing) > 0 && !s.inputFor(t.Resolver.WithoutImages()).HasWork()
+}
+
+func omitsArtifacts(in plan.Input) bool {
+	return slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.Refusal.Reason == policy.ReasonFailedBefore })
+}
+
+// publishedAfter reports whether a version with its current values follows the last rollout, and returns those of its retained
+// values that do too.
+func (s *State) publishedAfter(r plan.Release, current Target, last Rollout, values string) (retained []Edition, follows bool) {
+	retained = s.retained(current)
+	switch {
+	case last.Version == "", version.CompareReleases(r.Version, last.Version) > 0:
+		return retained, true
+	case r.Version != last.Version:
+		at, abandoned := s.abandonedAt(last)
+		return slices.DeleteFunc(retained, func(e Edition) bool { return !e.Since.After(at) }), abandoned && r.ValuesSince.After(at)
+	}
+	if own := indexOfValues(retained, values); own >= 0 {
+		return retained[:own], last.NewValues
+	}
+	// Its values have expired or were recalled. Any that were still current at its creation are newer.
+	created := cmp.Or(s.rollout(last.Name), &Record{}).CreatedAt
+	return slices.DeleteFunc(retained, func(e Edition) bool { return !e.ReplacedAt.After(created) }), last.NewValues
+}
+
+// abandonedAt reports whether the version of the last rollout is blocked, withdrawn or cancelled, so that clusters stay on an
+// older one. The images of that version start if they are published after the returned time.
+func (s *State) abandonedAt(last Rollout) (at time.Time, abandoned bool) {
+	r := cmp.Or(s.rollout(last.Name), &Record{})
+	if s.Catalog.excludes(last.Version) || !s.Catalog.has(last.Version) {
+		return r.CreatedAt, true
+	}
+	cancelled := len(r.Artifacts) > 0 && every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
+	return last.EndedAt, !last.Running && cancelled
+}
+
+// withEachValues returns a release for the current values of a version, and one for each retained set. in is the plan's input
+// for the current ones.
+func (s *State) withEachValues(base plan.Release, current Target, in plan.Input, retained []Edition) (all []plan.Release) {
+	// Finding the clusters without a value reads the whole fleet, and depends only on the selectors.
+	_, lacking := in.MissingValues()
+	missing := map[string]string{current.Resolver.Selectors(): lacking.Message}
+	verified := s.Verified()
+	for i, e := range slices.Insert(retained, 0, Edition{Target: current, Since: base.ValuesSince}) {
+		if !s.canStillInstall(e.Target, in) {
+			continue
+		}
+		r, selectors := base, e.Target.Resolver.Selectors()
+		if _, known := missing[selectors]; !known {
+			_, lacking := s.inputFor(e.Target).MissingValues()
+			missing[selectors] = lacking.Message
+		}
+		if i > 0 {
+			r.Retained = cmp.Or(e.Target.Fingerprint, "none")
+		}
+		r.Missing = missing[selectors]
+		r.ValuesSince = e.Since
+		r.Blocked = r.Blocked || s.Catalog.blockedValue(r.Version, e.Target.Pairs) != ""
+		r.Restored = r.NewValues && isAmong(verified, e.Target)
+		if i == 0 || r.Missing == "" { // No one can add a value to an earlier release.
+			all = append(all, s.withVerification(r, e.Target))
+		}
+	}
+	return all
+}
+
+// withVerification adds the result of the policy in follow.after to a release.
+func (s *State) withVerification(r plan.Release, t Target) plan.Release {
+	r.Restored = r.Restored || s.Accepted(t)
+	if s.After == nil {
+		return r
+	}
+	r.Verified = find(s.After.Verified, t).At
+	if !r.Verified.IsZero() {
+		r.Suspended = s.suspension(t)
+	}
+	if v := find(s.After.Unverified, t); v.Caveat != "" {
+		r.Overridden = fmt.Sprintf("%s. To check it again, run windlass restart %s -n %s", v.Caveat, v.Rollout, s.Policy.Namespace)
+	}
+	return r
+}

@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// A snap channel installs whatever it has at the time. A cluster is therefore either refreshed by revision, or only while the
+// channel has the release that qualified. With onMoved: Continue, a rollout that exists accepts any release that is not blocked.
+
+// channelReadValidFor is twice the interval at which a catalog is read during a rollout.
+const channelReadValidFor = 10 * time.Minute
+
+// WhyByChannel returns why a target with revisions refreshes a cluster by channel. It is empty if the cluster is refreshed by
+// revision. snapd returns a snap without a hold to its channel, and repeats a refresh to the installed revision, so that requires both
+// a hold and Nodes that report their revisions.
+func WhyByChannel(t Target, w *Workload) string {
+	controlPlane := w.controlPlane()
+	keepsMinor := func(kubelet string) bool { return SameMinor(kubelet, t.Version) }
+	switch {
+	case !t.SnapsHeld:
+		return "target.snapsHeld is not set"
+	case slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.Snap != nil && g.Snap.Unheld }):
+		return "a bootstrap configuration does not hold the snap"
+	case slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.Snap == nil || !g.Snap.Held }):
+		return "a bootstrap configuration could not be read"
+	case controlPlane.Snap == nil || !controlPlane.Snap.NodesRead:
+		return "no revisions were read from the Nodes, which requires workload access and a recent snap"
+	case t.Version != "" && !every(withoutUnreported(controlPlane.Kubelets), keepsMinor):
+		return "the minor version changes"
+	}
+	return ""
+}
+
+func (t Target) refreshesByRevision(w *Workload) bool {
+	return t.Revisions != nil && WhyByChannel(t, w) == ""
+}
+
+// Channel compares the target of a rollout with what its channel installs now.
+type Channel struct {
+	// KnownUntil is policy.Fleet.ChannelKnownUntil.
+	KnownUntil time.Time
+
+	target Target
+	// offers start with the newest version. There are none unless the policy follows a catalog with such a channel.
+	offers []channelOffer
+}
+
+type channelOffer struct {
+	version   string
+	revisions Revisions
+	// qualified means that it is the version of the target, or has qualified with that for other architectures.
+	qualified bool
+	// blocked means that the catalog blocks its version or one of its revisions.
+	blocked bool
+}
+
+// Channel returns that of a rollout.
+func (s *State) Channel(r *Record) Channel {
+	c, catalog := Channel{target: r.Target}, &s.Catalog
+	if !s.follows() {
+		return c
+	}
+	chosenAt := r.CreatedAt
+	for _, other := range s.Rollouts { // A restart or a catch-up qualifies nothing.
+		if other.Version == r.Version {
+			chosenAt = policy.Earlier(chosenAt, other.CreatedAt)
+		}
+	}
+	for _, v := range s.inChannel(MinorNumber(r.Version)) {
+		if v.Withdrawn {
+			continue
+		}
+		var current RevisionSet
+		if history := catalog.revisions(v.Version); len(history) > 0 {
+			current = history[len(history)-1]
+		}
+		beside := catalog.seen(r.Version).Offered && !s.Settings.FollowsRevisions && !v.FirstSeen.After(chosenAt)
+		c.offers = append(c.offers, channelOffer{
+			version: v.Version, revisions: current.Revisions, qualified: beside || version.Same(v.Version, r.Version),
+			blocked: catalog.Block(v.Version, current.Pairs...) != "",
+		})
+	}
+	if c.binds() && catalog.FromStore && !catalog.ReadAt.IsZero() && !catalog.accepts(r.Version) {
+		c.KnownUntil = catalog.ReadAt.Add(channelReadValidFor)
+	}
+	return c
+}
+
+// binds reports whether a rollout may start machines only while the channel has its release.
+func (c Channel) binds() bool {
+	if !c.target.Plan.OnMovedHalt {
+		return slices.ContainsFunc(c.offers, func(o channelOffer) bool { return o.blocked })
+	}
+	return len(c.offers) > 0
+}
+
+// Moved returns policy.Cluster.ChannelMoved for a cluster that is refreshed by channel. architectures is called only if it matters.
+func (c Channel) Moved(architectures func() []string) string {
+	if !c.binds() {
+		return ""
+	}
+	return c.otherRelease(architectures())
+}
+
+// otherRelease describes the other release that the channel would install on some architectures; empty if there is none.
+func (c Channel) otherRelease(architectures []string) string {
+	if len(architectures) == 0 {
+		architectures = []string{Unreported}
+	}
+	for _, architecture := range architectures {
+		for _, offer := range c.offersFor(architecture) {
+			switch has, want := offer.revisions[architecture], c.target.Revisions[architecture]; {
+			case !offer.qualified:
+				return fmt.Sprintf("channel %s now has %s instead of %s", c.target.Channel, offer.version, c.target.Version)
+			case has != "" && want != "" && has != want:
+				return fmt.Sprintf("channel %s now has revision %s instead of %s for %s", c.target.Channel, has, want, architecture)
+			}
+		}
+	}
+	return ""
+}
+
+// offersFor returns the offer for an architecture, or all if that is not known.
+func (c Channel) offersFor(architecture string) []channelOffer {
+	if i := slices.IndexFunc(c.offers, func(o channelOffer) bool { return o.revisions[architecture] != "" }); i >= 0 {
+		return c.offers[i : i+1]
+	}
+	return c.offers
+}
+
+func (c Channel) hasMovedFor(w *Workload) bool { return c.otherRelease(w.snapArchitectures()) != "" }
+
+// canStillInstall reports whether a release can get a rollout: a cluster of its step is refreshed by revision, or the channel has it
+// for all of them.
+func (s *State) canStillInstall(t Target, in plan.Input) bool {
+	if !s.Settings.FollowsRevisions {
+		return true
+	}
+	channel := s.Channel(s.newRecord(t))
+	moved := func(c plan.Candidate) bool { return channel.hasMovedFor(s.Fleet.Workload(c.ID)) }
+	return s.anyByRevision(t, in) || !slices.ContainsFunc(in.Candidates, moved)
+}
+
+func (s *State) anyByRevision(t Target, in plan.Input) bool {
+	return slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return t.refreshesByRevision(s.Fleet.Workload(c.ID)) })
+}
+
+// omitMoved removes the clusters that can no longer get the release of a rollout, so that they neither delay others nor count as
+// behind. The first plan of a rollout by channel keeps them, and reports why they wait.
+func (s *State) omitMoved(in *plan.Input, r *Record) {
+	channel := s.Channel(r)
+	if len(channel.offers) == 0 {
+		return
+	}
+	if r.Planned || r.Behind || s.anyByRevision(r.Target, *in) {
+		in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool {
+			w := s.Fleet.Workload(c.ID)
+			return channel.hasMovedFor(w) && !r.Target.refreshesByRevision(w)
+		})
+	}
+}

@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Currency compares a version that clusters run with the catalogs of their namespace, whichever policies select them.
+type Currency struct {
+	// Related are the catalogs with releases of its minor version and distribution. Catalog is the one of them with Newest, or else the first.
+	Related []*Catalog
+	Catalog *Catalog
+	// Newest is the newest of those releases that is neither blocked nor withdrawn. PatchesBehind is the difference of the patch numbers,
+	// or 1 for a later build. Both are unset if the version has no patch.
+	Newest        string
+	PatchesBehind int
+	Blocked       bool
+	// Stale means that Newest is unknown: a stale catalog can show that clusters are behind, but not that they are current.
+	Stale bool
+}
+
+// CurrencyOf returns that of a version. snap means that the clusters run the snap, whose catalogs then replace the others.
+func CurrencyOf(running string, snap bool, catalogs []*Catalog, now time.Time) Currency {
+	related := func(v Seen) bool {
+		return SameMinor(v.Version, running) && version.SameDistribution(v.Version, running)
+	}
+	result, stale := Currency{Related: relatedCatalogs(catalogs, related, snap)}, false
+	for _, c := range result.Related {
+		result.Catalog = cmp.Or(result.Catalog, c)
+		result.Blocked = result.Blocked || c.blocks(running)
+		i := slices.IndexFunc(c.Seen, func(v Seen) bool { return related(v) && c.isInstallable(v) })
+		if i < 0 || version.OnlyMinor(running) {
+			continue
+		}
+		switch newest := c.Seen[i].Version; {
+		case version.CompareReleases(newest, running) <= 0 && !c.StaleSince(now).IsZero():
+			stale = true
+		case result.Newest == "", version.CompareReleases(newest, result.Newest) > 0:
+			result.Catalog = c
+			result.Newest = newest
+		}
+	}
+	result.Stale = stale && result.Newest == ""
+	if result.Newest != "" && version.CompareReleases(result.Newest, running) > 0 {
+		result.PatchesBehind = max(1, patchNumber(result.Newest)-patchNumber(running))
+	}
+	return result
+}
+
+func relatedCatalogs(all []*Catalog, related func(Seen) bool, snap bool) []*Catalog {
+	var ofSnap, others []*Catalog
+	for _, c := range all {
+		switch {
+		case !slices.ContainsFunc(c.Seen, related):
+		case c.FromStore:
+			ofSnap = append(ofSnap, c)
+		default:
+			others = append(others, c)
+		}
+	}
+	if snap && len(ofSnap) > 0 {
+		return ofSnap
+	}
+	return others
+}
+
+func patchNumber(text string) (patch int) {
+	var major, minor int
+	_, _ = fmt.Sscanf(strings.TrimPrefix(text, "v"), "%d.%d.%d", &major, &minor, &patch) // The patch is 0 if it is missing.
+	return patch
+}
+
+// NewestRevisions returns the newest unblocked snap revisions of a version, or nil.
+func (c *Catalog) NewestRevisions(v string) Revisions {
+	for _, set := range slices.Backward(c.revisions(v)) {
+		if c.blockedValue(v, set.Pairs) == "" {
+			return set.Revisions
+		}
+	}
+	return nil
+}
+
+// StandingOf compares only the snap revisions of node groups with these. It is Unknown if no machine reports one.
+func (want Revisions) StandingOf(groups []NodeGroup) Standing {
+	standing := Unknown
+	for _, g := range groups {
+		if g.Snap == nil {
+			continue
+		}
+		for _, r := range g.Snap.Revisions {
+			if isOlderRevision(r.Revision, want[r.Architecture]) {
+				return Lacks
+			}
+			if r.Revision != "" {
+				standing = Has
+			}
+		}
+	}
+	return standing
+}

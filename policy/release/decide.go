@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// Selection is the result of validating a policy, and of applying its selectors.
+type Selection struct {
+	// Candidates are its clusters. A policy with one version needs none, because its rollout reports on them.
+	Candidates []plan.Candidate
+	// Problem has a reason if the policy is not ready. It then starts no release.
+	Problem policy.Waiting
+}
+
+// Verdict is all that a policy does now. The caller stores the suspensions before it creates a rollout, which may replace a
+// suspended artifact.
+type Verdict struct {
+	Staging   Staging
+	Rollbacks []Rollback
+	// Start is the rollout to create now, if any. Others may follow once it exists.
+	Start *NewRollout
+
+	// Steps are the relevant ones of a policy with several versions, in ascending order. Ineligible describes the clusters that none
+	// includes. Recheck is when the verdict changes without an event; zero if it does not.
+	Steps      []StepStatus
+	Ineligible []string
+	Recheck    time.Time
+
+	// Current is the rollout of a policy with one version if that has its target, and Behind what it leaves behind. Withheld is why
+	// the catalog keeps one from starting.
+	Current  *Record
+	Behind   *Behind
+	Withheld policy.Waiting
+}
+
+// NewRollout is a rollout that does not exist yet.
+type NewRollout struct {
+	Record *Record
+	// Succession is set if it takes over from another one.
+	Succession *Succession
+}
+
+// Succession is why a rollout takes over from another one.
+type Succession struct {
+	Supersedes, Reason string
+	// First are the sorted paths of the clusters that are left unfinished.
+	First []string
+}
+
+// Decide returns the suspensions, the rollbacks and the next rollout of a policy. Each part sees the suspensions of the first.
+func (s *State) Decide(selection Selection, now time.Time) Verdict {
+	staging := s.ReviewStaging(now)
+	reviewed := *s
+	reviewed.Status.Suspensions = staging.Suspensions
+	v := reviewed.NextRollout(selection, now)
+	v.Staging = staging
+	v.Rollbacks = reviewed.DueRollbacks(now)
+	return v
+}
+
+// NextRollout is Decide without the suspensions and the rollbacks.
+func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
+	if selection.Problem.Reason != "" {
+		return v
+	}
+	p := s.Policy
+	p.Preview = s.preview
+	if p.OneVersion {
+		p.Steps = make([]Step, 1)
+		p.Steps[0], v.Current, v.Withheld = s.onlyStep()
+		v.Behind = s.leftBehind(v.Current)
+		v.Start = s.proposed(Next(p, now).Start)
+		return v
+	}
+
+	p.InventoryLags = s.inventoryLags(now)
+	for i := range selection.Candidates {
+		c := &selection.Candidates[i]
+		p.Clusters = append(p.Clusters, Cluster{Path: c.Path, Minor: minorOf(c), Unsupported: c.Unsupported})
+	}
+	var statuses []StepStatus
+	for _, minor := range s.minors(p.Clusters) {
+		status := s.lastOfMinor(minor)
+		step := s.step(status, now)
+		status.Withdrawn = step.Withdrawn.Version
+		statuses = append(statuses, status)
+		p.Steps = append(p.Steps, step)
+	}
+	d := Next(p, now)
+	v = Verdict{Start: s.proposed(d.Start), Ineligible: d.Ineligible, Recheck: d.Recheck}
+	for i, outcome := range d.Steps {
+		if outcome.Relevant {
+			statuses[i].Outcome = outcome
+			v.Steps = append(v.Steps, statuses[i])
+		}
+	}
+	return v
+}
+
+// proposed returns the rollout for a proposal, or nil without one.
+func (s *State) proposed(p *Proposal) *NewRollout {
+	if p == nil {
+		return nil
+	}
+	target := s.Target(p.Version)
+	if p.Retained != "" {
+		retained := s.retained(target)
+		if i := indexOfValues(retained, p.Retained); i >= 0 {
+			target = retained[i].Target
+		}
+	}
+	next := &NewRollout{Record: s.newRecord(target)}
+	next.Record.Number = s.NextNumber()
+	switch p.Action {
+	case Start:
+	case Supersede:
+		next.Succession = s.Succession(s.rollout(p.Previous))
+	case Finish:
+		next.Record.Finishes = true
+		next.Succession = &Succession{
+			Supersedes: p.Previous, First: distinct(s.clustersToFinish()[p.Version]),
+			Reason: "Cluster API accepts no newer version for a cluster that has not finished " + p.Version,
+		}
+	case CatchUp:
+		next.Record.Target = s.rollout(p.Previous).Target
+		next.Record.Behind = true
+	}
+	if next.Succession != nil {
+		next.Record.First = next.Succession.First
+	}
+	return next
+}
+
+// Succession returns how a newer release supersedes a rollout; nil if it must wait for that. Plans stay fixed, and the new one passes
+// all gates from the start.
+func (s *State) Succession(r *Record) *Succession {
+	if r == nil {
+		return nil
+	}
+	why := s.Policy.WhyStopped(r.Rollout)
+	if why == "" {
+		return nil
+	}
+	succession := &Succession{Supersedes: r.Name, Reason: fmt.Sprintf("rollout %s %s", r.Name, why)}
+	for _, u := range s.upgradesOf(r) {
+		if r.leavesUnfinished(u) {
+			succession.First = append(succession.First, u.Path)
+		}
+	}
+	succession.First = distinct(succession.First)
+	return succession
+}
+
+// leavesUnfinished reports whether a cluster has failed, is partially upgraded, or has not finished its trial.
+func (r *Record) leavesUnfinished(u *Upgrade) bool {
+	switch artifact := r.artifact(u.Artifact); {
+	case u.Skip, u.RolledBackBy != "", u.Ineligible != "", u.Phase == policy.Removed:
+		return false
+	case u.succeeded():
+		return artifact.Cluster == u.Path && artifact.Evidence != policy.EvidencePassed
+	}
+	return u.failed() || u.Repair || u.Written
+}
+
+// preview implements Policy.Preview.
+func (s *State) preview(proposal Proposal) Preview {
+	r := s.proposed(&proposal).Record
+	in, _ := s.Input(r) // An invalid policy has no candidates.
+	planned, err := plan.Make(in)
+	if s.changesNothing(r, planned) {
+		return Preview{Ineligible: planned.Ineligible}
+	}
+	return Preview{
+		Upgrades:    planned.Patch + planned.Minor,
+		AtTarget:    len(planned.AtTarget) > 0 && planned.CheckUseful() == nil,
+		Unplannable: err != nil && len(in.Candidates) > 0,
+		Ineligible:  planned.Ineligible,
+	}
+}
+
+// changesNothing reports whether the plan of a proposed rollout would change no machine. Outside a catch-up, that is known only in
+// place, and a cluster may also be planned to repeat its checks.
+func (s *State) changesNothing(r *Record, p plan.Plan) bool {
+	var planned []*Workload
+	for _, wave := range p.Waves {
+		for _, c := range wave.Clusters {
+			planned = append(planned, s.Fleet.Workload(c.ID))
+		}
+	}
+	if !r.Behind {
+		contradicted := contradictions(s.Fleet.Upgrades(), r.Version)
+		onlyScales := func(w *Workload) bool { return w.Scaling && !contradicted[w.ID] && !w.Unchecked }
+		if !r.Target.installsSnap() || len(planned) == 0 || !every(planned, onlyScales) {
+			return false
+		}
+	}
+	// A plan also has the clusters that are merely unhealthy, paused or scaling, since those cannot be verified to be at the target.
+	return !slices.ContainsFunc(s.withVerifiedPools(planned, r.Version), func(w *Workload) bool {
+		return !r.Target.Plan.RefreshedAfter.IsZero() || s.standing(w, r.Target) == Lacks
+	})
+}

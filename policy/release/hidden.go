@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file finds the parts of a version that a provider ignores, or that kubelets do not report.
+
+// ChangesOnlyPatch reports whether node groups run the minor version of a target, and lack its patch.
+func ChangesOnlyPatch(groups []NodeGroup, t plan.Target) bool {
+	running := Versions(groups, t)
+	if !every(running, func(v string) bool { return version.Fits(v, version.MinorOf(t.Version)) }) {
+		return false
+	}
+	otherSpec := slices.ContainsFunc(groups, func(g NodeGroup) bool { return !version.SpecFits(g.Version, t.Version) })
+	return otherSpec || !every(running, func(v string) bool { return version.Fits(v, t.Version) })
+}
+
+// WithoutChosenPatches replaces the later patches that a provider has chosen with the wanted one, so that they are no downgrade.
+func WithoutChosenPatches(running []string, want string) []string {
+	running = slices.Clone(running)
+	for i, v := range running {
+		if version.Fits(v, want) {
+			running[i] = want
+		}
+	}
+	return running
+}
+
+// ChangesOnlyBuild reports whether the version in a spec differs from the wanted one only in its build, such as +rke2r2.
+func ChangesOnlyBuild(spec, want string) bool {
+	return version.Fits(spec, want) && !version.SpecFits(spec, want)
+}
+
+// HidesBuild reports whether the kubelets of a node group would look the same before and after its upgrade to a version.
+func (g NodeGroup) HidesBuild(want string) bool {
+	withoutBuild := func(kubelet string) bool {
+		return version.Same(kubelet, want) && !version.SameDistribution(kubelet, want)
+	}
+	return ChangesOnlyBuild(g.Version, want) && slices.ContainsFunc(g.Kubelets, withoutBuild)
+}

@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file decides which clusters a rollout includes, and which of them need no upgrade.
+
+// Input returns the planner's input for a rollout.
+func (s *State) Input(r *Record) (plan.Input, error) {
+	if r.Behind {
+		return s.BehindInput(r)
+	}
+	in, err := s.StepInput(r, s.Fleet.Selected(), s.Fleet.Upgrades())
+	s.omitStopped(&in, r)
+	repairs := s.Repairs(r)
+	for i := range in.Candidates {
+		c := &in.Candidates[i]
+		c.First = repairs.goesFirst(c.ID, c.Path)
+		if s.Policy.Recovers && s.Status.Lag != nil {
+			c.LagSince = s.Status.Lag(c.ID).Since
+		}
+	}
+	return in, err
+}
+
+// Candidates returns the planner's input for all of some clusters. The upgrades show where the inventory may lag behind a change.
+func (s *State) Candidates(t Target, clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
+	in, err := t.Resolver.Input(clusters)
+	if err != nil {
+		return in, err
+	}
+	started, contradicted := lastStarts(upgrades), contradictions(upgrades, t.Version)
+	for i, w := range clusters {
+		c := &in.Candidates[i]
+		if !c.Known {
+			continue
+		}
+		at, hasStarted := started[w.ID]
+		outdated := hasStarted && !w.ObservedAt.After(at)
+		c.Carried = t.carried(w.Included(in.Order))
+		c.AtTarget = !outdated && t.isVerifiedIn(w, c, in.Order)
+		if c.AtTarget {
+			c.Kubelets = kubeletsByArchitecture(c)
+		}
+		c.AtTarget = c.AtTarget && !contradicted[w.ID]
+	}
+	return in, nil
+}
+
+// isVerifiedIn reports whether a plan may omit a cluster. It includes one that is Changing or Unknown, and one whose standing may be
+// wrong because it is unhealthy or incomplete (invariant "Unknown is never success").
+func (t Target) isVerifiedIn(w *Workload, c *plan.Candidate, order policy.Order) bool {
+	if c.Unsupported != "" || slices.Contains(c.Architectures, Unreported) || !w.Ready || w.Claimed {
+		return false
+	}
+	groups := w.Included(order)
+	doubtful := func(g NodeGroup) bool {
+		mixed := len(g.Kubelets) > 1 && version.OnlyMinor(t.Version)
+		return mixed || g.Incomplete
+	}
+	return !slices.ContainsFunc(groups, doubtful) && StandingOf(groups, t, func() bool { return c.AtTarget }) == Has
+}
+
+// kubeletsByArchitecture returns nil unless all machines have one version.
+func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
+	versions := distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions))
+	if len(versions) != 1 {
+		return nil
+	}
+	kubelets := map[string]string{}
+	for _, architecture := range c.Architectures {
+		kubelets[architecture] = versions[0]
+	}
+	return kubelets
+}
+
+// lastStarts returns when an upgrade was last started, by the ID of its cluster.
+func lastStarts(upgrades []*Upgrade) map[string]time.Time {
+	all := map[string]time.Time{}
+	for _, u := range upgrades {
+		if !u.StartedAt.IsZero() {
+			all[u.Cluster] = policy.Later(all[u.Cluster], u.StartedAt)
+		}
+	}
+	return all
+}
+
+// contradictions returns the clusters in which an upgrade found evidence against a version. The inventory does not read every source.
+func contradictions(upgrades []*Upgrade, v string) map[string]bool {
+	all := map[string]bool{}
+	for _, u := range upgrades {
+		if u.Contradicted && u.Version == v {
+			all[u.Cluster] = true
+		}
+	}
+	return all
+}
+
+// StepInput is Candidates for a rollout. For a step, it includes only the clusters that run its minor version or are upgraded to it.
+func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
+	in, err := s.Candidates(r.Target, clusters, upgrades)
+	if err != nil || !r.Step {
+		return in, err
+	}
+	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(&c, in.Target) })
+	in.Candidates = slices.DeleteFunc(in.Candidates, s.hasLaterImage(r.Target))
+	s.omitMoved(&in, r)
+	s.finishFirst(&in, r)
+	s.refuseUnfinishedStep(&in, r)
+	in.NoCanaries = in.NoCanaries || !slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
+	return in, nil
+}
+
+func inStep(c *plan.Candidate, t plan.Target) bool {
+	if slices.ContainsFunc(c.ControlPlaneVersions, func(v string) bool { return version.Newer(v, t.Version) }) {
+		return false
+	}
+	below := MinorNumber(t.Version) - minorOf(c)
+	climbs := below == 1 && t.MinorUpgrade
+	return below == 0 || climbs
+}
+
+// refuseUnfinishedStep keeps the clusters that have not completed the previous step from advancing.
+func (s *State) refuseUnfinishedStep(in *plan.Input, r *Record) {
+	minor := MinorNumber(r.Version) - 1
+	previous := lastOfStep(s.Rollouts, minor)
+	if previous == nil || !previous.Wanted {
+		return
+	}
+	upgrades := map[string]*Upgrade{}
+	for _, u := range s.upgradesOf(previous) {
+		upgrades[u.Cluster] = u
+	}
+	for i := range in.Candidates {
+		if c := &in.Candidates[i]; minorOf(c) == minor && !s.mayAdvance(c, upgrades[c.ID], previous.Version) {
+			c.CanaryMatch = false
+			c.Refusal = refusal(policy.ReasonEarlierStepUnfinished, "it has not completed the step to %s; windlass restart %s -n %s includes it",
+				previous.Version, previous.Name, s.Policy.Namespace)
+		}
+	}
+}
+
+// mayAdvance reports whether a cluster may leave a step with a version. u is its upgrade in that step, or nil.
+func (s *State) mayAdvance(c *plan.Candidate, u *Upgrade, want string) bool {
+	finished := u == nil || u.succeeded()
+	if finished && s.runs(c, want) {
+		return true
+	}
+	// It has missed that release, and no further one of its minor version may ever qualify.
+	touched := u != nil && (u.Skip || u.Repair || u.Written)
+	return !touched && s.Policy.Recovers && s.follows()
+}
+
+// runs reports whether the machines of a cluster that the policy upgrades have at least a version. In place, workers with an earlier
+// minor version do not count: new ones keep joining with that, so waiting for them might never end.
+func (s *State) runs(c *plan.Candidate, want string) bool {
+	fits := func(v string) bool { return version.Fits(v, want) }
+	workerFits := func(v string) bool {
+		isNew := s.Settings.InstallsSnap && version.LaterMinor(want, v)
+		return isNew || fits(v)
+	}
+	workersFit := s.Settings.Order == policy.ControlPlaneOnly || every(c.WorkerVersions, workerFits)
+	return workersFit && every(c.ControlPlaneVersions, fits)
+}
+
+// omitStopped omits the clusters of failed, cancelled and rolled back artifacts from a plan, and lets unfinished trials continue. A
+// user's restart or edit of the target tries such an artifact again.
+func (s *State) omitStopped(in *plan.Input, r *Record) {
+	automatic, hasTrials := r.isAutomatic(), s.Settings.HasCanaries
+	if automatic {
+		s.omitRolledBack(in, r.Target)
+	}
+	id := r.Target.Resolver.ID()
+	open := slices.DeleteFunc(s.Evidence(), func(e Entry) bool { return e.Target != id || e.Cleared() })
+	if len(open) == 0 {
+		return
+	}
+	for i := range in.Candidates {
+		c := &in.Candidates[i]
+		switch e := open.Find(id, r.Target.artifact(s.Fleet.Workload(c.ID))); {
+		case e.Evidence == policy.EvidenceFailed && automatic && hasTrials:
+			c.AtTarget = false
+			c.Refusal = refusal(policy.ReasonFailedBefore, "%s has failed in %s; publish a correction, or restart the rollout to try it again", e.Artifact, e.Cluster)
+		case e.Cancelled && automatic:
+			c.AtTarget = false
+			c.Refusal = refusal(policy.ReasonFailedBefore, "a rollout of %s was cancelled; publish another image, or restart the rollout", e.Artifact)
+		case e.Cluster == c.Path && e.Evidence != policy.EvidencePassed && hasTrials:
+			c.Unchecked = true
+		}
+	}
+}
+
+// omitRolledBack keeps an artifact from a cluster in which it was rolled back, even if it works elsewhere.
+func (s *State) omitRolledBack(in *plan.Input, t Target) {
+	for _, u := range s.Fleet.Upgrades() {
+		if u.RolledBackBy == "" {
+			continue
+		}
+		i := slices.IndexFunc(in.Candidates, func(c plan.Candidate) bool { return c.ID == u.Cluster && !c.AtTarget })
+		if i >= 0 && t.Resolver.Artifact(s.Fleet.Workload(u.Cluster), u.Declared) == u.Artifact {
+			in.Candidates[i].Refusal = refusal(policy.ReasonFailedBefore,
+				"%s was rolled back in it; publish another image, or restart the rollout to try it again", u.Artifact)
+		}
+	}
+}
+
+func refusal(reason, format string, args ...any) policy.Waiting {
+	return policy.Waiting{Reason: reason, Message: fmt.Sprintf(format, args...)}
+}

@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Progress is how far an artifact has come in one policy.
+type Progress struct {
+	Artifact, Version string
+	// Published is zero if the catalog no longer has it.
+	Published time.Time
+	// State is Untested, OnTrial, Passed, Failed, Suspended, Cancelled or Blocked. Message explains a suspension.
+	State, Message string
+	// TriedIn is the path of the cluster that went first, or that has caused the suspension.
+	TriedIn string
+	// Clusters counts those that the artifact is for, and Installed those of them that run it.
+	Clusters, Installed int
+}
+
+// Progress returns the artifacts that the clusters of the policy run or lack. It omits untested ones that a newer version has overtaken.
+func (s *State) Progress(now time.Time) (all []Progress) {
+	installed, evidence, failedIn := s.installations(), s.Evidence(), s.failedClusters()
+	for _, group := range s.publicationsByMinor(now) {
+		rows := artifactRows{byName: map[string]*artifactRow{}}
+		for _, w := range group.clusters {
+			rows.add(w, OldestKubelet(w.Included(s.Settings.Order)), group.publications, installed)
+		}
+		for _, row := range rows.ordered {
+			progress := s.withState(row, evidence.Find(row.publication.target.Resolver.ID(), row.Artifact))
+			if cluster := failedIn[row.Artifact]; cluster != "" && progress.State == string(policy.EvidenceUntested) {
+				progress.State = string(policy.EvidenceFailed)
+				progress.TriedIn = cluster
+			}
+			if row.Installed > 0 || row.wanted || progress.State != string(policy.EvidenceUntested) {
+				all = append(all, progress)
+			}
+		}
+	}
+	return all
+}
+
+// failedClusters returns, by artifact, the first path among the clusters that have failed with it. A policy without canaries has no
+// trials, so its evidence does not record these failures.
+func (s *State) failedClusters() map[string]string {
+	first := map[string]string{}
+	for _, u := range s.Fleet.Upgrades() {
+		if r := s.rollout(u.Rollout); r == nil || r.isRollback() || !u.MayBlameArtifact() {
+			continue
+		}
+		if path, found := first[u.Artifact]; !found || u.Path < path {
+			first[u.Artifact] = u.Path
+		}
+	}
+	return first
+}
+
+type artifactRow struct {
+	Progress
+
+	publication publication
+	// wanted means that it has the newest unblocked version for a cluster.
+	wanted bool
+}
+
+type artifactRows struct {
+	ordered []*artifactRow
+	byName  map[string]*artifactRow
+}
+
+// add counts a cluster for each artifact from the newest to its own.
+func (r *artifactRows) add(w *Workload, kubelet string, publications []publication, installed installations) {
+	var counted []string
+	var own, newest string
+	for _, p := range publications {
+		name := p.target.completeArtifact(w)
+		pastOwn := own != "" && name != own
+		if pastOwn || version.Newer(kubelet, p.Version) {
+			return
+		}
+		if name == "" {
+			continue
+		}
+		row := r.rowOf(name, p)
+		if slices.Contains(counted, name) { // The releases differ only for other clusters.
+			continue
+		}
+		counted = append(counted, name)
+		row.Clusters++
+		if newest == "" && !p.Blocked {
+			newest = p.Version
+		}
+		row.wanted = row.wanted || p.Version == newest
+		if !version.Downgrades(p.Version, kubelet) && installed.has(w, p) {
+			row.Installed++
+			own = name
+		}
+	}
+}
+
+// rowOf returns the row of an artifact, which counts as published with the first release that has it.
+func (r *artifactRows) rowOf(name string, p publication) *artifactRow {
+	row := r.byName[name]
+	if row == nil {
+		row = &artifactRow{Progress: Progress{Artifact: name, Version: p.Version}, publication: p}
+		r.byName[name] = row
+		r.ordered = append(r.ordered, row)
+	}
+	if row.publication.Blocked { // The blocked value may be that of other clusters.
+		row.publication = p
+	}
+	if p.rollout == nil {
+		row.Published = policy.Earlier(row.Published, p.Since.UTC())
+	}
+	return row
+}
+
+func (s *State) withState(row *artifactRow, e Entry) Progress {
+	progress := row.Progress
+	progress.State = string(e.Evidence)
+	progress.TriedIn = e.Cluster
+	own := slices.IndexFunc(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
+	switch {
+	case row.publication.Blocked:
+		progress.State = "Blocked"
+	case e.Evidence == policy.EvidenceFailed:
+	case e.Cancelled:
+		progress.State = "Cancelled"
+	case own >= 0:
+		suspension := s.Status.Suspensions[own]
+		progress.State = string(suspension.State)
+		progress.TriedIn = suspension.Cluster
+		progress.Message = suspension.Message
+	case s.suspension(row.publication.target).Reason == policy.ReasonVersionSuspended:
+		progress.State = string(Suspended)
+		progress.Message = "see policy " + s.After.Name
+	case e.Evidence == policy.EvidenceUntested && e.Cluster != "":
+		progress.State = string(OnTrial)
+	}
+	return progress
+}

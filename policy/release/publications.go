@@ -1,0 +1,208 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file lists the releases that a policy has known, and compares its clusters with them, for their lag and for reports.
+
+// publication is a release that the catalog or a rollout still has.
+type publication struct {
+	Published
+
+	target Target
+	// rollout is set if the catalog does not have it. It then counts as published at the creation of that rollout.
+	rollout *Record
+}
+
+// minorPublications is the clusters of a policy that run one minor version, with its releases, the newest first.
+type minorPublications struct {
+	clusters     []*Workload
+	publications []publication
+}
+
+// publicationsByMinor starts with the newest minor version.
+func (s *State) publicationsByMinor(now time.Time) (all []minorPublications) {
+	clusters := map[int][]*Workload{}
+	for _, w := range s.Fleet.Selected() {
+		minor := MinorNumber(s.Settings.ReleaseMinor(w))
+		clusters[minor] = append(clusters[minor], w)
+	}
+	for _, minor := range slices.Backward(slices.Sorted(maps.Keys(clusters))) {
+		all = append(all, minorPublications{clusters[minor], s.publications(minor, now)})
+	}
+	return all
+}
+
+func (s *State) publications(minor int, now time.Time) []publication {
+	listed := s.listedPublications(minor, now)
+	all := slices.Clone(listed)
+	for _, r := range slices.SortedFunc(slices.Values(s.Rollouts), func(a, b *Record) int { return cmp.Compare(b.Number, a.Number) }) {
+		same := func(p publication) bool {
+			return p.Version == r.Version && slices.Equal(p.target.Pairs, r.Target.Pairs)
+		}
+		if r.isRollback() || MinorNumber(r.Version) != minor || slices.ContainsFunc(listed, same) {
+			continue
+		}
+		blocked := s.Block(r.Target) != "" || s.whyNotOffered(r.Target).Reason == policy.ReasonVersionWithdrawn
+		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: blocked}
+		all = append(all, publication{Published: published, target: r.Target, rollout: r})
+	}
+	if s.follows() { // Otherwise the last edit of the target counts, even if it has lowered the version.
+		slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
+	}
+	return all
+}
+
+// listedPublications returns the current and the retained values of each version in the catalog that the policy follows.
+func (s *State) listedPublications(minor int, now time.Time) (all []publication) {
+	if !s.follows() {
+		return nil
+	}
+	var versions []plan.Release
+	for _, seen := range s.Catalog.ofMinor(minor) {
+		if !s.Catalog.isAhead(seen) {
+			versions = append(versions, plan.Release{Version: seen.Version, FirstSeen: seen.FirstSeen})
+		}
+	}
+	for _, v := range s.ofOwnDistribution(versions) {
+		current := Edition{Target: s.Target(v.Version), Since: s.KnownSince(v.Version, now)}
+		for _, e := range slices.Insert(s.retained(current.Target), 0, current) {
+			blocked := s.Catalog.excludes(v.Version, e.Target.Pairs...)
+			published := Published{Version: v.Version, VersionSince: v.FirstSeen, Since: e.Since, Blocked: blocked}
+			all = append(all, publication{Published: published, target: e.Target})
+		}
+	}
+	return all
+}
+
+// completeArtifact returns what a cluster installs from a release, or an empty string if a value is missing.
+func (t Target) completeArtifact(w *Workload) string {
+	if !t.Resolver.Complete(w) {
+		return ""
+	}
+	return t.artifact(w)
+}
+
+// installations compares clusters with publications.
+type installations struct {
+	order policy.Order
+	// last has the last upgrade that has started, by the ID of its cluster, and succeeded the successful ones, by its UID.
+	last      map[string]*Upgrade
+	succeeded map[string][]*Upgrade
+}
+
+func (s *State) installations() installations {
+	x := installations{order: s.Settings.Order, last: map[string]*Upgrade{}, succeeded: map[string][]*Upgrade{}}
+	for _, u := range s.lastInstalled() {
+		x.last[u.Cluster] = u
+	}
+	for _, u := range s.Fleet.Upgrades() {
+		if u.succeeded() && u.RolledBackBy == "" {
+			x.succeeded[u.ClusterUID] = append(x.succeeded[u.ClusterUID], u)
+		}
+	}
+	return x
+}
+
+// has reports whether a cluster has the values of a release. The inventory shows them as soon as they are written, so while an
+// upgrade is in progress or has failed, the cluster counts as having those of its earlier upgrades.
+func (x installations) has(w *Workload, p publication) bool {
+	t, last, succeeded := p.target, x.last[w.ID], x.succeeded[w.UID]
+	if p.rollout != nil && slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.RolloutUID == p.rollout.UID }) {
+		return true
+	}
+	incomplete := last != nil && (last.Phase == policy.Progressing || last.failed())
+	if incomplete && t.hasValues() {
+		name := t.artifact(w)
+		if name == last.Artifact {
+			return false
+		}
+		if slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.Artifact == name }) {
+			return true
+		}
+	}
+	if !t.Resolver.Installed(w) {
+		return false
+	}
+	// Machines of an unknown revision count as new ones, unless the last upgrade may not have reached them.
+	if last != nil && !last.succeeded() {
+		return t.Revisions.Unverified(t.Version, w.Included(x.order)) == 0
+	}
+	return t.Revisions.InstalledIn(t.Version, w.Included(x.order))
+}
+
+// ClusterLag is a cluster that lacks a release.
+type ClusterLag struct {
+	Lag     Lag
+	Cluster *Workload
+}
+
+// Lags returns LagOf for the clusters of the policy that lack a release, with the longest lag first.
+func (s *State) Lags(now time.Time) (all []ClusterLag) {
+	installed, lostCatalog := s.installations(), s.follows() && !s.Catalog.Exists
+	for _, group := range s.publicationsByMinor(now) {
+		var releases []Published
+		for _, p := range group.publications {
+			releases = append(releases, p.Published)
+		}
+		for _, w := range group.clusters {
+			in := LagInput{
+				Kubelet: OldestKubelet(w.Included(s.Settings.Order)), Releases: releases, CreatedAt: policy.Later(w.CreatedAt, s.Settings.CreatedAt),
+				Installed: func(i int) bool { return installed.has(w, group.publications[i]) },
+				Artifact:  func(i int) string { return group.publications[i].target.completeArtifact(w) },
+			}
+			var lag Lag
+			if s.Status.Lag != nil {
+				lag = s.Status.Lag(w.ID)
+				in.Recorded = new(lag)
+			}
+			if in.Kubelet != "" && !version.OnlyMinor(in.Kubelet) && !lostCatalog {
+				lag = LagOf(in, now.Truncate(time.Second))
+			}
+			if !lag.Since.IsZero() {
+				lag.Since = lag.Since.UTC()
+				all = append(all, ClusterLag{lag, w})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b ClusterLag) int {
+		return cmp.Or(a.Lag.Since.Compare(b.Lag.Since), cmp.Compare(a.Cluster.ID, b.Cluster.ID))
+	})
+	return all
+}
+
+// ReleaseTimes returns when the catalog got each release that the policy could give a cluster within the minor version of v, the
+// oldest first. New values are a release only if they change what that cluster installs.
+func (s *State) ReleaseTimes(w *Workload, v string, now time.Time) []time.Time {
+	byArtifact := map[string]time.Time{}
+	add := func(t Target, since time.Time) {
+		name := t.completeArtifact(w)
+		if _, seen := byArtifact[name]; !seen && name != "" && s.Catalog.Block(t.Version, t.Pairs...) == "" {
+			byArtifact[name] = since
+		}
+	}
+	for _, seen := range s.Catalog.ofMinor(MinorNumber(v)) {
+		if !s.follows() && seen.Version != v {
+			continue
+		}
+		current := s.Target(seen.Version)
+		if s.Settings.UsesValues {
+			for _, e := range current.Resolver.History() {
+				add(e.Target, e.Since)
+			}
+		}
+		add(current, s.KnownSince(seen.Version, now))
+	}
+	return slices.SortedFunc(maps.Values(byArtifact), time.Time.Compare)
+}

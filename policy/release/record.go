@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Record is a Rollout with all that later decisions need to know about it.
+type Record struct {
+	Rollout
+
+	UID       string
+	CreatedAt time.Time
+	Target    Target
+	// Step means that its policy has several versions, and Wanted that the policy still has its target, apart from the values.
+	Step, Wanted bool
+	// Behind means that it is a catch-up, and Restart that a user has requested it.
+	Behind, Restart bool
+	// Undoes is set for a rollback.
+	Undoes *Undo
+	// First are the paths of the clusters that an earlier rollout has left unfinished.
+	First []string
+
+	// Migrated means that it was planned before rollouts had artifacts.
+	Migrated bool
+	// Total, Failed and UpgradedElsewhere count its clusters.
+	Total, Failed, UpgradedElsewhere int
+	Artifacts                        []policy.ArtifactState
+	// Proven is the version that its first clusters have reached, if that is known.
+	Proven string
+	// PromotedAt is when automatic recovery has verified its release despite deferred clusters.
+	PromotedAt time.Time
+	// StoppedBy is the reason of a halt, a cancellation or a supersession.
+	StoppedBy string
+	Checks    CheckRecord
+}
+
+// Undo names the upgrade that a rollback undoes.
+type Undo struct {
+	Rollout, Upgrade string
+	// Retries is that of the upgrade when it failed.
+	Retries int
+	// To names the previous images.
+	To string
+}
+
+// CheckRecord is what has happened to the checks of a rollout.
+type CheckRecord struct {
+	// Edited means that a Check has changed while the rollout was running.
+	Edited bool
+	// Overridden describes a check that has not passed, and that no user has accepted. OverriddenIn has the Cluster of each
+	// artifact to which that applies.
+	Overridden   string
+	OverriddenIn []string
+	// Caveat describes a failure that a user has accepted.
+	Caveat string
+	// SoakFailures describes the checks that have finally failed during a soak, by the path of their cluster.
+	SoakFailures map[string]string
+}
+
+// Supersedes reports whether the rollout takes the place of another one of its policy.
+func (r *Record) Supersedes(other *Record) bool {
+	if r.isRollback() || other.isRollback() {
+		return false
+	}
+	if !r.Step || !other.Step {
+		return r.Number > other.Number
+	}
+	later := cmp.Or(cmp.Compare(r.Number, other.Number), cmp.Compare(r.Name, other.Name)) > 0 // A restart may get the same number.
+	return later && SameMinor(r.Version, other.Version)
+}
+
+func (r *Record) isRollback() bool { return r.Undoes != nil }
+
+// isAutomatic reports whether the catalog or a catch-up has caused the rollout, rather than a user.
+func (r *Record) isAutomatic() bool { return !r.Restart && (r.Behind || r.Target.hasValues()) }
+
+// wasCancelled is true for nil, since deleting a Rollout cancels it.
+func (r *Record) wasCancelled() bool {
+	return r == nil || r.Phase == policy.PhaseCancelled || r.Deleting
+}
+
+// artifact returns the evidence about an artifact, or the zero value.
+func (r *Record) artifact(name string) policy.ArtifactState {
+	if i := slices.IndexFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name }); i >= 0 {
+		return r.Artifacts[i]
+	}
+	return policy.ArtifactState{}
+}
+
+func (r *Record) hasFailedArtifact() bool {
+	return slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidenceFailed })
+}
+
+// failedItsTrial reports whether an upgrade was the first with its artifact, and has failed that.
+func (r *Record) failedItsTrial(u *Upgrade) bool {
+	a := r.artifact(u.Artifact)
+	return a.Evidence == policy.EvidenceFailed && a.Cluster == u.Path
+}
+
+// Upgrade is a ClusterUpgrade.
+type Upgrade struct {
+	Name, Rollout, RolloutUID string
+	// Cluster and ClusterUID are the ID and the UID of its Workload.
+	Cluster, ClusterUID, Path string
+	// Version is its target, and empty if it has no node group. From are the kubelet versions at planning.
+	Version, Artifact string
+	From              []string
+	// Replaces means that Cluster API replaces the machines, and Declared that the target is committed to Git.
+	Replaces, Declared bool
+	// Ineligible is the reason if the plan omits the cluster.
+	Ineligible                      string
+	Trial, Repair, Skip, TriedAgain bool
+	// Failures counts those of the cluster in earlier rollouts.
+	Retries, Failures int
+	RolledBackBy      string
+
+	Phase policy.ClusterPhase
+	// Summary is Message without advice about a machine.
+	Reason, Message, Summary      string
+	CreatedAt, StartedAt, EndedAt time.Time
+	// Written means that the target may have reached the cluster, and Proven that all its machines were verified.
+	Written, Proven bool
+	// Contradicted means that a source of evidence shows another version.
+	Contradicted bool
+	// LocalFailure is the reason of one that has deferred the cluster.
+	LocalFailure string
+	// GraceUntil is how long the failure of a check may be forgiven, and RetryUntil how long a late machine may still join.
+	GraceUntil, RetryUntil time.Time
+
+	// Details and Checks are costly. The latter returns the results of the checks that observe the cluster after its rollout.
+	Details func() Details
+	Checks  func() []policy.Check
+}
+
+// Details are the changes of an Upgrade.
+type Details struct {
+	// Changes are those of variables and image fields, and Markers those in Git, whose Field is the ID of the marker.
+	Changes, Markers []Change
+	// Ineffective means that its commit was never applied, or was reverted.
+	Ineffective bool
+	// Replaced are the values and machine templates that the cluster had before, and Installed those that it gets.
+	Replaced, Installed []string
+	// Verified are its node groups that have succeeded, as KIND/NAME.
+	Verified []string
+}
+
+// Change is that of one field. An empty Pool stands for all without a change of their own.
+type Change struct{ Field, Pool, From, To string }
+
+func (u *Upgrade) succeeded() bool { return u.Phase == policy.Succeeded }
+
+func (u *Upgrade) failed() bool { return u.Phase == policy.Failed }
+
+// MayBlameArtifact reports whether the upgrade has failed in a way that its version or its image could have caused.
+func (u *Upgrade) MayBlameArtifact() bool {
+	unrelated := u.Reason == policy.ReasonChangedByOther || u.Reason == policy.ReasonMemberUnreachable || policy.IsLocalFailure(u.Reason)
+	return u.failed() && !unrelated
+}

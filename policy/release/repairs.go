@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+	"sync"
+)
+
+// Repairs finds the clusters for which a rollout may be the cure. They go first in their waves, and start despite unhealthy workers.
+type Repairs struct {
+	// Failures counts those of each cluster in the policy's earlier rollouts since its last success, by its ID.
+	Failures map[string]int
+
+	state   *State
+	rollout *Record
+	// undoes reports whether the rollout returns to verified values. replaced returns the images that upgrades to its version have
+	// replaced, by the ID of their cluster.
+	undoes   func() bool
+	replaced func() map[string][]string
+}
+
+// Repairs returns those of a rollout that is being planned.
+func (s *State) Repairs(r *Record) Repairs {
+	return Repairs{
+		Failures: s.earlierFailures(r), state: s, rollout: r,
+		undoes:   sync.OnceValue(func() bool { return s.returnsToVerified(r) }),
+		replaced: sync.OnceValue(func() map[string][]string { return s.replacedImages(r.Version) }),
+	}
+}
+
+// goesFirst reports whether an earlier rollout has left a cluster failed, broken or partially upgraded.
+func (r Repairs) goesFirst(id, path string) bool {
+	broken := slices.ContainsFunc(r.state.Status.Suspensions, func(s Suspension) bool { return s.Cluster == path && s.State == Suspended })
+	return broken || r.Failures[id] > 0 || slices.Contains(r.rollout.First, path)
+}
+
+// Includes reports whether a planned upgrade is a repair: its cluster goes first, or gets an image back that it had before.
+func (r Repairs) Includes(u *Upgrade) bool {
+	if r.goesFirst(u.Cluster, u.Path) {
+		return true
+	}
+	if r.undoes() && r.state.Fleet.Workload(u.Cluster).hasVersion(r.rollout.Version) {
+		return true
+	}
+	replaced := r.replaced()[u.Cluster]
+	return len(replaced) > 0 && slices.ContainsFunc(u.Details().Installed, func(image string) bool { return image != "" && slices.Contains(replaced, image) })
+}
+
+func (s *State) earlierFailures(r *Record) map[string]int {
+	earlier := map[string]*Record{}
+	for _, other := range s.Rollouts {
+		if other.Number < r.Number && other.Planned && !other.isRollback() {
+			earlier[other.UID] = other
+		}
+	}
+	if len(earlier) == 0 {
+		return nil
+	}
+	failures, newest := map[string]int{}, map[string]int64{}
+	for _, u := range s.Fleet.Upgrades() {
+		if own := earlier[u.RolloutUID]; own != nil && own.Number > newest[u.Cluster] {
+			newest[u.Cluster] = own.Number
+			failures[u.Cluster] = own.failuresAfter(u)
+		}
+	}
+	return failures
+}
+
+func (r *Record) failuresAfter(u *Upgrade) int {
+	switch {
+	case u.Skip:
+		return 0
+	case u.RolledBackBy != "", u.failed():
+		return u.Failures + 1
+	case !u.succeeded():
+		return u.Failures
+	case r.failedItsTrial(u): // It has failed its soak.
+		return u.Failures + 1
+	}
+	return 0
+}
+
+// returnsToVerified reports whether a rollout undoes an image: the policy has verified its values, and has rolled out others since.
+func (s *State) returnsToVerified(r *Record) bool {
+	if !r.Target.hasValues() || r.Behind {
+		return false
+	}
+	verified := find(s.Verified(), r.Target)
+	return verified.Version != "" && slices.ContainsFunc(s.Rollouts, func(other *Record) bool {
+		return other.Version == r.Version && other.Target.Fingerprint != r.Target.Fingerprint && !other.CreatedAt.Before(verified.At)
+	})
+}
+
+func (s *State) replacedImages(v string) map[string][]string {
+	replaced := map[string][]string{}
+	for _, u := range s.Fleet.Upgrades() {
+		if u.Version == v && u.Written {
+			replaced[u.Cluster] = append(replaced[u.Cluster], u.Details().Replaced...)
+		}
+	}
+	return replaced
+}

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Standing is the answer to "does this cluster have the release?". Health is no part of it.
+type Standing string
+
+// These are the standings, in order of precedence.
+const (
+	// Lacks means that a spec, a value, a kubelet or a snap is known to differ from the release.
+	Lacks Standing = "Lacks"
+	// Changing means that a machine has no Node yet, or that Cluster API may still replace one.
+	Changing Standing = "Changing"
+	// Unknown means that the inventory cannot confirm the release for some machines, such as those of an unknown snap revision.
+	Unknown Standing = "Unknown"
+	// Has means that every machine is known to run the release, or a later patch.
+	Has Standing = "Has"
+)
+
+// StandingOf compares the node groups of a cluster with a target. hasValues reports whether their specs have its images. That is
+// costly, so it is called only if the versions fit.
+func StandingOf(groups []NodeGroup, t Target, hasValues func() bool) Standing {
+	switch {
+	case slices.ContainsFunc(groups, t.lacksVersion), t.installsSnap() && t.lacksSnap(groups), !hasValues():
+		return Lacks
+	case slices.ContainsFunc(groups, t.isChanging):
+		return Changing
+	case !t.isConfirmed(groups):
+		return Unknown
+	}
+	return Has
+}
+
+// standing is StandingOf for the node groups that the policy upgrades.
+func (s *State) standing(w *Workload, t Target) Standing {
+	return StandingOf(w.Included(s.Settings.Order), t, func() bool { return t.Resolver.Installed(w) })
+}
+
+// IsMetBy reports whether a kubelet has the version of the target, or a later patch.
+func (t Target) IsMetBy(kubelet string) bool { return version.Fits(kubelet, t.Version) }
+
+func (t Target) lacksVersion(g NodeGroup) bool {
+	kubelets := withoutUnreported(g.Kubelets)
+	if !every(kubelets, t.IsMetBy) {
+		return true
+	}
+	if !t.writesVersion() {
+		return false
+	}
+	// A release channel of the provider may have upgraded a hosted control plane.
+	ahead := g.Hosted && every(kubelets, func(kubelet string) bool { return version.Newer(kubelet, t.Version) })
+	hasSpec := ahead || version.SpecFits(g.Version, t.Version)
+	return g.Versionless || !hasSpec
+}
+
+func (t Target) isChanging(g NodeGroup) bool {
+	replacing := t.writesVersion() && g.Outdated > 0
+	return replacing || slices.Contains(g.Kubelets, Unreported)
+}
+
+// isConfirmed is false with refreshedAfter, since the inventory does not record when a machine was refreshed.
+func (t Target) isConfirmed(groups []NodeGroup) bool {
+	for _, g := range groups {
+		hasBuild := every(g.Kubelets, func(kubelet string) bool { return version.KubeletFits(kubelet, t.Version) })
+		hasSnap := !t.installsSnap() || t.runsSnap(g)
+		if !hasBuild || !hasSnap {
+			return false
+		}
+	}
+	return t.Plan.RefreshedAfter.IsZero() && t.Revisions.Unverified(t.Version, groups) == 0
+}

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// State is everything that the decisions about one RolloutPolicy depend on.
+type State struct {
+	// Policy has the settings that Next reads. Decide adds its steps and clusters.
+	Policy   Policy
+	Settings Settings
+	Catalog  Catalog
+	// Rollouts are those of the policy, in any order.
+	Rollouts []*Record
+	// Status is that of the policy. After is that of the policy in follow.after, and nil if there is none.
+	Status Status
+	After  *Status
+	// Followers are the policies that name this one in follow.after.
+	Followers []Follower
+	Fleet     Fleet
+}
+
+// Settings are the fields of a policy that Policy does not have.
+type Settings struct {
+	CreatedAt time.Time
+	// Versions are those that the policy names. It is empty if the policy follows a catalog.
+	Versions []string
+	// UpTo and MaxMinorsBehind limit the minor upgrades of a policy that follows a catalog.
+	UpTo            string
+	MaxMinorsBehind *int
+	// OnlyNewest means that the target is a channel, which installs the newest release of its minor version.
+	OnlyNewest bool
+	// FollowsRevisions means that snap revisions are the values of its releases. UsesValues includes that.
+	FollowsRevisions, UsesValues bool
+	InstallsSnap                 bool
+	Order                        policy.Order
+	// HasCanaries is false for canaries: {none: true}. RollsBack is rollback: Images.
+	HasCanaries, RollsBack bool
+	// Accepted are the releases that a user has exempted from follow.after and follow.minAge, as Target.Name returns them.
+	Accepted []string
+}
+
+// Status is what a policy has stored about its releases.
+type Status struct {
+	// Name is that of the policy.
+	Name string
+	// Number and Rollout identify its newest rollout, which may have been deleted since. HadTarget means that this had the
+	// current target of a policy with one version.
+	Number    int64
+	Rollout   string
+	HadTarget bool
+	Steps     []StepStatus
+
+	Verified, Unverified []Verification
+	Suspensions          []Suspension
+	Evidence             Ledger
+	// Lag returns the recorded lag of a cluster. It is nil if the policy has no records.
+	Lag func(cluster string) Lag
+}
+
+// StepStatus is the state of one minor version.
+type StepStatus struct {
+	Minor int
+	// Rollout is the name of its last rollout, if it has one. Values is the Target.Fingerprint of that.
+	Rollout, Version, Values string
+	Phase                    policy.Phase
+	// Behind is nil until that rollout has a plan.
+	Behind *Behind
+	// Withdrawn is a version that would start if a user accepted it.
+	Withdrawn string
+	Outcome   Outcome
+}
+
+// Follower is a policy that installs what another one has verified.
+type Follower struct {
+	Recovers, HasCanaries bool
+	// Minors are those of its steps.
+	Minors   []int
+	Verified []Verification
+}
+
+// Fleet converts the objects that are too many to convert for each decision. The rules call it only if the result matters.
+type Fleet interface {
+	// Target returns what the policy installs for a version, with the current values of its catalog.
+	Target(version string, minorUpgrade bool) Target
+	// Selected returns the clusters of the policy, and Workloads all of its namespace. Workload returns nil for an unknown ID.
+	Selected() []*Workload
+	Workloads() []*Workload
+	Workload(id string) *Workload
+	// Upgrades returns those of all policies in the namespace.
+	Upgrades() []*Upgrade
+	// Accepts reports whether the distribution of any selected cluster has versions of this form, such as v1.34.2+rke2r1.
+	Accepts(version string) bool
+	// CanRestore reports whether a Rollout can have these images for a cluster as its target.
+	CanRestore(w *Workload, r Restoration) bool
+}
+
+func (s *State) follows() bool { return s.Policy.Following != nil }
+
+// rollout returns the Rollout of the policy with a name, or nil.
+func (s *State) rollout(name string) *Record {
+	for _, r := range s.Rollouts {
+		if r.Name == name {
+			return r
+		}
+	}
+	return nil
+}
+
+// upgradesOf returns the upgrades of a rollout.
+func (s *State) upgradesOf(r *Record) (own []*Upgrade) {
+	for _, u := range s.Fleet.Upgrades() {
+		if u.RolloutUID == r.UID {
+			own = append(own, u)
+		}
+	}
+	return own
+}
+
+// workloadOf returns the cluster of an upgrade, or nil if that was deleted, even if another one has its name now.
+func (s *State) workloadOf(u *Upgrade) *Workload {
+	if w := s.Fleet.Workload(u.Cluster); w != nil && w.UID == u.ClusterUID {
+		return w
+	}
+	return nil
+}
+
+// NextNumber returns the number of the policy's next Rollout.
+func (s *State) NextNumber() int64 {
+	highest := s.Status.Number
+	for _, r := range s.Rollouts {
+		highest = max(highest, r.Number)
+	}
+	return highest + 1
+}

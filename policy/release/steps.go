@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file derives the steps that Next decides about from the State.
+
+// lastOfMinor returns the part of a step's status that describes its last rollout.
+func (s *State) lastOfMinor(minor int) StepStatus {
+	last := lastOfStep(s.Rollouts, minor)
+	newerThanStatus := last != nil && last.Number > s.Status.Number
+	if deleted, found := s.deletedOfMinor(minor); found && !newerThanStatus {
+		return deleted
+	}
+	if last == nil || !last.Wanted || last.Phase == policy.PhaseSuperseded {
+		return StepStatus{Minor: minor}
+	}
+	return StepStatus{
+		Minor: minor, Rollout: last.Name, Version: last.Version, Values: last.Target.Fingerprint,
+		Phase: cmp.Or(last.Phase, policy.PhasePlanning), Behind: s.leftBehind(last),
+	}
+}
+
+// deletedOfMinor finds a rollout that only the status of the policy still has. One that was deleted before its end counts as cancelled.
+func (s *State) deletedOfMinor(minor int) (StepStatus, bool) {
+	for _, stored := range s.Status.Steps {
+		deleted := stored.Rollout != "" && s.rollout(stored.Rollout) == nil
+		wanted := s.follows() || slices.Contains(s.Settings.Versions, stored.Version)
+		if stored.Minor != minor || !deleted || !wanted {
+			continue
+		}
+		if !(Rollout{Phase: stored.Phase}).completed() {
+			stored.Phase = policy.PhaseCancelled
+		}
+		return stored, true
+	}
+	return StepStatus{}, false
+}
+
+// step returns one minor version of a policy with several.
+func (s *State) step(status StepStatus, now time.Time) Step {
+	step := Step{Minor: status.Minor, TakesMinorUpgrades: s.allowsMinorUpgradeTo(status.Minor)}
+	if r := s.rollout(status.Rollout); r != nil {
+		step.Last = s.comparedWithCatalog(r)
+	} else if status.Rollout != "" {
+		step.Last = Rollout{
+			Name: status.Rollout, Version: status.Version, Phase: status.Phase, NewValues: status.Values != s.Target(status.Version).Fingerprint,
+		}
+	}
+	if step.Last.completed() && !step.Last.NewValues { // New values report their own gaps.
+		_, step.Last.MissingValues = s.MissingValues(status.Version)
+	}
+	if !s.follows() {
+		step.Named = s.namedVersion(status.Minor)
+		return step
+	}
+	published := s.published(status.Minor)
+	step.Unpublished = len(published) == 0
+	step.Releases = s.candidateReleases(published, step.Last, status.Values, now)
+	step.Withdrawn = s.withdrawnRelease(status, step.Last)
+	step.Unfinished = s.unfinishedReleases(published, now)
+	return step
+}
+
+// comparedWithCatalog returns the state of a rollout with what the catalog has for it now.
+func (s *State) comparedWithCatalog(r *Record) Rollout {
+	state := r.Rollout
+	state.NewValues = s.ValuesChanged(r.Target)
+	recalled := state.NewValues && !s.retains(r.Target)
+	state.Offered = !recalled && s.Block(r.Target) == "" && s.Hold(r) == nil
+	return state
+}
+
+// namedVersion returns the entry of target.versions for a minor version.
+func (s *State) namedVersion(minor int) Offer {
+	v := s.Settings.Versions[slices.IndexFunc(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor })]
+	if waiting := s.WhyWithheld(v); waiting.Reason != "" && s.Needs(v) {
+		return Offer{Version: v, Waiting: waiting}
+	}
+	return Offer{Version: v}
+}
+
+// withdrawnRelease returns a release that a step would start, also for clusters that are behind, if a user accepted it.
+func (s *State) withdrawnRelease(status StepStatus, last Rollout) Offer {
+	v, why := s.newestUnblocked(status.Minor, status.Version)
+	leftBehind := last.completed() && status.Behind != nil && len(status.Behind.Paths) > 0
+	if v == "" && leftBehind && !s.Catalog.blocks(status.Version) {
+		if hold := s.whyNotOffered(s.rollout(status.Rollout).Target); hold.Reason == policy.ReasonVersionWithdrawn {
+			return Offer{Version: status.Version, Waiting: pausing(hold)}
+		}
+	}
+	if why == "" {
+		return Offer{}
+	}
+	return Offer{Version: v, Waiting: policy.Waiting{Reason: policy.ReasonVersionWithdrawn, Message: why}}
+}
+
+// onlyStep returns the step of a policy with one version, and its rollout if that has the current target and still exists.
+func (s *State) onlyStep() (step Step, current *Record, withheld policy.Waiting) {
+	v, newest := s.Settings.Versions[0], s.newest()
+	running, why := newest != nil && newest.Running, s.WhyWithheld(v)
+	if !running && why.Reason != "" { // An unfinished rollout reports its own waits.
+		if why.Reason == policy.ReasonValueMissing || s.Needs(v) {
+			withheld = why
+		}
+	}
+	step = Step{Named: Offer{Version: v, Waiting: withheld}}
+	switch {
+	case newest != nil && newest.Number >= s.Status.Number && newest.Wanted:
+		current = newest
+		step.Last = s.comparedWithCatalog(newest)
+		step.Named.Waiting = why
+	case s.Status.HadTarget: // Deleting a Rollout cancels it.
+		step.Last = Rollout{Name: s.Status.Rollout, Version: v, Phase: policy.PhaseCancelled}
+	default:
+		step.TargetEdited = running
+	}
+	return step, current, withheld
+}
+
+// newest returns the newest rollout of the policy, or nil.
+func (s *State) newest() (newest *Record) {
+	for _, r := range s.Rollouts {
+		if r.isRollback() {
+			continue
+		}
+		if newest == nil || r.Number > newest.Number {
+			newest = r
+		}
+	}
+	return newest
+}
+
+// inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such, and would miss its next step.
+func (s *State) inventoryLags(now time.Time) bool {
+	const longest = 5 * time.Minute
+	upgrades := s.Fleet.Upgrades()
+	recent, started := map[string]string{}, lastStarts(upgrades)
+	for _, u := range upgrades {
+		if !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest || started[u.Cluster].After(u.StartedAt) {
+			continue
+		}
+		if slices.ContainsFunc(s.Rollouts, func(r *Record) bool { return r.UID == u.RolloutUID && !r.Running }) {
+			recent[u.Cluster] = max(recent[u.Cluster], u.Version)
+		}
+	}
+	for id, want := range recent {
+		older := func(g NodeGroup) bool {
+			return slices.ContainsFunc(g.Kubelets, func(kubelet string) bool { return version.Newer(want, kubelet) })
+		}
+		if w := s.Fleet.Workload(id); w != nil && slices.ContainsFunc(w.Included(s.Settings.Order), older) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// This file compares the values of a rollout with those that its catalog has now, and with those that it retains.
+
+// retained returns the replaced values of a target's version, the newest first. Only a policy that follows the catalog uses them.
+// They expire when the catalog is next reconciled, so that all readers agree without a clock.
+func (s *State) retained(t Target) (all []Edition) {
+	if !s.Catalog.Exists || !s.follows() {
+		return nil
+	}
+	for _, e := range slices.Backward(t.Resolver.History()) {
+		if !e.ReplacedAt.IsZero() {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+func indexOfValues(editions []Edition, fingerprint string) int {
+	return slices.IndexFunc(editions, func(e Edition) bool { return e.Target.Fingerprint == fingerprint })
+}
+
+func (s *State) retains(t Target) bool { return indexOfValues(s.retained(t), t.Fingerprint) >= 0 }
+
+// inputFor returns the planner's input for a new rollout. An invalid policy has no candidates.
+func (s *State) inputFor(t Target) plan.Input {
+	in, _ := s.Input(s.newRecord(t))
+	return in
+}
+
+// newRecord returns a rollout that does not exist.
+func (s *State) newRecord(t Target) *Record {
+	return &Record{Rollout: Rollout{Version: t.Version}, Target: t, Step: !s.Policy.OneVersion}
+}
+
+// Needs reports whether an eligible cluster of the policy lacks a version or its current values.
+func (s *State) Needs(v string) bool { return s.inputFor(s.Target(v)).HasWork() }
+
+// MissingValues returns the names of the values that a version lacks for the clusters of the policy, and the resulting wait.
+func (s *State) MissingValues(v string) ([]string, policy.Waiting) {
+	if !s.Settings.UsesValues {
+		return nil, policy.Waiting{}
+	}
+	return s.inputFor(s.Target(v)).MissingValues()
+}
+
+// ValuesChanged reports whether the catalog now gives a cluster of the policy other values than the target of a rollout does. Entries
+// for other clusters do not count, so that they start no cancelled rollout again.
+func (s *State) ValuesChanged(last Target) bool {
+	current := last.Resolver.Current()
+	if current.Fingerprint == last.Fingerprint {
+		return false
+	}
+	return slices.ContainsFunc(s.inputFor(s.Target(last.Version)).Candidates, func(c plan.Candidate) bool {
+		w := s.Fleet.Workload(c.ID)
+		if current.Revisions != nil {
+			return last.artifact(w) != current.artifact(w)
+		}
+		return last.Resolver.Changes(w) != current.Resolver.Changes(w)
+	})
+}
+
+// ValuesRecalled reports whether the catalog has replaced the values of a rollout, and does not retain them.
+func (s *State) ValuesRecalled(last Target) bool { return !s.retains(last) && s.ValuesChanged(last) }
+
+// RestartTarget returns the target with which a rollout is restarted. A restart neither installs recalled values nor lets new ones
+// skip minAge and after. It adopts changes for other clusters, which is how a user accepts those for the policies that follow this one.
+func (s *State) RestartTarget(last Target) (target Target, allowed bool) {
+	if s.ValuesChanged(last) {
+		return last, s.retains(last)
+	}
+	current := last.Resolver.Current()
+	if s.After != nil && !isAmong(s.After.Verified, current) {
+		return last, true
+	}
+	return current, true
+}
+
+// hasLaterImage returns a function that reports whether a cluster has values that were published after those of a target, as a new
+// cluster does. Only publishing an earlier image again installs it.
+func (s *State) hasLaterImage(own Target) func(plan.Candidate) bool {
+	later := s.laterReleases(own)
+	if len(later) == 0 || own.Revisions != nil {
+		return func(plan.Candidate) bool { return false }
+	}
+	return func(c plan.Candidate) bool {
+		w := s.Fleet.Workload(c.ID)
+		if c.AtTarget || !w.hasVersion(own.Version) {
+			return false
+		}
+		text := w.ImageText() // Searching it is much faster than Installed.
+		mentioned := func(pair string) bool {
+			_, value, _ := strings.Cut(pair, "=")
+			return strings.Contains(text, value) && !slices.Contains(own.Pairs, pair)
+		}
+		has := func(t Target) bool { return slices.ContainsFunc(t.Pairs, mentioned) && t.Resolver.Installed(w) }
+		return slices.ContainsFunc(later, has) && !own.Resolver.Installed(w)
+	}
+}
+
+// laterReleases returns the unblocked releases of a target's version that have replaced its retained values.
+func (s *State) laterReleases(own Target) []Target {
+	retained := s.retained(own)
+	at := indexOfValues(retained, own.Fingerprint)
+	if at < 0 {
+		return nil
+	}
+	later := []Target{own.Resolver.Current()}
+	if later[0].Fingerprint == own.Fingerprint {
+		return nil
+	}
+	for _, e := range retained[:at] {
+		later = append(later, e.Target)
+	}
+	return slices.DeleteFunc(later, func(t Target) bool { return s.Catalog.blockedValue(t.Version, t.Pairs) != "" })
+}
