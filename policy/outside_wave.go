@@ -4,6 +4,7 @@
 package policy
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 )
@@ -12,6 +13,9 @@ import (
 func (c *Cluster) urgent(now time.Time) bool {
 	return c.Urgent != nil && (now.Before(c.Urgent.Until) || c.InFlight())
 }
+
+// Covers reports whether the action applies to an upgrade with a start, or else to one that starts now.
+func (u *Urgent) Covers(startedAt, now time.Time) bool { return cmp.Or(startedAt, now).Before(u.Until) }
 
 // startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, unfinished trials,
 // clusters in a rare window, and retried clusters of a halted rollout. Limits, approvals, health and all other per-cluster

@@ -28,14 +28,14 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 	u := &release.Upgrade{
 		Name: cu.Name, Rollout: spec.Rollout.Name, RolloutUID: string(spec.Rollout.UID),
 		Cluster: spec.WorkloadCluster.Name, ClusterUID: string(spec.WorkloadCluster.UID), Path: cu.Path(),
-		Artifact: spec.Artifact, From: spec.From, Replaces: Traits(cu).WritesVersion, Declared: spec.Repository != nil,
+		Artifact: spec.Artifact, From: spec.From, WritesVersion: Traits(cu).WritesVersion, Declared: spec.Repository != nil,
 		Ineligible: value(spec.Ineligible).Reason, Trial: spec.Trial, Repair: spec.Repair, Skip: spec.Skip, TriedAgain: cu.TriedAgain(),
-		Retries: int(spec.Retries), Failures: int(spec.Failures), RolledBackBy: spec.RolledBackBy,
+		LeftOut: cu.LeftOut(), Retries: int(spec.Retries), Failures: int(spec.Failures), RolledBackBy: spec.RolledBackBy,
 
 		Phase: policy.ClusterPhase(status.Phase), Reason: status.Reason, Message: status.Message, Summary: failureSummary(status),
 		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
 		Written: write.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
-		LocalFailure: value(status.LocalFailure).Reason, GraceUntil: graceOfUpgrade(cu),
+		LocalFailure: value(status.LocalFailure).Reason, GraceUntil: graceOfUpgrade(cu), Settled: status.Settled,
 
 		Details: func() release.Details { return detailsOf(cu) },
 		Checks:  func() []policy.Check { return c.observedResults(cu) },
@@ -60,7 +60,7 @@ func failureSummary(s *fleetv1.ClusterUpgradeStatus) string {
 func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 	if commit := cu.Status.Commit; commit != nil {
 		d.Ineffective = commit.AppliedAt == nil || commit.RevertedAt != nil
-		d.Replaced = slices.Clone(commit.PreviousValues)
+		d.Previous = slices.Clone(commit.PreviousValues)
 		for _, m := range commit.Markers {
 			d.Markers = append(d.Markers, release.Change{Field: m.ID, From: m.From, To: m.To})
 		}
@@ -69,11 +69,11 @@ func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 	d.Installed = slices.AppendSeq([]string{templates.ControlPlane}, maps.Values(value(cu.Spec.Repository).Values))
 	for _, change := range cu.Spec.Variables {
 		d.Changes = append(d.Changes, release.Change{Field: change.Field(), Pool: change.Pool, From: change.From, To: change.To})
-		d.Replaced = append(d.Replaced, change.From)
+		d.Previous = append(d.Previous, change.From)
 		d.Installed = append(d.Installed, change.To)
 	}
 	for _, o := range cu.Spec.Owners {
-		d.Replaced = append(d.Replaced, o.PreviousTemplate)
+		d.Previous = append(d.Previous, o.PreviousTemplate)
 		d.Installed = append(d.Installed, templates.ForPool(o.Name))
 	}
 	for i := range cu.Status.Owners {

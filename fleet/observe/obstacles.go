@@ -61,5 +61,5 @@ func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *f
 // Bypasses reports whether an UpgradeNow action lifts a restriction. It does not expire once the upgrade has started.
 func Bypasses(cu *fleetv1.ClusterUpgrade, b fleetv1.Bypass, now time.Time) bool {
 	u := cu.Spec.Urgent
-	return u != nil && slices.Contains(u.Bypass, b) && cmp.Or(fleetv1.Instant(cu.Status.StartedAt), now).Before(u.Until.Time)
+	return u != nil && slices.Contains(u.Bypass, b) && urgent(u).Covers(fleetv1.Instant(cu.Status.StartedAt), now)
 }

@@ -26,12 +26,6 @@ func mayRecover(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
 	return p.RecoversAutomatically() && !p.Spec.Paused && ro != nil && ro.Status.Plan != nil && ro.Status.EndedAt == nil && ro.DeletionTimestamp.IsZero()
 }
 
-// isBlocked reports whether the catalog blocks the target of the Rollout.
-func (h Hub) isBlocked() bool {
-	state, r := h.release(Inventory{})
-	return state.Block(r.Target) != ""
-}
-
 // HasRetryLeft reports whether a cluster has failed by a timeout, and the hub has not used its one retry.
 func HasRetryLeft(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) bool {
 	return p.RecoversAutomatically() && cu.Status.Phase == fleetv1.UpgradeFailed && new(clusterOf(cu, 0)).HasRetryLeft()
@@ -45,23 +39,6 @@ func RetryExpectedBy(p *fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) time.
 	return fleetv1.Instant(cu.Status.EndedAt).Add(policy.RetryPatience)
 }
 
-// timedOut returns the clusters with a retry left. There are none if anything else keeps the Rollout halted.
-func (h Hub) timedOut() (all []*fleetv1.ClusterUpgrade) {
-	s := &h.Rollout.Status
-	halted := s.Phase == fleetv1.RolloutHalted
-	if s.Failed == 0 || h.isBlocked() || halted && !policy.ReasonIs(value(s.Waiting).Reason, policy.EndsByRetry) {
-		return nil
-	}
-	for _, cu := range OwnUpgrades(h) {
-		if HasRetryLeft(h.Policy, cu) {
-			all = append(all, cu)
-		} else if halted && cu.Status.Phase == fleetv1.UpgradeFailed && !cu.TriedAgain() && !cu.LeftOut() {
-			return nil
-		}
-	}
-	return all
-}
-
 // DueRetry returns the action with which the hub retries a cluster now, or nil. It returns one again that a crash has interrupted.
 func (h Hub) DueRetry() *fleetv1.RolloutAction {
 	if !mayRecover(h.Policy, h.Rollout) || h.Superseded {
@@ -73,9 +50,13 @@ func (h Hub) DueRetry() *fleetv1.RolloutAction {
 			return retryOf(cu)
 		}
 	}
-	for _, cu := range h.timedOut() {
-		if cu.Status.Settled && h.isHealthy(cu) {
-			return retryOf(cu)
+	if h.Rollout.Status.Failed > 0 {
+		state, r := h.release(h.inventory())
+		upgrades := ByName(OwnUpgrades(h))
+		for _, u := range state.TimedOut(r) {
+			if cu := upgrades[u.Name]; u.Settled && h.isHealthy(cu) {
+				return retryOf(cu)
+			}
 		}
 	}
 	return h.dueClassRetry()
@@ -101,21 +82,7 @@ func (h Hub) AwaitRecovery(w *policy.Waiting, now time.Time) *policy.Waiting {
 		return w
 	}
 	state, r := h.release(h.inventory())
-	if undone := state.AwaitNextImage(r, w.Reason, now); undone != nil {
-		return undone
-	}
-	next := *w
-	next.NeedsPerson, next.Until = false, time.Time{}
-	if h.Rollout.Status.Phase == fleetv1.RolloutHalted || w.Reason == policy.ReasonCanaryFailed {
-		for _, cu := range h.timedOut() {
-			next.Until = policy.Earlier(next.Until, RetryExpectedBy(h.Policy, cu))
-		}
-		next.Message += "; the hub retries a cluster once if it becomes healthy"
-	}
-	if now.Before(next.Until) {
-		return &next
-	}
-	return w
+	return state.AwaitRecovery(r, w, now)
 }
 
 func findRecovery(s *fleetv1.RolloutStatus, name string) *fleetv1.RecordedAction {

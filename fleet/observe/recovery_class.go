@@ -45,16 +45,15 @@ func (h Hub) dueClassRetry() *fleetv1.RolloutAction {
 }
 
 func (h Hub) hasCorrectedClass(cu *fleetv1.ClusterUpgrade) bool {
-	s := &cu.Status
-	timedOut := s.FailedTemplates != "" && s.Reason == policy.ReasonProgressDeadlineExceeded && s.Settled
-	if !timedOut || cu.Spec.Skip || cu.Spec.RolledBackBy != "" || h.isBlocked() {
+	if cu.Status.FailedTemplates == "" {
 		return false
 	}
-	wc := ByName(h.WorkloadClusters)[cu.Spec.WorkloadCluster.Name]
-	if wc == nil || wc.Status.ClaimedBy != "" || fleetv1.Instant(wc.Status.ObservedTime).Before(fleetv1.Instant(s.EndedAt)) {
+	c := h.series(h.inventory()).convert()
+	if !c.state.MayRetryWithOtherTemplates(c.record(h.Rollout), c.upgrade(cu)) {
 		return false
 	}
+	wc := c.clusters()[cu.Spec.WorkloadCluster.Name]
 	// Another value or class in the Cluster is a decision of its owner, which a retry would overwrite.
 	keepsTarget := hasVariables(wc, cu.Spec.ClusterAPI) && hasTemplates(wc, Target(fleetv1.Target{ClusterAPI: cu.Spec.ClusterAPI}))
-	return keepsTarget && TemplatesID(&wc.Status) != s.FailedTemplates
+	return keepsTarget && TemplatesID(&wc.Status) != cu.Status.FailedTemplates
 }

@@ -112,11 +112,11 @@ type Upgrade struct {
 	// Version is its target, and empty if it has no node group. From are the kubelet versions at planning.
 	Version, Artifact string
 	From              []string
-	// Replaces means that Cluster API replaces the machines, and Declared that the target is committed to Git.
-	Replaces, Declared bool
+	// WritesVersion means that Cluster API replaces the machines, and Declared that the target is committed to Git.
+	WritesVersion, Declared bool
 	// Ineligible is the reason if the plan omits the cluster.
-	Ineligible                      string
-	Trial, Repair, Skip, TriedAgain bool
+	Ineligible                               string
+	Trial, Repair, Skip, TriedAgain, LeftOut bool
 	// Failures counts those of the cluster in earlier rollouts.
 	Retries, Failures int
 	RolledBackBy      string
@@ -127,6 +127,8 @@ type Upgrade struct {
 	CreatedAt, StartedAt, EndedAt time.Time
 	// Written means that the target may have reached the cluster, and Proven that all its machines were verified.
 	Written, Proven bool
+	// Settled means that its cleanup has ended.
+	Settled bool
 	// Contradicted means that a source of evidence shows another version.
 	Contradicted bool
 	// LocalFailure is the reason of one that has deferred the cluster.
@@ -145,8 +147,8 @@ type Details struct {
 	Changes, Markers []Change
 	// Ineffective means that its commit was never applied, or was reverted.
 	Ineffective bool
-	// Replaced are the values and machine templates that the cluster had before, and Installed those that it gets.
-	Replaced, Installed []string
+	// Previous are the values and machine templates that the cluster had before, and Installed those that it gets.
+	Previous, Installed []string
 	// Verified are its node groups that have succeeded, as KIND/NAME.
 	Verified []string
 }

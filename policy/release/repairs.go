@@ -97,7 +97,7 @@ func (s *State) replacedImages(v string) map[string][]string {
 	replaced := map[string][]string{}
 	for _, u := range s.Fleet.Upgrades() {
 		if u.Version == v && u.Written {
-			replaced[u.Cluster] = append(replaced[u.Cluster], u.Details().Replaced...)
+			replaced[u.Cluster] = append(replaced[u.Cluster], u.Details().Previous...)
 		}
 	}
 	return replaced

@@ -67,7 +67,7 @@ func (s *State) ReviewStaging(now time.Time) (result Staging) {
 
 // awaitsDrain reports whether a cluster has new machines, and is deferred because an old one cannot be drained.
 func (u *Upgrade) awaitsDrain() bool {
-	return u.Replaces && !u.Skip && u.LocalFailure == policy.ReasonDrainBlocked
+	return u.WritesVersion && !u.Skip && u.LocalFailure == policy.ReasonDrainBlocked
 }
 
 // lastInstalled returns the upgrade with which the policy has last changed or checked each existing cluster, sorted by name.

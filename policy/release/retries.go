@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// With automatic recovery, a cluster that has timed out gets one retry, and one more for each correction of its ClusterClass.
+
+// TimedOut returns the upgrades of a rollout with a retry left. There are none if anything else keeps it halted.
+func (s *State) TimedOut(r *Record) (all []*Upgrade) {
+	halted := r.Phase == policy.PhaseHalted
+	haltedOtherwise := halted && !policy.ReasonIs(r.Reason, policy.EndsByRetry)
+	if r.Failed == 0 || haltedOtherwise || s.Block(r.Target) != "" {
+		return nil
+	}
+	for _, u := range s.upgradesOf(r) {
+		switch {
+		case !u.RetryUntil.IsZero():
+			all = append(all, u)
+		case halted && u.failed() && !u.TriedAgain && !u.LeftOut:
+			return nil
+		}
+	}
+	return all
+}
+
+// AwaitRecovery returns a wait that requires action as one that does not yet, if a rollback or a retry is expected to end it.
+func (s *State) AwaitRecovery(r *Record, w *policy.Waiting, now time.Time) *policy.Waiting {
+	if undone := s.AwaitNextImage(r, w.Reason, now); undone != nil {
+		return undone
+	}
+	if r.Phase != policy.PhaseHalted && w.Reason != policy.ReasonCanaryFailed {
+		return w
+	}
+	var until time.Time
+	for _, u := range s.TimedOut(r) {
+		until = policy.Earlier(until, u.EndedAt.Add(policy.RetryPatience))
+	}
+	if !now.Before(until) {
+		return w
+	}
+	next := *w
+	next.NeedsPerson = false
+	next.Until = until
+	next.Message += "; the hub retries a cluster once if it becomes healthy"
+	return &next
+}
+
+// MayRetryWithOtherTemplates reports whether an upgrade has timed out and is cleaned up, and the inventory shows its cluster since
+// then. It is retried if that has other machine templates now.
+func (s *State) MayRetryWithOtherTemplates(r *Record, u *Upgrade) bool {
+	timedOut := u.Reason == policy.ReasonProgressDeadlineExceeded && u.Settled
+	if !timedOut || u.Skip || u.RolledBackBy != "" || s.Block(r.Target) != "" {
+		return false
+	}
+	w := s.Fleet.Workload(u.Cluster)
+	return w != nil && !w.Claimed && !w.ObservedAt.Before(u.EndedAt)
+}
