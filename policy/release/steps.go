@@ -41,6 +41,7 @@ func (s *State) deletedOfMinor(minor int) (StepStatus, bool) {
 		if !(Rollout{Phase: stored.Phase}).completed() {
 			stored.Phase = policy.PhaseCancelled
 		}
+		stored.Behind = nil // Only a rollout that exists can be caught up with.
 		return stored, true
 	}
 	return StepStatus{}, false

@@ -54,8 +54,12 @@ func TestAStepContinuesFromItsLastRollout(t *testing.T) {
 		}
 	}
 	scenarios{
-		"it was deleted while it ran":         {deleted(policy.PhaseProgressing), "StepCancelled"},
-		"it was deleted after its success":    {deleted(policy.PhaseSucceeded), "NoNewerVersion"},
+		"it was deleted while it ran":      {deleted(policy.PhaseProgressing), "StepCancelled"},
+		"it was deleted after its success": {deleted(policy.PhaseSucceeded), "NoNewerVersion"},
+		"it had left a cluster behind": {func(f *fixture) {
+			deleted(policy.PhaseSucceeded)(f)
+			f.Status.Steps[0].Behind = &release.Behind{Paths: []string{"eu-1"}}
+		}, "NoNewerVersion"},
 		"the policy no longer has its target": {func(f *fixture) { f.succeed(v8, "eu-x").Wanted = false }, "start v1.33.8@eu-b"},
 		"the next release is withdrawn":       {(*fixture).withdrawNewest, "v1.33.8 VersionWithdrawn"},
 		"a block skips that release": {func(f *fixture) {
