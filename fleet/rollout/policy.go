@@ -147,6 +147,9 @@ func (r *PolicyReconciler) report(ctx context.Context, s observe.Series, d obser
 		d.Next.Problem = cmp.Or(d.Next.Problem, policy.Waiting{Reason: policy.ReasonCalendarInvalid, Message: message})
 	}
 	_, err = objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.Policy(s, d, now))
+	if lacksRollout(p, d) && d.Withheld.Reason == "" { // It was deleted, and waits for a restart.
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
 	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(d.Next.Recheck, now))}, client.IgnoreNotFound(err)
 }
 
