@@ -6,6 +6,7 @@ package observe
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -81,7 +82,8 @@ func Wants(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) bool {
 
 // sameExceptValues reports whether two resolved targets differ at most in their values.
 func sameExceptValues(a, b fleetv1.Target) bool {
-	return equality.Semantic.DeepEqual(a.WithValues(nil), b.WithValues(nil))
+	a, b = a.WithValues(nil), b.WithValues(nil)
+	return reflect.DeepEqual(a, b) || equality.Semantic.DeepEqual(a, b) // The first is much faster, and each conversion of a Rollout asks.
 }
 
 // Fingerprint identifies the values of a Rollout's target in the status of its policy. It is empty if there are none.
