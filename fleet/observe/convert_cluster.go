@@ -37,7 +37,7 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.Ready = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
 	w.Claimed = wc.Status.ClaimedBy != ""
-	w.Scaling = isScaling(wc)
+	w.Held = len(wc.Status.Holds) > 0
 	w.Unchecked = unchecked(wc, c.series.Policy.Spec.Checks)
 	w.Images = func() []release.Image { return imagesOf(wc) }
 	w.ImageText = func() string { return imageText(wc) }
@@ -114,11 +114,6 @@ func lacksMachines(o fleetv1.OwnerStatus) bool {
 // by architecture.
 func reportsNoVersions(o fleetv1.OwnerStatus) bool {
 	return o.Kind == capi.MachinePoolKind && len(o.ByArchitecture) == 0 && len(o.ByKubelet) == 1 && o.ByKubelet[0].Name == unknown
-}
-
-func isScaling(wc *fleetv1.WorkloadCluster) bool {
-	lacks := slices.ContainsFunc(wc.Status.Pools, lacksMachines)
-	return lacks || value(meta.FindStatusCondition(wc.Status.Conditions, fleetv1.StableCondition)).Reason == fleetv1.ScalingReason
 }
 
 // unchecked reports whether a cluster has not passed the checks after its last upgrade, and a policy has such checks.

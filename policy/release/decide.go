@@ -5,7 +5,6 @@ package release
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -172,38 +171,12 @@ func (r *Record) leavesUnfinished(u *Upgrade) bool {
 
 // preview implements Policy.Preview.
 func (s *State) preview(proposal Proposal) Preview {
-	r := s.proposed(&proposal).Record
-	in, _ := s.Input(r) // An invalid policy has no candidates.
+	in := s.draftInput(*s.proposed(&proposal).Record)
 	planned, err := plan.Make(in)
-	if s.changesNothing(r, planned) {
-		return Preview{Ineligible: planned.Ineligible}
-	}
 	return Preview{
 		Upgrades:    planned.Patch + planned.Minor,
 		AtTarget:    len(planned.AtTarget) > 0 && planned.CheckUseful() == nil,
 		Unplannable: err != nil && len(in.Candidates) > 0,
 		Ineligible:  planned.Ineligible,
 	}
-}
-
-// changesNothing reports whether the plan of a proposed rollout would change no machine. Outside a catch-up, that is known only in
-// place, and a cluster may also be planned to repeat its checks.
-func (s *State) changesNothing(r *Record, p plan.Plan) bool {
-	var planned []*Workload
-	for _, wave := range p.Waves {
-		for _, c := range wave.Clusters {
-			planned = append(planned, s.Fleet.Workload(c.ID))
-		}
-	}
-	if !r.Behind {
-		contradicted := contradictions(s.Fleet.Upgrades(), r.Version)
-		onlyScales := func(w *Workload) bool { return w.Scaling && !contradicted[w.ID] && !w.Unchecked }
-		if !r.Target.installsSnap() || len(planned) == 0 || !every(planned, onlyScales) {
-			return false
-		}
-	}
-	// A plan also has the clusters that are merely unhealthy, paused or scaling, since those cannot be verified to be at the target.
-	return !slices.ContainsFunc(s.withVerifiedPools(planned, r.Version), func(w *Workload) bool {
-		return !r.Target.Plan.RefreshedAfter.IsZero() || s.standing(w, r.Target) == Lacks
-	})
 }

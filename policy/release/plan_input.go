@@ -6,7 +6,6 @@ package release
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -35,20 +34,26 @@ func (s *State) Input(r *Record) (plan.Input, error) {
 
 // Candidates returns the planner's input for all of some clusters. The upgrades show where the inventory may lag behind a change.
 func (s *State) Candidates(t Target, clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
+	return (&Record{Target: t}).candidates(clusters, upgrades)
+}
+
+func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
+	t := r.Target
 	in, err := t.Resolver.Input(clusters)
 	if err != nil {
 		return in, err
 	}
-	started, contradicted := lastStarts(upgrades), contradictions(upgrades, t.Version)
+	started, contradicted := lastStarted(upgrades), contradictions(upgrades, t.Version)
 	for i, w := range clusters {
 		c := &in.Candidates[i]
 		if !c.Known {
 			continue
 		}
-		at, hasStarted := started[w.ID]
-		outdated := hasStarted && !w.ObservedAt.After(at)
-		c.Carried = t.carried(w.Included(in.Order))
-		c.AtTarget = !outdated && t.isVerifiedIn(w, c, in.Order)
+		last, groups := started[w.ID], w.Included(in.Order)
+		outdated := last != nil && !w.ObservedAt.After(last.StartedAt)
+		c.Carried = t.carried(groups)
+		needless := r.draft && c.Unsupported == "" && !r.isNeededBy(w, c, groups, last)
+		c.AtTarget = !outdated && (needless || t.isVerifiedIn(w, c, in.Order))
 		if c.AtTarget {
 			c.Kubelets = kubeletsByArchitecture(c)
 		}
@@ -84,12 +89,15 @@ func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
 	return kubelets
 }
 
-// lastStarts returns when an upgrade was last started, by the ID of its cluster.
-func lastStarts(upgrades []*Upgrade) map[string]time.Time {
-	all := map[string]time.Time{}
+// lastStarted returns the upgrade that was last started in each cluster, by the ID of that.
+func lastStarted(upgrades []*Upgrade) map[string]*Upgrade {
+	all := map[string]*Upgrade{}
 	for _, u := range upgrades {
-		if !u.StartedAt.IsZero() {
-			all[u.Cluster] = policy.Later(all[u.Cluster], u.StartedAt)
+		if u.StartedAt.IsZero() {
+			continue
+		}
+		if other := all[u.Cluster]; other == nil || u.StartedAt.After(other.StartedAt) {
+			all[u.Cluster] = u
 		}
 	}
 	return all
@@ -108,7 +116,7 @@ func contradictions(upgrades []*Upgrade, v string) map[string]bool {
 
 // StepInput is Candidates for a rollout. For a step, it includes only the clusters that run its minor version or are upgraded to it.
 func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
-	in, err := s.Candidates(r.Target, clusters, upgrades)
+	in, err := r.candidates(clusters, upgrades)
 	if err != nil || !r.Step {
 		return in, err
 	}

@@ -39,6 +39,9 @@ type Record struct {
 	// StoppedBy is the reason of a halt, a cancellation or a supersession.
 	StoppedBy string
 	Checks    CheckRecord
+
+	// draft means that it does not exist, and is planned only to find out whether any cluster needs it.
+	draft bool
 }
 
 // Undo names the upgrade that a rollback undoes.

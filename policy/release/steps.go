@@ -145,9 +145,11 @@ func (s *State) newest() (newest *Record) {
 func (s *State) inventoryLags(now time.Time) bool {
 	const longest = 5 * time.Minute
 	upgrades := s.Fleet.Upgrades()
-	recent, started := map[string]string{}, lastStarts(upgrades)
+	recent, started := map[string]string{}, lastStarted(upgrades)
 	for _, u := range upgrades {
-		if !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest || started[u.Cluster].After(u.StartedAt) {
+		last := started[u.Cluster]
+		followed := last != nil && last.StartedAt.After(u.StartedAt)
+		if !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest || followed {
 			continue
 		}
 		if slices.ContainsFunc(s.Rollouts, func(r *Record) bool { return r.UID == u.RolloutUID && !r.Running }) {

@@ -33,19 +33,10 @@ func indexOfValues(editions []Edition, fingerprint string) int {
 
 func (s *State) retains(t Target) bool { return indexOfValues(s.retained(t), t.Fingerprint) >= 0 }
 
-// inputFor returns the planner's input for a new rollout. An invalid policy has no candidates.
-func (s *State) inputFor(t Target) plan.Input {
-	in, _ := s.Input(s.newRecord(t))
-	return in
-}
-
 // newRecord returns a rollout that does not exist.
 func (s *State) newRecord(t Target) *Record {
 	return &Record{Rollout: Rollout{Version: t.Version}, Target: t, Step: !s.Policy.OneVersion}
 }
-
-// Needs reports whether an eligible cluster of the policy lacks a version or its current values.
-func (s *State) Needs(v string) bool { return s.inputFor(s.Target(v)).HasWork() }
 
 // MissingValues returns the names of the values that a version lacks for the clusters of the policy, and the resulting wait.
 func (s *State) MissingValues(v string) ([]string, policy.Waiting) {

@@ -32,7 +32,9 @@ type Workload struct {
 	Health      policy.Health
 	HealthSince time.Time
 	// Claimed means that an upgrade is in progress, and Unchecked that the policy's checks have not passed after the last one.
-	Claimed, Scaling, Unchecked bool
+	Claimed, Unchecked bool
+	// Held means that an upgrade has left a hold on one of its pools.
+	Held bool
 
 	// Images returns the current values of its variables, or without a ClusterClass those of its image fields. ImageText returns all text
 	// in which the inventory can show a value. Both are costly.
