@@ -142,8 +142,7 @@ func candidate(w *release.Workload, wc *fleetv1.WorkloadCluster, t plan.Target) 
 	}
 	cp := wc.Status.ControlPlane
 	c.ControlPlaneReplicas = int(cp.Replicas)
-	c.ControlPlaneVersions = release.Versions(w.Included(policy.ControlPlaneOnly), t)
-	c.WorkerVersions = release.Versions(w.Included(policy.WorkersOnly), t)
+	c.ControlPlaneVersions, c.WorkerVersions = w.VersionsFor(t)
 	if t.Traits().KeepsArchitecture {
 		c.Architectures = w.Architectures
 	}

@@ -66,7 +66,7 @@ func (s *clusterSnapshot) newerThanTarget(o Owner) string {
 		return version.LaterMinor(current, o.Version) || !o.AnyPatch && version.Downgrades(current, o.Version)
 	}
 	for _, m := range o.Machines {
-		if newer(m.Kubelet) && !s.rules().mayBeFromTarget(s, o, m) {
+		if newer(m.Kubelet) && !s.rules().mayReplaceNewer(s, o, m) {
 			return fmt.Sprintf("machine %s runs %s", m.Name, m.Kubelet)
 		}
 	}

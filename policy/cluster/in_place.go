@@ -204,8 +204,8 @@ func (inPlace) stopped(s *clusterSnapshot) bool { return !s.StartBefore.After(s.
 
 func (inPlace) awaitsWrite(_ *clusterSnapshot, o Owner) bool { return o.needsRefresh() }
 
-// mayBeFromTarget allows for a channel, whose latest release may be newer than the version of the plan.
-func (inPlace) mayBeFromTarget(s *clusterSnapshot, o Owner, m Machine) bool {
+// mayReplaceNewer allows for a channel, whose latest release may be newer than the version of the plan.
+func (inPlace) mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool {
 	if version.LaterMinor(m.Kubelet, o.Version) {
 		return false
 	}

@@ -20,8 +20,8 @@ type methodRules interface {
 	health(s *clusterSnapshot) Verdict
 	// awaitsWrite reports whether an unfinished node group cannot reach the target without a further write or refresh.
 	awaitsWrite(s *clusterSnapshot, o Owner) bool
-	// mayBeFromTarget reports whether the target itself can have installed the newer patch of a machine.
-	mayBeFromTarget(s *clusterSnapshot, o Owner, m Machine) bool
+	// mayReplaceNewer reports whether it is no downgrade to give the target to a machine with a newer kubelet.
+	mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool
 
 	// start returns the step for a node group that is next and was not started.
 	start(s *clusterSnapshot, o Owner) Step

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // replacement has the rules of upgrades in which Cluster API replaces the machines. It needs no permission. A MachineDeployment can
@@ -310,4 +311,11 @@ func (replacement) awaitsWrite(s *clusterSnapshot, o Owner) bool {
 	return o.hasPendingWork() || o.needsRefresh()
 }
 
-func (replacement) mayBeFromTarget(*clusterSnapshot, Owner, Machine) bool { return false }
+// mayReplaceNewer allows the correction of a worker whose image has a later minor version than its spec and the whole control plane.
+func (replacement) mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool {
+	supports := func(controlPlane string) bool {
+		return controlPlane != "" && !version.LaterMinor(m.Kubelet, controlPlane)
+	}
+	controlPlane := s.versionsOf(ControlPlane)
+	return o.Role == Workers && o.HasVersion && len(controlPlane) > 0 && !slices.ContainsFunc(controlPlane, supports)
+}

@@ -48,7 +48,7 @@ func minorOf(c *plan.Candidate) int { return newestMinor(c.ControlPlaneVersions)
 // StepMinor returns the minor version, such as v1.34, of the step that patches the cluster. That is the newest one in its control
 // plane, even if workers have an older one. It is empty if no machine reports a version.
 func (w *Workload) StepMinor() string {
-	if minor := newestMinor(w.controlPlane().Kubelets); minor >= 0 {
+	if minor := newestMinor(w.controlPlane().writtenKubelets()); minor >= 0 {
 		return MinorName(minor)
 	}
 	return version.MinorOf(OldestKubelet(w.Included(policy.ControlPlaneFirst)))
@@ -59,7 +59,11 @@ func (s Settings) ReleaseMinor(w *Workload) string {
 	if s.InstallsSnap {
 		return w.StepMinor()
 	}
-	return version.MinorOf(OldestKubelet(w.Included(s.Order)))
+	groups := slices.Clone(w.Included(s.Order))
+	for i, g := range groups {
+		groups[i].Kubelets = g.writtenKubelets()
+	}
+	return version.MinorOf(OldestKubelet(groups))
 }
 
 // MayClimbTo reports whether follow.upTo allows a minor upgrade to a version. follow.maxMinorsBehind also depends on the catalog.

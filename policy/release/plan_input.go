@@ -4,6 +4,7 @@
 package release
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -52,6 +53,7 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 		last, groups := started[w.ID], w.Included(in.Order)
 		outdated := last != nil && !w.ObservedAt.After(last.StartedAt)
 		c.Carried = t.carried(groups)
+		c.Refusal = cmp.Or(c.Refusal, w.wrongImageRefusal(t, in.Order))
 		needless := r.draft && c.Unsupported == "" && !r.isNeededBy(w, c, groups, last)
 		c.AtTarget = !outdated && (needless || t.isVerifiedIn(w, c, in.Order))
 		if c.AtTarget {
