@@ -94,11 +94,7 @@ func (s subject) leaves(minor minorVersion) bool {
 }
 
 func (s subject) hasRelease(minor minorVersion) bool {
-	catalog, prefix := s.Catalog(s.namespace, s.catalogName()), minor.String()+"."
-	return slices.ContainsFunc(catalog.Status.Versions, func(v fleetv1.SeenVersion) bool {
-		withdrawn := v.Withdrawn && !catalog.Accepts(v.Version)
-		return strings.HasPrefix(v.Version, prefix) && !withdrawn && !catalog.Blocks(v.Version)
-	})
+	return observe.ReleasesOf(s.Catalog(s.namespace, s.catalogName())).HasMinor(int(minor))
 }
 
 // leaveMinorVersions returns all steps, in their order, that take the expiring clusters to a supported minor version.

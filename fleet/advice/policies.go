@@ -11,6 +11,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -123,10 +124,8 @@ func (a advisor) catalog(c *fleetv1.VersionCatalog, listed []Item) []Item {
 // runsWithdrawnMinor reports whether a cluster has the minor version of a withdrawn release that is neither blocked nor accepted.
 func (a advisor) runsWithdrawnMinor(c *fleetv1.VersionCatalog) bool {
 	minors := map[string]bool{}
-	for _, v := range c.Status.Versions {
-		if v.Withdrawn && !c.Blocks(v.Version) && !c.Accepts(v.Version) {
-			minors[version.MinorOf(v.Version)] = true
-		}
+	for _, v := range observe.ReleasesOf(c).OpenWithdrawals() {
+		minors[version.MinorOf(v)] = true
 	}
 	return slices.ContainsFunc(a.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool {
 		kubelets := hubstate.Kubelets(wc, "")

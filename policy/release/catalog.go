@@ -234,6 +234,21 @@ func (c *Catalog) Exclusions() (all []Exclusion) {
 	return all
 }
 
+// OpenWithdrawals returns the withdrawn versions that a user has neither blocked nor accepted.
+func (c *Catalog) OpenWithdrawals() (all []string) {
+	for _, e := range c.Exclusions() {
+		if !e.Blocked && !c.blocks(e.Version) {
+			all = append(all, e.Version)
+		}
+	}
+	return all
+}
+
+// HasMinor reports whether a minor version has a release that is neither blocked nor withdrawn.
+func (c *Catalog) HasMinor(minor int) bool {
+	return slices.ContainsFunc(c.ofMinor(minor), func(v Seen) bool { return !c.excludes(v.Version) })
+}
+
 // Overrides reports whether the catalog accepts an inherited exclusion, or repeats it.
 func (c *Catalog) Overrides(e Exclusion) bool {
 	repeats := e.Blocked && c.blocks(e.Version)

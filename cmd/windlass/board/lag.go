@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // lag is how long a cluster has lacked a release or an image that a catalog has.
@@ -71,10 +71,10 @@ func isUpcoming(reason string) bool {
 // nextOf returns the release that a policy is going to install in a cluster, or nil.
 func (s *hubView) nextOf(c *cluster) *nextVersion {
 	for _, p := range s.Policies {
-		for _, step := range p.Status.Steps {
+		for _, step := range observe.NextReleases(p, c.Release.Version) {
 			starts := step.NotBefore != nil || isUpcoming(step.Reason)
-			if starts && !p.Spec.Paused && version.Fits(step.Next, c.Release.Version) && s.Selects(p, c.Object) {
-				return &nextVersion{PolicyStep: step, Policy: p.Name, NextImage: s.imageOf(p, step.Next)}
+			if starts && !p.Spec.Paused && step.Gain != release.GainsMinor && s.Selects(p, c.Object) {
+				return &nextVersion{PolicyStep: step.PolicyStep, Policy: p.Name, NextImage: s.imageOf(p, step.Next)}
 			}
 		}
 	}

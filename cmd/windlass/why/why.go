@@ -21,8 +21,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Cluster explains the upgrade state of one cluster.
@@ -114,13 +115,10 @@ func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(name
 
 // next describes the versions that a policy has yet to start for the cluster, and why they are waiting.
 func (c Cluster) next(p *fleetv1.RolloutPolicy, image images.Status) (lines []string) {
-	for _, step := range p.Status.Steps {
-		needs := func(kubelet string) bool {
-			return version.Newer(step.Next, kubelet) && (p.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow || !version.LaterMinor(step.Next, kubelet))
-		}
-		if step.Next != "" && slices.ContainsFunc(c.Kubelets, needs) {
+	for _, step := range observe.NextReleases(p, c.Kubelets...) {
+		if step.Gain > release.GainsValues {
 			lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", p.Name, step.Next, step.Reason, step.Message))
-		} else if image.Old && slices.ContainsFunc(c.Kubelets, func(kubelet string) bool { return version.Same(kubelet, step.Next) }) {
+		} else if image.Old {
 			lines = append(lines, fmt.Sprintf("Policy %s has not started %s with %s. %s: %s", p.Name, step.Next, image.Newest, step.Reason, step.Message))
 		}
 	}

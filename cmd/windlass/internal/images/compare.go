@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -15,6 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // DefaultValue is the name of the value with which clusters are compared if no policy uses values or variables.
@@ -51,7 +51,7 @@ func Compare(o *files.Objects) map[*fleetv1.WorkloadCluster]Status {
 		declared := observe.Declarations(repos, clusters)
 		for _, wc := range clusters {
 			if t, found := targetOf(p, wc, o.Catalogs, declared[wc.Name].Repository != nil); found && !all[wc].Old {
-				all[wc] = withCommitted(byTarget(wc, t), wc, t)
+				all[wc] = byTarget(wc, t)
 			}
 		}
 	}
@@ -97,61 +97,68 @@ func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []
 }
 
 func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
+	var s Status
 	if wc.Status.ClusterClass == "" && len(t.ClusterAPI.ImageList()) > 0 {
-		return byImages(wc, t.ClusterAPI)
+		s = describeTemplates(wc, t.ClusterAPI)
+	} else {
+		s = describeVariables(wc, t.ClusterAPI)
 	}
-	wanted, upgraded := t.ClusterAPI.VariableList(), wc.DeepCopy()
+	shown, committed := observe.ImageStanding(t, wc)
+	if s.Newest != "" && !s.Unknown {
+		s.Old = isOld(shown)
+	}
+	s.Old = s.Old || isOld(committed)
+	return withCommitted(s, wc, t)
+}
+
+func isOld(s release.Standing) bool { return s == release.Lacks || s == release.Changing }
+
+// describeVariables returns a Status without Old, for a target that sets no field of the machine templates of a cluster.
+func describeVariables(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) Status {
+	wanted, upgraded := t.VariableList(), wc.DeepCopy()
 	if wc.Status.ClusterClass == "" {
 		wanted = nil
 	}
-	Apply(&fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{ClusterAPI: t.ClusterAPI}}, upgraded)
-	before, after := namesIn(wc, t.ClusterAPI), namesIn(upgraded, t.ClusterAPI)
-	s := Status{Image: join(before), Newest: join(after)}
-	switch _, refusal := t.ClusterAPI.VariableChanges(wc.Status.Variables); {
+	Apply(&fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{ClusterAPI: t}}, upgraded)
+	s := Status{Image: join(namesIn(wc, t)), Newest: join(namesIn(upgraded, t))}
+	switch _, refusal := t.VariableChanges(wc.Status.Variables); {
 	case slices.ContainsFunc(wanted, func(v fleetv1.ClusterVariable) bool { return !Has(wc.Status.Variables, v.Field()) }):
 		s.Unknown = true
 	case len(wanted) > 0 && refusal != nil:
-		s.Newest, s.Old = join(valuesOf(wanted)), true
-	default:
-		s.Old = !slices.Equal(before, after) || len(after) > 0 && hasOldMachines(wc)
+		s.Newest = join(valuesOf(wanted))
 	}
 	return s
 }
 
-// byImages compares the machine templates of a cluster without a ClusterClass.
-func byImages(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) Status {
+// describeTemplates returns a Status without Old, for the machine templates of a cluster without a ClusterClass.
+func describeTemplates(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) Status {
 	upgraded := wc.DeepCopy()
 	observe.ApplyImages(t, upgraded)
 	s := Status{Image: join(templateImages(wc)), Newest: join(templateImages(upgraded))}
-	switch changes, refusal := observe.ImageChanges(t, wc); {
+	switch _, refusal := observe.ImageChanges(t, wc); {
 	case errors.Is(refusal, observe.ErrImageUnread):
 		s.Unknown = true
 	case refusal != nil:
 		s.Newest = join(wantedValues(&fleetv1.ClusterAPITarget{Images: t.Images}))
-		s.Old = true
-	case s.Newest != "":
-		s.Old = len(changes) > 0 || hasOldMachines(wc)
 	}
 	return s
 }
 
 // withCommitted adds the values that only Git has. The inventory knows those with which the cluster was last verified.
 func withCommitted(s Status, wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
-	current, newest, verified := []string{s.Image}, []string{s.Newest}, map[string]string{}
-	for entry := range strings.SplitSeq(wc.Annotations[fleetv1.CommittedValuesAnnotation], ",") {
-		name, value, _ := strings.Cut(entry, "=")
-		verified[name] = value
-	}
+	current, newest, verified := []string{s.Image}, []string{s.Newest}, observe.CommittedValues(wc)
 	for _, name := range t.ClusterAPI.MarkedValues() {
 		want, _ := fleetv1.ValueFor(t.Values, name, wc.Labels)
-		has, known := verified[name]
-		current, newest = append(current, has), append(newest, want)
-		s.Unknown, s.Old = s.Unknown || !known, s.Old || known && (has != want || hasOldMachines(wc))
+		current = append(current, verified[name])
+		newest = append(newest, want)
+		s.Unknown = s.Unknown || verified[name] == ""
 	}
 	if len(t.ClusterAPI.MarkedValues()) > 0 && !s.Old && !observe.HasImages(t, wc, true) { // A machine template may have changed since.
-		s.Unknown, current = true, []string{s.Image}
+		s.Unknown = true
+		current = []string{s.Image}
 	}
-	s.Image, s.Newest = join(current), join(newest)
+	s.Image = join(current)
+	s.Newest = join(newest)
 	return s
 }
 
@@ -180,15 +187,12 @@ func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) 
 	for _, c := range catalogs {
 		newest, found := fleetv1.ValueFor(c.ValuesOf(Version(wc)), DefaultValue, wc.Labels)
 		if found && len(current) > 0 && inNamespace(c, wc.Namespace) && (s.Newest == "" || s.Old) {
-			s.Newest, s.Old = newest, hasOldMachines(wc) || !slices.ContainsFunc(current, func(image string) bool { return contains(image, newest) })
+			machines, _ := observe.ImageStanding(fleetv1.Target{}, wc)
+			s.Newest = newest
+			s.Old = isOld(machines) || !slices.ContainsFunc(current, func(image string) bool { return contains(image, newest) })
 		}
 	}
 	return s
-}
-
-// hasOldMachines reports whether Cluster API has yet to replace some machines.
-func hasOldMachines(wc *fleetv1.WorkloadCluster) bool {
-	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool { return o.Outdated > 0 })
 }
 
 func valuesOf(variables []fleetv1.ClusterVariable) (all []string) {

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file has the parts of a standing that reports need on their own.
+
+// Assignment is what an upgrade installs in a cluster.
+type Assignment struct {
+	Groups []AssignedGroup
+	// Revisions is nil unless its values are snap revisions.
+	Revisions Revisions
+	// Replaces means that Cluster API replaces the machines.
+	Replaces bool
+	// From are the kubelet versions at planning, and Machines those of the machines that it has started.
+	From, Machines []string
+}
+
+// AssignedGroup is a node group in an Assignment. Source is the target of its in-place upgrade.
+type AssignedGroup struct{ Kind, Name, Version, Source string }
+
+// IsReachedBy reports whether all machines of the assigned node groups run its version, or a newer one.
+func (a Assignment) IsReachedBy(groups []NodeGroup) bool {
+	for _, want := range a.Groups {
+		lags := func(g NodeGroup) bool { return g.Kind == want.Kind && g.Name == want.Name && !a.isReachedIn(g, want) }
+		if slices.ContainsFunc(groups, lags) {
+			return false
+		}
+	}
+	return len(a.Groups) > 0
+}
+
+// isReachedIn accepts a kubelet version without its source where that is conclusive, because a manual refresh records no source.
+func (a Assignment) isReachedIn(g NodeGroup, want AssignedGroup) bool {
+	if a.Revisions.Unverified(want.Version, []NodeGroup{g}) > 0 {
+		return false
+	}
+	refreshed := every(g.Refreshes, func(last string) bool { return last == want.Source })
+	conclusive := refreshed || a.Revisions != nil || a.versionIsConclusive(want.Version)
+	return every(g.Kubelets, func(kubelet string) bool {
+		atTarget := conclusive && version.KubeletFits(kubelet, want.Version)
+		return atTarget || version.LaterMinor(kubelet, want.Version)
+	})
+}
+
+// versionIsConclusive reports whether having a version shows that a machine was upgraded. In place, it may have had that one before.
+func (a Assignment) versionIsConclusive(v string) bool {
+	older := func(kubelet string) bool { return !version.Fits(kubelet, v) }
+	switch {
+	case a.Replaces:
+		return true
+	case len(a.Machines) == 0:
+		return !version.OnlyMinor(v)
+	}
+	return slices.ContainsFunc(a.From, older) || slices.ContainsFunc(a.Machines, older)
+}
+
+// IsCompleteIn adds to IsReachedBy what kubelets do not show after a replacement: the build and the images. included are the node
+// groups of its order. A cluster that has moved on from the version v of the rollout needs none of its images.
+func (a Assignment) IsCompleteIn(w *Workload, included []NodeGroup, v string, hasValues func() bool) bool {
+	reached := a.IsReachedBy(w.Groups)
+	if !reached || !a.Replaces {
+		return reached
+	}
+	want := a.Groups[0].Version
+	lacksBuild := func(g NodeGroup) bool { return version.Fits(g.Version, want) && !version.SpecFits(g.Version, want) }
+	movedOn := version.CompareReleases(w.controlPlane().Version, v) > 0
+	return !slices.ContainsFunc(included, lacksBuild) && ImageStandingOf(included, movedOn || hasValues()) == Has
+}
+
+// ImageStandingOf is StandingOf for the node images alone. hasValues means that the specs of the node groups have them.
+func ImageStandingOf(groups []NodeGroup, hasValues bool) Standing {
+	switch {
+	case !hasValues:
+		return Lacks
+	case slices.ContainsFunc(groups, func(g NodeGroup) bool { return g.Outdated > 0 }):
+		return Changing
+	}
+	return Has
+}
+
+// Gain is the most that a release can change in a cluster.
+type Gain int
+
+// These are the gains, in ascending order.
+const (
+	GainsNothing Gain = iota
+	GainsValues
+	GainsPatch
+	GainsMinor
+)
+
+// GainOf returns what a version brings to the machines with some kubelets.
+func GainOf(v string, kubelets []string, minorUpgrades bool) (gain Gain) {
+	for _, kubelet := range kubelets {
+		switch {
+		case version.LaterMinor(v, kubelet):
+			if minorUpgrades {
+				return GainsMinor
+			}
+		case version.Newer(v, kubelet):
+			gain = GainsPatch
+		case version.Fits(v, kubelet):
+			gain = max(gain, GainsValues)
+		}
+	}
+	return gain
+}
