@@ -136,6 +136,14 @@ func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
 	return series
 }
 
+// Outlooks returns that of each policy, in the order of Policies.
+func (s *State) Outlooks() (all []observe.Outlook) {
+	for _, p := range s.Policies {
+		all = append(all, s.Series(p).Outlook())
+	}
+	return all
+}
+
 // Inventory returns the objects of a namespace that a plan depends on.
 func (s *State) Inventory(namespace string) observe.Inventory {
 	return observe.Inventory{

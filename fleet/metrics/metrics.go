@@ -132,7 +132,7 @@ func seriesOf(f *hubstate.State, now time.Time) []prometheus.Metric {
 	for _, p := range f.Policies {
 		panics.Metrics.Guard("RolloutPolicy "+p.Namespace+"/"+p.Name, func() { s.policy(f, p, now) })
 	}
-	panics.Metrics.Guard("versions", func() { s.versions(f.WorkloadClusters, f.Catalogs, now) })
+	panics.Metrics.Guard("versions", func() { s.versions(f, now) })
 	panics.Metrics.Guard("required actions", func() { s.required(f, now) })
 	return s
 }

@@ -23,8 +23,8 @@ type FleetVersion struct {
 	Clusters  []string `json:"clusters"`
 	// Catalog is empty if none has releases of this minor version and distribution.
 	Catalog string `json:"catalog,omitempty"`
-	// Newest is the newest release of the minor version that is not blocked or withdrawn. PatchesBehind is the difference of the patch numbers, or 1
-	// for a later build. Both are unset if Version has no patch.
+	// Newest is the newest release of the minor version that is not blocked or withdrawn, and that the policies of the clusters
+	// have not abandoned. PatchesBehind is the difference of the patch numbers, or 1 for a later build. Both are unset if Version has no patch.
 	Newest        string    `json:"newest,omitempty"`
 	PatchesBehind int       `json:"patchesBehind"`
 	Blocked       bool      `json:"blocked,omitempty"`
@@ -58,28 +58,28 @@ func FleetVersions(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Vers
 	return FleetVersionsAt(clusters, catalogs, time.Time{})
 }
 
-// FleetVersionsAt groups clusters by version, the newest first. A stale catalog can show that they are behind, but not that they are current.
+// FleetVersionsAt is FleetVersionsWith without policies.
 func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, now time.Time) []FleetVersion {
-	type kind struct {
-		namespace, version, controlPlane string
-		snap                             bool
-	}
-	compared, groups := map[kind]comparedVersion{}, map[[3]string]FleetVersion{}
+	return FleetVersionsWith(clusters, catalogs, nil, now)
+}
+
+// FleetVersionsWith groups clusters by version, the newest first. A stale catalog can show that they are behind, but not that they are
+// current. A version has several groups if its policies have abandoned a newer one for only some of its clusters.
+func FleetVersionsWith(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, policies []Outlook, now time.Time) []FleetVersion {
 	catalogs = slices.SortedFunc(slices.Values(catalogs), func(a, b *fleetv1.VersionCatalog) int { return strings.Compare(a.Name, b.Name) })
+	comparison := versionComparison{catalogs: catalogs, policies: policies, now: now, known: map[versionKind]comparedVersion{}}
+	groups := map[[4]string]FleetVersion{}
 	for _, wc := range clusters {
 		machines := machinesOf(wc).Groups
-		k := kind{wc.Namespace, cmp.Or(release.OldestKubelet(machines), unknown), value(wc.Status.ControlPlane).Kind, SupportsInPlace(wc)}
-		if _, found := compared[k]; !found {
-			compared[k] = compareVersion(k.version, wc, catalogs, now)
-		}
-		v := compared[k].FleetVersion
-		key := [3]string{v.Namespace, v.Version, v.Catalog}
+		compared := comparison.of(wc, cmp.Or(release.OldestKubelet(machines), unknown))
+		v := compared.FleetVersion
+		key := [4]string{v.Namespace, v.Version, v.Catalog, v.Newest}
 		v.EndOfLife = policy.Earlier(v.EndOfLife, groups[key].EndOfLife)
 		v.Clusters = groups[key].Clusters
 		v.Clusters = append(v.Clusters, wc.Path())
 		v.OldRevision = groups[key].OldRevision
 		v.UnknownRevision = groups[key].UnknownRevision
-		if newest := compared[k].revisions; newest != nil {
+		if newest := comparison.policies.revisions(wc, v.Version, compared.revisions); newest != nil {
 			switch newest.StandingOf(machines) {
 			case release.Lacks:
 				v.OldRevision = append(v.OldRevision, wc.Path())
@@ -96,8 +96,39 @@ func FleetVersionsAt(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Ve
 		slices.Sort(v.UnknownRevision)
 	}
 	return slices.SortedFunc(maps.Values(groups), func(a, b FleetVersion) int {
-		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), release.NewestFirst(a.Version, b.Version), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Catalog, b.Catalog))
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), release.NewestFirst(a.Version, b.Version), cmp.Compare(a.Version, b.Version),
+			cmp.Compare(a.Catalog, b.Catalog), cmp.Compare(a.PatchesBehind, b.PatchesBehind), cmp.Compare(a.Newest, b.Newest))
 	})
+}
+
+// versionComparison compares each kind of cluster only once.
+type versionComparison struct {
+	catalogs []*fleetv1.VersionCatalog
+	policies outlooks
+	now      time.Time
+	known    map[versionKind]comparedVersion
+}
+
+type versionKind struct {
+	namespace, version, controlPlane, abandoned string
+	snap                                        bool
+}
+
+// of compares a cluster with the newest version that is not abandoned for it.
+func (c versionComparison) of(wc *fleetv1.WorkloadCluster, running string) comparedVersion {
+	var abandoned []string
+	for {
+		k := versionKind{wc.Namespace, running, value(wc.Status.ControlPlane).Kind, strings.Join(abandoned, ","), SupportsInPlace(wc)}
+		v, found := c.known[k]
+		if !found {
+			v = compareVersion(running, wc, c.catalogs, abandoned, c.now)
+			c.known[k] = v
+		}
+		if v.PatchesBehind == 0 || !c.policies.abandonVersion(wc, v.Newest) {
+			return v
+		}
+		abandoned = append(abandoned, v.Newest)
+	}
 }
 
 // comparedVersion is a FleetVersion without clusters, and the newest snap revisions that they could have.
@@ -108,7 +139,7 @@ type comparedVersion struct {
 }
 
 // compareVersion converts release.CurrencyOf for the version of a cluster.
-func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, now time.Time) comparedVersion {
+func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, abandoned []string, now time.Time) comparedVersion {
 	var converted []*release.Catalog
 	objects := map[*release.Catalog]*fleetv1.VersionCatalog{}
 	for _, object := range catalogs {
@@ -118,7 +149,7 @@ func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fle
 			objects[c] = object
 		}
 	}
-	currency := release.CurrencyOf(running, SupportsInPlace(wc), converted, now)
+	currency := release.CurrencyOf(running, SupportsInPlace(wc), converted, abandoned, now)
 	v := comparedVersion{FleetVersion: FleetVersion{
 		Namespace: wc.Namespace, Version: running, Catalog: value(currency.Catalog).Name,
 		Newest: currency.Newest, PatchesBehind: currency.PatchesBehind, Blocked: currency.Blocked, Stale: currency.Stale,

@@ -18,8 +18,8 @@ type Currency struct {
 	// Related are the catalogs with releases of its minor version and distribution. Catalog is the one of them with Newest, or else the first.
 	Related []*Catalog
 	Catalog *Catalog
-	// Newest is the newest of those releases that is neither blocked nor withdrawn. PatchesBehind is the difference of the patch numbers,
-	// or 1 for a later build. Both are unset if the version has no patch.
+	// Newest is the newest of those releases that is not blocked, withdrawn or abandoned. PatchesBehind is the difference of the patch
+	// numbers, or 1 for a later build. Both are unset if the version has no patch.
 	Newest        string
 	PatchesBehind int
 	Blocked       bool
@@ -28,7 +28,8 @@ type Currency struct {
 }
 
 // CurrencyOf returns that of a version. snap means that the clusters run the snap, whose catalogs then replace the others.
-func CurrencyOf(running string, snap bool, catalogs []*Catalog, now time.Time) Currency {
+// abandoned are the versions that their policies no longer install.
+func CurrencyOf(running string, snap bool, catalogs []*Catalog, abandoned []string, now time.Time) Currency {
 	related := func(v Seen) bool {
 		return SameMinor(v.Version, running) && version.SameDistribution(v.Version, running)
 	}
@@ -36,7 +37,7 @@ func CurrencyOf(running string, snap bool, catalogs []*Catalog, now time.Time) C
 	for _, c := range result.Related {
 		result.Catalog = cmp.Or(result.Catalog, c)
 		result.Blocked = result.Blocked || c.blocks(running)
-		i := slices.IndexFunc(c.Seen, func(v Seen) bool { return related(v) && c.isInstallable(v) })
+		i := slices.IndexFunc(c.Seen, func(v Seen) bool { return related(v) && c.isInstallable(v) && !slices.Contains(abandoned, v.Version) })
 		if i < 0 || version.OnlyMinor(running) {
 			continue
 		}
@@ -78,10 +79,10 @@ func patchNumber(text string) (patch int) {
 	return patch
 }
 
-// NewestRevisions returns the newest unblocked snap revisions of a version, or nil.
+// NewestRevisions returns the newest snap revisions of a version that are neither blocked nor withdrawn, or nil.
 func (c *Catalog) NewestRevisions(v string) Revisions {
 	for _, set := range slices.Backward(c.revisions(v)) {
-		if c.blockedValue(v, set.Pairs) == "" {
+		if !c.excludes(v, set.Pairs...) {
 			return set.Revisions
 		}
 	}

@@ -54,14 +54,18 @@ func (s *State) publications(minor int, now time.Time) []publication {
 		if r.isRollback() || MinorNumber(r.Version) != minor || slices.ContainsFunc(listed, same) {
 			continue
 		}
-		blocked := s.Block(r.Target) != "" || s.whyNotOffered(r.Target).Reason == policy.ReasonVersionWithdrawn
-		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: blocked}
+		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: s.isRecalled(r)}
 		all = append(all, publication{Published: published, target: r.Target, rollout: r})
 	}
 	if s.follows() { // Otherwise the last edit of the target counts, even if it has lowered the version.
 		slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
 	}
 	return all
+}
+
+// isRecalled reports whether the release of a rollout is blocked or withdrawn.
+func (s *State) isRecalled(r *Record) bool {
+	return s.Block(r.Target) != "" || s.whyNotOffered(r.Target).Reason == policy.ReasonVersionWithdrawn
 }
 
 // listedPublications returns the current and the retained values of each version in the catalog that the policy follows.

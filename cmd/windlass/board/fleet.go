@@ -101,8 +101,12 @@ func rolloutLink(namespace, name string) string {
 func newFleet(s *hubView, now time.Time) *fleet {
 	objects := s.WorkloadClusters
 	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
-	releases := releasesOf(objects, s.Catalogs, s.report.Rollouts, now)
-	compared := images.Compare(&files.Objects{Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories})
+	outlooks := s.Outlooks()
+	releases := releasesOf(objects, s.Catalogs, outlooks, s.report.Rollouts, now)
+	compared := images.Compare(&files.Objects{
+		Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
+		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
+	})
 	for _, wc := range objects {
 		key := clusterKey{wc.Namespace, wc.Path()}
 		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key], Image: compared[wc]}
@@ -118,7 +122,7 @@ func newFleet(s *hubView, now time.Time) *fleet {
 		if hubRuns {
 			c.Health = healthOf(c.Report)
 		}
-		c.Patch = patchLevelOf(c, hubRuns && c.Report.Reachable == string(metav1.ConditionTrue))
+		c.Patch = patchLevelOf(c, s.awaitsRollout(c, outlooks), hubRuns && c.Report.Reachable == string(metav1.ConditionTrue))
 		c.State = stateOf(c.Progress, c.Health, c.Patch)
 		s.addLag(c, lags[c.Object])
 		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
@@ -203,7 +207,9 @@ func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
 }
 
 // releasesOf compares each cluster with a catalog. If none has its minor version, the targets of rollouts are the known releases, and Catalog is empty.
-func releasesOf(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, rollouts []report.Rollout, now time.Time) map[clusterKey]*observe.FleetVersion {
+func releasesOf(
+	clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, outlooks []observe.Outlook, rollouts []report.Rollout, now time.Time,
+) map[clusterKey]*observe.FleetVersion {
 	releases := make(map[clusterKey]*observe.FleetVersion, len(clusters))
 	add := func(versions []observe.FleetVersion) {
 		for i := range versions {
@@ -212,11 +218,11 @@ func releasesOf(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.Version
 			}
 		}
 	}
-	add(observe.FleetVersionsAt(clusters, catalogs, now))
+	add(observe.FleetVersionsWith(clusters, catalogs, outlooks, now))
 	others := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return releases[clusterKey{wc.Namespace, wc.Path()}].Catalog != ""
 	})
-	add(observe.FleetVersions(others, targetCatalogs(rollouts)))
+	add(observe.FleetVersionsWith(others, targetCatalogs(rollouts), outlooks, time.Time{}))
 	return releases
 }
 

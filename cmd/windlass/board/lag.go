@@ -83,10 +83,13 @@ func (s *hubView) nextOf(c *cluster) *nextVersion {
 
 // imageOf returns the node image with which a policy would install a version; empty if it has none.
 func (s *hubView) imageOf(p *fleetv1.RolloutPolicy, v string) string {
-	for _, c := range s.Catalogs {
-		if p != nil && v != "" && c.Namespace == p.Namespace && c.Name == p.Spec.Target.Catalog() {
-			return images.Label(observe.Series{Policy: p, Catalog: c}.Target(v))
-		}
+	if p == nil || v == "" {
+		return ""
 	}
-	return ""
+	c := s.Catalog(p.Namespace, p.Spec.Target.Catalog())
+	if c == nil {
+		return ""
+	}
+	newest, _ := observe.Series{Policy: p, Catalog: c}.Outlook().Newest(v)
+	return images.Label(newest)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -147,13 +148,22 @@ const (
 	patchUnknown patchLevel = "unknown"
 )
 
+// awaitsRollout reports whether a cluster lacks the release of its rollout, unless that is abandoned. outlooks are those of s.Policies.
+func (s *hubView) awaitsRollout(c *cluster, outlooks []observe.Outlook) bool {
+	finished := slices.Contains([]state{"", stateUpgraded, stateIneligible, stateRemoved}, c.Progress)
+	needless := c.Report.AtTarget && c.Report.StartedAt == nil
+	if finished || needless || isAbandoned(c.Rollout) {
+		return false
+	}
+	i := slices.Index(s.Policies, s.Policy(c.Namespace, c.Rollout.Policy))
+	return i < 0 || !outlooks[i].Abandons(c.Object, c.Rollout.Name)
+}
+
 // patchLevelOf compares a cluster with the newest known release of its minor version, and with the target of its rollout. A cluster that cannot
 // be observed is never up to date.
-func patchLevelOf(c *cluster, observed bool) patchLevel {
-	unfinished := !slices.Contains([]state{"", stateUpgraded, stateIneligible, stateRemoved}, c.Progress) && (!c.Report.AtTarget || c.Report.StartedAt != nil)
-	abandoned := c.Rollout != nil && isAbandoned(c.Rollout)
+func patchLevelOf(c *cluster, awaitsRollout, observed bool) patchLevel {
 	switch {
-	case c.Release.PatchesBehind > 0, c.Release.Blocked, c.Image.Old, unfinished && !abandoned:
+	case c.Release.PatchesBehind > 0, c.Release.Blocked, c.Image.Old, awaitsRollout:
 		return behind
 	case observed && c.Release.Newest != "" && !c.Image.Unknown:
 		return upToDate

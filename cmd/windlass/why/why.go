@@ -91,6 +91,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	}
 	image := images.Compare(&files.Objects{
 		Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
+		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
 	})[wc]
 	var selecting []string
 	for _, p := range s.Policies {

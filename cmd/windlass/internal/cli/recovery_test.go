@@ -77,6 +77,25 @@ func TestTheCommandsShowARollback(t *testing.T) {
 	golden.Equal(t, "testdata/recovery-rollback.txt", s.transcript.String())
 }
 
+func TestAnImageThatFailedInStagingLeavesProductionUpToDate(t *testing.T) {
+	s := imageSession(t)
+	objects, err := files.Read(nil, filepath.Join(s.dir, "guide.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.env.AddImage(mgmt, "broken", virtual.Image{NeverBoots: true})
+	s.env.Create(objects.Catalogs[0], policyOf(t, codeBlocks(t, recoveryGuide, "yaml")[0]), objects.Policies[1])
+	s.windlass("catalog add images v1.36.4 --value image=broken")
+	s.env.Run(2 * time.Minute)
+	if got := s.windlass("versions"); strings.Count(got, "(behind broken)") < 2 {
+		t.Errorf("want clusters that are behind during the trial:\n%s", got)
+	}
+	s.env.Run(2 * time.Hour)
+	if got := s.windlass("versions"); strings.Contains(got, "behind broken") || !strings.Contains(got, "Failed (tried in") {
+		t.Errorf("want a failed image that no cluster is behind:\n%s", got)
+	}
+}
+
 func TestTheRecoveryGuideShowsRealOutput(t *testing.T) {
 	wantExcerpts(t, recoveryGuide, goldenOutput(t, "recovery.txt", "recovery-rollback.txt"))
 }

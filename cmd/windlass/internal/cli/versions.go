@@ -98,7 +98,9 @@ func (v *versionsOptions) throughHub(c *cobra.Command, objects *files.Objects, n
 	onHub := releaseReportOf(s, v.catalog, v.Now())
 	inventory.ApplyCatalogs(objects, s.Catalogs, v.Now())
 	objects.Clusters = s.WorkloadClusters
-	objects.Merge(&files.Objects{Members: s.ManagementClusters, Policies: s.Policies, Repositories: s.Repositories})
+	objects.Merge(&files.Objects{
+		Members: s.ManagementClusters, Policies: s.Policies, Repositories: s.Repositories, Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
+	})
 	return v.print(c, objects, onHub, hint.ForHub("kubectl get", hubFlags(c))+" versioncatalogs -n "+namespace+" lists them")
 }
 

@@ -36,7 +36,7 @@ func fleetVersions(objects *files.Objects, now time.Time) (all []fleetVersion) {
 	for wc, status := range images.Compare(objects) {
 		byPath[wc.Path()] = status
 	}
-	for _, v := range observe.FleetVersionsAt(objects.Clusters, objects.Catalogs, now) {
+	for _, v := range observe.FleetVersionsWith(objects.Clusters, objects.Catalogs, images.Outlooks(objects), now) {
 		var groups []imageGroup
 		index := map[images.Status]int{}
 		for _, path := range v.Clusters {

@@ -32,25 +32,27 @@ type Status struct {
 }
 
 // Compare returns the Status of each cluster. The policies that select a cluster define how it uses the values of a release.
+// A release that they have abandoned, such as a blocked one, makes no cluster Old.
 func Compare(o *files.Objects) map[*fleetv1.WorkloadCluster]Status {
 	all := map[*fleetv1.WorkloadCluster]Status{}
 	policies := slices.DeleteFunc(slices.Clone(o.Policies), func(p *fleetv1.RolloutPolicy) bool {
 		return len(wantedValues(p.Spec.Target.ClusterAPI))+len(p.Spec.Target.ClusterAPI.ValueNames()) == 0
 	})
 	slices.SortFunc(policies, func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) })
+	catalogs := defaultImages(o.Catalogs)
 	for _, wc := range o.Clusters {
 		if slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return inNamespace(p, wc.Namespace) }) {
 			all[wc] = Status{Image: join(currentImages(wc))}
 		} else {
-			all[wc] = byCatalog(wc, o.Catalogs)
+			all[wc] = byCatalog(wc, catalogs)
 		}
 	}
 	for _, p := range policies {
-		clusters := selected(p, o)
-		repos := slices.DeleteFunc(slices.Clone(o.Repositories), func(r *fleetv1.ClusterRepository) bool { return !inNamespace(r, p.Namespace) })
-		declared := observe.Declarations(repos, clusters)
+		series := seriesOf(p, o)
+		clusters, outlook := series.Selected(), series.Outlook()
+		declared := observe.Declarations(series.Inventory.Repositories, clusters)
 		for _, wc := range clusters {
-			if t, found := targetOf(p, wc, o.Catalogs, declared[wc.Name].Repository != nil); found && !all[wc].Old {
+			if t, found := targetOf(p, wc, outlook, declared[wc.Name].Repository != nil); found && !all[wc].Old {
 				all[wc] = byTarget(wc, t)
 			}
 		}
@@ -63,37 +65,49 @@ func inNamespace(o metav1.Object, namespace string) bool {
 	return o.GetNamespace() == "" || namespace == "" || o.GetNamespace() == namespace
 }
 
-func selected(p *fleetv1.RolloutPolicy, o *files.Objects) (all []*fleetv1.WorkloadCluster) {
-	inv := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{}}
-	for _, mc := range o.Members {
-		if inNamespace(mc, p.Namespace) {
-			inv.Members[mc.Name] = mc
-		}
-	}
-	inv.Clusters = slices.DeleteFunc(slices.Clone(o.Clusters), func(wc *fleetv1.WorkloadCluster) bool { return !inNamespace(wc, p.Namespace) })
-	in, _ := observe.PlanInput(&p.Spec, p.Spec.Target, inv) // An invalid policy selects nothing.
-	byName := observe.ByName(inv.Clusters)
-	for _, c := range in.Candidates {
-		all = append(all, byName[c.ID])
+func allIn[P metav1.Object](all []P, namespace string) []P {
+	return slices.DeleteFunc(slices.Clone(all), func(o P) bool { return !inNamespace(o, namespace) })
+}
+
+// Outlooks returns that of each policy.
+func Outlooks(o *files.Objects) (all []observe.Outlook) {
+	for _, p := range o.Policies {
+		all = append(all, seriesOf(p, o).Outlook())
 	}
 	return all
 }
 
+func seriesOf(p *fleetv1.RolloutPolicy, o *files.Objects) observe.Series {
+	s := observe.Series{
+		Policy: p, Catalog: observe.ByName(allIn(o.Catalogs, p.Namespace))[p.Spec.Target.Catalog()], Rollouts: allIn(o.Rollouts, p.Namespace),
+		Inventory: observe.Inventory{
+			Members: observe.ByName(allIn(o.Members, p.Namespace)), Clusters: allIn(o.Clusters, p.Namespace),
+			Repositories: allIn(o.Repositories, p.Namespace), Upgrades: allIn(o.Upgrades, p.Namespace),
+		},
+	}
+	if f := p.Spec.Target.Follow; f != nil {
+		s.After = observe.ByName(allIn(o.Policies, p.Namespace))[f.After]
+	}
+	return s
+}
+
 // targetOf returns the target that a policy has for the current version of a cluster.
-func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, inGit bool) (fleetv1.Target, bool) {
-	t, v := p.Spec.Target, Version(wc)
-	var values []fleetv1.ReleaseValue
-	for _, c := range catalogs {
-		if c.Name == t.Catalog() && inNamespace(c, wc.Namespace) {
-			values = c.ValuesOf(v)
-		}
+func targetOf(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, outlook observe.Outlook, inGit bool) (fleetv1.Target, bool) {
+	own, v := p.Spec.Target, Version(wc)
+	hasVersion := own.Follow != nil || own.Version == v || slices.Contains(own.Versions, v)
+	if v == "" || !hasVersion {
+		return fleetv1.Target{}, false
+	}
+	wanted, found := outlook.Wanted(wc, v)
+	if !found {
+		return fleetv1.Target{}, false
 	}
 	forCluster := observe.ClusterTarget
 	if inGit {
 		forCluster = observe.DeclaredTarget
 	}
-	filled, missing := forCluster(t.ForVersion(v).WithValues(values), wc)
-	return filled, v != "" && len(missing) == 0 && (t.Follow != nil || t.Version == v || slices.Contains(t.Versions, v))
+	filled, missing := forCluster(wanted, wc)
+	return filled, len(missing) == 0
 }
 
 func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
@@ -180,16 +194,39 @@ func namesIn(wc *fleetv1.WorkloadCluster, t *fleetv1.ClusterAPITarget) (names []
 	return names
 }
 
+// defaultImage is a catalog with the outlook of a policy that would follow its DefaultValue.
+type defaultImage struct {
+	catalog *fleetv1.VersionCatalog
+	outlook observe.Outlook
+}
+
+func defaultImages(catalogs []*fleetv1.VersionCatalog) (all []defaultImage) {
+	for _, c := range catalogs {
+		p := &fleetv1.RolloutPolicy{}
+		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
+		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: "${values." + DefaultValue + "}"}
+		all = append(all, defaultImage{c, observe.Series{Policy: p, Catalog: c}.Outlook()})
+	}
+	return all
+}
+
 // byCatalog compares a cluster with the DefaultValue of each catalog. It is up to date if it has one of them.
-func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Status {
-	current := currentImages(wc)
+func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []defaultImage) Status {
+	current, v := currentImages(wc), Version(wc)
+	has := func(value string) bool {
+		return slices.ContainsFunc(current, func(image string) bool { return contains(image, value) })
+	}
 	s := Status{Image: join(current)}
 	for _, c := range catalogs {
-		newest, found := fleetv1.ValueFor(c.ValuesOf(Version(wc)), DefaultValue, wc.Labels)
-		if found && len(current) > 0 && inNamespace(c, wc.Namespace) && (s.Newest == "" || s.Old) {
+		newest, found := fleetv1.ValueFor(c.catalog.ValuesOf(v), DefaultValue, wc.Labels)
+		if found && !has(newest) {
+			offered, _ := c.outlook.Newest(v)
+			newest, found = fleetv1.ValueFor(offered.Values, DefaultValue, wc.Labels)
+		}
+		if found && len(current) > 0 && inNamespace(c.catalog, wc.Namespace) && (s.Newest == "" || s.Old) {
 			machines, _ := observe.ImageStanding(fleetv1.Target{}, wc)
 			s.Newest = newest
-			s.Old = isOld(machines) || !slices.ContainsFunc(current, func(image string) bool { return contains(image, newest) })
+			s.Old = isOld(machines) || !has(newest)
 		}
 	}
 	return s

@@ -6,11 +6,14 @@ package images
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 func TestCompare(t *testing.T) {
@@ -57,6 +60,49 @@ func TestCompare(t *testing.T) {
 			})
 			if diff := cmp.Diff(c.want, got[wc]); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestABlockedImageMakesNoClusterOld(t *testing.T) {
+	for name, c := range map[string]struct {
+		runs     string
+		retained bool
+		want     Status
+	}{
+		"nothing else is known":      {"ami-1", false, Status{Image: "ami-1"}},
+		"it has the retained image":  {"ami-1", true, Status{Image: "ami-1", Newest: "ami-1"}},
+		"it lacks the retained one":  {"ami-0", true, Status{Image: "ami-0", Newest: "ami-1", Old: true}},
+		"it has the blocked one now": {"ami-2", true, Status{Image: "ami-2", Newest: "ami-2"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			image := func(value string) []fleetv1.ClusterVariable {
+				return []fleetv1.ClusterVariable{{VariableRef: fleetv1.VariableRef{Name: "amiID"}, Value: value}}
+			}
+			wc, p, catalog := &fleetv1.WorkloadCluster{}, &fleetv1.RolloutPolicy{}, &fleetv1.VersionCatalog{}
+			wc.Status = fleetv1.WorkloadClusterStatus{ClusterClass: "base", Variables: image(c.runs), ControlPlane: &fleetv1.OwnerStatus{Version: "v1.33.4"}}
+			p.Spec.Clusters.All = new(true)
+			p.Spec.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "images"}, ClusterAPI: &fleetv1.ClusterAPITarget{Variables: new(image("${values.image}"))}}
+			p.Name = "k8s"
+			catalog.Name = "images"
+			if c.retained {
+				catalog.Spec.KeepValuesFor = &metav1.Duration{Duration: 720 * time.Hour}
+			}
+			for day, value := range []string{"ami-1", "ami-2"} {
+				catalog.Spec.Versions = []fleetv1.ListedVersion{
+					{Version: "v1.33.4", Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: value}}, BlockedValues: &[]string{"image=ami-2"}},
+				}
+				catalog.Status.Versions = observe.WithListed(catalog, nil, time.Date(2026, 9, 1+day, 0, 0, 0, 0, time.UTC))
+			}
+			for basis, policies := range map[string][]*fleetv1.RolloutPolicy{"a policy": {p}, "only the catalog": nil} {
+				got := Compare(&files.Objects{
+					Clusters: []*fleetv1.WorkloadCluster{wc}, Members: []*fleetv1.ManagementCluster{{}},
+					Policies: policies, Catalogs: []*fleetv1.VersionCatalog{catalog},
+				})
+				if diff := cmp.Diff(c.want, got[wc]); diff != "" {
+					t.Errorf("with %s (-want +got):\n%s", basis, diff)
+				}
 			}
 		})
 	}

@@ -35,7 +35,7 @@ func UsageOf(c *fleetv1.VersionCatalog, o *files.Objects) Usage {
 	for _, p := range o.Policies {
 		if p.Spec.Target.Catalog() == c.Name && inNamespace(p, c.Namespace) {
 			u.policies = append(u.policies, p)
-			u.selected[p] = selected(p, o)
+			u.selected[p] = seriesOf(p, o).Selected()
 		}
 	}
 	u.clusters = filter(o.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return inNamespace(wc, c.Namespace) })
