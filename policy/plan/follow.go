@@ -18,6 +18,8 @@ type Release struct {
 	Version   string
 	FirstSeen time.Time
 	Blocked   bool
+	// BlockedValue is set, as NAME=VALUE, if only that is blocked and not the version.
+	BlockedValue string
 	// Verified is when the followed policy verified the release, or zero if it has not.
 	Verified time.Time
 	// Retained identifies its values if the catalog has replaced and retained them. It is empty for the current ones.
@@ -151,6 +153,8 @@ func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting 
 		}
 	}
 	switch until := since.Add(f.MinAge); {
+	case r.BlockedValue != "":
+		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.BlockedValue + " of " + r.Version + " is blocked, and there is no newer release"}
 	case r.Blocked:
 		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.Version + " is blocked, and there is no newer release"}
 	case r.Suspended.Reason != "":

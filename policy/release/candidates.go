@@ -105,7 +105,10 @@ func (s *State) withEachValues(base plan.Release, current Target, in plan.Input,
 		}
 		r.Missing = missing[selectors]
 		r.ValuesSince = e.Since
-		r.Blocked = r.Blocked || s.Catalog.blockedValue(r.Version, e.Target.Pairs) != ""
+		if pair := s.Catalog.blockedValue(r.Version, e.Target.Pairs); pair != "" && !r.Blocked {
+			r.Blocked = true
+			r.BlockedValue = pair
+		}
 		r.Restored = r.NewValues && isAmong(verified, e.Target)
 		if i == 0 || r.Missing == "" { // No one can add a value to an earlier release.
 			all = append(all, s.withVerification(r, e.Target))
