@@ -23,7 +23,27 @@ func (s *State) leftBehind(r *Record) *Behind {
 		return nil
 	}
 	paths, _ := s.Behind(r) // The rollout reports an invalid policy.
-	return &Behind{paths}
+	if len(paths) == 0 {
+		return &Behind{}
+	}
+	outlook, excused := s.Outlook(), map[string]bool{}
+	for _, w := range s.Fleet.Selected() {
+		excused[w.Path] = outlook.lacksOnlyAbandoned(w, r)
+	}
+	return &Behind{slices.DeleteFunc(paths, func(path string) bool { return excused[path] })}
+}
+
+// lacksOnlyAbandoned reports whether the release of a rollout is abandoned for a cluster that has the release before it.
+func (o *Outlook) lacksOnlyAbandoned(w *Workload, r *Record) bool {
+	if !o.Abandons(w, r) {
+		return false
+	}
+	for _, earlier := range o.rollouts {
+		if r.Supersedes(earlier) && !o.Abandons(w, earlier) {
+			return o.state.standing(w, earlier.Target) != Lacks
+		}
+	}
+	return true
 }
 
 // Behind returns the paths of the clusters that a rollout leaves behind: its policy selects them, they are eligible for the target,

@@ -93,9 +93,8 @@ func (s *State) namedVersion(minor int) Offer {
 // withdrawnRelease returns a release that a step would start, also for clusters that are behind, if a user accepted it.
 func (s *State) withdrawnRelease(status StepStatus, last Rollout) Offer {
 	v, why := s.newestUnblocked(status.Minor, status.Version)
-	leftBehind := last.completed() && status.Behind != nil && len(status.Behind.Paths) > 0
-	if v == "" && leftBehind && !s.Catalog.blocks(status.Version) {
-		if hold := s.whyNotOffered(s.rollout(status.Rollout).Target); hold.Reason == policy.ReasonVersionWithdrawn {
+	if r := s.rollout(status.Rollout); v == "" && r != nil && last.completed() && !s.Catalog.blocks(status.Version) {
+		if hold := s.whyNotOffered(r.Target); hold.Reason == policy.ReasonVersionWithdrawn && s.wouldLeaveBehind(r) {
 			return Offer{Version: status.Version, Waiting: pausing(hold)}
 		}
 	}
@@ -103,6 +102,12 @@ func (s *State) withdrawnRelease(status StepStatus, last Rollout) Offer {
 		return Offer{}
 	}
 	return Offer{Version: v, Waiting: policy.Waiting{Reason: policy.ReasonVersionWithdrawn, Message: why}}
+}
+
+// wouldLeaveBehind reports whether a cluster lacks the release of a rollout, even if that is abandoned.
+func (s *State) wouldLeaveBehind(r *Record) bool {
+	paths, _ := s.Behind(r) // The rollout reports an invalid policy.
+	return len(paths) > 0
 }
 
 // onlyStep returns the step of a policy with one version, and its rollout if that has the current target and still exists.
