@@ -103,7 +103,9 @@ func (s *State) isBehind(w *Workload, u *Upgrade, t Target) bool {
 	case Lacks:
 		return true
 	case Changing:
-		return unfinished || t.writesVersion()
+		// A machine that is new or not ready leaves no cluster behind.
+		replacing := t.writesVersion() && ImageStandingOf(w.Included(s.Settings.Order), true) == Changing
+		return unfinished || replacing
 	case Unknown:
 		return unfinished && t.installsSnap()
 	case Has:

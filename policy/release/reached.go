@@ -76,11 +76,15 @@ func (a Assignment) IsCompleteIn(w *Workload, included []NodeGroup, v string, ha
 
 // ImageStandingOf is StandingOf for the node images alone. hasValues means that the specs of the node groups have them.
 func ImageStandingOf(groups []NodeGroup, hasValues bool) Standing {
+	// The inventory counts one outdated machine in any group that is not ready.
+	ambiguous := func(g NodeGroup) bool { return g.Outdated == 1 && g.Unready }
 	switch {
 	case !hasValues:
 		return Lacks
-	case slices.ContainsFunc(groups, func(g NodeGroup) bool { return g.Outdated > 0 }):
+	case slices.ContainsFunc(groups, func(g NodeGroup) bool { return g.Outdated > 0 && !ambiguous(g) }):
 		return Changing
+	case slices.ContainsFunc(groups, ambiguous):
+		return Unknown
 	}
 	return Has
 }

@@ -55,6 +55,8 @@ type NodeGroup struct {
 	Replicas, Outdated int
 	// Incomplete means that some of its machines do not exist yet.
 	Incomplete bool
+	// Unready means that fewer machines are ready than it should have.
+	Unready bool
 	// Hosted means that a provider runs it. With ChoosesPatch, that provider also chooses its patch version.
 	Hosted, ChoosesPatch bool
 	// Versionless means that it is a MachinePool that reports neither versions nor machines.

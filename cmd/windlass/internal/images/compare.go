@@ -28,6 +28,7 @@ type Status struct {
 	// Old means that some machines do not have Newest.
 	Old bool `json:"old,omitempty"`
 	// Unknown means that the inventory lacks a variable or an image that a policy sets, or that no rollout has verified the values in Git.
+	// It also means that a node group is not ready, which hides whether it has an old machine.
 	Unknown bool `json:"unknown,omitempty"`
 }
 
@@ -122,7 +123,11 @@ func byTarget(wc *fleetv1.WorkloadCluster, t fleetv1.Target) Status {
 		s.Old = isOld(shown)
 	}
 	s.Old = s.Old || isOld(committed)
-	return withCommitted(s, wc, t)
+	s = withCommitted(s, wc, t)
+	if shown == release.Unknown && s.Newest != "" && !s.Old {
+		s.Unknown = true
+	}
+	return s
 }
 
 func isOld(s release.Standing) bool { return s == release.Lacks || s == release.Changing }
@@ -227,6 +232,7 @@ func byCatalog(wc *fleetv1.WorkloadCluster, catalogs []defaultImage) Status {
 			machines, _ := observe.ImageStanding(fleetv1.Target{}, wc)
 			s.Newest = newest
 			s.Old = isOld(machines) || !has(newest)
+			s.Unknown = machines == release.Unknown && !s.Old
 		}
 	}
 	return s
