@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -63,7 +64,9 @@ func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (a
 			hold.Version = heldVersion(wc.Status, h)
 			hold.Variables = heldImages(wc.Status, h)
 		}
-		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool { return c.Namespace == wc.Namespace && c.Blocks(hold.Version) }); i >= 0 {
+		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool {
+			return c.Namespace == wc.Namespace && observe.ReleasesOf(c).Block(hold.Version) != ""
+		}); i >= 0 {
 			hold.BlockedBy = catalogs[i].Name
 		}
 		all = append(all, hold)

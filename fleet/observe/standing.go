@@ -30,7 +30,7 @@ func Completed(t fleetv1.Target, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Workloa
 }
 
 func assignmentOf(cu *fleetv1.ClusterUpgrade) release.Assignment {
-	a := release.Assignment{Revisions: revisionsOf(cu.Spec.Snap), Replaces: Traits(cu).WritesVersion, From: cu.Spec.From}
+	a := release.Assignment{Revisions: revisionsOf(cu.Spec.Snap), WritesVersion: Traits(cu).WritesVersion, From: cu.Spec.From}
 	for _, o := range cu.Spec.Owners {
 		a.Groups = append(a.Groups, release.AssignedGroup{Kind: o.Kind, Name: o.Name, Version: o.Version, Source: o.Target})
 	}

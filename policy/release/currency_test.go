@@ -48,7 +48,7 @@ func TestAVersionIsComparedWithTheCatalogsOfItsNamespace(t *testing.T) {
 		"that of the snap is for no other cluster":       {v7, false, []*release.Catalog{catalog("snap", v9)}, result{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			currency := release.CurrencyOf(c.running, c.snap, c.catalogs, noon)
+			currency := release.CurrencyOf(c.running, c.snap, c.catalogs, nil, noon)
 			got := result{Newest: currency.Newest, Behind: currency.PatchesBehind, Blocked: currency.Blocked, Stale: currency.Stale}
 			if currency.Catalog != nil {
 				got.Catalog = currency.Catalog.Name

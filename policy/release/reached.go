@@ -16,8 +16,8 @@ type Assignment struct {
 	Groups []AssignedGroup
 	// Revisions is nil unless its values are snap revisions.
 	Revisions Revisions
-	// Replaces means that Cluster API replaces the machines.
-	Replaces bool
+	// WritesVersion means that Cluster API replaces the machines.
+	WritesVersion bool
 	// From are the kubelet versions at planning, and Machines those of the machines that it has started.
 	From, Machines []string
 }
@@ -53,7 +53,7 @@ func (a Assignment) isReachedIn(g NodeGroup, want AssignedGroup) bool {
 func (a Assignment) versionIsConclusive(v string) bool {
 	older := func(kubelet string) bool { return !version.Fits(kubelet, v) }
 	switch {
-	case a.Replaces:
+	case a.WritesVersion:
 		return true
 	case len(a.Machines) == 0:
 		return !version.OnlyMinor(v)
@@ -65,7 +65,7 @@ func (a Assignment) versionIsConclusive(v string) bool {
 // groups of its order. A cluster that has moved on from the version v of the rollout needs none of its images.
 func (a Assignment) IsCompleteIn(w *Workload, included []NodeGroup, v string, hasValues func() bool) bool {
 	reached := a.IsReachedBy(w.Groups)
-	if !reached || !a.Replaces {
+	if !reached || !a.WritesVersion {
 		return reached
 	}
 	want := a.Groups[0].Version

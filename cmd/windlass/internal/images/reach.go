@@ -207,7 +207,7 @@ func (u Usage) recipients(policies []*fleetv1.RolloutPolicy, release string) (is
 func (u Usage) installs(p *fleetv1.RolloutPolicy, release string, wc *fleetv1.WorkloadCluster) bool {
 	target, current := p.Spec.Target, observe.OldestKubelet(wc)
 	switch {
-	case current == "", version.Downgrades(current, release), u.catalog.Blocks(release):
+	case current == "", version.Downgrades(current, release), observe.ReleasesOf(u.catalog).Block(release) != "":
 		return false
 	case version.LaterMinor(release, current) && observe.StepTarget(target, release).MinorUpgrade != fleetv1.MinorUpgradeAllow:
 		return false
