@@ -55,15 +55,20 @@ func (c Common) forecast(r request) (o forecast.SeriesSummary, err error) {
 	return o, s.AddCommits(o, r.repositories)
 }
 
-// printForecast prints the result. For a policy with one version, that is its only step.
+// printForecast prints the result. For a policy with one version, programs get that of its first release, which lists any other rollouts.
 func (c Common) printForecast(out io.Writer, r request, o forecast.SeriesSummary) error {
 	if forecast.HasSteps(r.objects, c.Policy) {
 		return format.Print(out, c.Output, o, func(out io.Writer) error { return o.Text(out, r.zone) })
 	}
-	step := o.Steps[0]
+	step, others := o.Steps[0], o.Steps[1:]
 	asText := func(out io.Writer) error { return step.Text(out, r.zone) }
+	if len(others) > 0 {
+		asText = func(out io.Writer) error { return o.Text(out, r.zone) }
+	}
 	if step.Plan != nil {
+		step.Plan.Others = others
 		return format.Print(out, c.Output, step.Plan, asText)
 	}
+	step.Simulation.Others = others
 	return format.Print(out, c.Output, step.Simulation, asText)
 }

@@ -106,7 +106,7 @@ func (s Simulation) report(out io.Writer, r request, o forecast.SeriesSummary) e
 	}
 	for i := 0; s.Log && i < len(o.Steps); i++ {
 		step, prefix := o.Steps[i], ""
-		if forecast.HasSteps(r.objects, s.Policy) {
+		if len(o.Steps) > 1 || forecast.HasSteps(r.objects, s.Policy) {
 			prefix = fmt.Sprintf("%s %s: ", step.Name, step.Version)
 		}
 		if err := printLog(out, prefix, step.Result, r.zone); err != nil {

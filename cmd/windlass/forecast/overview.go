@@ -25,6 +25,9 @@ type Overview struct {
 	Version   string `json:"version"`
 	// Continues is the name of the running Rollout that the forecast continues, if any.
 	Continues string `json:"continues,omitempty"`
+	// Others are the other rollouts of a policy with one version, such as that of new values. The output for a policy with several
+	// versions is a SeriesSummary, which lists them all.
+	Others []StepSummary `json:"otherRollouts,omitempty"`
 	// Members and Selected count the management clusters and clusters that the policy selects. The others break the selected
 	// clusters down by their planning result.
 	Members    int `json:"members"`

@@ -115,8 +115,11 @@ func (s *Series) supersede(by *fleetv1.Rollout) {
 			old.Status.Phase, old.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
 			step.simulation.Phase, step.simulation.EndedAt = policy.PhaseSuperseded, s.now
 		default:
-			s.in.Events = append(slices.Clip(s.in.Events),
-				simulate.Event{At: s.now, Kind: simulate.TargetChanges, Name: old.Spec.Policy.Name, Version: old.Spec.Target.Version})
+			e := simulate.Event{At: s.now, Kind: simulate.TargetChanges, Name: old.Spec.Policy.Name}
+			if old.Spec.Step {
+				e.Version = old.Spec.Target.Version
+			}
+			s.in.Events = append(slices.Clip(s.in.Events), e)
 		}
 	}
 }

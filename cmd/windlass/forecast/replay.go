@@ -10,6 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -21,7 +22,9 @@ func (r *Rollout) Replay(objects *files.Objects, in simulate.Input, zone *time.L
 	*dst = newReplay(objects, r.Policy.Namespace, in)
 	dst.Inventory.Freezes, dst.Recordings = r.Hub.Freezes, []*replay.Recording{t.recording}
 	p := r.Policy.DeepCopy()
-	p.Status = versionStatus(p, []*fleetv1.Rollout{r.Hub.Rollout})
+	series := observe.Series{Policy: p, Catalog: r.Hub.Catalog, Rollouts: []*fleetv1.Rollout{r.Hub.Rollout}, Inventory: inventory(objects, p.Namespace)}
+	series.Inventory.Upgrades = r.Hub.Upgrades
+	p.Status = report.Policy(series, observe.Decide(series, in.From), in.From)
 	dst.SetPolicies(in.From, []*fleetv1.RolloutPolicy{p}, catalogsAt(objects, p.Namespace, in.From))
 	return t
 }

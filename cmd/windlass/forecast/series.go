@@ -5,20 +5,17 @@ package forecast
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
@@ -101,17 +98,32 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 		if err := s.restore(p, storedOf(p, rollouts, upgrades)); err != nil {
 			return nil, err
 		}
-		if err := s.startVersion(p); err != nil && p == s.chosen() {
-			return nil, err
-		} else if err != nil {
-			s.notes = append(s.notes, err.Error())
-		}
+	}
+	if err := s.ensureRollout(s.chosen()); err != nil {
+		return nil, err
 	}
 	return s, nil
 }
 
 // chosen returns the policy that the forecast is about.
 func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.policies[len(s.policies)-1] }
+
+// firstStep returns the first step of a policy, or nil.
+func (s *Series) firstStep(p *fleetv1.RolloutPolicy) *seriesStep {
+	for _, step := range s.steps {
+		if step.Policy == p {
+			return step
+		}
+	}
+	return nil
+}
+
+// note adds a warning, unless the series has it.
+func (s *Series) note(text string) {
+	if !slices.Contains(s.notes, text) {
+		s.notes = append(s.notes, text)
+	}
+}
 
 // Rollouts returns the rollouts of a policy, which has one unless it has several versions. Like New, it ignores running rollouts.
 func Rollouts(objects *files.Objects, name, hubNamespace string, at time.Time) (all []*Rollout, err error) {
@@ -145,6 +157,7 @@ func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
 	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, p.Spec.Target.Catalog()), After: s.policy(f.After), Inventory: s.inv}
 	series.Followers = observe.Followers(p.Name, s.policies)
+	series.Checks = inNamespaces(s.objects.Checks, p.Namespace) // Without their runs, a suspension that one has caused lasts.
 	for _, ro := range s.rollouts {
 		if ro.Spec.Policy.Name == p.Name {
 			series.Rollouts = append(series.Rollouts, ro)
@@ -165,7 +178,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 			}
 		}
 		s.finishSteps()
-		next, err := s.startSteps()
+		next, err := s.reconcilePolicies()
 		if err != nil {
 			return SeriesSummary{}, err
 		}
@@ -213,86 +226,6 @@ func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
 	} else {
 		c.Spec.Versions = append(c.Spec.Versions, fleetv1.ListedVersion{Version: e.Version, Values: &values})
 	}
-}
-
-// startSteps starts the rollouts that are due, and returns when a policy changes next without an event.
-func (s *Series) startSteps() (next time.Time, err error) {
-	for _, p := range s.policies {
-		if !p.Spec.Target.HasSteps() {
-			p.Status = versionStatus(p, s.seriesOf(p).Rollouts)
-		}
-		for p.Spec.Target.HasSteps() {
-			series := s.seriesOf(p)
-			d := observe.NextSteps(series, s.now)
-			if p.Status = report.Steps(series, d, s.now); d.Problem.Reason != "" {
-				return next, fmt.Errorf("RolloutPolicy %s: %s", p.Name, d.Problem.Message)
-			}
-			if d.Start == nil {
-				if d.Recheck.After(s.now) {
-					next = policy.Earlier(next, d.Recheck)
-				}
-				break
-			}
-			if err := s.start(p, rolloutOf(p, *d.Start)); err != nil {
-				return next, fmt.Errorf("the step to %s: %w", d.Start.Target.Version, err)
-			}
-		}
-	}
-	return next, nil
-}
-
-// startVersion starts the rollout of a policy with one version, unless that is running. If it has ended, the forecast for the
-// chosen policy is that of a restart.
-func (s *Series) startVersion(p *fleetv1.RolloutPolicy) error {
-	if p.Spec.Target.HasSteps() {
-		return nil
-	}
-	series := s.seriesOf(p)
-	if i := slices.IndexFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }); i >= 0 {
-		if ro := s.steps[i].Hub.Rollout; series.ValuesChanged(ro.Spec.Target) {
-			s.notes = append(s.notes, fmt.Sprintf("Rollout %s keeps its values; the forecast omits the rollout of the new ones, which follows it", ro.Name))
-		}
-		return nil
-	}
-	target, err := observe.PolicyTarget(p.Spec.Target, series.Catalog)
-	if err != nil {
-		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
-	}
-	d := observe.NextVersion(series, s.now)
-	ended := d.Current != nil && !series.ValuesChanged(d.Current.Spec.Target)
-	if ended && p != s.chosen() {
-		return nil
-	}
-	if why := series.WhyWithheld(target.Version); why.Reason != "" {
-		return fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %s", p.Name, why.Reason, why.Message)
-	}
-	if ended {
-		s.notes = append(s.notes, fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", d.Current.Name, d.Current.Status.Phase))
-	}
-	if ended || d.Start == nil {
-		d.Start = &fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, series.Rollouts), Action: "restart"}
-	}
-	return s.start(p, rolloutOf(p, *d.Start))
-}
-
-// versionStatus returns the status of a policy with one version.
-func versionStatus(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) fleetv1.RolloutPolicyStatus {
-	if len(rollouts) == 0 {
-		return p.Status
-	}
-	return fleetv1.RolloutPolicyStatus{
-		ObservedGeneration: p.Generation, Rollout: rollouts[len(rollouts)-1].Name,
-		Verified: observe.Verified(p, rollouts), Unverified: observe.Unverified(p, rollouts), Artifacts: observe.Artifacts(p, rollouts),
-		Suspensions: p.Status.Suspensions,
-		Conditions:  []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionTrue, Reason: fleetv1.PlannedReason}},
-	}
-}
-
-// rolloutOf returns a new Rollout of a policy.
-func rolloutOf(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
-	name := fmt.Sprintf("%s-%d", p.Name, spec.Number)
-	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
-	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: name, UID: types.UID(name)}, Spec: spec}
 }
 
 // hub returns the objects that the hub would have for a Rollout.
@@ -359,8 +292,9 @@ func (s *Series) simulateOverlapping() {
 // ReadEvents is Rollout.ReadEvents for all steps.
 func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
 	if !s.chosen().Spec.Target.HasSteps() { // the plan is known, so names are checked against it
-		s.steps[0].zone = s.Zone
-		return s.steps[0].ReadEvents(path)
+		first := s.firstStep(s.chosen())
+		first.zone = s.Zone
+		return first.ReadEvents(path)
 	}
 	all := &Rollout{zone: s.Zone, Policy: &fleetv1.RolloutPolicy{}, catalogs: s.catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
 	for _, wc := range s.inv.Clusters {

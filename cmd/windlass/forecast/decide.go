@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// This file acts on the hub's decisions about the policies of a series.
+
+// reconcilePolicies starts the rollouts that are due, and returns when a policy changes next without an event.
+func (s *Series) reconcilePolicies() (next time.Time, err error) {
+	for _, p := range s.policies {
+		recheck, err := s.reconcile(p)
+		switch {
+		case err == nil:
+		case p.Spec.Target.HasSteps():
+			return next, err
+		default: // It is followed, or has had the rollout that the forecast is about.
+			s.note(err.Error())
+		}
+		if recheck.After(s.now) {
+			next = policy.Earlier(next, recheck)
+		}
+	}
+	return next, nil
+}
+
+// reconcile repeats the decision about a policy until no Rollout is left to create, and then stores its status.
+func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err error) {
+	for {
+		series := s.seriesOf(p)
+		d := observe.Decide(series, s.now)
+		p.Status.Suspensions = d.Staging.Suspensions
+		if d.Next.Start == nil {
+			p.Status = report.Policy(series, d, s.now)
+			return d.Next.Recheck, problemOf(p, d)
+		}
+		if err := s.startRelease(p, *d.Next.Start); err != nil {
+			return time.Time{}, err
+		}
+	}
+}
+
+// problemOf returns why a policy cannot start a Rollout, or nil.
+func problemOf(p *fleetv1.RolloutPolicy, d observe.Decision) error {
+	switch {
+	case d.Next.Problem.Reason != "":
+		return fmt.Errorf("RolloutPolicy %s: %s", p.Name, d.Next.Problem.Message)
+	case d.Withheld.Reason != "" && d.Current == nil:
+		return withheldError(p, d.Withheld)
+	}
+	return nil
+}
+
+func withheldError(p *fleetv1.RolloutPolicy, why policy.Waiting) error {
+	return fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %s", p.Name, why.Reason, why.Message)
+}
+
+// ensureRollout gives a policy with one version the rollout that its forecast is about. If the hub neither runs nor would start one,
+// that is a restart.
+func (s *Series) ensureRollout(p *fleetv1.RolloutPolicy) error {
+	if p.Spec.Target.HasSteps() {
+		return nil
+	}
+	series := s.seriesOf(p)
+	if running := s.firstStep(p); running != nil {
+		if ro := running.Hub.Rollout; series.ValuesChanged(ro.Spec.Target) {
+			s.note(fmt.Sprintf("Rollout %s keeps its values; the new ones get a rollout of their own after it", ro.Name))
+		}
+		return nil
+	}
+	target, err := observe.PolicyTarget(p.Spec.Target, series.Catalog)
+	if err != nil {
+		return fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
+	}
+	if why := series.WhyWithheld(target.Version); why.Reason != "" {
+		return withheldError(p, why)
+	}
+	d := observe.Decide(series, s.now)
+	if d.Next.Start != nil {
+		return s.startRelease(p, *d.Next.Start)
+	}
+	if ro := d.Current; ro != nil {
+		s.note(fmt.Sprintf("Rollout %s of this target has ended (%s); the forecast is for a restart", ro.Name, ro.Status.Phase))
+	}
+	return s.startRelease(p, fleetv1.RolloutSpec{Target: target, Number: observe.NextNumber(p, series.Rollouts), Action: "restart"})
+}
+
+func (s *Series) startRelease(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) error {
+	err := s.start(p, rolloutOf(p, fmt.Sprintf("%s-%d", p.Name, spec.Number), spec))
+	if err != nil && spec.Step {
+		return fmt.Errorf("the step to %s: %w", spec.Target.Version, err)
+	}
+	return err
+}
+
+// rolloutOf returns a new Rollout of a policy.
+func rolloutOf(p *fleetv1.RolloutPolicy, name string, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
+	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
+	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: name, UID: types.UID(name)}, Spec: spec}
+}
