@@ -64,9 +64,9 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 	clear(machines)
 	rc.simulation.owners, rc.simulation.machines = owners, machines
 	for i, work := range rc.planned {
-		o := &owners[i]
+		o, group := &owners[i], rc.nodeGroup(i)
 		*o = cluster.Owner{
-			Kind: "NodeGroup", Name: strconv.Itoa(i + 1), Role: rc.role(i), Target: target, Present: true,
+			Kind: group.Kind, Name: group.Name, Role: rc.role(i), Target: target, Present: true,
 			GrantedAt: rc.grantedAt(i), Replicas: work.Machines, Machines: machines[:work.Machines],
 			Health: cluster.Verdict{Status: cluster.Status(rc.health), Message: "it is not healthy"},
 		}
@@ -92,6 +92,14 @@ func (rc *rolloutCluster) owners() []cluster.Owner {
 		rc.model().describe(rc, i, o)
 	}
 	return owners
+}
+
+// nodeGroup returns the name of an item of the planned work, or else its number.
+func (rc *rolloutCluster) nodeGroup(i int) NodeGroup {
+	if i < len(rc.nodeGroups) {
+		return rc.nodeGroups[i]
+	}
+	return NodeGroup{Kind: "NodeGroup", Name: strconv.Itoa(i + 1)}
 }
 
 // grantedAt returns the start time of a node group that this rollout has finished upgrading, or zero for any other.

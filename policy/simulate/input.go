@@ -69,12 +69,17 @@ type Input struct {
 type Details struct {
 	// Architectures are those of its machines.
 	Architectures []string
+	// NodeGroups name the items of its work in messages.
+	NodeGroups []NodeGroup
 	// StartedAt is when its upgrade started, or zero.
 	StartedAt time.Time
 	// Running counts the machines in progress. RunningSince is when the last of them started.
 	Running      int
 	RunningSince time.Time
 }
+
+// NodeGroup identifies a control plane or a pool.
+type NodeGroup struct{ Kind, Name string }
 
 // Step is one step of a rollout, as passed to Input.Watch.
 type Step struct {

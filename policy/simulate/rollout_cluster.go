@@ -32,7 +32,8 @@ type rolloutCluster struct {
 	graceUntil time.Time
 
 	// planned is all the work, by node group: the control plane before the workers.
-	planned []policy.Work
+	planned    []policy.Work
+	nodeGroups []NodeGroup
 	// granted counts the node groups that were given the target. upgrading is set while the last of them still has it.
 	granted   int
 	upgrading bool
@@ -75,6 +76,7 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 	c := r.fleet.Clusters[index]
 	rc := &rolloutCluster{
 		rollout: r, sharedCluster: shared, index: index, status: c, planned: c.Work, work: slices.Clone(c.Work),
+		nodeGroups: r.in.Details[c.ID].NodeGroups,
 		stored: cluster.Observation{
 			Phase: c.Phase, Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
 			Brief: true, // the plan has the warning

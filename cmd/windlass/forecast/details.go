@@ -17,9 +17,10 @@ import (
 // details returns the state of the clusters that the simulator needs in addition to the fleet.
 func (r *Rollout) details() map[string]simulate.Details {
 	all, clusters := make(map[string]simulate.Details, len(r.Hub.Upgrades)), observe.ByName(r.Hub.WorkloadClusters)
+	groups := r.unfinishedGroups()
 	for i := range r.Fleet.Clusters {
 		cu, work := r.Hub.Upgrades[i], r.Fleet.Clusters[i].Work
-		d := simulate.Details{StartedAt: fleetv1.Instant(cu.Status.StartedAt)}
+		d := simulate.Details{StartedAt: fleetv1.Instant(cu.Status.StartedAt), NodeGroups: groups[i]}
 		d.Running, d.RunningSince = machinesInProgress(cu)
 		if at := groupStartedAt(cu); d.Running == 0 && len(work) > 0 && work[0].Whole && !at.IsZero() { // it continues, with or without Machines
 			d.Running, d.RunningSince = 1, policy.Later(at, fleetv1.Instant(cu.Status.LastProgressAt))
@@ -32,6 +33,47 @@ func (r *Rollout) details() map[string]simulate.Details {
 			}
 		}
 		all[cu.Name] = d
+	}
+	return all
+}
+
+// unfinishedGroups names the items of each cluster's work. That omits the node groups without any, so where some are omitted, the
+// hub's code estimates an upgrade of each group alone.
+func (r *Rollout) unfinishedGroups() [][]simulate.NodeGroup {
+	all := make([][]simulate.NodeGroup, len(r.Fleet.Clusters))
+	single := r.Hub
+	single.Upgrades = nil
+	var clusterOf []int
+	for i, c := range r.Fleet.Clusters {
+		cu := r.Hub.Upgrades[i]
+		switch {
+		case len(cu.Status.Owners) > 0:
+			for _, o := range cu.Status.Owners {
+				if o.Done < o.Total {
+					all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
+				}
+			}
+		case len(c.Work) == len(cu.Spec.Owners):
+			for _, o := range cu.Spec.Owners {
+				all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
+			}
+		default:
+			for k := range cu.Spec.Owners {
+				part := *cu
+				part.Spec.Owners = cu.Spec.Owners[k : k+1]
+				part.Spec.Position = int32(len(clusterOf))
+				single.Upgrades = append(single.Upgrades, &part)
+				clusterOf = append(clusterOf, i)
+			}
+		}
+	}
+	if len(clusterOf) == 0 {
+		return all
+	}
+	for k, c := range observe.Fleet(single).Clusters {
+		if i, o := clusterOf[k], single.Upgrades[k].Spec.Owners[0]; len(c.Work) > 0 {
+			all[i] = append(all[i], simulate.NodeGroup{Kind: o.Kind, Name: o.Name})
+		}
 	}
 	return all
 }

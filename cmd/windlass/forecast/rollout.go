@@ -52,6 +52,8 @@ type Rollout struct {
 	repositories []*fleetv1.ClusterRepository
 	// catalogs are those that events may name.
 	catalogs []*fleetv1.VersionCatalog
+	// initial are the details of the clusters at the first simulation. A series changes their objects later.
+	initial map[string]simulate.Details
 	// nameWarnings are about the cluster names in the policy.
 	nameWarnings []string
 }
@@ -209,7 +211,12 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	}
 	settings := r.Policy.Spec.Settings()
 	in.MachineTimeout, in.MaxAttempts = settings.Machine.Timeout.Duration, int(settings.Machine.MaxAttempts)
-	in.Target, in.Details, in.MaxDeferral = r.Hub.Rollout.Spec.Target.Version, r.details(), settings.DeferralMax.Duration
+	in.Target = r.Hub.Rollout.Spec.Target.Version
+	in.MaxDeferral = settings.DeferralMax.Duration
+	if r.initial == nil {
+		r.initial = r.details()
+	}
+	in.Details = r.initial
 	if u := r.Policy.Spec.Unreachable; u != nil {
 		in.BeforeStart = cluster.BeforeStart(u.BeforeStart)
 	}
