@@ -75,10 +75,11 @@ func effects() map[EventKind]effect {
 			"the policy is edited: its digest is {name} now",
 			onFleet(func(f *policy.Fleet, e Event) { f.Digest = e.Name }),
 		},
-		ReleaseBlocked:   {"{version} is blocked", onFleet(func(f *policy.Fleet, e Event) { f.Blocked = "its VersionCatalog blocks " + e.Version })},
-		TargetMoves:      {"the channel now has {version}", (*simulation).moveTarget},
-		RolloutCancelled: {"the rollout is cancelled", onFleet(func(f *policy.Fleet, _ Event) { f.Cancelled = true })},
-		TargetChanges:    {"a newer rollout supersedes this one", onFleet(func(f *policy.Fleet, _ Event) { f.Superseded = true })},
+		ClusterRolledBack: {"{cluster} is rolled back", (*simulation).markRolledBack},
+		ReleaseBlocked:    {"{version} is blocked", onFleet(func(f *policy.Fleet, e Event) { f.Blocked = "its VersionCatalog blocks " + e.Version })},
+		TargetMoves:       {"the channel now has {version}", (*simulation).moveTarget},
+		RolloutCancelled:  {"the rollout is cancelled", onFleet(func(f *policy.Fleet, _ Event) { f.Cancelled = true })},
+		TargetChanges:     {"a newer rollout supersedes this one", onFleet(func(f *policy.Fleet, _ Event) { f.Superseded = true })},
 	}
 }
 
@@ -186,6 +187,15 @@ func setReady(ready bool) func(*simulation, Event) {
 				f.Members[e.Member] = m
 			}
 		})(s, e)
+	}
+}
+
+func (s *simulation) markRolledBack(e Event) {
+	for _, r := range s.rollouts {
+		if rc := r.byID[e.Name]; rc != nil {
+			rc.status.RolledBack = true
+			r.fleet.Clusters[rc.index].RolledBack = true
+		}
 	}
 }
 

@@ -65,6 +65,8 @@ const (
 	// ReleasePublished adds Version and its Values to the catalog Name, or to all catalogs. ReleaseBlocked blocks Version, which halts its steps.
 	ReleasePublished EventKind = "ReleasePublished"
 	ReleaseBlocked   EventKind = "ReleaseBlocked"
+	// ClusterRolledBack records that another rollout returns Cluster to its previous image. Name is its ID in the rollout that has failed.
+	ClusterRolledBack EventKind = "ClusterRolledBack"
 	// LabelFlaps briefly deselects Cluster, which has no effect (invariant "Fixed membership").
 	LabelFlaps EventKind = "LabelFlaps"
 	// MemberSilent makes the management cluster Member unreachable. MemberBack makes it reachable again.

@@ -71,6 +71,7 @@ func (rc *rolloutCluster) finishMachines() {
 	rc.recordSpan(ended)
 	if rc.failing {
 		rc.failing = false
+		rc.result.FailedMachine = rc.nextMachine()
 		rc.model().fail(rc, ended)
 		return
 	}

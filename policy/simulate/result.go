@@ -45,6 +45,8 @@ type ClusterResult struct {
 	// Phase, Reason and Message are the final status of the cluster.
 	Phase           policy.ClusterPhase
 	Reason, Message string
+	// FailedMachine is the name of the machine that a MachineFails event has hit, if any.
+	FailedMachine string
 	// Version is the oldest version that the cluster runs after a successful upgrade, if that is known.
 	Version string
 	// Window is the maintenance window in which the first machine started, or zero if no calendar applies. Windows is the number of windows used.

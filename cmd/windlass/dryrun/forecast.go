@@ -6,6 +6,7 @@ package dryrun
 import (
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
@@ -60,7 +61,8 @@ func (c Common) printForecast(out io.Writer, r request, o forecast.SeriesSummary
 	if forecast.HasSteps(r.objects, c.Policy) {
 		return format.Print(out, c.Output, o, func(out io.Writer) error { return o.Text(out, r.zone) })
 	}
-	step, others := o.Steps[0], o.Steps[1:]
+	first := slices.IndexFunc(o.Steps, func(s forecast.StepSummary) bool { return s.RollbackOf == "" })
+	step, others := o.Steps[first], slices.Concat(o.Steps[:first], o.Steps[first+1:])
 	asText := func(out io.Writer) error { return step.Text(out, r.zone) }
 	if len(others) > 0 {
 		asText = func(out io.Writer) error { return o.Text(out, r.zone) }

@@ -65,7 +65,7 @@ func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 		for i, before := range step.Rollout.Fleet.Clusters {
 			cu := step.Rollout.Hub.Upgrades[i]
 			wc := clusters[cu.Spec.WorkloadCluster.Name]
-			if wc == nil || !mayCommit(cu, before.Phase) {
+			if wc == nil || !mayCommit(cu, before) {
 				continue
 			}
 			if err := c.add(step.Plan, cu, wc, step.Result.Clusters[i].Phase == policy.Succeeded); err != nil {
@@ -77,9 +77,9 @@ func (s *Series) AddCommits(o SeriesSummary, read ReadRepository) error {
 }
 
 // mayCommit reports whether an upgrade has a commit, or has yet to give its cluster a version.
-func mayCommit(cu *fleetv1.ClusterUpgrade, phase policy.ClusterPhase) bool {
-	started := slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
-	return cu.Status.Commit != nil || observe.Traits(cu).WritesVersion && !started && (!phase.Ended() || phase == policy.Deferred)
+func mayCommit(cu *fleetv1.ClusterUpgrade, before policy.Cluster) bool {
+	pending := !before.Changed && (!before.Phase.Ended() || before.Phase == policy.Deferred)
+	return cu.Status.Commit != nil || observe.Traits(cu).WritesVersion && pending
 }
 
 // committer simulates the commits of a series. Its maps are keyed by the name of the WorkloadCluster.

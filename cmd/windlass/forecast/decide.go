@@ -39,15 +39,22 @@ func (s *Series) reconcilePolicies() (next time.Time, err error) {
 // reconcile repeats the decision about a policy until no Rollout is left to create, and then stores its status.
 func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err error) {
 	for {
+		s.awaitNextImages(p)
 		series := s.seriesOf(p)
 		d := observe.Decide(series, s.now)
 		p.Status.Suspensions = d.Staging.Suspensions
-		if d.Next.Start == nil {
+		switch {
+		case len(d.Rollbacks) > 0:
+			for _, spec := range d.Rollbacks {
+				s.startRollback(p, rolloutOf(p, observe.RollbackName(spec), spec))
+			}
+		case d.Next.Start != nil:
+			if err := s.startRelease(p, *d.Next.Start); err != nil {
+				return time.Time{}, err
+			}
+		default:
 			p.Status = report.Policy(series, d, s.now)
 			return d.Next.Recheck, problemOf(p, d)
-		}
-		if err := s.startRelease(p, *d.Next.Start); err != nil {
-			return time.Time{}, err
 		}
 	}
 }

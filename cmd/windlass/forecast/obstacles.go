@@ -22,7 +22,8 @@ func (r *Rollout) obstacles(t *Simulation) []observe.Obstacles {
 	for i := range all {
 		cu := r.Hub.Upgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
-		if wc == nil || cluster.Final(r.Fleet.Clusters[i].Phase) || cu.Status.StartedAt != nil || observe.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
+		started := !r.initial[cu.Name].StartedAt.IsZero()
+		if wc == nil || cluster.Final(r.Fleet.Clusters[i].Phase) || started || observe.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
 			continue
 		}
 		u := observe.UpgradeOf(wc, r.Hub.Members[wc.Spec.ManagementCluster], cu, r.At)

@@ -43,13 +43,14 @@ func (s *Series) finishSteps() {
 		if step.finished || step.simulation == nil {
 			continue
 		}
+		s.applyStandstill(step)
 		if at := step.simulation.EndedAt; !at.IsZero() && !at.After(s.now) {
-			s.applyStandstill(step)
 			step.finish()
 			step.updateCheckHistory(s.in.Events)
-			s.updateInventory(step)
-		} else {
-			s.applyStandstill(step)
+		}
+		step.recordSoakFailures(s.now)
+		if step.finished || rollsBack(step.Policy) { // A rollback does not wait for the other clusters.
+			s.recordProgress(step)
 		}
 	}
 }
@@ -58,7 +59,11 @@ func (s *Series) finishSteps() {
 func (s *seriesStep) finish() {
 	t, status := s.simulation, &s.Hub.Rollout.Status
 	s.finished, status.Phase, status.Done, status.Proven = true, fleetv1.RolloutPhase(t.Phase), 0, nil
-	status.Artifacts = report.Artifacts(t.Artifacts)
+	// The simulation continues after a halt, where a check may pass again only because of the rollback.
+	keepsEvidence := t.Phase == policy.PhaseHalted && rollsBack(s.Policy) && len(s.standstills) > 0
+	if !keepsEvidence {
+		status.Artifacts = report.Artifacts(t.Artifacts)
+	}
 	if t.Phase != policy.PhaseHalted {
 		status.EndedAt = fleetv1.WholeSeconds(t.EndedAt)
 	} else {
@@ -75,26 +80,86 @@ func (s *seriesStep) finish() {
 	}
 }
 
-// updateInventory replaces the WorkloadClusters that a step has upgraded. It is the only place where a simulation changes them.
-func (s *Series) updateInventory(step *seriesStep) {
-	target, positions := step.Hub.Rollout.Spec.Target, map[string]int{}
+// applyLaterStatus adds to the result of a step what has happened to its Rollout after it has stopped.
+func (s *seriesStep) applyLaterStatus() {
+	t, status := s.simulation, &s.Hub.Rollout.Status
+	if w := status.Waiting; w != nil && w.Reason == policy.ReasonRolledBack {
+		t.Reason = w.Reason
+		t.rolledBack = w.Message
+		t.Message = w.Reason + ": " + w.Message
+		if t.Stopped != "" {
+			t.Stopped = t.Message
+		}
+	}
+	if t.Phase == policy.PhaseHalted && status.Phase == fleetv1.RolloutSuperseded {
+		t.Phase = policy.PhaseSuperseded
+		t.EndedAt = status.EndedAt.Time
+	}
+}
+
+// recordProgress writes what a step has done until now to its ClusterUpgrades and to the inventory.
+func (s *Series) recordProgress(step *seriesStep) {
 	for i, c := range step.simulation.Clusters {
-		if c.Phase == policy.Succeeded && !c.Ended.After(s.now) && step.Fleet.Clusters[i].Phase != policy.Succeeded {
+		if step.Fleet.Clusters[i].Phase.Ended() && step.Fleet.Clusters[i].Phase == c.Phase { // The hub has recorded it.
+			continue
+		}
+		status := &step.Hub.Upgrades[i].Status
+		if !c.Began.IsZero() && c.Began.Before(s.now) {
+			status.StartedAt = fleetv1.WholeSeconds(c.Began)
+			status.Owners = []fleetv1.OwnerProgress{{GrantedAt: status.StartedAt}}
+		}
+		if c.Ended.IsZero() || c.Ended.After(s.now) {
+			continue
+		}
+		status.Phase = fleetv1.UpgradePhase(c.Phase)
+		status.Reason = c.Reason
+		status.Message = c.Message
+		status.CurrentMachine = c.FailedMachine
+		status.EndedAt = fleetv1.WholeSeconds(c.Ended)
+	}
+	s.updateInventory(step)
+}
+
+// updateInventory replaces the WorkloadClusters that a step has changed, each once. It is the only place where a simulation does.
+func (s *Series) updateInventory(step *seriesStep) {
+	positions := map[string]int{}
+	for i, c := range step.simulation.Clusters {
+		replaced := c.Phase == policy.Failed && !c.Began.IsZero() && step.Fleet.Method.Traits().WritesVersion
+		changed := (c.Phase == policy.Succeeded || replaced) && step.Fleet.Clusters[i].Phase != c.Phase
+		if changed && !c.Ended.After(s.now) && !step.installed[i] {
+			step.installed[i] = true
 			positions[step.Hub.Upgrades[i].Spec.WorkloadCluster.Name] = i
 		}
 	}
-	t, order := observe.Target(target), policy.Order(step.Policy.Spec.Settings().Order)
 	s.inv.Clusters = slices.Clone(s.inv.Clusters)
 	for i, wc := range s.inv.Clusters {
-		if n, upgraded := positions[wc.Name]; upgraded {
-			s.inv.Clusters[i] = atTarget(wc, t, cmp.Or(step.simulation.Clusters[n].Version, target.Version), order)
-			images.Apply(step.Hub.Upgrades[n], s.inv.Clusters[i])
-			meta.RemoveStatusCondition(&s.inv.Clusters[i].Status.Conditions, fleetv1.StableCondition)
-			meta.SetStatusCondition(&s.inv.Clusters[i].Status.Conditions, metav1.Condition{ // an upgrade succeeds only in a healthy cluster
-				Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue, Reason: "Simulated", LastTransitionTime: metav1.NewTime(s.now),
-			})
+		if n, changed := positions[wc.Name]; changed {
+			s.inv.Clusters[i] = step.afterUpgrade(n, wc, s.now)
 		}
 	}
+}
+
+// afterUpgrade returns the n-th cluster of a step after its upgrade. One that has failed specifies the new image.
+func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now time.Time) *fleetv1.WorkloadCluster {
+	result, target := s.simulation.Clusters[n], s.Hub.Rollout.Spec.Target
+	if result.Phase == policy.Failed {
+		wc := before.DeepCopy()
+		images.Apply(s.Hub.Upgrades[n], wc)
+		if len(s.Hub.Upgrades[n].Spec.Variables) > 0 { // Otherwise its kubelets show which machines are left.
+			for _, o := range s.Hub.Upgrades[n].Spec.Owners {
+				group := nodeGroup(wc, o)
+				group.Outdated = group.Replicas
+			}
+		}
+		return wc
+	}
+	wc := atTarget(before, observe.Target(target), cmp.Or(result.Version, target.Version), policy.Order(s.Policy.Spec.Settings().Order))
+	images.Apply(s.Hub.Upgrades[n], wc)
+	meta.RemoveStatusCondition(&wc.Status.Conditions, fleetv1.StableCondition)
+	meta.SetStatusCondition(&wc.Status.Conditions, metav1.Condition{ // an upgrade succeeds only in a healthy cluster
+		Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue, Reason: "Simulated", LastTransitionTime: metav1.NewTime(now),
+	})
+	return wc
 }
 
 // atTarget returns a cluster with the versions that it has after its upgrade.

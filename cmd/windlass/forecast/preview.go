@@ -77,7 +77,7 @@ func (r *Rollout) Preview() Preview {
 func (r *Rollout) previewOf(t *Simulation) Preview {
 	p := Preview{Overview: r.overviewOf(t), From: r.At, Stopped: t.Stopped, AtTarget: r.Plan.AtTarget}
 	if t.Stopped == "" && t.Phase == policy.PhaseHalted {
-		p.Stopped = fmt.Sprintf("%s(%s): %s", t.Phase, t.Reason, t.Message)
+		p.Stopped = fmt.Sprintf("%s(%s): %s", t.Phase, t.Reason, cmp.Or(t.rolledBack, t.Message))
 	}
 	recorded, index := observe.ByName(r.Hub.WorkloadClusters), make(map[string]int, len(t.Clusters))
 	for i, cu := range r.Hub.Upgrades { // the upgrades, the fleet and the simulation all list clusters in plan order

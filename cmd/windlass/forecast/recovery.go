@@ -20,6 +20,8 @@ type standstill struct {
 	status fleetv1.RolloutStatus
 	// clusters is nil at the end.
 	clusters []policy.Cluster
+	// soakFailures are recorded for a policy that rolls back. A new one is also recorded while other clusters are in progress.
+	soakFailures []fleetv1.CheckFailure
 }
 
 func (r *Rollout) recoveryWarnings() (all []string) {
@@ -56,19 +58,34 @@ func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.I
 	return in
 }
 
-func (s *seriesStep) noteStandstill(step simulate.Step) {
-	d := step.Decision
+// standsStill reports whether a rollout has nothing in progress, and may need a recovery.
+func standsStill(d policy.Decision) bool {
 	active := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Active > 0 })
 	deferred := slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Deferred > 0 })
 	supersedable := !d.SupersedableUntil.IsZero()
 	requiresAction := d.Waiting != nil && d.Waiting.NeedsPerson
 	stands := !active && (deferred || supersedable || requiresAction)
-	stands = stands || d.Reason == policy.ReasonChannelMoved
-	if n := len(s.standstills); d.Ended || !stands && (n == 0 || s.standstills[n-1].clusters == nil) {
+	return stands || d.Reason == policy.ReasonChannelMoved
+}
+
+func (s *seriesStep) noteStandstill(step simulate.Step) {
+	d := step.Decision
+	stands := standsStill(d)
+	var last standstill
+	if n := len(s.standstills); n > 0 {
+		last = s.standstills[n-1]
+	}
+	failures := last.soakFailures
+	if rollsBack(s.Policy) && !step.Incremental {
+		failures = soakFailures(step)
+	}
+	changes := stands || last.clusters != nil || len(failures) > len(last.soakFailures)
+	if d.Ended || !changes {
 		return
 	}
 	// The series has already passed the instant at which it started the step.
 	next := standstill{at: policy.Later(step.At, s.At.Add(time.Second)), status: report.Rollout(s.Hub.Rollout, step.After, d, step.At)}
+	next.soakFailures = failures
 	if stands {
 		next.clusters = slices.Clone(step.After.Clusters)
 	}
@@ -97,11 +114,8 @@ func (s *Series) applyStandstill(step *seriesStep) {
 			cu := &step.Hub.Upgrades[i].Status
 			cu.Phase, cu.Reason = fleetv1.UpgradePhase(cmp.Or(c.Phase, policy.Pending)), c.Reason
 			cu.Since = fleetv1.WholeSeconds(policy.Later(c.Since, step.At))
-			if began := step.simulation.Clusters[i].Began; !began.IsZero() && began.Before(one.at) {
-				cu.Owners = []fleetv1.OwnerProgress{{GrantedAt: fleetv1.WholeSeconds(began)}}
-			}
 		}
-		s.updateInventory(step)
+		s.recordProgress(step)
 		return
 	}
 }
@@ -113,7 +127,6 @@ func (s *Series) supersede(by *fleetv1.Rollout) {
 		case by.Spec.Recovery == nil, old.Name != by.Spec.Recovery.Supersedes:
 		case step.finished: // It has halted.
 			old.Status.Phase, old.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
-			step.simulation.Phase, step.simulation.EndedAt = policy.PhaseSuperseded, s.now
 		default:
 			e := simulate.Event{At: s.now, Kind: simulate.TargetChanges, Name: old.Spec.Policy.Name}
 			if old.Spec.Step {

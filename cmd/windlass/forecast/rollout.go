@@ -114,6 +114,9 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 
 func newRollout(hub observe.Hub, at time.Time) *Rollout {
 	fleet := observe.Fleet(hub)
+	if hub.Rollout.IsRollback() { // Without the upgrade that it undoes, which the hub here lacks, it counts as obsolete.
+		fleet.Superseded = false
+	}
 	return &Rollout{Policy: hub.Policy, Hub: hub, Missing: assumeUpgradeAccess(fleet.Members, hub), Fleet: fleet, At: at}
 }
 
@@ -186,6 +189,8 @@ type Simulation struct {
 	from  time.Time
 	zone  *time.Location
 	waits *waitLog
+	// rolledBack is the message of the wait RolledBack, without its reason.
+	rolledBack string
 	// recording is nil unless the simulation is replayed.
 	recording *replay.Recording
 }
@@ -205,6 +210,9 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	}
 	t := &Simulation{from: in.From, zone: zone, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
 	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
+	if r.Hub.Rollout.IsRollback() { // It is not superseded with the other rollouts of its policy, and takes none of their slots.
+		in.Name = r.Hub.Rollout.Name
+	}
 	in.FormatTime = func(at time.Time) string { return at.In(zone).Format(timeLayout) }
 	if !in.Quiet {
 		in.Watch = t.waits.watch

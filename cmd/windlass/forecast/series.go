@@ -60,6 +60,8 @@ type seriesStep struct {
 	// simulation is nil until the step is simulated. finished means that its result is recorded.
 	simulation *Simulation
 	finished   bool
+	// installed has the indexes of the clusters whose result is in the inventory.
+	installed map[int]bool
 	// standstills are recorded for a policy that recovers automatically, or whose channel moves.
 	standstills []standstill
 	// channelMoves are nil until the step is first simulated.
@@ -108,10 +110,10 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 // chosen returns the policy that the forecast is about.
 func (s *Series) chosen() *fleetv1.RolloutPolicy { return s.policies[len(s.policies)-1] }
 
-// firstStep returns the first step of a policy, or nil.
+// firstStep returns the first step of a policy that is no rollback, or nil.
 func (s *Series) firstStep(p *fleetv1.RolloutPolicy) *seriesStep {
 	for _, step := range s.steps {
-		if step.Policy == p {
+		if step.Policy == p && !step.Hub.Rollout.IsRollback() {
 			return step
 		}
 	}
@@ -189,6 +191,9 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		if len(events) > 0 {
 			next = policy.Earlier(next, events[0].At)
 		}
+		for _, p := range s.policies {
+			next = policy.Earlier(next, s.nextRollbackCheck(p))
+		}
 		for _, step := range s.overlapping {
 			if !step.finished {
 				next = policy.Earlier(policy.Earlier(next, step.simulation.EndedAt), step.nextStandstill(s.now))
@@ -241,7 +246,11 @@ func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) observe.Hub 
 // start plans a Rollout and adds it as a step.
 func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
 	ro.CreationTimestamp = metav1.NewTime(s.now)
-	r, err := planned(s.hub(p, ro), s.inv, s.now)
+	hub := s.hub(p, ro)
+	if ro.IsRollback() { // Its reason is recorded from there.
+		hub.Rollouts = append(hub.Rollouts, ro)
+	}
+	r, err := planned(hub, s.inv, s.now)
 	if err == nil {
 		s.supersede(ro)
 		s.addStep(r)
@@ -255,7 +264,7 @@ func (s *Series) addStep(r *Rollout) {
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.finished }) {
 		s.overlapping = nil
 	}
-	step := &seriesStep{Rollout: r}
+	step := &seriesStep{Rollout: r, installed: map[int]bool{}}
 	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
 }
 
@@ -273,6 +282,7 @@ func (s *Series) simulateOverlapping() {
 				return e.Kind == simulate.ReleasePublished || step.At.After(s.in.From) && e.At.Before(step.At) && !e.Lasts()
 			})
 		}
+		in.Events = append(in.Events, step.repairEvents()...)
 		if step.simulation == nil {
 			step.channelMoves = s.channelMoves(step)
 		}

@@ -65,6 +65,8 @@ type StepSummary struct {
 
 	// Image distinguishes the steps of one version. It is empty for a target without values and variables.
 	Image string `json:"image,omitempty"`
+	// RollbackOf is set if the step returns a cluster to its previous image. It names the Rollout that has broken the cluster.
+	RollbackOf string `json:"rollbackOf,omitempty"`
 	// Rollout and Result are its input and its whole result.
 	Rollout *Rollout    `json:"-"`
 	Result  *Simulation `json:"-"`
@@ -79,11 +81,15 @@ func (s *Series) summary() SeriesSummary {
 		if !step.finished {
 			s.updateInventory(step)
 		}
+		step.applyLaterStatus()
 		t := step.simulation
 		one := StepSummary{
 			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
 			Name: step.Hub.Rollout.Name, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
 			Image: images.Label(step.Hub.Rollout.Spec.Target),
+		}
+		if undo := step.Hub.Rollout.Spec.Rollback; undo != nil {
+			one.RollbackOf = undo.Rollout
 		}
 		for _, c := range t.Clusters {
 			if c.Phase == policy.Succeeded {
@@ -190,7 +196,13 @@ func (o SeriesSummary) Failure() (phase, message string) {
 	return "", ""
 }
 
-func (s StepSummary) release() string { return strings.TrimSpace(s.Version + " " + s.Image) }
+func (s StepSummary) release() string {
+	name := strings.TrimSpace(s.Version + " " + s.Image)
+	if s.RollbackOf != "" {
+		return name + " (rollback)"
+	}
+	return name
+}
 
 // Text writes the plan or the simulation of a step.
 func (s StepSummary) Text(w io.Writer, zone *time.Location) error {

@@ -81,7 +81,7 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		case ro.Status.EndedAt != nil:
 			s.addEnded(ro, own.upgrades[ro.Name])
 		case ro.IsRollback():
-			s.notes = append(s.notes, fmt.Sprintf("Rollout %s returns %s to its previous image; the forecast omits it", ro.Name, ro.Spec.Rollback.Cluster))
+			s.restoreRollback(p, ro, own)
 		case hub.Superseded || !observe.Wants(p, ro.Spec), ro.Status.Plan == nil && s.seriesOf(p).ValuesChanged(ro.Spec.Target):
 			s.notes = append(s.notes, fmt.Sprintf("the policy supersedes Rollout %s; the forecast assumes that its upgrades stop immediately", ro.Name))
 			ro.Status.Phase, ro.Status.EndedAt = fleetv1.RolloutSuperseded, fleetv1.WholeSeconds(s.now)
@@ -95,6 +95,24 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 		}
 	}
 	return nil
+}
+
+// restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster.
+func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, own stored) {
+	hub := observe.Hub{Rollout: ro, Policy: p, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
+	for _, other := range own.rollouts {
+		hub.Upgrades = append(hub.Upgrades, own.upgrades[other.Name]...)
+	}
+	switch {
+	case hub.RollbackIsObsolete():
+		ro.Status.Phase = fleetv1.RolloutSuperseded
+		ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
+		s.addEnded(ro, nil)
+	case ro.Status.Plan != nil:
+		s.addStep(s.continued(p, ro, own.upgrades[ro.Name]))
+	default:
+		s.startRollback(p, ro)
+	}
 }
 
 func (s *Series) addEnded(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) {

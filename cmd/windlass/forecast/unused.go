@@ -45,7 +45,7 @@ func (r *Rollout) Unused(objects *files.Objects, hubNamespace string) []string {
 
 // Notes returns the warnings about the input of a finished simulation, including the objects of the files that had no effect.
 func (s *Series) Notes(fromFiles *files.Objects) []string {
-	notes := slices.Concat(s.notes, unused(s.chosen(), s.steps, fromFiles, s.hubNamespace), s.unusedRepositories(fromFiles))
+	notes := slices.Concat(s.notes, s.omissions(), unused(s.chosen(), s.steps, fromFiles, s.hubNamespace), s.unusedRepositories(fromFiles))
 	for _, c := range inNamespaces(s.objects.Catalogs, s.chosen().Namespace) {
 		if s.chosen().Spec.Target.Follow != nil && c.Spec.Source != "" && len(c.Status.Versions) == 0 && len(s.in.Events) == 0 {
 			notes = append(notes, "VersionCatalog "+c.Name+": its source is not read here; use the catalog of the hub, or list releases in spec.versions")

@@ -85,15 +85,16 @@ func (r *Replay) At(at time.Time) State {
 	for _, wc := range env.Clusters {
 		byName[wc.Name] = wc
 	}
+	var hubs []observe.Hub
 	for _, h := range r.Ended {
-		s.Objects = memory.Append(append(s.Objects, h.Rollout.DeepCopy()), copies(h.Upgrades))
+		hubs = append(hubs, observe.Hub{Rollout: h.Rollout.DeepCopy(), Upgrades: copies(h.Upgrades)})
 	}
 	for _, recording := range r.Recordings {
 		if recording.start.After(at) {
 			break
 		}
 		f := recording.fleetAt(at)
-		h := observe.Hub{Rollout: recording.rolloutAt(at, f)}
+		h := observe.Hub{Rollout: recording.rolloutAt(at, f), Policy: recording.hub.Policy, Catalog: recording.hub.Catalog}
 		for i, planned := range recording.hub.Upgrades {
 			if i < len(f.Clusters) {
 				h.Upgrades = append(h.Upgrades, recording.upgradeAt(at, i, f.Clusters[i], byName[planned.Spec.WorkloadCluster.Name]))
@@ -106,7 +107,12 @@ func (r *Replay) At(at time.Time) State {
 				h.Rollout.Status.ETA = p.EndAt
 			}
 		}
-		s.Fleets[h.Rollout.Name], s.Objects = f, memory.Append(append(s.Objects, h.Rollout), h.Upgrades)
+		s.Fleets[h.Rollout.Name] = f
+		hubs = append(hubs, h)
+	}
+	applyRollbacks(hubs, at)
+	for _, h := range hubs {
+		s.Objects = memory.Append(append(s.Objects, h.Rollout), h.Upgrades)
 	}
 	s.Objects = slices.Concat(s.Objects, memory.Append(nil, env.Members), memory.Append(nil, env.Clusters), memory.Append(nil, env.Freezes),
 		memory.Append(nil, copies(r.Inventory.Calendars)), memory.Append(nil, copies(r.Inventory.Checks)), memory.Append(nil, copies(r.Inventory.Repositories)),

@@ -37,7 +37,9 @@ func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1
 	if len(batches) > 0 && !batches[0].At.After(at) {
 		cu.Status.StartedAt, cu.Status.Attempts = fleetv1.WholeSeconds(batches[0].At), 1
 	}
-	cu.Status.StartedAt = cmp.Or(r.hub.Upgrades[i].Status.StartedAt, cu.Status.StartedAt) // it may have started before the simulation
+	if started := r.hub.Upgrades[i].Status.StartedAt; started != nil && !started.After(r.start) { // it has started before the simulation
+		cu.Status.StartedAt = started
+	}
 	if wc != nil && (cu.Status.StartedAt != nil || c.Phase == policy.Succeeded) {
 		p := progress{at: at, cu: &cu, versions: final.Versions, target: r.hub.Rollout.Spec.Target.Version, failsAt: -1}
 		planned := machinesOf(r.planned.Clusters[i].Work)

@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/simulate"
+)
+
+func rollsBack(p *fleetv1.RolloutPolicy) bool {
+	return p.RecoversAutomatically() && p.Spec.Rollback == fleetv1.RollbackImages
+}
+
+// startRollback marks the upgrade that a Rollout undoes, and starts that. The series continues if it cannot be planned.
+func (s *Series) startRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) {
+	if undone := findByName(s.inv.Upgrades, ro.Spec.Rollback.Upgrade); undone != nil {
+		undone.Spec.RolledBackBy = ro.Name
+	}
+	if err := s.start(p, ro); err != nil {
+		s.note(fmt.Sprintf("the forecast omits the rollback of %s: %v", ro.Spec.Rollback.Cluster, err))
+	}
+}
+
+// repairEvents tell the simulator what a step changes for other rollouts, and that it replaces the machines that an earlier one has broken.
+func (r *Rollout) repairEvents() (events []simulate.Event) {
+	undo := r.Hub.Rollout.Spec.Rollback
+	if undo != nil && !r.continued {
+		events = append(events, simulate.Event{At: r.At, Kind: simulate.ClusterRolledBack, Cluster: undo.Cluster, Name: undo.Upgrade})
+	}
+	for i := range r.Fleet.Clusters {
+		c := &r.Fleet.Clusters[i]
+		repairs := undo != nil || c.Failures > 0
+		if repairs && c.Health == policy.Unhealthy && !c.Phase.Ended() {
+			events = append(events, simulate.Event{
+				At: r.At, Kind: simulate.ClusterWell, Cluster: c.Path, Text: "the forecast assumes that replacing its machines repairs it",
+			})
+		}
+	}
+	return events
+}
+
+// nextRollbackCheck returns the next instant at which a rollback may become due, or zero. The hub checks every minute instead.
+func (s *Series) nextRollbackCheck(p *fleetv1.RolloutPolicy) time.Time {
+	if !rollsBack(p) {
+		return time.Time{}
+	}
+	var instants []time.Time
+	for _, suspension := range p.Status.Suspensions {
+		instants = append(instants, suspension.Since.Add(release.UnhealthyLimit))
+	}
+	for _, step := range s.overlapping {
+		if step.Policy != p {
+			continue
+		}
+		for _, c := range step.simulation.Clusters {
+			if c.Phase == policy.Failed {
+				instants = append(instants, c.Ended)
+			}
+		}
+	}
+	clusters := observe.ByName(s.inv.Clusters)
+	for _, cu := range s.inv.Upgrades {
+		ended, wc := fleetv1.Instant(cu.Status.EndedAt), clusters[cu.Spec.WorkloadCluster.Name]
+		if ended.IsZero() || wc == nil || cu.Spec.RolledBackBy != "" {
+			continue
+		}
+		if limit := observe.RetryExpectedBy(p, cu); !limit.IsZero() {
+			instants = append(instants, policy.Earlier(limit, ended.Add(cu.Spec.Upgrade.Machine.Timeout.Duration)))
+		}
+		if c := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition); c != nil && c.Status == metav1.ConditionFalse {
+			instants = append(instants, policy.Later(ended, c.LastTransitionTime.Time).Add(release.UnhealthyLimit))
+		}
+	}
+	var next time.Time
+	for _, at := range instants {
+		if at.After(s.now) {
+			next = policy.Earlier(next, at)
+		}
+	}
+	return next
+}
+
+// awaitNextImages gives the Rollouts of a policy whose failures are all rolled back the wait that the hub reports.
+func (s *Series) awaitNextImages(p *fleetv1.RolloutPolicy) {
+	for _, step := range s.steps {
+		if step.Policy == p && rollsBack(p) {
+			h := s.hub(p, step.Hub.Rollout)
+			h.Members = s.inv.Members
+			h.WorkloadClusters = s.inv.Clusters
+			replay.AwaitNextImage(h, s.now)
+		}
+	}
+}
+
+// soakFailures returns the failed soak checks that have halted a rollout, or have failed an artifact.
+func soakFailures(step simulate.Step) (all []fleetv1.CheckFailure) {
+	failed := map[string]bool{}
+	for _, a := range step.Decision.Artifacts {
+		if a.Evidence == policy.EvidenceFailed {
+			failed[a.Name] = true
+		}
+	}
+	halted := step.Decision.Reason == policy.ReasonSoakCheckFailed
+	if !halted && len(failed) == 0 {
+		return nil
+	}
+	for i := range step.After.Clusters {
+		c := &step.After.Clusters[i]
+		for _, check := range c.Checks {
+			final := check.At == policy.DuringSoak && check.Result == policy.CheckFailed && check.Done
+			if final && (halted || failed[c.Artifact]) {
+				all = append(all, fleetv1.CheckFailure{
+					Time: metav1.NewTime(check.Since), Cluster: c.Path,
+					RecordedCheck: fleetv1.RecordedCheck{Name: check.Name, At: fleetv1.Soak, Result: fleetv1.CheckFailed, Message: check.Message},
+				})
+			}
+		}
+	}
+	return all
+}
+
+// recordSoakFailures adds those until now to the history of a Rollout, from which the hub's code decides on a rollback.
+func (s *seriesStep) recordSoakFailures(now time.Time) {
+	history := &s.Hub.Rollout.Status.CheckHistory
+	for _, one := range s.standstills {
+		for _, f := range one.soakFailures {
+			same := func(other fleetv1.CheckFailure) bool {
+				return other.Cluster == f.Cluster && other.RecordedCheck == f.RecordedCheck && !other.PassedLater
+			}
+			if !one.at.After(now) && !slices.ContainsFunc(history.Failures, same) {
+				history.Failures = append(history.Failures, f)
+			}
+		}
+	}
+}

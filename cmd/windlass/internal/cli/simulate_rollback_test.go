@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"strings"
+	"testing"
+
+	"github.com/windlass-dev/windlass/test/golden"
+)
+
+const (
+	simulateStaging = "simulate --policy staging --from 2026-09-02 --events ./events.yaml -f ./fleet.yaml -f ./policy.yaml"
+	badImage        = "- {at: 2026-09-03, kind: ReleasePublished, version: " + guideVersion + ", values: {image: bad}}\n"
+	goodImage       = "- {at: 2026-09-05, kind: ReleasePublished, version: " + guideVersion + ", values: {image: good}}\n"
+	canaryFails     = "- {at: 2026-09-03, kind: MachineFails, cluster: mgmt/shop/test-eu}\n"
+)
+
+// stagingPolicy rolls back images. Its catalog has no release yet for the clusters of imageSession.
+const stagingPolicy = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: VersionCatalog, metadata: {name: images, namespace: fleet},
+  spec: {versions: [{version: v1.20.0}]}}
+---
+{apiVersion: fleet.windlass.dev/v1alpha1, kind: Check, metadata: {name: apps, namespace: fleet}, spec: {builtin: Workloads, timeout: 5m}}
+---
+{apiVersion: fleet.windlass.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: staging, namespace: fleet}, spec: {
+  target: {follow: {catalog: images}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}},
+  clusters: {selector: {matchLabels: {tier: staging}}}, canaries: {names: [mgmt/shop/test-eu], soakDuration: 4h},
+  waves: [{name: rest, rest: true}], checks: [{name: apps, at: Soak}], recovery: Automatic, rollback: Images, anyTime: true}}
+`
+
+func TestASimulationShowsARollback(t *testing.T) {
+	s := imageSession(t)
+	s.write("policy.yaml", stagingPolicy)
+	s.write("events.yaml", badImage+canaryFails+goodImage)
+	s.windlass(simulateStaging)
+	golden.Equal(t, "testdata/rollback-simulated.txt", s.transcript.String())
+
+	fixed := strings.NewReplacer("follow: {catalog: images}", "version: "+guideVersion+", valuesFrom: images",
+		"{version: v1.20.0}", "{version: "+guideVersion+", values: [{name: image, value: bad}]}")
+	for name, c := range map[string]struct {
+		policy, events, flags string
+		want                  []string
+	}{
+		"without a next image": {
+			events: badImage + canaryFails,
+			want:   []string{"RolledBack: ", "It waits for the next image, which requires no action.", "ami-eu0 (rollback) 1 of 1"},
+		},
+		"a soak fails": {
+			events: badImage + `
+- {at: 2026-09-03T03:00:00Z, kind: CheckFails, cluster: mgmt/shop/test-eu, name: apps}
+- {at: 2026-09-03T06:00:00Z, kind: CheckPasses, cluster: mgmt/shop/test-eu, name: apps}`,
+			want: []string{"check apps failed during its soak", "RolledBack: ", "ami-eu0 (rollback) 1 of 1 Thu 2026-09-03 05:00"},
+		},
+		"a later cluster fails": {
+			events: badImage + strings.Replace(canaryFails, "test-eu", "test-us", 1),
+			want:   []string{"ami-us0 (rollback) 1 of 1"},
+		},
+		"a correction comes first": {
+			events: badImage + canaryFails + strings.Replace(goodImage, "2026-09-05", "2026-09-03T01:40:00Z", 1),
+			want:   []string{"staging: 2 rollouts", "good 2 of 2"},
+		},
+		"a correction comes during the rollback": {
+			events: badImage + canaryFails + strings.Replace(goodImage, "2026-09-05", "2026-09-03T02:10:00Z", 1),
+			want:   []string{"Thu 2026-09-03 02:10 Superseded", "ami-eu0 (rollback) 1 of 1", "good 2 of 2"},
+		},
+		"an unhealthy cluster": {
+			events: badImage + "- {at: 2026-09-03T03:00:00Z, kind: ClusterSick, cluster: mgmt/shop/test-eu}",
+			want:   []string{"Warning: the forecast omits that the hub may roll back mgmt/shop/test-eu"},
+		},
+		"one version": {
+			policy: fixed.Replace(stagingPolicy), events: strings.Replace(canaryFails, "09-03", "09-02", 1), flags: " -o json",
+			want: []string{`"message": "RolledBack: `, `"otherRollouts": [`, `"rollbackOf": "staging-1"`},
+		},
+	} {
+		s.write("policy.yaml", cmp.Or(c.policy, stagingPolicy))
+		s.write("events.yaml", c.events)
+		out := s.windlass(simulateStaging + c.flags)
+		for _, want := range c.want {
+			if !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
+				t.Errorf("%s: the output lacks %q:\n%s", name, want, out)
+			}
+		}
+	}
+}
