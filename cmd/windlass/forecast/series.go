@@ -278,9 +278,7 @@ func (s *Series) simulateOverlapping() {
 		in := s.in
 		step.HubFlags, step.Progress = s.HubFlags, s.Progress
 		if in.From, in.Events = step.At, nil; i == 0 {
-			in.Events = slices.DeleteFunc(slices.Clone(s.in.Events), func(e simulate.Event) bool {
-				return e.Kind == simulate.ReleasePublished || step.At.After(s.in.From) && e.At.Before(step.At) && !e.Lasts()
-			})
+			in.Events = slices.DeleteFunc(slices.Clone(s.in.Events), func(e simulate.Event) bool { return !s.affectsOverlapping(e) })
 		}
 		in.Events = append(in.Events, step.repairEvents()...)
 		if step.simulation == nil {
@@ -297,6 +295,25 @@ func (s *Series) simulateOverlapping() {
 		step.simulation.finish(result)
 		step.simulation.EndedAt = s.endsAt(step)
 	}
+}
+
+// affectsOverlapping reports whether an event is part of the simulation of the overlapping steps.
+func (s *Series) affectsOverlapping(e simulate.Event) bool {
+	start := s.overlapping[0].At
+	switch {
+	case e.Kind == simulate.ReleasePublished:
+		return false
+	case e.Lasts(), !e.At.Before(start), !start.After(s.in.From):
+		return true
+	case e.Kind != simulate.MachineFails:
+		return false
+	}
+	// It is meant for the next machine of its cluster, in whichever rollout.
+	hasHit := func(c simulate.ClusterResult) bool {
+		return c.Path == e.Cluster && c.FailedMachine != "" && !c.Spans[len(c.Spans)-1].End.Before(e.At)
+	}
+	earlier := s.steps[:len(s.steps)-len(s.overlapping)]
+	return !slices.ContainsFunc(earlier, func(step *seriesStep) bool { return slices.ContainsFunc(step.simulation.Clusters, hasHit) })
 }
 
 // ReadEvents is Rollout.ReadEvents for all steps.

@@ -53,6 +53,10 @@ func TestASimulationShowsARollback(t *testing.T) {
 - {at: 2026-09-03T06:00:00Z, kind: CheckPasses, cluster: mgmt/shop/test-eu, name: apps}`,
 			want: []string{"check apps failed during its soak", "RolledBack: ", "ami-eu0 (rollback) 1 of 1 Thu 2026-09-03 05:00"},
 		},
+		"the event precedes the rollout": {
+			events: badImage + strings.Replace(canaryFails, "09-03", "09-02", 1),
+			want:   []string{"ami-eu0 (rollback) 1 of 1"},
+		},
 		"a later cluster fails": {
 			events: badImage + strings.Replace(canaryFails, "test-eu", "test-us", 1),
 			want:   []string{"ami-us0 (rollback) 1 of 1"},
