@@ -30,6 +30,9 @@ func (r *Rollout) recoveryWarnings() (all []string) {
 	for _, a := range status.Actions {
 		all = append(all, a.Reason+"; "+a.Message)
 	}
+	if r.Hub.Rollout.IsRollback() {
+		all = append(all, "the times assume that the rollback replaces every machine; it ends earlier if some still have the previous image")
+	}
 	if absent := r.Hub.AbsentCanaries(); len(absent) > 0 {
 		all = append(all, "no selected cluster matches "+policy.JoinNames(absent)+" in spec.canaries, so another cluster may go first")
 	}
