@@ -49,6 +49,17 @@ func newSimulation(ins []Input) *simulation {
 	if s.until.IsZero() {
 		s.until = first.From.AddDate(1, 0, 0)
 	}
+	var initial, others []Event
+	for _, in := range ins {
+		for _, e := range in.Events {
+			if e.Kind == MachineFails && e.At.Equal(first.From) {
+				initial = append(initial, e)
+			} else {
+				others = append(others, e)
+			}
+		}
+	}
+	s.scheduleEvents(initial) // An overdue machine ends at once, so they must precede it.
 	for i := range ins {
 		s.addRollout(ins[i])
 	}
@@ -56,9 +67,7 @@ func newSimulation(ins []Input) *simulation {
 		s.views = append(s.views, r.newView())
 		s.limitsWorkers = s.limitsWorkers || slices.ContainsFunc(r.clusters, func(rc *rolloutCluster) bool { return rc.planned[0].WorkersWithin > 0 })
 	}
-	for _, in := range ins {
-		s.scheduleEvents(in.Events)
-	}
+	s.scheduleEvents(others)
 	return s
 }
 
