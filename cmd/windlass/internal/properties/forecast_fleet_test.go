@@ -24,7 +24,7 @@ import (
 // machineTime is how long each machine of a forecastCase takes. Windows and soaks are derived from it.
 const machineTime = 4 * time.Minute
 
-// forecastCase is a hub with a random fleet without faults, and a policy that it does not have yet.
+// forecastCase is a hub with a random fleet, and a policy that it does not have yet.
 type forecastCase struct {
 	*randomFleet
 
@@ -32,6 +32,10 @@ type forecastCase struct {
 	// minor and patch are those of the first target version.
 	minor, patch int
 	paths        []string
+	// follows means that the policy follows a catalog, and images that its releases have values.
+	follows, images bool
+	// bad is nil unless the first image does not boot.
+	bad *badRelease
 }
 
 func newForecastCase(t *rapid.T) *forecastCase {
@@ -40,10 +44,11 @@ func newForecastCase(t *rapid.T) *forecastCase {
 	f.replace = f.oneIn(2, "replace")
 	f.RefreshTime, f.BootTime, f.DrainTime = machineTime, machineTime, 0
 	members := []string{"east", "west"}[:oneOf(f, "management clusters", 1, 2)]
-	for _, name := range members {
-		f.AddManagementCluster(name, virtual.ManagementCluster{})
-	}
 	several := f.oneIn(3, "several versions")
+	c.drawReleases(several)
+	for _, name := range members {
+		c.addManagementCluster(name)
+	}
 	for i := range oneOf(f, "clusters", 2, 3, 3, 4) {
 		c.addCluster(oneOf(f, "management cluster", members...), i, several)
 	}
@@ -65,12 +70,16 @@ func (c *forecastCase) addCluster(member string, i int, several bool) {
 		Pools: oneOf(f, "pools", nil, []int{1}, []int{2}, []int{3}, []int{1, 1}),
 	}
 	switch {
-	case i == 0 && f.oneIn(3, "at the target"):
+	case c.bad != nil && c.bad.keepsVersion, i == 0 && f.oneIn(3, "at the target"):
 		cluster.Version = c.version(0, 0)
 	case i > 1 && several && f.oneIn(2, "next minor"):
 		cluster.Version = c.version(1, -1)
 	}
-	if f.replace {
+	switch {
+	case c.images:
+		cluster.Kind = virtual.Kubeadm
+		cluster = f.withImageSource(cluster)
+	case f.replace:
 		cluster.Kind, cluster.Class = virtual.Kubeadm, f.oneIn(3, "class")
 		if f.oneIn(4, "hosted") {
 			cluster.Kind, cluster.ControlPlane = virtual.Kamaji, 1
@@ -81,6 +90,7 @@ func (c *forecastCase) addCluster(member string, i int, several bool) {
 	}
 	f.note("cluster in %s: %+v", member, cluster)
 	f.AddCluster(member, cluster)
+	f.SetWorkloads(member, cluster.Name, virtual.WorkloadsAvailable)
 	c.paths = append(c.paths, member+"/"+virtual.ClusterNamespace+"/"+cluster.Name)
 }
 
@@ -90,8 +100,14 @@ func (c *forecastCase) drawSteps(several bool) fleetv1.Target {
 		t, channel = fleetv1.Target{Versions: []string{c.version(0, 0), c.version(1, 0)}}, "${minor}/stable"
 		t.MinorUpgrade = oneOf(c.randomFleet, "minor upgrade", fleetv1.MinorUpgradeAllow, fleetv1.MinorUpgradeRefuse)
 	}
+	if c.follows {
+		t, channel = fleetv1.Target{Follow: c.drawCatalog(several)}, "${minor}/stable"
+	}
 	if c.replace {
 		t.ClusterAPI = &fleetv1.ClusterAPITarget{}
+		if c.images {
+			c.must(yaml.UnmarshalStrict([]byte(imageOrVariable), t.ClusterAPI))
+		}
 		return t
 	}
 	for i := range 2 {
@@ -112,7 +128,7 @@ func (c *forecastCase) drawPolicy(several bool) {
 	if !f.replace {
 		spec.Upgrade.SingleControlPlane, spec.Upgrade.MaxConcurrentMachines = fleetv1.SingleControlPlaneAllow, new(oneOf[int32](f, "machines", 1, 2))
 	}
-	if f.oneIn(2, "canary") {
+	if c.bad != nil || f.oneIn(2, "canary") {
 		spec.Canaries = fleetv1.Canaries{Names: c.paths[:1], SoakDuration: soak()}
 	}
 	if f.oneIn(3, "early wave") {
@@ -122,11 +138,33 @@ func (c *forecastCase) drawPolicy(several bool) {
 	if f.oneIn(3, "limit") {
 		spec.Limits = []fleetv1.Limit{{Per: "ManagementCluster", Max: oneOf[int32](f, "max", 1, 2)}}
 	}
-	if f.oneIn(2, "calendar") {
+	if f.oneIn(3, "checks") {
+		spec.Checks = c.drawPassingChecks(several)
+	}
+	if c.bad != nil {
+		spec.Recovery = fleetv1.RecoveryAutomatic
+		spec.Rollback = oneOf(f, "rollback", fleetv1.RollbackImages, fleetv1.RollbackImages, fleetv1.RollbackNever)
+		spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: bootTimeout}
+	} else if f.oneIn(2, "calendar") {
 		spec.AnyTime, spec.Calendars = nil, []string{c.drawCalendar()}
 	}
 	c.policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: "k8s"}, Spec: spec}
 	f.note("policy %s", c.document(c.policy))
+}
+
+// drawPassingChecks creates a Check, and returns its entries in a policy.
+func (c *forecastCase) drawPassingChecks(several bool) (rules []fleetv1.PolicyCheck) {
+	c.CreateFromYAML(&fleetv1.Check{}, "{metadata: {name: workloads}, spec: {builtin: Workloads}}")
+	points := []fleetv1.CheckPoint{fleetv1.BeforeCluster, fleetv1.AfterCluster}
+	if !several { // Otherwise the second that a check delays a wave decides which of two steps gets a free slot.
+		points = append(points, fleetv1.BeforeWave, fleetv1.Soak, fleetv1.Finally)
+	}
+	for _, at := range points {
+		if c.oneIn(2, string(at)) {
+			rules = append(rules, fleetv1.PolicyCheck{Name: "workloads", At: at})
+		}
+	}
+	return rules
 }
 
 // drawCalendar creates a calendar whose windows end well between two machines, so that a delay of seconds does not decide whether one fits.
@@ -162,6 +200,7 @@ func (c *forecastCase) document(o client.Object) []byte {
 func (c *forecastCase) export(more ...client.Object) []byte {
 	var items [][]byte
 	for _, o := range slices.Concat(more, exported[*fleetv1.RolloutPolicy](c), exported[*fleetv1.ManagementCluster](c), exported[*fleetv1.WorkloadCluster](c),
+		exported[*fleetv1.VersionCatalog](c), exported[*fleetv1.Check](c),
 		exported[*fleetv1.MaintenanceCalendar](c), exported[*fleetv1.Rollout](c), exported[*fleetv1.ClusterUpgrade](c)) {
 		items = append(items, c.document(o))
 	}

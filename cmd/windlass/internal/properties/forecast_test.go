@@ -9,8 +9,10 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -21,6 +23,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -31,8 +34,12 @@ const forecastTolerance = 90 * time.Second
 // rolloutOutcome is what a forecast and a hub must agree on.
 type rolloutOutcome struct {
 	Version, Phase string
-	End            time.Time
-	Clusters       []clusterOutcome
+	// Rollback means that it undoes an upgrade, and RolledBack that it has waited with that reason.
+	Rollback, RolledBack bool
+	Start, End           time.Time
+	Succeeded            int
+	// Clusters are empty after a bad release, because plan takes no events.
+	Clusters []clusterOutcome
 }
 
 type clusterOutcome struct {
@@ -48,6 +55,9 @@ func TestForecastsMatchTheControllers(t *testing.T) {
 	checkProperty(t, func(t *rapid.T) {
 		c := newForecastCase(t)
 		start := c.Clock.Now()
+		if c.bad != nil {
+			c.scheduleCorrection()
+		}
 		forecasts := map[time.Time][]rolloutOutcome{start: c.forecast(file, c.policy)}
 		c.Create(c.policy)
 		for range 2 {
@@ -60,15 +70,30 @@ func TestForecastsMatchTheControllers(t *testing.T) {
 			t.Fatalf("the rollouts do not end: %+v", c.outcomes(start))
 		}
 		for _, at := range slices.SortedFunc(maps.Keys(forecasts), time.Time.Compare) {
-			if diff := gocmp.Diff(c.outcomes(at), forecasts[at], cmpopts.EquateApproxTime(forecastTolerance)); diff != "" {
+			want := withLatestRollbackEnds(c.outcomes(at), forecasts[at])
+			if diff := gocmp.Diff(want, forecasts[at], cmpopts.EquateApproxTime(forecastTolerance)); diff != "" {
 				t.Fatalf("forecast after %s (-controllers +forecast):\n%s", at.Sub(start), diff)
 			}
 		}
 	})
 }
 
+// withLatestRollbackEnds accepts a rollback that has ended before its forecast, which states that it assumes that every machine is
+// replaced. A later end remains a difference.
+func withLatestRollbackEnds(actual, forecasts []rolloutOutcome) []rolloutOutcome {
+	for i := range min(len(actual), len(forecasts)) {
+		if actual[i].Rollback {
+			actual[i].End = policy.Later(actual[i].End, forecasts[i].End)
+		}
+	}
+	return actual
+}
+
 func (c *forecastCase) finished() bool {
 	rollouts, steps := virtual.List[*fleetv1.Rollout](c.Env), virtual.List[*fleetv1.RolloutPolicy](c.Env)[0].Status.Steps
+	if c.bad != nil && !c.bad.corrected {
+		return false
+	}
 	return len(rollouts) > 0 && !slices.ContainsFunc(rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.EndedAt == nil }) &&
 		!slices.ContainsFunc(steps, func(s fleetv1.PolicyStep) bool { return s.Next != "" })
 }
@@ -76,12 +101,18 @@ func (c *forecastCase) finished() bool {
 // outcomes returns the Rollouts of the hub that had not ended at a time.
 func (c *forecastCase) outcomes(at time.Time) (all []rolloutOutcome) {
 	rollouts, upgrades := slices.Clone(virtual.List[*fleetv1.Rollout](c.Env)), slices.Clone(virtual.List[*fleetv1.ClusterUpgrade](c.Env))
-	slices.SortFunc(rollouts, func(a, b *fleetv1.Rollout) int { return cmp.Compare(a.Spec.Number, b.Spec.Number) })
+	slices.SortFunc(rollouts, func(a, b *fleetv1.Rollout) int {
+		return cmp.Or(cmp.Compare(a.Spec.Number, b.Spec.Number), a.CreationTimestamp.Compare(b.CreationTimestamp.Time))
+	})
 	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int { return cmp.Compare(a.Spec.Position, b.Spec.Position) })
 	for _, ro := range rollouts {
 		one := rolloutOutcome{Version: ro.Spec.Target.Version, Phase: string(ro.Status.Phase), End: fleetv1.Instant(ro.Status.EndedAt)}
+		one.Start = policy.Later(ro.CreationTimestamp.Time, at)
+		one.Succeeded = int(ro.Status.Done)
+		one.Rollback = ro.IsRollback()
+		one.RolledBack = c.bad != nil && c.bad.rolledBack && ro == rollouts[0]
 		for _, cu := range upgrades {
-			if cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil {
+			if c.bad == nil && cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil {
 				one.Clusters = append(one.Clusters, clusterOutcome{cu.Path(), cu.Spec.Wave, fleetv1.Instant(cu.Status.StartedAt), fleetv1.Instant(cu.Status.EndedAt)})
 			}
 		}
@@ -95,22 +126,46 @@ func (c *forecastCase) outcomes(at time.Time) (all []rolloutOutcome) {
 // forecast exports the hub, and takes the result of each rollout from simulate and the times of its clusters from plan.
 func (c *forecastCase) forecast(file string, more ...client.Object) (all []rolloutOutcome) {
 	c.must(os.WriteFile(file, c.export(more...), 0o600))
-	plans := c.steps("plan", file)
-	for i, step := range c.steps("simulate", file) {
-		one := rolloutOutcome{Version: step.Simulation.Version, Phase: step.Simulation.Phase, End: step.Simulation.EndedAt}
-		for _, wave := range plans[i].Plan.Waves {
-			for _, cluster := range wave.Clusters {
-				one.Clusters = append(one.Clusters, clusterOutcome{cluster.Path, wave.Name, cluster.Start, cluster.End})
-			}
+	var plans []forecast.StepSummary
+	var flags []string
+	if c.bad == nil {
+		plans = c.steps("plan", file)
+	} else {
+		flags = []string{"--events", file + ".events"}
+		c.must(os.WriteFile(flags[1], c.remainingEvents(), 0o600))
+	}
+	for i, step := range c.steps("simulate", file, flags...) {
+		result := step.Simulation
+		one := rolloutOutcome{
+			Version: result.Version, Phase: result.Phase, Start: result.From, End: result.EndedAt,
+			Rollback: step.RollbackOf != "", RolledBack: strings.HasPrefix(result.Message, policy.ReasonRolledBack),
+		}
+		for _, wave := range result.Waves {
+			one.Succeeded += wave.Succeeded
+		}
+		if c.bad == nil {
+			one.Clusters = clustersOf(plans[i].Plan)
 		}
 		all = append(all, one)
 	}
 	return all
 }
 
-func (c *forecastCase) steps(command, file string) []forecast.StepSummary {
-	out, code := c.windlass(command, "-f", file, "--from", c.Clock.Now().Format(time.RFC3339), "-o", "json")
-	data := []byte(out)
+func clustersOf(plan *forecast.Preview) (all []clusterOutcome) {
+	for _, wave := range plan.Waves {
+		for _, cluster := range wave.Clusters {
+			all = append(all, clusterOutcome{cluster.Path, wave.Name, cluster.Start, cluster.End})
+		}
+	}
+	return all
+}
+
+// retryWarning is the only warning that a forecast may have.
+var retryWarning = regexp.MustCompile(`(?m)^Warning: the forecast omits the automatic retry .*$`)
+
+func (c *forecastCase) steps(command, file string, flags ...string) []forecast.StepSummary {
+	out, code := c.windlass(append([]string{command, "-f", file, "--from", c.Clock.Now().Format(time.RFC3339), "-o", "json"}, flags...)...)
+	data := retryWarning.ReplaceAll([]byte(out), nil)
 	if code != 0 || !json.Valid(data) {
 		c.t.Fatalf("%s exits with code %d:\n%s", command, code, out)
 	}
