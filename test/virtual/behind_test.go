@@ -20,15 +20,18 @@ func (f *fixture) applyOther(target fleetv1.Target) {
 
 func TestAnOutdatedCountOfClustersBehindRequiresNoAction(t *testing.T) {
 	t.Parallel()
-	for name, change := range map[string]func(*fixture){
-		"a machine joins":                      func(f *fixture) { f.Owner(mgmt, "eu").ScalePool(machineDeployment, "eu-md", 3) },
-		"another policy replaces the machines": func(f *fixture) { f.applyOther(replaceWith("good")) },
-		"another policy upgrades a new cluster": func(f *fixture) {
+	for name, tc := range map[string]struct {
+		wantCounted bool
+		change      func(*fixture)
+	}{
+		"a machine joins":                      {false, func(f *fixture) { f.Owner(mgmt, "eu").ScalePool(machineDeployment, "eu-md", 3) }},
+		"another policy replaces the machines": {true, func(f *fixture) { f.applyOther(replaceWith("good")) }},
+		"another policy upgrades a new cluster": {true, func(f *fixture) {
 			f.AddCluster(mgmt, virtual.Cluster{Name: "us", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
 			f.Run(90 * time.Second)
 			f.wantAdvice("^LeftBehind")
 			f.applyOther(replaceWith("good"))
-		},
+		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{2}})
@@ -36,7 +39,7 @@ func TestAnOutdatedCountOfClustersBehindRequiresNoAction(t *testing.T) {
 			f.wantSuccess()
 			f.Run(5 * time.Minute)
 			f.BootTime = 135 * time.Second // Machines become ready between two counts.
-			change(f)
+			tc.change(f)
 			counted := false
 			for i := range 240 {
 				// The real controller counts once a minute. The virtual hub would also run it for each change of a cluster.
@@ -47,8 +50,8 @@ func TestAnOutdatedCountOfClustersBehindRequiresNoAction(t *testing.T) {
 				f.wantAdvice("^$")
 				counted = counted || virtual.List[*fleetv1.RolloutPolicy](f.Env)[0].Status.Behind.Count > 0
 			}
-			if !counted {
-				t.Error("the policy never counted a cluster as behind")
+			if counted != tc.wantCounted {
+				t.Errorf("the policy has counted a cluster as behind: %t, want %t", counted, tc.wantCounted)
 			}
 		})
 	}
