@@ -84,11 +84,16 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)
 		return waits(cu) && !heldUntilRetry && !slices.Contains(covered, cu.Status.Reason)
 	})
-	for _, item := range s.waitingItems(waiting) {
-		if why.Reason == policy.ReasonRetrying && !stopped { // The rollout waits for these clusters, and has no item of its own.
-			item.Steps = s.withCancel(item.Steps)
-		}
-		items = append(items, item)
+	return append(items, s.withCancelIfRetrying(s.waitingItems(waiting), why.Reason, stopped)...)
+}
+
+// withCancelIfRetrying adds that step to the items of clusters for which the rollout waits without an item of its own.
+func (s subject) withCancelIfRetrying(items []Item, reason string, stopped bool) []Item {
+	if reason != policy.ReasonRetrying || stopped {
+		return items
+	}
+	for i := range items {
+		items[i].Steps = s.withCancel(items[i].Steps)
 	}
 	return items
 }

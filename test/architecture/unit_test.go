@@ -30,7 +30,7 @@ func TestMakeUnitStartsNoAPIServerAndNoVirtualFleet(t *testing.T) {
 			}
 		}
 		const tests = "tests"
-		direct[tests] = append(withTests[pkg], pkg)
+		direct[tests] = append([]string{pkg}, withTests[pkg]...)
 		via := reach(direct, tests)
 		for _, slow := range []string{"sigs.k8s.io/controller-runtime/pkg/envtest", module + "/test/virtual"} {
 			if _, reached := via[slow]; reached {

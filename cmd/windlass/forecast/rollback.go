@@ -56,7 +56,7 @@ func (s *Series) nextRollbackCheck(p *fleetv1.RolloutPolicy) time.Time {
 	if !rollsBack(p) {
 		return time.Time{}
 	}
-	var instants []time.Time
+	instants := s.damageDeadlines(p)
 	for _, suspension := range p.Status.Suspensions {
 		instants = append(instants, suspension.Since.Add(release.UnhealthyLimit))
 	}
@@ -70,6 +70,17 @@ func (s *Series) nextRollbackCheck(p *fleetv1.RolloutPolicy) time.Time {
 			}
 		}
 	}
+	var next time.Time
+	for _, at := range instants {
+		if at.After(s.now) {
+			next = policy.Earlier(next, at)
+		}
+	}
+	return next
+}
+
+// damageDeadlines returns when the clusters of ended upgrades have missed their retry, or have been unhealthy for too long.
+func (s *Series) damageDeadlines(p *fleetv1.RolloutPolicy) (instants []time.Time) {
 	clusters := observe.ByName(s.inv.Clusters)
 	for _, cu := range s.inv.Upgrades {
 		ended, wc := fleetv1.Instant(cu.Status.EndedAt), clusters[cu.Spec.WorkloadCluster.Name]
@@ -83,13 +94,7 @@ func (s *Series) nextRollbackCheck(p *fleetv1.RolloutPolicy) time.Time {
 			instants = append(instants, policy.Later(ended, c.LastTransitionTime.Time).Add(release.UnhealthyLimit))
 		}
 	}
-	var next time.Time
-	for _, at := range instants {
-		if at.After(s.now) {
-			next = policy.Earlier(next, at)
-		}
-	}
-	return next
+	return instants
 }
 
 // awaitNextImages gives the Rollouts of a policy whose failures are all rolled back the wait that the hub reports.

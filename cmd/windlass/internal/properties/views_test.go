@@ -166,7 +166,8 @@ func (f *viewedFleet) scalePool() {
 // lackingNodes returns the clusters with a running node that lacks the good release.
 func (f *viewedFleet) lackingNodes() (names []string) {
 	for _, node := range f.Nodes() {
-		kubelet, name := f.NodeState(node).Kubelet, node[:strings.Index(node, "-")]
+		kubelet := f.NodeState(node).Kubelet
+		name, _, _ := strings.Cut(node, "-")
 		oldImage := f.good.image != "" && f.Node(node).Image != f.good.image
 		if kubelet != "" && (kubelet != f.good.version || oldImage) && !slices.Contains(names, name) {
 			names = append(names, name)

@@ -20,16 +20,7 @@ import (
 func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
 	cu := *r.hub.Upgrades[i]
 	cu.Spec.Intent = cmp.Or(fleetv1.Intent(c.Intent), fleetv1.IntentWait)
-	cu.Status = fleetv1.ClusterUpgradeStatus{
-		Phase: fleetv1.UpgradePhase(c.Phase), Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
-		Since: fleetv1.WholeSeconds(c.Since), EndedAt: fleetv1.WholeSeconds(c.EndedAt),
-	}
-	if c.NeedsPerson || !c.Until.IsZero() {
-		cu.Status.Until = fleetv1.UntilText(fleetv1.WholeSeconds(c.Until))
-	}
-	if c.Phase == policy.Progressing && !c.NeedsPerson {
-		cu.Status.Message = "" // it is not recorded for each machine
-	}
+	cu.Status = statusOf(c)
 	batches, final := r.batches[c.ID], r.clusters[i].last()
 	if len(batches) > 0 && final.Phase == policy.Succeeded {
 		cu.Spec.Predicted = &fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(batches[0].At), EndAt: fleetv1.WholeSeconds(final.EndedAt)}
@@ -49,6 +40,21 @@ func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1
 		p.apply(wc, batches, planned)
 	}
 	return &cu
+}
+
+// statusOf converts the state of a simulated cluster.
+func statusOf(c policy.Cluster) fleetv1.ClusterUpgradeStatus {
+	status := fleetv1.ClusterUpgradeStatus{
+		Phase: fleetv1.UpgradePhase(c.Phase), Reason: c.Reason, Message: c.Message, LastError: c.LastError, Settled: c.Settled,
+		Since: fleetv1.WholeSeconds(c.Since), EndedAt: fleetv1.WholeSeconds(c.EndedAt),
+	}
+	if c.NeedsPerson || !c.Until.IsZero() {
+		status.Until = fleetv1.UntilText(fleetv1.WholeSeconds(c.Until))
+	}
+	if c.Phase == policy.Progressing && !c.NeedsPerson {
+		status.Message = "" // it is not recorded for each machine
+	}
+	return status
 }
 
 func machinesOf(work []policy.Work) (n int) {

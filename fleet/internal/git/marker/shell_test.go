@@ -51,21 +51,22 @@ func TestAValueWithASpaceReachesAShellOnlyInQuotes(t *testing.T) {
 			files := []git.File{{Path: "a.yaml", Data: []byte(tc.before + tc.value + comment)}}
 			markers, errFind := marker.Find("eu-1", files)
 			edits, errFill := marker.Fill(markers, "v1.33.7", values)
-			var got string
 			if err := errors.Join(errFind, errFill, marker.CheckClaims(markers), marker.CheckEdits(edits)); err != nil {
-				_, got, _ = strings.Cut(err.Error(), ": ")
-			} else {
-				edited := string(marker.Apply(files, edits)[0].Data)
-				got = strings.TrimSuffix(strings.TrimPrefix(edited, tc.before), comment)
-				if strings.Contains(strings.Join(marker.Warnings(nil, edits), ""), "a shell would split") {
-					got += warned
+				if _, got, _ := strings.Cut(err.Error(), ": "); got != tc.want {
+					t.Errorf("got the error %q, want %q", got, tc.want)
 				}
-				if again, err := edit("a.yaml", edited, values); again != "" || err != nil {
-					t.Errorf("a second edit returned %q, %v", again, err)
-				}
-				if doubts := marker.Doubts(markers); len(doubts) > 0 {
-					t.Errorf("got the warnings %q", doubts)
-				}
+				return
+			}
+			edited := string(marker.Apply(files, edits)[0].Data)
+			got := strings.TrimSuffix(strings.TrimPrefix(edited, tc.before), comment)
+			if strings.Contains(strings.Join(marker.Warnings(nil, edits), ""), "a shell would split") {
+				got += warned
+			}
+			if again, err := edit("a.yaml", edited, values); again != "" || err != nil {
+				t.Errorf("a second edit returned %q, %v", again, err)
+			}
+			if doubts := marker.Doubts(markers); len(doubts) > 0 {
+				t.Errorf("got the warnings %q", doubts)
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
