@@ -103,8 +103,9 @@ $(OLDEST): export KUBERNETES_VERSION ?= 1.30
 $(OLDEST): export KUBEBUILDER_ASSETS :=
 test-oldest: $(OLDEST) ## Run the API suite, with all admission policies, and the README's quick start on Kubernetes 1.30, or on KUBERNETES_VERSION=1.32.
 
+# An old API server crashes if it compiles an admission policy while another thread evaluates one (kubernetes/kubernetes#135757).
 test-oldest-api: controller-manager
-	@go run ./test/summary -timeout 25m ./test/integration/api
+	@GOMAXPROCS=1 go run ./test/summary -timeout 25m ./test/integration/api
 
 test-oldest-readme: build controller-manager
 	@go test -vet=off -count=1 -timeout 25m ./test/integration/install -ginkgo.fail-on-empty -ginkgo.focus='The README leads'
