@@ -21,18 +21,18 @@ func TestAClusterWithAWrongImageStaysWithItsWrittenVersion(t *testing.T) {
 		snap                          bool
 		want                          result
 	}{
-		"an older control plane":             {controlPlane: "v1.32.9", workers: "v1.32.9", target: written, want: result{"v1.33", ""}},
-		"a later patch corrects it":          {controlPlane: "v1.32.9", workers: written, target: "v1.33.10", want: result{"v1.33", ""}},
-		"no patch of the image's version":    {controlPlane: "v1.32.9", workers: "v1.32.9", target: "v1.32.10", want: result{"v1.33", "Downgrade"}},
-		"no next minor version":              {controlPlane: "v1.32.9", workers: written, target: "v1.34.2", want: result{"v1.33", "SkewTooWide"}},
-		"a much older control plane":         {controlPlane: "v1.31.9", workers: written, target: written, want: result{"v1.33", "SkewTooWide"}},
-		"a newer control plane":              {controlPlane: "v1.34.2", workers: written, target: written, want: result{"v1.33", "Downgrade"}},
-		"a newer image allows no minor":      {controlPlane: "v1.34.2", workers: "v1.34.2", target: "v1.34.3", want: result{"v1.33", "MinorUpgradeNotAllowed"}},
-		"older workers":                      {controlPlane: written, workers: "v1.31.9", target: written, want: result{"v1.33", ""}},
-		"newer workers":                      {controlPlane: written, workers: "v1.34.2", target: written, want: result{"v1.33", ""}},
-		"newer workers and a later patch":    {controlPlane: written, workers: "v1.34.2", target: "v1.33.10", want: result{"v1.33", "Downgrade"}},
-		"a snap that was upgraded in place":  {controlPlane: "v1.34.2", workers: "v1.34.2", target: "v1.34.3", snap: true, want: result{"v1.34", ""}},
-		"such a snap is not taken back down": {controlPlane: "v1.34.2", workers: "v1.34.2", target: written, snap: true, want: result{"v1.34", "Downgrade"}},
+		"an older control plane":            {controlPlane: "v1.32.9", workers: "v1.32.9", target: written, want: result{"v1.33", ""}},
+		"a later patch corrects it":         {controlPlane: "v1.32.9", workers: written, target: "v1.33.10", want: result{"v1.33", ""}},
+		"no patch of the image's version":   {controlPlane: "v1.32.9", workers: "v1.32.9", target: "v1.32.10", want: result{"v1.33", "Downgrade"}},
+		"no next minor version":             {controlPlane: "v1.32.9", workers: written, target: "v1.34.2", want: result{"v1.33", "SkewTooWide"}},
+		"a much older control plane":        {controlPlane: "v1.31.9", workers: written, target: written, want: result{"v1.33", "SkewTooWide"}},
+		"a newer control plane":             {controlPlane: "v1.34.2", workers: written, target: written, want: result{"v1.33", "Downgrade"}},
+		"a newer image allows no minor":     {controlPlane: "v1.34.2", workers: "v1.34.2", target: "v1.34.3", want: result{"v1.33", "MinorUpgradeNotAllowed"}},
+		"older workers":                     {controlPlane: written, workers: "v1.31.9", target: written, want: result{"v1.33", ""}},
+		"newer workers":                     {controlPlane: written, workers: "v1.34.2", target: written, want: result{"v1.33", ""}},
+		"newer workers and a later patch":   {controlPlane: written, workers: "v1.34.2", target: "v1.33.10", want: result{"v1.33", "Downgrade"}},
+		"a snap that was upgraded in place": {controlPlane: "v1.34.2", workers: "v1.34.2", target: "v1.34.3", snap: true, want: result{"v1.34", ""}},
+		"such a snap is not downgraded":     {controlPlane: "v1.34.2", workers: "v1.34.2", target: written, snap: true, want: result{"v1.34", "Downgrade"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, wc := seriesAt(written, fleetv1.Target{ClusterAPI: &fleetv1.ClusterAPITarget{}})

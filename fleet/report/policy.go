@@ -49,7 +49,7 @@ func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.Ro
 	return s
 }
 
-// NotReady returns the status of a policy that cannot go on. It keeps what the policy has recorded about its Rollouts.
+// NotReady returns the status of a policy that cannot continue. It keeps what the policy has recorded about its Rollouts.
 func NotReady(series observe.Series, why policy.Waiting, now time.Time) fleetv1.RolloutPolicyStatus {
 	return withReady(series, notReady(why), now)
 }
