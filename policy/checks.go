@@ -56,7 +56,11 @@ type Check struct {
 	Since, ObservedAt time.Time
 	// Running means that an Unknown result is expected to change, Overdue that its timeout has passed, and Done that it is final.
 	Running, Overdue, Done bool
-	// GraceUntil is set while its failure may still be forgiven. It is neither Overdue nor Done meanwhile.
+	// FinalAt is set while it fails beyond its timeout, and within the RecoveryPeriod. It is neither Overdue nor Done meanwhile.
+	FinalAt time.Time
+	// GraceUntil has the same effect.
+	//
+	// Deprecated: Use FinalAt.
 	GraceUntil time.Time
 }
 
@@ -92,8 +96,8 @@ func (c Check) Explain() string {
 		return fmt.Sprintf("%s. To run it again, delete CheckRun %s", c, c.Run)
 	case c.Pending():
 		return c.String()
-	case !c.GraceUntil.IsZero():
-		return fmt.Sprintf("%s. The rollout continues if it passes by %s", c, formatTime(c.GraceUntil))
+	case !c.finalAt().IsZero():
+		return fmt.Sprintf("%s. The cluster fails if that lasts until %s", c, formatTime(c.finalAt()))
 	}
 	return c.String() + ". It is repeated until it passes"
 }

@@ -65,7 +65,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 
 // hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.
 func (s *rolloutSnapshot) hasStableEvidence() bool {
-	if len(s.inGrace) > 0 {
+	if len(s.failingChecks) > 0 {
 		return false
 	}
 	if !slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return !a.passed() }) {
@@ -78,7 +78,7 @@ func (s *rolloutSnapshot) hasStableEvidence() bool {
 // affectsEvidence reports whether a change of a cluster can change which other clusters the start rule allows.
 func (s *rolloutSnapshot) affectsEvidence(i int) bool {
 	c := &s.Clusters[i]
-	if s.rare[c] || !s.graceUntil(c).IsZero() {
+	if s.rare[c] || !s.failsUntil(c).IsZero() {
 		return true
 	}
 	a := s.artifacts.of(c)

@@ -35,8 +35,8 @@ type rolloutSnapshot struct {
 	// trialChanges becomes Decision.TrialChanges, and awaitedByTrials a part of Decision.AwaitsHealthOf.
 	trialChanges    map[string]bool
 	awaitedByTrials []string
-	// inGrace has a wait for each artifact after which a check has failed and may be forgiven.
-	inGrace map[string]*Waiting
+	// failingChecks has a wait for each artifact after which a check fails, and may still pass.
+	failingChecks map[string]*Waiting
 	// hasRevisions means that a cluster is refreshed by revision, and hasMoved that the channel of one has moved.
 	hasRevisions, hasMoved bool
 	// rare has the clusters whose windows the waves do not wait for.
@@ -87,7 +87,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	s.tolerateFailures()
 	s.closeWaves(func(w *wave) bool { return !w.Canary })
 	s.slots.wave = s.wave()
-	s.findChecksInGrace()
+	s.findFailingChecks()
 	s.verified = s.verifiedVersions(s.current)
 	return s
 }

@@ -105,8 +105,8 @@ func (s *rolloutSnapshot) startChecks() []check {
 	if s.hasTrials || s.Recovers {
 		all = slices.Insert(all, 1, check{"its release has passed a canary, or it goes first", s.untried, sameLimit})
 	}
-	if len(s.inGrace) > 0 {
-		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsCheckInGrace, sameLimit})
+	if len(s.failingChecks) > 0 {
+		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsFailingCheck, sameLimit})
 	}
 	if s.hasMoved || !s.ChannelKnownUntil.IsZero() {
 		all = append(all, check{"its snap channel still has the release", s.schedules.channelWait, sameLimit})

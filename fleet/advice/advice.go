@@ -88,6 +88,7 @@ func (a advisor) problems() []Item {
 		each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
 	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.incidents(p, listed) })...)
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
@@ -118,6 +119,8 @@ type subject struct {
 	release  Step
 	// lagging is the path of the cluster with the longest lag.
 	lagging string
+	// dismissal is the annotation with which a user declares the fault of the cluster unrelated.
+	dismissal string
 }
 
 func (a advisor) subjectOf(o metav1.Object) subject {

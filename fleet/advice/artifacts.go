@@ -32,7 +32,7 @@ func (s subject) failedSoaks(ro *fleetv1.Rollout) (items []Item) {
 func (a advisor) withFailedArtifacts(ro *fleetv1.Rollout, left []Cause) []Cause {
 	for _, cu := range a.UpgradesIn(ro) {
 		why := artifactFailure(ro, cu, policy.ReasonFailedBefore)
-		if why == nil || a.ClusterOf(cu) == nil || a.isRolledBack(ro, cu) {
+		if why == nil || a.ClusterOf(cu) == nil || a.isRolledBack(ro, cu) || a.isExplained(ro, cu) {
 			continue
 		}
 		if i := slices.IndexFunc(left, func(c Cause) bool { return c.Cluster == cu.Path() }); i >= 0 {
@@ -48,7 +48,7 @@ func (a advisor) withFailedArtifacts(ro *fleetv1.Rollout, left []Cause) []Cause 
 // or before it has reached the cluster. The rollback reports its own problems.
 func (a advisor) isRolledBack(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	undone := func(other *fleetv1.ClusterUpgrade) bool {
-		rollback := a.Rollout(other.Namespace, other.Spec.RolledBackBy)
+		rollback := a.rollbackOf(other)
 		return rollback != nil && rollback.Status.Phase != fleetv1.RolloutCancelled && other.Spec.Artifact == cu.Spec.Artifact
 	}
 	switch artifact := ro.Status.Artifact(cu.Spec.Artifact); {
@@ -60,13 +60,13 @@ func (a advisor) isRolledBack(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 	return cu.Spec.Ineligible != nil && slices.ContainsFunc(a.UpgradesOf(cu.Namespace, cu.Path()), undone)
 }
 
-// isUndone reports whether a rollout has rolled back a cluster, and has no other failure. The next image then starts without a user.
+// isUndone reports whether a rollout has no other failure than those that are rolled back, or that an incident explains.
 func (a advisor) isUndone(ro *fleetv1.Rollout) (undone bool) {
 	if ro == nil {
 		return false
 	}
 	for _, cu := range a.UpgradesIn(ro) {
-		if a.isRolledBack(ro, cu) {
+		if a.isRolledBack(ro, cu) || a.isExplained(ro, cu) {
 			undone = true
 		} else if cu.Status.Phase == fleetv1.UpgradeFailed {
 			return false

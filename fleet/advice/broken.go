@@ -61,7 +61,9 @@ func lastChange(upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
 func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, unhealthy *Why) bool {
 	ro := a.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
 	unstable := meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.StableCondition)
-	switch rollback := a.Rollout(cu.Namespace, cu.Spec.RolledBackBy); {
+	switch rollback := a.rollbackOf(cu); {
+	case ro != nil && a.isExplained(ro, cu):
+		return false
 	case rollback != nil:
 		return a.now.Sub(rollback.CreationTimestamp.Time) >= rollbackPatience
 	case ro == nil, !report.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):

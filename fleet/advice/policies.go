@@ -77,7 +77,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		}
 		s.rollout = after.Status.Unverified[i].Rollout
 	case step.Reason == policy.ReasonVersionSuspended:
-		if s.awaitsRetryInStaging() || s.isUndoneInStaging(step.Next) {
+		if s.awaitsRetryInStaging() || s.isUndoneInStaging(step.Next) || s.Series(s.ownPolicy()).ExplainsSuspension(step.Next) {
 			return items
 		}
 	case step.Reason != policy.ReasonPaused && !withheld(step.Reason):

@@ -64,7 +64,7 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
 	retryExpected := false
 	switch {
-	case why.Reason == policy.ReasonVersionSuspended && s.awaitsRetryInStaging():
+	case why.Reason == policy.ReasonVersionSuspended && (!stopped || s.awaitsRetryInStaging()):
 		covered = append(covered, why.Reason)
 	case !stopped && ro.Status.Phase == fleetv1.RolloutHalted: // A retry is expected to end the halt.
 		retryExpected = true
@@ -299,7 +299,7 @@ func (a advisor) unsettled(ro *fleetv1.Rollout, is func(*fleetv1.ClusterUpgrade)
 
 // settled reports whether a cluster was deleted, has recovered or is rolled back, whatever the result of its upgrade.
 func (a advisor) settled(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	if a.isRolledBack(ro, cu) {
+	if a.isRolledBack(ro, cu) || cu.Status.EndedAt != nil && a.isExplained(ro, cu) {
 		return true
 	}
 	return cu.Status.Phase == fleetv1.UpgradeRemoved || a.ClusterOf(cu) == nil && policy.ClusterPhase(cu.Status.Phase).Ended() || a.Recovered(ro, cu)

@@ -12,8 +12,7 @@ import (
 	releases "github.com/windlass-dev/windlass/policy/release"
 )
 
-// awaitsRetryInStaging reports whether the policy in follow.after suspends releases only because of clusters that it retries,
-// or whose checks may still be forgiven.
+// awaitsRetryInStaging reports whether the policy in follow.after suspends releases only because of clusters that it retries.
 func (s subject) awaitsRetryInStaging() bool {
 	after := s.Policy(s.namespace, s.follow().After)
 	if after == nil {
@@ -27,8 +26,7 @@ func (s subject) awaitsRetryInStaging() bool {
 		retried := func(cu *fleetv1.ClusterUpgrade) bool {
 			return cu.Spec.Artifact == suspension.Artifact && (s.awaitsRetry(cu) || s.isRetried(cu))
 		}
-		inGrace := s.now.Before(fleetv1.Instant(suspension.GraceUntil))
-		if !inGrace && !slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), retried) {
+		if !slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), retried) {
 			return false
 		}
 		found = true

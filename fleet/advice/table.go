@@ -82,7 +82,7 @@ var table = byReason(
 
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, retry, correctValues, skip),
-	on(clusterBroken).offer(inspectCluster, bypass("calendar", "start its repair now, even outside its maintenance windows")),
+	on(clusterBroken).offer(inspectCluster, hurryRepair, declareUnrelated),
 	on(poolHeld).offer(cancelForSuccessor, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),

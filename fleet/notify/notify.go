@@ -93,6 +93,8 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	switch o := regarding.(type) {
 	case *fleetv1.Rollout:
 		about, in = "rollout "+o.Name, o.Namespace
+	case *fleetv1.RolloutPolicy:
+		about, in = "policy "+o.Name, o.Namespace
 	case *fleetv1.ManagementCluster:
 		about, in = "management cluster "+o.Name, o.Namespace
 	case *corev1.ObjectReference:

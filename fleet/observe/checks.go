@@ -248,8 +248,16 @@ func RunState(run *fleetv1.CheckRun, path string) policy.Check {
 	return policy.Check{
 		Name: cmp.Or(run.Spec.Check, string(run.Spec.Builtin)), Run: run.Name, At: policy.CheckPoint(run.Spec.At), Cluster: path,
 		Result: policy.CheckResult(s.Result), Message: s.Message, Running: s.Running, Overdue: s.Overdue, Done: s.Done,
-		Since: fleetv1.Instant(s.Since), ObservedAt: fleetv1.Instant(s.ObservedAt), GraceUntil: graceOfRun(s),
+		Since: fleetv1.Instant(s.Since), ObservedAt: fleetv1.Instant(s.ObservedAt), FinalAt: finalAtOfRun(s),
 	}
+}
+
+// finalAtOfRun includes a grace period that an earlier release has stored.
+func finalAtOfRun(s *fleetv1.CheckRunStatus) time.Time {
+	if s.InGrace() {
+		return s.GraceUntil.Time //nolint:staticcheck // it finishes
+	}
+	return fleetv1.Instant(s.FinalAt)
 }
 
 // Latest returns the last run with a result of each check of a cluster, including those for its whole wave, in the order of the policy.

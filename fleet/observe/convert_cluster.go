@@ -78,7 +78,7 @@ func groupsOf(owners []fleetv1.OwnerStatus) []release.NodeGroup {
 func groupOf(o *fleetv1.OwnerStatus) release.NodeGroup {
 	g := release.NodeGroup{
 		Kind: o.Kind, Name: o.Name, Version: o.Version, Replicas: int(o.Replicas), Outdated: int(o.Outdated),
-		Incomplete: lacksMachines(*o), Unready: o.Ready < o.Replicas, Versionless: reportsNoVersions(*o),
+		Incomplete: lacksMachines(*o), Ready: int(o.Ready), Unready: o.Ready < o.Replicas, Versionless: reportsNoVersions(*o),
 		Hosted: o.Hosted, ChoosesPatch: o.Hosted && capi.ProviderOf(o.Kind).ChoosesPatch,
 		Kubelets: names(o.ByKubelet), Refreshes: names(o.ByRelease),
 	}

@@ -53,7 +53,10 @@ func settingsOf(p *fleetv1.RolloutPolicy) release.Settings {
 	s.InstallsSnap = Method(t.ClusterAPI).Traits().InstallsSnap
 	s.Order = policy.Order(p.Spec.Upgrade.Settings().Order)
 	s.HasCanaries = !value(p.Spec.Canaries.None)
-	s.RollsBack = p.Spec.Rollback == fleetv1.RollbackImages
+	s.RollsBackPatches = p.Spec.Rollback == fleetv1.RollbackPatches
+	s.RollsBack = p.Spec.Rollback == fleetv1.RollbackImages || s.RollsBackPatches
+	s.Soak = value(p.Spec.Canaries.SoakDuration).Duration
+	s.Dismissals = strings.Fields(p.Annotations[fleetv1.UnrelatedFaultsAnnotation])
 	s.Accepted = strings.Fields(p.Annotations[fleetv1.AcceptUnverifiedAnnotation])
 	return s
 }
@@ -72,6 +75,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 	s := release.Status{
 		Name: p.Name, Number: stored.Number, Rollout: stored.Rollout, Lag: recordedLags(p),
 		Verified: verifications(stored.Verified), Unverified: verifications(stored.Unverified),
+		Incidents: Incidents(p), ObservedSince: fleetv1.Instant(stored.ObservedSince), Lags: distinctLags(p),
 	}
 	for i := range stored.Steps {
 		step := &stored.Steps[i]
@@ -82,7 +86,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 	for _, x := range stored.Suspensions {
 		s.Suspensions = append(s.Suspensions, release.Suspension{
 			Artifact: x.Artifact, Cluster: x.Cluster, State: release.SuspensionState(x.State), Message: x.Message, Since: x.Since.Time,
-			GraceUntil: fleetv1.Instant(x.GraceUntil),
+			GraceUntil: fleetv1.Instant(x.GraceUntil), //nolint:staticcheck // a stored one finishes
 		})
 	}
 	for _, a := range stored.Artifacts {
@@ -96,6 +100,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 
 func followerOf(p *fleetv1.RolloutPolicy) release.Follower {
 	f := release.Follower{Recovers: p.RecoversAutomatically(), HasCanaries: !value(p.Spec.Canaries.None), Verified: verifications(p.Status.Verified)}
+	f.Lags = distinctLags(p)
 	for i := range p.Status.Steps {
 		f.Minors = append(f.Minors, release.MinorNumber(p.Status.Steps[i].Minor))
 	}

@@ -25,6 +25,8 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.Behind = ro.Spec.Behind
 	r.Restart = ro.Spec.Action != ""
 	r.First = value(ro.Spec.Recovery).First
+	r.Repeats = value(ro.Spec.Recovery).Repeats
+	r.UserPromotedAt = userPromotedAt(status)
 	r.Failed = int(status.Failed)
 	r.UpgradedElsewhere = int(status.UpgradedElsewhere)
 	r.Artifacts = artifactStates(ro)
@@ -47,7 +49,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 func identityOf(ro *fleetv1.Rollout) *release.Record {
 	r := &release.Record{Rollout: release.Rollout{Name: ro.Name, Version: ro.Spec.Target.Version, Number: ro.Spec.Number}, Step: ro.Spec.Step}
 	if undo := ro.Spec.Rollback; undo != nil {
-		r.Undoes = &release.Undo{Rollout: undo.Rollout, Upgrade: undo.Upgrade, Retries: int(undo.Retries), To: undo.To}
+		r.Undoes = &release.Undo{Rollout: undo.Rollout, Upgrade: undo.Upgrade, Retries: int(undo.Retries), Dropped: int(undo.Dropped), To: undo.To}
 	}
 	return r
 }

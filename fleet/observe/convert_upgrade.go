@@ -7,9 +7,9 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -35,7 +35,9 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		Phase: policy.ClusterPhase(status.Phase), Reason: status.Reason, Message: status.Message, Summary: failureSummary(status),
 		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
 		Written: write.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
-		LocalFailure: value(status.LocalFailure).Reason, GraceUntil: graceOfUpgrade(cu), Settled: status.Settled,
+		LocalFailure: value(status.LocalFailure).Reason, FinalAt: finalAtOfUpgrade(cu), Settled: status.Settled,
+		Canary: spec.Canary, BypassesChecks: bypassesChecks(cu),
+		FailedJob: func() bool { return c.hasFailedJob(cu) },
 
 		Details: func() release.Details { return detailsOf(cu) },
 		Checks:  func() []policy.Check { return c.observedResults(cu) },
@@ -47,6 +49,15 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		u.RetryUntil = u.EndedAt.Add(min(spec.Upgrade.Machine.Timeout.Duration, policy.RetryPatience))
 	}
 	return u
+}
+
+// finalAtOfUpgrade returns FinalAt of the AfterCluster check that an upgrade waits for.
+func finalAtOfUpgrade(cu *fleetv1.ClusterUpgrade) time.Time {
+	if cu.Status.Reason != policy.ReasonChecking {
+		return time.Time{}
+	}
+	until, _ := time.Parse(time.RFC3339, cu.Status.Until) // The field does not always hold a time.
+	return until
 }
 
 // failureSummary omits the message about a machine, whose advice a rollback makes obsolete.
@@ -82,45 +93,6 @@ func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 		}
 	}
 	return d
-}
-
-// checksOf returns the checks of the policy's Rollout that has an upgrade.
-func (c *converter) checksOf(cu *fleetv1.ClusterUpgrade) Checks {
-	name := cu.Spec.Rollout.Name
-	if _, found := c.checks[name]; !found {
-		if ro := ByName(c.series.Rollouts)[name]; ro != nil {
-			c.checks[name] = NewChecks(ro, ro.Status.Checks, c.series.Checks, c.series.CheckRuns)
-		}
-	}
-	return c.checks[name]
-}
-
-// observedResults implements release.Upgrade.Checks.
-func (c *converter) observedResults(cu *fleetv1.ClusterUpgrade) (all []policy.Check) {
-	checks := c.checksOf(cu)
-	for _, run := range checks.observing(cu) {
-		all = append(all, checks.State(run, cu.Path()))
-	}
-	return all
-}
-
-// observing returns the runs that observe a cluster: its checks after the upgrade that only read.
-func (c Checks) observing(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.CheckRun) {
-	listed := map[string]bool{}
-	for _, rule := range c.Rules {
-		readOnly := c.Specs[rule.Name].IsReadOnly()
-		overridden := slices.ContainsFunc(c.Rollout.Status.CheckHistory.Failures, func(f fleetv1.CheckFailure) bool {
-			return f.Name == rule.Name && f.Cluster == cu.Path() && !f.PassedLater
-		})
-		if readOnly && history.AfterUpgrade(rule.At) && rule.Gates(cu) && !listed[rule.Name] && !overridden {
-			listed[rule.Name] = true
-			run := c.newRun(fleetv1.PolicyCheck{Name: rule.Name, At: fleetv1.Soak}, cu.Spec.Wave, cu, "observes")
-			run.Spec.Observes = true
-			run.Labels[PolicyLabel] = c.Rollout.Spec.Policy.Name
-			runs = append(runs, run)
-		}
-	}
-	return runs
 }
 
 // MayBlameArtifact reports whether an upgrade has failed in a way that its version or its image could have caused.

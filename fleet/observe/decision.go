@@ -32,14 +32,18 @@ type Decision struct {
 	Withheld policy.Waiting
 }
 
-// Staging is what the clusters of a policy show to the policies that follow it.
+// Staging is what the upgraded clusters of a policy show, to itself and to the policies that follow it.
 type Staging struct {
-	// Suspensions is the new status.suspensions.
-	Suspensions []fleetv1.Suspension
+	// ObservedSince, Incidents and Suspensions are the new values for its status.
+	ObservedSince *metav1.Time
+	Incidents     []fleetv1.Incident
+	Suspensions   []fleetv1.Suspension
 	// Runs are the CheckRuns that observe its clusters.
 	Runs []*fleetv1.CheckRun
-	// Broken are the upgrades after which such a run has suspended an artifact.
-	Broken []*fleetv1.ClusterUpgrade
+	// Broken are the upgrades after which such a run has suspended an artifact, and Recovered those whose clusters have soaked again.
+	Broken, Recovered []*fleetv1.ClusterUpgrade
+	// Recheck is when an incident changes without an event; zero if none does.
+	Recheck time.Time
 }
 
 // Steps is the decision about the next Rollout of a Series.
@@ -102,31 +106,10 @@ func (s Series) Staging(now time.Time) Staging {
 	return c.staging(c.state.ReviewStaging(now))
 }
 
-// DueRollbacks returns Decision.Rollbacks for the stored suspensions.
+// DueRollbacks returns Decision.Rollbacks.
 func (s Series) DueRollbacks(now time.Time) []fleetv1.RolloutSpec {
 	c := s.convert()
-	return c.rollbacks(c.state.DueRollbacks(now))
-}
-
-func (c *converter) staging(review release.Staging) (result Staging) {
-	for _, x := range review.Suspensions {
-		result.Suspensions = append(result.Suspensions, fleetv1.Suspension{
-			Artifact: x.Artifact, Cluster: x.Cluster, State: fleetv1.SuspensionState(x.State),
-			Message: fleetv1.BoundTo(fleetv1.MaxText, x.Message), Since: metav1.NewTime(x.Since.Truncate(time.Second)),
-			GraceUntil: fleetv1.WholeSeconds(x.GraceUntil),
-		})
-	}
-	if len(review.Observed) == 0 {
-		return result
-	}
-	upgrades := ByName(c.series.Inventory.Upgrades)
-	for _, u := range review.Observed {
-		result.Runs = append(result.Runs, c.checksOf(upgrades[u.Name]).observing(upgrades[u.Name])...)
-	}
-	for _, u := range review.Broken {
-		result.Broken = append(result.Broken, upgrades[u.Name])
-	}
-	return result
+	return c.rollbacks(c.state.Reviewed(now).DueRollbacks())
 }
 
 func (c *converter) steps(selection release.Selection, v release.Verdict) Steps {
@@ -169,8 +152,9 @@ func (c *converter) specOf(next *release.NewRollout) *fleetv1.RolloutSpec {
 		Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Number, Step: r.Step, Target: objectOf(r.Target), Behind: r.Behind,
 		Recovery: recoveryOf(next.Succession),
 	}
-	if r.Finishes {
-		spec.Recovery.Finishes = true
+	if spec.Recovery != nil {
+		spec.Recovery.Finishes = r.Finishes
+		spec.Recovery.Repeats = r.Repeats
 	}
 	return spec
 }

@@ -90,3 +90,9 @@ func (h Hub) caveat(s *release.State, t release.Target) string {
 	}
 	return fleetv1.BoundTo(fleetv1.MaxText, s.Caveat(t))
 }
+
+// ExplainsSuspension reports whether only incidents suspend a version, which report their own required actions.
+func (s Series) ExplainsSuspension(v string) bool {
+	state := s.state()
+	return state.ExplainsSuspension(state.Target(v))
+}

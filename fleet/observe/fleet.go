@@ -130,11 +130,11 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
 	f.Trials = b.trials(f.Waves)
-	if ro.IsRollback() {
-		adaptToRollback(&f, state, record)
-	}
 	f.Artifacts = record.Artifacts
 	f.Stopped, f.StoppedReason, f.StoppedMessage = stoppedPhase(ro)
+	if ro.IsRollback() {
+		b.adaptToRollback(&f, state, record)
+	}
 	if h.Policy != nil {
 		applySettings(&f, &h.Policy.Spec)
 	}

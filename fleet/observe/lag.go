@@ -81,12 +81,24 @@ func recordedLags(p *fleetv1.RolloutPolicy) func(cluster string) release.Lag {
 		all := map[string]release.Lag{}
 		for _, g := range p.Status.Lag.Groups {
 			for key := range strings.SplitSeq(g.Clusters, ",") {
-				all[key] = release.Lag{Since: g.Since.Time, Has: g.Has, Wants: g.Wants, Missed: int(g.Missed)}
+				all[key] = lagOf(g)
 			}
 		}
 		return all
 	})
 	return func(cluster string) release.Lag { return byKey()[lagKey(cluster)] }
+}
+
+// distinctLags implements release.Status.Lags.
+func distinctLags(p *fleetv1.RolloutPolicy) (all []release.Lag) {
+	for _, g := range value(p.Status.Lag).Groups {
+		all = append(all, lagOf(g))
+	}
+	return all
+}
+
+func lagOf(g fleetv1.LagGroup) release.Lag {
+	return release.Lag{Since: g.Since.Time, Has: g.Has, Wants: g.Wants, Missed: int(g.Missed)}
 }
 
 // lagKey identifies a cluster in eight characters.

@@ -105,7 +105,10 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	h.recordRollbacks(record)
 	if r := h.Rollout.Spec.Recovery; r != nil {
 		message := "rollout " + h.Rollout.Name + " supersedes it"
-		if r.Finishes {
+		switch {
+		case r.Repeats:
+			message = "rollout " + h.Rollout.Name + " continues the release of rollout " + r.Supersedes
+		case r.Finishes:
 			message = "rollout " + h.Rollout.Name + " finishes it"
 		}
 		if len(r.First) > 0 {
@@ -115,9 +118,6 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	}
 	if standIn := cmp.Or(value(s.Plan).StandIn, h.standIn()); standIn != "" {
 		record(standInName, fleetv1.VerbUpgradeNow, "no canary is available", standIn+" goes first, with the soak and the checks of the canaries")
-	}
-	for _, a := range h.forgivenChecks(s) {
-		record(a.Name, fleetv1.VerbRetry, a.Reason, "another failure there with this release is final")
 	}
 	unfailed := s.Failed == 0 && len(s.FailedArtifacts()) == 0
 	if h.Policy.RecoversAutomatically() && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && s.Done > s.UpgradedElsewhere && s.Active == 0 {

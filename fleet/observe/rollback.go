@@ -18,9 +18,13 @@ import (
 // These are the limits of target.clusterAPI.variables and images, and of rollback.to.
 const maxTargetEntries, maxRollbackText = 16, 256
 
-// RollbackName returns the name of a rollback. Each failure has one.
+// RollbackName returns the name of a rollback. Each failure or suspension has one.
 func RollbackName(spec fleetv1.RolloutSpec) string {
-	sum := sha256.Sum256(fmt.Append(nil, spec.Rollback.Upgrade, "/", spec.Rollback.Retries))
+	id := fmt.Append(nil, spec.Rollback.Upgrade, "/", spec.Rollback.Retries)
+	if spec.Rollback.Dropped > 0 {
+		id = fmt.Append(id, "/", spec.Rollback.Dropped)
+	}
+	sum := sha256.Sum256(id)
 	return spec.Policy.Name + "-" + fmt.Sprintf("%x", sum)[:5]
 }
 
@@ -28,7 +32,7 @@ func (c *converter) rollbacks(due []release.Rollback) (all []fleetv1.RolloutSpec
 	p := c.series.Policy
 	for _, r := range due {
 		undo := &fleetv1.RolloutRollback{
-			Rollout: r.Of.Name, Upgrade: r.Upgrade.Name, Retries: int32(r.Upgrade.Retries), Cluster: r.Upgrade.Path,
+			Rollout: r.Of.Name, Upgrade: r.Upgrade.Name, Retries: int32(r.Upgrade.Retries), Dropped: int32(r.Dropped), Cluster: r.Upgrade.Path,
 			To: fleetv1.BoundTo(maxRollbackText, r.To.String()), Reason: fleetv1.BoundTo(fleetv1.MaxText, r.Reason),
 		}
 		for _, m := range r.To.Markers {

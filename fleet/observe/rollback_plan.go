@@ -33,13 +33,39 @@ func (h Hub) RollbackIsObsolete() bool {
 	return state.RollbackIsObsolete(r)
 }
 
-// adaptToRollback removes the gates that protect clusters from an untested image.
-func adaptToRollback(f *policy.Fleet, state *release.State, r *release.Record) {
+// adaptToRollback removes the gates that protect clusters from an untested image, and ends a rollback that has nothing left to do.
+func (b *builder) adaptToRollback(f *policy.Fleet, state *release.State, r *release.Record) {
 	f.Trials = policy.Trials{}
 	f.Superseded = state.RollbackIsObsolete(r)
 	f.Cancelled = f.Cancelled || state.RollbackIsCancelled(r)
 	for i := range f.Waves {
 		f.Waves[i].Soak = 0
+	}
+	if why := state.WhyRollbackEnds(r); why != "" && f.Stopped != policy.PhaseSuperseded {
+		f.Stopped = policy.PhaseSuperseded
+		f.StoppedReason = policy.ReasonSuperseded
+		f.StoppedMessage = why
+	}
+	b.limitRepairs(f)
+}
+
+// limitRepairs lets the rollbacks of clusters that had succeeded share the concurrency of their wave: an image may have reached all of
+// them before it broke one. Failed upgrades are already that few.
+func (b *builder) limitRepairs(f *policy.Fleet) {
+	undone, rollouts := b.hub.UndoneUpgrade(), ByName(b.hub.Rollouts)
+	if undone == nil || undone.Status.Phase != fleetv1.UpgradeSucceeded || rollouts[undone.Spec.Rollout.Name] == nil {
+		return
+	}
+	for _, cu := range b.elsewhere {
+		if ro := rollouts[cu.Spec.Rollout.Name]; ro != nil && ro.IsRollback() && ro.Spec.Policy == b.hub.Rollout.Spec.Policy {
+			f.OtherActive++
+		}
+	}
+	waves := rollouts[undone.Spec.Rollout.Name].Status.Waves
+	if own := slices.IndexFunc(waves, func(w fleetv1.WaveStatus) bool { return w.Name == undone.Spec.Wave }); own >= 0 {
+		for i := range f.Waves {
+			f.Waves[i].MaxConcurrency = int(waves[own].MaxConcurrency)
+		}
 	}
 }
 

@@ -23,7 +23,7 @@ type Series struct {
 	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
 	Rollouts  []*fleetv1.Rollout
 	Inventory Inventory
-	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace if it has any.
+	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace.
 	Followers []*fleetv1.RolloutPolicy
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun
@@ -45,6 +45,7 @@ type converter struct {
 	clusters     func() map[string]*fleetv1.WorkloadCluster
 	selected     func() []*release.Workload
 	upgrades     func() []*release.Upgrade
+	hasBaseline  func() map[string]bool
 
 	workloads map[*fleetv1.WorkloadCluster]*release.Workload
 	targets   map[targetKey]release.Target
@@ -72,6 +73,7 @@ func (s Series) convert() *converter {
 		return c.workloadsOf(match.selected(s.Inventory))
 	})
 	c.upgrades = sync.OnceValue(func() []*release.Upgrade { return c.upgradesOf(s.Inventory.Upgrades) })
+	c.hasBaseline = sync.OnceValue(func() map[string]bool { return upgradesWithBaseline(s.CheckRuns) })
 	c.state = &release.State{
 		Policy: policyOf(s.Policy), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
 	}
@@ -98,12 +100,15 @@ func (s Series) state() *release.State { return s.convert().state }
 // series returns the objects of the Rollout's policy, with some clusters. A deleted policy has no settings.
 func (h Hub) series(inv Inventory) Series {
 	inv.Upgrades = h.Upgrades
-	s := Series{Policy: h.Policy, Catalog: h.Catalog, Rollouts: h.Rollouts, Inventory: inv}
+	s := Series{Policy: h.Policy, Catalog: h.Catalog, Rollouts: h.Rollouts, Inventory: inv, Checks: h.Checks, CheckRuns: h.CheckRuns}
 	if h.Policy == nil {
 		s.Policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{UID: h.Rollout.Spec.Policy.UID}}
 	}
 	if f := s.Policy.Spec.Target.Follow; f != nil {
 		s.After = ByName(h.Policies)[f.After]
+	}
+	if h.Policy != nil {
+		s.Followers = Followers(h.Policy.Name, h.Policies)
 	}
 	return s
 }

@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -39,6 +41,8 @@ type PolicyReconciler struct {
 	Clock clock.PassiveClock
 	// SnapFolders are the folders of nodes from which a localPath may be installed.
 	SnapFolders protocol.SnapFolders
+	// Events records Kubernetes events. It may be nil.
+	Events events.EventRecorder
 
 	compiled observe.Calendars
 }
@@ -53,10 +57,13 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 		return reconcile.Result{}, r.reportProblem(ctx, p, policy.Waiting{Reason: fleetv1.UnknownFieldReason, Message: why})
 	}
 	result, err := r.decide(ctx, p)
+	if apierrors.IsConflict(err) {
+		return reconcile.Result{RequeueAfter: staleCacheDelay}, nil
+	}
 	return result, r.reportDenial(ctx, p, err)
 }
 
-// decide stores the suspensions of a policy and creates its rollbacks, and only then its next Rollout.
+// decide stores the incidents of a policy and creates its rollbacks, and only then its next Rollout.
 func (r *PolicyReconciler) decide(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	s, err := readSeries(ctx, r.Hub, p)
 	if err == nil {
@@ -67,7 +74,7 @@ func (r *PolicyReconciler) decide(ctx context.Context, p *fleetv1.RolloutPolicy)
 	}
 	now := r.Clock.Now()
 	d := observe.Decide(s, now)
-	if err := storeStaging(ctx, r.Hub, s, d.Staging); err != nil {
+	if err := r.storeStaging(ctx, s, d.Staging); err != nil {
 		return reconcile.Result{}, err
 	}
 	if err := r.startRollbacks(ctx, p, d.Rollbacks); err != nil {
@@ -150,7 +157,7 @@ func (r *PolicyReconciler) report(ctx context.Context, s observe.Series, d obser
 	if lacksRollout(p, d) && d.Withheld.Reason == "" { // It was deleted, and waits for a restart.
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(d.Next.Recheck, now))}, client.IgnoreNotFound(err)
+	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(policy.Earlier(d.Next.Recheck, d.Staging.Recheck), now))}, client.IgnoreNotFound(err)
 }
 
 // reportProblem reports a policy about which nothing can be decided.

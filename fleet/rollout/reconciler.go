@@ -145,9 +145,6 @@ func (r *Reconciler) advance(ctx context.Context, h observe.Hub, inv observe.Inv
 
 // planAndReport advances the plan. While that is not committed, it reports the reason in the status.
 func (r *Reconciler) planAndReport(ctx context.Context, h observe.Hub, inv observe.Inventory) (reconcile.Result, error) {
-	if err := r.writer().markRolledBack(ctx, h); err != nil {
-		return reconcile.Result{}, err
-	}
 	committed, err := r.planner().plan(ctx, &h, inv)
 	if err != nil || committed {
 		return reconcile.Result{}, r.reportDenial(ctx, h.Rollout, policy.ReasonRequestFailed, err) // A commit triggers the next reconcile.
@@ -217,7 +214,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	h.RecordRecoveries(&status, now)
 	status.Waits = report.TimedWaits(clocks)
 	next := policy.Earlier(policy.Earlier(d.Recheck, r.confirmHealth(ctx, ro, d, now)), report.AnnounceWave(&status, f, d, now))
-	if err := r.writer().markUnchecked(ctx, h, d, &status); err != nil {
+	if err := cmp.Or(r.writer().markRolledBack(ctx, h, d), r.writer().markUnchecked(ctx, h, d, &status)); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
 	if err := r.finalizer().record(ctx, h, status); err != nil {

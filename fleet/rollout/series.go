@@ -38,15 +38,13 @@ func readSeries(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy
 	return s, err
 }
 
-// readFollowers adds the policies that follow this one, and the checks with which it observes its clusters for them.
+// readFollowers adds the policies that follow this one, and the checks with which it observes its clusters.
 func readFollowers(ctx context.Context, hub client.Reader, s *observe.Series) error {
 	p := s.Policy
 	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy)
-	if s.Followers = observe.Followers(p.Name, policies); err != nil || len(s.Followers) == 0 {
+	s.Followers = observe.Followers(p.Name, policies)
+	if err != nil || !slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
 		return err
-	}
-	if !slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
-		return nil
 	}
 	return cmp.Or(readAll(ctx, hub, p.Namespace, &s.Checks), readAll(ctx, hub, p.Namespace, &s.CheckRuns))
 }

@@ -33,7 +33,16 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 		Watches(&fleetv1.MaintenanceCalendar{}, handler.EnqueueRequestsFromMapFunc(r.policiesOfCalendar), edited).
 		Watches(&fleetv1.VersionCatalog{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
+		WatchesRawSource(source.Kind(mgr.GetCache(), &fleetv1.CheckRun{}, handler.TypedEnqueueRequestsFromMapFunc(policyOfRun), runs.Changed())).
 		Complete(watchdog.Track("rolloutpolicy", r))
+}
+
+// policyOfRun returns the policy for which a run observes a cluster, once that has a result.
+func policyOfRun(_ context.Context, run *fleetv1.CheckRun) []reconcile.Request {
+	if !run.Spec.Observes || run.Status.Result == "" || run.Labels[observe.PolicyLabel] == "" {
+		return nil
+	}
+	return []reconcile.Request{request(run.Namespace, run.Labels[observe.PolicyLabel])}
 }
 
 // Setup adds the controller of rollouts to the hub's manager. It has one worker, because rollouts share limits.

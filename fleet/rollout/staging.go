@@ -14,36 +14,44 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
 )
 
-// storeStaging stores the suspensions of a policy with followers, and observes its clusters for them. That precedes its next Rollout,
-// which may replace a suspended artifact.
-func storeStaging(ctx context.Context, hub client.Client, s observe.Series, staging observe.Staging) error {
-	if len(s.Followers) == 0 {
-		return nil
-	}
+// storeStaging stores the incidents and suspensions of a policy, and observes its clusters. That precedes its next Rollout, which may
+// replace a suspended artifact.
+func (r *PolicyReconciler) storeStaging(ctx context.Context, s observe.Series, staging observe.Staging) error {
 	p := s.Policy
-	status := *p.Status.DeepCopy()
-	status.Suspensions = staging.Suspensions
-	if _, err := objects.WriteStatus(ctx, hub, p, &p.Status, status); err != nil {
+	before, status := observe.Incidents(p), *p.Status.DeepCopy()
+	staging.StoreIn(&status)
+	// The lock keeps a stale cache from repeating a step of an incident.
+	if _, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, status, client.MergeFromWithOptimisticLock{}); err != nil {
 		return client.IgnoreNotFound(err)
+	}
+	for _, e := range report.IncidentChanges(before, observe.Incidents(p)) {
+		if r.Events != nil {
+			r.Events.Eventf(p, nil, e.Type, e.What, e.Action, "%s", e.Message)
+		}
 	}
 	existing := slices.DeleteFunc(slices.Clone(s.CheckRuns), func(run *fleetv1.CheckRun) bool {
 		return !run.Spec.Observes || run.Labels[observe.PolicyLabel] != p.Name
 	})
-	return cmp.Or(runs.Sync(ctx, hub, staging.Runs, existing), keepBaselines(ctx, hub, s, staging.Broken))
+	return cmp.Or(runs.Sync(ctx, r.Hub, staging.Runs, existing), keepBaselines(ctx, r.Hub, s, staging))
 }
 
-// keepBaselines makes the next upgrade of a broken cluster compare with its state before the damage. Otherwise an image with the
-// same fault would pass. While its rollout runs, that maintains the annotation.
-func keepBaselines(ctx context.Context, hub client.Writer, s observe.Series, broken []*fleetv1.ClusterUpgrade) error {
-	clusters, rollouts, baselines := observe.ByName(s.Inventory.Clusters), observe.ByName(s.Rollouts), lastBaselines(s.CheckRuns)
-	for _, cu := range broken {
-		wc := clusters[cu.Spec.WorkloadCluster.Name]
-		if _, marked := wc.Annotations[fleetv1.UncheckedAnnotation]; marked || isOpen(rollouts[cu.Spec.Rollout.Name]) {
+// keepBaselines makes a rollback or the next upgrade of a broken cluster compare with its state before the damage, until it has recovered.
+// Otherwise an image with the same fault would pass.
+func keepBaselines(ctx context.Context, hub client.Writer, s observe.Series, staging observe.Staging) error {
+	if len(staging.Broken)+len(staging.Recovered) == 0 {
+		return nil
+	}
+	clusters, baselines := observe.ByName(s.Inventory.Clusters), lastBaselines(s.CheckRuns)
+	for _, cu := range slices.Concat(staging.Broken, staging.Recovered) {
+		change := uncheckedChange{clusters[cu.Spec.WorkloadCluster.Name], baselines[cu.Name], slices.Contains(staging.Recovered, cu)}
+		current, marked := change.cluster.Annotations[fleetv1.UncheckedAnnotation]
+		if marked != change.passed || marked && current != change.baseline {
 			continue
 		}
-		if err := (uncheckedChange{cluster: wc, baseline: baselines[cu.Name]}).write(ctx, hub); err != nil {
+		if err := change.write(ctx, hub); err != nil {
 			return err
 		}
 	}

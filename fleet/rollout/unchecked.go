@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=workloadclusters,verbs=patch
@@ -61,13 +62,17 @@ func (change uncheckedChange) write(ctx context.Context, hub client.Writer) erro
 func uncheckedChanges(h observe.Hub, d policy.Decision, s *fleetv1.RolloutStatus) []uncheckedChange {
 	var set, removed []uncheckedChange
 	last, baselines := lastUpgrades(h.Upgrades), lastBaselines(h.CheckRuns)
+	suspended := map[string]bool{}
+	for _, x := range observe.Incidents(h.Policy) {
+		suspended[x.Upgrade] = x.Cause == release.CauseCheck && x.Suspensions > 0 && x.State != release.IncidentEnded
+	}
 	for _, wc := range h.WorkloadClusters {
 		cu := last[wc.Name]
 		if cu == nil || cu.Spec.Rollout.UID != h.Rollout.UID || !history.JudgesUpgrade(s.Checks, cu) {
 			continue
 		}
 		current, marked := wc.Annotations[fleetv1.UncheckedAnnotation]
-		switch c := (uncheckedChange{wc, cmp.Or(baselines[cu.Name], current), passedChecks(cu, d, s)}); {
+		switch c := (uncheckedChange{wc, cmp.Or(baselines[cu.Name], current), passedChecks(cu, d, s) && !suspended[cu.Name]}); {
 		case c.passed && marked:
 			removed = append(removed, c)
 		case !c.passed && (!marked || c.baseline != current):

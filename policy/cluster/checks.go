@@ -74,7 +74,7 @@ func awaitChecks(s *clusterSnapshot) (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.AfterCluster)
 	step := Step{
 		Phase: policy.Verifying, Reason: policy.ReasonChecking, Message: "after the upgrade: " + check.Explain(), AllProven: true,
-		Checks: policy.AfterCluster, WaitUntil: check.GraceUntil,
+		Checks: policy.AfterCluster, WaitUntil: check.FinalAt,
 	}
 	if check.Stuck() {
 		step.Reason, step.NeedsPerson = policy.ReasonCheckUnknown, true

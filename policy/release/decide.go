@@ -54,14 +54,13 @@ type Succession struct {
 	First []string
 }
 
-// Decide returns the suspensions, the rollbacks and the next rollout of a policy. Each part sees the suspensions of the first.
+// Decide returns the incidents, the rollbacks and the next rollout of a policy. Each part sees the incidents of the first.
 func (s *State) Decide(selection Selection, now time.Time) Verdict {
 	staging := s.ReviewStaging(now)
-	reviewed := *s
-	reviewed.Status.Suspensions = staging.Suspensions
+	reviewed := s.with(staging)
 	v := reviewed.NextRollout(selection, now)
 	v.Staging = staging
-	v.Rollbacks = reviewed.DueRollbacks(now)
+	v.Rollbacks = reviewed.DueRollbacks()
 	return v
 }
 
@@ -117,9 +116,10 @@ func (s *State) proposed(p *Proposal) *NewRollout {
 		}
 	}
 	next := &NewRollout{Record: s.newRecord(target)}
-	next.Record.Number = s.NextNumber()
 	switch p.Action {
 	case Start:
+	case Repeat:
+		next = s.repeated(s.rollout(p.Previous))
 	case Supersede:
 		next.Succession = s.Succession(s.rollout(p.Previous))
 	case Finish:
@@ -132,6 +132,7 @@ func (s *State) proposed(p *Proposal) *NewRollout {
 		next.Record.Target = s.rollout(p.Previous).Target
 		next.Record.Behind = true
 	}
+	next.Record.Number = s.NextNumber()
 	if next.Succession != nil {
 		next.Record.First = next.Succession.First
 	}

@@ -74,6 +74,7 @@ func newFixture(settings release.Settings, value string) *fixture {
 		Catalog:  release.Catalog{Name: "main", Exists: true},
 		Settings: settings, Fleet: f,
 	}
+	f.Status.ObservedSince = ago(1000)
 	f.publish(1000, v7, value)
 	f.addCluster("eu-1", v7, value)
 	f.addCluster("eu-2", v7, value)
@@ -252,7 +253,7 @@ func (f *fixture) upgrade(r *release.Record, cluster string, phase policy.Cluste
 		Name: r.Name + "-" + cluster, Rollout: r.Name, RolloutUID: r.UID, Cluster: cluster, ClusterUID: w.UID, Path: cluster,
 		Version: r.Version, Artifact: r.Target.Resolver.Artifact(w, false), From: w.Groups[0].Kubelets, WritesVersion: true,
 		Phase: phase, Written: true, CreatedAt: r.CreatedAt, StartedAt: r.CreatedAt.Add(time.Hour), EndedAt: r.CreatedAt.Add(2 * time.Hour),
-		Checks:  func() []policy.Check { return nil },
+		Checks: func() []policy.Check { return nil }, FailedJob: func() bool { return false },
 		Details: details(release.Details{Changes: []release.Change{change}, Previous: []string{change.From}, Installed: []string{change.To}}),
 	}
 	f.install(cluster, r.Version, change.To)

@@ -98,6 +98,8 @@ type Rollout struct {
 	NewValues bool
 	// Offered means that the catalog still has its version with its values, and that nothing blocks or suspends them.
 	Offered bool
+	// Lapse has a reason if the release may be rolled out again.
+	Lapse Lapse
 	// MissingValues names the clusters that were selected after its end, and lack a value.
 	MissingValues policy.Waiting
 }

@@ -39,6 +39,8 @@ const (
 	CatchUp Action = "CatchUp"
 	// Finish rolls out an earlier version to the clusters that can get no other before they have finished it.
 	Finish Action = "Finish"
+	// Repeat continues the release of the last rollout, after a failure has lapsed.
+	Repeat Action = "Repeat"
 )
 
 // Proposal is a rollout that a step would create.

@@ -103,12 +103,12 @@ func (s *State) Block(t Target) string {
 	return ""
 }
 
-// Hold returns why a rollout pauses because the catalog does not offer its target, or because staging has suspended it. It is nil if
+// Hold returns why a rollout pauses because the catalog does not offer its target, or because a witness has suspended it. It is nil if
 // neither applies.
 func (s *State) Hold(r *Record) *policy.Waiting {
 	hold := s.whyNotOffered(r.Target)
 	if hold.Reason == "" && !r.isRollback() {
-		hold = s.suspension(r.Target)
+		hold = cmp.Or(s.suspension(r.Target), s.ownSuspension(r))
 	}
 	if hold.Reason == "" {
 		return nil

@@ -17,7 +17,7 @@ type Outlook struct {
 	// rollouts has the newest first, and no rollbacks.
 	rollouts []*Record
 	evidence Ledger
-	// rolledBack has the undone upgrades that no restart has followed, by artifact.
+	// rolledBack has the undone upgrades that no restart or repetition has followed, by artifact.
 	rolledBack map[string][]*Upgrade
 	// unfinished has the artifact that a cluster has only in part, by its ID.
 	unfinished map[string]string
@@ -42,7 +42,9 @@ func (s *State) Outlook() *Outlook {
 	slices.SortFunc(o.rollouts, func(a, b *Record) int { return cmp.Compare(b.Number, a.Number) })
 	for _, u := range s.Fleet.Upgrades() {
 		r := s.rollout(u.Rollout)
-		restarts := func(next *Record) bool { return next.Restart && next.Supersedes(r) && next.Target.has(u.Artifact) }
+		restarts := func(next *Record) bool {
+			return (next.Restart || next.Repeats) && next.Supersedes(r) && next.Target.has(u.Artifact)
+		}
 		if u.RolledBackBy != "" && r != nil && !slices.ContainsFunc(o.rollouts, restarts) {
 			o.rolledBack[u.Artifact] = append(o.rolledBack[u.Artifact], u)
 		}

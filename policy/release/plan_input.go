@@ -22,6 +22,7 @@ func (s *State) Input(r *Record) (plan.Input, error) {
 	}
 	in, err := s.StepInput(r, s.Fleet.Selected(), s.Fleet.Upgrades())
 	s.omitStopped(&in, r)
+	s.applyIncidents(&in, r)
 	repairs := s.Repairs(r)
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
@@ -210,10 +211,13 @@ func (s *State) omitStopped(in *plan.Input, r *Record) {
 	}
 }
 
-// omitRolledBack keeps an artifact from a cluster in which it was rolled back, even if it works elsewhere.
+// omitRolledBack keeps an artifact from a cluster in which it was rolled back, even if it works elsewhere, unless that failure has lapsed.
 func (s *State) omitRolledBack(in *plan.Input, t Target) {
 	for _, u := range s.Fleet.Upgrades() {
 		if u.RolledBackBy == "" {
+			continue
+		}
+		if x, _ := incidentWith(s.Status.Incidents, u.Path, u.Artifact); x.mayTryAgain() {
 			continue
 		}
 		i := slices.IndexFunc(in.Candidates, func(c plan.Candidate) bool { return c.ID == u.Cluster && !c.AtTarget })

@@ -126,10 +126,13 @@ func (s *State) withState(row *artifactRow, e Entry) Progress {
 	progress.State = string(e.Evidence)
 	progress.TriedIn = e.Cluster
 	own := slices.IndexFunc(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
+	undecided := !s.hasFailed(row.Artifact) && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
+		return x.Artifact == row.Artifact && x.Witness && x.IsOpen() && x.Explains()
+	})
 	switch {
 	case row.publication.Blocked:
 		progress.State = "Blocked"
-	case e.Evidence == policy.EvidenceFailed:
+	case e.Evidence == policy.EvidenceFailed && !undecided:
 	case e.Cancelled:
 		progress.State = "Cancelled"
 	case own >= 0:

@@ -22,6 +22,8 @@ type Record struct {
 	Step, Wanted bool
 	// Behind means that it is a catch-up, and Restart that a user has requested it.
 	Behind, Restart bool
+	// Repeats means that it was started by the action Repeat.
+	Repeats bool
 	// Undoes is set for a rollback.
 	Undoes *Undo
 	// First are the paths of the clusters that an earlier rollout has left unfinished.
@@ -36,6 +38,8 @@ type Record struct {
 	Proven string
 	// PromotedAt is when automatic recovery has verified its release despite deferred clusters.
 	PromotedAt time.Time
+	// UserPromotedAt is when a user last ended one of its soaks.
+	UserPromotedAt time.Time
 	// StoppedBy is the reason of a halt, a cancellation or a supersession.
 	StoppedBy string
 	Checks    CheckRecord
@@ -49,6 +53,8 @@ type Undo struct {
 	Rollout, Upgrade string
 	// Retries is that of the upgrade when it failed.
 	Retries int
+	// Dropped counts the earlier suspensions of the cluster with this artifact, whose rollbacks may have been dropped.
+	Dropped int
 	// To names the previous images.
 	To string
 }
@@ -81,8 +87,10 @@ func (r *Record) Supersedes(other *Record) bool {
 
 func (r *Record) isRollback() bool { return r.Undoes != nil }
 
-// isAutomatic reports whether the catalog or a catch-up has caused the rollout, rather than a user.
-func (r *Record) isAutomatic() bool { return !r.Restart && (r.Behind || r.Target.hasValues()) }
+// isAutomatic reports whether the catalog, a catch-up or a recovery has caused the rollout, rather than a user.
+func (r *Record) isAutomatic() bool {
+	return !r.Restart && (r.Behind || r.Repeats || r.Target.hasValues())
+}
 
 // wasCancelled is true for nil, since deleting a Rollout cancels it.
 func (r *Record) wasCancelled() bool {
@@ -118,8 +126,10 @@ type Upgrade struct {
 	// WritesVersion means that Cluster API replaces the machines, and Declared that the target is committed to Git.
 	WritesVersion, Declared bool
 	// Ineligible is the reason if the plan omits the cluster.
-	Ineligible                               string
-	Trial, Repair, Skip, TriedAgain, LeftOut bool
+	Ineligible                                       string
+	Canary, Trial, Repair, Skip, TriedAgain, LeftOut bool
+	// BypassesChecks means that a user has let it succeed without its checks.
+	BypassesChecks bool
 	// Failures counts those of the cluster in earlier rollouts.
 	Retries, Failures int
 	RolledBackBy      string
@@ -136,10 +146,14 @@ type Upgrade struct {
 	Contradicted bool
 	// LocalFailure is the reason of one that has deferred the cluster.
 	LocalFailure string
-	// GraceUntil is how long the failure of a check may be forgiven, and RetryUntil how long a late machine may still join.
-	GraceUntil, RetryUntil time.Time
+	// NoInstance means that it has failed because a new Machine got no instance.
+	NoInstance bool
+	// FinalAt is set while a check fails beyond its timeout, and RetryUntil is how long a late machine may still join.
+	FinalAt, RetryUntil time.Time
+	// FailedJob reports whether a Job or a webhook has failed after the upgrade.
+	FailedJob func() bool
 
-	// Details and Checks are costly. The latter returns the results of the checks that observe the cluster after its rollout.
+	// Details and Checks are costly. The latter returns the results of the checks that observe the cluster after its upgrade.
 	Details func() Details
 	Checks  func() []policy.Check
 }

@@ -7,7 +7,7 @@
 // A release is a version with its values, such as a node image for each region. An artifact is what one cluster installs from
 // it. policy.Decide gathers the evidence about the artifacts of one rollout, and a Ledger carries it to later ones.
 //
-// Start reading at State.Decide, which returns a policy's suspensions (staging.go), its rollbacks (rollback_due.go) and its next
+// Start reading at State.Decide, which returns a policy's incidents (incident.go), its rollbacks (rollback_due.go) and its next
 // rollout. A policy has a step for each minor version. steps.go and candidates.go find the releases that may follow in each, and Next
 // decides in two passes:
 //
@@ -19,7 +19,7 @@
 // compare a cluster.
 //
 // Four files keep what a decision needs to know about the past: evidence.go and verified.go for a policy's own clusters,
-// suspension.go for those of the policy that it follows, and history.go for values that a catalog has replaced. lag.go is the safety
+// incident.go for those that have broken, and history.go for values that a catalog has replaced. lag.go is the safety
 // net: it measures how long each cluster has lacked a release, whatever the cause.
 package release
 

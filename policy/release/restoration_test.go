@@ -70,7 +70,7 @@ func TestARollbackReversesEachChange(t *testing.T) {
 		}, "ami from eu-c to eu-a"},
 		"a commit that is not in effect stays": {func(f *fixture) { commit(f, "eu-a", "eu-b", true) }, ""},
 	}.run(t, afterBadImage, func(f *fixture) (all []string) {
-		for _, r := range f.DueRollbacks(noon) {
+		for _, r := range f.Reviewed(noon).DueRollbacks() {
 			for _, image := range r.To.Images {
 				all = append(all, fmt.Sprintf("%s of %s: %s", image.Field, image.Pool, image.Value))
 			}

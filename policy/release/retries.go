@@ -29,10 +29,11 @@ func (s *State) TimedOut(r *Record) (all []*Upgrade) {
 	return all
 }
 
-// AwaitRecovery returns a wait that requires action as one that does not yet, if a rollback or a retry is expected to end it.
+// AwaitRecovery returns a wait that requires action as one that does not yet, if a rollback, a retry or a recovery is expected
+// to end it, or if an incident requires action in its place.
 func (s *State) AwaitRecovery(r *Record, w *policy.Waiting, now time.Time) *policy.Waiting {
-	if undone := s.AwaitNextImage(r, w.Reason, now); undone != nil {
-		return undone
+	if next := s.Reviewed(now).awaitIncidents(r, *w); next != nil {
+		return next
 	}
 	if r.Phase != policy.PhaseHalted && w.Reason != policy.ReasonCanaryFailed {
 		return w

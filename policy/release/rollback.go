@@ -11,9 +11,13 @@ import (
 )
 
 // UnhealthyLimit is how long a cluster may be unhealthy with an artifact that has not passed, or suspend one, before it is rolled back.
-const UnhealthyLimit = 2 * time.Hour
+//
+// Deprecated: Use UndoAfter.
+const UnhealthyLimit = UndoAfter
 
 // Attempt is an upgrade that has changed a cluster.
+//
+// Deprecated: The hub decides about a rollback by the Incident of an upgrade.
 type Attempt struct {
 	Phase           policy.ClusterPhase
 	Reason, Message string

@@ -7,21 +7,21 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // A rollback is a rollout for one cluster, whose target has the previous values. It runs beside the rollout that has failed, so that
-// other regions continue. This file finds those that are due or obsolete, rollback.go has what counts as damage, and restoration.go
-// the previous values.
+// other regions continue. This file finds those that are due or obsolete, and restoration.go the previous values.
 
 // Rollback is a rollout that returns a broken cluster to its previous images.
 type Rollback struct {
 	// Of is the rollout that has failed, and Upgrade its upgrade of the cluster.
 	Of      *Record
 	Upgrade *Upgrade
+	// Dropped is Undo.Dropped.
+	Dropped int
 	To      Restoration
 	Reason  string
 }
@@ -30,34 +30,53 @@ func (s *State) rollsBack() bool {
 	return s.Policy.Recovers && s.Settings.RollsBack && !s.Policy.Paused
 }
 
-// DueRollbacks returns those that the policy creates now. Each failure has one.
-func (s *State) DueRollbacks(now time.Time) (all []Rollback) {
-	if !s.rollsBack() {
-		return nil
-	}
-	for _, u := range s.Fleet.Upgrades() {
-		exists := func(r *Record) bool {
-			return r.isRollback() && r.Undoes.Upgrade == u.Name && r.Undoes.Retries == u.Retries
+// DueRollbacks returns those that the policy creates now. Each suspension has one.
+func (s *State) DueRollbacks() (all []Rollback) {
+	for _, x := range s.Status.Incidents {
+		if !x.needsUndo() {
+			continue
 		}
-		if due := s.dueRollback(s.rollout(u.Rollout), u, now); due != nil && !slices.ContainsFunc(s.Rollouts, exists) {
+		if due := s.dueRollback(x, s.upgrade(x.Upgrade)); due != nil {
 			all = append(all, *due)
 		}
 	}
 	return all
 }
 
-// dueRollback returns the rollout that undoes an upgrade, or nil. r is nil for another policy.
-func (s *State) dueRollback(r *Record, u *Upgrade, now time.Time) *Rollback {
-	handledByUser := u.Skip || u.TriedAgain || r.wasCancelled()
-	if handledByUser || u.RolledBackBy != "" || r.isRollback() {
+// upgrade returns nil for an unknown name.
+func (s *State) upgrade(name string) *Upgrade {
+	upgrades := s.Fleet.Upgrades()
+	if i := slices.IndexFunc(upgrades, func(u *Upgrade) bool { return u.Name == name }); i >= 0 {
+		return upgrades[i]
+	}
+	return nil
+}
+
+// rollbackOf returns the one for the current suspension of an incident, or nil.
+func (s *State) rollbackOf(x Incident) *Record {
+	for _, r := range s.Rollouts {
+		if r.isRollback() && r.Undoes.Upgrade == x.Upgrade && r.Undoes.Retries == x.Retries && r.Undoes.Dropped == x.dropped() {
+			return r
+		}
+	}
+	return nil
+}
+
+// dropped returns Undo.Dropped for the current suspension. A failed attempt has only one.
+func (x Incident) dropped() int {
+	if !x.Cause.IsObserved() {
+		return 0
+	}
+	return max(0, x.Suspensions-1)
+}
+
+// dueRollback returns the rollout that undoes the upgrade of an incident, or nil. One that a user has deleted is not created again.
+func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
+	if !x.needsUndo() || x.Rollback != "" || s.rollbackOf(x) != nil || !x.isOf(u) {
 		return nil
 	}
-	w := s.workloadOf(u)
-	if w == nil {
-		return nil
-	}
-	damage := s.attempt(r, u, w).Damage(now)
-	if damage == "" {
+	r, w := s.rollout(u.Rollout), s.workloadOf(u)
+	if w == nil || r.wasCancelled() || !s.mayUndo(r, u, x) {
 		return nil
 	}
 	history := s.changesOf(u)
@@ -68,38 +87,21 @@ func (s *State) dueRollback(r *Record, u *Upgrade, now time.Time) *Rollback {
 	if !found {
 		return nil
 	}
-	return &Rollback{Of: r, Upgrade: u, To: previous, Reason: fmt.Sprintf("%s has failed in %s: %s", u.Artifact, u.Path, damage)}
+	reason := fmt.Sprintf("%s got %s, and %s", u.Path, u.Artifact, x.Message)
+	return &Rollback{Of: r, Upgrade: u, Dropped: x.dropped(), To: previous, Reason: reason}
 }
 
-func (s *State) attempt(r *Record, u *Upgrade, w *Workload) Attempt {
-	a := Attempt{
-		Phase: u.Phase, Reason: u.Reason, Message: u.Summary, RetryUntil: u.RetryUntil,
-		SoakFailure: r.soakFailure(u), Passed: r.artifact(u.Artifact).Evidence == policy.EvidencePassed,
+// mayUndo reports whether the policy allows the rollback of an upgrade. After the soak, only staging has one with rollback: Images.
+func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
+	switch {
+	case !s.rollsBack(), u.Skip, u.TriedAgain, u.RolledBackBy != "":
+		return false
+	case !u.succeeded():
+		return u.MayBlameArtifact()
+	case r.soakFailure(u) != "", r.isTrying(u):
+		return true
 	}
-	afterRollout := !r.Running && w.HealthSince.After(r.EndedAt)
-	if suspension := s.suspensionOf(u); suspension != nil { // It names only the first cluster that the artifact has broken.
-		a.Passed = false
-		afterRollout = false
-		retriedSince := u.Retries > 0 && suspension.Since.Before(u.EndedAt) // It lasts until the retry has soaked.
-		if suspension.Cluster == u.Path && suspension.State == Suspended && !retriedSince {
-			a.Suspension = suspension
-		} else {
-			a.Suspension = u.observedFailure()
-		}
-	}
-	if w.Health == policy.Unhealthy && !afterRollout {
-		a.UnhealthySince = policy.Later(w.HealthSince, u.EndedAt)
-	}
-	return a
-}
-
-// observedFailure returns the suspension that the checks of a staging cluster would have caused by themselves, or nil.
-func (u *Upgrade) observedFailure() *Suspension {
-	c := Installation{Cluster: u.Path}.withChecks(u.Checks())
-	if c.Problem == "" {
-		return nil
-	}
-	return &Suspension{Message: c.Problem, Since: c.ProblemSince.Add(SuspendAfter)}
+	return x.BrokeAt.Sub(u.EndedAt) <= ObservationPeriod && (s.isStaging() || s.Settings.RollsBackPatches)
 }
 
 // suspensionOf returns the suspension that has revoked the pass of an upgrade's artifact, or nil.
@@ -147,12 +149,10 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	if !r.isRollback() {
 		return false
 	}
-	upgrades := s.Fleet.Upgrades()
-	i := slices.IndexFunc(upgrades, func(u *Upgrade) bool { return u.Name == r.Undoes.Upgrade })
-	if i < 0 {
+	undone := s.upgrade(r.Undoes.Upgrade)
+	if undone == nil {
 		return true
 	}
-	undone := upgrades[i]
 	changes, w := s.changesOf(undone), s.Fleet.Workload(undone.Cluster)
 	switch {
 	case w == nil, len(changes) == 0, undone.Retries != r.Undoes.Retries:
@@ -171,38 +171,19 @@ func (s *State) RollbackIsCancelled(r *Record) bool {
 	return r.isRollback() && s.rollout(r.Undoes.Rollout).wasCancelled()
 }
 
-// AwaitNextImage returns the wait of a rollout that only failed artifacts have stopped, if all clusters that they have broken are
-// rolled back. It requires no action: a rollback reports its own problems, and lag those of the catalog. Otherwise it returns nil.
-func (s *State) AwaitNextImage(r *Record, reason string, now time.Time) *policy.Waiting {
-	byTrial := reason == policy.ReasonCanaryFailed || reason == policy.ReasonSoakCheckFailed
-	if !byTrial || !s.rollsBack() || s.Policy.Catalog == "" {
-		return nil
+// WhyRollbackEnds returns why a rollback has nothing left to do although it has not succeeded; empty if it has.
+func (s *State) WhyRollbackEnds(r *Record) string {
+	if !r.isRollback() || !r.Running || r.wasCancelled() {
+		return ""
 	}
-	var undone []string
-	for _, u := range s.upgradesOf(r) {
-		tried := r.failedItsTrial(u) && u.Ineligible == ""
-		if !tried && !u.failed() && r.soakFailure(u) == "" {
-			continue
-		}
-		previous, found := s.rolledBackTo(r, u, now)
-		if !found || r.artifact(u.Artifact).Evidence != policy.EvidenceFailed {
-			return nil
-		}
-		undone = append(undone, fmt.Sprintf("%s has failed in %s, which is rolled back to %s", u.Artifact, u.Path, previous))
+	undone := s.upgrade(r.Undoes.Upgrade)
+	x, found := s.incidentOf(undone)
+	switch {
+	case !found:
+	case undone.RolledBackBy == "" && x.Rollback == r.Name && !x.needsUndo(), undone.RolledBackBy == "" && r.Undoes.Dropped < x.dropped():
+		return x.Cluster + " no longer needs the rollback"
+	case x.Rollback == r.Name && x.Result == NotHealed && s.hasFailedItsChecks(r):
+		return x.Cluster + " runs " + r.Undoes.To + " again, and that has not repaired it"
 	}
-	if len(undone) == 0 {
-		return nil
-	}
-	return &policy.Waiting{Reason: policy.ReasonRolledBack, Message: strings.Join(undone, "; ") + "; the next release starts as usual"}
-}
-
-// rolledBackTo names the images to which an upgrade is undone, if its rollback is due or was not cancelled.
-func (s *State) rolledBackTo(r *Record, u *Upgrade, now time.Time) (previous string, found bool) {
-	if rollback := s.rollout(u.RolledBackBy); !rollback.wasCancelled() && rollback.isRollback() {
-		return rollback.Undoes.To, true
-	}
-	if due := s.dueRollback(r, u, now); due != nil {
-		return due.To.String(), true
-	}
-	return "", false
+	return ""
 }

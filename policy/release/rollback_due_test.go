@@ -11,7 +11,7 @@ import (
 )
 
 func dueRollbacks(f *fixture) (all []string) {
-	for _, r := range f.DueRollbacks(noon) {
+	for _, r := range f.Reviewed(noon).DueRollbacks() {
 		all = append(all, fmt.Sprintf("%s to %s", r.Upgrade.Path, r.To))
 	}
 	return all
@@ -45,43 +45,6 @@ func TestAFailedClusterIsRolledBack(t *testing.T) {
 	}.run(t, afterBadImage, dueRollbacks)
 }
 
-func TestAClusterThatBreaksAfterItsUpgradeIsRolledBack(t *testing.T) {
-	const image = "v1.33.7 with image=eu-b"
-	soaking := func() *fixture {
-		f := upToDate()
-		f.try(f.start(v7, "eu-b"), policy.Succeeded, policy.EvidenceUntested)
-		return f
-	}
-	scenarios{
-		"unhealthy for less than two hours": {func(f *fixture) { f.becomeUnhealthy("eu-1", 1.9) }, ""},
-		"unhealthy for two hours":           {func(f *fixture) { f.becomeUnhealthy("eu-1", 2) }, "eu-1 to eu-a"},
-		"its image has passed": {func(f *fixture) {
-			f.becomeUnhealthy("eu-1", 2)
-			f.lastRollout().Artifacts[0].Evidence = policy.EvidencePassed
-		}, ""},
-		"it became unhealthy after the rollout": {func(f *fixture) {
-			f.becomeUnhealthy("eu-1", 2)
-			end(f.lastRollout(), policy.PhaseSucceeded)
-		}, ""},
-		"a check has failed its soak": {func(f *fixture) {
-			f.lastRollout().StoppedBy = policy.ReasonSoakCheckFailed
-			f.lastRollout().Checks.SoakFailures = map[string]string{"eu-1": "errors"}
-		}, "eu-1 to eu-a"},
-		"a user has resumed after that failure":              {func(f *fixture) { f.lastRollout().Checks.SoakFailures = map[string]string{"eu-1": "errors"} }, ""},
-		"it has suspended its image for less than two hours": {func(f *fixture) { f.Status.Suspensions = suspended(image, "eu-1", 1.9) }, ""},
-		"it has suspended its image for two hours":           {func(f *fixture) { f.Status.Suspensions = suspended(image, "eu-1", 2) }, "eu-1 to eu-a"},
-		"a retry has succeeded since": {func(f *fixture) {
-			f.Status.Suspensions = suspended(image, "eu-1", 79)
-			f.lastUpgrade().Retries = 1
-		}, ""},
-		"another cluster has suspended the image": {func(f *fixture) { f.Status.Suspensions = suspended(image, "eu-2", 2) }, ""},
-		"it has failed a check for as long as that cluster": {func(f *fixture) {
-			f.Status.Suspensions = suspended(image, "eu-2", 2)
-			f.lastUpgrade().Checks = checkSince(policy.CheckFailed, 2.5)
-		}, "eu-1 to eu-a"},
-	}.run(t, soaking, dueRollbacks)
-}
-
 func TestARollbackStopsWhenSomethingElseTakesOver(t *testing.T) {
 	rollingBack := func() *fixture {
 		f := afterBadImage()
@@ -110,14 +73,27 @@ func TestARollbackStopsWhenSomethingElseTakesOver(t *testing.T) {
 }
 
 func TestARolledBackImageRequiresNoAction(t *testing.T) {
-	const waits = "RolledBack; v1.33.7 with image=eu-b has failed in eu-1, which is rolled back to eu-a; the next release starts as usual"
+	const broke = "RolledBack; eu-1 has broken with v1.33.7 with image=eu-b, and "
+	const failed = "RolledBack; v1.33.7 with image=eu-b has failed in eu-1, which is rolled back to eu-a; the next release starts as usual"
 	scenarios{
-		"the rollback is due":                        {unchanged, waits},
-		"it has succeeded":                           {func(f *fixture) { f.rollBack(f.lastUpgrade()) }, waits},
+		"the rollback is due":          {unchanged, broke + "waits for its rollback to eu-a"},
+		"something holds the rollback": {func(f *fixture) { f.undo(f.lastUpgrade()) }, broke + "waits for its rollback to eu-a"},
+		"it has started": {func(f *fixture) {
+			f.reviewAt(ago(1))
+			f.lastUpgrade().RolledBackBy = f.undo(f.lastUpgrade()).Name
+		}, broke + "is being rolled back to eu-a"},
+		"it has succeeded":                           {func(f *fixture) { f.rollBack(f.lastUpgrade()) }, failed},
 		"it was cancelled":                           {func(f *fixture) { cancel(f.rollBack(f.lastUpgrade())) }, ""},
 		"the change cannot be undone":                {func(f *fixture) { f.cannotRestore = true }, ""},
-		"the image has passed elsewhere":             {func(f *fixture) { f.lastRollout().Artifacts[0].Evidence = policy.EvidencePassed }, ""},
 		"the rollout has stopped for another reason": {func(f *fixture) { f.lastRollout().Reason = policy.ReasonVersionBlocked }, ""},
-		"no catalog brings a next image":             {func(f *fixture) { f.Policy.Catalog = "" }, ""},
-	}.run(t, afterBadImage, func(f *fixture) []string { return waiting(f.AwaitNextImage(f.Rollouts[1], f.Rollouts[1].Reason, noon)) })
+		"no catalog brings a next image": {func(f *fixture) {
+			f.rollBack(f.lastUpgrade())
+			f.Policy.Catalog = ""
+		}, ""},
+	}.run(t, afterBadImage, func(f *fixture) []string {
+		if w := f.AwaitRecovery(f.Rollouts[1], &policy.Waiting{Reason: f.Rollouts[1].Reason, NeedsPerson: true}, noon); !w.NeedsPerson {
+			return waiting(w)
+		}
+		return nil
+	})
 }

@@ -26,6 +26,7 @@ var rules = []rule{
 	{"an edited target starts at once", isEdited, startOffer},
 	{"a cluster finishes its version before it gets a newer one", mayFinish, finish},
 	{"a release supersedes a rollout that cannot continue", canSupersede, supersede},
+	{"a release continues after a failure has lapsed", mayRepeat, repeat},
 	{"a running rollout finishes first", isBusy, awaitRollout},
 	{"a release that qualifies starts", hasQualified, startOffer},
 	{"a cancelled release waits for a restart", isCancelled, awaitRestart},

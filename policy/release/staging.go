@@ -7,17 +7,22 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Staging is what the clusters of a policy show to the policies that follow it.
+// Staging is what the upgraded clusters of a policy show, to itself and to the policies that follow it.
 type Staging struct {
-	Suspensions []Suspension
-	// Observed are the upgrades whose checks keep running, and Broken those after which such a check has suspended an artifact.
-	Observed, Broken []*Upgrade
+	// ObservedSince, Incidents and Suspensions are the new values for Status.
+	ObservedSince time.Time
+	Incidents     []Incident
+	Suspensions   []Suspension
+	// Observed are the upgrades whose checks keep running. Broken are those after which such a check has suspended an artifact, and
+	// Recovered those whose clusters have soaked again since.
+	Observed, Broken, Recovered []*Upgrade
+	// Recheck is when an incident changes without an event; zero if none does.
+	Recheck time.Time
 }
 
 // IsObserved reports whether the clusters of a rollout are observed after its end: it has verified a release, and a follower with
@@ -28,7 +33,7 @@ func (s *State) IsObserved(r *Record) bool {
 	}
 	sameOrLater := func(theirs Verification) bool {
 		return slices.ContainsFunc(s.Status.Verified, func(own Verification) bool {
-			same := own.Version == theirs.Version && strings.Contains(own.Values, theirs.Values)
+			same := own.Version == theirs.Version && Target{Fingerprint: theirs.Values}.CoveredBy(own.Values)
 			return same && SameMinor(own.Version, r.Version) && !own.At.Before(r.verifiedAt())
 		})
 	}
@@ -36,38 +41,6 @@ func (s *State) IsObserved(r *Record) bool {
 		hasRelease := isAmong(f.Verified, r.reached()) || slices.ContainsFunc(f.Verified, sameOrLater)
 		return f.Recovers && slices.Contains(f.Minors, MinorNumber(r.Version)) && !hasRelease
 	})
-}
-
-// ReviewStaging reviews the clusters of the policy. Without followers, it only keeps the stored suspensions.
-func (s *State) ReviewStaging(now time.Time) (result Staging) {
-	if len(s.Followers) == 0 {
-		return Staging{Suspensions: s.Status.Suspensions}
-	}
-	observed := map[string]bool{}
-	for _, r := range s.Rollouts {
-		observed[r.Name] = s.IsObserved(r)
-	}
-	var installations []Installation
-	for _, u := range s.lastInstalled() {
-		c := s.installation(s.rollout(u.Rollout), u)
-		runsArtifact := !c.SucceededAt.IsZero() || u.awaitsDrain()
-		if observed[u.Rollout] && runsArtifact {
-			result.Observed = append(result.Observed, u)
-			c = c.withChecks(u.Checks())
-			if c.Problem != "" && now.Sub(c.ProblemSince) >= SuspendAfter {
-				result.Broken = append(result.Broken, u)
-			}
-			c = c.withHealth(s.Fleet.Workload(u.Cluster))
-		}
-		installations = append(installations, c)
-	}
-	result.Suspensions = Review(s.Status.Suspensions, installations, now)
-	return result
-}
-
-// awaitsDrain reports whether a cluster has new machines, and is deferred because an old one cannot be drained.
-func (u *Upgrade) awaitsDrain() bool {
-	return u.WritesVersion && !u.Skip && u.LocalFailure == policy.ReasonDrainBlocked
 }
 
 // lastInstalled returns the upgrade with which the policy has last changed or checked each existing cluster, sorted by name.
@@ -86,35 +59,100 @@ func (s *State) lastInstalled() []*Upgrade {
 	return slices.SortedFunc(maps.Values(last), func(a, b *Upgrade) int { return cmp.Compare(a.Name, b.Name) })
 }
 
-// finalProblem describes how an upgrade has failed or was stopped; empty if it was neither.
-func (s *State) finalProblem(r *Record, u *Upgrade) string {
-	restarted := slices.ContainsFunc(s.Rollouts, func(next *Record) bool { return next.Restart && next.Supersedes(r) })
-	switch {
-	case u.RolledBackBy != "":
-		return "it is rolled back"
-	case u.failed():
-		return "its upgrade has failed: " + u.Message
-	case r.artifact(u.Artifact).Cancelled && !restarted:
-		return "rollout " + r.Name + " was cancelled"
-	case r.failedItsTrial(u):
-		return "its soak has failed"
+// ReviewStaging reviews the clusters of the policy. With neither automatic recovery nor followers, nothing depends on them.
+func (s *State) ReviewStaging(now time.Time) Staging {
+	if !s.Policy.Recovers && !s.isStaging() {
+		return Staging{Suspensions: s.otherSuspensions()}
 	}
-	return ""
+	o := s.newObserver(now)
+	result := Staging{ObservedSince: o.since, Incidents: o.incidents(), Suspensions: s.otherSuspensions()}
+	result.Recheck = o.recheck(result.Incidents)
+	o.State = s.with(result)
+	if s.isStaging() {
+		result.Suspensions = o.reviewOtherSuspensions()
+	}
+	for _, x := range result.Incidents {
+		if suspension, stops := x.suspension(); stops {
+			result.Suspensions = append(result.Suspensions, suspension)
+		}
+		o.noteDamage(&result, x)
+	}
+	result.Suspensions = result.Suspensions[max(0, len(result.Suspensions)-MaxSuspensions):]
+	for _, u := range o.upgrades {
+		if o.isObserved(u) {
+			result.Observed = append(result.Observed, u)
+		}
+	}
+	slices.SortFunc(result.Observed, func(a, b *Upgrade) int { return cmp.Compare(a.Name, b.Name) })
+	return result
 }
 
-// installation returns the result of an upgrade.
-func (s *State) installation(r *Record, u *Upgrade) Installation {
+// Reviewed returns the state with the result of ReviewStaging.
+func (s *State) Reviewed(now time.Time) *State { return s.with(s.ReviewStaging(now)) }
+
+// with returns the state after a review.
+func (s *State) with(review Staging) *State {
+	next := *s
+	next.Status.ObservedSince = review.ObservedSince
+	next.Status.Incidents = review.Incidents
+	next.Status.Suspensions = review.Suspensions
+	return &next
+}
+
+// noteDamage adds the upgrade of an incident to Staging.Broken or Staging.Recovered.
+func (o *observer) noteDamage(result *Staging, x Incident) {
+	u := o.last[x.Cluster]
+	if !x.isOf(u) || x.Cause != CauseCheck || u.RolledBackBy != "" {
+		return
+	}
+	switch r := o.rollout(u.Rollout); {
+	case x.State == IncidentSuspended:
+		result.Broken = append(result.Broken, u)
+	case x.State == IncidentEnded && !x.Dismissed && r.Phase == policy.PhaseSucceeded && r.Checks.Overridden == "":
+		result.Recovered = append(result.Recovered, u)
+	}
+}
+
+// otherSuspensions returns the stored ones that no incident has caused.
+func (s *State) otherSuspensions() []Suspension {
+	return slices.DeleteFunc(slices.Clone(s.Status.Suspensions), func(x Suspension) bool {
+		_, found := s.Status.incidentBehind(x)
+		return found
+	})
+}
+
+// incidentBehind returns the incident that causes a suspension.
+func (s *Status) incidentBehind(suspension Suspension) (Incident, bool) {
+	return lastIncident(s.Incidents, func(x Incident) bool {
+		_, stops := x.suspension()
+		return stops && x.Cluster == suspension.Cluster && x.Artifact == suspension.Artifact
+	})
+}
+
+// reviewOtherSuspensions returns those for cancellations and late trials. One that an earlier release has stored for a broken cluster
+// lasts until that is seen to be well, or gets an incident.
+func (o *observer) reviewOtherSuspensions() []Suspension {
+	var installations []Installation
+	for _, u := range o.lastInstalled() {
+		if _, found := o.Status.incidentBehind(Suspension{Artifact: u.Artifact, Cluster: u.Path}); !found {
+			installations = append(installations, o.installation(u))
+		}
+	}
+	return Review(o.otherSuspensions(), installations, o.now)
+}
+
+func (o *observer) installation(u *Upgrade) Installation {
+	r := o.rollout(u.Rollout)
 	c, passed := Installation{Artifact: u.Artifact, Cluster: u.Path}, r.artifact(u.Artifact).Evidence == policy.EvidencePassed
+	restarted := slices.ContainsFunc(o.Rollouts, func(next *Record) bool { return next.Restart && next.Supersedes(r) })
 	soaked := !u.Trial || passed
-	switch failure := s.finalProblem(r, u); {
-	case u.Skip:
-	case failure != "":
-		c.Problem = failure
-	case r.hasVerified() && !u.GraceUntil.IsZero():
-		c.Problem = "a check fails after its upgrade"
-		c.GraceUntil = u.GraceUntil
+	switch {
+	case u.Skip, u.RolledBackBy != "":
+	case r.artifact(u.Artifact).Cancelled && !restarted:
+		c.Problem = "rollout " + r.Name + " was cancelled"
 	case u.succeeded() && soaked:
 		c.SucceededAt = u.EndedAt
+		c.Unknown = o.isObserved(u) && !o.observe(u).well
 	case u.LocalFailure != "": // Production tries the artifact itself.
 		c.Unknown = true
 	default:
@@ -122,47 +160,4 @@ func (s *State) installation(r *Record, u *Upgrade) Installation {
 		c.OnTrial = r.Running && r.hasVerified() && !passed
 	}
 	return c
-}
-
-func (c Installation) withChecks(checks []policy.Check) Installation {
-	for _, check := range checks {
-		c.Unknown = c.Unknown || check.Result != policy.CheckPassed
-		if check.Result == policy.CheckFailed {
-			c = c.withProblem(check.String(), check.Since)
-			c.GraceUntil = policy.Earlier(c.GraceUntil, check.GraceUntil)
-		}
-	}
-	return c
-}
-
-func (c Installation) withHealth(w *Workload) Installation {
-	c.Unknown = c.Unknown || w.Health != policy.Healthy
-	if w.Health == policy.Unhealthy {
-		return c.withProblem("it has become unhealthy", policy.Later(w.HealthSince, c.SucceededAt))
-	}
-	return c
-}
-
-// withProblem keeps the problem that has lasted longest.
-func (c Installation) withProblem(problem string, since time.Time) Installation {
-	if c.Problem == "" || since.Before(c.ProblemSince) {
-		c.Problem = problem
-		c.ProblemSince = since
-	}
-	return c
-}
-
-// suspension returns why the policy in follow.after keeps a release from being installed. The reason is empty if it does not.
-func (s *State) suspension(t Target) policy.Waiting {
-	if s.After == nil || len(s.After.Suspensions) == 0 || s.Accepted(t) || isAmong(s.Status.Verified, t) {
-		return policy.Waiting{}
-	}
-	for _, suspended := range s.After.Suspensions {
-		// Once the policy has installed an artifact everywhere, waiting protects no cluster.
-		installed := func(r *Record) bool { return r.Target.has(suspended.Artifact) }
-		if t.has(suspended.Artifact) && !slices.ContainsFunc(s.succeeded(), installed) {
-			return suspended.Waiting(s.After.Name)
-		}
-	}
-	return policy.Waiting{}
 }

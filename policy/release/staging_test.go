@@ -6,6 +6,7 @@ package release_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -15,6 +16,7 @@ import (
 func stagingPolicy() *fixture {
 	f := upToDate()
 	f.addFollower()
+	f.Settings.Soak = time.Hour
 	return f
 }
 
@@ -25,7 +27,11 @@ func checkSince(result policy.CheckResult, hoursAgo float64) func() []policy.Che
 func TestStagingIsObservedUntilProductionHasTheRelease(t *testing.T) {
 	scenarios{
 		"production lacks the release": {unchanged, "r1-eu-1; r1-eu-2"},
-		"production has it":            {func(f *fixture) { f.Followers[0].Verified = []release.Verification{verified(v7, "eu-a")} }, ""},
+		"production has it, except for one cluster": {func(f *fixture) {
+			f.Followers[0].Verified = []release.Verification{verified(v7, "eu-a")}
+			f.Followers[0].Lags = []release.Lag{{Has: "v1.33.7 with image=eu-0"}}
+		}, "r1-eu-1; r1-eu-2"},
+		"production has it": {func(f *fixture) { f.Followers[0].Verified = []release.Verification{verified(v7, "eu-a")} }, ""},
 		"production has a later one": {func(f *fixture) {
 			f.Status.Verified = []release.Verification{verified(v8, "eu-b")}
 			f.Followers[0].Verified = f.Status.Verified
@@ -51,25 +57,17 @@ func TestStagingIsObservedUntilProductionHasTheRelease(t *testing.T) {
 func TestStagingSuspendsAnImageThatBreaksACluster(t *testing.T) {
 	const image = "v1.33.7 with image=eu-a"
 	scenarios{
-		"healthy clusters suspend nothing":   {unchanged, ""},
-		"unhealthy for less than 30 minutes": {func(f *fixture) { f.becomeUnhealthy("eu-2", 0.4) }, ""},
-		"unhealthy for 30 minutes":           {func(f *fixture) { f.becomeUnhealthy("eu-2", 0.5) }, "Suspended by eu-2: it has become unhealthy"},
-		"ill health before the upgrade does not count": {func(f *fixture) {
-			f.becomeUnhealthy("eu-2", 5)
-			f.lastUpgrade().EndedAt = ago(0.1)
-		}, ""},
-		"a check fails for less than 30 minutes": {func(f *fixture) { f.lastUpgrade().Checks = checkSince(policy.CheckFailed, 0.4) }, ""},
-		"a check fails for 30 minutes": {
-			func(f *fixture) { f.lastUpgrade().Checks = checkSince(policy.CheckFailed, 0.5) }, "Suspended by eu-2: check errors fails; r1-eu-2 is broken",
-		},
-		"a failure that may be forgiven suspends at once": {
-			func(f *fixture) { f.lastUpgrade().GraceUntil = ago(-1) }, "Suspended by eu-2: a check fails after its upgrade",
-		},
+		"healthy clusters suspend nothing": {unchanged, ""},
+		"a fault holds production at once": {func(f *fixture) { f.becomeUnhealthy("eu-2", 0.1) }, "OnTrial by eu-2: it has become unhealthy"},
+		"a check fails for 30 minutes": {func(f *fixture) {
+			f.lastUpgrade().Checks = checkSince(policy.CheckFailed, 0.5)
+			f.watch(0.5, 0)
+		}, "Suspended by eu-2: check errors fails; r1-eu-2 is broken"},
 		"a cluster fails to install it": {func(f *fixture) { f.fail(v7, "eu-b") }, "Suspended by eu-1: its upgrade has failed: no Node"},
 		"a trial fails its soak": {
-			func(f *fixture) { f.try(f.start(v7, "eu-b"), policy.Succeeded, policy.EvidenceFailed) }, "Suspended by eu-1: its soak has failed",
+			func(f *fixture) { f.try(f.start(v7, "eu-b"), policy.Succeeded, policy.EvidenceFailed) }, "Suspended by eu-1: its soak has failed; r2-eu-1 is broken",
 		},
-		"a rollback does not clear it": {func(f *fixture) { f.rollBack(f.lastUpgrade()) }, "Suspended by eu-2: it is rolled back"},
+		"a rollback does not clear it": {func(f *fixture) { f.rollBack(f.lastUpgrade()) }, "Failed by eu-2: it is rolled back"},
 		"its rollout is cancelled":     {func(f *fixture) { cancel(f.lastRollout()) }, "Suspended by eu-1: rollout r1 was cancelled"},
 		"a restart ends the cancellation": {func(f *fixture) {
 			cancel(f.lastRollout())
@@ -127,6 +125,13 @@ func TestASuspensionPausesProduction(t *testing.T) {
 			f.succeed(v7, "eu-a")
 			f.start(v7, "eu-a", "us-b")
 		}, ""},
+		"a cluster still lacks it, and staging has an incident": {func(f *fixture) {
+			f.Status.Verified = []release.Verification{verified(v7, "eu-a,us-a")}
+			f.images["eu-2"] = "eu-0"
+			f.After.Incidents = []release.Incident{{
+				Cluster: "test", Artifact: f.After.Suspensions[0].Artifact, Witness: true, State: release.IncidentSuspended, Message: "it is down",
+			}}
+		}, "VersionSuspended; test of policy staging got v1.33.7 with image=eu-a, and it is down; no further machine starts"},
 		"a rollback may return to it": {func(f *fixture) { f.lastRollout().Undoes = &release.Undo{} }, ""},
 	}.run(t, production, hold)
 }

@@ -39,8 +39,12 @@ type Settings struct {
 	FollowsRevisions, UsesValues bool
 	InstallsSnap                 bool
 	Order                        policy.Order
-	// HasCanaries is false for canaries: {none: true}. RollsBack is rollback: Images.
-	HasCanaries, RollsBack bool
+	// HasCanaries is false for canaries: {none: true}. RollsBack is rollback: Images or Patches, and RollsBackPatches only the latter.
+	HasCanaries, RollsBack, RollsBackPatches bool
+	// Soak is that of the canaries.
+	Soak time.Duration
+	// Dismissals are the faults that a user has declared unrelated, as Incident.Dismissal returns them.
+	Dismissals []string
 	// Accepted are the releases that a user has exempted from follow.after and follow.minAge, as Target.Name returns them.
 	Accepted []string
 }
@@ -59,8 +63,12 @@ type Status struct {
 	Verified, Unverified []Verification
 	Suspensions          []Suspension
 	Evidence             Ledger
-	// Lag returns the recorded lag of a cluster. It is nil if the policy has no records.
-	Lag func(cluster string) Lag
+	Incidents            []Incident
+	// ObservedSince is when the hub first reviewed the clusters of the policy for incidents.
+	ObservedSince time.Time
+	// Lag returns the recorded lag of a cluster. It is nil if the policy has no records. Lags are the distinct ones.
+	Lag  func(cluster string) Lag
+	Lags []Lag
 }
 
 // StepStatus is the state of one minor version.
@@ -82,6 +90,7 @@ type Follower struct {
 	// Minors are those of its steps.
 	Minors   []int
 	Verified []Verification
+	Lags     []Lag
 }
 
 // Fleet converts the objects that are too many to convert for each decision. The rules call it only if the result matters.

@@ -10,19 +10,15 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-const (
-	// SuspendAfter is how long a cluster must be worse than before its upgrade until its artifact is suspended.
-	SuspendAfter = 30 * time.Minute
-	// MaxSuspensions limits the result of Review.
-	MaxSuspensions = 100
-)
+// MaxSuspensions limits the result of Review.
+const MaxSuspensions = 100
 
 // SuspensionState is how long a Suspension lasts.
 type SuspensionState string
 
 // These are the states of a Suspension.
 const (
-	// OnTrial lasts until the cluster has been upgraded.
+	// OnTrial lasts until the cluster has been upgraded, or has shown whether a fault lasts.
 	OnTrial SuspensionState = "OnTrial"
 	// Suspended lasts until the cluster recovers.
 	Suspended SuspensionState = "Suspended"
@@ -36,7 +32,7 @@ type Suspension struct {
 	State             SuspensionState
 	Message           string
 	Since             time.Time
-	// GraceUntil is set while the cause is a check that may still be forgiven.
+	// GraceUntil is the end of a grace period that an earlier release has stored. The hub starts none.
 	GraceUntil time.Time
 }
 
@@ -50,7 +46,7 @@ type Installation struct {
 	// Problem is why the cluster is worse than before, if it is. It counts SuspendAfter after ProblemSince, or at once without that.
 	Problem      string
 	ProblemSince time.Time
-	// GraceUntil is set while a failed check may still be forgiven.
+	// GraceUntil becomes that of a new Suspension. The hub does not set it.
 	GraceUntil time.Time
 	// Unknown means that the absence of a problem shows nothing.
 	Unknown bool

@@ -64,7 +64,7 @@ func (r *Record) reached() Target {
 
 func (r *Record) verification(caveat string) Verification {
 	v := Verification{Version: r.reached().Version, At: r.verifiedAt(), Values: r.Target.Fingerprint}
-	if r.Done == 0 {
+	if r.Done == 0 && !r.Repeats {
 		caveat = cmp.Or(caveat, "a restart accepted its values without upgrading a cluster")
 	}
 	if i := slices.IndexFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidenceUntested }); i >= 0 {
@@ -84,8 +84,16 @@ func (s *State) succeeded() []*Record {
 		if r.isRollback() || !r.hasVerified() || version.OnlyMinor(r.reached().Version) {
 			return true
 		}
-		return r.Done <= r.UpgradedElsewhere && !s.acceptsValues(r)
+		return r.Done <= r.UpgradedElsewhere && !s.acceptsValues(r) && !s.repeatsPass(r)
 	})
+}
+
+// repeatsPass reports whether a rollout continues one in which an artifact of its release has passed.
+func (s *State) repeatsPass(r *Record) bool {
+	passed := func(e Entry) bool {
+		return e.Cleared() && e.Target == r.Target.Resolver.ID() && r.Target.has(e.Artifact)
+	}
+	return r.Repeats && slices.ContainsFunc(s.Evidence(), passed)
 }
 
 // acceptsValues reports whether a user has restarted a verified version with values that no cluster of the policy needs.
@@ -213,7 +221,7 @@ func (s *State) Evidence() Ledger {
 	for _, r := range s.Rollouts {
 		// A channel without a patch version may install anything by the next rollout.
 		if r.Planned && !r.isRollback() && !version.OnlyMinor(r.Version) {
-			reports = append(reports, r.report())
+			reports = append(reports, s.withVerdicts(r.report()))
 		}
 	}
 	return s.Status.Evidence.With(reports)

@@ -57,6 +57,7 @@ type NodeGroup struct {
 	Incomplete bool
 	// Unready means that fewer machines are ready than it should have.
 	Unready bool
+	Ready   int
 	// Hosted means that a provider runs it. With ChoosesPatch, that provider also chooses its patch version.
 	Hosted, ChoosesPatch bool
 	// Versionless means that it is a MachinePool that reports neither versions nor machines.

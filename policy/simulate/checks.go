@@ -27,9 +27,6 @@ func setCheck(fails bool) func(*simulation, Event) {
 			if c.checks == nil {
 				c.checks = map[string]checkState{}
 			}
-			if !fails && c.checks[e.Name].fails {
-				c.checkRecoveredAt = s.now
-			}
 			c.checks[e.Name] = checkState{fails, s.now, cmp.Or(e.Text, "simulated failure")}
 		})(s, e)
 		s.checksChanged = true
@@ -64,7 +61,7 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 				rc.wakeAt(deadline)
 			}
 			if c.Done && at != policy.Finally && rule.ReadOnly {
-				c = rc.withGrace(c, deadline.Add(-rule.Timeout))
+				c = rc.withRecoveryPeriod(c, deadline.Add(-rule.Timeout))
 			}
 		}
 		all = append(all, c)
@@ -72,20 +69,14 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 	return all
 }
 
-// withGrace keeps a check that has failed since a time from being final, if that is the first outage of the cluster.
-func (rc *rolloutCluster) withGrace(c policy.Check, since time.Time) policy.Check {
-	if !rc.fleet.Recovers {
+// withRecoveryPeriod keeps a check that has failed since a time from being final, while automatic recovery waits for it.
+func (rc *rolloutCluster) withRecoveryPeriod(c policy.Check, since time.Time) policy.Check {
+	finalAt := since.Add(policy.RecoveryPeriod)
+	if !rc.fleet.Recovers || !rc.now.Before(finalAt) {
 		return c
 	}
-	if rc.graceUntil.IsZero() {
-		rc.graceUntil = since.Add(policy.CheckGrace)
-	}
-	forgivenBefore := rc.checkRecoveredAt.After(rc.graceUntil.Add(-policy.CheckGrace)) && !rc.checkRecoveredAt.After(since)
-	if forgivenBefore || !rc.now.Before(rc.graceUntil) {
-		return c
-	}
-	rc.wakeAt(rc.graceUntil)
-	c.GraceUntil = rc.graceUntil
+	rc.wakeAt(finalAt)
+	c.FinalAt = finalAt
 	c.Done = false
 	c.Overdue = false
 	return c

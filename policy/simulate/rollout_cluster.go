@@ -28,8 +28,6 @@ type rolloutCluster struct {
 	nextReconcile time.Time
 	// checkDeadlines are the check timeouts for which a reconcile is scheduled.
 	checkDeadlines []time.Time
-	// graceUntil is the end of the one period in which a failed check is forgiven.
-	graceUntil time.Time
 
 	// planned is all the work, by node group: the control plane before the workers.
 	planned    []policy.Work

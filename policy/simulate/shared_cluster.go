@@ -13,12 +13,10 @@ import (
 // sharedCluster is the state of a cluster that does not depend on the rollout.
 type sharedCluster struct {
 	// checks are those that events have changed, by name.
-	checks map[string]checkState
-	// checkRecoveredAt is when a failing check last passed again.
-	checkRecoveredAt time.Time
-	path, member     string
-	health           policy.Health
-	healthSince      time.Time
+	checks       map[string]checkState
+	path, member string
+	health       policy.Health
+	healthSince  time.Time
 	// paused is set while the Cluster is paused, gone when it is deleted.
 	paused, deleted bool
 	// claimedBy is another hub that upgrades the cluster. ownerRequest is the cluster owner's deferral or hold.

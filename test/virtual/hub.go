@@ -65,7 +65,7 @@ func (e *Env) StartHub() *Hub {
 	h.upgrades.Connect, h.upgrades.OpenBranch, h.upgrades.Current = h.connectVersions, h.OpenBranch, h.rollouts.Current
 	h.local = map[string]reconcile.Reconciler{
 		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
-		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock},
+		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock, Events: recorder{h.Process}},
 		"VersionCatalog":      &rollout.Catalogs{Hub: c, Clock: clock, Outbound: outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}},
 		"Rollout":             h.rollouts,
 		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},

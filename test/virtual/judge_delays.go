@@ -10,8 +10,8 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// checkGrace is how long automatic recovery waits for a failed read-only check.
-const checkGrace = 2 * time.Hour
+// recoveryPeriod is how long automatic recovery waits for a failed read-only check.
+const recoveryPeriod = 2 * time.Hour
 
 // noteDistantWindows records the clusters of a Rollout that automatic recovery need not wait for now.
 func (h *history) noteDistantWindows(ro *fleetv1.Rollout) {
@@ -66,16 +66,16 @@ func (h *history) failsBeyondTimeout(run *fleetv1.CheckRun) time.Duration {
 	return s.ObservedAt.Sub(s.Since.Time) - check.Spec.TimeoutOrDefault()
 }
 
-// judgeGrace finds a failure after an upgrade that should have become final.
-func (h *history) judgeGrace(run *fleetv1.CheckRun) {
+// judgeFinality finds a failure after an upgrade that should have become final.
+func (h *history) judgeFinality(run *fleetv1.CheckRun) {
 	afterUpgrade := run.Spec.At == fleetv1.AfterCluster || run.Spec.At == fleetv1.Soak
 	if !afterUpgrade || run.Spec.Observes || h.failsBeyondTimeout(run) <= 0 {
 		return
 	}
-	tooLong := run.Status.ObservedAt.Sub(run.Status.Since.Time) > checkGrace
+	tooLong := run.Status.ObservedAt.Sub(run.Status.Since.Time) > recoveryPeriod
 	for _, u := range h.upgradesOf(run.Spec.Rollout.UID) {
 		automatic := u.plannedWith.Recovery == fleetv1.RecoveryAutomatic || h.policyOf(u).Recovery == fleetv1.RecoveryAutomatic
-		mustBeFinal := tooLong || !automatic
+		mustBeFinal := tooLong || !automatic || h.isRollback(u)
 		if u.name == run.Spec.ClusterUpgrade && mustBeFinal {
 			h.report(u, "is checked", finding{24, "the failure of check " + run.Spec.Check + " is not final"})
 		}

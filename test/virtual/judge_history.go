@@ -57,10 +57,12 @@ type seenUpgrade struct {
 	trial bool
 	// changed means that Windlass has started one of its machines.
 	changed bool
-	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it was planned.
+	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it has started.
 	imagesBefore  []string
 	versionBefore string
 	undone        bool
+	// replacesOneMachine means that it is a rollback of a cluster with a single broken machine.
+	replacesOneMachine bool
 	// interrupted means that a local failure has deferred it. podsUnread means that this was a drain without workload access.
 	interrupted, podsUnread bool
 	// passed and soaked keep these results when the policy is edited.
@@ -183,7 +185,7 @@ func (h *history) observeRun(run *fleetv1.CheckRun) {
 	if run.Spec.Rollout == nil || run.Spec.RecordsBaseline {
 		return
 	}
-	h.judgeGrace(run)
+	h.judgeFinality(run)
 	k := checkKey{run.Spec.Rollout.UID, run.Spec.ClusterUpgrade, run.Spec.Check, run.Spec.At}
 	seen, found := h.checks[k]
 	if !found {

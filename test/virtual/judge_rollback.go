@@ -20,8 +20,12 @@ func (h *history) earlierChanges(u *seenUpgrade) []*seenUpgrade {
 	return all
 }
 
-// noteNodes records the images and the oldest kubelet of a cluster at the start of its upgrade.
+// noteNodes records the images and the oldest kubelet of a cluster at the start of its upgrade, and what a rollback undoes.
 func (h *history) noteNodes(u *seenUpgrade) {
+	if earlier := h.earlierChanges(u); h.isRollback(u) && len(earlier) > 0 {
+		earlier[0].undone = true
+		u.replacesOneMachine = h.hasOneBrokenMachine(u)
+	}
 	u.imagesBefore = h.nodeImages(u)
 	u.versionBefore, _ = h.env.VersionRange(u.server, u.cluster)
 }
@@ -41,14 +45,12 @@ func (h *history) judgeRollback(u *seenUpgrade) {
 		return
 	}
 	h.report(u, "is rolled back", finding{12, h.rollsBackWithoutCause(u)})
-	if earlier := h.earlierChanges(u); len(earlier) > 0 {
-		earlier[0].undone = true
-	}
 }
 
 func (h *history) rollsBackWithoutCause(u *seenUpgrade) string {
 	earlier := h.earlierChanges(u)
-	if u.plannedWith.Rollback != fleetv1.RollbackImages || len(earlier) == 0 {
+	allowed := u.plannedWith.Rollback == fleetv1.RollbackImages || u.plannedWith.Rollback == fleetv1.RollbackPatches
+	if !allowed || len(earlier) == 0 {
 		return "the policy does not allow that, or has not changed it"
 	}
 	failed := h.hasFailed(earlier[0]) || h.failsObservation(earlier[0])
@@ -100,7 +102,36 @@ func (h *history) repeatsUndoneArtifact(u *seenUpgrade) string {
 	if undone == nil || undone.artifact != u.artifact || undone.targetEdits != u.targetEdits || h.rollouts[u.rollout].Spec.Action != "" {
 		return ""
 	}
+	if h.mayTryOnceMore(u, undone) {
+		return ""
+	}
 	return "its artifact was rolled back"
+}
+
+// mayTryOnceMore reports whether the only rollback of an artifact in a cluster has given no verdict.
+func (h *history) mayTryOnceMore(u, undone *seenUpgrade) bool {
+	earlier := h.earlierChanges(u)
+	twice := slices.ContainsFunc(earlier, func(other *seenUpgrade) bool { return other != undone && other.undone && other.artifact == u.artifact })
+	return !twice && h.gaveNoVerdict(earlier[0])
+}
+
+// gaveNoVerdict reports whether a rollback has not healed its cluster, or would have done so with any image.
+func (h *history) gaveNoVerdict(rollback *seenUpgrade) bool {
+	return h.hasFailed(rollback) || rollback.replacesOneMachine
+}
+
+// hasOneBrokenMachine reports whether all nodes of a cluster but one are ready, including another one of its node group.
+func (h *history) hasOneBrokenMachine(u *seenUpgrade) bool {
+	broken, besideOthers := 0, false
+	for _, g := range h.env.view(u.server, u.cluster).groups {
+		for _, m := range g.machines {
+			if h.env.Node(m.GetName()).NotReady {
+				broken++
+				besideOthers = len(g.machines) > 1
+			}
+		}
+	}
+	return broken == 1 && besideOthers
 }
 
 // restoresInGit reports whether a rollback has the claim, and a key has had a value in an earlier commit.

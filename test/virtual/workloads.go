@@ -125,16 +125,27 @@ func (e *Env) expireJob(k key, job *batchv1.Job) time.Duration {
 	return max(left, 0)
 }
 
-// checkLeftovers returns the CheckRuns and the Jobs that exist, except for the baselines of clusters that have not passed their checks.
+// checkLeftovers returns the CheckRuns and the Jobs that exist, except for the baselines of clusters that have not passed their checks,
+// and what observes a cluster in the three days after its upgrade.
 func (e *Env) checkLeftovers() (all []string) {
 	baselines := map[string]bool{}
 	for _, wc := range List[*fleetv1.WorkloadCluster](e) {
 		baselines[wc.Annotations[fleetv1.UncheckedAnnotation]] = true
 	}
-	e.objects.each(func(k key, _ client.Object) {
-		if k.kind == "Job" || k.kind == "CheckRun" && !baselines[k.name] {
+	e.objects.each(func(k key, o client.Object) {
+		run, isRun := o.(*fleetv1.CheckRun)
+		if k.kind == "Job" || isRun && !baselines[k.name] && !e.servesObservation(run) {
 			all = append(all, k.kind+" "+k.name+": exists")
 		}
 	})
 	return all
+}
+
+func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
+	cu, found := e.objects.get(key{hubServer, "ClusterUpgrade", run.Namespace, run.Spec.ClusterUpgrade}).(*fleetv1.ClusterUpgrade)
+	if !found || cu.Status.EndedAt == nil || !run.Spec.Observes && !run.Spec.RecordsBaseline {
+		return false
+	}
+	p, found := e.objects.get(key{hubServer, "RolloutPolicy", run.Namespace, cu.Labels["fleet.windlass.dev/policy"]}).(*fleetv1.RolloutPolicy)
+	return found && p.Spec.Recovery == fleetv1.RecoveryAutomatic && e.Clock.Since(cu.Status.EndedAt.Time) < 73*time.Hour
 }

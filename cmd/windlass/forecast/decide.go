@@ -42,7 +42,7 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 		s.awaitNextImages(p)
 		series := s.seriesOf(p)
 		d := observe.Decide(series, s.now)
-		p.Status.Suspensions = d.Staging.Suspensions
+		d.Staging.StoreIn(&p.Status)
 		switch {
 		case len(d.Rollbacks) > 0:
 			for _, spec := range d.Rollbacks {
@@ -54,7 +54,7 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 			}
 		default:
 			p.Status = report.Policy(series, d, s.now)
-			return d.Next.Recheck, problemOf(p, d)
+			return policy.Earlier(d.Next.Recheck, d.Staging.Recheck), problemOf(p, d)
 		}
 	}
 }

@@ -20,7 +20,7 @@ import (
 )
 
 func rollsBack(p *fleetv1.RolloutPolicy) bool {
-	return p.RecoversAutomatically() && p.Spec.Rollback == fleetv1.RollbackImages
+	return p.RecoversAutomatically() && (p.Spec.Rollback == fleetv1.RollbackImages || p.Spec.Rollback == fleetv1.RollbackPatches)
 }
 
 // startRollback marks the upgrade that a Rollout undoes, and starts that. The series continues if it cannot be planned.

@@ -133,9 +133,8 @@ spec:
                   disruption budgets do not matter.
                 type: boolean
               observes:
-                description: observes is true if the run continues after its rollout,
-                  until the policies that follow have the release. It has no final
-                  result.
+                description: observes is true if the run watches an upgraded cluster
+                  for its policy, also after its rollout. It has no final result.
                 type: boolean
               recordsBaseline:
                 description: recordsBaseline is true if the run only records the state
@@ -271,6 +270,11 @@ spec:
               done:
                 description: done is true if the result is final.
                 type: boolean
+              finalAt:
+                description: finalAt is set while a read-only check fails beyond its
+                  timeout, and automatic recovery waits for it to pass again.
+                format: date-time
+                type: string
               findings:
                 description: findings lists the problems that a built-in check has
                   found, those that block first.
@@ -300,13 +304,17 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               forgivenAt:
-                description: forgivenAt is when the check passed again. A later failure
-                  in the cluster is final.
+                description: |-
+                  forgivenAt is when the check passed again within such a period.
+
+                  Deprecated: Use status.incidents of the policy.
                 format: date-time
                 type: string
               graceUntil:
-                description: graceUntil is until when automatic recovery waits for
-                  a failed check to pass again.
+                description: |-
+                  graceUntil is the end of a grace period that an earlier release has started.
+
+                  Deprecated: Use finalAt.
                 format: date-time
                 type: string
               job:

@@ -87,8 +87,8 @@ type Suspension struct {
 	// +kubebuilder:validation:MaxLength=360
 	Cluster string `json:"cluster"`
 
-	// state is OnTrial until the cluster has been upgraded, and Suspended until it recovers. It is Failed if the cluster got
-	// another artifact or was deleted before that.
+	// state is OnTrial while the cluster is upgraded, has just broken or soaks again, and Suspended until it recovers. It is Failed if a
+	// rollback has healed the cluster, or if that got another artifact or was deleted first.
 	// +required
 	State SuspensionState `json:"state"`
 
@@ -101,7 +101,9 @@ type Suspension struct {
 	// +required
 	Since metav1.Time `json:"since"`
 
-	// graceUntil is set while the cause is a check that may still be forgiven. No action is required until then.
+	// graceUntil is the end of a grace period that an earlier release has started.
+	//
+	// Deprecated: Use dueAt of the incident.
 	// +optional
 	GraceUntil *metav1.Time `json:"graceUntil,omitempty"`
 }

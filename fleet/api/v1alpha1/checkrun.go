@@ -94,7 +94,7 @@ type CheckRunSpec struct {
 	// noDrain is true if the upgrade drains no node, so that disruption budgets do not matter.
 	// +optional
 	NoDrain bool `json:"noDrain,omitempty"`
-	// observes is true if the run continues after its rollout, until the policies that follow have the release. It has no final result.
+	// observes is true if the run watches an upgraded cluster for its policy, also after its rollout. It has no final result.
 	// +optional
 	Observes bool `json:"observes,omitempty"`
 
@@ -169,10 +169,17 @@ type CheckRunStatus struct {
 	// done is true if the result is final.
 	// +optional
 	Done bool `json:"done,omitempty"`
-	// graceUntil is until when automatic recovery waits for a failed check to pass again.
+	// finalAt is set while a read-only check fails beyond its timeout, and automatic recovery waits for it to pass again.
+	// +optional
+	FinalAt *metav1.Time `json:"finalAt,omitempty"`
+	// graceUntil is the end of a grace period that an earlier release has started.
+	//
+	// Deprecated: Use finalAt.
 	// +optional
 	GraceUntil *metav1.Time `json:"graceUntil,omitempty"`
-	// forgivenAt is when the check passed again. A later failure in the cluster is final.
+	// forgivenAt is when the check passed again within such a period.
+	//
+	// Deprecated: Use status.incidents of the policy.
 	// +optional
 	ForgivenAt *metav1.Time `json:"forgivenAt,omitempty"`
 	// job is the Job of the run, from before its creation until it is deleted.
@@ -191,7 +198,7 @@ type CheckRunStatus struct {
 	Unreadable string `json:"-"`
 }
 
-// InGrace reports whether the check has failed, and may still be forgiven.
+// InGrace reports whether the check has failed, and a grace period of an earlier release is running.
 func (s *CheckRunStatus) InGrace() bool {
 	return s.ForgivenAt == nil && s.ObservedAt.Before(s.GraceUntil)
 }

@@ -45,6 +45,9 @@ type RolloutRecovery struct {
 	// finishes is true if the Rollout has only the clusters in first, which must finish its version before they can get a newer one.
 	// +optional
 	Finishes bool `json:"finishes,omitempty"`
+	// repeats is true if the Rollout continues the same release, because a failure in the other one no longer counts.
+	// +optional
+	Repeats bool `json:"repeats,omitempty"`
 	// blocked lists the clusters that could not start in it. Only earlier releases set it.
 	// +optional
 	// +listType=atomic

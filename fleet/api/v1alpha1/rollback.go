@@ -4,7 +4,7 @@
 package v1alpha1
 
 // Rollback selects what the hub undoes by itself.
-// +kubebuilder:validation:Enum=Never;Images
+// +kubebuilder:validation:Enum=Never;Images;Patches
 type Rollback string
 
 // Values of spec.rollback.
@@ -13,6 +13,8 @@ const (
 	RollbackNever Rollback = "Never"
 	// RollbackImages returns a cluster to its previous node image if a new image of the same version has broken it.
 	RollbackImages Rollback = "Images"
+	// RollbackPatches also does so for a cluster outside staging that breaks after its soak.
+	RollbackPatches Rollback = "Patches"
 )
 
 // WaveRollback is the only wave of a Rollout with spec.rollback.
@@ -34,6 +36,9 @@ type RolloutRollback struct {
 	// retries is the number of retries after which that has failed.
 	// +optional
 	Retries int32 `json:"retries,omitempty"`
+	// dropped counts the earlier suspensions of the cluster with this artifact, whose rollbacks may have been dropped.
+	// +optional
+	Dropped int32 `json:"dropped,omitempty"`
 	// cluster as <management cluster>/<namespace>/<name>.
 	// +required
 	// +kubebuilder:validation:MaxLength=360

@@ -78,6 +78,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || self.waves.exists(w, w.name == name)))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.values)`,message="target.values: cannot be set in a policy; list the values in a VersionCatalog, and write, for example, valuesFrom: upstream",fieldPath=".target.values",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback != 'Images' || has(self.recovery) && self.recovery == 'Automatic'`,message="spec.rollback: Images requires recovery: Automatic; set that, or write, for example, rollback: Never",fieldPath=".rollback"
+// +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback != 'Patches' || has(self.recovery) && self.recovery == 'Automatic'`,message="spec.rollback: Patches requires recovery: Automatic; set that, or write, for example, rollback: Never",fieldPath=".rollback"
 type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional
@@ -106,8 +107,8 @@ type RolloutPolicySpec struct {
 	// once, replaces an unavailable canary, and verifies a release despite deferred clusters.
 	// +optional
 	Recovery Recovery `json:"recovery,omitempty"`
-	// rollback is Never (default) or Images, with which a cluster returns to its previous node image if a new image of the same version
-	// has broken it. It requires recovery: Automatic.
+	// rollback is Never (default), Images or Patches. With Images, a cluster returns to its previous node image if a new image of the same
+	// version has broken it; outside staging, only until the end of its soak. Patches extends that to three days. Both require recovery: Automatic.
 	// +optional
 	Rollback Rollback `json:"rollback,omitempty"`
 	// failureBudget is Observed (default: only failures count against maxFailures) or Reserved (clusters in progress also count).

@@ -68,7 +68,17 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=300
 	Artifacts []PolicyArtifact `json:"artifacts,omitempty"`
 
-	// suspensions are the artifacts that policies with this one in follow.after must not install.
+	// incidents are the clusters that have broken after their upgrade, and what has followed from that.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	Incidents []Incident `json:"incidents,omitempty"`
+	// observedSince is when the hub started to record incidents. An earlier upgrade is not observed after its soak, except for followers.
+	// +optional
+	ObservedSince *metav1.Time `json:"observedSince,omitempty"`
+
+	// suspensions are the artifacts that policies with this one in follow.after must not install. With automatic recovery, those of
+	// incidents also stop this policy.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

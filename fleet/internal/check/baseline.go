@@ -89,7 +89,7 @@ func (r *Reconciler) needsBaseline(ctx context.Context, run *fleetv1.CheckRun) (
 	if run.Status.Baseline == nil {
 		return false, nil
 	}
-	if observed, err := isObserved(ctx, r.Hub, run); observed || err != nil {
+	if observed, err := r.mayBeObserved(ctx, run); observed || err != nil {
 		return observed, err
 	}
 	if serves, err := servesNextRevision(ctx, r.Hub, run); serves || err != nil {

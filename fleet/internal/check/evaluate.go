@@ -41,16 +41,30 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 	case spec.Webhook != nil:
 		err = r.atEndpoint(ctx, s, spec.Webhook.SecretRef, func(e endpoint) error { return keep(checkWebhook(ctx, e, s)) })
 	default:
-		request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, ExemptBudgets: spec.ExemptBudgets, Now: now}
-		request.Spec.Builtin = spec.Builtin
-		request.Passing = s.run.Status.Result == fleetv1.CheckPassed
-		if request.Baseline, request.Unchecked, err = s.lastGoodState(ctx, r.Hub); err == nil {
+		var request builtin.Request
+		if request, err = s.builtinRequest(ctx, r.Hub, now); err == nil {
 			err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
 				return keep(builtin.Evaluate(ctx, c, request))
 			})
 		}
 	}
-	return result, err
+	if err != nil {
+		return result, err
+	}
+	return s.withoutOwnFault(ctx, r.Hub, result)
+}
+
+func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time.Time) (builtin.Request, error) {
+	request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, ExemptBudgets: s.spec.ExemptBudgets, Now: now}
+	request.Spec.Builtin = s.spec.Builtin
+	request.Passing = s.run.Status.Result == fleetv1.CheckPassed
+	records, err := s.recordsOwnFault(ctx, hub)
+	if records || err != nil {
+		request.Spec.RecordsBaseline = true
+		return request, err
+	}
+	request.Baseline, request.Unchecked, err = s.lastGoodState(ctx, hub)
+	return request, err
 }
 
 func (r *Reconciler) atEndpoint(ctx context.Context, s subject, ref fleetv1.SecretRef, do func(endpoint) error) error {

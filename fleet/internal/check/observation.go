@@ -7,31 +7,42 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// isObserved reports whether the clusters of a run's Rollout are still observed for the policies that follow.
-func isObserved(ctx context.Context, hub client.Reader, run *fleetv1.CheckRun) (bool, error) {
-	if run.Spec.Rollout == nil {
-		return false, nil
+// mayBeObserved reports whether the cluster of a run is observed after its upgrade, or would be if its artifact failed.
+func (r *Reconciler) mayBeObserved(ctx context.Context, run *fleetv1.CheckRun) (bool, error) {
+	ro, p, err := policyOf(ctx, r.Hub, run)
+	if p == nil || ro.IsRollback() {
+		return false, err
 	}
-	ro := &fleetv1.Rollout{}
-	if err := hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.Rollout.Name}, ro); err != nil {
+	siblings, err := runs.OfUpgrade(ctx, r.Hub, run.Namespace, run.Spec.ClusterUpgrade)
+	if err != nil || slices.ContainsFunc(siblings, func(other *fleetv1.CheckRun) bool { return other.Spec.Observes && !other.Spec.Stopped }) {
+		return true, err
+	}
+	cu := &fleetv1.ClusterUpgrade{}
+	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: run.Namespace, Name: run.Spec.ClusterUpgrade}, cu, client.UnsafeDisableDeepCopy); err != nil {
 		return false, client.IgnoreNotFound(err)
 	}
-	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(run.Namespace), client.UnsafeDisableDeepCopy)
-	name := ro.Spec.Policy.Name
-	return observe.IsObserved(ro, observe.ByName(policies)[name], observe.Followers(name, policies)), err
+	if p.RecoversAutomatically() && r.Clock.Since(fleetv1.Instant(cu.Status.EndedAt)) < release.ObservationPeriod {
+		return true, nil
+	}
+	policies, err := objects.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, run.Namespace)
+	return observe.IsObserved(ro, p, observe.Followers(p.Name, policies)), err
 }
 
-// observationDemand is demandFor for a run that observes a cluster.
+// observationDemand is demandFor for a run that observes a cluster. Its policy stops it.
 func observationDemand(ctx context.Context, hub client.Reader, run *fleetv1.CheckRun) (demand, error) {
-	if observed, err := isObserved(ctx, hub, run); !observed || run.Spec.Stopped {
+	ro, p, err := policyOf(ctx, hub, run)
+	if p == nil || run.Spec.Stopped || len(ro.Status.Checks) == 0 {
 		return obsolete, err
 	}
 	return needed, nil

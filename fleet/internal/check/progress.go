@@ -38,6 +38,7 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 	if next.Job != nil && (was.Job == nil || *was.Job != *next.Job) || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
 		started = now
 	}
+	next.Baseline = cmp.Or(next.Baseline, was.Baseline)
 	if next.Job = cmp.Or(next.Job, was.Job); next.APIServers == nil {
 		next.APIServers = was.APIServers
 	}

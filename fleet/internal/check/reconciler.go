@@ -186,8 +186,13 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 			return err
 		}
 	}
+	_, p, err := policyOf(ctx, r.Hub, run)
+	if err != nil {
+		return err
+	}
 	var result builtin.Result
 	s, err := readSubject(ctx, r.Hub, run)
+	s.policy = p
 	if err == nil && s.edited(ro) {
 		return errBusy
 	}
@@ -210,18 +215,14 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 func (r *Reconciler) report(ctx context.Context, s subject, ro *fleetv1.Rollout, result builtin.Result, now time.Time) error {
 	run := s.run
 	was := observe.RunState(run, s.path())
-	next, err := withGrace(ctx, r.Hub, s, advance(run, result, s.spec.TimeoutOrDefault(), now))
-	if err != nil {
-		return err
-	}
+	next := s.withRecoveryPeriod(ro, advance(run, result, s.spec.TimeoutOrDefault(), now))
 	if _, err := objects.WriteStatus(ctx, r.Hub, run, &run.Status, asObservation(run, next), client.MergeFromWithOptimisticLock{}); err != nil {
 		return err
 	}
-	switch is := observe.RunState(run, s.path()); {
-	case ro != nil && is.Stuck() && !was.Stuck():
+	is := observe.RunState(run, s.path())
+	hasIncident := is.Result == policy.CheckFailed && s.isPartOfSequence(ro)
+	if ro != nil && is.Stuck() && !was.Stuck() && !hasIncident {
 		r.notify(ro, is, now)
-	case run.Spec.Observes && is.Result == policy.CheckPassed && !was.GraceUntil.IsZero():
-		return r.notifyForgiven(ctx, s)
 	}
 	return nil
 }

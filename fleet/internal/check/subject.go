@@ -23,6 +23,8 @@ type subject struct {
 	spec *fleetv1.CheckSpec
 	// cluster is nil in a run for a whole wave.
 	cluster *fleetv1.WorkloadCluster
+	// policy is nil if the run has none.
+	policy *fleetv1.RolloutPolicy
 }
 
 // readSubject reads the Check and the cluster of a run. spec is never nil, even with an error.

@@ -599,11 +599,12 @@ spec:
                 type: string
               rollback:
                 description: |-
-                  rollback is Never (default) or Images, with which a cluster returns to its previous node image if a new image of the same version
-                  has broken it. It requires recovery: Automatic.
+                  rollback is Never (default), Images or Patches. With Images, a cluster returns to its previous node image if a new image of the same
+                  version has broken it; outside staging, only until the end of its soak. Patches extends that to three days. Both require recovery: Automatic.
                 enum:
                 - Never
                 - Images
+                - Patches
                 type: string
               target:
                 description: target is the version to upgrade to.
@@ -1609,6 +1610,11 @@ spec:
                 or write, for example, rollback: Never'
               rule: '!has(self.rollback) || self.rollback != ''Images'' || has(self.recovery)
                 && self.recovery == ''Automatic'''
+            - fieldPath: .rollback
+              message: 'spec.rollback: Patches requires recovery: Automatic; set that,
+                or write, for example, rollback: Never'
+              rule: '!has(self.rollback) || self.rollback != ''Patches'' || has(self.recovery)
+                && self.recovery == ''Automatic'''
           status:
             description: status is the observed state.
             properties:
@@ -1802,6 +1808,136 @@ spec:
                 maxItems: 600
                 type: array
                 x-kubernetes-list-type: atomic
+              incidents:
+                description: incidents are the clusters that have broken after their
+                  upgrade, and what has followed from that.
+                items:
+                  description: Incident is a cluster that has broken with an artifact.
+                  properties:
+                    artifact:
+                      description: artifact is the version with the values of the
+                        cluster.
+                      maxLength: 512
+                      type: string
+                    brokeAt:
+                      description: brokeAt is when the fault started.
+                      format: date-time
+                      type: string
+                    cause:
+                      description: |-
+                        cause is a read-only Check, ill Health, one unhealthy Machine, a failed Attempt, a Machine with NoInstance, or a Final failure
+                        such as that of a Job.
+                      enum:
+                      - Check
+                      - Health
+                      - Machine
+                      - Attempt
+                      - NoInstance
+                      - Final
+                      type: string
+                    cluster:
+                      description: cluster as <management cluster>/<namespace>/<name>.
+                      maxLength: 360
+                      type: string
+                    dismissed:
+                      description: dismissed is true if a user has declared the fault
+                        unrelated.
+                      type: boolean
+                    dueAt:
+                      description: dueAt is when the upgrade is undone or requires
+                        action, or when the soak ends. Time without observation moves
+                        it.
+                      format: date-time
+                      type: string
+                    message:
+                      description: message describes the fault.
+                      maxLength: 512
+                      type: string
+                    number:
+                      description: number is that of the policy's last Rollout when
+                        the state changed or the cluster recovered.
+                      format: int64
+                      type: integer
+                    observedAt:
+                      description: observedAt is when the cluster was seen in this
+                        state. It is renewed every five minutes until dueAt.
+                      format: date-time
+                      type: string
+                    ownFault:
+                      description: |-
+                        ownFault is true while the cluster has a fault that a rollback has not healed, or that a user has declared unrelated. It is then
+                        no witness, and later upgrades compare it with its present state.
+                      type: boolean
+                    requiresAction:
+                      description: requiresAction is true if the hub cannot repair
+                        the cluster, or something holds its rollback.
+                      type: boolean
+                    result:
+                      description: result of that rollback. Inconclusive means that
+                        the cluster works again, but that the artifact need not have
+                        been the cause.
+                      enum:
+                      - Healed
+                      - NotHealed
+                      - Inconclusive
+                      type: string
+                    retries:
+                      description: retries is the number of retries of that upgrade.
+                      format: int32
+                      type: integer
+                    rollback:
+                      description: rollback is the name of the Rollout that undoes
+                        the upgrade.
+                      maxLength: 253
+                      type: string
+                    rollbacks:
+                      description: rollbacks counts the rollbacks of this artifact
+                        in the cluster that have had a result.
+                      format: int32
+                      type: integer
+                    since:
+                      description: since is when it got this state.
+                      format: date-time
+                      type: string
+                    state:
+                      description: |-
+                        state is Broken for 30 minutes, and then Suspended. A cluster that works again is Recovered until it has another attempt, and then
+                        Soaking. Failed is a verdict against the artifact, and Ended no longer stops it.
+                      enum:
+                      - Broken
+                      - Suspended
+                      - Recovered
+                      - Soaking
+                      - Failed
+                      - Ended
+                      type: string
+                    suspensions:
+                      description: suspensions counts how often the cluster has stayed
+                        broken with this artifact.
+                      format: int32
+                      type: integer
+                    upgrade:
+                      description: upgrade is the name of the ClusterUpgrade that
+                        has installed it.
+                      maxLength: 253
+                      type: string
+                    witness:
+                      description: witness is true for a staging cluster, a canary
+                        or a trial. Only these suspend or fail an artifact.
+                      type: boolean
+                  required:
+                  - artifact
+                  - brokeAt
+                  - cause
+                  - cluster
+                  - message
+                  - since
+                  - state
+                  - upgrade
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               ineligible:
                 description: ineligible are the selected clusters that no step includes.
                 properties:
@@ -1876,6 +2012,11 @@ spec:
                 description: observedGeneration is the last generation that was reconciled.
                 format: int64
                 type: integer
+              observedSince:
+                description: observedSince is when the hub started to record incidents.
+                  An earlier upgrade is not observed after its soak, except for followers.
+                format: date-time
+                type: string
               rollout:
                 description: rollout is the name of the latest Rollout, which may
                   have been deleted.
@@ -1977,8 +2118,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               suspensions:
-                description: suspensions are the artifacts that policies with this
-                  one in follow.after must not install.
+                description: |-
+                  suspensions are the artifacts that policies with this one in follow.after must not install. With automatic recovery, those of
+                  incidents also stop this policy.
                 items:
                   description: Suspension is an artifact that the policies which follow
                     this one do not install, even if it was verified.
@@ -1993,8 +2135,10 @@ spec:
                       maxLength: 360
                       type: string
                     graceUntil:
-                      description: graceUntil is set while the cause is a check that
-                        may still be forgiven. No action is required until then.
+                      description: |-
+                        graceUntil is the end of a grace period that an earlier release has started.
+
+                        Deprecated: Use dueAt of the incident.
                       format: date-time
                       type: string
                     message:
@@ -2007,8 +2151,8 @@ spec:
                       type: string
                     state:
                       description: |-
-                        state is OnTrial until the cluster has been upgraded, and Suspended until it recovers. It is Failed if the cluster got
-                        another artifact or was deleted before that.
+                        state is OnTrial while the cluster is upgraded, has just broken or soaks again, and Suspended until it recovers. It is Failed if a
+                        rollback has healed the cluster, or if that got another artifact or was deleted first.
                       enum:
                       - OnTrial
                       - Suspended

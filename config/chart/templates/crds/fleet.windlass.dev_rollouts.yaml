@@ -139,6 +139,10 @@ spec:
                     description: reason describes why it could not continue.
                     maxLength: 512
                     type: string
+                  repeats:
+                    description: repeats is true if the Rollout continues the same
+                      release, because a failure in the other one no longer counts.
+                    type: boolean
                   supersedes:
                     description: supersedes is the name of that Rollout.
                     maxLength: 253
@@ -156,6 +160,11 @@ spec:
                     description: cluster as <management cluster>/<namespace>/<name>.
                     maxLength: 360
                     type: string
+                  dropped:
+                    description: dropped counts the earlier suspensions of the cluster
+                      with this artifact, whose rollbacks may have been dropped.
+                    format: int32
+                    type: integer
                   markers:
                     description: markers are the values to restore, if Git declares
                       the cluster.

@@ -74,7 +74,7 @@ func Sync(ctx context.Context, hub client.Writer, wanted, existing []*fleetv1.Ch
 func Changed() predicate.TypedPredicate[*fleetv1.CheckRun] {
 	return predicate.TypedFuncs[*fleetv1.CheckRun]{UpdateFunc: func(e event.TypedUpdateEvent[*fleetv1.CheckRun]) bool {
 		was, is := &e.ObjectOld.Status, &e.ObjectNew.Status
-		return e.ObjectOld.Spec.Stopped != e.ObjectNew.Spec.Stopped || was.Result != is.Result || !was.Since.Equal(is.Since) || was.InGrace() != is.InGrace() ||
+		return e.ObjectOld.Spec.Stopped != e.ObjectNew.Spec.Stopped || was.Result != is.Result || !was.Since.Equal(is.Since) || !was.FinalAt.Equal(is.FinalAt) ||
 			was.Running != is.Running || was.Overdue != is.Overdue || was.Done != is.Done || is.Result != fleetv1.CheckPassed && was.Message != is.Message
 	}}
 }

@@ -1,0 +1,116 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// incidents returns an item for each cluster of a policy whose incident requires action. It omits a cluster whose rollback is already listed,
+// as for a missing approval, and one whose management cluster is unreachable.
+func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
+	all, seen := observe.Incidents(p), map[string]bool{}
+	for _, x := range slices.Backward(all) {
+		upgrades := a.UpgradesOf(p.Namespace, x.Cluster)
+		if !x.RequiresAction || seen[x.Cluster] || len(upgrades) == 0 {
+			continue
+		}
+		seen[x.Cluster] = true
+		next := upgrades[len(upgrades)-1]
+		covers := func(item Item) bool {
+			unreachable := item.Reason == fleetv1.UnreachableReason && item.Name == next.Spec.ManagementCluster
+			return item.Namespace == p.Namespace && (unreachable || item.Kind == "Rollout" && item.Name == x.Rollback)
+		}
+		if wc := a.ClusterOf(next); wc != nil && !slices.ContainsFunc(listed, covers) {
+			items = append(items, a.incidentItem(p, wc, x, all))
+		}
+	}
+	return items
+}
+
+func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, x release.Incident, all []release.Incident) Item {
+	upgrades := a.UpgradesOf(p.Namespace, x.Cluster)
+	s := a.subjectOf(wc).with(upgrades[len(upgrades)-1])
+	s.name = x.Cluster
+	s.policyName = p.Name
+	s.rollout = s.clusters[0].Spec.Rollout.Name
+	s.dismissal = dismissal(p, x, all)
+	what := "cluster " + s.label() + " has broken after its upgrade to " + x.Artifact
+	message := x.Summary()
+	if rollback := a.Rollout(p.Namespace, x.Rollback); rollback != nil && x.Result == "" && rollback.Status.EndedAt == nil {
+		s = s.with(a.UpgradesIn(rollback)...)
+		s.rollout = rollback.Name
+		what += ", and its rollback waits"
+		message += "; rollout " + rollback.Name + ": " + cmp.Or(waitOf(rollback).Message, waitOf(rollback).Reason)
+	}
+	return s.item(clusterBroken, what, Cause{x.Cluster, action(clusterBroken, message, &metav1.Time{Time: x.BrokeAt})})
+}
+
+// dismissal returns the annotation that declares a fault unrelated, with the entries that still apply to other clusters. It is empty
+// if that would have no effect.
+func dismissal(p *fleetv1.RolloutPolicy, x release.Incident, all []release.Incident) string {
+	if !x.Cause.IsObserved() && x.Result != release.NotHealed {
+		return ""
+	}
+	entries := strings.Fields(p.Annotations[fleetv1.UnrelatedFaultsAnnotation])
+	entries = slices.DeleteFunc(entries, func(entry string) bool {
+		return !slices.ContainsFunc(all, func(other release.Incident) bool { return other.Cluster != x.Cluster && other.Dismissal() == entry })
+	})
+	own := x
+	for _, other := range all { // A later fault of the cluster may be the same one.
+		if other.Cluster == x.Cluster && other.IsOpen() {
+			own = other
+		}
+	}
+	return fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(append(entries, own.Dismissal()), " ")
+}
+
+func declareUnrelated(s subject) []Step {
+	when := "if no release has caused the fault, declare that, and the release continues"
+	return stepsIf(s.dismissal != "", kubectl(when, "annotate", []string{"rolloutpolicy", s.policyName}, "--overwrite", s.dismissal)...)
+}
+
+// hurryRepair applies only to a repair that waits for its window or for a Freeze.
+func hurryRepair(s subject) []Step {
+	if ro := s.ownRollout(); ro.IsRollback() && waitOf(ro).Freeze != "" {
+		return bypass("freeze", "start its rollback now, in spite of the Freeze")(s)
+	}
+	return stepsIf(s.dismissal == "" || s.ownRollout().IsRollback(), bypass("calendar", "start its repair now, even outside its maintenance windows")(s)...)
+}
+
+// isExplained reports whether an incident stands for the failure of an upgrade, or for that of its rollback.
+func (a advisor) isExplained(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
+	if !p.RecoversAutomatically() {
+		return false
+	}
+	return slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
+		isOwn := x.Upgrade == cu.Name && x.Retries == int(cu.Spec.Retries)
+		failedChecks := cu.Status.Reason == policy.ReasonCheckFailed || cu.Status.Phase == fleetv1.UpgradeSucceeded
+		return (isOwn || x.Rollback == ro.Name && failedChecks) && x.Explains()
+	})
+}
+
+// rollbackOf returns the Rollout that undoes an upgrade or waits to do so, or nil.
+func (a advisor) rollbackOf(cu *fleetv1.ClusterUpgrade) *fleetv1.Rollout {
+	if cu.Spec.RolledBackBy != "" {
+		return a.Rollout(cu.Namespace, cu.Spec.RolledBackBy)
+	}
+	for _, ro := range a.Rollouts {
+		if ro.Namespace == cu.Namespace && ro.IsRollback() && ro.Spec.Rollback.Upgrade == cu.Name && !report.Ended(ro.Status.Phase) {
+			return ro
+		}
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// awaitIncidents returns the wait of a rollout that only incidents have stopped, which requires no action: they and their rollbacks
+// report their own problems, and lag those of the catalog. Otherwise it returns nil.
+func (s *State) awaitIncidents(r *Record, w policy.Waiting) *policy.Waiting {
+	w.NeedsPerson = false
+	switch {
+	case w.Reason == policy.ReasonVersionSuspended:
+		if s.ExplainsSuspension(r.Target) && !s.leavesPartlyUpgraded(r) {
+			return &w
+		}
+	case !isHaltByFailure(w.Reason):
+	case r.isRollback():
+		if x, found := s.incidentOf(s.upgrade(r.Undoes.Upgrade)); found && x.Cause != CauseFinal && s.hasFailedItsChecks(r) {
+			return &w
+		}
+	default:
+		return s.awaitFailures(r, w)
+	}
+	return nil
+}
+
+// leavesPartlyUpgraded reports whether a rollout holds a cluster in the middle of its upgrade to an artifact that has failed.
+func (s *State) leavesPartlyUpgraded(r *Record) bool {
+	return slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Written && !u.Phase.Ended() && s.hasFailed(u.Artifact) })
+}
+
+func (s *State) awaitFailures(r *Record, w policy.Waiting) *policy.Waiting {
+	failures := s.failuresOf(r)
+	var undone []string
+	allFailed := true
+	for _, u := range failures {
+		x, _ := s.incidentOf(u)
+		rollback := s.describeRollback(x, u)
+		hasFailed := s.hasFailed(u.Artifact) || x.Cause == CauseFinal && r.artifact(u.Artifact).Evidence == policy.EvidenceFailed
+		awaitsImage := rollback != "" && hasFailed && s.Policy.Catalog != ""
+		awaitsResult := rollback != "" && x.needsUndo() && x.Cause != CauseFinal
+		if !awaitsImage && !awaitsResult && !x.Explains() {
+			return nil
+		}
+		allFailed = allFailed && hasFailed
+		if rollback != "" {
+			undone = append(undone, rollback)
+		}
+	}
+	switch {
+	case len(failures) == 0:
+		return nil
+	case len(undone) == 0:
+		w.Message += "; the release continues if the cluster recovers"
+		return &w
+	case allFailed:
+		undone = append(undone, "the next release starts as usual")
+	}
+	return &policy.Waiting{Reason: policy.ReasonRolledBack, Message: strings.Join(undone, "; ")}
+}
+
+// describeRollback is empty unless an upgrade has a rollback that is due, in progress or complete.
+func (s *State) describeRollback(x Incident, u *Upgrade) string {
+	rollback := cmp.Or(s.rollout(u.RolledBackBy), s.rollbackOf(x))
+	broke := u.Path + " has broken with " + u.Artifact
+	switch due := s.dueRollback(x, u); {
+	case due != nil:
+		return broke + ", and waits for its rollback to " + due.To.String()
+	case rollback.wasCancelled(), u.RolledBackBy == "" && !rollback.Running:
+		return ""
+	case u.RolledBackBy == "":
+		return broke + ", and waits for its rollback to " + rollback.Undoes.To
+	case x.Result == NotHealed:
+		return broke + ", and its rollback to " + rollback.Undoes.To + " has not repaired it"
+	case rollback.Running:
+		return broke + ", and is being rolled back to " + rollback.Undoes.To
+	case x.IsOpen():
+		return broke + ", and is rolled back to " + rollback.Undoes.To
+	}
+	return u.Artifact + " has failed in " + u.Path + ", which is rolled back to " + rollback.Undoes.To
+}

@@ -1,0 +1,225 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// A verdict on a release follows the evidence. This file has the record of one broken cluster. witness.go finds what a cluster shows,
+// sequence.go what follows from that, verdict.go what follows from a rollback, and repeat.go how a release continues afterwards.
+
+const (
+	// SuspendAfter is how long a witness must be broken until its artifact is suspended, and UndoAfter until its upgrade is undone.
+	SuspendAfter, UndoAfter = 30 * time.Minute, policy.RecoveryPeriod
+	// ObservationPeriod is how long after its upgrade a fault of a cluster may be undone.
+	ObservationPeriod = 72 * time.Hour
+	// MaxIncidents limits the incidents of a policy.
+	MaxIncidents = 100
+
+	// lastSuspension does not end by itself. After lastRollback, a cluster does not get the artifact again.
+	lastSuspension, lastRollback = 3, 2
+)
+
+// IncidentState is the place of an Incident in the sequence.
+type IncidentState string
+
+// These are the states of an Incident.
+const (
+	// IncidentBroken means that the cluster has been broken for less than SuspendAfter.
+	IncidentBroken IncidentState = "Broken"
+	// IncidentSuspended lasts until the cluster recovers, or a rollback gives a verdict.
+	IncidentSuspended IncidentState = "Suspended"
+	// IncidentRecovered means that the cluster works again, and waits for another attempt.
+	IncidentRecovered IncidentState = "Recovered"
+	// IncidentSoaking lasts from the start of that attempt, or from a recovery that needs none, until the end of a soak.
+	IncidentSoaking IncidentState = "Soaking"
+	// IncidentFailed means that the artifact has failed.
+	IncidentFailed IncidentState = "Failed"
+	// IncidentEnded means that the incident no longer stops the artifact.
+	IncidentEnded IncidentState = "Ended"
+)
+
+// Cause is the way in which a cluster is broken.
+type Cause string
+
+// These are the causes.
+const (
+	// CauseCheck is a read-only check, and CauseHealth ill health. CauseMachine is one unhealthy machine beside healthy ones.
+	CauseCheck, CauseHealth, CauseMachine Cause = "Check", "Health", "Machine"
+	// CauseAttempt is an upgrade that has failed, and CauseNoInstance one whose new Machine got no instance.
+	CauseAttempt, CauseNoInstance Cause = "Attempt", "NoInstance"
+	// CauseFinal is a failure that the hub does not reconsider, such as that of a Job.
+	CauseFinal Cause = "Final"
+)
+
+// IsObserved reports whether the hub can see such a fault end.
+func (c Cause) IsObserved() bool { return c == CauseCheck || c == CauseHealth || c == CauseMachine }
+
+// Result is what a rollback has shown.
+type Result string
+
+// These are the results of a rollback.
+const (
+	Healed    Result = "Healed"
+	NotHealed Result = "NotHealed"
+	// Inconclusive means that the cluster works again, but that the artifact need not have been the cause.
+	Inconclusive Result = "Inconclusive"
+)
+
+// Incident is a cluster that has broken with an artifact. It stores what cannot be observed again.
+type Incident struct {
+	// Cluster is a path. Upgrade and Retries identify the attempt.
+	Cluster, Artifact, Upgrade string
+	Retries                    int
+	// Witness means that the cluster is in staging, or has gone first. Only then does the incident suspend or fail the artifact.
+	Witness bool
+
+	Cause   Cause
+	Message string
+	BrokeAt time.Time
+
+	State IncidentState
+	Since time.Time
+	// Number is that of the policy's last rollout when the state changed or the cluster recovered. Later ones have considered that.
+	Number int64
+	// DueAt is when the upgrade is undone, or the soak ends. Time without observation moves it, which ObservedAt shows.
+	DueAt, ObservedAt time.Time
+
+	// Suspensions and Rollbacks count those of the cluster with this artifact.
+	Suspensions, Rollbacks int
+	// Rollback is the name of the rollout that undoes the attempt.
+	Rollback string
+	Result   Result
+	// OwnFault means that the cluster still has a fault which a rollback has not healed, or which a user has Dismissed as unrelated.
+	OwnFault, Dismissed bool
+	RequiresAction      bool
+}
+
+func (x Incident) isOf(u *Upgrade) bool {
+	return u != nil && u.Name == x.Upgrade && u.Retries == x.Retries
+}
+
+// IsOpen reports whether the incident has neither ended nor failed its artifact.
+func (x Incident) IsOpen() bool { return x.State != IncidentFailed && x.State != IncidentEnded }
+
+// isDue reports whether the cluster was observed in its state until DueAt.
+func (x Incident) isDue() bool { return !x.DueAt.IsZero() && !x.ObservedAt.Before(x.DueAt) }
+
+// needsUndo reports whether the cluster has been broken for long enough, and no rollback has given a result.
+func (x Incident) needsUndo() bool {
+	return x.State == IncidentSuspended && x.isDue() && x.Result == ""
+}
+
+// hasLapsed reports whether the failure of the attempt no longer counts.
+func (x Incident) hasLapsed() bool {
+	undoneInVain := x.Result == NotHealed || x.Result == Inconclusive
+	cleared := undoneInVain || x.Dismissed
+	return x.State == IncidentRecovered || x.State == IncidentEnded && cleared
+}
+
+// mayTryAgain reports whether the cluster gets the artifact once more.
+func (x Incident) mayTryAgain() bool {
+	isReady := !x.OwnFault || x.Dismissed
+	return x.hasLapsed() && isReady && x.Rollbacks < lastRollback
+}
+
+// Explains reports whether the hub ends the failure of the attempt by itself, or else the incident requires action in its place.
+func (x Incident) Explains() bool {
+	switch {
+	case x.Cause == CauseFinal:
+		return false
+	case x.hasLapsed(), x.OwnFault:
+		return true
+	case !x.IsOpen():
+		return false
+	case x.Result != "":
+		return x.Witness
+	}
+	return x.Cause.IsObserved()
+}
+
+// Dismissal returns the entry with which a user declares the fault unrelated to the artifact.
+func (x Incident) Dismissal() string { return x.Cluster + "@" + x.BrokeAt.UTC().Format(time.RFC3339) }
+
+// Summary describes the fault and what has followed from it.
+func (x Incident) Summary() string {
+	switch {
+	case x.State == IncidentSoaking && !x.DueAt.IsZero():
+		return "it soaks again after a fault: " + x.Message
+	case x.State == IncidentSoaking, x.State == IncidentRecovered:
+		return "it is tried again after a fault: " + x.Message
+	case x.Result == Healed:
+		return x.Message + "; a rollback has repaired the cluster"
+	case x.Result == NotHealed:
+		return x.Message + "; a rollback has not repaired the cluster"
+	case x.Suspensions >= lastSuspension && x.Cause.IsObserved():
+		return fmt.Sprintf("it has broken %d times; the last time, %s", x.Suspensions, x.Message)
+	}
+	return x.Message
+}
+
+// suspension returns the entry of the incident in the suspensions of its policy, if it has one.
+func (x Incident) suspension() (s Suspension, stops bool) {
+	s = Suspension{Artifact: x.Artifact, Cluster: x.Cluster, State: Suspended, Message: x.Summary(), Since: x.Since}
+	switch {
+	case x.State == IncidentFailed:
+		s.State = Failed
+	case x.State == IncidentBroken, x.State == IncidentSoaking && !x.DueAt.IsZero():
+		s.State = OnTrial
+	}
+	return s, x.Witness && x.State != IncidentEnded
+}
+
+// waiting returns the wait of a rollout that the incident stops. where names the cluster.
+func (x Incident) waiting(where string) policy.Waiting {
+	s, _ := x.suspension()
+	w := policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: where + " got " + x.Artifact + ", and " + s.Message}
+	switch {
+	case s.State == OnTrial:
+		w.Reason = policy.ReasonWaitingForTrial
+	case s.State == Failed:
+		w.Message = x.Artifact + " has failed in " + where + ": " + s.Message
+	case x.Cause.IsObserved() && !x.isDue():
+		w.Until = x.DueAt
+	}
+	return w
+}
+
+// incidentOf returns that of the current attempt of an upgrade.
+func (s *State) incidentOf(u *Upgrade) (Incident, bool) {
+	return lastIncident(s.Status.Incidents, func(x Incident) bool { return x.isOf(u) })
+}
+
+// incidentWith returns the last one of a cluster with an artifact.
+func incidentWith(all []Incident, cluster, artifact string) (Incident, bool) {
+	return lastIncident(all, func(x Incident) bool { return x.Cluster == cluster && x.Artifact == artifact })
+}
+
+func lastIncident(all []Incident, is func(Incident) bool) (Incident, bool) {
+	for _, x := range slices.Backward(all) {
+		if is(x) {
+			return x, true
+		}
+	}
+	return Incident{}, false
+}
+
+// hasFailed reports whether a witness of the policy, or of the one that it follows, has failed an artifact.
+func (s *State) hasFailed(artifact string) bool {
+	failed := func(x Incident) bool { return x.Witness && x.State == IncidentFailed && x.Artifact == artifact }
+	return slices.ContainsFunc(s.Status.Incidents, failed) || s.After != nil && slices.ContainsFunc(s.After.Incidents, failed)
+}
+
+// IsNoWitness reports whether a cluster that tried an artifact would show little about it, so that others go first.
+func (s *State) IsNoWitness(cluster, artifact string) bool {
+	return slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
+		lacksInstances := x.Cause == CauseNoInstance && x.Result == Inconclusive && x.Artifact == artifact
+		return x.Cluster == cluster && (x.OwnFault || lacksInstances)
+	})
+}

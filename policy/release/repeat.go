@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// A failure lapses if its cluster recovers, or if the artifact turns out not to be the cause. Plans stay fixed and a halt lasts, so
+// the release then continues in another rollout, with all its gates. It has already qualified, so minAge does not start again.
+
+func mayRepeat(s *step) bool {
+	last := s.Last
+	hasStopped := !last.Running || s.policy.WhyStopped(last) != "" || policy.ReasonIs(last.Reason, policy.InSoak) && last.Lapse.InSoak
+	if last.Lapse.Reason == "" || !hasStopped || hasQualified(s) {
+		return false
+	}
+	// Without clusters to upgrade, it still ends the halt, and verifies the release.
+	preview := s.policy.Preview(s.repetition())
+	return preview.Upgrades > 0 || last.Phase != policy.PhaseSucceeded && last.Lapse.HasFailures && preview.AtTarget
+}
+
+func (s *step) repetition() Proposal {
+	return Proposal{Action: Repeat, Version: s.Last.Version, Previous: s.Last.Name}
+}
+
+func repeat(s *step) result {
+	return result{Outcome: Outcome{Next: s.Last.Version, Proposal: new(s.repetition())}}
+}
+
+// Lapse is why the release of a rollout may be rolled out again. It is the zero value if it may not.
+type Lapse struct {
+	Reason string
+	// HasFailures means that the rollout has counted such a failure. InSoak means that it may still be soaking with a dismissed fault.
+	HasFailures, InSoak bool
+}
+
+// lapseOf returns that of a rollout. A failure that still counts keeps it halted, and a cluster that is still broken keeps it waiting.
+func (s *State) lapseOf(r *Record) (l Lapse) {
+	for _, x := range s.Status.Incidents {
+		switch {
+		case !r.Target.has(x.Artifact):
+		case x.hasLapsed() && r.Number <= x.Number:
+			l.Reason = x.Cluster + " had a fault with " + x.Artifact + ", " + x.whyLapsed()
+			l.InSoak = l.InSoak || x.Dismissed
+		case x.IsOpen() && x.State != IncidentRecovered && (x.Cause.IsObserved() || x.Rollback != ""):
+			return Lapse{}
+		}
+	}
+	if l.Reason == "" || !s.mayBeRepeated(r) {
+		return Lapse{}
+	}
+	for _, u := range s.failuresOf(r) {
+		x, _ := s.incidentOf(u)
+		if !x.hasLapsed() && r.Phase == policy.PhaseHalted {
+			return Lapse{}
+		}
+		l.HasFailures = l.HasFailures || x.hasLapsed()
+	}
+	return l
+}
+
+func (x Incident) whyLapsed() string {
+	switch {
+	case x.Dismissed:
+		return "which a user has declared unrelated"
+	case x.OwnFault:
+		return "which a rollback has not repaired, and that works in another cluster"
+	case x.Result == Inconclusive:
+		return "which that need not have caused"
+	}
+	return "and has recovered"
+}
+
+// mayBeRepeated is false if a user, the catalog or staging has stopped a rollout, or if it has halted for another reason than a failure.
+func (s *State) mayBeRepeated(r *Record) bool {
+	switch {
+	case !s.Policy.Recovers, !r.Planned, r.wasCancelled(), r.Phase == policy.PhaseSuperseded:
+		return false
+	case r.Phase == policy.PhaseHalted && !isHaltByFailure(r.StoppedBy):
+		return false
+	}
+	stopped := cmp.Or(s.Block(r.Target), s.whyNotOffered(r.Target).Reason, s.suspension(r.Target).Reason)
+	return stopped == "" && !s.ValuesRecalled(r.Target)
+}
+
+func isHaltByFailure(reason string) bool {
+	byFailure := policy.ReasonIs(reason, policy.FailedTrial) || policy.ReasonIs(reason, policy.EndsByRetry)
+	return byFailure && reason != policy.ReasonRetrying
+}
+
+// failuresOf returns the upgrades of a rollout that have failed, or whose soak has.
+func (s *State) failuresOf(r *Record) []*Upgrade {
+	return slices.DeleteFunc(s.upgradesOf(r), func(u *Upgrade) bool {
+		failed := u.failed() || r.soakFailure(u) != "" || r.failedItsTrial(u)
+		return !failed || u.Skip || u.TriedAgain || u.Ineligible != ""
+	})
+}
+
+// repeated returns the rollout that continues the release of another one.
+func (s *State) repeated(previous *Record) *NewRollout {
+	next := &NewRollout{Record: s.newRecord(previous.Target), Succession: &Succession{Supersedes: previous.Name, Reason: s.lapseOf(previous).Reason}}
+	next.Record.Repeats = true
+	next.Record.Finishes = previous.Finishes
+	for _, u := range s.upgradesOf(previous) {
+		if previous.leavesUnfinished(u) || previous.Finishes {
+			next.Succession.First = append(next.Succession.First, u.Path)
+		}
+	}
+	next.Succession.First = distinct(next.Succession.First)
+	return next
+}
+
+// applyIncidents lets other clusters go first in place of one that is no witness. A repetition omits the clusters whose failures count.
+func (s *State) applyIncidents(in *plan.Input, r *Record) {
+	if len(s.Status.Incidents) == 0 {
+		return
+	}
+	var failed map[string]bool
+	if r.Repeats {
+		failed = s.failedBefore(r)
+	}
+	hasRest := slices.ContainsFunc(in.Waves, func(w plan.WaveSpec) bool { return w.Rest })
+	for i := range in.Candidates {
+		c := &in.Candidates[i]
+		if !failed[c.ID] && !slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool { return x.Cluster == c.Path }) {
+			continue
+		}
+		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
+		x, _ := incidentWith(s.Status.Incidents, c.Path, artifact)
+		c.FailedBefore = c.FailedBefore || failed[c.ID] && !x.mayTryAgain()
+		if hasWave := hasRest || len(c.WaveMatches) > 0; c.CanaryMatch && hasWave && s.IsNoWitness(c.Path, artifact) {
+			c.CanaryMatch = false
+			in.NoCanaries = in.NoCanaries || !slices.ContainsFunc(in.Candidates, func(other plan.Candidate) bool { return other.CanaryMatch })
+		}
+	}
+}
+
+// withVerdicts corrects the evidence of a rollout by what the incidents have shown since.
+func (s *State) withVerdicts(report Report) Report {
+	for _, x := range s.Status.Incidents {
+		i := slices.IndexFunc(report.Artifacts, func(a policy.ArtifactState) bool { return a.Name == x.Artifact })
+		if i < 0 || !x.Witness || !s.Policy.Recovers || x.Cause == CauseFinal || report.Number > x.Number {
+			continue
+		}
+		a := &report.Artifacts[i]
+		ownTrial := a.Cluster == x.Cluster && a.Evidence != policy.EvidencePassed
+		switch {
+		case s.hasFailed(x.Artifact):
+			if x.State == IncidentFailed {
+				*a = policy.ArtifactState{Name: a.Name, Evidence: policy.EvidenceFailed, Cluster: x.Cluster, Cancelled: a.Cancelled}
+			}
+		case x.hasLapsed() && ownTrial, x.State == IncidentRecovered && x.Result != "":
+			*a = policy.ArtifactState{Name: a.Name, Evidence: policy.EvidenceUntested, Cancelled: a.Cancelled}
+			if x.mayTryAgain() && !s.IsNoWitness(x.Cluster, x.Artifact) {
+				a.Cluster = x.Cluster
+			}
+		}
+	}
+	return report
+}

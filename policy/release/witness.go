@@ -1,0 +1,234 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// observer has the inputs of one review of a policy's clusters.
+type observer struct {
+	*State
+
+	now time.Time
+	// since is Status.ObservedSince, and number that of the last rollout.
+	since  time.Time
+	number int64
+	// upgrades are those of the policy by name. last has the one that has last changed or verified each existing cluster, by its path.
+	upgrades, last map[string]*Upgrade
+	// changedAt is when any upgrade last did so, including rollbacks and those of other policies.
+	changedAt map[string]time.Time
+	// awaited caches isAwaited by the name of a rollout.
+	awaited map[string]bool
+}
+
+func (s *State) newObserver(now time.Time) *observer {
+	now = now.Truncate(time.Second)
+	o := &observer{
+		State: s, now: now, since: cmp.Or(s.Status.ObservedSince, now), number: s.NextNumber() - 1,
+		upgrades: map[string]*Upgrade{}, last: map[string]*Upgrade{}, changedAt: map[string]time.Time{}, awaited: map[string]bool{},
+	}
+	for _, u := range s.Fleet.Upgrades() {
+		o.changedAt[u.Path] = policy.Later(o.changedAt[u.Path], u.changedAt())
+		r := s.rollout(u.Rollout)
+		if r == nil || r.isRollback() || u.changedAt().IsZero() || s.workloadOf(u) == nil {
+			continue
+		}
+		o.upgrades[u.Name] = u
+		if other := o.last[u.Path]; other == nil || r.Number > s.rollout(other.Rollout).Number {
+			o.last[u.Path] = u
+		}
+	}
+	return o
+}
+
+func (s *State) isStaging() bool { return len(s.Followers) > 0 }
+
+// isWitness reports whether a fault after an upgrade counts against its artifact. Whoever goes first is a witness.
+func (o *observer) isWitness(u *Upgrade) bool {
+	if o.rollout(u.Rollout).Migrated { // Its upgrades name no artifact.
+		return false
+	}
+	return u.Canary || u.Trial || o.isStaging() && !o.IsNoWitness(u.Path, u.Artifact)
+}
+
+// isObserved reports whether the read-only checks and the health of an upgraded cluster count now.
+func (o *observer) isObserved(u *Upgrade) bool {
+	x, found := lastIncident(o.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name })
+	switch {
+	case found && x.OwnFault:
+		return true
+	case o.last[u.Path] != u, u.Skip:
+		return false
+	case found && x.IsOpen() && x.Cause != CauseFinal:
+		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero()
+	case !u.runsArtifact(), u.RolledBackBy != "", o.changedAt[u.Path].After(u.changedAt()):
+		return false
+	case o.isWitness(u):
+		return o.observesWitness(u)
+	}
+	r := o.rollout(u.Rollout)
+	failsSoak := r.Running && r.Checks.SoakFailures[u.Path] != ""
+	mayBeDamaged := o.isRecent(u) && o.hasFailed(u.Artifact)
+	return o.Policy.Recovers && (failsSoak || mayBeDamaged || r.isTrying(u))
+}
+
+// observesWitness is isObserved for a witness without an incident. An upgrade from before Status.ObservedSince is observed only for as
+// long as it was when it started.
+func (o *observer) observesWitness(u *Upgrade) bool {
+	r := o.rollout(u.Rollout)
+	switch {
+	case o.IsObserved(r), o.Policy.Recovers && r.isTrying(u):
+		return true
+	case u.changedAt().Before(o.since):
+		return false
+	case !o.Policy.Recovers:
+		return r.hasVerified() && o.isAwaited(r)
+	}
+	return o.isRecent(u) || o.isAwaited(r)
+}
+
+func (o *observer) isRecent(u *Upgrade) bool {
+	return !u.changedAt().Before(o.since) && o.now.Sub(cmp.Or(u.EndedAt, o.now)) < ObservationPeriod
+}
+
+// isTrying reports whether a rollout is running, and the artifact of an upgrade has not passed in it.
+func (r *Record) isTrying(u *Upgrade) bool {
+	return r.Running && r.artifact(u.Artifact).Evidence != policy.EvidencePassed
+}
+
+// isAwaited reports whether a cluster with automatic recovery, in the policy or in one that follows it, may yet get the release of a rollout.
+func (o *observer) isAwaited(r *Record) bool {
+	awaited, found := o.awaited[r.Name]
+	if found {
+		return awaited
+	}
+	lacks := func(l Lag) bool {
+		onlyVersion := r.Target.hasValues() && l.Has == r.Version
+		return SameMinor(l.Has, r.Version) && (onlyVersion || !r.Target.has(l.Has))
+	}
+	installs := func(other *Record) bool { return other.Running && other.Target.Name() == r.Target.Name() }
+	awaited = slices.ContainsFunc(o.Followers, func(f Follower) bool { return f.Recovers && slices.ContainsFunc(f.Lags, lacks) })
+	if o.Policy.Recovers && !awaited {
+		awaited = slices.ContainsFunc(o.Rollouts, installs) || slices.ContainsFunc(o.Status.Lags, lacks)
+	}
+	o.awaited[r.Name] = awaited
+	return awaited
+}
+
+// runsArtifact reports whether the upgrade has succeeded, or has new machines and is deferred because an old one cannot be drained.
+func (u *Upgrade) runsArtifact() bool {
+	return u.succeeded() || u.WritesVersion && u.LocalFailure == policy.ReasonDrainBlocked
+}
+
+// sighting is what a cluster shows. Without a cause and without well, its state is unknown.
+type sighting struct {
+	cause   Cause
+	message string
+	// since is when the fault started, or since when the state is unknown. It may be zero.
+	since time.Time
+	well  bool
+	// final means that the rollout has taken the fault as a failure, so that only another attempt ends that.
+	final bool
+}
+
+// observe returns what the checks and the health of a cluster show now. A failing check says more than ill health.
+func (o *observer) observe(u *Upgrade) (seen sighting) {
+	if !o.isObserved(u) {
+		return seen
+	}
+	w := o.workloadOf(u)
+	seen.well = w.Health == policy.Healthy
+	if w.Health == policy.HealthUnknown {
+		seen.since = w.HealthSince
+	}
+	for _, check := range u.Checks() {
+		switch check.Result {
+		case policy.CheckPassed:
+		case policy.CheckFailed:
+			return sighting{cause: CauseCheck, message: check.String(), since: check.Since}
+		case policy.CheckUnknown, "":
+			seen.well = false
+			seen.since = policy.Earlier(seen.since, check.Since)
+		}
+	}
+	r := o.rollout(u.Rollout)
+	if w.Health != policy.Unhealthy || r.UserPromotedAt.After(policy.Later(w.HealthSince, u.EndedAt)) {
+		return seen
+	}
+	seen = sighting{cause: CauseHealth, message: "it has become unhealthy", since: policy.Later(w.HealthSince, u.EndedAt)}
+	if w.lacksOneMachine() {
+		seen.cause = CauseMachine
+	}
+	return seen
+}
+
+// lacksOneMachine reports whether all machines but one are ready, including others of its node group.
+func (w *Workload) lacksOneMachine() bool {
+	unready := slices.DeleteFunc(slices.Clone(w.Groups), func(g NodeGroup) bool { return !g.Unready })
+	return len(unready) == 1 && unready[0].Ready > 0 && unready[0].Ready == unready[0].Replicas-1
+}
+
+// look is observe together with what the rollout has found. x is the incident of the attempt, or the zero value.
+func (o *observer) look(u *Upgrade, x Incident) sighting {
+	if u.Skip || u.TriedAgain {
+		return sighting{}
+	}
+	failure := o.failureOf(u, x)
+	switch {
+	case failure.cause == CauseCheck && x.State != "":
+	case failure.cause != "":
+		return failure
+	case !u.FinalAt.IsZero():
+		failing := sighting{cause: CauseCheck, message: "a check fails after its upgrade", since: u.FinalAt.Add(-UndoAfter)}
+		if seen := o.observe(u); seen.cause == CauseCheck {
+			failing.message = seen.message
+		}
+		return failing
+	}
+	seen := o.observe(u)
+	if failure.final && seen.cause == "" && !seen.well && x.State != IncidentRecovered {
+		return failure
+	}
+	seen.final = failure.final
+	return seen
+}
+
+// failureOf returns how an upgrade has failed in its rollout, or the zero value.
+func (o *observer) failureOf(u *Upgrade, x Incident) sighting {
+	r := o.rollout(u.Rollout)
+	failure := sighting{cause: CauseCheck, message: r.soakFailure(u), since: u.EndedAt, final: true}
+	switch {
+	case u.failed():
+		failure.cause = u.causeOfFailure()
+		failure.message = "its upgrade has failed: " + u.Summary
+	case !u.succeeded():
+		return sighting{}
+	case failure.message == "" && r.failedItsTrial(u):
+		failure.message = "its soak has failed"
+	case failure.message == "":
+		return sighting{}
+	}
+	beforeObservation := x.State == "" && u.EndedAt.Before(o.since)
+	if !o.Policy.Recovers || beforeObservation || x.Cause == CauseFinal || u.FailedJob() {
+		failure.cause = CauseFinal
+	}
+	return failure
+}
+
+func (u *Upgrade) causeOfFailure() Cause {
+	switch {
+	case !u.MayBlameArtifact():
+		return CauseFinal
+	case u.Reason == policy.ReasonCheckFailed:
+		return CauseCheck
+	case u.NoInstance:
+		return CauseNoInstance
+	}
+	return CauseAttempt
+}
