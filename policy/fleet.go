@@ -222,6 +222,8 @@ type Cluster struct {
 	Changed bool
 	// Failures counts its failures in the policy's earlier rollouts since its last success.
 	Failures int
+	// NoWitness means that it has a fault that no release has caused, so it goes first only if no other cluster can.
+	NoWitness bool
 	// LocalFailureSince is the time of its first local failure since a machine was last upgraded, or zero.
 	LocalFailureSince time.Time
 	// Intent is the intent that the hub last wrote. An empty value means Wait.

@@ -72,7 +72,7 @@ func (s *rolloutSnapshot) isAvailable(c *Cluster) bool {
 // would stop the controllers of other clusters.
 func (f *Fleet) isLastResort(c *Cluster) bool {
 	isHost := len(c.Manages) > 0 && f.Trials.Enabled
-	return f.Recovers && (isHost || c.Failures >= suspectAfter)
+	return f.Recovers && (isHost || c.NoWitness || c.Failures >= suspectAfter)
 }
 
 // betterCandidate returns a cluster that goes first in place of a last resort, or nil.

@@ -43,6 +43,7 @@ func TestAClusterStartsOnlyIfItsArtifactHasPassedOrItTriesIt(t *testing.T) {
 	}
 	urgent := inCluster(1, func(c *policy.Cluster) { c.Urgent = &policy.Urgent{Until: noon.Add(time.Hour)} })
 	failedBefore := func(n int) func(*policy.Fleet) { return inCluster(0, func(c *policy.Cluster) { c.Failures = n }) }
+	noWitness := inCluster(0, func(c *policy.Cluster) { c.NoWitness = true })
 	approval := func(f *policy.Fleet) { f.Trials.Approvals = 1 }
 	for name, tc := range map[string]struct {
 		fleet policy.Fleet
@@ -84,6 +85,8 @@ func TestAClusterStartsOnlyIfItsArtifactHasPassedOrItTriesIt(t *testing.T) {
 		"a repeated failure halts nothing":  {build(fleet(0, 1, 1), images("aa"), recovers, aPassed, failedBefore(1), fails(0)), "c1"},
 		"unless recovery is manual":         {build(fleet(0, 2), images("aa"), aPassed, failedBefore(1), fails(0)), "Halted FailureBudgetExceeded"},
 		"after two failures another tries":  {build(fleet(0, 1, 1), images("aa"), recovers, failedBefore(2)), "c1*"},
+		"a cluster with a fault of its own": {build(fleet(0, 2), images("aa"), recovers, noWitness), "c1*"},
+		"it tries if no other can":          {build(fleet(0, 2), images("ab"), recovers, noWitness), "c0*"},
 		"unless there is no other":          {build(fleet(0, 2), images("ab"), recovers, failedBefore(2)), "c0*"},
 	} {
 		t.Run(name, func(t *testing.T) {
