@@ -52,7 +52,7 @@ type artifact struct {
 	installed bool
 	// hasLastResort means that one of its clusters goes first only if no other can (see Fleet.isLastResort).
 	hasLastResort bool
-	// interrupted are the clusters that have got it, and have then failed locally.
+	// interrupted are the clusters that have got it, and have then failed locally or were lost.
 	interrupted []*Cluster
 }
 
@@ -80,16 +80,21 @@ func (as *artifacts) failed() *artifact {
 
 // add starts from the stored state of an artifact. Only a pass is kept, since a retry can undo a failure.
 func (as *artifacts) add(name string, stored []ArtifactState) *artifact {
-	a := &artifact{ArtifactState: ArtifactState{Name: name, Evidence: EvidenceUntested}}
-	if i := slices.IndexFunc(stored, func(s ArtifactState) bool { return s.Name == name }); i >= 0 {
-		a.stored = stored[i]
-	}
+	a := &artifact{ArtifactState: ArtifactState{Name: name, Evidence: EvidenceUntested}, stored: storedState(stored, name)}
 	if a.stored.Evidence == EvidencePassed {
 		a.record(EvidencePassed, a.stored.Cluster)
 	}
 	as.all = append(as.all, a)
 	as.byName[name] = a
 	return a
+}
+
+// storedState returns the zero value for an unknown artifact.
+func storedState(stored []ArtifactState, name string) ArtifactState {
+	if i := slices.IndexFunc(stored, func(s ArtifactState) bool { return s.Name == name }); i >= 0 {
+		return stored[i]
+	}
+	return ArtifactState{}
 }
 
 func (a *artifact) record(evidence Evidence, cluster string) {
@@ -110,10 +115,13 @@ func (s *rolloutSnapshot) findArtifacts() {
 		if a == nil {
 			a = s.artifacts.add(c.Artifact, s.Artifacts)
 		}
-		a.installed = a.installed || s.countsAsEvidence(c)
 		a.hasLastResort = a.hasLastResort || s.isLastResort(c)
-		if s.isInterrupted(c) && a.reached(c) {
+		switch lost := s.isLost(c); {
+		case lost && s.endedBeforeResume(c): // A resume lets further clusters try.
+		case lost, s.isInterrupted(c) && a.reached(c):
 			a.interrupted = append(a.interrupted, c)
+		case s.countsAsEvidence(c):
+			a.installed = true
 		}
 	}
 }
@@ -126,7 +134,9 @@ func (s *rolloutSnapshot) collectEvidence() {
 		case a.undoneBy(c):
 			a.undo(c)
 		case s.assignment.wave[i] < 0, a.failure != nil:
-		case s.waves[s.assignment.wave[i]].Canary:
+		case s.isLost(c):
+			s.addLost(a, c)
+		case s.waves[s.assignment.wave[i]].Canary && !c.Trial:
 			s.addCanary(a, c)
 		case a.passed():
 		case s.hasTrials:
@@ -136,9 +146,7 @@ func (s *rolloutSnapshot) collectEvidence() {
 		}
 	}
 	for _, a := range s.artifacts.all {
-		if s.hasTrials && a.first == nil && a.hasNoTrialLeft() {
-			a.setFirst(a.nextInterrupted())
-		}
+		s.limitTrials(a)
 		if a.Evidence != EvidenceUntested {
 			a.first = nil
 			a.soakWait = nil
@@ -177,6 +185,7 @@ func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
 	}
 	switch {
 	case !s.canProvideEvidence(c), s.yieldsTrial(c):
+	case c.Phase == Succeeded && c.Trial && a.hasFailedElsewhere(c): // The return of a lost witness undoes no failure.
 	case c.Phase == Succeeded && c.Trial:
 		s.soakTrial(a, c)
 	case c.Phase == Succeeded: // It has started before the rollout had trials.
@@ -206,6 +215,10 @@ func (a *artifact) setFirst(c *Cluster) {
 	}
 }
 
+func (a *artifact) hasFailedElsewhere(c *Cluster) bool {
+	return a.stored.Evidence == EvidenceFailed && a.stored.Cluster != c.Path
+}
+
 func (a *artifact) fail(c *Cluster, failure *Waiting) {
 	a.record(EvidenceFailed, c.Path)
 	a.failure = failure
@@ -227,7 +240,7 @@ func (f *Fleet) trialFailure(a *artifact, c *Cluster) *Waiting {
 	case c.Phase == Failed && c.Reason != ReasonMemberUnreachable:
 		return wait(ReasonCanaryFailed, "%s tried %s, and failed: %s", c.Path, a.label(), c.failureMessage())
 	case c.Phase == Removed && a.reached(c):
-		return wait(ReasonCanaryRemoved, "%s tried %s, and no longer exists", c.Path, a.label())
+		return a.deletedIn(c)
 	}
 	return nil
 }
@@ -235,8 +248,7 @@ func (f *Fleet) trialFailure(a *artifact, c *Cluster) *Waiting {
 // soakTrial measures the soak of a trial that has succeeded (invariant "Continuous soak").
 func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster) {
 	var health waveHealth
-	health.add(c)
-	health.addSource(c, s.HealthAsOf)
+	s.addToSoak(&health, c)
 	progress := soak{over: true}
 	if s.Trials.Soak > 0 || health.checked {
 		progress = health.soak(s.decisionTime, a.stored.SoakClock, max(s.Trials.Soak, time.Second)) // Checks run at least once.
@@ -247,7 +259,7 @@ func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster) {
 	}
 	a.first = c
 	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: EvidenceUntested, Cluster: c.Path, SoakClock: progress.clock, SoakUntil: progress.until}
-	a.soakWait = progress.waiting("the trial of "+a.label(), c.Path, s.Trials.Soak, health.check)
+	a.soakWait = s.waitForSoak(&progress, "the trial of "+a.label(), c.Path, s.Trials.Soak, health.check)
 	s.awaitedByTrials = append(s.awaitedByTrials, progress.awaited...)
 }
 

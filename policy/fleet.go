@@ -275,6 +275,8 @@ type Cluster struct {
 	HealthSince time.Time
 	// Removed means that the cluster has left the inventory, so its health stays unknown.
 	Removed bool
+	// PausedSince is set while the Cluster is paused. Otherwise UnpausedAt is when its last pause ended, if that is known.
+	PausedSince, UnpausedAt time.Time
 	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.
 	Checks []Check
 	// Rival is set if a rollout of higher priority will upgrade this cluster first.

@@ -7,7 +7,7 @@ import "slices"
 
 // A local failure neither passes nor fails an artifact. If it interrupts a trial, one further cluster may try.
 
-// maxInterruptedTrials limits the clusters that get an artifact which causes such failures after all.
+// maxInterruptedTrials limits the clusters that get an artifact which causes such failures after all. Lost witnesses count too.
 const maxInterruptedTrials = 2
 
 func (c *Cluster) deferredLocally() bool { return c.Phase == Deferred && IsLocalFailure(c.Reason) }
@@ -40,5 +40,27 @@ func (a *artifact) hasNoTrialLeft() bool {
 
 // nextInterrupted returns the interrupted cluster that keeps the trial. It prefers one that can continue.
 func (a *artifact) nextInterrupted() *Cluster {
-	return a.interrupted[max(0, slices.IndexFunc(a.interrupted, (*Cluster).pending))]
+	exists := func(c *Cluster) bool { return !c.isDeleted() }
+	for _, suits := range []func(*Cluster) bool{(*Cluster).pending, exists} {
+		if i := slices.IndexFunc(a.interrupted, suits); i >= 0 {
+			return a.interrupted[i]
+		}
+	}
+	return a.interrupted[len(a.interrupted)-1]
+}
+
+// limitTrials keeps further clusters from an artifact that has no trial left. It fails if all that have got it were deleted.
+func (s *rolloutSnapshot) limitTrials(a *artifact) {
+	continues := a.first != nil && (a.first.InFlight() || a.reached(a.first))
+	if !s.hasTrials || continues || !a.hasNoTrialLeft() {
+		return
+	}
+	switch c := a.nextInterrupted(); {
+	case c.isDeleted():
+		a.fail(c, a.deletedIn(c))
+	case c.Phase == Succeeded:
+		s.soakTrial(a, c)
+	case a.first == nil:
+		a.setFirst(c)
+	}
 }

@@ -28,6 +28,9 @@ func (s *rolloutSnapshot) isPassedOver(c *Cluster) bool {
 // passedOverAt returns when the rollout continues without a canary. It is zero if its artifact may be why it is unavailable,
 // or if no other cluster could take its place.
 func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
+	if at := s.lostAt(c); !at.IsZero() && (c.final() || s.hasStandIn()) {
+		return at
+	}
 	gone := c.Phase == Removed || c.Phase == Ineligible
 	switch {
 	case !s.Recovers, s.artifacts.of(c).reached(c) && !c.deferredLocally():
@@ -35,11 +38,18 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 		return s.now
 	case c.notStarted() && s.hasDistantWindow(c) && !s.Trials.CheckMissing:
 		return s.now
-	case c.Phase != Deferred, s.Trials.CheckMissing, s.isolated != nil:
-	case s.findCluster(func(other *Cluster) bool { return s.isAvailable(other) || other.hasStarted(other.InFlight()) }) != nil:
+	case c.Phase == Deferred && s.hasStandIn():
 		return s.deferredSince(c).Add(PassOverAfter)
 	}
 	return time.Time{}
+}
+
+// hasStandIn reports whether another cluster can take the place of a deferred canary, or has done so.
+func (s *rolloutSnapshot) hasStandIn() bool {
+	if s.Trials.CheckMissing || s.isolated != nil {
+		return false
+	}
+	return s.findCluster(func(other *Cluster) bool { return s.isAvailable(other) || other.hasStarted(other.InFlight()) }) != nil
 }
 
 // deferredSince returns since when a cluster is deferred. Each attempt after a local failure or a failed Job resets its own time.
@@ -178,7 +188,7 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 		return w.allMatch(s.isPassedOver)
 	case w.countedFailures() > 0:
 		return false
-	case w.setAside+w.tolerated > 0:
+	case w.setAside+w.tolerated > 0, !w.allMatch(func(c *Cluster) bool { return !s.isLost(c) }):
 		return true
 	case !s.Recovers || !s.Trials.Enabled || s.Trials.CheckMissing:
 		return false

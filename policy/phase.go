@@ -118,6 +118,8 @@ func finished(s *rolloutSnapshot) *state {
 		return s.nothingToDo()
 	case s.artifacts.failed() != nil:
 		return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, message + "; " + s.artifacts.failed().failure.Message}
+	case s.untestedText() != "":
+		return &state{PhaseCompletedWithFailures, ReasonClustersNotUpgraded, message + s.untestedText()}
 	case left > 0:
 		return &state{
 			PhaseCompletedWithFailures, ReasonClustersNotUpgraded,

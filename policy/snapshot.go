@@ -148,9 +148,8 @@ func (s *rolloutSnapshot) waveOf(c *Cluster) int {
 
 // addHealth adds a cluster to the soak of its planned wave.
 func (s *rolloutSnapshot) addHealth(c *Cluster) {
-	if own := &s.waves[c.Wave]; own.Soak > 0 || len(c.Checks) > 0 {
-		own.health.add(c)
-		own.health.addSource(c, s.HealthAsOf)
+	if own := &s.waves[c.Wave]; (own.Soak > 0 || len(c.Checks) > 0) && !s.isLost(c) {
+		s.addToSoak(&own.health, c)
 	}
 }
 

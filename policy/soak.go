@@ -51,7 +51,7 @@ type waveHealth struct {
 }
 
 func (h *waveHealth) addSource(c *Cluster, asOf map[string]time.Time) {
-	if c.Phase != Succeeded || asOf == nil {
+	if asOf == nil {
 		return
 	}
 	if h.asOf == nil {
@@ -72,16 +72,13 @@ func (s *rolloutSnapshot) awaitedHealth() (names []string) {
 	return append(names, s.awaitedByTrials...)
 }
 
-func (h *waveHealth) add(c *Cluster) {
-	if c.Phase != Succeeded {
-		return
-	}
+// add adds a cluster that has succeeded, with the health that counts for its soak.
+func (h *waveHealth) add(c *Cluster, is Health, since time.Time) {
 	if c.EndedAt.IsZero() && h.undated == nil {
 		h.undated = c
 	}
 	h.last = Later(h.last, c.EndedAt)
 	h.addChecks(c)
-	is, since := c.soakHealth()
 	if is == Healthy {
 		h.healthySince = Later(h.healthySince, since)
 		return
@@ -207,7 +204,7 @@ func (h *waveHealth) interrupted(clock Clock, length time.Duration, now time.Tim
 func (s *rolloutSnapshot) soaking() *Waiting {
 	for i := range s.waves[:s.current] {
 		if w := &s.waves[i]; !w.soak.over {
-			return w.soak.waiting("wave "+w.Name, "its clusters", w.Soak, w.health.check)
+			return s.waitForSoak(&w.soak, "wave "+w.Name, "its clusters", w.Soak, w.health.check)
 		}
 	}
 	return nil
@@ -219,6 +216,14 @@ func (s *rolloutSnapshot) soaks(c *Cluster) bool {
 		return true
 	}
 	return c.Wave >= 0 && c.Wave < s.current && !s.waves[c.Wave].soak.over
+}
+
+// waitForSoak is soak.waiting, unless the pause of a witness stops the soak.
+func (s *rolloutSnapshot) waitForSoak(progress *soak, subject, clusters string, length time.Duration, check Check) *Waiting {
+	if c := progress.stoppedBy; c != nil && c.Health == Healthy && !s.lostAt(c).IsZero() {
+		return s.waitForPaused(c)
+	}
+	return progress.waiting(subject, clusters, length, check)
 }
 
 // waiting describes an unfinished soak. subject and clusters are its names in messages, and check is the most severe one that

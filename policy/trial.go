@@ -189,14 +189,21 @@ func (s *rolloutSnapshot) soakingTrial() (found *artifact) {
 
 // trialWait returns what the trials are waiting for while the rollout has nothing else to do, or nil.
 func (s *rolloutSnapshot) trialWait() *Waiting {
-	if s.slots.taken > 0 || s.wave().Canary {
+	if s.slots.taken > 0 {
 		return nil
 	}
 	if a := s.soakingTrial(); a != nil {
 		return a.soakWait
 	}
+	if s.wave().Canary {
+		return nil
+	}
 	for _, a := range s.artifacts.all {
-		if a.first != nil && a.first.Phase == Deferred && !s.awaitsLaterWave(a.first) {
+		switch {
+		case a.first == nil, a.first.Phase != Deferred, s.awaitsLaterWave(a.first):
+		case s.now.Before(s.lostAt(a.first)):
+			return s.waitForPaused(a.first)
+		default:
 			return s.deferredTrial(a.first, fmt.Sprintf("%s tries %s, and is deferred", a.first.Path, a.label()))
 		}
 	}

@@ -68,7 +68,7 @@ func TestAClusterStartsOnlyIfItsArtifactHasPassedOrItTriesIt(t *testing.T) {
 		"a failure halts despite the budget":   {build(fleet(0, 2), images("ba"), failures(2), aPassed, tries(0), fails(0)), "Halted CanaryFailed"},
 		"a failure halts before any pass":      {build(fleet(0, 2), images("ba"), recovers, tries(0), fails(0)), "Halted CanaryFailed"},
 		"a failure stops only its artifact":    {build(fleet(0, 2, 2), images("bbba"), recovers, aPassed, tries(0), fails(0)), "c3"},
-		"a trial that is deleted has failed":   {build(fleet(0, 2), images("aa"), recovers, tries(0), is(0, "Run Removed")), "Halted CanaryRemoved"},
+		"a trial that is deleted has failed":   {build(fleet(0, 2), images("aa"), tries(0), is(0, "Run Removed")), "Halted CanaryRemoved"},
 		"a deferred trial is not replaced":     {build(fleet(0, 1, 1), images("aa"), recovers, tries(0), deferred(0, 9*time.Hour)), "Progressing CanaryDeferred"},
 		"a deferred trial delays its artifact": {build(fleet(0, 2, 2), images("bbba"), recovers, aPassed, tries(0), deferred(0, 2*time.Hour)), "c3"},
 		"another tries after a resume": {

@@ -167,10 +167,10 @@ func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 		!equality.Semantic.DeepEqual(a.Durations, b.Durations) || !equality.Semantic.DeepEqual(a.Replacements, b.Replacements)
 }
 
-// healthOf returns the statuses of the conditions Healthy and Stable.
-func healthOf(wc *fleetv1.WorkloadCluster) (both [2]metav1.ConditionStatus) {
-	for i, kind := range [...]string{fleetv1.HealthyCondition, fleetv1.StableCondition} {
-		both[i] = cmp.Or(value(meta.FindStatusCondition(wc.Status.Conditions, kind)).Status, metav1.ConditionUnknown)
+// healthOf returns the statuses of the conditions Healthy, Stable and Paused.
+func healthOf(wc *fleetv1.WorkloadCluster) (all [3]metav1.ConditionStatus) {
+	for i, kind := range [...]string{fleetv1.HealthyCondition, fleetv1.StableCondition, fleetv1.PausedCondition} {
+		all[i] = cmp.Or(value(meta.FindStatusCondition(wc.Status.Conditions, kind)).Status, metav1.ConditionUnknown)
 	}
-	return both
+	return all
 }

@@ -311,6 +311,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
+		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
 		list = append(list, c)
 	}

@@ -120,9 +120,15 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 		record(a.Name, fleetv1.VerbRetry, a.Reason, "another failure there with this release is final")
 	}
 	unfailed := s.Failed == 0 && len(s.FailedArtifacts()) == 0
-	if h.Policy.RecoversAutomatically() && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && s.Done > s.UpgradedElsewhere && s.Active == 0 {
+	if h.Policy.RecoversAutomatically() && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && hasPass(s) && s.Active == 0 {
 		record(verifiedName, fleetv1.VerbPromote, "all waves and soaks have ended without a failure", "the release counts as verified despite the deferred clusters")
 	}
+}
+
+// hasPass reports whether a Rollout has upgraded a cluster that was not lost before the end of its soak.
+func hasPass(s *fleetv1.RolloutStatus) bool {
+	passed := slices.ContainsFunc(s.Artifacts, func(a fleetv1.RolloutArtifact) bool { return policy.Evidence(a.Evidence) == policy.EvidencePassed })
+	return s.Done > s.UpgradedElsewhere && (passed || len(s.Artifacts) == 0)
 }
 
 // standIn returns the path of a trial in progress that takes the place of a missing or unavailable canary, if there is one.
@@ -130,19 +136,22 @@ func (h Hub) standIn() string {
 	if !h.Policy.RecoversAutomatically() {
 		return ""
 	}
-	trial, passedOver := "", false
+	trial, passedOver, succeeded := "", false, false
 	for _, cu := range h.Upgrades {
 		switch {
 		case cu.Spec.Rollout.UID != h.Rollout.UID:
 		case cu.Spec.Canary && cu.Status.Phase == fleetv1.UpgradeSucceeded:
-			return ""
+			succeeded = true
 		case cu.Spec.Canary:
 			passedOver = true
 		case cu.Spec.Trial && cu.Status.Phase == fleetv1.UpgradeProgressing:
+			if h.replacesLostWitness(cu) {
+				return cu.Path()
+			}
 			trial = cu.Path()
 		}
 	}
-	if trial != "" && (passedOver || len(h.AbsentCanaries()) > 0) {
+	if trial != "" && !succeeded && (passedOver || len(h.AbsentCanaries()) > 0) {
 		return trial
 	}
 	return ""

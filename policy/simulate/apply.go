@@ -36,11 +36,11 @@ func effects() map[EventKind]effect {
 		ClusterWell:   {"{cluster} is healthy again", setHealth(policy.Healthy)},
 		ClusterPaused: {
 			"the Cluster {cluster} is paused",
-			onCluster(func(c *sharedCluster, _ Event) { c.paused = true }),
+			setPaused(true),
 		},
 		ClusterResumed: {
 			"the Cluster {cluster} is no longer paused",
-			onCluster(func(c *sharedCluster, _ Event) { c.paused = false }),
+			setPaused(false),
 		},
 		ClusterClaimed: {
 			"another hub claims {cluster}",
@@ -162,6 +162,12 @@ func onCluster(apply func(*sharedCluster, Event)) func(*simulation, Event) {
 				}
 			}
 		}
+	}
+}
+
+func setPaused(paused bool) func(*simulation, Event) {
+	return func(s *simulation, e Event) {
+		onCluster(func(c *sharedCluster, _ Event) { c.setPaused(paused, s.now) })(s, e)
 	}
 }
 

@@ -191,6 +191,9 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	status.LastError, status.Settled = step.LastError, step.Settled
 	status.Changed = status.Changed || rc.granted > 0
 	status.Work, status.Health, status.HealthSince = rc.work, rc.health, rc.healthSince
+	status.PausedSince = rc.pausedSince
+	status.UnpausedAt = rc.unpausedAt
+	status.Removed = status.Removed || rc.deleted && rc.fleet.Recovers
 	if cluster.Final(status.Phase) && !cluster.Final(was.Phase) {
 		status.EndedAt, rc.result.Ended = rc.now, rc.now
 		if rc.finalClusters++; rc.in.Progress != nil {
@@ -238,7 +241,8 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 // affectsDecision reports whether a decision can depend on the difference.
 func affectsDecision(a, b policy.Cluster) bool {
 	waits := b.Phase != policy.Progressing && (a.Reason != b.Reason || a.Message != b.Message || !a.Until.Equal(b.Until))
-	return a.Phase != b.Phase || waits || a.Settled != b.Settled || a.ReleasingSlot != b.ReleasingSlot ||
+	ownerActed := a.Removed != b.Removed || !a.PausedSince.Equal(b.PausedSince)
+	return a.Phase != b.Phase || waits || ownerActed || a.Settled != b.Settled || a.ReleasingSlot != b.ReleasingSlot ||
 		a.Health != b.Health || nextMachineDuration(a) != nextMachineDuration(b) || len(a.Work) != len(b.Work)
 }
 

@@ -21,6 +21,8 @@ type sharedCluster struct {
 	healthSince      time.Time
 	// paused is set while the Cluster is paused, gone when it is deleted.
 	paused, deleted bool
+	// pausedSince and unpausedAt are those of policy.Cluster.
+	pausedSince, unpausedAt time.Time
 	// claimedBy is another hub that upgrades the cluster. ownerRequest is the cluster owner's deferral or hold.
 	claimedBy    string
 	ownerRequest cluster.OwnerRequest
@@ -41,6 +43,9 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 	if shared.health == policy.HealthUnknown {
 		shared.health, shared.healthSince = policy.Healthy, now
 	}
+	shared.pausedSince = c.PausedSince
+	shared.unpausedAt = c.UnpausedAt
+	shared.paused = !c.PausedSince.IsZero()
 	switch c.Reason {
 	case policy.ReasonMemberUnreachable, policy.ReasonFrozen:
 	case policy.ReasonClusterPaused:
@@ -56,4 +61,17 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 		}
 	}
 	return shared
+}
+
+func (c *sharedCluster) setPaused(paused bool, now time.Time) {
+	if c.paused == paused {
+		return
+	}
+	c.paused = paused
+	if paused {
+		c.pausedSince = now
+		return
+	}
+	c.pausedSince = time.Time{}
+	c.unpausedAt = now
 }

@@ -224,7 +224,8 @@ func (h *history) cutsSoakShort(u *seenUpgrade) string {
 
 // soaksWithWave reports whether a cluster has succeeded in its own wave. Catch-up has no soak.
 func (h *history) soaksWithWave(u *seenUpgrade) bool {
-	return u.changed && u.phase == fleetv1.UpgradeSucceeded && !h.mayCatchUp(u) && !h.rollouts[u.rollout].Spec.Behind
+	inWave := !h.mayCatchUp(u) && !h.rollouts[u.rollout].Spec.Behind
+	return u.changed && u.phase == fleetv1.UpgradeSucceeded && inWave && !h.isLostWitness(u)
 }
 
 // mayCatchUp reports whether the wave of a cluster had a reason to close without it.
@@ -268,6 +269,9 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 	end := h.env.Clock.Now()
 	if ended := h.rollouts[u.rollout].Status.EndedAt; ended != nil {
 		end = ended.Time
+	}
+	if left := h.leftSoakAt(u); !left.IsZero() && left.Before(end) && duration > 0 {
+		end = left
 	}
 	if elapsed := end.Sub(u.succeededAt); elapsed < duration-timeTolerance {
 		return fmt.Sprintf("%s has soaked for %s of %s", u.cluster, elapsed.Round(time.Second), duration)

@@ -130,6 +130,10 @@ func (f gateForger) do(verb string, args ...string) {
 		f.setPhase(args[0], fleetv1.UpgradeDeferred, "")
 	case "delete":
 		f.RemoveCluster(mgmt, args[0])
+	case "pause":
+		f.Owner(mgmt, args[0]).SetPaused(true)
+	case "day":
+		f.Run(24 * time.Hour)
 	case "hour":
 		f.Run(time.Hour)
 	case "Passed", "Failed":
@@ -167,8 +171,16 @@ func TestTheJudgeFindsMissingGates(t *testing.T) {
 		"a deferred canary":           {script: "plan eu us, defer eu, hour, hour, start us", want: overtakes}, //nolint:dupword // two hours
 		"passed over too early":       {settings: recovers, script: "plan eu us, defer eu, hour, start us", want: overtakes},
 		"passed over":                 {settings: recovers, script: "plan eu us, defer eu, hour, hour, start us"}, //nolint:dupword // two hours
-		"a changed canary is deleted": {settings: recovers, script: "plan eu us, start eu, delete eu, start us", want: overtakes},
+		"a changed canary is deleted": {script: "plan eu us, start eu, delete eu, start us", want: overtakes},
 		"no recorded start":           {script: "plan eu, change eu", want: "has not recorded its start"},
+
+		"a stand-in for a deleted canary": {settings: recovers, script: "plan eu us, start eu, delete eu, start us"},
+		"it had failed":                   {settings: recovers, script: "plan eu us, fail eu, delete eu, start us", want: overtakes},
+		"its soak does not pass":          {settings: recovers, script: "plan eu us us2, upgrade eu, delete eu, hour, start us, start us2", want: second},
+		"a second stand-in":               {settings: recovers, script: "plan eu us us2, start eu, delete eu, start us, delete us, start us2", want: second},
+		"a canary is paused briefly":      {settings: recovers, script: "plan eu us, start eu, pause eu, defer eu, hour, start us", want: overtakes},
+		"for a day":                       {settings: recovers, script: "plan eu us, start eu, pause eu, defer eu, day, start us"},
+		"a paused canary does not soak":   {settings: recovers, script: "plan eu us, upgrade eu, pause eu, hour, start us", want: "eu has soaked for 0s"},
 
 		"beside a trial":        {script: "plan us us2, start us, start us2", want: second},
 		"during its soak":       {script: "plan us us2, upgrade us, start us2", want: second},

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -72,6 +73,9 @@ type seenUpgrade struct {
 	inProgress, upgradedElsewhere bool
 	// deferredAt is when it was first deferred.
 	admittedAt, deferredAt, succeededAt, failedAt time.Time
+	// pausedAt is set while its Cluster is paused, and deletedAt once that is gone. wasLost means that an earlier pause has lasted a day.
+	pausedAt, deletedAt time.Time
+	wasLost             bool
 }
 
 // checkKey identifies the runs of a check. upgrade is empty if it needs no cluster.
@@ -137,6 +141,9 @@ func (h *history) observe(before, after client.Object) {
 		if u := h.upgrade(before.GetUID()); u != nil {
 			u.inProgress = false
 		}
+		h.observeDeletion(before)
+	case *unstructured.Unstructured:
+		h.observePause(o)
 	case *fleetv1.RolloutPolicy:
 		h.observePolicy(o)
 	case *fleetv1.Rollout:

@@ -161,7 +161,7 @@ func (h *history) isPassedOver(canary *seenUpgrade) bool {
 	if h.policyOf(canary).Recovery != fleetv1.RecoveryAutomatic || canary.phase == fleetv1.UpgradeFailed {
 		return false
 	}
-	if canary.isInterrupted() {
+	if canary.isInterrupted() || h.isLostWitness(canary) {
 		return true
 	}
 	if !canary.changed && h.isLost(canary) {
@@ -223,7 +223,7 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 // excludes reports whether first is another cluster that has started to try its artifact.
 func (h *history) excludes(first, u *seenUpgrade) bool {
 	started := first.changed || first.inProgress
-	return started && first.clusterUID != u.clusterUID && !h.isDismissed(first) && !h.yieldsTrial(first, u)
+	return started && first.clusterUID != u.clusterUID && !h.isDismissed(first) && !h.yieldsTrial(first, u) && !h.standsIn(first, u)
 }
 
 func (h *history) hasPassedArtifact(ro *fleetv1.Rollout) bool {

@@ -136,9 +136,9 @@ func TestARolloutEndsOnceAllItsClustersArePastTheTarget(t *testing.T) {
 	}
 }
 
-func TestACanaryThatVanishesDuringItsUpgradeRequiresAction(t *testing.T) {
+func TestACanaryThatVanishesDuringItsUpgradeRequiresActionWithManualRecovery(t *testing.T) {
 	t.Parallel()
-	f := recoveringFleet(t, "good", automatic)
+	f := recoveringFleet(t, "good")
 	f.awaitStart("-cp")
 	f.RemoveCluster(mgmt, "eu")
 	f.wantFleet(3*time.Hour, 1, "initial")
