@@ -139,7 +139,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		(&approval.Reconciler{
 			Hub: hub, Clock: now, Authors: authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
 		}).Setup(local),
-		(&rollout.PolicyReconciler{Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders}).Setup(local),
+		(&rollout.PolicyReconciler{Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders, HubNamespace: o.leaseNamespace}).Setup(local),
 		(&rollout.Catalogs{Hub: hub, Live: live, Outbound: o.outbound, Clock: now}).Setup(local),
 		rollouts.Setup(local),
 		(&record.GarbageCollector{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),

@@ -21,13 +21,20 @@ import (
 func (s subject) unverifiable(own, after observe.Series) []Item {
 	target := own.Target(s.version)
 	verified := slices.ContainsFunc(after.VerifiedForFollowers(s.now), matches(target))
-	if verified || s.mayYetVerify(after) || s.leavesMinor(own.Policy) || !own.Needs(s.version) {
+	if verified || s.timesOut(own.Policy) || s.mayYetVerify(after) || s.leavesMinor(own.Policy) || !own.Needs(s.version) {
 		return nil
 	}
 	if _, missing := own.MissingValues(s.version); missing.Reason != "" { // It has to be complete before it can be verified or accepted.
 		return s.itemsFor(action(missing.Reason, missing.Message, nil), "policy "+s.label()+" does not start "+s.version)
 	}
 	return s.notVerified(own, after, target)
+}
+
+// timesOut reports whether follow.afterTimeout limits the wait for the subject's minor version.
+func (s subject) timesOut(p *fleetv1.RolloutPolicy) bool {
+	return slices.ContainsFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool {
+		return step.Minor == version.MinorOf(s.version) && step.AfterClock != nil
+	})
 }
 
 // notVerified explains why the policy in follow.after does not verify a release.

@@ -54,6 +54,7 @@ func settingsOf(p *fleetv1.RolloutPolicy) release.Settings {
 	s.Order = policy.Order(p.Spec.Upgrade.Settings().Order)
 	s.HasCanaries = !value(p.Spec.Canaries.None)
 	s.RollsBack = p.Spec.Rollback == fleetv1.RollbackImages
+	s.AfterTimeout = value(value(t.Follow).AfterTimeout).Duration
 	s.Accepted = strings.Fields(p.Annotations[fleetv1.AcceptUnverifiedAnnotation])
 	return s
 }
@@ -77,6 +78,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 		step := &stored.Steps[i]
 		s.Steps = append(s.Steps, release.StepStatus{
 			Minor: release.MinorNumber(step.Minor), Rollout: step.Rollout, Version: step.Version, Values: step.Values, Phase: policy.Phase(step.Phase),
+			Outcome: release.Outcome{Reason: step.Reason}, AfterClock: afterClockOf(step.AfterClock),
 		})
 	}
 	for _, x := range stored.Suspensions {

@@ -137,7 +137,7 @@ func (c *converter) steps(selection release.Selection, v release.Verdict) Steps 
 	for _, s := range v.Steps[:min(len(v.Steps), fleetv1.MaxSteps)] {
 		steps.Steps = append(steps.Steps, fleetv1.PolicyStep{
 			Minor: release.MinorName(s.Minor), Rollout: s.Rollout, Version: s.Version, Values: s.Values, Phase: fleetv1.RolloutPhase(s.Phase),
-			Behind: clustersBehind(s.Behind), Withdrawn: s.Withdrawn,
+			Behind: clustersBehind(s.Behind), Withdrawn: s.Withdrawn, AfterClock: afterClockStatus(s.AfterClock),
 			Next: s.Outcome.Next, NotBefore: fleetv1.WholeSeconds(s.Outcome.NotBefore), Reason: s.Outcome.Reason, Message: fleetv1.Bound(s.Outcome.Message),
 		})
 	}

@@ -85,6 +85,8 @@ func (h Hub) caveat(s *release.State, t release.Target) string {
 	switch {
 	case h.Rollout.Status.Caveat != "", s.Policy.Following == nil:
 		return h.Rollout.Status.Caveat
+	case h.Rollout.IsRollback() && s.Settings.AfterTimeout > 0: // Its images are no release that staging could verify.
+		return ""
 	case s.Accepted(t):
 		return fmt.Sprintf("the annotation %s starts %s without follow.after and follow.minAge", fleetv1.AcceptUnverifiedAnnotation, t.Version)
 	}

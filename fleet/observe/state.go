@@ -27,6 +27,8 @@ type Series struct {
 	Followers []*fleetv1.RolloutPolicy
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun
+	// Stages is needed only to decide about a policy with follow.afterTimeout.
+	Stages Stages
 }
 
 // Followers returns the policies that name one in follow.after.
@@ -81,6 +83,8 @@ func (s Series) convert() *converter {
 	if s.After != nil {
 		c.state.After = new(statusOf(s.After))
 	}
+	c.state.Stages = s.stages()
+	c.state.RunningSince = s.Stages.RunningSince
 	for _, f := range s.Followers {
 		c.state.Followers = append(c.state.Followers, followerOf(f))
 	}

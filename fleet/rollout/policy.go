@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	"k8s.io/utils/clock"
@@ -39,12 +40,18 @@ type PolicyReconciler struct {
 	Clock clock.PassiveClock
 	// SnapFolders are the folders of nodes from which a localPath may be installed.
 	SnapFolders protocol.SnapFolders
+	// HubNamespace is the hub's own namespace: its Freezes apply to every namespace. It may be empty.
+	HubNamespace string
 
 	compiled observe.Calendars
+	// runningSince is the time of the first reconcile.
+	runningSince time.Time
+	started      sync.Once
 }
 
 // Reconcile creates the next Rollout of a policy, and reports on the policy.
 func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	r.started.Do(func() { r.runningSince = r.Clock.Now() })
 	p := &fleetv1.RolloutPolicy{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, p); err != nil || !p.DeletionTimestamp.IsZero() {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -60,7 +67,7 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 func (r *PolicyReconciler) decide(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	s, err := readSeries(ctx, r.Hub, p)
 	if err == nil {
-		err = readFollowers(ctx, r.Hub, &s)
+		err = cmp.Or(readFollowers(ctx, r.Hub, &s), r.readStages(ctx, &s))
 	}
 	if err != nil {
 		return reconcile.Result{}, err

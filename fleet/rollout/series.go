@@ -51,6 +51,24 @@ func readFollowers(ctx context.Context, hub client.Reader, s *observe.Series) er
 	return cmp.Or(readAll(ctx, hub, p.Namespace, &s.Checks), readAll(ctx, hub, p.Namespace, &s.CheckRuns))
 }
 
+// readStages adds the objects on which follow.afterTimeout depends.
+func (r *PolicyReconciler) readStages(ctx context.Context, s *observe.Series) error {
+	if f := s.Policy.Spec.Target.Follow; f == nil || f.AfterTimeout == nil {
+		return nil
+	}
+	namespace, stages := s.Policy.Namespace, &s.Stages
+	stages.RunningSince = r.runningSince
+	err := cmp.Or(
+		readAll(ctx, r.Hub, namespace, &stages.Policies),
+		readAll(ctx, r.Hub, namespace, &stages.Rollouts),
+		appendCopies(ctx, r.Hub, namespace, &stages.Freezes),
+	)
+	if err != nil || r.HubNamespace == "" || r.HubNamespace == namespace {
+		return err
+	}
+	return appendCopies(ctx, r.Hub, r.HubNamespace, &stages.Freezes)
+}
+
 // rolloutsOf returns the Rollouts of a policy. A policy with another UID is another policy.
 func rolloutsOf(ctx context.Context, c client.Reader, p *fleetv1.RolloutPolicy) ([]*fleetv1.Rollout, error) {
 	all, err := objects.List[fleetv1.Rollout](ctx, c, client.InNamespace(p.Namespace), client.MatchingLabels{observe.PolicyLabel: p.Name})

@@ -22,6 +22,10 @@ type Release struct {
 	BlockedValue string
 	// Verified is when the followed policy verified the release, or zero if it has not.
 	Verified time.Time
+	// TimeoutAt is when it no longer waits for that verification, or zero if that is not known. TimeoutHeld then explains why, if
+	// the wait has a timeout.
+	TimeoutAt   time.Time
+	TimeoutHeld string
 	// Retained identifies its values if the catalog has replaced and retained them. It is empty for the current ones.
 	Retained string
 	// Suspended has a reason if the followed policy has evidence against it.
@@ -43,6 +47,10 @@ type Release struct {
 // follows reports whether the release is a new target after a rollout of a version.
 func (r Release) follows(last string) bool {
 	return last == "" || r.NewValues || version.CompareReleases(r.Version, last) > 0
+}
+
+func (r Release) hasTimedOut(now time.Time) bool {
+	return !r.TimeoutAt.IsZero() && !now.Before(r.TimeoutAt)
 }
 
 func (r Release) label() string {
@@ -143,7 +151,7 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 
 func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting {
 	since, event := r.FirstSeen, "was first seen"
-	if f.After != "" {
+	if f.After != "" && !r.Verified.IsZero() {
 		since, event = policy.Later(r.FirstSeen, r.Verified), "was verified by policy "+f.After
 	}
 	if f.MinAge > 0 && r.ValuesSince.After(since) {
@@ -160,8 +168,8 @@ func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting 
 	case r.Suspended.Reason != "":
 		return r.Suspended
 	case r.Restored:
-	case f.After != "" && r.Verified.IsZero():
-		return f.notVerified(r)
+	case f.After != "" && r.Verified.IsZero() && !r.hasTimedOut(now):
+		return f.notVerified(r, until)
 	case now.Before(until):
 		return policy.Waiting{
 			Reason: policy.ReasonVersionTooNew, Until: until, Message: fmt.Sprintf("%s %s less than %s ago (minAge)", r.Version, event, text.Duration(f.MinAge)),
@@ -175,10 +183,17 @@ func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting 
 	return policy.Waiting{}
 }
 
-func (f Following) notVerified(r Release) policy.Waiting {
-	message := fmt.Sprintf("policy %s has not verified %s", f.After, r.label())
-	if r.Overridden != "" {
-		message += ": " + r.Overridden
+// notVerified returns the wait for the followed policy. oldEnough is when the release reaches minAge without a verification.
+func (f Following) notVerified(r Release, oldEnough time.Time) policy.Waiting {
+	w := policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: fmt.Sprintf("policy %s has not verified %s", f.After, r.label())}
+	switch {
+	case r.Overridden != "":
+		w.Message += ": " + r.Overridden
+	case r.TimeoutHeld != "":
+		w.Message += "; afterTimeout waits while " + r.TimeoutHeld
+	case !r.TimeoutAt.IsZero():
+		w.Until = policy.Later(r.TimeoutAt, oldEnough)
+		w.Message += "; without a result, this policy tries it at " + w.Until.UTC().Format(time.RFC3339) + " (afterTimeout)"
 	}
-	return policy.Waiting{Reason: policy.ReasonVersionNotVerified, Message: message}
+	return w
 }

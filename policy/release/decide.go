@@ -86,15 +86,19 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		p.Clusters = append(p.Clusters, Cluster{Path: c.Path, Minor: minorOf(c), Unsupported: c.Unsupported})
 	}
 	var statuses []StepStatus
+	var freezeChange time.Time
 	for _, minor := range s.minors(p.Clusters) {
 		status := s.lastOfMinor(minor)
 		step := s.step(status, now)
 		status.Withdrawn = step.Withdrawn.Version
+		var recheck time.Time
+		status.AfterClock, recheck = s.applyAfterTimeout(&step, now)
+		freezeChange = policy.Earlier(freezeChange, recheck)
 		statuses = append(statuses, status)
 		p.Steps = append(p.Steps, step)
 	}
 	d := Next(p, now)
-	v = Verdict{Start: s.proposed(d.Start), Ineligible: d.Ineligible, Recheck: d.Recheck}
+	v = Verdict{Start: s.proposed(d.Start), Ineligible: d.Ineligible, Recheck: policy.Earlier(d.Recheck, freezeChange)}
 	for i, outcome := range d.Steps {
 		if outcome.Relevant {
 			statuses[i].Outcome = outcome

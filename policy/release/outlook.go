@@ -104,7 +104,8 @@ func (o *Outlook) releasesOf(v string) []prospect {
 		p := o.prospectOf(e.Target, excluded(e.Target))
 		// The evidence of the followed policy no longer has the failures of replaced values.
 		unverified := s.After != nil && !s.Accepted(e.Target) && !isAmong(s.After.Verified, e.Target)
-		p.rejected = p.rejected || unverified
+		timedOut := s.Settings.AfterTimeout > 0 && s.rolloutOf(e.Target) != nil
+		p.rejected = p.rejected || unverified && !timedOut
 		all = append(all, p)
 	}
 	for _, r := range o.rollouts {

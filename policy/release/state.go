@@ -20,6 +20,10 @@ type State struct {
 	// Status is that of the policy. After is that of the policy in follow.after, and nil if there is none.
 	Status Status
 	After  *Status
+	// Stages are the policy in follow.after and those that it follows, in that order. Only follow.afterTimeout needs them.
+	Stages []Stage
+	// RunningSince is when this hub has started, or zero for one that has always run.
+	RunningSince time.Time
 	// Followers are the policies that name this one in follow.after.
 	Followers []Follower
 	Fleet     Fleet
@@ -41,6 +45,8 @@ type Settings struct {
 	Order                        policy.Order
 	// HasCanaries is false for canaries: {none: true}. RollsBack is rollback: Images.
 	HasCanaries, RollsBack bool
+	// AfterTimeout is follow.afterTimeout, or zero.
+	AfterTimeout time.Duration
 	// Accepted are the releases that a user has exempted from follow.after and follow.minAge, as Target.Name returns them.
 	Accepted []string
 }
@@ -72,8 +78,9 @@ type StepStatus struct {
 	// Behind is nil until that rollout has a plan.
 	Behind *Behind
 	// Withdrawn is a version that would start if a user accepted it.
-	Withdrawn string
-	Outcome   Outcome
+	Withdrawn  string
+	Outcome    Outcome
+	AfterClock AfterClock
 }
 
 // Follower is a policy that installs what another one has verified.

@@ -204,7 +204,7 @@ func (s *State) Caveat(t Target) string {
 	if v := find(s.After.Verified, t); v.Caveat != "" {
 		return fmt.Sprintf("when policy %s verified %s, %s", s.After.Name, v.Version, v.Caveat)
 	}
-	return ""
+	return s.timeoutCaveat(t)
 }
 
 // Evidence returns the ledger of the policy, including the rollouts that its status does not have yet.

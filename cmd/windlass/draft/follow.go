@@ -51,6 +51,9 @@ type follower struct {
 // ChecksSoak reports whether the check also runs throughout the soak of the canaries.
 func (d draft) ChecksSoak() bool { return d.Following != nil && d.Canaries != onlyHosts }
 
+// TimesOut reports whether the policy follows another one, and has canaries that can try a release in its place.
+func (d draft) TimesOut() bool { return d.Following.After != "" && d.Canaries != onlyHosts }
+
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
 func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
 	base := following{InPlace: slices.ContainsFunc(objects.Clusters, observe.SupportsInPlace), MinAge: "72h"}

@@ -22,6 +22,25 @@ type standstill struct {
 	clusters []policy.Cluster
 	// soakFailures are recorded for a policy that rolls back. A new one is also recorded while other clusters are in progress.
 	soakFailures []fleetv1.CheckFailure
+	activity     activity
+}
+
+// activity is the part of a decision on which follow.afterTimeout depends.
+type activity struct {
+	upgrading, soaking, stopped bool
+}
+
+// activity is zero unless the step is awaited.
+func (s *seriesStep) activity(d policy.Decision) activity {
+	if !s.awaited {
+		return activity{}
+	}
+	reason := cmp.Or(d.Waiting, &policy.Waiting{}).Reason
+	return activity{
+		upgrading: slices.ContainsFunc(d.Waves, func(w policy.WaveState) bool { return w.Active > 0 }),
+		soaking:   policy.ReasonIs(reason, policy.InSoak),
+		stopped:   policy.ReasonIs(reason, policy.HoldsRollout),
+	}
 }
 
 func (r *Rollout) recoveryWarnings() (all []string) {
@@ -46,7 +65,7 @@ func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.I
 	mayStand := events || blocked || in.Fleet.HasRareWindows(s.At)
 	recovers := s.Policy.RecoversAutomatically() && mayStand
 	moves := len(in.ChannelMoves) > 0 || slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.ChannelMoved != "" })
-	if !recovers && !moves {
+	if !recovers && !moves && !s.awaited {
 		return in
 	}
 	others := in.Watch
@@ -82,13 +101,15 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 	if rollsBack(s.Policy) && !step.Incremental {
 		failures = soakFailures(step)
 	}
-	changes := stands || last.clusters != nil || len(failures) > len(last.soakFailures)
+	activity := s.activity(d)
+	changes := stands || last.clusters != nil || len(failures) > len(last.soakFailures) || activity != last.activity
 	if d.Ended || !changes {
 		return
 	}
 	// The series has already passed the instant at which it started the step.
 	next := standstill{at: policy.Later(step.At, s.At.Add(time.Second)), status: report.Rollout(s.Hub.Rollout, step.After, d, step.At)}
 	next.soakFailures = failures
+	next.activity = activity
 	if stands {
 		next.clusters = slices.Clone(step.After.Clusters)
 	}

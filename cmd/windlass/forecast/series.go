@@ -64,6 +64,8 @@ type seriesStep struct {
 	installed map[int]bool
 	// standstills are recorded for a policy that recovers automatically, or whose channel moves.
 	standstills []standstill
+	// awaited means that follow.afterTimeout of a later policy depends on what it is doing, so each change of that is a standstill too.
+	awaited bool
 	// channelMoves are nil until the step is first simulated.
 	channelMoves []simulate.ChannelMove
 }
@@ -160,6 +162,7 @@ func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, p.Spec.Target.Catalog()), After: s.policy(f.After), Inventory: s.inv}
 	series.Followers = observe.Followers(p.Name, s.policies)
 	series.Checks = inNamespaces(s.objects.Checks, p.Namespace) // Without their runs, a suspension that one has caused lasts.
+	series.Stages = observe.Stages{Policies: s.policies, Rollouts: s.rollouts, Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace)}
 	for _, ro := range s.rollouts {
 		if ro.Spec.Policy.Name == p.Name {
 			series.Rollouts = append(series.Rollouts, ro)
@@ -250,12 +253,23 @@ func (s *Series) start(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) error {
 	if ro.IsRollback() { // Its reason is recorded from there.
 		hub.Rollouts = append(hub.Rollouts, ro)
 	}
-	r, err := planned(hub, s.inv, s.now)
-	if err == nil {
-		s.supersede(ro)
-		s.addStep(r)
+	if hasAfterTimeout(p) { // Its caveat depends on the policy that it follows.
+		hub.Policies = s.policies
 	}
-	return err
+	r, err := planned(hub, s.inv, s.now)
+	if err != nil {
+		return err
+	}
+	if hasAfterTimeout(p) && r.Fleet.Caveat != "" {
+		s.note("Rollout " + ro.Name + ": " + r.Fleet.Caveat)
+	}
+	s.supersede(ro)
+	s.addStep(r)
+	return nil
+}
+
+func hasAfterTimeout(p *fleetv1.RolloutPolicy) bool {
+	return p.Spec.Target.Follow != nil && p.Spec.Target.Follow.AfterTimeout != nil
 }
 
 func (s *Series) addStep(r *Rollout) {
@@ -265,6 +279,7 @@ func (s *Series) addStep(r *Rollout) {
 		s.overlapping = nil
 	}
 	step := &seriesStep{Rollout: r, installed: map[int]bool{}}
+	step.awaited = slices.ContainsFunc(s.policies[slices.Index(s.policies, r.Policy)+1:], hasAfterTimeout)
 	s.steps, s.overlapping = append(s.steps, step), append(s.overlapping, step)
 }
 

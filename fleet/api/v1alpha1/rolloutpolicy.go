@@ -78,6 +78,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || self.waves.exists(w, w.name == name)))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.values)`,message="target.values: cannot be set in a policy; list the values in a VersionCatalog, and write, for example, valuesFrom: upstream",fieldPath=".target.values",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.rollback) || self.rollback != 'Images' || has(self.recovery) && self.recovery == 'Automatic'`,message="spec.rollback: Images requires recovery: Automatic; set that, or write, for example, rollback: Never",fieldPath=".rollback"
+// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.follow) || !has(self.target.follow.afterTimeout) || has(self.recovery) && self.recovery == 'Automatic' && !(has(self.canaries) && has(self.canaries.none))`,message="target.follow.afterTimeout: requires recovery: Automatic and canaries, for example canaries: {names: [mgmt-a/shop/eu-1]}; set those, or remove it",fieldPath=".target.follow.afterTimeout"
 type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional

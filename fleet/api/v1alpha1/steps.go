@@ -11,6 +11,8 @@ import (
 )
 
 // Follow takes the versions of a policy from a VersionCatalog.
+//
+// +kubebuilder:validation:XValidation:rule=`!has(self.afterTimeout) || has(self.after)`,message="target.follow.afterTimeout: requires after, for example after: staging",fieldPath=".afterTimeout"
 type Follow struct {
 	// catalog is the name of a VersionCatalog in this namespace.
 	// +required
@@ -22,6 +24,14 @@ type Follow struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="target.follow.after: must be the name of a RolloutPolicy, for example staging"
 	After string `json:"after,omitempty"`
+	// afterTimeout is how long the policy waits for the one in after. If that has neither passed, suspended, failed nor cancelled a
+	// release by then, this policy tries it with its own canaries. Time does not count while that policy is paused or frozen, or lacks
+	// an approval. It requires after, canaries and recovery: Automatic. Default: no limit.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1h') && duration(self) <= duration('8760h')`,message="target.follow.afterTimeout: must be a duration from 1h to 8760h, for example 168h"
+	AfterTimeout *metav1.Duration `json:"afterTimeout,omitempty"`
 	// minAge is the time that must pass after the hub first saw a version, or after the policy in follow.after verified it.
 	// Default: none.
 	// +optional
@@ -115,6 +125,23 @@ type PolicyStep struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
+	// afterClock is set while a release waits for the policy in follow.after, and follow.afterTimeout limits that wait.
+	// +optional
+	AfterClock *AfterClock `json:"afterClock,omitempty"`
+}
+
+// AfterClock measures how long the policy in follow.after has had no result for the releases of a minor version.
+type AfterClock struct {
+	// startedAt is when the wait started.
+	// +required
+	StartedAt metav1.Time `json:"startedAt"`
+	// elapsedSeconds is the time that counted before the current period.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	ElapsedSeconds int64 `json:"elapsedSeconds,omitempty"`
+	// since is the start of the current period. It is absent while time does not count.
+	// +optional
+	Since *metav1.Time `json:"since,omitempty"`
 }
 
 // MaxVerified is the number of verified versions that a policy remembers.

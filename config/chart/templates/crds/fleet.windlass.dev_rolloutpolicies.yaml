@@ -829,6 +829,19 @@ spec:
                         - message: 'target.follow.after: must be the name of a RolloutPolicy,
                             for example staging'
                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      afterTimeout:
+                        description: |-
+                          afterTimeout is how long the policy waits for the one in after. If that has neither passed, suspended, failed nor cancelled a
+                          release by then, this policy tries it with its own canaries. Time does not count while that policy is paused or frozen, or lacks
+                          an approval. It requires after, canaries and recovery: Automatic. Default: no limit.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.afterTimeout: must be a duration
+                            from 1h to 8760h, for example 168h'
+                          rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                            && duration(self) >= duration('1h') && duration(self)
+                            <= duration('8760h')
                       catalog:
                         description: catalog is the name of a VersionCatalog in this
                           namespace.
@@ -878,6 +891,11 @@ spec:
                     - catalog
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                    x-kubernetes-validations:
+                    - fieldPath: .afterTimeout
+                      message: 'target.follow.afterTimeout: requires after, for example
+                        after: staging'
+                      rule: '!has(self.afterTimeout) || has(self.after)'
                   localPath:
                     description: |-
                       localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be
@@ -1609,6 +1627,13 @@ spec:
                 or write, for example, rollback: Never'
               rule: '!has(self.rollback) || self.rollback != ''Images'' || has(self.recovery)
                 && self.recovery == ''Automatic'''
+            - fieldPath: .target.follow.afterTimeout
+              message: 'target.follow.afterTimeout: requires recovery: Automatic and
+                canaries, for example canaries: {names: [mgmt-a/shop/eu-1]}; set those,
+                or remove it'
+              rule: '!has(self.target) || !has(self.target.follow) || !has(self.target.follow.afterTimeout)
+                || has(self.recovery) && self.recovery == ''Automatic'' && !(has(self.canaries)
+                && has(self.canaries.none))'
           status:
             description: status is the observed state.
             properties:
@@ -1894,6 +1919,29 @@ spec:
                   description: PolicyStep is the state of one minor version in a policy
                     with several versions.
                   properties:
+                    afterClock:
+                      description: afterClock is set while a release waits for the
+                        policy in follow.after, and follow.afterTimeout limits that
+                        wait.
+                      properties:
+                        elapsedSeconds:
+                          description: elapsedSeconds is the time that counted before
+                            the current period.
+                          format: int64
+                          minimum: 0
+                          type: integer
+                        since:
+                          description: since is the start of the current period. It
+                            is absent while time does not count.
+                          format: date-time
+                          type: string
+                        startedAt:
+                          description: startedAt is when the wait started.
+                          format: date-time
+                          type: string
+                      required:
+                      - startedAt
+                      type: object
                     behind:
                       description: behind are the clusters that this Rollout leaves
                         behind.

@@ -439,6 +439,19 @@ spec:
                         - message: 'target.follow.after: must be the name of a RolloutPolicy,
                             for example staging'
                           rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                      afterTimeout:
+                        description: |-
+                          afterTimeout is how long the policy waits for the one in after. If that has neither passed, suspended, failed nor cancelled a
+                          release by then, this policy tries it with its own canaries. Time does not count while that policy is paused or frozen, or lacks
+                          an approval. It requires after, canaries and recovery: Automatic. Default: no limit.
+                        maxLength: 32
+                        type: string
+                        x-kubernetes-validations:
+                        - message: 'target.follow.afterTimeout: must be a duration
+                            from 1h to 8760h, for example 168h'
+                          rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                            && duration(self) >= duration('1h') && duration(self)
+                            <= duration('8760h')
                       catalog:
                         description: catalog is the name of a VersionCatalog in this
                           namespace.
@@ -487,6 +500,11 @@ spec:
                     required:
                     - catalog
                     type: object
+                    x-kubernetes-validations:
+                    - fieldPath: .afterTimeout
+                      message: 'target.follow.afterTimeout: requires after, for example
+                        after: staging'
+                      rule: '!has(self.afterTimeout) || has(self.after)'
                   localPath:
                     description: |-
                       localPath is the absolute path of a snap file on each machine. It is installed as root without a signature check, so it must be

@@ -61,7 +61,8 @@ metadata:
 spec:
   target:
     # Each patch of a cluster's minor version, minAge after staging verified it.
-    follow: {catalog: kubernetes, after: staging, minAge: 72h}
+    # If staging has no result for a week, the canaries here try the release.
+    follow: {catalog: kubernetes, after: staging, afterTimeout: 168h, minAge: 72h}
     # Cluster API replaces the machines. Their provider or ClusterClass looks up
     # the image of the version. If there is none, the first cluster fails.
     clusterAPI: {}

@@ -1,0 +1,279 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file implements follow.afterTimeout. Each step has one clock, which runs while a release waits for staging. A newer release
+// does not restart it, or frequent images would never start. Any result of staging does, and so does the start of an unverified release.
+
+// clockInterval is how often a running AfterClock is stored. A restart of the hub loses at most that much of its time.
+const clockInterval = 15 * time.Minute
+
+// AfterClock measures how long the policy in follow.after has had no result for a step. It is zero if no release waits for one.
+type AfterClock struct {
+	StartedAt time.Time
+	Clock     policy.Clock
+}
+
+// Stage is a policy that gets releases before this one.
+type Stage struct {
+	Status    Status
+	CreatedAt time.Time
+	Paused    bool
+	// Freezes are those that cover any of its clusters.
+	Freezes  []policy.Freeze
+	Rollouts []*Record
+	// Excluded are the versions that its catalog blocks or has withdrawn.
+	Excluded []string
+}
+
+// waitingRelease is a candidate about which staging has no result.
+type waitingRelease struct {
+	*plan.Release
+
+	publishedAt time.Time
+}
+
+// hasAfterTimeout is false for a policy that could not try a release safely.
+func (s *State) hasAfterTimeout() bool {
+	return s.Settings.AfterTimeout > 0 && len(s.Stages) > 0 && s.Policy.Recovers && s.Settings.HasCanaries
+}
+
+// applyAfterTimeout sets the timeouts of the releases of a step. It returns its clock, and when a Freeze next starts or stops that.
+func (s *State) applyAfterTimeout(step *Step, now time.Time) (clock AfterClock, recheck time.Time) {
+	if !s.hasAfterTimeout() {
+		return clock, recheck
+	}
+	s.continueUnverified(step)
+	waiting := s.waitingReleases(step)
+	if len(waiting) == 0 {
+		return clock, recheck
+	}
+	timeout, held := s.Settings.AfterTimeout, s.whyClockStops(step.Minor, now)
+	clock = s.currentClock(step.Minor, now)
+	clock.Clock = advance(clock.Clock, held == "" && clock.Clock.At(now) < timeout, now.Truncate(time.Second))
+	expiry := cmp.Or(clock.Clock.Since, now).Add(timeout - clock.Clock.Elapsed)
+	if held == "" && !now.Before(expiry) {
+		held = s.whyResultIsDue(step.Minor)
+	}
+	for _, r := range s.firstToTimeOut(waiting, policy.Later(expiry, now)) {
+		r.TimeoutHeld = held
+		if held == "" {
+			r.TimeoutAt = expiry
+		}
+	}
+	return clock, s.nextFreezeChange(now)
+}
+
+// advance starts or stops a clock, and moves the time of a long period to Elapsed.
+func advance(c policy.Clock, runs bool, now time.Time) policy.Clock {
+	if now.Sub(c.Since) >= clockInterval {
+		c = c.Run(false, now)
+	}
+	return c.Run(runs, now)
+}
+
+// currentClock returns the stored clock of a step without the time in which no hub has run, or a new one.
+func (s *State) currentClock(minor int, now time.Time) AfterClock {
+	var stored AfterClock
+	if i := slices.IndexFunc(s.Status.Steps, func(step StepStatus) bool { return step.Minor == minor }); i >= 0 {
+		stored = s.Status.Steps[i].AfterClock
+	}
+	if stored.StartedAt.IsZero() || s.lastRestart(minor).After(stored.StartedAt) {
+		return AfterClock{StartedAt: now.Truncate(time.Second)}
+	}
+	if !stored.Clock.Since.IsZero() {
+		stored.Clock.Since = policy.Later(stored.Clock.Since, s.RunningSince.Truncate(time.Second))
+	}
+	return stored
+}
+
+// lastRestart returns when staging last had a result for a minor version, or this policy last started a release without one.
+func (s *State) lastRestart(minor int) time.Time {
+	staging := s.Stages[0]
+	last := staging.CreatedAt
+	for _, v := range staging.Status.Verified {
+		if MinorNumber(v.Version) == minor {
+			last = policy.Later(last, v.At)
+		}
+	}
+	for _, x := range staging.Status.Suspensions {
+		if v, _, _ := strings.Cut(x.Artifact, " with "); MinorNumber(v) == minor {
+			last = policy.Later(last, x.Since)
+		}
+	}
+	for _, r := range staging.Rollouts {
+		if MinorNumber(r.Version) == minor && r.Phase == policy.PhaseCancelled {
+			last = policy.Later(last, r.EndedAt)
+		}
+	}
+	for _, r := range s.Rollouts {
+		isRelease := !r.Behind && !r.Restart && !r.Finishes && !r.isRollback()
+		if MinorNumber(r.Version) == minor && isRelease && !isAmong(staging.Status.Verified, r.Target) {
+			last = policy.Later(last, r.CreatedAt)
+		}
+	}
+	return last
+}
+
+// waitingReleases returns the candidates that wait only for staging, the newest first. It omits those before a release with a result,
+// since staging has skipped them.
+func (s *State) waitingReleases(step *Step) (all []waitingRelease) {
+	for i := range step.Releases {
+		r := &step.Releases[i]
+		isNew := step.Last.Version == "" || r.NewValues || version.CompareReleases(r.Version, step.Last.Version) > 0
+		if !isNew || r.Blocked || r.Missing != "" || r.Ahead && !s.Policy.Following.OnlyNewest {
+			continue
+		}
+		t := s.targetOf(r)
+		if r.Restored || !r.Verified.IsZero() || s.isOpposed(t) || !s.inputFor(t).HasWork() {
+			break
+		}
+		all = append(all, waitingRelease{r, policy.Later(r.FirstSeen, r.ValuesSince)})
+	}
+	return all
+}
+
+// firstToTimeOut returns the newest release that has waited for the whole timeout at a time. If all such were replaced, their oldest
+// successor takes their place. A channel leaves no choice.
+func (s *State) firstToTimeOut(waiting []waitingRelease, at time.Time) []waitingRelease {
+	if s.Policy.Following.OnlyNewest {
+		return waiting
+	}
+	age := max(s.Settings.AfterTimeout, s.Policy.Following.MinAge)
+	if i := slices.IndexFunc(waiting, func(r waitingRelease) bool { return at.Sub(r.publishedAt) >= age }); i >= 0 {
+		return waiting[i : i+1]
+	}
+	return waiting[len(waiting)-1:]
+}
+
+// continueUnverified lets clusters finish a version that the policy has started without verification.
+func (s *State) continueUnverified(step *Step) {
+	for _, u := range step.Unfinished {
+		for i := range u.Releases {
+			t := s.targetOf(&u.Releases[i])
+			if r := s.rolloutOf(t); r != nil && !s.isOpposed(t) {
+				u.Releases[i].TimeoutAt = r.CreatedAt
+			}
+		}
+	}
+}
+
+// rolloutOf returns a rollout of a release, or nil.
+func (s *State) rolloutOf(t Target) *Record {
+	if i := slices.IndexFunc(s.Rollouts, func(r *Record) bool { return !r.isRollback() && r.Target.Name() == t.Name() }); i >= 0 {
+		return s.Rollouts[i]
+	}
+	return nil
+}
+
+func (s *State) targetOf(r *plan.Release) Target {
+	current := s.Target(r.Version)
+	if r.Retained == "" {
+		return current
+	}
+	retained := s.retained(current)
+	if i := indexOfValues(retained, r.Retained); i >= 0 {
+		return retained[i].Target
+	}
+	return current
+}
+
+func (s *State) isOpposed(t Target) bool {
+	return slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.opposes(t) })
+}
+
+// opposes reports whether the policy has suspended, failed, cancelled or blocked any part of a release.
+func (stage *Stage) opposes(t Target) bool {
+	stopped := func(a policy.ArtifactState) bool {
+		return (a.Evidence == policy.EvidenceFailed || a.Cancelled) && t.has(a.Name)
+	}
+	stoppedRollout := func(r *Record) bool { // The ledger forgets both with the next release.
+		cancelled := r.wasCancelled() && r.Version == t.Version && t.CoveredBy(r.Target.Fingerprint)
+		return !r.isRollback() && (cancelled || slices.ContainsFunc(r.Artifacts, stopped))
+	}
+	cancelledStep := func(step StepStatus) bool { // Its Rollout may have been deleted.
+		return step.Phase == policy.PhaseCancelled && step.Version == t.Version && t.CoveredBy(step.Values)
+	}
+	status := &stage.Status
+	return slices.ContainsFunc(status.Suspensions, func(x Suspension) bool { return t.has(x.Artifact) }) ||
+		slices.ContainsFunc(status.Evidence, func(e Entry) bool { return e.Stopped() && t.has(e.Artifact) }) ||
+		slices.ContainsFunc(stage.Rollouts, stoppedRollout) || slices.ContainsFunc(status.Steps, cancelledStep) ||
+		slices.ContainsFunc(stage.Excluded, func(v string) bool { return matches(v, t.Version) }) || isAmong(status.Unverified, t)
+}
+
+// whyClockStops describes how a user has stopped an earlier policy; empty if none has.
+func (s *State) whyClockStops(minor int, now time.Time) string {
+	applies := func(f policy.Freeze) bool { return !now.Before(f.From) && (f.Until.IsZero() || now.Before(f.Until)) }
+	for i := range s.Stages {
+		stage := &s.Stages[i]
+		if stage.Paused {
+			return "policy " + stage.Status.Name + " is paused"
+		}
+		if k := slices.IndexFunc(stage.Freezes, applies); k >= 0 {
+			return "Freeze " + stage.Freezes[k].Name + " applies to policy " + stage.Status.Name
+		}
+		for _, r := range stage.Rollouts {
+			awaited := MinorNumber(r.Version) == minor || stage.awaitsOtherStep(minor)
+			if r.Running && awaited && policy.ReasonIs(r.Reason, policy.HoldsRollout) {
+				return fmt.Sprintf("rollout %s is stopped (%s)", r.Name, r.Reason)
+			}
+		}
+	}
+	return ""
+}
+
+func (stage *Stage) awaitsOtherStep(minor int) bool {
+	return slices.ContainsFunc(stage.Status.Steps, func(step StepStatus) bool {
+		return step.Minor == minor && step.Outcome.Reason == policy.ReasonWaitingForStep
+	})
+}
+
+// whyResultIsDue describes an earlier policy that is upgrading a cluster or soaking; empty if none is.
+func (s *State) whyResultIsDue(minor int) string {
+	for i := range s.Stages {
+		for _, r := range s.Stages[i].Rollouts {
+			upgrades := r.Active > 0 && r.Reason != policy.ReasonMemberUnreachable
+			tries := upgrades || policy.ReasonIs(r.Reason, policy.InSoak)
+			if r.Running && r.isWorking() && MinorNumber(r.Version) == minor && tries {
+				return "rollout " + r.Name + " is upgrading a cluster or soaking"
+			}
+		}
+	}
+	return ""
+}
+
+func (s *State) nextFreezeChange(now time.Time) (next time.Time) {
+	for i := range s.Stages {
+		for _, f := range s.Stages[i].Freezes {
+			for _, at := range []time.Time{f.From, f.Until} {
+				if at.After(now) {
+					next = policy.Earlier(next, at)
+				}
+			}
+		}
+	}
+	return next
+}
+
+// timeoutCaveat is the Caveat of a release that staging has not verified.
+func (s *State) timeoutCaveat(t Target) string {
+	if s.Settings.AfterTimeout == 0 || isAmong(s.After.Verified, t) || isAmong(s.Status.Verified, t) {
+		return ""
+	}
+	return fmt.Sprintf("policy %s has not verified %s within follow.afterTimeout (%s), so the canaries of this policy try it first",
+		s.After.Name, t.Version, text.Duration(s.Settings.AfterTimeout))
+}
