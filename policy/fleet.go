@@ -222,6 +222,8 @@ type Cluster struct {
 	Changed bool
 	// Failures counts its failures in the policy's earlier rollouts since its last success.
 	Failures int
+	// NoWitness means that it has a fault that no release has caused, so it goes first only if no other cluster can.
+	NoWitness bool
 	// LocalFailureSince is the time of its first local failure since a machine was last upgraded, or zero.
 	LocalFailureSince time.Time
 	// Intent is the intent that the hub last wrote. An empty value means Wait.
@@ -273,6 +275,8 @@ type Cluster struct {
 	HealthSince time.Time
 	// Removed means that the cluster has left the inventory, so its health stays unknown.
 	Removed bool
+	// PausedSince is set while the Cluster is paused. Otherwise UnpausedAt is when its last pause ended, if that is known.
+	PausedSince, UnpausedAt time.Time
 	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.
 	Checks []Check
 	// Rival is set if a rollout of higher priority will upgrade this cluster first.

@@ -57,6 +57,7 @@ func settingsOf(p *fleetv1.RolloutPolicy) release.Settings {
 	s.RollsBack = p.Spec.Rollback == fleetv1.RollbackImages || s.RollsBackPatches
 	s.Soak = value(p.Spec.Canaries.SoakDuration).Duration
 	s.Dismissals = strings.Fields(p.Annotations[fleetv1.UnrelatedFaultsAnnotation])
+	s.AfterTimeout = value(value(t.Follow).AfterTimeout).Duration
 	s.Accepted = strings.Fields(p.Annotations[fleetv1.AcceptUnverifiedAnnotation])
 	return s
 }
@@ -81,6 +82,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 		step := &stored.Steps[i]
 		s.Steps = append(s.Steps, release.StepStatus{
 			Minor: release.MinorNumber(step.Minor), Rollout: step.Rollout, Version: step.Version, Values: step.Values, Phase: policy.Phase(step.Phase),
+			Outcome: release.Outcome{Reason: step.Reason}, AfterClock: afterClockOf(step.AfterClock),
 		})
 	}
 	for _, x := range stored.Suspensions {

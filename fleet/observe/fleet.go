@@ -140,6 +140,9 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves, channel)
+	for i := range f.Clusters {
+		f.Clusters[i].NoWitness = state.IsNoWitness(f.Clusters[i].Path, f.Clusters[i].Artifact)
+	}
 	b.addChecks(&f)
 	f.ChannelKnownUntil = channel.KnownUntil
 	f.Caveat = h.caveat(state, record.Target)
@@ -311,6 +314,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
+		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
 		list = append(list, c)
 	}

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -43,12 +44,18 @@ type PolicyReconciler struct {
 	SnapFolders protocol.SnapFolders
 	// Events records Kubernetes events. It may be nil.
 	Events events.EventRecorder
+	// HubNamespace is the hub's own namespace: its Freezes apply to every namespace. It may be empty.
+	HubNamespace string
 
 	compiled observe.Calendars
+	// runningSince is the time of the first reconcile.
+	runningSince time.Time
+	started      sync.Once
 }
 
 // Reconcile creates the next Rollout of a policy, and reports on the policy.
 func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	r.started.Do(func() { r.runningSince = r.Clock.Now() })
 	p := &fleetv1.RolloutPolicy{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, p); err != nil || !p.DeletionTimestamp.IsZero() {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
@@ -67,7 +74,7 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 func (r *PolicyReconciler) decide(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
 	s, err := readSeries(ctx, r.Hub, p)
 	if err == nil {
-		err = readFollowers(ctx, r.Hub, &s)
+		err = cmp.Or(readFollowers(ctx, r.Hub, &s), r.readStages(ctx, &s))
 	}
 	if err != nil {
 		return reconcile.Result{}, err

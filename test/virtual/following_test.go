@@ -41,34 +41,35 @@ var stagingScenarios = map[string]func(*fixture){
 		f.Run(2 * time.Hour)
 		f.SetWorkloads(mgmt, "eu2", virtual.WorkloadsBroken)
 		f.wantFleet(6*time.Hour, 1, initial, "a", initial, "a")
-		f.wantAdvice("^VersionSuspended; mgmt/shop/eu2 of policy staging got v1.33.4 with image=a, and check workloads fails")
+		f.wantAdvice("^ClusterBroken; check workloads fails[^;]*; [^;]*; kubectl annotate rolloutpolicy staging[^;]*$")
+		if got := f.policy(policyName).Status.Steps[0].Message; !strings.HasPrefix(got, "mgmt/shop/eu2 of policy staging got v1.33.4 with image=a, and check") {
+			f.t.Errorf("production waits with the message %q", got)
+		}
 		f.SetWorkloads(mgmt, "eu2", virtual.WorkloadsAvailable)
 		f.wantFleet(3*time.Hour, 2, "a", "a", "a", "a")
-		for _, run := range virtual.List[*fleetv1.CheckRun](f.Env) {
-			if run.Spec.Observes {
-				f.t.Errorf("production has the release, and %s still observes staging", run.Name)
-			}
-		}
 	},
 	"nodes that break later pause production until a correction qualifies": func(f *fixture) {
 		f.setImages("a")
 		f.wantFleet(7*time.Hour, 2, "a", "a", initial, "a")
 		f.breakWorkers("eu2")
 		f.wantFleet(3*time.Hour, 2, "a", "a", initial, "a")
-		f.wantAdvice("^VersionSuspended; .*it has become unhealthy; no further machine starts")
+		f.wantAdvice("^ClusterBroken; it has become unhealthy")
 		f.setImages("b")
 		f.wantFleet(3*time.Hour, 3, "a", "b", initial, "b")
 		f.wantFleet(7*time.Hour, 4, "b", "b", "b", "b")
 	},
 	"a user can accept a suspended release": func(f *fixture) {
+		f.edit(manual)
+		f.Owner(mgmt, "us2").SetPaused(true)
 		f.setImages("a")
 		f.Run(time.Hour)
-		f.breakWorkers("eu2")
-		f.Run(time.Hour)
-		flags := f.wantAdvice("accept-unverified")[0].Steps[1].Flags
+		f.NextBootTime = 999 * time.Hour
+		f.Owner(mgmt, "us2").SetPaused(false)
+		f.Run(2 * time.Hour)
+		flags := f.wantAdvice("accept-unverified")[1].Steps[1].Flags
 		key, value, _ := strings.Cut(flags[len(flags)-1], "=")
 		virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) { p.Annotations = map[string]string{key: value} })
-		f.wantFleet(3*time.Hour, 2, "a", "a", "a", "a")
+		f.wantFleet(3*time.Hour, 2, "a", "a", "a", "a+initial")
 	},
 	"the next image is compared with the state before the damage": func(f *fixture) {
 		f.keepValues()

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -61,6 +62,8 @@ type seenUpgrade struct {
 	imagesBefore  []string
 	versionBefore string
 	undone        bool
+	// noWitness means that it has a fault of its own, so that it does not go first even if the policy has it as a canary.
+	noWitness bool
 	// replacesOneMachine means that it is a rollback of a cluster with a single broken machine.
 	replacesOneMachine bool
 	// interrupted means that a local failure has deferred it. podsUnread means that this was a drain without workload access.
@@ -74,6 +77,9 @@ type seenUpgrade struct {
 	inProgress, upgradedElsewhere bool
 	// deferredAt is when it was first deferred.
 	admittedAt, deferredAt, succeededAt, failedAt time.Time
+	// pausedAt is set while its Cluster is paused, and deletedAt once that is gone. wasLost means that an earlier pause has lasted a day.
+	pausedAt, deletedAt time.Time
+	wasLost             bool
 }
 
 // checkKey identifies the runs of a check. upgrade is empty if it needs no cluster.
@@ -139,6 +145,9 @@ func (h *history) observe(before, after client.Object) {
 		if u := h.upgrade(before.GetUID()); u != nil {
 			u.inProgress = false
 		}
+		h.observeDeletion(before)
+	case *unstructured.Unstructured:
+		h.observePause(o)
 	case *fleetv1.RolloutPolicy:
 		h.observePolicy(o)
 	case *fleetv1.Rollout:
@@ -229,6 +238,7 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 			u.architectures = append(u.architectures, cmp.Or(h.env.nodes[node].Architecture, AMD64))
 		}
 	}
+	u.noWitness = !cu.Spec.Canary && h.mayHaveOwnFault(u)
 	u.wave = u.ownWave()
 	u.artifact = u.artifactOf(ro.Spec.Target)
 	// A plan can change until it is committed.

@@ -5,6 +5,7 @@ package virtual
 
 import (
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -140,4 +141,14 @@ func (c clusterView) restoresInGit(name, value string) bool {
 	had := func(commit GitCommit) bool { return valuesIn(commit.files[path])[name] == value }
 	ro := c.claimedRollout()
 	return ro != nil && ro.Spec.Rollback != nil && slices.ContainsFunc(c.env.Git.History(path), had)
+}
+
+// mayHaveOwnFault reports whether a rollback has not healed a cluster, or a user has declared its fault unrelated.
+func (h *history) mayHaveOwnFault(u *seenUpgrade) bool {
+	inVain := func(earlier *seenUpgrade) bool { return h.isRollback(earlier) && h.hasFailed(earlier) }
+	return slices.ContainsFunc(h.earlierChanges(u), inVain) || h.isDeclaredUnrelated(u)
+}
+
+func (h *history) isDeclaredUnrelated(u *seenUpgrade) bool {
+	return strings.Contains(h.policies[u.policy].Annotations["fleet.windlass.dev/unrelated-faults"], u.path()+"@")
 }

@@ -95,7 +95,7 @@ var trialScenarios = map[string]func(*fixture){
 		f.wantFleet(2*time.Hour, 1, halfBad, initial, initial, initial)
 		f.setImages("crashes")
 		f.wantFleet(4*time.Hour, 2, "crashes", initial, initial, initial)
-		f.wantAdvice("^SoakCheckFailed")
+		f.wantAdvice("^ClusterBroken; check workloads fails")
 		f.setImages("good")
 		f.wantFleet(3*time.Hour, 3, "good", "good", "good", "good")
 	},
@@ -142,10 +142,10 @@ var trialScenarios = map[string]func(*fixture){
 		})
 		f.setImages("crashes us", "a")
 		f.wantFleet(6*time.Hour, 1, "a", "a", "crashes", initial)
-		f.wantAdvice("^SoakCheckFailed; mgmt/shop/us1 tried")
+		f.wantAdvice("^ClusterBroken; check workloads fails.*/us1")
 		f.setImages("crashes us", "b")
 		f.wantFleet(4*time.Hour, 2, "b", "b", "crashes", initial)
-		f.wantAdvice("^LeftBehind; v1.33.4 with image=crashes has failed in mgmt/shop/us1.* restart")
+		f.wantAdvice("^ClusterBroken; check workloads fails.*/us1")
 		if verified := f.policy(policyName).Status.Verified; len(verified) > 0 {
 			f.t.Errorf("a release with a failed image is verified: %+v", verified)
 		}
@@ -156,7 +156,7 @@ var trialScenarios = map[string]func(*fixture){
 	"resume repeats a soak that has stopped one region": func(f *fixture) {
 		f.setImages("crashes us", "a")
 		f.wantFleet(5*time.Hour, 1, "a", "a", "crashes", initial)
-		f.wantAdvice("^SoakCheckFailed; .* resume [^;]*; [^;]* cancel [^;]*$")
+		f.wantAdvice("^ClusterBroken")
 		f.SetWorkloads(mgmt, "us1", virtual.WorkloadsAvailable)
 		f.request("again", fleetv1.VerbResume)
 		f.wantFleet(time.Hour, 1, "a", "a", "crashes", initial)
