@@ -26,8 +26,11 @@ func Unauthorized() Fault { return Fault{code: http.StatusUnauthorized, text: er
 // Internal is an error inside k8sd: 500 with text.
 func Internal(text string) Fault { return Fault{code: http.StatusInternalServerError, text: text} }
 
-// SnapFailed is the response when the snap command fails. It does not include the cause.
+// SnapFailed is the response when the snap command fails, as during an outage of the store. It does not include the cause.
 func SnapFailed() Fault { return Internal(errSnapCommand) }
+
+// SnapConflict is the response while another change of the snap is running.
+func SnapConflict() Fault { return Internal(errSnapConflict) }
 
 // Reset resets the connection.
 func Reset() Fault { return Fault{reset: true} }

@@ -195,7 +195,10 @@ func (s *Simulator) startChange(n *node, target string) (string, Step) {
 
 func (s *Simulator) decide(n *node, target string) (string, Step) {
 	next, released := s.released[target]
-	if !released || n.busy() {
+	if n.busy() {
+		return "", Refused(SnapConflict())
+	}
+	if !released {
 		return "", Refused(SnapFailed())
 	}
 	step := s.defaultStep

@@ -202,7 +202,8 @@ func TestRepliesAreThoseOfK8sd(t *testing.T) {
 		},
 		"a second refresh beside a running one": {
 			given: func(w *fixture) { w.script(k8sd.Doing()); w.mustCall(refreshPath, toClassic) },
-			path:  refreshPath, token: token, body: toClassic, want: snapFailed,
+			path:  refreshPath, token: token, body: toClassic,
+			want: reply{500, failure("500", "failed to refresh snap: failed to refresh snap: exit status 10")},
 		},
 		"a channel whose snap the node has already": {
 			given: func(w *fixture) { w.Release(classic, before) },

@@ -19,6 +19,7 @@ const (
 	errManyTargets  = "invalid refresh options: only one of localPath, channel or revision can be specified"
 	errNoTarget     = "invalid refresh options: empty snap refresh target"
 	errSnapCommand  = "failed to refresh snap: failed to refresh snap: exit status 1"
+	errSnapConflict = "failed to refresh snap: failed to refresh snap: exit status 10"
 )
 
 type envelope struct {

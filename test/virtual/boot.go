@@ -86,7 +86,10 @@ func (g *group) scriptVersion() string {
 func (g *group) boot() Image {
 	if g.infrastructure() == nil {
 		template := g.env.Object(g.cluster.server, templateKind.Kind, g.template())
-		return Image{Kubelet: text(template, "spec", "kubelet"), NeverBoots: flag(template, "spec", "neverBoots"), NeverReady: flag(template, "spec", "neverReady")}
+		return Image{
+			Kubelet: text(template, "spec", "kubelet"), NoInstance: flag(template, "spec", "noInstance"),
+			NeverBoots: flag(template, "spec", "neverBoots"), NeverReady: flag(template, "spec", "neverReady"),
+		}
 	}
 	t := g.env.machineTemplate(g.cluster.server, g.template())
 	corrupt := t.checksum != "" && t.value(t.checksum) != ChecksumOf(t.value(t.image))

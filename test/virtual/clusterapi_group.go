@@ -180,13 +180,15 @@ func (g *group) addMachine(created time.Time) string {
 	if g.object.GetKind() == K0s {
 		n.kubelet = g.version() // it stands for k0s itself, which is downloaded
 	}
-	if !image.NeverBoots {
-		n.bootedAt = created.Add(e.BootTime)
-		if e.NextBootTime > 0 && slices.ContainsFunc(g.machines, g.outdated) {
-			n.bootedAt, e.NextBootTime = created.Add(e.NextBootTime), 0
-		}
+	n.worker = !g.isControlPlane()
+	n.awaitsQuota = e.hasFault(g.cluster, QuotaExceeded) && !image.NoInstance
+	spec := fields{
+		"clusterName": g.cluster.name, "group": g.object.GetName(), "version": g.version(), "infrastructureRef": fields{"name": g.template()},
 	}
-	g.installSnap(&n)
+	if !n.awaitsQuota && !image.NoInstance {
+		spec["providerID"] = g.providerID(name)
+		g.startInstance(&n, image, created)
+	}
 	e.nodes[name] = n
 	labels := map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.DeploymentNameLabel: g.object.GetName()}
 	if g.isControlPlane() {
@@ -195,9 +197,7 @@ func (g *group) addMachine(created time.Time) string {
 	if g.isMachinePool() {
 		labels = map[string]string{capi.ClusterNameLabel: g.cluster.name, capi.PoolNameLabel: g.object.GetName()}
 	}
-	m := object(Kinds.Machine.GroupVersion().WithKind(g.machineKind()), name, labels, fields{
-		"clusterName": g.cluster.name, "group": g.object.GetName(), "version": g.version(), "infrastructureRef": fields{"name": g.template()},
-	})
+	m := object(Kinds.Machine.GroupVersion().WithKind(g.machineKind()), name, labels, spec)
 	m.SetCreationTimestamp(metav1.NewTime(created))
 	m.SetFinalizers([]string{"machine.cluster.x-k8s.io"})
 	e.create(g.cluster.server, m)
@@ -205,18 +205,31 @@ func (g *group) addMachine(created time.Time) string {
 	return name
 }
 
+// startInstance boots a node.
+func (g *group) startInstance(n *Node, image Image, at time.Time) {
+	if e := g.env; !image.NeverBoots {
+		n.bootedAt = at.Add(e.BootTime)
+		if e.NextBootTime > 0 && slices.ContainsFunc(g.machines, g.outdated) {
+			n.bootedAt, e.NextBootTime = at.Add(e.NextBootTime), 0
+		}
+	}
+	g.installSnap(n)
+}
+
 // reconcileMachines reports the state of nodes and removes drained machines. It returns when that changes next.
 func (g *group) reconcileMachines() (next time.Time) {
 	e, now := g.env, g.env.Clock.Now()
 	for _, m := range g.machines {
+		g.provision(m)
 		node := e.nodes[m.GetName()]
-		if deleting(m) && node.DisruptionBudget == "" {
-			drained := m.GetDeletionTimestamp().Add(cmp.Or(node.DrainTime, e.DrainTime))
-			if !now.Before(drained) {
+		if deleting(m) {
+			switch drained := g.drainedAt(m); {
+			case now.Before(drained):
+				next = earlier(next, drained)
+			case !drained.IsZero() && e.deletionFault(g.cluster) == "":
 				e.RemoveObject(g.cluster.server, m.GetKind(), m.GetName())
 				continue
 			}
-			next = earlier(next, drained)
 		}
 		if at := node.nextChange(now.Add(-e.StatusLag), e.RestartTime); !at.IsZero() {
 			next = earlier(next, at.Add(e.StatusLag))
@@ -258,14 +271,7 @@ func (g *group) machineStatus(m *unstructured.Unstructured) fields {
 		conditions = append(conditions, condition("EtcdMemberHealthy", true, "", ""))
 	}
 	if deleting(m) {
-		message := "Drain not completed yet (started at " + text(m, "metadata", "deletionTimestamp") + "):\n* Pod default/web: "
-		if budget := g.env.nodes[m.GetName()].DisruptionBudget; budget != "" {
-			message += "cannot evict pod as it would violate the pod's disruption budget. The disruption budget " + budget +
-				" needs 1 healthy pods and has 1 currently"
-		} else {
-			message += "deletionTimestamp set, but still not removed from the Node"
-		}
-		conditions = append(conditions, condition("Deleting", true, "DrainingNode", message))
+		conditions = append(conditions, g.deletingCondition(m))
 	}
 	status["conditions"] = conditions
 	return status

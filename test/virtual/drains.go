@@ -5,6 +5,7 @@ package virtual
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -39,7 +40,7 @@ type drainer struct{ env *Env }
 
 // Drain implements machine.Drainer.
 func (d drainer) Drain(_ context.Context, node k8sd.Node, _ string) ([]machine.Pod, error) {
-	if budget := d.env.nodes[node.NodeName].DisruptionBudget; budget != "" {
+	if budget := d.env.budgetOf(node.NodeName); budget != "" {
 		return []machine.Pod{{Name: "default/web", Reason: "the disruption budget " + budget + " allows no eviction"}}, nil
 	}
 	return nil, nil
@@ -67,4 +68,18 @@ func podsOn(nodes []corev1.Node, state Workloads) (all []corev1.Pod) {
 		all = append(all, pod)
 	}
 	return all
+}
+
+// unreadyPod returns the Pod of the fault UnreadyPod.
+func (e *Env) unreadyPod(cluster key, nodes []corev1.Node) []corev1.Pod {
+	if !e.hasFault(cluster, UnreadyPod) || len(nodes) == 0 {
+		return nil
+	}
+	newest := slices.MaxFunc(nodes, func(a, b corev1.Node) int { return e.nodes[a.Name].bootedAt.Compare(e.nodes[b.Name].bootedAt) }).Name
+	return []corev1.Pod{{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: "shop", Name: "legacy-" + newest, OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "legacy", Controller: new(true)}},
+		},
+		Spec: corev1.PodSpec{NodeName: newest},
+	}}
 }

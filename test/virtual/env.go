@@ -102,6 +102,7 @@ type Env struct {
 	incarnations    map[key]int
 	members         map[string]ManagementCluster
 	denials         map[string]Denial
+	faults          map[clusterFault]bool
 	nodes           map[string]Node
 	repeats         map[string]repeat
 	responses       map[string]response
@@ -136,7 +137,7 @@ func New(t T, now time.Time) *Env {
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},
 		repeats: map[string]repeat{}, responses: map[string]response{}, storages: map[string]*fakeapi.Storage{}, denials: map[string]Denial{},
-		infrastructures: map[string]*Infrastructure{}, images: map[string]Image{},
+		infrastructures: map[string]*Infrastructure{}, images: map[string]Image{}, faults: map[clusterFault]bool{},
 		snapClusters: map[string]*Snap{}, snaps: snapStore{channels: map[channelKey]string{}}, upgradeTimers: map[key]upgradeTimer{},
 	}
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
@@ -154,6 +155,7 @@ func (e *Env) Fork(t T) *Env {
 	c.members, c.nodes, c.repeats = maps.Clone(e.members), maps.Clone(e.nodes), maps.Clone(e.repeats)
 	c.responses, c.denials, c.Git = maps.Clone(e.responses), maps.Clone(e.denials), e.Git.fork()
 	c.infrastructures = maps.Clone(e.infrastructures)
+	c.faults = maps.Clone(e.faults)
 	c.layouts = e.layouts
 	c.images = maps.Clone(e.images)
 	c.snapClusters = maps.Clone(e.snapClusters)

@@ -119,7 +119,9 @@ func (e *Env) probe(name string) {
 
 // Image describes a node image.
 type Image struct {
-	// NeverBoots means that its machines get no Node.
+	// NoInstance means that its machines get no instance, as if it did not exist.
+	NoInstance bool
+	// NeverBoots means that its machines get an instance, but no Node.
 	NeverBoots bool
 	// NeverReady means that their Nodes stay NotReady, while etcd and the API server work.
 	NeverReady bool
@@ -133,6 +135,9 @@ type Image struct {
 func (e *Env) AddImage(managementCluster, name string, image Image) {
 	e.PublishImage(name, image)
 	template := object(templateKind, name, nil, fields{"neverBoots": image.NeverBoots, "neverReady": image.NeverReady, "kubelet": image.Kubelet})
+	if image.NoInstance {
+		template.Object["spec"].(fields)["noInstance"] = true
+	}
 	template.Object["realImage"] = name
 	e.create(managementCluster, template)
 	e.create(managementCluster, object(classKind, name, nil, fields{"broken": image.BrokenClass}))

@@ -14,30 +14,28 @@ func (h *history) observeDeferral(u *seenUpgrade) {
 	if h.policyOf(u).Recovery != fleetv1.RecoveryAutomatic {
 		return
 	}
-	budget := func(n Node) bool { return n.DisruptionBudget != "" || n.DrainTime > 0 }
-	store := func(n Node) bool {
-		inOutage := len(n.changes) > 0 && n.changes[len(n.changes)-1].storeDown
-		return inOutage || n.Error == StoreUnreachable
-	}
+	budget := func(name string) bool { return h.env.budgetOf(name) != "" || h.env.nodes[name].DrainTime > 0 }
+	untouched := func(name string) bool { return h.env.nodes[name].untouched }
+	cluster := key{u.server, "Cluster", ClusterNamespace, u.cluster}
 	switch {
 	case u.interrupted:
-	case h.env.denials[u.server].Code != 0, h.hasNode(u, store):
+	case h.env.denials[u.server].Code != 0, h.hasNode(u, untouched):
 		u.interrupted = true
-	case h.hasNode(u, budget):
+	case h.hasNode(u, budget), h.env.deletionFault(cluster) != "":
 		u.interrupted = h.isDrainLocal(u)
 	}
 }
 
-func (h *history) hasNode(u *seenUpgrade, is func(Node) bool) bool {
+func (h *history) hasNode(u *seenUpgrade, is func(name string) bool) bool {
 	for name, n := range h.env.nodes {
-		if n.cluster.server == u.server && n.cluster.name == u.cluster && is(n) && h.env.Object(u.server, "Machine", name) != nil {
+		if n.cluster.server == u.server && n.cluster.name == u.cluster && is(name) && h.env.Object(u.server, "Machine", name) != nil {
 			return true
 		}
 	}
 	return false
 }
 
-// isDrainLocal reports whether the Pods of a cluster with a blocked drain are ready, or it is the first whose Pods may not be read.
+// isDrainLocal reports whether the Pods of a cluster with a blocked deletion are ready, or it is the first whose Pods may not be read.
 func (h *history) isDrainLocal(u *seenUpgrade) bool {
 	if !u.changed {
 		return true

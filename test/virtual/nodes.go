@@ -7,7 +7,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
+	"net/http"
 	"slices"
 	"strconv"
 	"time"
@@ -41,8 +43,19 @@ const (
 	NeverAnswers
 )
 
-// StoreUnreachable is the Node.Error of a node that cannot reach the snap store.
-const StoreUnreachable = `cannot refresh "k8s": unable to contact snap store`
+// StoreUnreachable is the Node.Error of a change that could not download the snap.
+const StoreUnreachable = "cannot perform the following tasks:\n" +
+	`- Download snap "k8s" (4002) from channel "1.33-classic/stable" (received an unexpected http response code (503))`
+
+// The exit statuses of the snap command. k8sd reports nothing else about its failure.
+const snapFailed, snapConflict = 1, 10
+
+func snapError(status int) error {
+	text := fmt.Sprintf("failed to refresh snap: failed to refresh snap: exit status %d", status)
+	return &k8sd.Error{
+		Class: k8sd.Rejected, Code: http.StatusInternalServerError, Text: text, Err: fmt.Errorf("HTTP request failed with status code: 500 (%s)", text),
+	}
+}
 
 // k8sdTimeout is how long the provider and the engine wait for a response of k8sd.
 const k8sdTimeout = time.Minute
@@ -88,6 +101,10 @@ type Node struct {
 	// copied are the annotations that its Machine has from the template.
 	copied map[string]string
 
+	// untouched means that its last refresh has created no change, or one that fails in the download.
+	untouched           bool
+	worker, awaitsQuota bool
+
 	cluster  key
 	template string
 	// bootedAt is zero if it never boots.
@@ -113,7 +130,8 @@ type snapChange struct {
 	endsAt          time.Time
 	outcome         Outcome
 	revision        snapRevision
-	storeDown       bool
+	// inDownload means that it fails before anything is installed.
+	inDownload bool
 }
 
 func (c snapChange) fails() bool { return c.outcome == Fails || c.outcome == FailsAtOnce }
@@ -204,9 +222,10 @@ func (e *Env) refresh(name, target, attempt string) response {
 			outcome = n.Outcomes[min(len(n.Requests), len(n.Outcomes))-1]
 		}
 		c := e.newChange(*n, target, outcome)
+		r.err = e.refusal(*n, c, state)
+		n.untouched = r.err != nil || c.inDownload
 		switch {
-		case c.outcome == Refused, state.Refreshing, c.version == "":
-			r.err = &k8sd.Error{Class: k8sd.Rejected, Err: errors.New("the snap command failed")}
+		case r.err != nil:
 			return
 		case c.changesNothing(state):
 			n.track(target)
@@ -229,6 +248,17 @@ func (e *Env) refresh(name, target, attempt string) response {
 	return r
 }
 
+// refusal returns the error of a snap command that creates no change. snapd asks the store first.
+func (e *Env) refusal(n Node, c snapChange, state NodeState) error {
+	switch {
+	case state.Refreshing, e.hasFault(n.cluster, SnapConflict):
+		return snapError(snapConflict)
+	case c.outcome == Refused, c.version == "", e.storeIsDown(n.cluster):
+		return snapError(snapFailed)
+	}
+	return nil
+}
+
 func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
 	n := e.nodes[name]
 	i, _ := strconv.Atoi(id)
@@ -239,7 +269,7 @@ func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
 		return k8sd.Status{}, nil
 	case e.Clock.Now().Before(n.changes[i-1].endsAt):
 		return k8sd.Status{Status: "Doing"}, nil
-	case n.changes[i-1].storeDown:
+	case n.changes[i-1].inDownload:
 		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: StoreUnreachable}, nil
 	case n.changes[i-1].fails():
 		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: cmp.Or(n.Error, "no space left on device")}, nil
@@ -272,7 +302,9 @@ func (c k8sdClient) Refresh(ctx context.Context, m capi.Machine, t protocol.Targ
 // Status implements machine.Refresher.
 func (c k8sdClient) Status(_ context.Context, m capi.Machine, id string) (k8sd.Status, error) {
 	c.BeforeCall()
-	return c.env.refreshStatus(m.Name, id)
+	status, err := c.env.refreshStatus(m.Name, id)
+	status.ErrorMessage = k8sd.Reason(status.ErrorMessage)
+	return status, err
 }
 
 // TakeBack implements machine.Refresher. k8sd cannot stop a refresh.

@@ -58,6 +58,28 @@ func (o Owner) Upgrade(version string) error {
 	return nil
 }
 
+// SaveManifest returns a function that applies the current versions, templates, class and variables again, as kubectl apply of an old
+// manifest does. Its error is that of Cluster API's webhook.
+func (o Owner) SaveManifest() (apply func() error) {
+	if o.hasClass() {
+		topology, _, _ := unstructured.NestedMap(o.object().Object, "spec", "topology")
+		delete(topology, "workers")
+		return func() error { return o.patchTopology(topology) }
+	}
+	saved := map[string]*group{}
+	for _, g := range o.env.groupsOf(o.cluster) {
+		saved[g.object.GetName()] = g
+	}
+	return func() error {
+		for _, g := range o.env.groupsOf(o.cluster) {
+			if old := saved[g.object.GetName()]; old != nil {
+				g.setSpec(old.version(), old.template())
+			}
+		}
+		return nil
+	}
+}
+
 // SetPaused sets spec.paused of the Cluster.
 func (o Owner) SetPaused(paused bool) {
 	o.env.SetField(o.cluster.server, "Cluster", o.cluster.name, paused, "spec", "paused")

@@ -118,7 +118,7 @@ func (g *group) installSnap(n *Node) {
 	switch {
 	case e.objects.get(g.cluster) == nil: // It is one of the first nodes.
 		n.installed = e.snaps.revision(e.NewestSnap(g.version()).Revisions[n.Architecture])
-	case n.installed.number == "", e.snaps.down:
+	case n.installed.number == "", e.storeIsDown(g.cluster):
 		n.bootedAt = time.Time{}
 	case g.isControlPlane():
 		n.joinsAt = n.bootedAt

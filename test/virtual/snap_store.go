@@ -143,7 +143,7 @@ func (e *Env) BreakSnap(r SnapRelease, flaw SnapFlaw) {
 	}
 }
 
-// SetSnapStoreDown starts or ends an outage. During it the hub gets status 503, refreshes fail, and new machines get no Node.
+// SetSnapStoreDown starts or ends an outage. During it the hub gets status 503, and all clusters have the fault StoreDown.
 func (e *Env) SetSnapStoreDown(down bool) { e.snaps.down = down }
 
 // ServeSnapStore serves the info API of the store until the test ends, and returns the URL for a VersionCatalog.

@@ -16,13 +16,16 @@ const AutoRefreshInterval = 6 * time.Hour
 // newChange returns the change that a refresh of a node would start. Its version is empty if the target does not exist.
 func (e *Env) newChange(n Node, target string, outcome Outcome) snapChange {
 	c := snapChange{target: target, version: e.Releases[target], endsAt: e.Clock.Now().Add(e.RefreshTime), outcome: outcome}
+	if e.hasFault(n.cluster, DownloadFails) {
+		c.outcome = Fails
+	}
+	c.inDownload = e.hasFault(n.cluster, DownloadFails) || c.fails() && n.Error == StoreUnreachable
 	if !n.hasSnap() {
 		return c
 	}
 	c.revision = e.snaps.resolve(target, n.Architecture)
 	c.version = c.revision.version
-	c.storeDown = e.snaps.down
-	if c.storeDown || c.revision.flaw == RefreshFails {
+	if c.revision.flaw == RefreshFails {
 		c.outcome = Fails
 	}
 	return c
@@ -31,7 +34,7 @@ func (e *Env) newChange(n Node, target string, outcome Outcome) snapChange {
 // changesNothing reports whether snapd has nothing to do. It installs a revision again, even if that is the current one.
 func (c snapChange) changesNothing(state NodeState) bool {
 	switch {
-	case strings.HasPrefix(c.target, "revision="), c.storeDown:
+	case strings.HasPrefix(c.target, "revision="):
 		return false
 	case state.Revision != "":
 		return state.Revision == c.revision.number
@@ -55,7 +58,7 @@ func (e *Env) RefreshByHand(name, target string) {
 	if c.version == "" {
 		e.t.Fatalf("node %s cannot install %s", name, target)
 	}
-	if !c.changesNothing(e.NodeState(name)) {
+	if !c.changesNothing(e.NodeState(name)) && !e.storeIsDown(e.nodes[name].cluster) {
 		e.EditNode(name, func(n *Node) { n.changes = append(slices.Clip(n.changes), c) })
 	}
 }

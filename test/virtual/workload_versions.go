@@ -101,6 +101,7 @@ func (e *Env) connect(p *Process, managementCluster, name string) (*upgrade.Chec
 			nodes.items = append(nodes.items, *reported)
 		}
 	}
+	nodes.otherPods = e.unreadyPod(cluster, nodes.items)
 	return &upgrade.CheckedCluster{Client: nodes, Version: func(context.Context) (string, error) { return apiServer, nil }, Close: func() {}}, nil
 }
 
@@ -110,13 +111,14 @@ type nodeLister struct {
 
 	items     []corev1.Node
 	workloads Workloads
+	otherPods []corev1.Pod
 }
 
 // List implements client.Reader.
 func (l nodeLister) List(ctx context.Context, into client.ObjectList, opts ...client.ListOption) error {
 	switch list := into.(type) {
 	case *corev1.PodList:
-		list.Items = podsOn(l.items, l.workloads)
+		list.Items = append(podsOn(l.items, l.workloads), l.otherPods...)
 	case *corev1.NodeList:
 		list.Items = l.items
 	case *metav1.PartialObjectMetadataList:
