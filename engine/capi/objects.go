@@ -244,6 +244,8 @@ type Machine struct {
 	EtcdMember, EtcdPod Status
 	// Deletion is the message of the Deleting condition, which explains why the deletion has not finished.
 	Deletion string
+	// DeletedAt is its deletionTimestamp, or zero.
+	DeletedAt time.Time
 	// DrainingSince is zero unless Cluster API is draining its Node. DrainTimeout is how long that may take; zero means no limit.
 	DrainingSince time.Time
 	DrainTimeout  time.Duration
@@ -349,6 +351,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		EtcdMember:     o.condition("EtcdMemberHealthy"),
 		EtcdPod:        o.condition("EtcdPodHealthy"),
 		Deletion:       o.deletion(meta.Deleting),
+		DeletedAt:      parseTime(o.text("metadata", "deletionTimestamp")),
 		DrainingSince:  o.drainingSince(),
 		DrainTimeout:   o.drainTimeout(),
 		Problem:        o.machineProblem(),

@@ -5,6 +5,7 @@ package capi_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -96,7 +97,7 @@ func TestParseMachine(t *testing.T) {
 				Annotations: map[string]string{capi.PausedAnnotation: ""}, Deleting: true, Paused: true,
 			},
 			Cluster: "eu-1", ControlPlane: true, Version: "v1.33.4", KubeletVersion: "v1.33.9", Architecture: "arm64",
-			ProviderID: "x://1", OSImage: "Ubuntu",
+			ProviderID: "x://1", OSImage: "Ubuntu", DeletedAt: time.Date(2026, 11, 30, 2, 0, 0, 0, time.UTC),
 			NodeName: "node-1", Phase: "Running", NodeReady: capi.True, NodeHealthy: capi.False, HealthCheck: capi.Unknown,
 		}},
 		"v1beta1 keeps today's conditions beside the old ones": {machineV1beta1, capi.Machine{

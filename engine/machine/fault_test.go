@@ -26,8 +26,9 @@ func TestNothingHappensAfterTheLastAttemptHasFailed(t *testing.T) {
 		refuses(k8sd.Rejected, "first"), refuses(k8sd.Rejected, "second"), refuses(k8sd.Rejected, "third"),
 	}
 	w.settle(24 * time.Hour)
-	same(t, "events", []string{failure + "first", failure + "second", failure + "third"}, w.NewEvents())
-	same(t, "k8sd's last word is kept", "third", w.attempt().LastError)
+	const refused = "the refresh did not start: "
+	same(t, "events", []string{failure + refused + "first", failure + refused + "second", failure + refused + "third"}, w.NewEvents())
+	same(t, "k8sd's last word is kept", refused+"third", w.attempt().LastError)
 	same(t, "quarantined", true, w.attempt().Quarantined)
 	version := w.machine().GetResourceVersion()
 	for range 50 { // extra reconciles

@@ -127,8 +127,9 @@ func TestAChangeThatIsDoneAfterItsDeadlineIsNotTakenForSuccessWithoutTheVersion(
 }
 
 func TestRefreshToTheInstalledTargetHasADefinedResult(t *testing.T) {
-	const text = `HTTP request failed with status code: 500 (exit status 1)`
-	refused := []func() (string, error){refuses(k8sd.Rejected, text)}
+	const response = `HTTP request failed with status code: 500 (exit status 1)`
+	const text = "the refresh did not start: " + response
+	refused := []func() (string, error){refuses(k8sd.Rejected, response)}
 	for name, c := range map[string]struct {
 		refreshes []func() (string, error)
 		version   string

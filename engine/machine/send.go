@@ -5,7 +5,9 @@ package machine
 
 import (
 	"cmp"
+	"errors"
 	"maps"
+	"net/http"
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/k8sd"
@@ -68,12 +70,20 @@ func (o Observation) noChangeStarted(now time.Time, err error) (s Step) {
 		s = o.postpone(now, err.Error())
 		s.Unstarted = true
 	} else {
-		s = o.fail(now, err.Error())
+		s = o.fail(now, o.rejection(err))
 	}
 	if o.Installed == nil && !o.throughProviders() {
 		s.Patch[protocol.InstalledKey] = nil // the empty record that send has written
 	}
 	return s
+}
+
+// rejection describes a request that k8sd has answered with an error. It answers 500 if the snap command has failed.
+func (o Observation) rejection(err error) string {
+	if e, is := errors.AsType[*k8sd.Error](err); is && e.Code == http.StatusInternalServerError {
+		return protocol.SnapCommandFailed(o.Attempt.Target, o.NodeName, cmp.Or(e.Text, err.Error()))
+	}
+	return protocol.NotStarted + ": " + err.Error()
 }
 
 // recoverAttempt handles an attempt that was recorded, and whose change was not.

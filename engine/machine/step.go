@@ -69,12 +69,24 @@ func (o Observation) finish() Step {
 func (o Observation) fail(now time.Time, why string) Step {
 	a := o.Attempt
 	a.Quarantined, a.NotBegun = why != "" && a.Count >= o.plan().MaxAttempts, 0
+	unchanged := protocol.Attempt{LastError: why}.Progress() != protocol.MayHaveInstalled
+	if unchanged && a.Count > 1 && mayHaveInstalled(a) {
+		why = "after an attempt that may have changed the node: " + why
+	}
 	return o.failed(now, a, why, member.Patch{})
+}
+
+// mayHaveInstalled reports whether an attempt has failed without certainly leaving the node unchanged. Later errors must not hide that.
+func mayHaveInstalled(a protocol.Attempt) bool {
+	return a.LastError != "" && a.Progress() == protocol.MayHaveInstalled
 }
 
 // postpone records why a refresh could not be started. It is retried after a backoff, and does not count as an attempt.
 func (o Observation) postpone(now time.Time, why string) Step {
 	o.Attempt.NotBegun++
+	if o.Attempt.Count > 0 && !mayHaveInstalled(o.Attempt) {
+		why = protocol.NotStarted + ": " + why
+	}
 	return o.failed(now, o.Attempt, why, member.Patch{})
 }
 

@@ -93,7 +93,7 @@ func TestFailedAttemptsAreReportedAndBounded(t *testing.T) {
 	}{
 		"a refresh that k8sd rejects": {
 			refreshes: []func() (string, error){refuses(k8sd.Rejected, "HTTP request failed with status code: 401 (invalid token)")},
-			posts:     3, lastError: "HTTP request failed with status code: 401 (invalid token)",
+			posts:     3, lastError: "the refresh did not start: HTTP request failed with status code: 401 (invalid token)",
 			end: "{to,status=failed,last-failed}",
 		},
 		"a change that is undone": {

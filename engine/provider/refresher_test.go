@@ -165,7 +165,7 @@ func TestIgnoredRequestIsRevokedAndTheReleaseRestored(t *testing.T) {
 	same(t, "asked", true, providerKeys.Read(w.machine().GetAnnotations()).HasTo)
 	w.advance(time.Minute, 0)
 	same(t, "their marks", protocol.Marks{Release: before}, providerKeys.Read(w.machine().GetAnnotations()))
-	same(t, "what is said", "the Canonical Kubernetes providers did not start a refresh within 2m", w.attempt().LastError)
+	same(t, "what is said", notStarted, w.attempt().LastError)
 }
 
 func TestARestoredReleaseIsCorrectedIfTheRefreshTakesEffectAfterAll(t *testing.T) {
@@ -283,7 +283,7 @@ func TestRequestStopsWaitingOnceAnotherRefreshHasStarted(t *testing.T) {
 		w.away = true
 		w.advance(10*time.Minute, 0)
 		same(t, "quarantined", true, w.attempt().Quarantined)
-		same(t, "what is said", "the Canonical Kubernetes providers did not start a refresh within 2m", w.attempt().LastError)
+		same(t, "what is said", "after an attempt that may have changed the node: "+notStarted, w.attempt().LastError)
 	}
 }
 
@@ -414,3 +414,7 @@ func TestTheLateResultOfADuplicateRequestIsNoForeignUpgrade(t *testing.T) {
 	w.annotate(map[string]string{providerKeys.ChangeID: "7"})
 	same(t, "foreign with a change", true, protocol.Foreign(w.machine().GetAnnotations()))
 }
+
+const notStarted = "the refresh did not start. Likely causes: the snap store is unreachable or rate limited, it lacks the revision or " +
+	`channel, or a k8s command or another snap change is running. To see the cause, run "sudo snap refresh k8s --amend ` +
+	`--channel=1.34-classic/stable" on node node-0 (no change of snapd was reported within 2m)`

@@ -4,7 +4,6 @@
 package provider
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -41,7 +40,7 @@ func status(m capi.Machine, a protocol.Attempt, now time.Time) k8sd.Status {
 	case marks.LastFailed != "", marks.Status == protocol.StatusFailed, started: // an unknown status is a failure too
 		return failedStatus("")
 	}
-	return statusNotStarted(m, plan, waited)
+	return statusNotStarted(m, a.Target, plan, waited)
 }
 
 // versionCounts reports whether a new kubelet version can only be the result of a change that was started for this target.
@@ -72,7 +71,7 @@ func statusWithoutRequest(m capi.Machine, a protocol.Attempt, p protocol.Plan) k
 
 // statusNotStarted returns the status of a refresh without a change ID: either the providers have not started it, or there
 // was nothing to do.
-func statusNotStarted(m capi.Machine, p protocol.Plan, waited time.Duration) k8sd.Status {
+func statusNotStarted(m capi.Machine, target string, p protocol.Plan, waited time.Duration) k8sd.Status {
 	nothing := providerKeys.Read(m.Annotations).HasChangeID
 	limit := startTimeout
 	if protocol.ParseRequest(m.Annotations[protocol.RequestKey]).Again {
@@ -86,7 +85,7 @@ func statusNotStarted(m capi.Machine, p protocol.Plan, waited time.Duration) k8s
 	case nothing:
 		return failedStatus("no update was available, and the node runs " + m.KubeletVersion + " instead of " + p.ExpectedVersion)
 	}
-	return failedStatus(fmt.Sprintf("the Canonical Kubernetes providers did not start a refresh within %s", text.Duration(limit)))
+	return failedStatus(protocol.SnapCommandFailed(target, m.NodeName, "no change of snapd was reported within "+text.Duration(limit)))
 }
 
 func failedStatus(why string) k8sd.Status {
