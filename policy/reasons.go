@@ -331,8 +331,16 @@ var (
 		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`", AgainstArtifact)
 	ReasonDrainBlocked = declare(OfUpgrade, "DrainBlocked", ByEvent,
 		"Deferred: a node cannot be drained, although the new nodes work", event("unblocked"), Local, ReleasesSlot, Covered)
+	ReasonDeletionBlocked = declare(OfUpgrade, "DeletionBlocked", ByEvent,
+		"Deferred: the deletion of a machine waits for volumes, a hook, or its infrastructure or bootstrap object, although the new nodes work",
+		event("unblocked"), Local, ReleasesSlot, Covered)
+	ReasonRefreshNotStarted = declare(OfUpgrade, "RefreshNotStarted", AtInstant,
+		"Deferred: snapd has [created no change](engine.md#attempts), as during an outage of the snap store; UNTIL is the next attempt",
+		event("next try"), Local, ReleasesSlot)
 	ReasonStoreUnreachable = declare(OfUpgrade, "StoreUnreachable", AtInstant,
-		"Deferred: a node cannot reach the snap store; UNTIL is the next attempt", event("next try"), Local, ReleasesSlot)
+		"Deferred: a node cannot download the snap; UNTIL is the next attempt", event("next try"), Local, ReleasesSlot)
+	ReasonWriteReverted = declare(OfUpgrade, "WriteReverted", ByPerson,
+		"Deferred: another client has reverted the version or the image; `windlass retry` writes it again", Local, ReleasesSlot)
 	ReasonWriteDenied = declare(OfUpgrade, "WriteDenied", AtInstant,
 		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error",
 		event("next try"), Local, ReleasesSlot)

@@ -18,6 +18,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -37,7 +38,7 @@ var (
 func retry(s subject) []Step {
 	when := "fix the cause, then retry"
 	if slices.ContainsFunc(s.clusters, func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.Reason == policy.ReasonChangedByOther && cu.Status.Commit != nil && cu.Status.Commit.RevertedAt != nil
+		return report.IsReverted(&cu.Status) && cu.Status.Commit != nil && cu.Status.Commit.RevertedAt != nil
 	}) {
 		when = "check with the author of the change, then retry, which overwrites the marked values in Git"
 	}

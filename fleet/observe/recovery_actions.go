@@ -54,7 +54,7 @@ func (h Hub) DueRetry() *fleetv1.RolloutAction {
 		state, r := h.release(h.inventory())
 		upgrades := ByName(OwnUpgrades(h))
 		for _, u := range state.TimedOut(r) {
-			if cu := upgrades[u.Name]; u.Settled && h.isHealthy(cu) {
+			if cu := upgrades[u.Name]; u.Settled && cu.Status.JoinedLate && h.isHealthy(cu) {
 				return retryOf(cu)
 			}
 		}

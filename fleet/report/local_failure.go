@@ -26,6 +26,11 @@ func IsDeferredLocally(s *fleetv1.ClusterUpgradeStatus) bool {
 	return s.Phase == fleetv1.UpgradeDeferred && policy.IsLocalFailure(s.Reason)
 }
 
+// IsReverted reports whether an upgrade has stopped because another client has reverted its writes.
+func IsReverted(s *fleetv1.ClusterUpgradeStatus) bool {
+	return s.Reason == policy.ReasonChangedByOther || LocalFailure(s.LocalFailure).Reason == policy.ReasonWriteReverted
+}
+
 // setLocalFailure keeps a local failure until a later attempt has upgraded a machine.
 func setLocalFailure(s *fleetv1.ClusterUpgradeStatus, f *cluster.LocalFailure) {
 	s.LocalFailure = nil

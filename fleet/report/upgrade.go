@@ -81,6 +81,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 		s.StartedAt == nil || step.Starts
 	setWorkTime(&s, step.WorkAllowed, restart, at)
 	setLocalFailure(&s, step.LocalFailure)
+	s.NoInstance = step.NoInstance && (step.Phase == policy.Failed || s.LastProgressAt.Equal(cu.Status.LastProgressAt))
 	countWindows(cu, &s, changes.started, at)
 	setOutsideWindow(cu, &s, in.Seen, changes.ended, at)
 	reportLateMachines(cu, &s, in, at)

@@ -19,7 +19,7 @@ import (
 func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	was := *cu.Status.DeepCopy()
 	switch {
-	case was.Reason == policy.ReasonChangedByOther: // The operator has seen that change, and wants it overwritten.
+	case IsReverted(&was): // The operator has seen that change, and wants it overwritten.
 		write.Record(&was, write.Reset, now)
 		was.Commit = nil
 	case was.Commit == nil:
@@ -28,7 +28,7 @@ func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 	s := fleetv1.ClusterUpgradeStatus{
 		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "retried: " + cu.Spec.Action,
 		Retries: cu.Spec.Retries, Starts: was.Starts, Owners: was.Owners, Windows: was.Windows,
-		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions, Commit: was.Commit,
+		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions, Commit: was.Commit, UnreadyBefore: was.UnreadyBefore,
 	}
 	return statusAfterAction(cu, s, now)
 }

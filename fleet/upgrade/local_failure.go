@@ -19,7 +19,7 @@ import (
 )
 
 // addRecovery adds the facts that tell a local failure from one of the release.
-func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot) error {
+func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout) error {
 	cu, o := s.Object, &s.Observation
 	p := &fleetv1.RolloutPolicy{}
 	key := client.ObjectKey{Namespace: cu.Namespace, Name: cu.Labels[hubobserve.PolicyLabel]}
@@ -28,7 +28,8 @@ func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot) error 
 	}
 	o.Recovery.Automatic = p.RecoversAutomatically()
 	s.podsChecked = o.NeedsNewPods(r.Clock.Now())
-	if !s.podsChecked && !s.mayInheritFailure() {
+	inheritsAny, inheritsRevert := s.mayInheritFailure()
+	if !s.podsChecked && !inheritsAny && !inheritsRevert {
 		return nil
 	}
 	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, cu.Namespace)
@@ -36,28 +37,31 @@ func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot) error 
 		return err
 	}
 	if !s.podsChecked {
-		o.Recovery.Last = inheritedFailure(cu, upgrades)
+		if failure := inheritedFailure(cu, ro, upgrades); inheritsAny || failure.Reason == policy.ReasonWriteReverted {
+			o.Recovery.Last = failure
+		}
 		return nil
 	}
 	o.Recovery.OtherPodsUnread = slices.ContainsFunc(upgrades, func(other *fleetv1.ClusterUpgrade) bool {
 		return other.Spec.Rollout == cu.Spec.Rollout && other.UID != cu.UID && report.LocalFailure(other.Status.LocalFailure).PodsUnread
 	})
-	o.NewPods, err = r.newPods(ctx, s)
+	o.NewPods, err = r.pods().newPods(ctx, s, lastUndamaged(cu, upgrades).Status.UnreadyBefore)
 	return err
 }
 
-// mayInheritFailure spares the clusters without any sign of an earlier failure a search through all upgrades.
-func (s *clusterSnapshot) mayInheritFailure() bool {
+// mayInheritFailure spares the clusters without any sign of an earlier failure a search through all upgrades. A revert leaves no sign,
+// so it is searched for when the cluster is about to start.
+func (s *clusterSnapshot) mayInheritFailure() (anyFailure, revert bool) {
 	cu, o := s.Object, &s.Observation
 	if !o.Recovery.Automatic || cu.Status.LocalFailure != nil || cu.Spec.Retries > 0 || cluster.Started(o.Owners) {
-		return false
+		return false, false
 	}
-	return cu.Spec.Repair || o.Drain.Machine != "" || cu.Status.FailedRequest != nil
+	removes := o.Drain.Machine != "" || o.Deletion.Message != ""
+	return cu.Spec.Repair || removes || cu.Status.FailedRequest != nil, o.Intent == policy.Run && o.StartedAt.IsZero()
 }
 
-// inheritedFailure returns the local failure with which the previous upgrade of a cluster has ended. If its Pods were unread and
-// its artifact has failed elsewhere, the new release may be the fix.
-func inheritedFailure(cu *fleetv1.ClusterUpgrade, upgrades []*fleetv1.ClusterUpgrade) cluster.LocalFailure {
+// previousUpgrade returns the last earlier upgrade for which the cluster was eligible, or an empty one.
+func previousUpgrade(cu *fleetv1.ClusterUpgrade, upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
 	previous := &fleetv1.ClusterUpgrade{}
 	for _, other := range upgrades {
 		earlier := other.Spec.WorkloadCluster == cu.Spec.WorkloadCluster && other.CreationTimestamp.Before(&cu.CreationTimestamp)
@@ -65,7 +69,26 @@ func inheritedFailure(cu *fleetv1.ClusterUpgrade, upgrades []*fleetv1.ClusterUpg
 			previous = other
 		}
 	}
+	return previous
+}
+
+// lastUndamaged returns the last upgrade of a cluster that is no repair. Later ones may have found Pods that a release has broken.
+func lastUndamaged(cu *fleetv1.ClusterUpgrade, upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
+	for cu.Spec.Repair {
+		cu = previousUpgrade(cu, upgrades)
+	}
+	return cu
+}
+
+// inheritedFailure returns the local failure with which the previous upgrade of a cluster has ended. If its Pods were unread and
+// its artifact has failed elsewhere, the new release may be the fix. A revert ends with another artifact or a user's restart.
+func inheritedFailure(cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) cluster.LocalFailure {
+	previous := previousUpgrade(cu, upgrades)
 	failure := report.LocalFailure(previous.Status.LocalFailure)
+	repeats := previous.Spec.Artifact == cu.Spec.Artifact && ro.Spec.Action == ""
+	if failure.Reason == policy.ReasonWriteReverted && !repeats {
+		return cluster.LocalFailure{}
+	}
 	if failure.PodsUnread && slices.ContainsFunc(upgrades, func(other *fleetv1.ClusterUpgrade) bool {
 		return other.Spec.Rollout == previous.Spec.Rollout && other.Spec.Artifact == previous.Spec.Artifact && other.Status.Phase == fleetv1.UpgradeFailed
 	}) {

@@ -49,6 +49,8 @@ type clusterSnapshot struct {
 	overdue bool
 	// podsChecked means that the observation has everything to find the cause of a blocked drain.
 	podsChecked bool
+	// unreadyBefore is the value of status.unreadyBefore.
+	unreadyBefore []fleetv1.WorkloadPods
 }
 
 // holdOf converts the reason why the rollout holds a cluster.
@@ -124,6 +126,7 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) c
 		Claimed:          cu.Status.Claimed,
 		FailedRequest:    report.FailedRequest(cu.Status.FailedRequest),
 		Recovery:         cluster.Recovery{Last: report.LocalFailure(cu.Status.LocalFailure)},
+		NoInstance:       cu.Status.NoInstance,
 		Rewrites:         int(cu.Status.Rewrites),
 		WaveOpen:         reach.WaveOpen,
 		Deferral: cluster.Deferral{

@@ -124,8 +124,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 // step reads, decides, reports and acts, in this order: a crash in between is visible, and the step is repeated.
 func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	cu := known.newest(stored)
-	if wait, err := untilRetry(ctx, r.Hub, cu); wait > 0 || err != nil {
-		return reconcile.Result{RequeueAfter: wait}, err
+	awaitsRetry, err := hasRetryLeft(ctx, r.Hub, cu)
+	if err != nil {
+		return reconcile.Result{}, err
 	}
 	s, err := r.readMember(ctx, cu)
 	if errors.Is(err, errBusy) {
@@ -137,10 +138,13 @@ func (r *Reconciler) step(ctx context.Context, stored *fleetv1.ClusterUpgrade, k
 	if s.reach.Connecting {
 		return reconcile.Result{RequeueAfter: connectDelay}, nil
 	}
+	if awaitsRetry {
+		return r.statusWriter(known).reportLateMachine(ctx, stored, s)
+	}
 	if pending := s.migrations(r.Clock.Now()); len(pending) > 0 {
 		return migrate(ctx, s.Writer, pending)
 	}
-	if errors.Is(r.addWorkloadEvidence(ctx, s), errBusy) {
+	if errors.Is(r.addWorkloadEvidence(ctx, s), errBusy) || errors.Is(r.pods().addUnreadyBefore(ctx, s), errBusy) {
 		return reconcile.Result{RequeueAfter: retryDelay}, nil
 	}
 	return r.act(ctx, s, stored, known)
@@ -163,6 +167,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 		return reconcile.Result{RequeueAfter: wait}, nil
 	}
 	status := report.Upgrade(cu, l, now)
+	status.UnreadyBefore = s.unreadyBefore
 	status.FailedTemplates = s.failedTemplates(l.Step)
 	status.WorkloadCommand = s.workloadCommand(l.Step)
 	later := known.delay(stored.Status, status, r.uncachedStore.count(), now)
@@ -292,7 +297,7 @@ func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleet
 	if err := s.markAbandoned(ctx, r.Hub); err != nil {
 		return nil, err
 	}
-	if err := r.addRecovery(ctx, s); err != nil {
+	if err := r.addRecovery(ctx, s, ro); err != nil {
 		return nil, err
 	}
 	s.expireBypass(r.Clock.Now())

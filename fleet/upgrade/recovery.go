@@ -5,25 +5,58 @@ package upgrade
 
 import (
 	"context"
-	"time"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// untilRetry returns how long a failed upgrade is left alone because the hub retries it once it is healthy; 0 if it is not. Without
-// that retry, a late machine would make the cluster count as upgraded by another client.
-func untilRetry(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade) (time.Duration, error) {
+// hasRetryLeft reports whether the hub retries a failed upgrade once its late machine has joined. Without that retry, the machine would
+// make the cluster count as upgraded by another client.
+func hasRetryLeft(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade) (bool, error) {
 	if !mayRecover(cu) {
-		return 0, nil
+		return false, nil
 	}
 	p := &fleetv1.RolloutPolicy{}
 	err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Labels[hubobserve.PolicyLabel]}, p)
-	if err != nil || !hubobserve.HasRetryLeft(p, cu) {
-		return 0, client.IgnoreNotFound(err)
+	return err == nil && hubobserve.HasRetryLeft(p, cu), client.IgnoreNotFound(err)
+}
+
+// reportLateMachine writes only status.joinedLate. The rest of the status keeps the state at the failure.
+func (w statusWriter) reportLateMachine(ctx context.Context, stored *fleetv1.ClusterUpgrade, s *clusterSnapshot) (reconcile.Result, error) {
+	status := s.Object.Status
+	status.FailedRequest = nil
+	if s.reach.Ready {
+		status.JoinedLate = hasJoined(&status, s.Observation.Owners)
 	}
-	return ratelimit.MaxRequeue, nil // An edit of the policy causes no event.
+	return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, w.write(ctx, stored, status) // An edit of the policy causes no event.
+}
+
+// hasJoined reports whether a machine with the target has joined since a failure, or the failure has left none to wait for. A cluster
+// can also become healthy because its stuck machine was deleted or its spec was reverted.
+func hasJoined(failed *fleetv1.ClusterUpgradeStatus, groups []cluster.Owner) bool {
+	started, awaited := false, false
+	for _, g := range groups {
+		i := slices.IndexFunc(failed.Owners, func(p fleetv1.OwnerProgress) bool { return p.Kind == g.Kind && p.Name == g.Name })
+		if i < 0 || g.Gone {
+			continue
+		}
+		before, verified := failed.Owners[i], min(g.Verified(), g.Replicas)
+		if verified > int(before.Done) {
+			return true
+		}
+		stuck := func(m fleetv1.MachineProgress) bool {
+			return m.Owner == g.Name && m.Release == g.Target && m.EndedAt == nil
+		}
+		if before.GrantedAt != nil && g.Replicas > 0 {
+			started = true
+			awaited = awaited || verified == 0 || slices.ContainsFunc(failed.Machines, stuck)
+		}
+	}
+	return started && !awaited
 }

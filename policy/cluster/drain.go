@@ -19,6 +19,24 @@ type Drain struct {
 	Since, EndsAt time.Time
 }
 
+// Deletion is the oldest deletion of a machine that waits for something else than its drain. The zero value means that there is none.
+type Deletion struct {
+	// Message names the Machine and what it waits for.
+	Message string
+	Since   time.Time
+}
+
+// removal returns why an old machine is still there; the zero value if none is being removed.
+func (o *Observation) removal() policy.Waiting {
+	switch {
+	case o.Drain.Machine != "":
+		return policy.Waiting{Reason: policy.ReasonDrainBlocked, Message: o.Drain.Message}
+	case o.Deletion.Message != "":
+		return policy.Waiting{Reason: policy.ReasonDeletionBlocked, Message: o.Deletion.Message}
+	}
+	return policy.Waiting{}
+}
+
 // awaitsDrain reports whether the upgrade waits for a drain that its node group still allows. That time counts toward no deadline.
 func (s *clusterSnapshot) awaitsDrain() bool {
 	return s.now.Before(s.Drain.EndsAt) && s.newNodesWork()
@@ -50,7 +68,7 @@ func (o *Observation) NeedsNewPods(now time.Time) bool {
 		return o.Recovery.Automatic && m.Cause == policy.ReasonDrainBlocked
 	}
 	switch {
-	case o.Drain.Machine == "", o.Intent != policy.Run:
+	case o.removal().Reason == "", o.Intent != policy.Run:
 		return false
 	case now.Before(o.Drain.EndsAt):
 		return max(now.Sub(o.Drain.Since), o.Worked.At(now)) >= o.ProgressDeadline

@@ -33,7 +33,7 @@ type LocalFailure struct {
 	Reason, Message string
 	Since, LastAt   time.Time
 	Count           int
-	// PodsUnread means that a blocked drain was taken as local without Observation.NewPods.
+	// PodsUnread means that a blocked drain or deletion was taken as local without Observation.NewPods.
 	PodsUnread bool
 }
 
@@ -69,6 +69,9 @@ func (s *clusterSnapshot) failOrDefer() (Step, bool) {
 	if s.attemptFailedLocally() {
 		return s.deferLocally(), true
 	}
+	if !s.started && s.staysReverted() {
+		return Step{}, false // The failure is stored already.
+	}
 	step, failed := s.failure()
 	if next := s.localCause(step); next.Reason != "" {
 		next.LastAt = policy.Later(s.now.Truncate(time.Second), s.StartedAt.Add(time.Second))
@@ -86,7 +89,9 @@ func (s *clusterSnapshot) failOrDefer() (Step, bool) {
 	return s.cleanUp(step, step), true
 }
 
-// localCause returns the local cause of a failure, which may be the zero Step. Any unknown cause counts against the artifact.
+// localCause returns the local failure that a failure, which may be the zero Step, amounts to. A failure is local if nothing was
+// installed, if the new machines work and an old one cannot be removed, or if another client has interfered. Any other counts against
+// the artifact.
 func (s *clusterSnapshot) localCause(failure Step) LocalFailure {
 	if !s.Recovery.Automatic {
 		return LocalFailure{}
@@ -94,35 +99,51 @@ func (s *clusterSnapshot) localCause(failure Step) LocalFailure {
 	switch failure.Reason {
 	case "":
 		return s.deniedWrite(deferBlockedAfter)
-	case policy.ReasonProgressDeadlineExceeded:
-		if s.Drain.Machine != "" {
-			return s.blockedDrain(s.Drain.Message)
-		}
-		return s.deniedWrite(0)
+	case policy.ReasonChangedByOther:
+		return LocalFailure{Reason: policy.ReasonWriteReverted, Message: failure.Message}
 	case policy.ReasonMachineQuarantined:
-		return s.machineCause(failure.Message)
+		m, _ := s.planned.quarantined()
+		return s.nothingInstalled(m, failure.Message)
+	case policy.ReasonProgressDeadlineExceeded:
+		if removal := s.removal(); removal.Reason != "" {
+			return s.blockedRemoval(removal)
+		}
+		return cmp.Or(s.deniedWrite(0), s.neverRefreshed())
 	}
 	return LocalFailure{}
 }
 
-func (s *clusterSnapshot) machineCause(message string) LocalFailure {
-	if _, unknown := s.planned.findInRequestedGroups(func(m Machine) bool { return m.LastError != "" && m.Cause == "" }); unknown {
+// nothingInstalled applies if no failed attempt has changed its node.
+func (s *clusterSnapshot) nothingInstalled(m Machine, message string) LocalFailure {
+	_, mayHaveChanged := s.planned.findInRequestedGroups(func(m Machine) bool { return m.LastError != "" && m.Cause == "" })
+	switch {
+	case mayHaveChanged, m.Cause == "", !s.newNodesWork():
 		return LocalFailure{}
-	}
-	m, _ := s.planned.quarantined()
-	if m.Cause == policy.ReasonDrainBlocked {
-		return s.blockedDrain(message)
+	case m.Cause == policy.ReasonDrainBlocked:
+		return s.blockedRemoval(policy.Waiting{Reason: m.Cause, Message: message})
 	}
 	return LocalFailure{Reason: m.Cause, Message: message}
 }
 
-func (s *clusterSnapshot) blockedDrain(message string) LocalFailure {
+// neverRefreshed applies if the deadline has passed before a machine has used up its attempts. Once another machine has the artifact,
+// that may be why no request gets through.
+func (s *clusterSnapshot) neverRefreshed() LocalFailure {
+	m, found := s.planned.findInRequestedGroups(func(m Machine) bool { return m.Cause != "" && m.Cause != policy.ReasonDrainBlocked })
+	cutOff := m.Attempts == 0 && len(s.UpgradedMachines()) > 0
+	if !found || cutOff || s.all.inFlight() != "" {
+		return LocalFailure{}
+	}
+	return s.nothingInstalled(m, "machine "+m.Name+" was not refreshed: "+m.LastError)
+}
+
+// blockedRemoval applies if the new nodes work. Without their Pods, that is assumed for one cluster of a rollout.
+func (s *clusterSnapshot) blockedRemoval(removal policy.Waiting) LocalFailure {
 	unread := !s.NewPods.Good() && len(s.UpgradedMachines()) > 0
 	repeated := unread && s.Recovery.OtherPodsUnread
 	if repeated || !s.newNodesWork() {
 		return LocalFailure{}
 	}
-	return LocalFailure{Reason: policy.ReasonDrainBlocked, Message: message, PodsUnread: unread}
+	return LocalFailure{Reason: removal.Reason, Message: removal.Message, PodsUnread: unread}
 }
 
 // deniedWrite applies only while no machine can start, since the hub may be unable to write a stop.
@@ -164,14 +185,43 @@ func (s *clusterSnapshot) awaitLocalCause() policy.Waiting {
 		return policy.Waiting{}
 	}
 	w := policy.Waiting{Reason: last.Reason, NeedsPerson: s.localFailureIsOverdue()}
-	switch observable := last.Reason == policy.ReasonDrainBlocked && s.rules().observesDrains(); {
-	case observable && reached(s.Drain.Since, last.LastAt):
-		w.Message = s.Drain.Message + "; the upgrade continues when that drain has finished"
-	case !observable && s.now.Before(last.retryAt()):
+	removes := last.Reason == policy.ReasonDrainBlocked || last.Reason == policy.ReasonDeletionBlocked
+	switch {
+	case s.staysReverted():
+		w.Message = last.Message
+	case last.Reason == policy.ReasonWriteReverted:
+		return policy.Waiting{}
+	case removes && s.rules().observesDrains():
+		return s.awaitRemoval(w)
+	case s.now.Before(last.retryAt()):
 		w.Until = last.retryAt()
 		w.Message = last.Message + "; the next attempt is due at " + w.Until.UTC().Format(time.RFC3339)
 	default:
 		return policy.Waiting{}
 	}
 	return w
+}
+
+// awaitRemoval returns a wait while a machine is left whose drain or deletion has started before the failure.
+func (s *clusterSnapshot) awaitRemoval(w policy.Waiting) policy.Waiting {
+	switch failedAt := s.Recovery.Last.LastAt; {
+	case reached(s.Drain.Since, failedAt):
+		w.Reason = policy.ReasonDrainBlocked
+		w.Message = s.Drain.Message + "; the upgrade continues when that drain has finished"
+	case reached(s.Deletion.Since, failedAt):
+		w.Reason = policy.ReasonDeletionBlocked
+		w.Message = s.Deletion.Message + "; the upgrade continues when that machine is gone"
+	default:
+		return policy.Waiting{}
+	}
+	return w
+}
+
+// staysReverted reports whether continuing would repeat a write that another client has reverted, which only a retry allows
+// (invariant "Other clients are respected").
+func (s *clusterSnapshot) staysReverted() bool {
+	if s.Recovery.Last.Reason != policy.ReasonWriteReverted {
+		return false
+	}
+	return s.Replacement.Commit != nil || slices.ContainsFunc(s.all, func(o Owner) bool { return o.Replacement.Spec == SpecOutdated })
 }

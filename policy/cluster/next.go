@@ -26,7 +26,8 @@
 //   - confirm.go: All machines are verified, and a second read must confirm that.
 //   - failure.go: A machine has exhausted its attempts, or the progress deadline has passed.
 //   - local_failure.go: The cluster has caused a failure, and is deferred.
-//   - drain.go: A node group allows a long drain.
+//   - drain.go: An old machine is being drained or deleted.
+//   - instance.go: A new machine gets no instance.
 //   - cleanup.go: The hub is removing its annotations.
 //
 // Decisions that depend on the upgrade method implement methodRules, in in_place.go and replacement.go.
@@ -58,6 +59,7 @@ func Next(o Observation, now time.Time) Step {
 		step.Recheck = policy.Earlier(step.Recheck, s.all.overdueAt())
 	}
 	step.LocalFailure = s.localFailureIn(step.Phase)
+	step.NoInstance = s.noInstanceAfter(step)
 	step.Stopped, step.Checks = s.stopped(), step.checksToRun()
 	if step.Action != None {
 		step.Recheck, step.Starts = now, o.StartedAt.IsZero()

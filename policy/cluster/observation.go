@@ -94,7 +94,10 @@ type Observation struct {
 	FailedRequest FailedRequest
 	Recovery      Recovery
 	Drain         Drain
-	// NewPods is whether the Pods of the upgraded nodes are ready. It is Unknown without workload access, and unless NeedsNewPods.
+	Deletion      Deletion
+	// NoInstance is the stored Step.NoInstance.
+	NoInstance bool
+	// NewPods is whether the Pods of the upgraded nodes are no worse than before. It is Unknown without workload access, and unless NeedsNewPods.
 	NewPods Verdict
 	// Obstacle describes why the upgrade of a remaining node group is known to fail. It is empty while one is in progress.
 	Obstacle string

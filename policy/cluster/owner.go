@@ -134,8 +134,12 @@ type Machine struct {
 	Quarantined bool
 	Attempts    int
 	LastError   string
-	// Cause is the reason of the class policy.Local that explains LastError, if one does.
+	// Cause is set if the failed attempts have left the node unchanged. It is the reason of the class policy.Local for how far they got.
 	Cause string
+	// JustEnded means that the stored status has its upgrade in progress, and that its request has ended since.
+	JustEnded bool
+	// NoInstance means that it has neither a providerID nor a Node.
+	NoInstance bool
 	// Leftovers means that the machine has annotations that Settle would remove.
 	Leftovers bool
 	// Created is when Cluster API created the machine as a replacement. It is zero for other machines.

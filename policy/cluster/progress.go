@@ -35,10 +35,10 @@ func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
 	case o.EngineWaits != "":
 		return progressing(policy.ReasonEngineWaits, "%s: %s", o.ID(), o.EngineWaits)
 	}
-	moved := policy.Later(o.MovedAt, o.GrantedAt)
-	if moved.IsZero() {
-		moved = s.StartedAt
+	if m, found := find(o.Machines, func(m Machine) bool { return m.JustEnded && m.Release == o.Target && !m.Proven.Good() }); found {
+		return m.awaitVerification()
 	}
+	moved := s.movedAt(o)
 	if quiet := moved.Add(Quiet); s.now.Before(quiet) {
 		step := progressing(policy.ReasonUpgrading, "%s: %d of %d machines done", o.ID(), o.Verified(), o.Replicas)
 		step.Recheck = quiet
@@ -47,6 +47,22 @@ func (inPlace) progress(s *clusterSnapshot, o Owner) Step {
 	return progressing(policy.ReasonEngineSilent, "the upgrade of %s was requested, but has made no progress since %s: check that the "+
 		"engine is running", o.ID(),
 		moved.UTC().Format(time.RFC3339))
+}
+
+// movedAt returns when the engine was last seen at work on a node group. The stored times lack what has ended since the last status.
+func (s *clusterSnapshot) movedAt(o Owner) time.Time {
+	if s.Reason == policy.ReasonEngineWaits || o.anyMachine(func(m Machine) bool { return m.JustEnded }) {
+		return s.now
+	}
+	moved := cmp.Or(policy.Later(o.MovedAt, o.GrantedAt), s.StartedAt)
+	if s.Reason == policy.ReasonUpgrading {
+		return policy.Later(moved, s.Since)
+	}
+	return moved
+}
+
+func (m Machine) awaitVerification() Step {
+	return progressing(policy.ReasonMachineNotProven, "%s", cmp.Or(m.Proven.Message, "machine "+m.Name+" is not verified yet"))
 }
 
 // retryText returns a message suffix with the last error if the machine is being retried.
@@ -69,8 +85,7 @@ func (o Owner) awaitVerification() Step {
 	case busy:
 		return progressing(policy.ReasonUpgrading, "%s: machine %s is being upgraded", o.ID(), machine.Name)
 	case found:
-		return progressing(policy.ReasonMachineNotProven, "%s",
-			cmp.Or(unproven.Proven.Message, "machine "+unproven.Name+" is not verified yet"))
+		return unproven.awaitVerification()
 	case o.anyMachine(Machine.awaitsRefresh):
 		return progressing(policy.ReasonMachineNotProven, "a machine of %s has a new upgrade request", o.ID())
 	case o.Health.Status == False:

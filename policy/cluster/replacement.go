@@ -148,6 +148,9 @@ func (replacement) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	if b.Cause == "" {
 		b = Blocker{Cause: "Cluster API reports no cause", Advice: "Check the cluster with clusterctl describe cluster <name> -n <namespace> --kubeconfig-context=…"}
 	}
+	if s.getsNoInstance() {
+		b.Advice = noInstanceAdvice
+	}
 	if found {
 		b.Machine = cmp.Or(b.Machine, next.ID())
 	}

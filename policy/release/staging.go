@@ -67,7 +67,8 @@ func (s *State) ReviewStaging(now time.Time) (result Staging) {
 
 // awaitsDrain reports whether a cluster has new machines, and is deferred because an old one cannot be drained.
 func (u *Upgrade) awaitsDrain() bool {
-	return u.WritesVersion && !u.Skip && u.LocalFailure == policy.ReasonDrainBlocked
+	blocked := u.LocalFailure == policy.ReasonDrainBlocked || u.LocalFailure == policy.ReasonDeletionBlocked
+	return u.WritesVersion && !u.Skip && blocked
 }
 
 // lastInstalled returns the upgrade with which the policy has last changed or checked each existing cluster, sorted by name.

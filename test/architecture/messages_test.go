@@ -40,7 +40,7 @@ var messageReaders = map[string]string{
 	"fleet/member.stableText":                     "removes the ephemeral port from a network error",
 
 	// Records that earlier releases write, and would reject with a new field.
-	"fleet/internal/method/inplace.localCause": "an attempt has only the text of an error of snapd, or the constants of engine/protocol for a drain",
+	"engine/protocol.Progress": "an attempt has only the constants of engine/protocol, or the failed tasks of snapd as text",
 
 	// Typesetting, which decides nothing.
 	"policy/text.Unrepeated":          "omits a repeated detail",

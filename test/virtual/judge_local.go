@@ -5,6 +5,7 @@ package virtual
 
 import (
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -19,11 +20,33 @@ func (h *history) observeDeferral(u *seenUpgrade) {
 	cluster := key{u.server, "Cluster", ClusterNamespace, u.cluster}
 	switch {
 	case u.interrupted:
-	case h.env.denials[u.server].Code != 0, h.hasNode(u, untouched):
+	case h.env.denials[u.server].Code != 0, h.hasNode(u, untouched), h.isReverted(u):
 		u.interrupted = true
 	case h.hasNode(u, budget), h.env.deletionFault(cluster) != "":
 		u.interrupted = h.isDrainLocal(u)
 	}
+}
+
+// isReverted reports whether an upgrade was deferred for a revert, and a node group that it has changed has its old spec again.
+func (h *history) isReverted(u *seenUpgrade) bool {
+	cu, found := h.env.objects.get(key{hubServer, "ClusterUpgrade", Namespace, u.name}).(*fleetv1.ClusterUpgrade)
+	if !found || cu.Status.Reason != "WriteReverted" {
+		return false
+	}
+	if !u.changed { // It continues an earlier upgrade that was reverted.
+		return slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool { return other.clusterUID == u.clusterUID && other.interrupted })
+	}
+	if u.inGit { // The GitOps tool may not have applied the revert yet.
+		file := h.env.Git.File(FileOf(u.cluster))
+		lacks := func(old string) bool { return !strings.Contains(file, old) }
+		if !lacks(u.versionBefore) && !slices.ContainsFunc(u.imagesBefore, lacks) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(h.env.groupsOf(key{u.server, "Cluster", ClusterNamespace, u.cluster}), func(g *group) bool {
+		isOld := g.version() == u.versionBefore && slices.Contains(u.imagesBefore, h.env.imageOf(u.server, g.template()))
+		return isOld && (g.isControlPlane() || slices.ContainsFunc(g.machines, g.outdated))
+	})
 }
 
 func (h *history) hasNode(u *seenUpgrade, is func(name string) bool) bool {

@@ -173,8 +173,7 @@ func plainFleet(t *testing.T, kind string) *fixture {
 func TestLocalStoreOutagesAreRetriedWithBackoff(t *testing.T) {
 	t.Parallel()
 	f := plainFleet(t, virtual.Canonical)
-	f.script("eu-md-1", virtual.Fails)
-	f.EditNode("eu-md-1", func(n *virtual.Node) { n.Error = virtual.StoreUnreachable })
+	f.script("eu-md-1", virtual.Refused)
 	f.apply(inPlace(), automatic)
 	f.runUnattended(24 * time.Hour)
 	f.await(time.Second, "us", "^Succeeded")
@@ -182,7 +181,7 @@ func TestLocalStoreOutagesAreRetriedWithBackoff(t *testing.T) {
 		t.Errorf("got %d attempts in a day, want 8", got)
 	}
 	f.Run(time.Hour)
-	f.wantAdvice("^StoreUnreachable; .*unable to contact snap store.* retry")
+	f.wantAdvice("^RefreshNotStarted; .*snap store is unreachable.* retry")
 	f.script("eu-md-1")
 	f.request("again", fleetv1.VerbRetry, "eu")
 	f.await(10*time.Minute, "eu", "^Succeeded Proven")

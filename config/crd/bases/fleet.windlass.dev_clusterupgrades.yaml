@@ -1256,6 +1256,11 @@ spec:
                   the ClusterClass had generated when the upgrade failed.
                 maxLength: 64
                 type: string
+              joinedLate:
+                description: joinedLate is true if the upgrade has timed out, and
+                  a machine with the target has joined. Only then does automatic recovery
+                  retry it.
+                type: boolean
               lastError:
                 description: lastError is the last error of a machine, as reported
                   by k8sd.
@@ -1284,8 +1289,9 @@ spec:
                     maxLength: 1024
                     type: string
                   podsUnread:
-                    description: podsUnread means that a blocked drain counts as local
-                      although the hub may not read the Pods of the new nodes.
+                    description: podsUnread means that a blocked drain or deletion
+                      counts as local although the hub may not read the Pods of the
+                      new nodes.
                     type: boolean
                   reason:
                     description: reason is one of the reasons of class Local in docs/status.md.
@@ -1425,6 +1431,11 @@ spec:
                 description: message explains the reason.
                 maxLength: 1024
                 type: string
+              noInstance:
+                description: |-
+                  noInstance is true while the new machines get no instance (no providerID), and after that has failed the upgrade. The likely causes
+                  are a quota and the image.
+                type: boolean
               observedGeneration:
                 description: observedGeneration is the last generation that was reconciled.
                 format: int64
@@ -1680,6 +1691,37 @@ spec:
                     maxLength: 32
                     type: string
                 type: object
+              unreadyBefore:
+                description: |-
+                  unreadyBefore lists up to 100 workloads that had unready Pods before the upgrade. Those Pods are no evidence against the release if
+                  an old machine cannot be removed. It requires automatic recovery and workload access.
+                items:
+                  description: WorkloadPods counts the Pods of a Deployment, StatefulSet
+                    or DaemonSet.
+                  properties:
+                    available:
+                      description: available Pods.
+                      format: int32
+                      type: integer
+                    desired:
+                      description: desired Pods.
+                      format: int32
+                      type: integer
+                    kind:
+                      description: kind of the workload.
+                      maxLength: 16
+                      type: string
+                    name:
+                      description: name as <namespace>/<name>.
+                      maxLength: 320
+                      type: string
+                  required:
+                  - kind
+                  - name
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               until:
                 description: |-
                   until is the end of the wait or the next check: an RFC 3339 time, "act" if action is required, or "event" if another event ends

@@ -148,6 +148,19 @@ type ClusterUpgradeStatus struct {
 	// localFailure is set from a failure that automatic recovery attributes to the cluster until another machine is upgraded.
 	// +optional
 	LocalFailure *LocalFailure `json:"localFailure,omitempty"`
+	// noInstance is true while the new machines get no instance (no providerID), and after that has failed the upgrade. The likely causes
+	// are a quota and the image.
+	// +optional
+	NoInstance bool `json:"noInstance,omitempty"`
+	// joinedLate is true if the upgrade has timed out, and a machine with the target has joined. Only then does automatic recovery retry it.
+	// +optional
+	JoinedLate bool `json:"joinedLate,omitempty"`
+	// unreadyBefore lists up to 100 workloads that had unready Pods before the upgrade. Those Pods are no evidence against the release if
+	// an old machine cannot be removed. It requires automatic recovery and workload access.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	UnreadyBefore []WorkloadPods `json:"unreadyBefore,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

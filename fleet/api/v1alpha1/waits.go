@@ -71,7 +71,7 @@ type LocalFailure struct {
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	Count int32 `json:"count"`
-	// podsUnread means that a blocked drain counts as local although the hub may not read the Pods of the new nodes.
+	// podsUnread means that a blocked drain or deletion counts as local although the hub may not read the Pods of the new nodes.
 	// +optional
 	PodsUnread bool `json:"podsUnread,omitempty"`
 }

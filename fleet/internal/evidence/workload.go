@@ -21,8 +21,8 @@ type Workload struct {
 	Nodes []Node
 	// Upgrades are read only for an in-place upgrade.
 	Upgrades snap.Upgrades
-	// UnreadyPod describes a Pod that does not work on the upgraded nodes. It is read only for a blocked drain.
-	UnreadyPod string
+	// Pods are read instead of the versions: before an upgrade, and if an old machine cannot be removed.
+	Pods Pods
 }
 
 // Node is a Node with the version of its kubelet.

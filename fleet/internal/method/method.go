@@ -128,6 +128,7 @@ func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, clust
 	o := cluster.Owner{Kind: p.Kind, Name: p.Name, Role: cluster.Role(p.Role), Target: p.Target, Version: p.Version}
 	stored := u.Progress(o)
 	o.GrantedAt, o.Write = fleetv1.Instant(stored.GrantedAt), write.Stored(&u.Object.Status, stored)
+	o.MovedAt = fleetv1.Instant(u.Object.Status.LastProgressAt) // The status lists only some machines.
 	for _, m := range u.Object.Status.Machines {
 		for _, at := range [...]time.Time{fleetv1.Instant(m.StartedAt), fleetv1.Instant(m.EndedAt)} {
 			if m.Owner == p.Name && at.After(o.MovedAt) {

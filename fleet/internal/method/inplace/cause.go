@@ -4,29 +4,23 @@
 package inplace
 
 import (
-	"regexp"
-	"strings"
-
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// k8sd passes on only the text of an error of snapd. A store that responds, but lacks the revision, is not unreachable.
-var (
-	storeRequest = regexp.MustCompile(`(?i)snapcraft(content)?\.(io|com)|/v2/snaps/refresh|(snap|the) store|download snap`)
-	networkError = regexp.MustCompile(`(?i)unable to contact|network error|unreachable|dial tcp|no such host|timeout|deadline exceeded|` +
-		`connection (refused|reset)|unexpected EOF|too many requests|code:? \(?(408|429|5\d\d)`)
-)
-
-// localCause returns the value of cluster.Machine.Cause for the error of an attempt.
-func localCause(lastError string) string {
-	switch {
-	case strings.HasSuffix(lastError, protocol.AwaitsControllerManager):
-		return "" // The release may have broken it.
-	case strings.HasPrefix(lastError, protocol.DrainTimedOut):
+// localCause returns the value of cluster.Machine.Cause.
+func localCause(a protocol.Attempt) string {
+	if a.Count == 0 && a.NotBegun > 0 { // No request has reached k8sd.
+		return policy.ReasonRefreshNotStarted
+	}
+	switch a.Progress() {
+	case protocol.NotDrained:
 		return policy.ReasonDrainBlocked
-	case storeRequest.MatchString(lastError) && networkError.MatchString(lastError):
+	case protocol.NoChange:
+		return policy.ReasonRefreshNotStarted
+	case protocol.NotDownloaded:
 		return policy.ReasonStoreUnreachable
+	case protocol.MayHaveInstalled:
 	}
 	return ""
 }

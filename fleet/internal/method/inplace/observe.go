@@ -4,6 +4,7 @@
 package inplace
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -63,6 +64,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	for _, machine := range u.State.MachinesOf(g) {
 		m := newMachine(machine, v, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
 		m.Preparing = m.Preparing && !refused
+		m.JustEnded = !m.InFlight && !m.Requested && wasInProgress(&u.Object.Status, m.Name)
 		o.Machines = append(o.Machines, m)
 	}
 	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
@@ -72,6 +74,13 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	refreshAgain(u.Object, &o)
 	o.Write = write.Next(o.Write, seeRequest(o))
 	return o, plan
+}
+
+// wasInProgress reports whether a status has the start of a machine's upgrade, but not its end.
+func wasInProgress(s *fleetv1.ClusterUpgradeStatus, machine string) bool {
+	return slices.ContainsFunc(s.Machines, func(m fleetv1.MachineProgress) bool {
+		return m.Name == machine && m.StartedAt != nil && m.EndedAt == nil
+	})
 }
 
 // seeRequest compares a node group with its upgrade request. The engine removes the target when it has finished, and the hub the holder.
@@ -130,7 +139,7 @@ func newMachine(m capi.Machine, v verifier, paused bool) cluster.Machine {
 		Quarantined: attempt.Quarantined,
 		Attempts:    attempt.Count,
 		LastError:   lastError,
-		Cause:       localCause(lastError),
+		Cause:       localCause(attempt),
 		Leftovers:   drive.HasLeftovers(m),
 		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: release,
 	}

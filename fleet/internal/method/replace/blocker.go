@@ -148,6 +148,17 @@ func (g group) oldestDrain(oldest cluster.Drain) cluster.Drain {
 	return oldest
 }
 
+// oldestDeletion returns the older of a known deletion and those of the group that are not draining.
+func (g group) oldestDeletion(oldest cluster.Deletion) cluster.Deletion {
+	for _, m := range g.machines {
+		older := oldest.Message == "" || m.DeletedAt.Before(oldest.Since)
+		if m.Deleting && m.DrainingSince.IsZero() && older {
+			oldest = cluster.Deletion{Message: pendingDeletion(g, m).Cause, Since: m.DeletedAt}
+		}
+	}
+	return oldest
+}
+
 func failedMachine(g group, m capi.Machine) cluster.Blocker {
 	if !m.Problem.Failure {
 		return cluster.Blocker{}

@@ -154,5 +154,6 @@ func hasUsableMarkers(u method.Upgrade, c *cluster.Commit) bool {
 
 // mayBeOnBranch reports whether a commit was sent, and is not known to have been reverted.
 func mayBeOnBranch(u method.Upgrade, c *cluster.Commit) bool {
-	return c.Phase >= cluster.CommitUnconfirmed && c.Reverted == "" && u.Observation.Reason != policy.ReasonChangedByOther
+	reverted := u.Observation.Reason == policy.ReasonChangedByOther || u.Observation.Recovery.Last.Reason == policy.ReasonWriteReverted
+	return c.Phase >= cluster.CommitUnconfirmed && c.Reverted == "" && !reverted
 }

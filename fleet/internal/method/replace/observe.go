@@ -44,6 +44,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 		o.Owners = append(o.Owners, g.observed)
 		g.adjustLimits(&o)
 		o.Drain = g.oldestDrain(o.Drain)
+		o.Deletion = g.oldestDeletion(o.Deletion)
 		o.Replacement.Stuck = cmp.Or(o.Replacement.Stuck, g.stuckOnEarlierVersion())
 		if o.Replacement.Reverted == "" && g.observed.Write == cluster.WriteReverted && g.observed.Replacement.Spec == cluster.SpecOutdated {
 			o.Replacement.Reverted = g.ID()
@@ -288,6 +289,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
 	case current:
 		is.Release, is.Created = o.Target, m.Created
+		is.NoInstance = m.ProviderID == "" && m.NodeName == ""
 	case waits && !m.Deleting && health.Status == capi.False:
 		is.LastError = health.Message
 	}
