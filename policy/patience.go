@@ -19,6 +19,9 @@ const (
 	waitCountsAfter = 10 * time.Minute
 	// soakAttempts is how many times its duration a soak may run, over all its restarts.
 	soakAttempts = 3
+	// outagePatience is how long the outage of a management cluster may suspend a soak. That outage requires action itself, but a
+	// newer release supersedes only a rollout that does.
+	outagePatience = 24 * time.Hour
 )
 
 // WaitClock measures how long a rollout has waited for one reason (invariant "Every wait has a reason"). It runs while work is allowed,
@@ -58,8 +61,9 @@ func TimeWaits(f Fleet, d Decision, stored []WaitClock, covered func(*Cluster) b
 	}
 	m := &decisionTime{now: now}
 	current := m.clustersWaiting(&f, &d, covered)
+	outage := m.soakOutage(&f, d.Waiting)
 	if w := d.Waiting; w != nil && isRolloutWait(w.Reason) && d.patience(&f, w.Reason) > 0 {
-		current[w.Reason] = currentWait{since: w.Since, allowed: !m.frozenAsAWhole(&f)}
+		current[w.Reason] = currentWait{since: w.Since, allowed: outage.IsZero() && !m.frozenAsAWhole(&f)}
 	}
 	clocks := advanceClocks(stored, current, f.lastProgress(), now)
 	for i, c := range clocks {
@@ -68,8 +72,66 @@ func TimeWaits(f Fleet, d Decision, stored []WaitClock, covered func(*Cluster) b
 			m.recheckAt(c.Clock.Since.Add(patience - c.Clock.Elapsed))
 		}
 	}
-	d.Waiting, d.Recheck = cmp.Or(f.failedStop(d.Phase), escalate(d.Waiting, clocks)), Earlier(d.Recheck, m.recheck)
+	d.Waiting = cmp.Or(f.failedStop(d.Phase), f.ownerStop(&d), m.longOutage(d.Waiting, outage), escalate(d.Waiting, clocks))
+	d.Recheck = Earlier(d.Recheck, m.recheck)
 	return d, clocks
+}
+
+// soakOutage returns since when a soak is suspended only because the hub cannot reach its clusters, or zero.
+func (m *decisionTime) soakOutage(f *Fleet, w *Waiting) (since time.Time) {
+	if w == nil || w.Reason != ReasonSoakStopped || w.NeedsPerson {
+		return time.Time{}
+	}
+	s := newRolloutSnapshot(*f, m.now)
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		if health, _ := c.soakHealth(); c.Phase != Succeeded || health == Healthy || !s.soaks(c) {
+			continue
+		}
+		member, registered := f.Members[c.Member]
+		if !registered || member.Ready {
+			return time.Time{}
+		}
+		since = Earlier(since, member.Since)
+	}
+	return since
+}
+
+// longOutage returns the wait of a soak as one that requires action if an outage has suspended it for too long, and otherwise nil.
+func (m *decisionTime) longOutage(w *Waiting, since time.Time) *Waiting {
+	if since.IsZero() {
+		return nil
+	}
+	if m.recheckAt(since.Add(outagePatience)); m.now.Sub(since) < outagePatience {
+		return nil
+	}
+	late := *w
+	late.Message += "; its management cluster has not been ready for more than " + text.Duration(outagePatience)
+	late.NeedsPerson = true
+	return &late
+}
+
+// ownerStop returns the wait of a rollout as one that requires no action, if it recovers automatically and waits only for clusters that
+// their owners have stopped. Otherwise it returns nil. The patch lag reports those clusters.
+func (f *Fleet) ownerStop(d *Decision) *Waiting {
+	if !f.Recovers || d.Waiting == nil || !d.Waiting.NeedsPerson || !d.Phase.continues() {
+		return nil
+	}
+	isStop := func(reason string) bool { return ReasonIs(reason, UserStop) && ReasonIs(reason, ReleasesSlot) }
+	// After a success, a newer release supersedes a rollout before its catch-up only if that requires action.
+	isAffected := func(c *Cluster) bool {
+		if c.Phase == Succeeded {
+			return d.Phase != PhaseCatchingUp
+		}
+		return !c.final() && (c.Phase != Deferred || !isStop(c.Reason))
+	}
+	onlyStopped := ReasonIs(d.Waiting.Reason, CausedByCluster) && f.findCluster(isAffected) == nil
+	if !onlyStopped && !isStop(d.Waiting.Reason) {
+		return nil
+	}
+	w := *d.Waiting
+	w.NeedsPerson = false
+	return &w
 }
 
 // isRolloutWait reports whether a reason is that of a rollout as a whole. Other reasons are timed by the clusters that have them.

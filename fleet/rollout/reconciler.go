@@ -80,6 +80,8 @@ type Reconciler struct {
 	// authorsUnknown is true when the last check of the authors of Approvals failed. No event reports when it works
 	// again, so it is retried.
 	authorsUnknown bool
+	// startedAt is the time of the first decision of this process.
+	startedAt time.Time
 }
 
 func (r *Reconciler) inputs() inputs       { return inputs{r.Hub, r.HubNamespace} }
@@ -198,6 +200,7 @@ func (r *Reconciler) read(ctx context.Context, key types.NamespacedName) (*fleet
 // since it was read.
 func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Result, error) {
 	ro, now, f := h.Rollout, r.Clock.Now(), observe.Fleet(h)
+	r.startedAt = cmp.Or(r.startedAt, now)
 	d := policy.Decide(f, now)
 	stops, others := intents(h, d, windowEnds(f, now))
 	if len(d.Intents) > 0 {
@@ -211,7 +214,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := r.writer().writeStops(ctx, h, stops); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonStopFailed, err)
 	}
-	d, clocks := policy.TimeWaits(f, d, report.WaitClocks(&ro.Status), coveredWaits(h), now)
+	d, clocks := policy.TimeWaits(f, d, observedClocks(&ro.Status, r.startedAt), coveredWaits(h), now)
 	d = withRecovery(h, f, d, now)
 	status := r.status(h, f, d, now)
 	h.RecordRecoveries(&status, now)

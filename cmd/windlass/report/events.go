@@ -10,4 +10,9 @@ import (
 )
 
 // eventOf names what ends a wait that has no end time, for the column UNTIL. Work in progress ends when it is "done".
-func eventOf(reason string) string { return cmp.Or(policy.LookupReason(reason).Event, "done") }
+func eventOf(reason string) string {
+	if reason == policy.ReasonClusterPaused || reason == policy.ReasonOwnerPaused { // With automatic recovery, they require no action at first.
+		return "unpaused"
+	}
+	return cmp.Or(policy.LookupReason(reason).Event, "done")
+}

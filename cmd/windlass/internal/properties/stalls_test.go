@@ -99,9 +99,25 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 	items := f.required()
 	return slices.DeleteFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
 		behindAnother := f.waitsForAnother(ro)
+		if f.waitsForOwner(ro) || behindAnother && slices.ContainsFunc(f.unfinished(), f.waitsForOwner) {
+			return true
+		}
 		return slices.ContainsFunc(items, func(item advice.Item) bool {
 			return item.Name == ro.Name || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout"
 		})
+	})
+}
+
+// waitsForOwner reports whether a rollout with automatic recovery has only paused clusters left. They require action after a week.
+func (f *randomFleet) waitsForOwner(ro *fleetv1.Rollout) bool {
+	recovers := slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
+		return p.UID == ro.Spec.Policy.UID && p.RecoversAutomatically()
+	})
+	left := slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Rollout.UID != ro.UID || cu.Status.EndedAt != nil
+	})
+	return recovers && len(left) > 0 && !slices.ContainsFunc(left, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Reason != policy.ReasonClusterPaused && cu.Status.Reason != policy.ReasonOwnerPaused
 	})
 }
 
