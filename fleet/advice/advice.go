@@ -85,9 +85,11 @@ func (a advisor) problems() []Item {
 		}
 	}
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
-		each(s.ManagementClusters, a.managementCluster), open, each(s.Policies, a.policy))
+		each(s.ManagementClusters, a.managementCluster), open, a.withoutAwaitedValues(each(s.Policies, a.policy)))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
-	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, each(s.WorkloadClusters, a.holds))
+	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.unexplainedHolds(wc, open) })
+	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds)
+	listed = append(listed, a.lastingFaults(listed)...)
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
@@ -137,7 +139,7 @@ func (s subject) ownPolicy() *fleetv1.RolloutPolicy {
 // outlasted reports whether a wait outside of a rollout has exceeded the patience of a reason. Rollouts time their own waits.
 func (a advisor) outlasted(reason string, since time.Time) bool {
 	patience := policy.Patience(reason)
-	return patience > 0 && a.now.Sub(since) >= patience
+	return patience > 0 && a.observedFor(since) >= patience
 }
 
 // label returns the name of the object in a message.

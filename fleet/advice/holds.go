@@ -9,6 +9,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -113,6 +114,26 @@ func heldImages(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 	return policy.JoinNames(all)
 }
 
+// unexplainedHolds omits the holds of a cluster that automatic recovery has deferred and is going to continue, if its own reason
+// is listed or is its owner's stop.
+func (a advisor) unexplainedHolds(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
+	items := a.holds(wc)
+	if len(items) == 0 {
+		return nil
+	}
+	isExplained := func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := a.rolloutOf(cu)
+		if cu.Status.Phase != fleetv1.UpgradeDeferred || report.Ended(ro.Status.Phase) || !a.rolloutSubject(ro).ownPolicy().RecoversAutomatically() {
+			return false
+		}
+		return a.awaitsOwner(cu) || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) })
+	}
+	if slices.ContainsFunc(a.reportedUpgrades(wc), isExplained) {
+		return nil
+	}
+	return items
+}
+
 // holds returns an item for each hold of a cluster, unless a rollout is going to continue there.
 func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 	if len(wc.Status.Holds) == 0 || a.planned(wc.Namespace, wc.Path()) || a.awaitsFinish(wc) {
@@ -128,6 +149,8 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 	}
 	if p := a.Policy(wc.Namespace, s.policyName); p == nil || !a.Selects(p, wc) {
 		s.rollout = "" // A restart would not include the cluster.
+	} else if isPaused(wc) && s.reportsPausesByLag() {
+		return nil // The pause stops more than the holds do.
 	}
 	for i, h := range HoldsOf(wc, a.Catalogs) {
 		s.release = releaseStep(wc, wc.Status.Holds[i])
@@ -136,8 +159,31 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 		}
 		s.release.When += h.Effect()
 		item := s.item(poolHeld, "cluster "+s.label()+" is held by an upgrade that has stopped: "+h.Describe())
+		if i == 0 {
+			item.Causes = s.causeOfHolds(wc)
+		}
 		item.Hold = &h
 		items = append(items, item)
 	}
 	return items
+}
+
+// isListedAsHeld reports whether the item of a hold replaces that of a cluster which a rollout has left behind.
+func (s subject) isListedAsHeld(c Cause) bool {
+	return s.ownPolicy().RecoversAutomatically() && slices.ContainsFunc(s.UpgradesOf(s.namespace, c.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+		wc := s.ClusterOf(cu)
+		return cu.Spec.Rollout.Name == s.rollout && wc != nil && len(s.holds(wc)) > 0
+	})
+}
+
+// causeOfHolds returns why the last upgrade of a cluster has stopped, if LeftBehind does not show that.
+func (s subject) causeOfHolds(wc *fleetv1.WorkloadCluster) []Cause {
+	history := s.reportedUpgrades(wc)
+	if len(history) == 0 || !s.ownPolicy().RecoversAutomatically() {
+		return nil
+	}
+	if last := history[len(history)-1:]; isFailed(last[0]) || last[0].Status.Phase == fleetv1.UpgradeDeferred {
+		return causes(last)
+	}
+	return nil
 }

@@ -48,6 +48,14 @@ func (a advisor) hub() []Item {
 	return subject{advisor: a, kind: "Hub", namespace: l.Namespace}.itemsFor(why, "the hub is not running: this report may be stale, and freezes have no effect")
 }
 
+// observedFor returns how long the hub has seen a state that it still reports. That time ends when the hub stops.
+func (a advisor) observedFor(since time.Time) time.Duration {
+	if stopped := a.hub(); len(stopped) > 0 && stopped[0].Causes[0].Why.Since != nil {
+		return stopped[0].Causes[0].Why.Since.Sub(since)
+	}
+	return a.now.Sub(since)
+}
+
 // lastProbe returns when a ready management cluster was last probed, or one without a status was created.
 func (a advisor) lastProbe() (last time.Time) {
 	for _, mc := range a.ManagementClusters {

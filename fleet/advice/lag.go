@@ -26,35 +26,65 @@ func isIntended(reason string) bool {
 	return policy.ReasonIs(reason, policy.UserStop) || policy.ReasonIs(reason, policy.ForWindow)
 }
 
-// overdue finds the clusters of a following policy whose lag nothing explains, not even one of the listed items.
+// overdue finds the clusters of a following policy whose lag nothing explains, not even one of the listed items, and those whose
+// owner's pause has lasted too long.
 func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
 	s := a.subjectOf(p)
 	s.policyName = p.Name
-	if a.Catalog(p.Namespace, s.follow().Catalog) == nil || slices.ContainsFunc(listed, s.isStoppedBy) {
-		return nil
-	}
-	byReason, minAges := map[string][]observe.ClusterLag{}, s.minAges()
-	for _, l := range a.Series(p).Lags(a.now) {
-		if !l.Exceeds(minAges, a.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) {
+	var outpaced, unexplained, leftOut []observe.ClusterLag
+	var reasons []Cause
+	explained := slices.ContainsFunc(listed, s.isStoppedBy)
+	for _, l := range s.longLags(listed) {
+		if why := s.ownerStop(l.Cluster); why != nil && !s.isBriefPause(why) && !isStopped(p, l) {
+			leftOut = append(leftOut, l)
+			reasons = append(reasons, Cause{l.Cluster.Path(), why})
 			continue
 		}
-		switch cause := l.Overdue(s.circumstances(l), a.now); {
+		if explained {
+			continue
+		}
+		switch cause, cu := l.Overdue(s.circumstances(l), a.now), a.upgradeIn(stepOf(p, l).Rollout, l.Cluster); {
+		case cause == "":
 		case cause == release.Outpaced && len(p.Spec.Target.ClusterAPI.ValueNames()) > 0:
-			byReason[imagesTooFrequent] = append(byReason[imagesTooFrequent], l)
-		case cause != "":
-			byReason[patchOverdue] = append(byReason[patchOverdue], l)
+			outpaced = append(outpaced, l)
+		case isLeftOut(cu):
+			leftOut = append(leftOut, l)
+			reasons = append(reasons, causes([]*fleetv1.ClusterUpgrade{cu})...)
+		default:
+			unexplained = append(unexplained, l)
 		}
 	}
-	for _, reason := range []string{imagesTooFrequent, patchOverdue} {
-		if lags := byReason[reason]; len(lags) > 0 {
-			items = append(items, s.overdueItem(reason, lags))
+	return slices.Concat(s.overdueItems(imagesTooFrequent, outpaced), s.overdueItems(patchOverdue, unexplained), s.leftOutItems(leftOut, reasons))
+}
+
+// longLags returns the lags of the subject's policy that exceed their grace period, except those of listed clusters.
+func (s subject) longLags(listed []Item) []observe.ClusterLag {
+	if s.Catalog(s.namespace, s.follow().Catalog) == nil || len(s.hub()) > 0 {
+		return nil
+	}
+	minAges := s.minAges()
+	return slices.DeleteFunc(s.Series(s.ownPolicy()).Lags(s.now), func(l observe.ClusterLag) bool {
+		return !l.Exceeds(minAges, s.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed)
+	})
+}
+
+// leftOutItems returns the item of overdue clusters that have a reason of their own, if there are any.
+func (s subject) leftOutItems(lags []observe.ClusterLag, reasons []Cause) []Item {
+	items := s.overdueItems(patchOverdue, lags)
+	for i := range items {
+		items[i].Causes = append(items[i].Causes, reasons...)
+		if isOwnerStop(reasons[0].Why.Reason) {
+			items[i].Steps = s.offer(nil, endOwnerStop(lags[0].Cluster))
 		}
 	}
 	return items
 }
 
-// overdueItem describes lags, of which the longest comes first.
-func (s subject) overdueItem(reason string, lags []observe.ClusterLag) Item {
+// overdueItems returns the item of some lags, of which the longest comes first, if there are any.
+func (s subject) overdueItems(reason string, lags []observe.ClusterLag) []Item {
+	if len(lags) == 0 {
+		return nil
+	}
 	var paths []string
 	for _, l := range lags {
 		paths = append(paths, l.Cluster.Path())
@@ -70,21 +100,23 @@ func (s subject) overdueItem(reason string, lags []observe.ClusterLag) Item {
 	s.lagging = paths[0]
 	days := text.Count(int(s.now.Sub(lags[0].Since).Hours()/24), "day")
 	what := fmt.Sprintf("policy %s has left %s unpatched for %s", s.label(), text.Count(len(lags), "cluster"), days)
-	return s.item(reason, what, Cause{Why: action(reason, message, &metav1.Time{Time: lags[0].Since})})
+	return s.itemsFor(action(reason, message, &metav1.Time{Time: lags[0].Since}), what)
 }
 
-// isStoppedBy reports whether an item is about the hub, the subject's policy, or one that it follows.
+// isStoppedBy reports whether an item is about the subject's policy, or one that it follows. With automatic recovery, the
+// other clusters continue without one that has a fault or a hold.
 func (s subject) isStoppedBy(item Item) bool {
-	return item.Kind == "Hub" || slices.ContainsFunc(s.stages(), func(p *fleetv1.RolloutPolicy) bool {
-		return item.Namespace == p.Namespace && item.Policy == p.Name
+	ofSingleClusters := policy.ReasonIs(item.Reason, policy.ReleasesSlot) || item.Reason == poolHeld
+	return slices.ContainsFunc(s.stages(), func(p *fleetv1.RolloutPolicy) bool {
+		passedOver := ofSingleClusters && p.Name == s.policyName && p.RecoversAutomatically()
+		return item.Namespace == p.Namespace && item.Policy == p.Name && !passedOver
 	})
 }
 
 func isListed(wc *fleetv1.WorkloadCluster, items []Item) bool {
 	return slices.ContainsFunc(items, func(item Item) bool {
-		ofCluster := item.Kind == "WorkloadCluster" && item.Name == wc.Path()
 		ofManagementCluster := item.Kind == "ManagementCluster" && item.Name == wc.Spec.ManagementCluster
-		return item.Namespace == wc.Namespace && (ofCluster || ofManagementCluster)
+		return item.concerns(wc) || item.Namespace == wc.Namespace && ofManagementCluster
 	})
 }
 

@@ -31,7 +31,7 @@ func BriefOutages(s *hubstate.State, now time.Time) (warnings []string) {
 
 // isBriefOutage reports whether an item is about a server that the hub has read before, and that may still recover by itself.
 func (a advisor) isBriefOutage(item Item) bool {
-	lasted := func() time.Duration { return a.now.Sub(item.Causes[0].Why.Since.Time) }
+	lasted := func() time.Duration { return a.observedFor(item.Causes[0].Why.Since.Time) }
 	switch item.Kind {
 	case "ManagementCluster":
 		status := &a.ManagementCluster(item.Namespace, item.Name).Status

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -53,5 +54,24 @@ func TestWhichOutagesAndWithdrawalsRequireAction(t *testing.T) {
 		if diff := cmp.Diff(tc.want, counts{len(Required(s, now)), len(BriefOutages(s, now))}); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
+	}
+}
+
+func TestAnOutageDoesNotGrowWhileTheHubIsNotRunning(t *testing.T) {
+	start := metav1.NewTime(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
+	s := &hubstate.State{}
+	s.Leader = &hubstate.Leader{Lease: &coordinationv1.LeaseSpec{
+		HolderIdentity: new("hub-0"), RenewTime: new(metav1.NewMicroTime(start.Add(time.Minute))),
+	}}
+	s.ManagementClusters = []*fleetv1.ManagementCluster{{Status: fleetv1.ManagementClusterStatus{
+		LastProbeTime: &start,
+		Conditions:    []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse, Reason: fleetv1.UnreachableReason, LastTransitionTime: start}},
+	}}}
+	var got []string
+	for _, item := range Required(s, start.Add(24*time.Hour)) {
+		got = append(got, item.Reason)
+	}
+	if diff := cmp.Diff([]string{noLeader}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -24,6 +24,8 @@ func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 	case catalog != "" && a.Catalog(p.Namespace, catalog) == nil && a.Unread["VersionCatalog"] == nil:
 		return []Item{s.item(policy.ReasonCatalogUnavailable, name+" starts nothing, because VersionCatalog "+catalog+" does not exist")}
 	case why == nil, !policy.RequiresAction(why.Reason) && !a.outlasted(why.Reason, why.Since.Time):
+	case why.Reason == policy.ReasonNoClusters && s.awaitsCatalog(ro, why):
+		return nil
 	case why.Reason == policy.ReasonCatalogNotReady:
 		items = s.itemsFor(why, name+" gets no new releases")
 	case withheld(why.Reason) && (ro == nil || ro.Status.EndedAt != nil):
@@ -33,6 +35,16 @@ func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 		return s.itemsFor(why, name+" is not reconciled") // The steps in its status are stale.
 	}
 	return append(items, s.nextVersions(p)...)
+}
+
+// awaitsCatalog reports whether a policy may lack versions only because the hub has yet to read its catalog. A rollout, which may be
+// nil, times that wait itself.
+func (s subject) awaitsCatalog(ro *fleetv1.Rollout, why *Why) bool {
+	c := s.Catalog(s.namespace, s.catalogName())
+	if c == nil || c.Status.ObservedGeneration >= c.Generation {
+		return false
+	}
+	return ro != nil && waitOf(ro).Reason == policy.ReasonCatalogNotRead || !s.outlasted(policy.ReasonCatalogNotRead, why.Since.Time)
 }
 
 // withheld reports whether a reason means that the catalog keeps a version from starting.

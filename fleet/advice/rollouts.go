@@ -82,7 +82,7 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	}
 	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)
-		return waits(cu) && !heldUntilRetry && !slices.Contains(covered, cu.Status.Reason)
+		return waits(cu) && !heldUntilRetry && !a.awaitsOwner(cu) && !slices.Contains(covered, cu.Status.Reason)
 	})
 	return append(items, s.withCancelIfRetrying(s.waitingItems(waiting), why.Reason, stopped)...)
 }
@@ -134,11 +134,13 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	s = s.with(s.blockers(ro, reason)...)
 	if policy.ReasonIs(reason, policy.CausedByCluster) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
 		reason = s.clusters[0].Status.Reason
-		for _, c := range causes(s.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason && !isFailed(cu) })) {
-			all = append(all, Cause{c.Cluster, &Why{Reason: reason, Since: c.Why.Since}}) // The rollout already shows the message.
-		}
+		all = append(all, s.waitingFor(ro, reason)...)
 	}
-	item := s.item(reason, what, append(all, s.deferredFor(ro, why.Reason)...)...)
+	deferred := s.deferredFor(ro, why.Reason)
+	if len(deferred) == 0 && policy.ReasonIs(why.Reason, policy.ReleasesSlot) {
+		deferred = s.waitingFor(ro, why.Reason)
+	}
+	item := s.item(reason, what, append(all, deferred...)...)
 	item.Reason = why.Reason
 	if len(item.Steps) == 0 && ro.Status.Wave == fleetv1.WaveCanaries {
 		item.Steps = s.offer(nil, act("cancel it, then choose another canary in the policy", "cancel"))
@@ -147,6 +149,14 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 		item.Steps = s.withCancel(item.Steps)
 	}
 	return item, []string{why.Reason, reason}
+}
+
+// waitingFor names the clusters that wait for a reason. Their rollout already shows the message.
+func (a advisor) waitingFor(ro *fleetv1.Rollout, reason string) (all []Cause) {
+	for _, cu := range a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == reason && !isFailed(cu) }) {
+		all = append(all, Cause{cu.Path(), &Why{Reason: reason, Since: cu.Status.Since}})
+	}
+	return all
 }
 
 // userWillLift reports whether a user has stopped a whole rollout only for a while. A rejection may be final.
@@ -217,13 +227,13 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 			left = append(left, Cause{cu.Path(), action(reason, "it runs "+strings.Join(a.kubelets(cu), " and "), ro.Status.EndedAt)})
 		}
 	} else if behind, unnamed, automatic := Behind(a.State, ro); !automatic {
-		behind = slices.DeleteFunc(behind, func(c Cause) bool { return s.isBrieflyUnhealthy(c) || s.wasJustUpgraded(c) })
+		behind = slices.DeleteFunc(behind, func(c Cause) bool { return s.isBrieflyUnhealthy(c) || s.wasJustUpgraded(c) || s.isStoppedByOwner(c) })
 		left, more = append(left, slices.DeleteFunc(behind, s.awaitsNextRelease)...), unnamed
 	}
 	if reason == leftBehind {
 		left = a.withFailedArtifacts(ro, left)
 	}
-	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) }); len(left) == 0 {
+	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) || s.isListedAsHeld(c) }); len(left) == 0 {
 		return nil
 	}
 	item := s.item(reason, fmt.Sprintf(what, s.label(), text.Count(len(left)+more, "cluster")), left...)
@@ -337,6 +347,9 @@ func waits(cu *fleetv1.ClusterUpgrade) bool {
 	requestFails := cu.Status.FailedRequest != nil && !report.IsDeferredLocally(&cu.Status)
 	if cu.Status.Phase == fleetv1.UpgradeFailed || requestFails { // These have items of their own.
 		return false
+	}
+	if hold := cu.Spec.Hold; hold != nil && hold.Reason == cu.Status.Reason && policy.LookupReason(hold.Reason).Ends == policy.ByEvent {
+		return false // Its rollout ends that hold, or requires action itself.
 	}
 	return cu.Status.Until == fleetv1.UntilAct || cu.Status.Reason == policy.ReasonPushRejected
 }

@@ -8,7 +8,45 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
+
+// withoutAwaitedValues drops the items of following policies whose images may still be built, and those that repeat the item of the
+// policy in follow.after.
+func (a advisor) withoutAwaitedValues(items []Item) []Item {
+	subjectOf := func(item Item) subject {
+		return subject{advisor: a, namespace: item.Namespace, policyName: item.Policy}
+	}
+	items = slices.DeleteFunc(items, func(item Item) bool {
+		return item.Reason == policy.ReasonValueMissing && subjectOf(item).awaitsImages()
+	})
+	return slices.DeleteFunc(slices.Clone(items), func(item Item) bool {
+		return item.Reason == policy.ReasonValueMissing && slices.ContainsFunc(items, func(other Item) bool {
+			return other.Reason == item.Reason && other.Namespace == item.Namespace && other.Policy == subjectOf(item).follow().After
+		})
+	})
+}
+
+// awaitsImages reports whether each version for which a following policy lacks values may still get them in time.
+func (s subject) awaitsImages() bool {
+	catalog := s.Catalog(s.namespace, s.follow().Catalog)
+	if catalog == nil {
+		return false
+	}
+	series, minAges := s.Series(s.ownPolicy()), s.minAges()
+	for _, step := range s.ownPolicy().Status.Steps {
+		if names, _ := series.MissingValues(step.Next); step.Next == "" || len(names) == 0 {
+			continue
+		}
+		// No build is awaited for a version that has a rollout, or that a user has published with its other values.
+		published := catalog.Spec.Source == "" && len(catalog.ValuesOf(step.Next)) > 0
+		if published || step.Next == step.Version || s.now.Sub(series.KnownSince(step.Next, s.now)) >= minAges+release.LagGrace {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(series.Lags(s.now), func(l observe.ClusterLag) bool { return l.Wants == "" && l.Exceeds(minAges, s.now) })
+}
 
 // addValues sets the values that a version lacks, for all clusters without an entry.
 func addValues(s subject) []Step {

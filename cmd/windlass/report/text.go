@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -151,6 +152,7 @@ func (p *page) requiredActions() {
 			p.text.WriteString("\n")
 		}
 		p.wrap("  ", "  ", n.What)
+		n.Causes = withoutRepeats(n.Causes)
 		for _, of := range n.Causes[:min(len(n.Causes), shown)] {
 			p.wrap("    ", "    ", strings.TrimPrefix(of.Cluster+": "+p.formatReason((*Why)(of.Why)), ": "))
 		}
@@ -159,6 +161,18 @@ func (p *page) requiredActions() {
 		}
 		p.text.WriteString(hint.Steps("    ", "", n.Steps, p.HubFlags))
 	}
+}
+
+// withoutRepeats omits the cluster that the wait of its rollout already shows, with the same reason.
+func withoutRepeats(causes []advice.Cause) []advice.Cause {
+	if len(causes) != 2 || causes[0].Why == nil || causes[1].Why == nil {
+		return causes
+	}
+	wait, cluster := causes[0].Why, causes[1]
+	if cluster.Why.Reason == wait.Reason && cluster.Why.Message == "" && strings.Contains(wait.Message, cluster.Cluster+": ") {
+		return causes[:1]
+	}
+	return causes
 }
 
 // formatReason formats a reason with its start, end and message.

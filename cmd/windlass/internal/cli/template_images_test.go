@@ -77,7 +77,7 @@ func TestCommandsFollowAnImageIntoMachineTemplates(t *testing.T) {
 	s.windlass("explain eu-1")
 
 	s.windlass("catalog add images v1.33.9")
-	s.expect(71 * time.Hour)
+	s.expect(239 * time.Hour) // minAge, and a week to build the image
 	s.expect(2*time.Hour, "ValueMissing: catalog add edit")
 	s.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.9"})
 	s.windlass("catalog add images v1.33.9 --value image=node-b")

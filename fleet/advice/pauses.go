@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// With automatic recovery, a pause or a deferral by the cluster owner requires action only when the patch lag is overdue.
+
+// isOwnerStop reports whether a reason is a pause or a deferral by the cluster owner.
+func isOwnerStop(reason string) bool {
+	return policy.ReasonIs(reason, policy.UserStop) && policy.ReasonIs(reason, policy.ReleasesSlot)
+}
+
+func isPaused(wc *fleetv1.WorkloadCluster) bool {
+	return meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
+}
+
+// reportsPausesByLag reports whether the subject's policy recovers automatically, and has a patch lag.
+func (s subject) reportsPausesByLag() bool {
+	return s.ownPolicy().RecoversAutomatically() && s.follow().Catalog != ""
+}
+
+// awaitsOwner reports whether the owner has stopped an upgrade, and that requires no action yet.
+func (a advisor) awaitsOwner(cu *fleetv1.ClusterUpgrade) bool {
+	if !isOwnerStop(cu.Status.Reason) {
+		return false
+	}
+	ro, wc := a.rolloutOf(cu), a.ClusterOf(cu)
+	s, lasted := a.rolloutSubject(ro), a.observedFor(fleetv1.Instant(cu.Status.Since))
+	switch {
+	case wc == nil, ro.IsRollback(), !s.ownPolicy().RecoversAutomatically():
+		return false
+	case len(wc.Status.Holds) > 0 && !isPaused(wc): // The hub's holds stop pools that the owner has not paused.
+		return lasted < unfinishedPatience
+	}
+	return s.reportsPausesByLag() || lasted < release.LagGrace
+}
+
+// ownerStop returns how the owner has stopped a cluster whose lag reports that, or nil. The inventory does not show a paused node group.
+func (s subject) ownerStop(wc *fleetv1.WorkloadCluster) *Why {
+	if !s.reportsPausesByLag() {
+		return nil
+	}
+	if isPaused(wc) {
+		since := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.PausedCondition).LastTransitionTime
+		message := "the cluster is paused"
+		for _, h := range HoldsOf(wc, nil) {
+			message += "; the stopped upgrade keeps its hold: " + h.Describe()
+		}
+		return action(policy.ReasonClusterPaused, message, &since)
+	}
+	history := s.reportedUpgrades(wc)
+	if len(history) == 0 {
+		return nil
+	}
+	status := &history[len(history)-1].Status
+	deferred := wc.Status.Hold != "" || s.now.Before(fleetv1.Instant(wc.Status.DeferUntil))
+	if status.Reason == policy.ReasonOwnerPaused || status.Reason == policy.ReasonDeferredByOwner && deferred {
+		return action(status.Reason, status.Message, status.Since)
+	}
+	return nil
+}
+
+// isStoppedByOwner is ownerStop for a cluster that a rollout has left behind.
+func (s subject) isStoppedByOwner(c Cause) bool {
+	return slices.ContainsFunc(s.UpgradesOf(s.namespace, c.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
+		wc := s.ClusterOf(cu)
+		return wc != nil && s.ownerStop(wc) != nil
+	})
+}
+
+// isBriefPause reports whether a Cluster may only be paused for a backup or a move.
+func (a advisor) isBriefPause(why *Why) bool {
+	return why.Reason == policy.ReasonClusterPaused && a.observedFor(why.Since.Time) < unfinishedPatience
+}
+
+// endOwnerStop leads to a cluster that its owner has stopped.
+func endOwnerStop(wc *fleetv1.WorkloadCluster) remedy {
+	cu := &fleetv1.ClusterUpgrade{
+		ObjectMeta: metav1.ObjectMeta{Namespace: wc.Namespace},
+		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster},
+	}
+	return func(s subject) []Step {
+		return inManagementCluster("ask the cluster owner to end the pause or the deferral. See the state of the cluster", "describe")(s.with(cu))
+	}
+}
