@@ -6,11 +6,11 @@ package notify
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/internal/panics"
 	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 const (
@@ -30,20 +31,17 @@ const (
 	forgetAfter = time.Hour
 )
 
-// RequiredActions records the event ActionRequired for each action that windlass status lists, unless another event reports it.
+// RequiredActions records the event ActionRequired or Stalled for each cause that windlass status lists, unless another event reports it.
 // A new leader repeats those that are still required, since the queues of its predecessor are lost.
 type RequiredActions struct {
 	Hub    client.Reader
 	Events events.EventRecorder
 	Clock  clock.Clock
 
-	// previous has the actions of the last poll, and reported when each reported one was last listed.
-	previous map[actionID]bool
-	reported map[actionID]time.Time
+	// previous has the causes of the last poll.
+	previous map[cause]bool
+	reported reportedCauses
 }
-
-// actionID omits the text of an action, which changes with counts and times.
-type actionID struct{ kind, namespace, name, reason string }
 
 // Start polls until ctx ends.
 func (r *RequiredActions) Start(ctx context.Context) error {
@@ -68,24 +66,67 @@ func (r *RequiredActions) Poll(ctx context.Context) error {
 		return fmt.Errorf("reading the hub: %w", err)
 	}
 	if r.reported == nil {
-		r.reported = map[actionID]time.Time{}
+		r.reported = reportedCauses{}
 	}
 	now := r.Clock.Now()
-	listed := map[actionID]bool{}
+	listed := map[cause]bool{}
 	for _, item := range advice.Required(s, now) {
-		id := actionID{item.Kind, item.Namespace, item.Name, item.Reason}
-		listed[id] = true
-		switch _, known := r.reported[id]; {
-		case known, hasOwnEvent(s, item):
-			r.reported[id] = now
-		case r.previous[id]:
-			r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason, "%s", describe(item))
-			r.reported[id] = now
+		causes := causesOf(item)
+		for _, c := range causes {
+			listed[c] = true
+		}
+		r.report(s, item, causes, now)
+	}
+	for _, wc := range s.WorkloadClusters {
+		if meta.IsStatusConditionFalse(wc.Status.Conditions, fleetv1.HealthyCondition) { // Another attempt has not fixed it yet.
+			r.reported.keepAll(subject{wc.Namespace, clusterKind, wc.Path()}, now)
 		}
 	}
 	r.previous = listed
-	maps.DeleteFunc(r.reported, func(_ actionID, last time.Time) bool { return now.Sub(last) >= forgetAfter })
+	r.reported.forget(now)
 	return nil
+}
+
+// report records one event for the new causes of an item.
+func (r *RequiredActions) report(s *hubstate.State, item advice.Item, causes []cause, now time.Time) {
+	stalled := isStalled(s, item)
+	announced := !stalled && hasOwnEvent(s, item)
+	if announced && item.Kind == "Rollout" {
+		for _, failed := range s.Rollout(item.Namespace, item.Name).Status.Failing { // A halt may name its cluster only in its message.
+			r.reported.keep(cause{subject{item.Namespace, clusterKind, failed.Name}, anyCause}, now)
+		}
+	}
+	var due []string
+	for _, c := range causes {
+		switch {
+		case announced, r.reported.has(c):
+			r.reported.keep(c, now)
+		case r.previous[c]:
+			r.reported.keep(c, now)
+			due = append(due, c.name)
+		}
+	}
+	switch {
+	case len(due) == 0:
+	case stalled:
+		r.Events.Eventf(s.Rollout(item.Namespace, item.Name), nil, corev1.EventTypeWarning, "Stalled", "Deciding",
+			"action required: %s: %s. For the next steps, run windlass status %s -n %s", item.Reason, describe(item, due), item.Policy, item.Namespace)
+	default:
+		r.Events.Eventf(referenceTo(s, item), nil, corev1.EventTypeWarning, "ActionRequired", item.Reason,
+			"%s. For the next steps, run windlass status -n %s", describe(item, due), item.Namespace)
+	}
+}
+
+// isStalled reports whether an item is a wait of a rollout that has exceeded its patience.
+func isStalled(s *hubstate.State, item advice.Item) bool {
+	if item.Kind != "Rollout" {
+		return false
+	}
+	status := &s.Rollout(item.Namespace, item.Name).Status
+	if policy.ReasonIs(item.Reason, policy.InSoak) && !policy.RequiresAction(item.Reason) && status.IsOverdue(policy.ReasonSoaking) {
+		return true
+	}
+	return slices.ContainsFunc(item.Causes, func(c advice.Cause) bool { return c.Why != nil && status.IsOverdue(c.Why.Reason) })
 }
 
 // hasOwnEvent reports whether the controller of an item's object records an event for it.
@@ -100,18 +141,22 @@ func hasOwnEvent(s *hubstate.State, item advice.Item) bool {
 	return false
 }
 
-func describe(item advice.Item) string {
-	problem := item.What
-	if len(item.Causes) > 0 {
-		first := item.Causes[0]
-		if first.Cluster != "" {
-			problem += ": " + first.Cluster
-		}
-		if first.Why != nil && first.Why.Message != "" {
-			problem += ": " + first.Why.Message
-		}
+// describe returns the problem of an item, with the first message about one of some clusters, or else its first cause.
+func describe(item advice.Item, clusters []string) string {
+	if len(item.Causes) == 0 {
+		return item.What
 	}
-	return problem + ". For the next steps, run windlass status -n " + item.Namespace
+	first := item.Causes[max(0, slices.IndexFunc(item.Causes, func(c advice.Cause) bool {
+		return c.Why != nil && c.Why.Message != "" && slices.Contains(clusters, c.Cluster)
+	}))]
+	problem := item.What
+	if first.Cluster != "" {
+		problem += ": " + first.Cluster
+	}
+	if first.Why != nil && first.Why.Message != "" {
+		problem += ": " + first.Why.Message
+	}
+	return problem
 }
 
 // referenceTo includes the UID for the common kinds, because kubectl describe finds events by it.
@@ -126,7 +171,7 @@ func referenceTo(s *hubstate.State, item advice.Item) *corev1.ObjectReference {
 		ref.UID = s.Rollout(item.Namespace, item.Name).UID
 	case "VersionCatalog":
 		ref.UID = s.Catalog(item.Namespace, item.Name).UID
-	case "WorkloadCluster":
+	case clusterKind:
 		hasPath := func(wc *fleetv1.WorkloadCluster) bool {
 			return wc.Namespace == item.Namespace && wc.Path() == item.Name
 		}

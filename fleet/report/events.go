@@ -50,10 +50,10 @@ func AnyTime(pending int) Event {
 	}
 }
 
-// Changes returns the events for a status change: a wave starts soon, or the rollout awaits approval, has stalled, has recovered, has halted or has
+// Changes returns the events for a status change: a wave starts soon, or the rollout awaits approval, cannot be stopped, has recovered, has halted or has
 // ended. Each is emitted once, because it is derived from two consecutive stored statuses.
 func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
-	all := append(stalls(&before, &after), recoveries(&before, &after)...)
+	all := append(failedStops(&before, &after), recoveries(&before, &after)...)
 	emit := func(kind, what, format string, args ...any) {
 		all = append(all, Event{Type: kind, What: what, Action: "Deciding", Message: fleetv1.Bound(fmt.Sprintf(format, args...))})
 	}
@@ -65,7 +65,7 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 	switch {
 	case after.EndedAt != nil && before.EndedAt == nil:
 		kind := eventNormal
-		if after.Phase != fleetv1.RolloutSucceeded {
+		if after.Phase != fleetv1.RolloutSucceeded && after.Phase != fleetv1.RolloutSuperseded {
 			kind = eventWarning
 		}
 		skipped := ""
@@ -92,24 +92,21 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 func HasEvent(s *fleetv1.RolloutStatus, reason string) bool {
 	switch {
 	case s.EndedAt != nil:
-		return s.Phase != fleetv1.RolloutSucceeded
-	case s.IsOverdue(reason), policy.ReasonIs(reason, policy.CausedByCheck):
+		return false
+	case policy.ReasonIs(reason, policy.CausedByCheck):
 		return true
 	case reason == policy.ReasonAwaitingApproval:
 		return s.Phase == fleetv1.RolloutAwaitingApproval
 	case s.Waiting == nil, s.Waiting.Reason != reason:
 		return false
-	case reason == policy.ReasonSoakStopped:
-		return s.IsOverdue(policy.ReasonSoaking)
 	}
 	return isHalted(s) || reason == policy.ReasonStopFailed
 }
 
-// isHalted is false while the hub expects to end a halt by itself, or is retrying a cluster for that.
+// isHalted is false while the hub expects to end a halt by itself, or a cluster is retried for that.
 func isHalted(s *fleetv1.RolloutStatus) bool {
 	w := ptr.Deref(s.Waiting, fleetv1.Waiting{})
-	retrying := w.Reason == policy.ReasonRetrying && s.Until != fleetv1.UntilAct && len(s.Recoveries()) > 0
-	return s.Phase == fleetv1.RolloutHalted && w.Until == nil && !retrying && w.Reason != policy.ReasonRolledBack
+	return s.Phase == fleetv1.RolloutHalted && w.Until == nil && s.Until != fleetv1.UntilEvent
 }
 
 // recoveries returns an event for each new action that the hub has taken by itself.

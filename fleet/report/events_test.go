@@ -34,6 +34,8 @@ func TestEachNotableStatusChangeEmitsOneEvent(t *testing.T) {
 	progressing := status(fleetv1.RolloutProgressing, "early", "")
 	awaiting := status(fleetv1.RolloutAwaitingApproval, "early", "wave early has 0 of 2 approvals")
 	halted := status(fleetv1.RolloutHalted, "early", "canary eu-1 has failed")
+	retrying := status(fleetv1.RolloutHalted, "early", "the catalog has not been read yet")
+	retrying.Until = fleetv1.UntilEvent
 	for name, c := range map[string]struct {
 		before, after fleetv1.RolloutStatus
 		want          []string
@@ -43,6 +45,9 @@ func TestEachNotableStatusChangeEmitsOneEvent(t *testing.T) {
 		"one of two approvals is given":   {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "early", "wave early has 1 of 2 approvals")},
 		"the next wave requires approval": {before: awaiting, after: status(fleetv1.RolloutAwaitingApproval, "rest", "wave rest"), want: []string{"Normal ApprovalWanted: wave rest"}},
 		"it halts":                        {before: progressing, after: halted, want: []string{"Warning Halted: action required: canary eu-1 has failed"}},
+		"a retry waits for the hub":       {before: progressing, after: retrying},
+		"a retry has failed":              {before: retrying, after: halted, want: []string{"Warning Halted: action required: canary eu-1 has failed"}},
+		"it is superseded":                {before: halted, after: ended(fleetv1.RolloutSuperseded), want: []string{"Normal Ended: Superseded: 2 of 9 clusters are at the target, 1 failed"}},
 		"it is still halted":              {before: halted, after: halted},
 		"it succeeds":                     {before: progressing, after: ended(fleetv1.RolloutSucceeded), want: []string{"Normal Ended: Succeeded: 2 of 9 clusters are at the target, 1 failed"}},
 		"it is cancelled":                 {before: halted, after: ended(fleetv1.RolloutCancelled), want: []string{"Warning Ended: Cancelled: 2 of 9 clusters are at the target, 1 failed"}},

@@ -31,23 +31,11 @@ func TimedWaits(clocks []policy.WaitClock) (all []fleetv1.TimedWait) {
 	return all
 }
 
-// stalls returns an event for each wait that has become overdue, and for a stop that has failed.
-func stalls(before, after *fleetv1.RolloutStatus) (all []Event) {
+// failedStops returns an event for a stop that has failed. Package notify reports the waits that are overdue, once for each cause.
+func failedStops(before, after *fleetv1.RolloutStatus) []Event {
 	was, is := ptr.Deref(before.Waiting, fleetv1.Waiting{}), ptr.Deref(after.Waiting, fleetv1.Waiting{})
-	emit := func(reason string) {
-		why := "clusters have waited too long"
-		if is.Reason == reason {
-			why = is.Message
-		}
-		all = append(all, Event{Type: eventWarning, What: "Stalled", Action: "Deciding", Message: fleetv1.Bound("action required: " + reason + ": " + why)})
+	if is.Reason != policy.ReasonStopFailed || was.Reason == is.Reason {
+		return nil
 	}
-	for _, w := range after.Waits {
-		if w.Overdue && !before.IsOverdue(w.Reason) {
-			emit(w.Reason)
-		}
-	}
-	if is.Reason == policy.ReasonStopFailed && was.Reason != is.Reason {
-		emit(is.Reason)
-	}
-	return all
+	return []Event{{Type: eventWarning, What: "Stalled", Action: "Deciding", Message: fleetv1.Bound("action required: " + is.Reason + ": " + is.Message)}}
 }
