@@ -111,8 +111,6 @@ const (
 	EndsByRetry
 	// LostRelease means that the release of the rollout may no longer be installed.
 	LostRelease
-	// TemporaryHold means that a cluster that is held for the reason requires no action, although the hold has no end time.
-	TemporaryHold
 	// Transient means that a cluster that has missed a rollout for the reason can join the next one once it is healthy and not paused.
 	Transient
 )

@@ -69,7 +69,7 @@ var (
 	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", event("its turn"), Routine, Covered)
 	ReasonWaitingForTrial = declare(OfRollout, "WaitingForTrial", ByEvent,
 		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary); the message names it",
-		event("trial"), Routine, Covered, TemporaryHold)
+		event("trial"), Routine, Covered)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
 		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", event("free slot"), Routine, Covered)
 	ReasonBudgetReserved = declare(OfRollout, "BudgetReserved", ByEvent,
@@ -101,7 +101,7 @@ var (
 		Idle, LostRelease)
 	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", ByEvent,
 		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
-		event("release"), Idle, Covered, TemporaryHold)
+		event("release"), Idle, Covered)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
 		"paused, or not started: the release [has broken a cluster](releases.md#when-staging-breaks-later) of the policy in `follow.after`, or was cancelled there",
 		Idle, LostRelease)
@@ -211,7 +211,7 @@ var (
 		event("verified"), Brief)
 	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent,
 		"the source has not been read since `follow.minAge` passed, or for a cluster that installs a snap channel, in the last ten minutes",
-		event("next read"), Covered, TemporaryHold)
+		event("next read"), Covered)
 	ReasonWaitingForStep  = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", event("its turn"), Covered)
 	ReasonStepCancelled   = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
 	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")

@@ -74,7 +74,7 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 		artifact := ro.Status.Artifact(cu.Spec.Artifact)
 		return unstable && artifact.Cluster == cu.Path() && artifact.Evidence != fleetv1.ArtifactPassed
 	}
-	return unstable || a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience
+	return unstable || !isPaused(wc) && a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience
 }
 
 // mayBeFlap reports whether a cluster has been healthy since a rollout ended, until a moment ago.

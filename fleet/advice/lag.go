@@ -147,7 +147,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		ro := s.Rollout(p.Namespace, step.Rollout)
 		waits := ro != nil && isIntended(waitOf(ro).Reason)
 		c.Stopped = c.Stopped || waits || isStopped(p, l)
-		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || s.advances(p, step)
+		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || s.advances(p, step)
 		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {
 			break
 		}
@@ -192,7 +192,8 @@ func isStopped(p *fleetv1.RolloutPolicy, l observe.ClusterLag) bool {
 }
 
 // advances reports whether the rollout of a step, or one that the step waits for, has more than deferred clusters left. A rollout
-// that is stuck requires action itself. One that has just ended counts until its successor is due.
+// that is stuck requires action itself, unless it waits for a cluster to recover or for the next release. One that has just ended counts
+// until its successor is due.
 func (a advisor) advances(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
 	return slices.ContainsFunc(p.Status.Steps, func(other fleetv1.PolicyStep) bool {
 		ro := a.Rollout(p.Namespace, other.Rollout)
@@ -202,6 +203,8 @@ func (a advisor) advances(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) boo
 			return false
 		case ro.Status.EndedAt != nil:
 			return a.now.Sub(ro.Status.EndedAt.Time) < 2*release.BehindPause
+		case ro.Status.Phase == fleetv1.RolloutHalted, waitOf(ro).Reason == policy.ReasonVersionSuspended:
+			return false
 		}
 		return ro.Status.Phase != fleetv1.RolloutCatchingUp || ro.Status.Active > 0 || a.waitsBriefly(ro)
 	})

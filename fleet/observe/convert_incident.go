@@ -112,11 +112,18 @@ func (c *converter) observing(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.Check
 		run.Spec.Observes = true
 		run.Labels[PolicyLabel] = checks.Rollout.Spec.Policy.Name
 		// Once its baseline is deleted, a problem from before the upgrade would count against the artifact.
-		if spec.Builtin != fleetv1.BuiltinWorkloads || checks.Runs[run.Name] != nil || c.hasBaseline()[cu.Name] {
+		if spec.Builtin != fleetv1.BuiltinWorkloads || checks.Runs[run.Name] != nil || c.hasBaseline()[cu.Name] || c.isUnchecked(cu) {
 			runs = append(runs, run)
 		}
 	}
 	return runs
+}
+
+// isUnchecked reports whether a cluster has not passed its checks, so that it keeps its last good state.
+func (c *converter) isUnchecked(cu *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(c.series.Inventory.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
+		return wc.Name == cu.Spec.WorkloadCluster.Name && metav1.HasAnnotation(wc.ObjectMeta, fleetv1.UncheckedAnnotation)
+	})
 }
 
 // upgradesWithBaseline returns the names of the ClusterUpgrades whose baseline still exists.

@@ -22,7 +22,7 @@ func mayRepeat(s *step) bool {
 	}
 	// Without clusters to upgrade, it still ends the halt, and verifies the release.
 	preview := s.policy.Preview(s.repetition())
-	return preview.Upgrades > 0 || last.Phase != policy.PhaseSucceeded && last.Lapse.HasFailures && preview.AtTarget
+	return preview.Upgrades > 0 || preview.Unplannable || last.Phase != policy.PhaseSucceeded && last.Lapse.HasFailures && preview.AtTarget
 }
 
 func (s *step) repetition() Proposal {
@@ -42,12 +42,14 @@ type Lapse struct {
 
 // lapseOf returns that of a rollout. A failure that still counts keeps it halted, and a cluster that is still broken keeps it waiting.
 func (s *State) lapseOf(r *Record) (l Lapse) {
+	lacksCluster := false
 	for _, x := range s.Status.Incidents {
 		switch {
 		case !r.Target.has(x.Artifact):
 		case x.hasLapsed() && r.Number <= x.Number:
 			l.Reason = x.Cluster + " had a fault with " + x.Artifact + ", " + x.whyLapsed()
-			l.InSoak = l.InSoak || x.Dismissed
+			l.InSoak = l.InSoak || x.Dismissed && x.OwnFault
+			lacksCluster = lacksCluster || x.State == IncidentRecovered || x.Rollback != "" && x.mayTryAgain()
 		case x.IsOpen() && x.State != IncidentRecovered && (x.Cause.IsObserved() || x.Rollback != ""):
 			return Lapse{}
 		}
@@ -61,6 +63,9 @@ func (s *State) lapseOf(r *Record) (l Lapse) {
 			return Lapse{}
 		}
 		l.HasFailures = l.HasFailures || x.hasLapsed()
+	}
+	if r.Running && !l.HasFailures && !l.InSoak && !lacksCluster { // It continues by itself.
+		return Lapse{}
 	}
 	return l
 }

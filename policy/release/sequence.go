@@ -191,6 +191,8 @@ func (o *observer) recovered(x Incident, u *Upgrade, seen sighting) Incident {
 	case x.State == IncidentSuspended && x.Suspensions >= lastSuspension && x.Cause.IsObserved():
 		x.DueAt = time.Time{}
 		return x
+	case seen.final && o.hasFailed(x.Artifact):
+		return o.fail(x)
 	case seen.final:
 		return o.enter(x, IncidentRecovered)
 	case !x.Witness, x.Cause == CauseFinal:
@@ -281,7 +283,7 @@ func (o *observer) dismiss(x Incident, last *Upgrade) Incident {
 	}
 	x = o.enter(x, IncidentEnded)
 	x.Dismissed = true
-	x.OwnFault = true
+	x.OwnFault = !o.observe(last).well
 	x.Number = o.number
 	return x
 }

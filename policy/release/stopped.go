@@ -37,7 +37,7 @@ func (r Rollout) whyStopped() string {
 		return "had only deferred clusters left"
 	case !r.SupersedableUntil.IsZero(), r.finishesLate():
 		return "had only clusters with a distant maintenance window left"
-	case r.RequiresAction:
+	case r.RequiresAction, policy.ReasonIs(r.Reason, policy.FailedTrial) && r.WaitingUntil.IsZero():
 		return "could not continue (" + r.Reason + ")"
 	}
 	return ""

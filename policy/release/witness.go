@@ -121,9 +121,10 @@ func (o *observer) isAwaited(r *Record) bool {
 	return awaited
 }
 
-// runsArtifact reports whether the upgrade has succeeded, or has new machines and is deferred because an old one cannot be drained.
+// runsArtifact reports whether the upgrade has succeeded, or has new machines and is deferred because an old one cannot be removed.
 func (u *Upgrade) runsArtifact() bool {
-	return u.succeeded() || u.WritesVersion && u.LocalFailure == policy.ReasonDrainBlocked
+	keepsOldMachine := u.LocalFailure == policy.ReasonDrainBlocked || u.LocalFailure == policy.ReasonDeletionBlocked
+	return u.succeeded() || u.WritesVersion && keepsOldMachine
 }
 
 // sighting is what a cluster shows. Without a cause and without well, its state is unknown.

@@ -78,6 +78,7 @@ var lostWitnessScenarios = map[string]func(*fixture){
 		f.wantFleet(2*time.Hour, 1, "a+initial", "a", initial, initial)
 		f.wantFleet(2*time.Hour, 1, "a+initial", "a", "a", "a")
 		f.wantRecoveries(fleetv1.VerbUpgradeNow, fleetv1.VerbPromote)
+		f.wantAdvice("^$")
 		f.Owner(mgmt, "eu1").SetPaused(false)
 		f.wantFleet(time.Hour, 1, "a", "a", "a", "a")
 	},

@@ -143,7 +143,7 @@ func (e *Env) checkLeftovers() (all []string) {
 
 func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 	cu, found := e.objects.get(key{hubServer, "ClusterUpgrade", run.Namespace, run.Spec.ClusterUpgrade}).(*fleetv1.ClusterUpgrade)
-	if !found || cu.Status.EndedAt == nil || !run.Spec.Observes && !run.Spec.RecordsBaseline {
+	if !found || cu.Status.EndedAt == nil || !run.Spec.Observes && run.Status.Baseline == nil {
 		return false
 	}
 	p, found := e.objects.get(key{hubServer, "RolloutPolicy", run.Namespace, cu.Labels["fleet.windlass.dev/policy"]}).(*fleetv1.RolloutPolicy)

@@ -53,6 +53,16 @@ func (s subject) baseline(ctx context.Context, hub client.Reader) (*fleetv1.Base
 	return earlier.Status.Baseline, client.IgnoreNotFound(err)
 }
 
+// keepsBaseline reports whether a run also records the last good state. An upgrade that has changed nothing has had no run before it, and
+// its cluster is observed like any other.
+func (s subject) keepsBaseline(ctx context.Context, hub client.Reader) (bool, error) {
+	if s.spec.Builtin != fleetv1.BuiltinWorkloads || s.run.Spec.At != fleetv1.AfterCluster || !s.policy.RecoversAutomatically() {
+		return false, nil
+	}
+	own, err := s.ownBaseline(ctx, hub)
+	return own == nil, err
+}
+
 // ownBaseline returns the last one that the ClusterUpgrade of the run has recorded before it changed the cluster.
 func (s subject) ownBaseline(ctx context.Context, hub client.Reader) (*fleetv1.Baseline, error) {
 	spec, cu := &s.run.Spec, &fleetv1.ClusterUpgrade{}

@@ -63,6 +63,9 @@ func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time
 		request.Spec.RecordsBaseline = true
 		return request, err
 	}
+	if request.KeepsBaseline, err = s.keepsBaseline(ctx, hub); err != nil {
+		return request, err
+	}
 	request.Baseline, request.Unchecked, err = s.lastGoodState(ctx, hub)
 	return request, err
 }

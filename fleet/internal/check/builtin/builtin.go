@@ -29,6 +29,8 @@ type Request struct {
 	Baseline *fleetv1.Baseline
 	// Unchecked means that an earlier upgrade may have damaged the cluster, so that a new baseline must not be worse than Baseline.
 	Unchecked bool
+	// KeepsBaseline means that the result also has the last good state.
+	KeepsBaseline bool
 	// Passing means that the previous evaluation has passed.
 	Passing bool
 	// APIServers are the samples of the previous evaluation.

@@ -64,7 +64,13 @@ func workloads(ctx context.Context, c *Cluster, r Request) (Result, error) {
 			}
 		}
 	}
-	return before.compare(subjects), nil
+	result := before.compare(subjects)
+	if !r.KeepsBaseline {
+		return result, nil
+	}
+	kept, err := before.next(subjects, true)
+	result.Baseline = kept.Baseline
+	return result, err
 }
 
 func readWorkloads(ctx context.Context, c client.Reader) ([]subject, error) {
