@@ -58,7 +58,7 @@ var (
 		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that",
 		EndsByRetry)
 	ReasonRolledBack = declare(OfRollout, "RolledBack", ByEvent,
-		"an image has failed, and the clusters that it has broken are [rolled back](guides/automatic-recovery.md#a-bad-image-is-undone); the next release supersedes the rollout",
+		"a cluster has broken, and its [rollback](guides/automatic-recovery.md#a-bad-image-is-undone) is due or done; the next release, or a repetition of this one, supersedes the rollout",
 		event("new image"), Covered, Idle)
 	ReasonRetrying = declare(OfRollout, "Retrying", ByEvent,
 		"Halted: only retried clusters run; the rollout continues when they succeed", Covered, CausedByCluster, EndsByRetry)
@@ -68,7 +68,7 @@ var (
 var (
 	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", event("its turn"), Routine, Covered)
 	ReasonWaitingForTrial = declare(OfRollout, "WaitingForTrial", ByEvent,
-		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary); the message names it",
+		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary), or soaks again after a fault; the message names it",
 		event("trial"), Routine, Covered)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
 		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", event("free slot"), Routine, Covered)
@@ -103,7 +103,8 @@ var (
 		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
 		event("release"), Idle, Covered)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
-		"paused, or not started: the release [has broken a cluster](releases.md#when-staging-breaks-later) of the policy in `follow.after`, or was cancelled there",
+		"paused, or not started: the release [has broken a canary or a staging cluster](reference/recovery-rules.md#when-a-cluster-breaks), or was cancelled in staging. "+
+			"With automatic recovery, only the broken cluster requires action",
 		Idle, LostRelease)
 	ReasonValueMissing = declare(OfRollout, "ValueMissing", ByPerson,
 		"not started: the release lacks a value for some clusters; add it with `windlass catalog add`", Idle)

@@ -43,11 +43,12 @@ var messageReaders = map[string]string{
 	"engine/protocol.Progress": "an attempt has only the constants of engine/protocol, or the failed tasks of snapd as text",
 
 	// Typesetting, which decides nothing.
-	"policy/text.Unrepeated":          "omits a repeated detail",
-	"policy/text.WithoutSubject":      "omits a repeated name",
-	"cmd/windlass/board.phrases":      "shows timestamps as relative times; a stored message has them only as text",
-	"cmd/windlass/format.shellWords":  "breaks a long command outside its quotes",
-	"cmd/windlass/internal/hint.Line": "checks whether a command fits on one line",
+	"policy/text.Unrepeated":             "omits a repeated detail",
+	"policy/text.WithoutSubject":         "omits a repeated name",
+	"cmd/windlass/report.withoutRepeats": "omits a cluster that the message above it names",
+	"cmd/windlass/board.phrases":         "shows timestamps as relative times; a stored message has them only as text",
+	"cmd/windlass/format.shellWords":     "breaks a long command outside its quotes",
+	"cmd/windlass/internal/hint.Line":    "checks whether a command fits on one line",
 }
 
 var (

@@ -75,6 +75,7 @@ var lostWitnessScenarios = map[string]func(*fixture){
 		if s := f.rollout().Status; s.Until == fleetv1.UntilAct || s.Waiting.Until == nil {
 			f.t.Errorf("the wait has no end: %+v", s.Waiting)
 		}
+		f.wantAdvice("^$")
 		f.wantFleet(2*time.Hour, 1, "a+initial", "a", initial, initial)
 		f.wantFleet(2*time.Hour, 1, "a+initial", "a", "a", "a")
 		f.wantRecoveries(fleetv1.VerbUpgradeNow, fleetv1.VerbPromote)
