@@ -35,9 +35,13 @@ func (a advisor) withFailedArtifacts(ro *fleetv1.Rollout, left []Cause) []Cause 
 		if why == nil || a.ClusterOf(cu) == nil || a.isRolledBack(ro, cu) || a.isExplained(ro, cu) {
 			continue
 		}
-		if i := slices.IndexFunc(left, func(c Cause) bool { return c.Cluster == cu.Path() }); i >= 0 {
+		isOwn := func(c Cause) bool { return c.Cluster == cu.Path() }
+		switch i := slices.IndexFunc(left, isOwn); {
+		case a.awaitsWitness(ro, cu):
+			left = slices.DeleteFunc(left, isOwn)
+		case i >= 0:
 			left[i].Why = cmp.Or(left[i].Why, why)
-		} else {
+		default:
 			left = append(left, Cause{cu.Path(), why})
 		}
 	}

@@ -102,6 +102,15 @@ func (a advisor) isExplained(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bo
 	})
 }
 
+// awaitsWitness reports whether an upgrade has not started, and the incident of a witness stands for the failure of its artifact.
+func (a advisor) awaitsWitness(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
+	stops := func(x release.Incident) bool {
+		return x.Witness && x.IsOpen() && x.Artifact == cu.Spec.Artifact && x.Explains()
+	}
+	return p.RecoversAutomatically() && cu.Status.StartedAt == nil && slices.ContainsFunc(observe.Incidents(p), stops)
+}
+
 // rollbackOf returns the Rollout that undoes an upgrade or waits to do so, or nil.
 func (a advisor) rollbackOf(cu *fleetv1.ClusterUpgrade) *fleetv1.Rollout {
 	if cu.Spec.RolledBackBy != "" {

@@ -111,7 +111,7 @@ func TestHeldWorkersFinishTheirVersionAfterTheOthersHaveANewerOne(t *testing.T) 
 			f := repairFleet(t, "variable", newVersion, "good")
 			f.awaitStart("-md")
 			f.SetField(mgmt, "Cluster", "eu", true, "spec", "paused")
-			f.Run(3 * time.Hour)
+			f.Run(27 * time.Hour) // A paused canary holds the others for a day.
 			f.setValues(fixedVersion, "newer")
 			rollouts := 3
 			if blocked {
@@ -195,6 +195,9 @@ func TestAFlapAfterASupersededUpgradeRequiresNoAction(t *testing.T) {
 	f.freeze()
 	f.setImages("good")
 	f.wantFleet(10*time.Minute, 2, "crashes", initial)
+	f.wantAdvice("; ClusterBroken; check workloads fails")
+	f.SetWorkloads(mgmt, "eu1", virtual.WorkloadsAvailable)
+	f.Run(5 * time.Minute)
 	f.breakNode("eu1-md-2")
 	f.Run(5 * time.Minute)
 	f.wantAdvice("^Frozen;[^;]*;[^;]*$")

@@ -54,7 +54,7 @@ var lostWitnessScenarios = map[string]func(*fixture){
 		f.awaitUpgrade("eu1")
 		f.RemoveCluster(mgmt, "eu1")
 		f.wantFleet(6*time.Hour, 1, "crashes", initial, initial)
-		f.wantAdvice("^SoakCheckFailed; mgmt/shop/eu2 tried")
+		f.wantAdvice("^ClusterBroken; check workloads fails.*/eu2")
 	},
 	"a trial is deleted during its soak": func(f *fixture) {
 		f.setImages("b us", initial)
