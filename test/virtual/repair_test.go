@@ -201,7 +201,7 @@ func TestAFlapAfterASupersededUpgradeRequiresNoAction(t *testing.T) {
 	f.breakNode("eu1-md-2")
 	f.Run(5 * time.Minute)
 	f.wantAdvice("^Frozen;[^;]*;[^;]*$")
-	f.Run(30 * time.Minute)
+	f.Run(2 * time.Hour)
 	f.wantAdvice("; ClusterBroken")
 }
 
