@@ -149,6 +149,12 @@ func checkExplained(t *rapid.T, w *simulation, d policy.Decision, c policy.Clust
 		}
 		return
 	}
+	if reportsAwaitedTrial(d, conditions) {
+		return
+	}
+	if no == policy.ReasonWaitingForTrial && d.Reason == policy.ReasonNoSuccessYet { // The trial has taken longer than the deadline of its wave.
+		return
+	}
 	// If a wave is full, Decide reports only that. If its clusters wait for several reasons, the message counts them.
 	full := []string{policy.ReasonMaxConcurrency, policy.ReasonBudgetReserved}
 	waits := []*policy.Waiting{d.Waiting}
@@ -159,5 +165,37 @@ func checkExplained(t *rapid.T, w *simulation, d policy.Decision, c policy.Clust
 		return why != nil && (why.Reason == no || slices.Contains(full, why.Reason) || strings.Contains(why.Message, no))
 	}) {
 		t.Fatalf("%s waits for %s, and the decision says something else: %s", c.ID, no, d)
+	}
+}
+
+// reportsAwaitedTrial reports whether a cluster waits for a trial, and the decision reports the wait of the cluster that has this trial.
+func reportsAwaitedTrial(d policy.Decision, conditions []policy.Condition) bool {
+	own := conditions[slices.IndexFunc(conditions, func(c policy.Condition) bool { return c.Waiting != nil })].Waiting
+	return own.Reason == policy.ReasonWaitingForTrial && d.Waiting != nil && slices.ContainsFunc(d.ClusterWaits, func(w policy.ClusterWait) bool {
+		return strings.HasPrefix(own.Message, w.Path+" tries ") && d.Waiting.Message == w.Path+": "+w.Waiting.Message
+	})
+}
+
+func TestAWaveThatWaitsForATrialReportsTheWaitOfThatCluster(t *testing.T) {
+	for name, c := range map[string]struct {
+		fleet policy.Fleet
+		want  string
+	}{
+		"the trial is claimed as it starts": {
+			fleet: build(fleet(0, 2), is(0, "Run Pending ClaimedByOther")), want: policy.ReasonClaimedByOther,
+		},
+		"an earlier cluster is deferred": {
+			fleet: build(fleet(0, 3), is(0, "Wait Deferred DeferredByOwner"), is(1, "Run Pending ClaimedByOther")), want: policy.ReasonClaimedByOther,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := policy.Decide(c.fleet, noon)
+			if diff := gocmp.Diff(c.want, cmp.Or(d.Waiting, &policy.Waiting{}).Reason); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+			if waiting := c.fleet.Clusters[len(c.fleet.Clusters)-1]; !reportsAwaitedTrial(d, policy.Explain(c.fleet, waiting.ID, noon)) {
+				t.Errorf("%s does not wait for the cluster that the decision reports: %s", waiting.ID, d)
+			}
+		})
 	}
 }

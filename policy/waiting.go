@@ -6,6 +6,7 @@ package policy
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy/text"
@@ -126,7 +127,18 @@ func (s *rolloutSnapshot) idleWait(pending *Waiting, waits []ClusterWait) *Waiti
 	if pending != nil && pending.Reason != ReasonWaitingForTrial {
 		return pending
 	}
+	if pending != nil {
+		waits = s.trialsFirst(waits)
+	}
 	return cmp.Or(s.stuck(waits), pending)
+}
+
+// trialsFirst returns the waits of clusters, starting with those that try an artifact.
+func (s *rolloutSnapshot) trialsFirst(waits []ClusterWait) []ClusterWait {
+	tries := func(w ClusterWait) bool {
+		return slices.ContainsFunc(s.artifacts.all, func(a *artifact) bool { return a.first != nil && a.first.ID == w.ID })
+	}
+	return slices.SortedStableFunc(slices.Values(waits), func(a, b ClusterWait) int { return CompareBools(tries(b), tries(a)) })
 }
 
 // stuck returns why the current wave makes no progress although no start check has failed, or nil if it is progressing.
