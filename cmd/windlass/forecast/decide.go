@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -17,6 +18,9 @@ import (
 )
 
 // This file acts on the hub's decisions about the policies of a series.
+
+// maxReviews limits how often the incidents of a policy change at one instant.
+const maxReviews = 5
 
 // reconcilePolicies starts the rollouts that are due, and returns when a policy changes next without an event.
 func (s *Series) reconcilePolicies() (next time.Time, err error) {
@@ -38,10 +42,11 @@ func (s *Series) reconcilePolicies() (next time.Time, err error) {
 
 // reconcile repeats the decision about a policy until no Rollout is left to create, and then stores its status.
 func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err error) {
-	for {
-		s.awaitNextImages(p)
+	for reviews := 0; ; {
+		s.applyRollbacks(p)
 		series := s.seriesOf(p)
 		d := observe.Decide(series, s.now)
+		changed := !equality.Semantic.DeepEqual(p.Status.Incidents, d.Staging.Incidents)
 		d.Staging.StoreIn(&p.Status)
 		switch {
 		case len(d.Rollbacks) > 0:
@@ -52,6 +57,8 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 			if err := s.startRelease(p, *d.Next.Start); err != nil {
 				return time.Time{}, err
 			}
+		case changed && reviews < maxReviews: // The hub reconciles again, with the checks that now observe the cluster.
+			reviews++
 		default:
 			p.Status = report.Policy(series, d, s.now)
 			return policy.Earlier(d.Next.Recheck, d.Staging.Recheck), problemOf(p, d)

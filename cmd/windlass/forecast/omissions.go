@@ -7,10 +7,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -18,8 +20,11 @@ import (
 func (s *Series) omissions() (all []string) {
 	for _, step := range s.steps {
 		if step.simulation != nil {
-			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedTakeover(step), s.omittedHold(step))
+			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedDrop(step), s.omittedTakeover(step), s.omittedHold(step))
 		}
+	}
+	for _, p := range s.policies {
+		all = append(all, s.omittedIncidents(p)...)
 	}
 	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
@@ -49,24 +54,82 @@ func (s *seriesStep) omittedRecoveries() (all []string) {
 	return all
 }
 
-// omittedDamage is about events that break an upgraded cluster. They only affect the rollouts that are running.
+// omittedDamage is about events that break an upgraded cluster. They only affect the rollouts that are running, and a check only a soak.
 func (s *Series) omittedDamage(step *seriesStep) (all []string) {
-	observed := len(observe.Followers(step.Policy.Name, s.policies)) > 0 && s.chosen().RecoversAutomatically()
 	for _, e := range s.in.Events {
 		c, upgraded := step.succeeded(e.Cluster)
 		if !upgraded || e.At.Before(c.Began) || step.Hub.Rollout.IsRollback() {
 			continue
 		}
-		ended := step.simulation.EndedAt
-		running := ended.IsZero() || e.At.Before(ended)
-		switch {
-		case e.Kind == simulate.ClusterSick && running && rollsBack(step.Policy):
-			all = append(all, "the forecast omits that the hub may roll back "+c.Path+" if it stays unhealthy after its upgrade")
-		case observed && (e.Kind == simulate.ClusterSick || e.Kind == simulate.CheckFails && !running):
+		afterSoak := !step.runsAt(e.At) || e.At.After(c.Ended.Add(step.Fleet.Trials.Soak))
+		breaks := e.Kind == simulate.ClusterSick || e.Kind == simulate.CheckFails && afterSoak
+		if !breaks {
+			continue
+		}
+		if s.isWitness(step, c) {
 			all = append(all, "the forecast omits that the hub may suspend the release of "+c.Path+" if that breaks after its upgrade")
+		}
+		if s.mayRollBack(step, c, e) {
+			all = append(all, "the forecast omits that the hub may roll back "+c.Path+" if it stays broken after its upgrade")
 		}
 	}
 	return all
+}
+
+func (s *seriesStep) runsAt(at time.Time) bool {
+	return s.simulation.EndedAt.IsZero() || at.Before(s.simulation.EndedAt)
+}
+
+func (s *Series) isStaging(p *fleetv1.RolloutPolicy) bool {
+	return len(observe.Followers(p.Name, s.policies)) > 0
+}
+
+// isWitness reports whether a fault of an upgraded cluster would suspend its release.
+func (s *Series) isWitness(step *seriesStep, c simulate.ClusterResult) bool {
+	if s.isStaging(step.Policy) {
+		return step.Policy.RecoversAutomatically() || s.chosen().RecoversAutomatically()
+	}
+	isCanary := slices.ContainsFunc(step.Hub.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Path() == c.Path })
+	return step.Policy.RecoversAutomatically() && (isCanary || c.Trial)
+}
+
+// mayRollBack reports whether the policy allows the rollback of an upgraded cluster that an event breaks.
+func (s *Series) mayRollBack(step *seriesStep, c simulate.ClusterResult, e simulate.Event) bool {
+	switch {
+	case !rollsBack(step.Policy):
+		return false
+	case e.Kind == simulate.ClusterSick && step.runsAt(e.At):
+		return true
+	}
+	undoesAfterSoak := s.isStaging(step.Policy) || step.Policy.Spec.Rollback == fleetv1.RollbackPatches
+	return undoesAfterSoak && s.isWitness(step, c) && e.At.Sub(c.Ended) <= release.ObservationPeriod
+}
+
+// omittedIncidents is about faults from before the simulation that are left at its end.
+func (s *Series) omittedIncidents(p *fleetv1.RolloutPolicy) (all []string) {
+	for _, x := range observe.Incidents(p) {
+		if x.IsOpen() && x.Cause.IsObserved() && s.isStored(x) {
+			all = append(all, "the forecast omits how the incident of "+x.Cluster+" ends, which depends on whether that cluster recovers")
+		}
+	}
+	return all
+}
+
+// omittedDrop is about a cluster whose check passes again while its rollback waits.
+func (s *Series) omittedDrop(step *seriesStep) []string {
+	undo := step.Hub.Rollout.Spec.Rollback
+	if undo == nil || len(step.simulation.Clusters) == 0 {
+		return nil
+	}
+	began := step.simulation.Clusters[0].Began
+	recovers := func(e simulate.Event) bool {
+		waits := e.At.After(step.At) && (began.IsZero() || e.At.Before(began))
+		return waits && e.Kind == simulate.CheckPasses && e.Cluster == undo.Cluster
+	}
+	if !slices.ContainsFunc(s.in.Events, recovers) {
+		return nil
+	}
+	return []string{"the forecast omits that the hub drops the rollback of " + undo.Cluster + " if that recovers before it starts"}
 }
 
 // omittedTakeover is about a rollback that has not started when the next rollout of its cluster does.
@@ -91,10 +154,9 @@ func (s *Series) omittedHold(step *seriesStep) (all []string) {
 	if after == nil {
 		return nil
 	}
-	ended := step.simulation.EndedAt
 	for _, x := range after.Status.Suspensions {
 		installs := slices.ContainsFunc(step.Fleet.Clusters, func(c policy.Cluster) bool { return c.Artifact == x.Artifact })
-		if installs && (ended.IsZero() || x.Since.Time.Before(ended)) {
+		if installs && step.runsAt(x.Since.Time) {
 			all = append(all, fmt.Sprintf("the forecast omits that Rollout %s waits while policy %s suspends %s", step.Hub.Rollout.Name, after.Name, x.Artifact))
 		}
 	}

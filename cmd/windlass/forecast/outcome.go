@@ -49,6 +49,7 @@ func (s *Series) finishSteps() {
 			step.updateCheckHistory(s.in.Events)
 		}
 		step.recordSoakFailures(s.now)
+		s.recordChecks(step)
 		if step.finished || rollsBack(step.Policy) { // A rollback does not wait for the other clusters.
 			s.recordProgress(step)
 		}
@@ -59,8 +60,8 @@ func (s *Series) finishSteps() {
 func (s *seriesStep) finish() {
 	t, status := s.simulation, &s.Hub.Rollout.Status
 	s.finished, status.Phase, status.Done, status.Proven = true, fleetv1.RolloutPhase(t.Phase), 0, nil
-	// The simulation continues after a halt, where a check may pass again only because of the rollback.
-	keepsEvidence := t.Phase == policy.PhaseHalted && rollsBack(s.Policy) && len(s.standstills) > 0
+	// The simulation continues after a halt, where a check may pass again only because of a rollback or a recovery.
+	keepsEvidence := t.Phase == policy.PhaseHalted && s.Policy.RecoversAutomatically() && len(s.standstills) > 0
 	if !keepsEvidence {
 		status.Artifacts = report.Artifacts(t.Artifacts)
 	}

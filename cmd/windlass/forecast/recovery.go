@@ -20,7 +20,7 @@ type standstill struct {
 	status fleetv1.RolloutStatus
 	// clusters is nil at the end.
 	clusters []policy.Cluster
-	// soakFailures are recorded for a policy that rolls back. A new one is also recorded while other clusters are in progress.
+	// soakFailures are recorded for a policy that recovers. A new one is also recorded while other clusters are in progress.
 	soakFailures []fleetv1.CheckFailure
 	activity     activity
 }
@@ -98,7 +98,7 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 		last = s.standstills[n-1]
 	}
 	failures := last.soakFailures
-	if rollsBack(s.Policy) && !step.Incremental {
+	if s.Policy.RecoversAutomatically() && !step.Incremental {
 		failures = soakFailures(step)
 	}
 	activity := s.activity(d)

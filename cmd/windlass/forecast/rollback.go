@@ -8,14 +8,12 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -51,60 +49,45 @@ func (r *Rollout) repairEvents() (events []simulate.Event) {
 	return events
 }
 
-// nextRollbackCheck returns the next instant at which a rollback may become due, or zero. The hub checks every minute instead.
-func (s *Series) nextRollbackCheck(p *fleetv1.RolloutPolicy) time.Time {
+// nextFailure returns when the next upgrade of a policy that rolls back fails, or zero. The hub's code then opens an incident, and
+// reports when that changes.
+func (s *Series) nextFailure(p *fleetv1.RolloutPolicy) (next time.Time) {
 	if !rollsBack(p) {
-		return time.Time{}
-	}
-	instants := s.damageDeadlines(p)
-	for _, suspension := range p.Status.Suspensions {
-		instants = append(instants, suspension.Since.Add(release.UnhealthyLimit))
+		return next
 	}
 	for _, step := range s.overlapping {
 		if step.Policy != p {
 			continue
 		}
 		for _, c := range step.simulation.Clusters {
-			if c.Phase == policy.Failed {
-				instants = append(instants, c.Ended)
+			if c.Phase == policy.Failed && c.Ended.After(s.now) {
+				next = policy.Earlier(next, c.Ended)
 			}
-		}
-	}
-	var next time.Time
-	for _, at := range instants {
-		if at.After(s.now) {
-			next = policy.Earlier(next, at)
 		}
 	}
 	return next
 }
 
-// damageDeadlines returns when the clusters of ended upgrades have missed their retry, or have been unhealthy for too long.
-func (s *Series) damageDeadlines(p *fleetv1.RolloutPolicy) (instants []time.Time) {
-	clusters := observe.ByName(s.inv.Clusters)
-	for _, cu := range s.inv.Upgrades {
-		ended, wc := fleetv1.Instant(cu.Status.EndedAt), clusters[cu.Spec.WorkloadCluster.Name]
-		if ended.IsZero() || wc == nil || cu.Spec.RolledBackBy != "" {
+// applyRollbacks gives the Rollouts of a policy whose failures are all rolled back the wait that the hub reports, and ends a halted
+// rollback that has nothing left to do.
+func (s *Series) applyRollbacks(p *fleetv1.RolloutPolicy) {
+	if !rollsBack(p) {
+		return
+	}
+	runs := s.seriesOf(p).CheckRuns
+	for _, step := range s.steps {
+		ro := step.Hub.Rollout
+		if step.Policy != p || ro.Status.EndedAt != nil {
 			continue
 		}
-		if limit := observe.RetryExpectedBy(p, cu); !limit.IsZero() {
-			instants = append(instants, policy.Earlier(limit, ended.Add(cu.Spec.Upgrade.Machine.Timeout.Duration)))
-		}
-		if c := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition); c != nil && c.Status == metav1.ConditionFalse {
-			instants = append(instants, policy.Later(ended, c.LastTransitionTime.Time).Add(release.UnhealthyLimit))
-		}
-	}
-	return instants
-}
-
-// awaitNextImages gives the Rollouts of a policy whose failures are all rolled back the wait that the hub reports.
-func (s *Series) awaitNextImages(p *fleetv1.RolloutPolicy) {
-	for _, step := range s.steps {
-		if step.Policy == p && rollsBack(p) {
-			h := s.hub(p, step.Hub.Rollout)
-			h.Members = s.inv.Members
-			h.WorkloadClusters = s.inv.Clusters
-			replay.AwaitNextImage(h, s.now)
+		h := s.hub(p, ro)
+		h.Members = s.inv.Members
+		h.WorkloadClusters = s.inv.Clusters
+		h.CheckRuns = runs
+		replay.AwaitNextImage(h, s.now)
+		if ro.IsRollback() && step.finished && observe.Fleet(h).Stopped == policy.PhaseSuperseded {
+			ro.Status.Phase = fleetv1.RolloutSuperseded
+			ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
 		}
 	}
 }

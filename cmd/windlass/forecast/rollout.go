@@ -116,6 +116,9 @@ func newRollout(hub observe.Hub, at time.Time) *Rollout {
 	fleet := observe.Fleet(hub)
 	if hub.Rollout.IsRollback() { // Without the upgrade that it undoes, which the hub here lacks, it counts as obsolete.
 		fleet.Superseded = false
+		for i := range fleet.CheckRules { // Its checks are its result, so they have no recovery period.
+			fleet.CheckRules[i].ReadOnly = false
+		}
 	}
 	return &Rollout{Policy: hub.Policy, Hub: hub, Missing: assumeUpgradeAccess(fleet.Members, hub), Fleet: fleet, At: at}
 }

@@ -161,13 +161,14 @@ func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
 	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, p.Spec.Target.Catalog()), After: s.policy(f.After), Inventory: s.inv}
 	series.Followers = observe.Followers(p.Name, s.policies)
-	series.Checks = inNamespaces(s.objects.Checks, p.Namespace) // Without their runs, a suspension that one has caused lasts.
+	series.Checks = inNamespaces(s.objects.Checks, p.Namespace)
 	series.Stages = observe.Stages{Policies: s.policies, Rollouts: s.rollouts, Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace)}
 	for _, ro := range s.rollouts {
 		if ro.Spec.Policy.Name == p.Name {
 			series.Rollouts = append(series.Rollouts, ro)
 		}
 	}
+	series.CheckRuns = s.observingRuns(series)
 	return series
 }
 
@@ -195,7 +196,8 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 			next = policy.Earlier(next, events[0].At)
 		}
 		for _, p := range s.policies {
-			next = policy.Earlier(next, s.nextRollbackCheck(p))
+			next = policy.Earlier(next, s.nextFailure(p))
+			next = policy.Earlier(next, s.nextVerdict(p))
 		}
 		for _, step := range s.overlapping {
 			if !step.finished {

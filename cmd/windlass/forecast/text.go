@@ -108,9 +108,6 @@ func (p *printer) end(o Summary) {
 	}
 	p.wrapped("", "  ", fmt.Sprintf("%s on %s %s, after %s, at most %s at once: %s", o.Phase, p.formatTime(o.EndedAt), p.zone,
 		days(o.EndedAt.Sub(o.From)), text.Count(o.Peak, "cluster"), o.Message))
-	if o.Reason == policy.ReasonRolledBack && o.Phase == string(policy.PhaseHalted) {
-		p.line("  It waits for the next image, which requires no action.")
-	}
 }
 
 // printer builds the human-readable output.

@@ -16,6 +16,10 @@ const (
 	badImage        = "- {at: 2026-09-03, kind: ReleasePublished, version: " + guideVersion + ", values: {image: bad}}\n"
 	goodImage       = "- {at: 2026-09-05, kind: ReleasePublished, version: " + guideVersion + ", values: {image: good}}\n"
 	canaryFails     = "- {at: 2026-09-03, kind: MachineFails, cluster: mgmt/shop/test-eu}\n"
+	failsAtOnce     = "- {at: 2026-09-03T00:30:00Z, kind: CheckFails, cluster: mgmt/shop/test-eu, name: apps}\n"
+	soakFails       = "- {at: 2026-09-03T03:00:00Z, kind: CheckFails, cluster: mgmt/shop/test-eu, name: apps}\n"
+	checkPasses     = "- {at: 2026-09-04, kind: CheckPasses, cluster: mgmt/shop/test-eu, name: apps}\n"
+	lateFault       = "- {at: 2026-09-04, kind: CheckFails, cluster: mgmt/shop/test-eu, name: apps}\n"
 )
 
 // stagingPolicy rolls back images. Its catalog has no release yet for the clusters of imageSession.
@@ -39,13 +43,15 @@ func TestASimulationShowsARollback(t *testing.T) {
 
 	fixed := strings.NewReplacer("follow: {catalog: images}", "version: "+guideVersion+", valuesFrom: images",
 		"{version: v1.20.0}", "{version: "+guideVersion+", values: [{name: image, value: bad}]}")
+	neverRollsBack := strings.Replace(stagingPolicy, "rollback: Images", "rollback: Never", 1)
+	afterCluster := strings.NewReplacer("at: Soak", "at: AfterCluster")
 	for name, c := range map[string]struct {
-		policy, events, flags string
-		want                  []string
+		policy, events, flags, lacks string
+		want                         []string
 	}{
 		"without a next image": {
 			events: badImage + canaryFails,
-			want:   []string{"RolledBack: ", "It waits for the next image, which requires no action.", "ami-eu0 (rollback) 1 of 1"},
+			want:   []string{"which is rolled back to ami-eu0; the next release starts as usual", "ami-eu0 (rollback) 1 of 1"},
 		},
 		"a soak fails": {
 			events: badImage + `
@@ -73,6 +79,47 @@ func TestASimulationShowsARollback(t *testing.T) {
 			events: badImage + "- {at: 2026-09-03T03:00:00Z, kind: ClusterSick, cluster: mgmt/shop/test-eu}",
 			want:   []string{"Warning: the forecast omits that the hub may roll back mgmt/shop/test-eu"},
 		},
+		"the canary breaks after its soak": {
+			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + lateFault,
+			want: []string{"the hub may suspend the release of mgmt/shop/test-eu", "the hub may roll back mgmt/shop/test-eu"},
+		},
+		"the canary breaks after its soak, with rollback: Images": {
+			events: badImage + lateFault,
+			want:   []string{"the hub may suspend the release of mgmt/shop/test-eu"}, lacks: "may roll back",
+		},
+		"rollback: Patches": {
+			policy: strings.Replace(stagingPolicy, "rollback: Images", "rollback: Patches", 1), events: badImage + canaryFails,
+			want: []string{"RolledBack: ", "ami-eu0 (rollback) 1 of 1"},
+		},
+		"a rollback does not repair the canary": {
+			events: badImage + soakFails,
+			want:   []string{"its rollback to ami-eu0 has not repaired it", "staging: 2 rollouts"}, lacks: "next release starts",
+		},
+		"the canary recovers after its rollback": {
+			events: badImage + soakFails + checkPasses,
+			want:   []string{"staging: 3 rollouts", "bad 2 of 2 Fri 2026-09-04 00:00"},
+		},
+		"without a rollback, the canary stays broken": {
+			policy: neverRollsBack, events: badImage + soakFails,
+			want: []string{"staging: 1 rollout "},
+		},
+		"without a rollback, the canary recovers": {
+			policy: neverRollsBack, events: badImage + soakFails + checkPasses,
+			want: []string{"staging: 2 rollouts", "2 of 2 Fri 2026-09-04 00:00"},
+		},
+		"a check keeps failing after the upgrade": {
+			policy: afterCluster.Replace(neverRollsBack), events: badImage + failsAtOnce,
+			want: []string{"staging: 1 rollout "},
+		},
+		"a check passes again after the upgrade": {
+			policy: afterCluster.Replace(neverRollsBack), events: badImage + failsAtOnce + checkPasses,
+			want: []string{"staging: 2 rollouts", "2 of 2 Fri 2026-09-04 00:00"},
+		},
+		"a failed Job stands": {
+			policy: strings.Replace(afterCluster.Replace(neverRollsBack), "builtin: Workloads", "job: {cronJob: shop/smoke}", 1),
+			events: badImage + failsAtOnce + checkPasses,
+			want:   []string{"staging: 1 rollout "},
+		},
 		"one version": {
 			policy: fixed.Replace(stagingPolicy), events: strings.Replace(canaryFails, "09-03", "09-02", 1), flags: " -o json",
 			want: []string{`"message": "RolledBack: `, `"otherRollouts": [`, `"rollbackOf": "staging-1"`},
@@ -81,6 +128,9 @@ func TestASimulationShowsARollback(t *testing.T) {
 		s.write("policy.yaml", cmp.Or(c.policy, stagingPolicy))
 		s.write("events.yaml", c.events)
 		out := s.windlass(simulateStaging + c.flags)
+		if c.lacks != "" && strings.Contains(out, c.lacks) {
+			t.Errorf("%s: the output has %q:\n%s", name, c.lacks, out)
+		}
 		for _, want := range c.want {
 			if !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
 				t.Errorf("%s: the output lacks %q:\n%s", name, want, out)

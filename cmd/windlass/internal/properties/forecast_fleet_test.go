@@ -143,7 +143,7 @@ func (c *forecastCase) drawPolicy(several bool) {
 	}
 	if c.bad != nil {
 		spec.Recovery = fleetv1.RecoveryAutomatic
-		spec.Rollback = oneOf(f, "rollback", fleetv1.RollbackImages, fleetv1.RollbackImages, fleetv1.RollbackNever)
+		spec.Rollback = oneOf(f, "rollback", fleetv1.RollbackImages, fleetv1.RollbackPatches, fleetv1.RollbackNever)
 		spec.Upgrade.Machine.Timeout = &metav1.Duration{Duration: bootTimeout}
 	} else if f.oneIn(2, "calendar") {
 		spec.AnyTime, spec.Calendars = nil, []string{c.drawCalendar()}

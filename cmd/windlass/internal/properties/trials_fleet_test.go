@@ -113,7 +113,7 @@ func (f *trialFleet) drawPolicy() {
 	onFailure := "recovery: " + string(recovery)
 	f.rollsBack = f.automatic && f.oneIn(2, "rollback")
 	if f.rollsBack {
-		onFailure += ", rollback: Images"
+		onFailure += ", rollback: " + oneOf(f.randomFleet, "undoes", "Images", "Patches")
 	}
 	gates := func(soaks ...string) string {
 		return oneOf(f.randomFleet, "soak", soaks...) + oneOf(f.randomFleet, "approval", "", "", "", ", approval: {count: 1}", ", approval: {count: 2}")

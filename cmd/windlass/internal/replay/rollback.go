@@ -15,10 +15,16 @@ import (
 // AwaitNextImage replaces the wait of a simulated Rollout that requires action if the hub would report RolledBack instead.
 func AwaitNextImage(h observe.Hub, now time.Time) {
 	status := &h.Rollout.Status
-	if status.Waiting == nil || status.Until != fleetv1.UntilAct {
+	if status.Waiting == nil {
 		return
 	}
-	w := h.AwaitRecovery(&policy.Waiting{Reason: status.Waiting.Reason, NeedsPerson: true}, now)
+	reason := status.Waiting.Reason
+	if reason == policy.ReasonRolledBack { // It has replaced the reason of a failure, and its message follows the rollback.
+		reason = policy.ReasonCanaryFailed
+	} else if status.Until != fleetv1.UntilAct {
+		return
+	}
+	w := h.AwaitRecovery(&policy.Waiting{Reason: reason, NeedsPerson: true}, now)
 	if w.Reason == policy.ReasonRolledBack {
 		status.Waiting = &fleetv1.Waiting{Reason: w.Reason, Message: w.Message, Since: status.Waiting.Since}
 		status.Until = fleetv1.UntilEvent
