@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -180,12 +181,16 @@ func TestStatusShowsTheCommitOfACancelledRollout(t *testing.T) {
 	s.expect("status", "Cancelled", "mgmt/shop/eu-1", "WaitingForSync", s.env.Git.Pushed()[0].Hash[:12], "!No cluster is being upgraded")
 }
 
-func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
-	const intervening, release = "v1.36.5", "cleanup --member-context=… --hold=Cluster/shop/eu-2"
+const intervening = "v1.36.5"
+
+// withInterveningVersion has a cluster that has got another version before the hub's commit, and whose owner has put that into Git.
+func withInterveningVersion(t *testing.T, recovery fleetv1.Recovery) *gitSession {
+	t.Helper()
 	s := newGitSession(t)
 	owner := s.env.Owner(mgmt, "eu-2")
 	s.env.Git.SyncDelay = time.Minute
 	s.applyPolicy()
+	virtual.Edit(s.env, "production", func(p *fleetv1.RolloutPolicy) { p.Spec.Recovery = recovery })
 	s.env.RunUntil(time.Hour, owner.HasUnappliedCommit)
 	if err := owner.Upgrade(intervening); err != nil {
 		t.Fatal(err)
@@ -196,10 +201,27 @@ func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
 	owner.Commit("version", intervening)
 	owner.Commit("image", "ami-0b5")
 	s.env.Run(time.Hour)
+	return s
+}
+
+func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
+	s := withInterveningVersion(t, fleetv1.RecoveryManual)
 	s.expect("status", "1 failed", "--hold=Cluster/shop/eu-2", "Releasing the hold installs "+intervening+" with amiID=ami-0b5")
-	s.expect(release, "Released")
+	s.expect("cleanup --member-context=… --hold=Cluster/shop/eu-2", "Released")
 	s.env.Run(time.Hour)
 	s.windlass("retry production eu-2 --reason=released")
+	s.env.Run(3 * time.Hour)
+	s.expect("versions", "v1.36.7 3 ami-0b7")
+	s.expect("status", "No action required")
+}
+
+func TestAVersionThatArrivesBeforeTheCommitIsALocalFailureWithAWayOut(t *testing.T) {
+	s := withInterveningVersion(t, fleetv1.RecoveryAutomatic)
+	s.expect("status", "1 deferred", "WriteReverted", "windlass retry production-")
+	s.windlass("retry production eu-2 --reason=agreed")
+	s.env.Run(time.Hour)
+	s.expect("status", "VersionRefused", capi.SkipVersionCheckAnnotation+"=")
+	s.env.Annotate(mgmt, "Cluster", "eu-2", map[string]string{capi.SkipVersionCheckAnnotation: ""})
 	s.env.Run(3 * time.Hour)
 	s.expect("versions", "v1.36.7 3 ami-0b7")
 	s.expect("status", "No action required")
