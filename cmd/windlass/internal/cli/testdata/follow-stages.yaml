@@ -46,7 +46,7 @@ spec:
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
   # Undo a node image that breaks a cluster; Never waits for the next image.
-  rollback: Images
+  rollback: Patches
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
 ---
@@ -97,7 +97,7 @@ spec:
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
   # Undo a node image that breaks a cluster; Never waits for the next image.
-  rollback: Images
+  rollback: Patches
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
 ---
