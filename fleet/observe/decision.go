@@ -112,6 +112,20 @@ func (s Series) DueRollbacks(now time.Time) []fleetv1.RolloutSpec {
 	return c.rollbacks(c.state.Reviewed(now).DueRollbacks())
 }
 
+// ComingRollbacks returns those that the policy would create if each stored fault lasted. It needs no results of checks.
+func (s Series) ComingRollbacks() []fleetv1.RolloutSpec {
+	c := s.convert()
+	for i := range c.state.Status.Incidents {
+		x := &c.state.Status.Incidents[i]
+		if x.State == release.IncidentBroken {
+			x.State = release.IncidentSuspended
+			x.Suspensions++
+		}
+		x.ObservedAt = x.DueAt
+	}
+	return c.rollbacks(c.state.DueRollbacks())
+}
+
 func (c *converter) steps(selection release.Selection, v release.Verdict) Steps {
 	if selection.Problem.Reason != "" {
 		return Steps{Steps: c.series.Policy.Status.Steps, Problem: selection.Problem}

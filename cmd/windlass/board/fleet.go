@@ -49,6 +49,8 @@ type cluster struct {
 	State, Progress state
 	// Health is unknown while the hub is not running.
 	Health health
+	// Incident is nil unless it is broken, or its fault still delays a release.
+	Incident *report.Incident
 	// Release has its oldest kubelet version, compared with the newest known release.
 	Release       *observe.FleetVersion
 	Image         images.Status
@@ -131,13 +133,29 @@ func newFleet(s *hubView, now time.Time) *fleet {
 	slices.SortFunc(f.clusters, func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Namespace, b.Namespace))
 	})
-	for _, h := range s.report.Holds {
+	f.addProblems(&s.report)
+	f.rankVersions()
+	return f
+}
+
+// addProblems adds the holds and the incidents, which outlast rollouts.
+func (f *fleet) addProblems(r *report.Report) {
+	for _, h := range r.Holds {
 		if c := f.byKey[clusterKey{h.Namespace, h.Cluster}]; c.State != stateFailed {
 			c.State = stateAction
 		}
 	}
-	f.rankVersions()
-	return f
+	for i := range r.Incidents {
+		x := &r.Incidents[i]
+		c := f.byKey[clusterKey{x.Namespace, x.Cluster}]
+		if c == nil {
+			continue
+		}
+		c.Incident = x
+		if x.Why.Until == fleetv1.UntilAct && c.State != stateFailed {
+			c.State = stateAction
+		}
+	}
 }
 
 func (f *fleet) rankVersions() {

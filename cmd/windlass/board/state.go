@@ -136,6 +136,9 @@ const (
 )
 
 func healthOf(c *report.Cluster) health {
+	if c.Broken && c.Healthy == string(metav1.ConditionTrue) {
+		return unhealthy
+	}
 	return cmp.Or(map[metav1.ConditionStatus]health{metav1.ConditionTrue: healthy, metav1.ConditionFalse: unhealthy}[metav1.ConditionStatus(c.Healthy)], healthUnknown)
 }
 

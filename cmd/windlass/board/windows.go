@@ -30,6 +30,7 @@ const (
 
 // fleetView is the page with the fleet by management cluster or label, and the maintenance windows and freezes ahead.
 type fleetView struct {
+	// Fleet counts broken clusters as unhealthy, as the lists do.
 	Fleet report.Fleet
 	// By is the label by which Groups are made; empty for the management cluster.
 	By       string
@@ -55,6 +56,8 @@ func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	const size = 25
 	q := r.URL.Query()
 	page := fleetView{Fleet: s.report.Fleet, By: q.Get("by"), Search: strings.TrimSpace(q.Get("search"))}
+	page.Fleet.Healthy -= page.Fleet.Broken
+	page.Fleet.Unhealthy += page.Fleet.Broken
 	by := ""
 	if page.By != "" {
 		by = groupByLabel + page.By

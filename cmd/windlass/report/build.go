@@ -39,6 +39,8 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	if policyName == "" {
 		r.OtherClusters = x.others(r.Rollouts)
 	}
+	r.Incidents = x.incidents(now)
+	r.markBroken()
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
 	r.Warnings = append(r.Warnings, advice.DoubtfulNames(s, policyName)...)
@@ -64,6 +66,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	r.Fleet.Unselected = x.unselected()
 	if f := &r.Fleet; r.Hub.Problem() != "" {
 		f.Healthy, f.Unhealthy, f.Unknown = 0, 0, f.WorkloadClusters
+		f.Broken = 0
 	}
 	return r, nil
 }

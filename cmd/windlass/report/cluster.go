@@ -32,6 +32,9 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 		c.Phase = string(fleetv1.UpgradeIneligible)
 	}
 	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || wc == nil && policy.ClusterPhase(c.Phase).Ended()
+	if rollback := x.Rollout(cu.Namespace, cu.Spec.RolledBackBy); rollback != nil {
+		c.RolledBack = rollback.Status.EndedAt != nil && rollback.Status.Done+rollback.Status.Failed > 0
+	}
 	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
 	c.Machine, c.LastError = s.CurrentMachine, s.LastError
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt

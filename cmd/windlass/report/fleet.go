@@ -82,6 +82,9 @@ func sum(r Report, clusters []*Cluster) Fleet {
 		switch metav1.ConditionStatus(c.Healthy) {
 		case metav1.ConditionTrue:
 			f.Healthy++
+			if c.Broken {
+				f.Broken++
+			}
 		case metav1.ConditionFalse:
 			f.Unhealthy++
 		case metav1.ConditionUnknown:

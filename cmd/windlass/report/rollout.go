@@ -36,6 +36,9 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 		},
 		Why: rolloutWhy(s), StartedAt: s.StartedAt, EndedAt: s.EndedAt,
 	}
+	if ro.IsRollback() {
+		r.RollbackOf = ro.Spec.Rollback.Rollout
+	}
 	if p := s.Plan; p != nil {
 		r.Plan = &Plan{
 			CommittedAt: p.CommittedAt, Total: int(p.Total), Patch: int(p.Patch), Minor: int(p.Minor),

@@ -35,6 +35,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 	p := &page{Report: r}
 	p.head()
 	p.requiredActions()
+	p.incidents(all)
 	p.recoveries()
 	switch {
 	case len(r.Policies)+len(r.Rollouts) == 0:
@@ -93,8 +94,8 @@ func (p *page) head() {
 		where = "namespace " + p.Namespace
 	}
 	health := "all healthy"
-	if f.Healthy < f.WorkloadClusters {
-		health = counted(Count{"healthy", f.Healthy}, Count{"unhealthy", f.Unhealthy}, Count{"unknown", f.Unknown})
+	if healthy := f.Healthy - f.Broken; healthy < f.WorkloadClusters {
+		health = counted(Count{"healthy", healthy}, Count{"broken", f.Broken}, Count{"unhealthy", f.Unhealthy}, Count{"unknown", f.Unknown})
 	}
 	if p.Hub.Problem() != "" {
 		health = "health unknown"
@@ -109,10 +110,16 @@ func (p *page) head() {
 // progress sums up the rollouts that have not ended, or those of the policy.
 func (p *page) progress() string {
 	var u, ended Upgrades
+	var rollbacks, rolledBack int
 	for _, ro := range p.Rollouts {
-		if ro.Current && (p.Policy != "" || !ro.ended()) || ro.stopping() {
+		isShown := ro.Current && (p.Policy != "" || !ro.ended())
+		switch {
+		case ro.RollbackOf != "": // Its cluster is in the rollout that it undoes.
+			rollbacks += ro.Upgrades.Active
+		case isShown, ro.stopping():
 			u.add(ro.Upgrades)
-		} else {
+			rolledBack += ro.rolledBack()
+		default:
 			ended.add(ro.Upgrades)
 		}
 	}
@@ -120,10 +127,23 @@ func (p *page) progress() string {
 	if u.Total == 0 {
 		text = "No cluster is being upgraded."
 	}
+	if undone := counted(Count{"in progress", rollbacks}, Count{"finished", rolledBack}); undone != "" {
+		text += " Rollbacks: " + undone + "."
+	}
 	if left := counted(Count{"failed", ended.Failed}, Count{"skipped", ended.Skipped}); left != "" {
 		text += " In rollouts that ended: " + left + "."
 	}
 	return text
+}
+
+// rolledBack counts the clusters whose upgrade is undone.
+func (ro Rollout) rolledBack() (n int) {
+	for c := range ro.Clusters {
+		if c.RolledBack {
+			n++
+		}
+	}
+	return n
 }
 
 // String formats the progress of the upgrades as one line.
@@ -209,7 +229,7 @@ func (p *page) overview() (waits bool) {
 		}
 		done := Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
 		rollouts = append(rollouts, format.Row{Cells: []string{
-			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(ro.Why), p.until(ro.Why), why,
+			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(ro.Why), p.until(p.withVerdict(ro)), why,
 		}})
 		running = append(running, p.rows(ro, Cluster.running, func(c Cluster) []string {
 			return []string{c.Done().String(), p.since(c.Why)}

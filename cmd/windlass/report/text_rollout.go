@@ -21,7 +21,7 @@ import (
 func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+ro.Phase)
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
-	about("why", p.formatReason(ro.Why.brief(ro.Why.requiresAction()))) // its message is printed above
+	about("why", p.formatReason(p.withVerdict(ro).brief(ro.Why.requiresAction()))) // its message is printed above
 	target := ro.Target
 	if !strings.Contains(target, ro.Version) {
 		target = join(target, ro.Version)
@@ -63,13 +63,18 @@ func (p *page) rollout(ro Rollout) {
 // cluster returns the header above the machines of a cluster.
 func (p *page) cluster(c Cluster) string {
 	state := []string{c.Phase, c.Done().String() + " machines", "wave " + c.Wave}
+	if c.RolledBack {
+		state = append(state, "rolled back")
+	}
 	switch {
 	case c.Deleted:
 		state = append(state, "no longer exists")
-	case c.AtTarget:
+	case c.AtTarget && !c.Broken:
 		state = append(state, "at the target now")
 	case c.Healthy == string(metav1.ConditionFalse):
 		state = append(state, "not healthy")
+	case c.Broken:
+		state = append(state, "broken")
 	}
 	text := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
 	why := c.whyWithError()
@@ -155,8 +160,8 @@ func (p *page) everything() {
 		policies = append(policies, format.Row{Cells: row})
 	}
 	_, all := covered(p.Report)
-	slices.SortFunc(all, func(a, b *Cluster) int { // first those that are not healthy: False, True, Unknown
-		return cmp.Or(cmp.Compare(a.Healthy, b.Healthy), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	slices.SortFunc(all, func(a, b *Cluster) int { // first those that are not healthy: Broken, False, True, Unknown
+		return cmp.Or(cmp.Compare(a.health(), b.health()), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	for _, c := range all {
 		kubelets, machines := map[string]int{}, 0
@@ -164,10 +169,18 @@ func (p *page) everything() {
 			machines += add(kubelets, o.ByKubelet)
 		}
 		clusters = append(clusters, format.Row{Cells: []string{
-			p.name(c.Namespace, c.Name), c.Healthy, strconv.Itoa(machines), countsText(ranked(kubelets)),
+			p.name(c.Namespace, c.Name), c.health(), strconv.Itoa(machines), countsText(ranked(kubelets)),
 		}})
 	}
 	p.table("MANAGEMENT CLUSTERS", "NAME ENGINE ACCESS CAPI CLUSTERS MACHINES SEEN WHY", members)
 	p.table("POLICIES", "POLICY DONE FAILED BEHIND ROLLOUT", policies)
 	p.table("CLUSTERS", "CLUSTER HEALTHY MACHINES KUBELETS", clusters)
+}
+
+// health is Healthy, or Broken for a cluster with a fault that its machines do not show.
+func (c Cluster) health() string {
+	if c.Broken && c.Healthy == string(metav1.ConditionTrue) {
+		return "Broken"
+	}
+	return c.Healthy
 }

@@ -39,6 +39,8 @@ type Report struct {
 	Rollouts []Rollout `json:"rollouts"`
 	// Required lists the required actions with their next steps.
 	Required []advice.Item `json:"required,omitempty"`
+	// Incidents lists the clusters that are broken, or whose fault still delays a release, sorted by name.
+	Incidents []Incident `json:"incidents,omitempty"`
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string `json:"-"`
 	// Holds lists the holds that upgrades have deliberately left in place.
@@ -47,6 +49,20 @@ type Report struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
+}
+
+// Incident is a fault that a cluster has had since an upgrade.
+type Incident struct {
+	// Namespace is that of Policy on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	Namespace string `json:"namespace"`
+	Policy    string `json:"policy"`
+	Cluster   string `json:"cluster"`
+	// Artifact is the version and the values that it had got.
+	Artifact string `json:"artifact"`
+	// Broken is false once the fault has ended.
+	Broken bool `json:"broken"`
+	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
+	Why *Why `json:"why"`
 }
 
 // Hold keeps Cluster API from replacing machines.
@@ -63,6 +79,8 @@ type Fleet struct {
 	Healthy          int `json:"healthy"`
 	Unhealthy        int `json:"unhealthy"`
 	Unknown          int `json:"unknown"`
+	// Broken counts the clusters in Healthy that have a fault although their machines are healthy, such as a failing check.
+	Broken int `json:"broken,omitempty"`
 	// Unselected counts the clusters that no policy selects. It is absent in the report of a policy.
 	Unselected int `json:"unselected,omitempty"`
 	// Upgrades counts clusters of the current rollouts as their status does.
@@ -176,6 +194,8 @@ type Rollout struct {
 	// Image distinguishes the rollouts of one version, and Values are those of the release that the target uses.
 	Image  string                 `json:"image,omitempty"`
 	Values []fleetv1.ReleaseValue `json:"values,omitempty"`
+	// RollbackOf is the name of the rollout whose upgrade of one cluster it undoes. It is empty for other rollouts.
+	RollbackOf string `json:"rollbackOf,omitempty"`
 	// Digest identifies the plan that an approval covers.
 	Digest string `json:"digest,omitempty"`
 	// Phase is the phase of the rollout, and Wave is its current wave.
@@ -264,6 +284,10 @@ type Cluster struct {
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
+	// Broken means that Report.Incidents has a fault of the cluster that has not ended. Its machines may be healthy.
+	Broken bool `json:"broken,omitempty"`
+	// RolledBack means that a rollback has undone this upgrade.
+	RolledBack bool `json:"rolledBack,omitempty"`
 	// AtTarget means that the upgrade did not succeed, but the cluster is now healthy at the target or a newer version.
 	AtTarget bool `json:"atTarget,omitempty"`
 	// PartiallyUpgraded means that an in-place upgrade is waiting or has ended between its first control plane node and its last node.

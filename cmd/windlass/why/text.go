@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	fleetreport "github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -35,6 +36,9 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	p := &page{}
 	if c.Unread != "" {
 		p.printf("Warning: %s", c.Unread)
+	}
+	for _, x := range c.incidents {
+		p.incident(x)
 	}
 	for i, in := range c.Rollouts {
 		if i > 0 {
@@ -68,6 +72,28 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	}
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+func (p *page) incident(x report.Incident) {
+	state := "had a fault"
+	if x.Broken {
+		state = "is broken"
+	}
+	p.printf("%s %s after its upgrade to %s.", x.Cluster, state, x.Artifact)
+	p.row("why", x.Why.Reason+": "+format.Line(x.Why.Message))
+	p.row("since", x.Why.Since.UTC().Format(time.RFC3339))
+	if x.Why.Until != fleetv1.UntilAct { // The required action is printed below.
+		p.row("until", x.Why.Until)
+	}
+	p.printf("")
+}
+
+// row prints a named value, unless it is empty.
+func (p *page) row(name, value string) {
+	if value != "" {
+		first := fmt.Sprintf("  %-12s", name)
+		p.b.WriteString(format.Wrap(format.Width, first, strings.Repeat(" ", len(first)), value))
+	}
 }
 
 func (p *page) inRollout(path string, in InRollout) {
@@ -131,26 +157,20 @@ func (p *page) conditions(all []policy.Condition) {
 func (p *page) started(path, where string, in InRollout) {
 	s := &in.Upgrade.Status
 	p.printf("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
-	row := func(name, value string) {
-		if value != "" {
-			first := fmt.Sprintf("  %-12s", name)
-			p.b.WriteString(format.Wrap(format.Width, first, strings.Repeat(" ", len(first)), value))
-		}
-	}
-	row("why", strings.TrimSuffix(s.Reason+": "+s.Message, ": "))
+	p.row("why", strings.TrimSuffix(s.Reason+": "+s.Message, ": "))
 	if !s.Since.IsZero() {
-		row("since", s.Since.UTC().Format(time.RFC3339))
+		p.row("since", s.Since.UTC().Format(time.RFC3339))
 	}
 	if ro := in.rollback; ro != nil && ro.IsRollback() {
-		row("rollback", fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
+		p.row("rollback", fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
 	} else {
-		row("until", until(in))
+		p.row("until", until(in))
 	}
-	row("commit", repositories.Commit(in.Upgrade))
-	row("machine", s.CurrentMachine)
-	row("last error", text.Unrepeated(s.Message, s.LastError))
+	p.row("commit", repositories.Commit(in.Upgrade))
+	p.row("machine", s.CurrentMachine)
+	p.row("last error", text.Unrepeated(s.Message, s.LastError))
 	if sum := s.Summary; sum != nil {
-		row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
+		p.row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -51,6 +52,8 @@ type Cluster struct {
 	policies []string
 	// required are the actions for it that InRollout does not have.
 	required []advice.Item
+	// incidents are its faults since an upgrade.
+	incidents []report.Incident
 }
 
 // InRollout is a cluster in one rollout.
@@ -105,7 +108,12 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p, image)...)
 		}
 	}
-	c.required = slices.DeleteFunc(advice.Required(s, now), func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
+	status, err := report.Of(s, "", now)
+	if err != nil {
+		return Cluster{}, err
+	}
+	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
+	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
 }
 

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-func TestTheCommandsShowAForgivenCheckAndAMonthlyWindow(t *testing.T) {
+func TestTheCommandsShowACheckThatPassesAgainAndAMonthlyWindow(t *testing.T) {
 	s := imageSession(t)
 	e := s.env
 	for _, name := range []string{"eu-1", "us-1", "test-eu", "test-us"} {

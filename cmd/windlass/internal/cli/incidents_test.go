@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// incidentSession has the canary eu-1, whose application has just gone down during its soak with the image new, and eu-2.
+func incidentSession(t *testing.T, rollback fleetv1.Rollback) *session {
+	t.Helper()
+	const variable = "amiID"
+	e := virtual.New(t, fakeapi.Start)
+	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{variable}})
+	for _, name := range []string{"eu-1", "eu-2"} {
+		e.AddCluster(mgmt, virtual.Cluster{Name: name, Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: variable})
+		e.Owner(mgmt, name).SetVariable("", variable, "old")
+		e.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
+	}
+	e.StartHub()
+	e.Run(time.Hour)
+	e.CreateFromYAML(&fleetv1.Check{}, "{metadata: {name: workloads}, spec: {builtin: Workloads}}")
+	e.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {versions: [{version: "+guideVersion+", values: [{name: image, value: new}]}]}}")
+	e.CreateFromYAML(&fleetv1.RolloutPolicy{}, `{metadata: {name: prod}, spec: {
+		target: {follow: {catalog: images}, clusterAPI: {variables: [{name: amiID, value: "${values.image}"}]}},
+		clusters: {all: true}, canaries: {names: [mgmt/shop/eu-1], soakDuration: 1h}, waves: [{name: rest, rest: true}],
+		checks: [{name: workloads, at: AfterCluster}, {name: workloads, at: Soak}], catchUp: {behind: Upgrade},
+		recovery: Automatic, rollback: `+string(rollback)+`, anyTime: true}}`)
+	e.Run(40 * time.Minute)
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
+	return newSession(t, e)
+}
+
+// look runs the commands that show the state of the canary, and checks whether the JSON report has it as broken.
+func (s *session) look(title string, broken bool, more ...string) string {
+	s.t.Helper()
+	fmt.Fprintf(&s.transcript, "# %s\n", title)
+	out := s.windlass("status")
+	for _, line := range append([]string{"explain eu-1", "versions"}, more...) {
+		s.windlass(line)
+	}
+	var r report.Report
+	quiet := &session{t: s.t, env: s.env}
+	if err := json.Unmarshal([]byte(quiet.windlass("status -o json")), &r); err != nil {
+		s.t.Fatal(err)
+	}
+	if got := len(r.Incidents) > 0 && r.Incidents[0].Broken; got != broken || broken && r.Fleet.Healthy-r.Fleet.Broken != 1 {
+		s.t.Errorf("%s: broken is %t, want %t; the fleet is %+v", title, got, broken, r.Fleet)
+	}
+	return out
+}
+
+// declareUnrelated runs the kubectl annotate command of an output.
+func (s *session) declareUnrelated(out string) {
+	s.t.Helper()
+	command := regexp.MustCompile(`kubectl annotate rolloutpolicy (\S+) [^\n]*(?:\\\n[^\n]*)*?'?(fleet\.windlass\.dev/[a-z-]+)=([^'\s]+)`).FindStringSubmatch(out)
+	if command == nil {
+		s.t.Fatalf("no step declares the fault unrelated:\n%s", out)
+	}
+	virtual.Edit(s.env, command[1], func(p *fleetv1.RolloutPolicy) { metav1.SetMetaDataAnnotation(&p.ObjectMeta, command[2], command[3]) })
+}
+
+func (s *session) awaitRollback() {
+	s.t.Helper()
+	started := s.env.RunUntil(3*time.Hour, func() bool {
+		incidents := virtual.List[*fleetv1.RolloutPolicy](s.env)[0].Status.Incidents
+		return len(incidents) > 0 && incidents[0].Rollback != ""
+	})
+	if !started {
+		s.t.Fatalf("there is no rollback:\n%s", s.windlass("status"))
+	}
+}
+
+func TestTheCommandsFollowAnIncidentUntilItsArtifactFails(t *testing.T) {
+	s := incidentSession(t, fleetv1.RollbackPatches)
+	e := s.env
+	e.Run(10 * time.Minute)
+	s.look("the application has been down for ten minutes", true, "status --all")
+	e.Run(30 * time.Minute)
+	s.look("the image is suspended", true, "explain eu-2")
+	s.windlass("freeze --all --for 3h --reason sale")
+	e.Run(100 * time.Minute)
+	s.look("a Freeze holds the rollback", true, "status prod")
+	e.Run(83 * time.Minute)
+	s.look("the rollback is in progress", true)
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+	e.Run(40 * time.Minute)
+	s.look("the rollback has repaired the cluster", false)
+	golden.Equal(t, "testdata/incident-healed.txt", s.transcript.String())
+}
+
+func TestTheCommandsFollowAFaultThatARollbackDoesNotHeal(t *testing.T) {
+	s := incidentSession(t, fleetv1.RollbackPatches)
+	e := s.env
+	s.awaitRollback()
+	e.Run(time.Hour)
+	s.look("the rollback has not repaired the cluster", true)
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+	e.Run(5 * time.Minute)
+	s.look("the cluster has recovered, and another rollout repeats the release", false, "status prod")
+	e.Run(30 * time.Minute)
+	s.look("it soaks again", false)
+	golden.Equal(t, "testdata/incident-not-healed.txt", s.transcript.String())
+}
+
+func TestThePrintedStepDeclaresAFaultUnrelated(t *testing.T) {
+	s := incidentSession(t, fleetv1.RollbackNever)
+	e := s.env
+	e.Run(time.Hour)
+	s.look("no rollback will follow", true)
+	e.Run(70 * time.Minute)
+	s.declareUnrelated(s.look("the cluster requires action", true))
+	e.Run(2 * time.Hour)
+	s.look("the cluster has its own fault, and the release has continued", true)
+	for _, node := range e.Nodes() {
+		if image := e.Node(node).Image; strings.HasPrefix(node, "eu-2-") && image != "new" {
+			t.Errorf("node %s has the image %s, want new", node, image)
+		}
+	}
+	golden.Equal(t, "testdata/incident-unrelated.txt", s.transcript.String())
+}
