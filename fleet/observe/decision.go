@@ -163,7 +163,9 @@ func recoveryOf(s *release.Succession) *fleetv1.RolloutRecovery {
 	if s == nil {
 		return nil
 	}
-	return &fleetv1.RolloutRecovery{Supersedes: s.Supersedes, Reason: s.Reason, First: s.First[:min(len(s.First), fleetv1.MaxRecoveryClusters)]}
+	return &fleetv1.RolloutRecovery{
+		Supersedes: s.Supersedes, Reason: fleetv1.BoundTo(fleetv1.MaxText, s.Reason), First: s.First[:min(len(s.First), fleetv1.MaxRecoveryClusters)],
+	}
 }
 
 // RolloutName returns the name of a Rollout: the policy name, followed by 5 characters of a hash of the policy UID, the target
