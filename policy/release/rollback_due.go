@@ -98,10 +98,15 @@ func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 		return false
 	case !u.succeeded():
 		return u.MayBlameArtifact()
-	case r.soakFailure(u) != "", r.isTrying(u):
+	case r.soakFailure(u) != "", r.isTrying(u), r.endedAfterFault(u, x):
 		return true
 	}
 	return x.BrokeAt.Sub(u.EndedAt) <= ObservationPeriod && (s.isStaging() || s.Settings.RollsBackPatches)
+}
+
+// endedAfterFault reports whether a rollout has ended with an untested artifact, whose cluster was already broken.
+func (r *Record) endedAfterFault(u *Upgrade, x Incident) bool {
+	return x.Cause.IsObserved() && r.artifact(u.Artifact).Evidence != policy.EvidencePassed && !x.BrokeAt.After(r.EndedAt)
 }
 
 // suspensionOf returns the suspension that has revoked the pass of an upgrade's artifact, or nil.

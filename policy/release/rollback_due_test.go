@@ -45,6 +45,33 @@ func TestAFailedClusterIsRolledBack(t *testing.T) {
 	}.run(t, afterBadImage, dueRollbacks)
 }
 
+func TestRollbackImagesUndoesAFaultFromBeforeTheEndOfItsTrial(t *testing.T) {
+	inTrial := func() *fixture {
+		f := upToDate()
+		f.publish(90, v7, "eu-b")
+		f.try(f.start(v7, "eu-b"), policy.Succeeded, policy.EvidenceUntested)
+		return f
+	}
+	supersede := func(f *fixture, hoursAgo float64) {
+		end(f.lastRollout(), policy.PhaseSuperseded)
+		f.lastRollout().EndedAt = ago(hoursAgo)
+	}
+	scenarios{
+		"the rollout is running": {func(f *fixture) { f.becomeUnhealthy("eu-1", 2); f.watch(2, 0) }, "eu-1 to eu-a"},
+		"it was superseded after the fault": {func(f *fixture) {
+			f.becomeUnhealthy("eu-1", 2)
+			f.watch(2, 1)
+			supersede(f, 1)
+			f.watch(1, 0)
+		}, "eu-1 to eu-a"},
+		"it was superseded before the fault": {func(f *fixture) {
+			supersede(f, 3)
+			f.becomeUnhealthy("eu-1", 2)
+			f.watch(2, 0)
+		}, ""},
+	}.run(t, inTrial, dueRollbacks)
+}
+
 func TestARollbackStopsWhenSomethingElseTakesOver(t *testing.T) {
 	rollingBack := func() *fixture {
 		f := afterBadImage()
