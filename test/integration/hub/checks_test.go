@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 )
@@ -161,7 +162,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 		`{workloads AfterCluster Passed 1 workload available} {error-rate Soak Passed the value is 0.001}]$`))
 	c.Eventually(ctx, func(g Gomega) {
 		runs := &fleetv1.CheckRunList{}
-		g.Expect(world.Hub.List(ctx, runs)).To(Succeed())
+		g.Expect(world.Hub.List(ctx, runs, client.MatchingLabels{observe.RolloutLabel: ro.Name})).To(Succeed())
 		g.Expect(runs.Items).To(BeEmpty())
 	}).Should(Succeed())
 }

@@ -73,6 +73,7 @@ var _ = Describe("a hub with many policies at once", Ordered, ContinueOnFailure,
 		{"completes a wave without a cluster that its owner deferred, and catches up when the deferral is removed", deferral},
 		{"refreshes machines that are already at the target when refreshedAfter is set", refreshedAgain},
 		{"keeps a record of each rollout, and only as many rollouts as historyLimit allows", history},
+		{"stores the incident of a canary that breaks after its rollout, and ends it when a user declares it unrelated", incident},
 		{"closes a stored invalid calendar, and stops only the policies that reference it", storedInvalidCalendar},
 	}
 	ends := map[string]<-chan error{}
