@@ -40,7 +40,8 @@ type ClusterSpec struct {
 	// MoreWorkers is the size of a second pool, "more", which requires a ClusterClass. It is listed first in spec.topology.
 	MoreWorkers int32
 	// Image gives the ClusterClass the variable node, whose keys image and size become annotations of each new DevMachine.
-	// MoreImage overrides it in the second pool. An image whose name ends in -broken does not boot.
+	// MoreImage overrides it in the second pool. With an image whose name ends in -broken, a machine gets no instance. With one that ends in
+	// -no-kubelet, it gets an instance, and no Node.
 	// Without a ClusterClass, Image is backend.docker.customImage of the machine template.
 	Image, MoreImage string
 	// PoolWorkers are the Nodes of a MachinePool, <name>-mp, which has no Machines. They join after Cluster has returned.

@@ -78,6 +78,10 @@ spec:
         path: /spec/template/spec/backend/inMemory/vm
         valueFrom:
           template: 'provisioning: {startupDuration: {{`{{if hasSuffix "-broken" .node.image}}24h{{else}}0s{{end}}`}} }'
+      - op: add
+        path: /spec/template/spec/backend/inMemory/node
+        valueFrom:
+          template: 'provisioning: {startupDuration: {{`{{if hasSuffix "-no-kubelet" .node.image}}24h{{else}}0s{{end}}`}} }'
   {{- end}}
   {{- with .ClassVersions}}
   kubernetesVersions: [{{join . ", "}}]

@@ -29,8 +29,8 @@ import (
 
 const (
 	kubernetesVersion = "v1.36.4"
-	// An image whose name ends in -broken does not boot.
-	firstImage, goodImage, badImage = "ubuntu-jan", "ubuntu-feb", "ubuntu-mar-broken"
+	// A machine whose image ends in -no-kubelet gets an instance, and no Node.
+	firstImage, goodImage, badImage = "ubuntu-jan", "ubuntu-feb", "ubuntu-mar-no-kubelet"
 	// namespace contains the workload clusters.
 	namespace       = "shop"
 	replacingCanary = "mgmt/shop/class-a"
@@ -57,7 +57,7 @@ spec:
   - {name: rest, rest: true, maxConcurrency: 3}
   upgrade: {machine: {timeout: 90s}}
   recovery: Automatic
-  rollback: Images
+  rollback: Patches
   anyTime: true
 `
 
@@ -144,7 +144,7 @@ func (d *imageDemo) publishGoodImage(ctx context.Context) error {
 }
 
 func (d *imageDemo) publishBadImage(ctx context.Context) error {
-	printLine(d.out, "\nThe next image does not boot. The canary fails after machine.timeout, and is rolled back after as long again.")
+	printLine(d.out, "\nThe next image has no working kubelet. The canary fails after machine.timeout, and is rolled back after as long again.")
 	if err := d.publish(ctx, badImage, 2); err != nil {
 		return err
 	}
