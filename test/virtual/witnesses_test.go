@@ -54,7 +54,7 @@ var lostWitnessScenarios = map[string]func(*fixture){
 		f.awaitUpgrade("eu1")
 		f.RemoveCluster(mgmt, "eu1")
 		f.wantFleet(6*time.Hour, 1, "crashes", initial, initial)
-		f.wantAdvice("^SoakCheckFailed; mgmt/shop/eu2 tried")
+		f.wantAdvice("^ClusterBroken; check workloads fails.*/eu2")
 	},
 	"a trial is deleted during its soak": func(f *fixture) {
 		f.setImages("b us", initial)
@@ -75,6 +75,7 @@ var lostWitnessScenarios = map[string]func(*fixture){
 		if s := f.rollout().Status; s.Until == fleetv1.UntilAct || s.Waiting.Until == nil {
 			f.t.Errorf("the wait has no end: %+v", s.Waiting)
 		}
+		f.wantAdvice("^$")
 		f.wantFleet(2*time.Hour, 1, "a+initial", "a", initial, initial)
 		f.wantFleet(2*time.Hour, 1, "a+initial", "a", "a", "a")
 		f.wantRecoveries(fleetv1.VerbUpgradeNow, fleetv1.VerbPromote)
