@@ -80,6 +80,25 @@ func releaseStep(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) Step {
 	return Step{Verb: "cleanup", Flags: []string{"--member-context=…", "--hold=" + h.Kind + "/" + wc.Spec.Cluster.Namespace + "/" + h.Name}}
 }
 
+// releaseBeforeRetry lets a cluster finish the version of another client, since Cluster API accepts no other one until then.
+func releaseBeforeRetry(s subject) (steps []Step) {
+	if len(s.clusters) != 1 {
+		return nil
+	}
+	wc := s.ClusterOf(s.clusters[0])
+	if wc == nil || wc.Status.ClusterClass == "" {
+		return nil
+	}
+	for i, hold := range HoldsOf(wc, s.Catalogs) {
+		if hold.Version != "" && hold.Version != s.ownRollout().Spec.Target.Version {
+			step := releaseStep(wc, wc.Status.Holds[i])
+			step.When = "let it finish the other version, and retry afterwards. " + hold.Effect()
+			steps = append(steps, step)
+		}
+	}
+	return steps
+}
+
 // heldVersion returns the version of a paused pool. Deferred pools get that of the topology, which the control plane
 // has if it is ahead of them.
 func heldVersion(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {

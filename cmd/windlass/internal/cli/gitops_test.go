@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -217,11 +216,10 @@ func TestAVersionThatArrivesBeforeTheCommitHasAWayOut(t *testing.T) {
 
 func TestAVersionThatArrivesBeforeTheCommitIsALocalFailureWithAWayOut(t *testing.T) {
 	s := withInterveningVersion(t, fleetv1.RecoveryAutomatic)
-	s.expect("status", "1 deferred", "WriteReverted", "windlass retry production-")
-	s.windlass("retry production eu-2 --reason=agreed")
+	s.expect("status", "1 deferred", "WriteReverted", "windlass retry production-", "--hold=Cluster/shop/eu-2", "installs "+intervening)
+	s.expect("cleanup --member-context=… --hold=Cluster/shop/eu-2", "Released")
 	s.env.Run(time.Hour)
-	s.expect("status", "VersionRefused", capi.SkipVersionCheckAnnotation+"=")
-	s.env.Annotate(mgmt, "Cluster", "eu-2", map[string]string{capi.SkipVersionCheckAnnotation: ""})
+	s.windlass("retry production eu-2 --reason=released")
 	s.env.Run(3 * time.Hour)
 	s.expect("versions", "v1.36.7 3 ami-0b7")
 	s.expect("status", "No action required")
