@@ -185,9 +185,10 @@ func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
 	}
 	switch {
 	case !s.canProvideEvidence(c), s.yieldsTrial(c):
-	case c.Phase == Succeeded && c.Trial && a.hasFailedElsewhere(c): // The return of a lost witness undoes no failure.
 	case c.Phase == Succeeded && c.Trial:
-		s.soakTrial(a, c)
+		if !a.hasFailedElsewhere(c) { // The return of a lost witness undoes no failure.
+			s.soakTrial(a, c)
+		}
 	case c.Phase == Succeeded: // It has started before the rollout had trials.
 		a.record(EvidencePassed, c.Path)
 	case c.InFlight(), a.reached(c), c.Trial && s.Trials.CheckMissing:

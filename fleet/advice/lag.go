@@ -147,12 +147,17 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		ro := s.Rollout(p.Namespace, step.Rollout)
 		waits := ro != nil && isIntended(waitOf(ro).Reason)
 		c.Stopped = c.Stopped || waits || isStopped(p, l)
-		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || s.advances(p, step)
+		c.Qualifying = c.Qualifying || waitsForTime(step) || s.advances(p, step)
 		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {
 			break
 		}
 	}
 	return c
+}
+
+// waitsForTime reports whether minAge or afterTimeout ends the wait of a step.
+func waitsForTime(step fleetv1.PolicyStep) bool {
+	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil
 }
 
 // stepOf returns the step for the minor version of a cluster, or the zero value.

@@ -5,6 +5,7 @@ package advice
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -53,11 +54,11 @@ func (s subject) ownerStop(wc *fleetv1.WorkloadCluster) *Why {
 	}
 	if isPaused(wc) {
 		since := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.PausedCondition).LastTransitionTime
-		message := "the cluster is paused"
+		parts := []string{"the cluster is paused"}
 		for _, h := range HoldsOf(wc, nil) {
-			message += "; the stopped upgrade keeps its hold: " + h.Describe()
+			parts = append(parts, "the stopped upgrade keeps its hold: "+h.Describe())
 		}
-		return action(policy.ReasonClusterPaused, message, &since)
+		return action(policy.ReasonClusterPaused, strings.Join(parts, "; "), &since)
 	}
 	history := s.reportedUpgrades(wc)
 	if len(history) == 0 {

@@ -63,6 +63,11 @@ func (s subject) nextVersions(p *fleetv1.RolloutPolicy) (items []Item) {
 	return items
 }
 
+// isSuspensionExplained reports whether the suspension of a version ends by itself, or its cluster requires action instead.
+func (s subject) isSuspensionExplained(version string) bool {
+	return s.awaitsRetryInStaging() || s.isUndoneInStaging(version) || s.Series(s.ownPolicy()).ExplainsSuspension(version)
+}
+
 // nextVersion finds the versions of a step that never start by themselves. cancelled is the rollout of an earlier step, if any.
 func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items []Item) {
 	what := "policy " + s.label() + " does not start "
@@ -89,7 +94,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		}
 		s.rollout = after.Status.Unverified[i].Rollout
 	case step.Reason == policy.ReasonVersionSuspended:
-		if s.awaitsRetryInStaging() || s.isUndoneInStaging(step.Next) || s.Series(s.ownPolicy()).ExplainsSuspension(step.Next) {
+		if s.isSuspensionExplained(step.Next) {
 			return items
 		}
 	case step.Reason != policy.ReasonPaused && !withheld(step.Reason):

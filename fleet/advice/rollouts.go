@@ -80,11 +80,16 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	if failed = slices.DeleteFunc(failed, a.awaitsRetry); len(failed) > 0 && !halted {
 		items = append(items, s.with(failed...).item(failureReason(failed[0]), s.clustersText(failed)+" failed", causes(failed)...))
 	}
-	waiting := a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
+	waiting := a.waitingUpgrades(ro, covered, retryExpected)
+	return append(items, s.withCancelIfRetrying(s.waitingItems(waiting), why.Reason, stopped)...)
+}
+
+// waitingUpgrades returns those of a rollout that require action for another reason than the covered ones.
+func (a advisor) waitingUpgrades(ro *fleetv1.Rollout, covered []string, retryExpected bool) []*fleetv1.ClusterUpgrade {
+	return a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)
 		return waits(cu) && !heldUntilRetry && !a.awaitsOwner(cu) && !slices.Contains(covered, cu.Status.Reason)
 	})
-	return append(items, s.withCancelIfRetrying(s.waitingItems(waiting), why.Reason, stopped)...)
 }
 
 // withCancelIfRetrying adds that step to the items of clusters for which the rollout waits without an item of its own.

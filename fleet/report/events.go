@@ -64,9 +64,9 @@ func Changes(before, after fleetv1.RolloutStatus, now time.Time) []Event {
 	moved := before.Phase != after.Phase || before.Wave != after.Wave
 	switch {
 	case after.EndedAt != nil && before.EndedAt == nil:
-		kind := eventNormal
-		if after.Phase != fleetv1.RolloutSucceeded && after.Phase != fleetv1.RolloutSuperseded {
-			kind = eventWarning
+		kind := eventWarning
+		if slices.Contains([]fleetv1.RolloutPhase{fleetv1.RolloutSucceeded, fleetv1.RolloutSuperseded}, after.Phase) {
+			kind = eventNormal
 		}
 		skipped := ""
 		if after.Skipped > 0 {

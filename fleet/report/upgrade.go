@@ -81,7 +81,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 		s.StartedAt == nil || step.Starts
 	setWorkTime(&s, step.WorkAllowed, restart, at)
 	setLocalFailure(&s, step.LocalFailure)
-	s.NoInstance = step.NoInstance && (step.Phase == policy.Failed || s.LastProgressAt.Equal(cu.Status.LastProgressAt))
+	setNoInstance(cu, &s, step)
 	countWindows(cu, &s, changes.started, at)
 	setOutsideWindow(cu, &s, in.Seen, changes.ended, at)
 	reportLateMachines(cu, &s, in, at)
@@ -356,4 +356,9 @@ func setConditions(conditions *[]metav1.Condition, c metav1.Condition, ready, re
 		}
 		meta.SetStatusCondition(conditions, c)
 	}
+}
+
+// setNoInstance records that the new machines get no instance, until another machine is upgraded.
+func setNoInstance(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, step cluster.Step) {
+	s.NoInstance = step.NoInstance && (step.Phase == policy.Failed || s.LastProgressAt.Equal(cu.Status.LastProgressAt))
 }

@@ -149,8 +149,9 @@ func (f Following) wait(r Release, now time.Time) policy.Waiting {
 	return w
 }
 
-func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting {
-	since, event := r.FirstSeen, "was first seen"
+// ageOf returns the time from which minAge counts, and what happened then.
+func (f Following) ageOf(r Release) (since time.Time, event string) {
+	since, event = r.FirstSeen, "was first seen"
 	if f.After != "" && !r.Verified.IsZero() {
 		since, event = policy.Later(r.FirstSeen, r.Verified), "was verified by policy "+f.After
 	}
@@ -160,6 +161,11 @@ func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting 
 			event = "got its next values"
 		}
 	}
+	return since, event
+}
+
+func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting {
+	since, event := f.ageOf(r)
 	switch until := since.Add(f.MinAge); {
 	case r.BlockedValue != "":
 		return policy.Waiting{Reason: policy.ReasonNoNewerVersion, Message: r.BlockedValue + " of " + r.Version + " is blocked, and there is no newer release"}

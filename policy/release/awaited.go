@@ -44,9 +44,9 @@ func (s *State) awaitFailures(r *Record, w policy.Waiting) *policy.Waiting {
 		x, _ := s.incidentOf(u)
 		rollback := s.describeRollback(x, u)
 		hasFailed := s.hasFailed(u.Artifact) || x.Cause == CauseFinal && r.artifact(u.Artifact).Evidence == policy.EvidenceFailed
-		awaitsImage := rollback != "" && hasFailed && s.Policy.Catalog != ""
-		awaitsResult := rollback != "" && x.needsUndo() && x.Cause != CauseFinal
-		if !awaitsImage && !awaitsResult && !x.Explains() {
+		awaitsImage := hasFailed && s.Policy.Catalog != ""
+		awaitsResult := x.needsUndo() && x.Cause != CauseFinal
+		if undoExplains := rollback != "" && (awaitsImage || awaitsResult); !undoExplains && !x.Explains() {
 			return nil
 		}
 		allFailed = allFailed && hasFailed

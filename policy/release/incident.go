@@ -15,8 +15,10 @@ import (
 // sequence.go what follows from that, verdict.go what follows from a rollback, and repeat.go how a release continues afterwards.
 
 const (
-	// SuspendAfter is how long a witness must be broken until its artifact is suspended, and UndoAfter until its upgrade is undone.
-	SuspendAfter, UndoAfter = 30 * time.Minute, policy.RecoveryPeriod
+	// SuspendAfter is how long a witness must be broken until its artifact is suspended.
+	SuspendAfter = 30 * time.Minute
+	// UndoAfter is how long a cluster must be broken until its upgrade is undone.
+	UndoAfter = policy.RecoveryPeriod
 	// ObservationPeriod is how long after its upgrade a fault of a cluster may be undone.
 	ObservationPeriod = 72 * time.Hour
 	// MaxIncidents limits the incidents of a policy.
@@ -50,10 +52,16 @@ type Cause string
 
 // These are the causes.
 const (
-	// CauseCheck is a read-only check, and CauseHealth ill health. CauseMachine is one unhealthy machine beside healthy ones.
-	CauseCheck, CauseHealth, CauseMachine Cause = "Check", "Health", "Machine"
-	// CauseAttempt is an upgrade that has failed, and CauseNoInstance one whose new Machine got no instance.
-	CauseAttempt, CauseNoInstance Cause = "Attempt", "NoInstance"
+	// CauseCheck is a read-only check that fails.
+	CauseCheck Cause = "Check"
+	// CauseHealth is an unhealthy cluster.
+	CauseHealth Cause = "Health"
+	// CauseMachine is one unhealthy machine beside healthy ones.
+	CauseMachine Cause = "Machine"
+	// CauseAttempt is an upgrade that has failed.
+	CauseAttempt Cause = "Attempt"
+	// CauseNoInstance is an upgrade whose new Machine got no instance.
+	CauseNoInstance Cause = "NoInstance"
 	// CauseFinal is a failure that the hub does not reconsider, such as that of a Job.
 	CauseFinal Cause = "Final"
 )

@@ -49,25 +49,40 @@ func (s *State) lapseOf(r *Record) (l Lapse) {
 		case x.hasLapsed() && r.Number <= x.Number:
 			l.Reason = x.Cluster + " had a fault with " + x.Artifact + ", " + x.whyLapsed()
 			l.InSoak = l.InSoak || x.Dismissed && x.OwnFault
-			lacksCluster = lacksCluster || x.State == IncidentRecovered || x.Rollback != "" && x.mayTryAgain()
-		case x.IsOpen() && x.State != IncidentRecovered && (x.Cause.IsObserved() || x.Rollback != ""):
+			lacksCluster = lacksCluster || x.awaitsAttempt()
+		case x.awaitsVerdict():
 			return Lapse{}
 		}
 	}
 	if l.Reason == "" || !s.mayBeRepeated(r) {
 		return Lapse{}
 	}
-	for _, u := range s.failuresOf(r) {
-		x, _ := s.incidentOf(u)
-		if !x.hasLapsed() && r.Phase == policy.PhaseHalted {
-			return Lapse{}
-		}
-		l.HasFailures = l.HasFailures || x.hasLapsed()
-	}
-	if r.Running && !l.HasFailures && !l.InSoak && !lacksCluster { // It continues by itself.
+	var staysHalted bool
+	l.HasFailures, staysHalted = s.reviewFailures(r)
+	if needsAnother := l.HasFailures || l.InSoak || lacksCluster; staysHalted || r.Running && !needsAnother {
 		return Lapse{}
 	}
 	return l
+}
+
+// reviewFailures reports whether a failure of a rollout has lapsed, and whether another one keeps it halted.
+func (s *State) reviewFailures(r *Record) (lapsed, staysHalted bool) {
+	for _, u := range s.failuresOf(r) {
+		x, _ := s.incidentOf(u)
+		lapsed = lapsed || x.hasLapsed()
+		staysHalted = staysHalted || !x.hasLapsed() && r.Phase == policy.PhaseHalted
+	}
+	return lapsed, staysHalted
+}
+
+// awaitsAttempt reports whether the cluster needs another upgrade to the artifact.
+func (x Incident) awaitsAttempt() bool {
+	return x.State == IncidentRecovered || x.Rollback != "" && x.mayTryAgain()
+}
+
+// awaitsVerdict reports whether the cluster or its rollback is still observed.
+func (x Incident) awaitsVerdict() bool {
+	return x.IsOpen() && x.State != IncidentRecovered && (x.Cause.IsObserved() || x.Rollback != "")
 }
 
 func (x Incident) whyLapsed() string {

@@ -74,8 +74,11 @@ func (s *State) pauses(x Incident, r *Record) bool {
 	if x.State == IncidentBroken && evidence != policy.EvidencePassed && stopsSoak {
 		return false
 	}
-	triesAgain := func(u *Upgrade) bool { return u.Path == x.Cluster && u.Ineligible == "" && !u.Skip && !u.succeeded() }
-	return s.hasSucceeded(x) && !slices.ContainsFunc(s.upgradesOf(r), triesAgain)
+	return s.hasSucceeded(x) && !s.hasYetToUpgrade(r, x.Cluster)
+}
+
+func (s *State) hasYetToUpgrade(r *Record, cluster string) bool {
+	return slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Path == cluster && u.Ineligible == "" && !u.Skip && !u.succeeded() })
 }
 
 // hasSucceeded reports whether the upgrade of an incident had succeeded, or no longer exists.

@@ -72,6 +72,11 @@ func (o *observer) isObserved(u *Upgrade) bool {
 	case o.isWitness(u):
 		return o.observesWitness(u)
 	}
+	return o.observesOther(u)
+}
+
+// observesOther is isObserved for a cluster that is no witness, and has no incident.
+func (o *observer) observesOther(u *Upgrade) bool {
 	r := o.rollout(u.Rollout)
 	failsSoak := r.Running && r.Checks.SoakFailures[u.Path] != ""
 	mayBeDamaged := o.isRecent(u) && o.hasFailed(u.Artifact)

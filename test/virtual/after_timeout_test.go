@@ -40,10 +40,11 @@ func (f *fixture) wantProduction(after time.Duration, canary, other string) {
 }
 
 // wantTimeout expects that production waits for some hours without requiring action, and then tries an image with its canary.
-func (f *fixture) wantTimeout(hours time.Duration, image string) {
+func (f *fixture) wantTimeout(hours int, image string) {
 	f.t.Helper()
-	want := f.Clock.Now().Add(hours * time.Hour)
-	f.wantProduction(hours*time.Hour-30*time.Minute, initial, initial)
+	wait := time.Duration(hours) * time.Hour
+	want := f.Clock.Now().Add(wait)
+	f.wantProduction(wait-30*time.Minute, initial, initial)
 	if step := f.policy(policyName).Status.Steps[0]; fleetv1.Instant(step.NotBefore).Sub(want).Abs() > 20*time.Minute {
 		f.t.Errorf("want a start at %s, got %+v", want, step)
 	}
