@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"net/netip"
@@ -24,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/freeze"
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/rollout"
 	"github.com/windlass-dev/windlass/fleet/upgrade"
@@ -137,6 +139,27 @@ func (h *Hub) trigger(k key, o client.Object) {
 			return result, err
 		})
 	}
+}
+
+// triggerObserver enqueues the policy for which a CheckRun observes a cluster, unless only the time of its last evaluation has changed.
+func (h *Hub) triggerObserver(before, after client.Object) {
+	run, isRun := cmp.Or(after, before).(*fleetv1.CheckRun)
+	if !isRun || !run.Spec.Observes || run.Status.Result == "" || run.Labels[observe.PolicyLabel] == "" {
+		return
+	}
+	if was, existed := before.(*fleetv1.CheckRun); existed && after != nil && reportsTheSame(was, run) {
+		return
+	}
+	h.trigger(key{hubServer, "RolloutPolicy", run.Namespace, run.Labels[observe.PolicyLabel]}, nil)
+}
+
+// reportsTheSame mirrors the predicate with which the hub watches CheckRuns.
+func reportsTheSame(a, b *fleetv1.CheckRun) bool {
+	was, is := &a.Status, &b.Status
+	sameResult := was.Result == is.Result && was.Since.Equal(is.Since) && was.FinalAt.Equal(is.FinalAt)
+	sameState := a.Spec.Stopped == b.Spec.Stopped && was.Running == is.Running && was.Overdue == is.Overdue && was.Done == is.Done
+	sameMessage := is.Result == fleetv1.CheckPassed || was.Message == is.Message
+	return sameResult && sameState && sameMessage
 }
 
 // dropUnwatched keeps the most frequent changes from running a controller again that reads those objects, but does not watch them.
