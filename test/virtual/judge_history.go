@@ -66,6 +66,8 @@ type seenUpgrade struct {
 	noWitness bool
 	// replacesOneMachine means that it is a rollback of a cluster with a single broken machine.
 	replacesOneMachine bool
+	// noInstance means that it has failed while a Machine had no instance.
+	noInstance bool
 	// interrupted means that a local failure has deferred it. podsUnread means that this was a drain without workload access.
 	interrupted, podsUnread bool
 	// passed and soaked keep these results when the policy is edited.
@@ -238,9 +240,9 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 			u.architectures = append(u.architectures, cmp.Or(h.env.nodes[node].Architecture, AMD64))
 		}
 	}
+	u.artifact = u.artifactOf(ro.Spec.Target)
 	u.noWitness = !cu.Spec.Canary && h.mayHaveOwnFault(u)
 	u.wave = u.ownWave()
-	u.artifact = u.artifactOf(ro.Spec.Target)
 	// A plan can change until it is committed.
 	h.upgrades = slices.DeleteFunc(h.upgrades, func(other *seenUpgrade) bool { return other.rollout == u.rollout && other.name == u.name })
 	h.upgrades = append(h.upgrades, u)
@@ -276,6 +278,7 @@ func (h *history) observePhase(u *seenUpgrade) {
 		h.judgeSuccess(u)
 	case fleetv1.UpgradeFailed:
 		u.failedAt = h.env.Clock.Now()
+		u.noInstance = h.hasMachineWithoutInstance(u)
 	case fleetv1.UpgradeDeferred:
 		u.deferredAt = earlier(u.deferredAt, h.env.Clock.Now())
 		h.observeDeferral(u)

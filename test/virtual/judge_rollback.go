@@ -113,12 +113,42 @@ func (h *history) repeatsUndoneArtifact(u *seenUpgrade) string {
 func (h *history) mayTryOnceMore(u, undone *seenUpgrade) bool {
 	earlier := h.earlierChanges(u)
 	twice := slices.ContainsFunc(earlier, func(other *seenUpgrade) bool { return other != undone && other.undone && other.artifact == u.artifact })
-	return !twice && h.gaveNoVerdict(earlier[0])
+	return !twice && h.gaveNoVerdict(earlier[0], undone)
 }
 
 // gaveNoVerdict reports whether a rollback has not healed its cluster, or would have done so with any image.
-func (h *history) gaveNoVerdict(rollback *seenUpgrade) bool {
-	return h.hasFailed(rollback) || rollback.replacesOneMachine
+func (h *history) gaveNoVerdict(rollback, undone *seenUpgrade) bool {
+	return h.hasFailed(rollback) || rollback.replacesOneMachine || h.mayLackOnlyQuota(undone)
+}
+
+// mayLackOnlyQuota reports whether a witness was rolled back because a Machine got no instance, and no second witness has failed in
+// that way with its artifact.
+func (h *history) mayLackOnlyQuota(u *seenUpgrade) bool {
+	gotNoInstance := func(other *seenUpgrade) bool {
+		return other.noInstance && (h.isWitness(other) || h.isStaging(other))
+	}
+	second := slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool { return other != u && gotNoInstance(other) })
+	return u.undone && gotNoInstance(u) && !second
+}
+
+func (h *history) isStaging(u *seenUpgrade) bool {
+	for _, p := range h.policies {
+		if follow := p.Spec.Target.Follow; follow != nil && follow.After == h.policies[u.policy].Name {
+			return true
+		}
+	}
+	return false
+}
+
+func (h *history) hasMachineWithoutInstance(u *seenUpgrade) bool {
+	for _, g := range h.env.view(u.server, u.cluster).groups {
+		for _, m := range g.machines {
+			if text(m, "spec", "providerID") == "" {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // hasOneBrokenMachine reports whether all nodes of a cluster but one are ready, including another one of its node group.
@@ -143,10 +173,16 @@ func (c clusterView) restoresInGit(name, value string) bool {
 	return ro != nil && ro.Spec.Rollback != nil && slices.ContainsFunc(c.env.Git.History(path), had)
 }
 
-// mayHaveOwnFault reports whether a rollback has not healed a cluster, or a user has declared its fault unrelated.
+// mayHaveOwnFault reports whether a rollback has not healed a cluster, it may lack the quota for its artifact, or a user has declared
+// its fault unrelated.
 func (h *history) mayHaveOwnFault(u *seenUpgrade) bool {
-	inVain := func(earlier *seenUpgrade) bool { return h.isRollback(earlier) && h.hasFailed(earlier) }
-	return slices.ContainsFunc(h.earlierChanges(u), inVain) || h.isDeclaredUnrelated(u)
+	showsFault := func(earlier *seenUpgrade) bool {
+		if h.isRollback(earlier) {
+			return h.hasFailed(earlier)
+		}
+		return earlier.artifact == u.artifact && h.mayLackOnlyQuota(earlier)
+	}
+	return slices.ContainsFunc(h.earlierChanges(u), showsFault) || h.isDeclaredUnrelated(u)
 }
 
 func (h *history) isDeclaredUnrelated(u *seenUpgrade) bool {
