@@ -116,10 +116,11 @@ func (x Incident) needsUndo() bool {
 	return x.State == IncidentSuspended && x.isDue() && x.Result == ""
 }
 
+func (x Incident) wasUndoneInVain() bool { return x.Result == NotHealed || x.Result == Inconclusive }
+
 // hasLapsed reports whether the failure of the attempt no longer counts.
 func (x Incident) hasLapsed() bool {
-	undoneInVain := x.Result == NotHealed || x.Result == Inconclusive
-	cleared := undoneInVain || x.Dismissed
+	cleared := x.wasUndoneInVain() || x.Dismissed
 	return x.State == IncidentRecovered || x.State == IncidentEnded && cleared
 }
 
@@ -152,7 +153,7 @@ func (x Incident) Summary() string {
 	switch {
 	case x.State == IncidentSoaking && !x.DueAt.IsZero():
 		return "it soaks again after a fault: " + x.Message
-	case x.State == IncidentSoaking, x.State == IncidentRecovered:
+	case x.State == IncidentSoaking, x.State == IncidentRecovered && !x.OwnFault:
 		return "it is tried again after a fault: " + x.Message
 	case x.Result == Healed:
 		return x.Message + "; a rollback has repaired the cluster"
@@ -219,7 +220,7 @@ func (s *State) hasFailed(artifact string) bool {
 // IsNoWitness reports whether a cluster that tried an artifact would show little about it, so that others go first.
 func (s *State) IsNoWitness(cluster, artifact string) bool {
 	return slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
-		lacksInstances := x.Cause == CauseNoInstance && x.Result == Inconclusive && x.Artifact == artifact
+		lacksInstances := x.Cause == CauseNoInstance && x.wasUndoneInVain() && x.Artifact == artifact
 		return x.Cluster == cluster && (x.OwnFault || lacksInstances)
 	})
 }

@@ -74,6 +74,8 @@ func (x Incident) whyLapsed() string {
 	switch {
 	case x.Dismissed:
 		return "which a user has declared unrelated"
+	case x.Cause == CauseNoInstance && x.wasUndoneInVain():
+		return "which a quota may have caused"
 	case x.OwnFault:
 		return "which a rollback has not repaired, and that works in another cluster"
 	case x.Result == Inconclusive:

@@ -70,6 +70,7 @@ func (o *observer) isUnderWay(rollback *Record) bool {
 // conclude returns an incident whose rollback has a result. Without a verdict, it follows the other witnesses and its own cluster.
 func (o *observer) conclude(x Incident, u *Upgrade) Incident {
 	others := o.otherWitnesses(x)
+	mayBeTried := !x.OwnFault || x.Cause == CauseNoInstance // A quota that lasts stops the rollback too, but no other cluster.
 	switch {
 	case x.State == IncidentEnded:
 		return x
@@ -80,7 +81,7 @@ func (o *observer) conclude(x Incident, u *Upgrade) Incident {
 		return o.enter(x, IncidentEnded)
 	case o.isRepeated(x) && len(others) == 0:
 		return o.fail(x)
-	case x.Witness && !x.OwnFault && !o.isRepeated(x):
+	case x.Witness && mayBeTried && !o.isRepeated(x):
 		return o.enter(x, IncidentRecovered)
 	}
 	return o.enter(x, IncidentSuspended)
