@@ -48,13 +48,23 @@ func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadClus
 	s.dismissal = dismissal(p, x, all)
 	what := "cluster " + s.label() + " has broken after its upgrade to " + x.Artifact
 	message := x.Summary()
-	if rollback := a.Rollout(p.Namespace, x.Rollback); rollback != nil && x.Result == "" && rollback.Status.EndedAt == nil {
+	switch rollback := a.Rollout(p.Namespace, x.Rollback); {
+	case rollback == nil, x.Result != "", rollback.Status.EndedAt != nil:
+	case isRunning(rollback):
+		s.rollout = rollback.Name
+		what += ", and is being rolled back"
+	default:
 		s = s.with(a.UpgradesIn(rollback)...)
 		s.rollout = rollback.Name
 		what += ", and its rollback waits"
 		message += "; rollout " + rollback.Name + ": " + cmp.Or(waitOf(rollback).Message, waitOf(rollback).Reason)
 	}
 	return s.item(clusterBroken, what, Cause{x.Cluster, action(clusterBroken, message, &metav1.Time{Time: x.BrokeAt})})
+}
+
+// isRunning reports whether nothing holds a rollback.
+func isRunning(rollback *fleetv1.Rollout) bool {
+	return rollback.Status.Waiting == nil || policy.ReasonIs(rollback.Status.Waiting.Reason, policy.InSoak)
 }
 
 // dismissal returns the annotation that declares a fault unrelated, with the entries that still apply to other clusters. It is empty
@@ -83,7 +93,11 @@ func declareUnrelated(s subject) []Step {
 
 // hurryRepair applies only to a repair that waits for its window or for a Freeze.
 func hurryRepair(s subject) []Step {
-	if ro := s.ownRollout(); ro.IsRollback() && waitOf(ro).Freeze != "" {
+	switch ro := s.ownRollout(); {
+	case !ro.IsRollback():
+	case isRunning(ro):
+		return nil
+	case waitOf(ro).Freeze != "":
 		return bypass("freeze", "start its rollback now, in spite of the Freeze")(s)
 	}
 	return stepsIf(s.dismissal == "" || s.ownRollout().IsRollback(), bypass("calendar", "start its repair now, even outside its maintenance windows")(s)...)

@@ -233,7 +233,7 @@ func (o *observer) withAction(x Incident, u *Upgrade, seen sighting) Incident {
 	case !x.needsUndo():
 		x.RequiresAction = x.Cause.IsObserved() && x.Suspensions >= lastSuspension || o.isLostFromSight(x, seen)
 	case rollback != nil && rollback.Running && !rollback.wasCancelled():
-		x.RequiresAction = !o.isUnderWay(rollback)
+		x.RequiresAction = x.RequiresAction || !o.isUnderWay(rollback)
 	default:
 		x.RequiresAction = x.Cause.IsObserved() && o.dueRollback(x, u) == nil
 	}

@@ -27,7 +27,8 @@ func (o *observer) judge(x Incident, u *Upgrade) Incident {
 		return o.fail(x)
 	}
 	if x.Result = o.resultOf(rollback, x, u); x.Result == "" {
-		x.RequiresAction = rollback.Running && !o.isUnderWay(rollback)
+		isHeld := rollback.Running && !o.isUnderWay(rollback)
+		x.RequiresAction = x.RequiresAction || isHeld // Otherwise a rollback that does not heal would call a second time.
 		return o.suspend(x)
 	}
 	x.Rollbacks++
