@@ -147,12 +147,19 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		ro := s.Rollout(p.Namespace, step.Rollout)
 		waits := ro != nil && isIntended(waitOf(ro).Reason)
 		c.Stopped = c.Stopped || waits || isStopped(p, l)
-		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || s.advances(p, step)
+		c.Qualifying = c.Qualifying || step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || s.advances(p, step) || awaitsRecovery(p)
 		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {
 			break
 		}
 	}
 	return c
+}
+
+// awaitsRecovery reports whether a policy waits for a witness that has only just broken, or that soaks again.
+func awaitsRecovery(p *fleetv1.RolloutPolicy) bool {
+	return slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
+		return x.Witness && (x.State == release.IncidentBroken || x.State == release.IncidentSoaking)
+	})
 }
 
 // stepOf returns the step for the minor version of a cluster, or the zero value.
