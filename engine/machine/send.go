@@ -68,10 +68,10 @@ func (o Observation) noChangeStarted(now time.Time, err error) (s Step) {
 	if k8sd.IsNotStarted(err) { // it does not count as an attempt
 		o.Attempt.Count--
 		s = o.postpone(now, err.Error())
-		s.Unstarted = true
 	} else {
 		s = o.fail(now, o.rejection(err))
 	}
+	s.Unstarted = true
 	if o.Installed == nil && !o.throughProviders() {
 		s.Patch[protocol.InstalledKey] = nil // the empty record that send has written
 	}

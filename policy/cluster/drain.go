@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Drain is the oldest drain that Cluster API has in progress. The zero value means that there is none.
@@ -51,7 +52,8 @@ func (s *clusterSnapshot) newNodesWork() bool {
 func (o *Observation) UpgradedMachines() (all []Machine) {
 	for _, group := range o.Owners {
 		for _, m := range group.Machines {
-			if m.Release == group.Target {
+			fromEarlierPatch := m.Created.IsZero() && version.Downgrades(group.Version, m.Kubelet) // A channel keeps its name.
+			if m.Release == group.Target && !fromEarlierPatch {
 				all = append(all, m)
 			}
 		}
