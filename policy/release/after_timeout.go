@@ -193,7 +193,20 @@ func (s *State) targetOf(r *plan.Release) Target {
 }
 
 func (s *State) isOpposed(t Target) bool {
-	return slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.opposes(t) })
+	return slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.opposes(t) || s.leavesUnhealthy(&stage, t) })
+}
+
+// leavesUnhealthy reports whether a release has reached a cluster of an earlier policy that is now unhealthy, before the end of its
+// upgrade. That is deferred and has no incident, but the release may be the cause.
+func (s *State) leavesUnhealthy(stage *Stage, t Target) bool {
+	return slices.ContainsFunc(s.Fleet.Upgrades(), func(u *Upgrade) bool {
+		if !u.Written || u.succeeded() || u.LocalFailure != "" || !t.has(u.Artifact) {
+			return false
+		}
+		w := s.workloadOf(u)
+		inStage := slices.ContainsFunc(stage.Rollouts, func(r *Record) bool { return r.Name == u.Rollout })
+		return inStage && w != nil && w.Health == policy.Unhealthy
+	})
 }
 
 // opposes reports whether the policy has suspended, failed, cancelled or blocked any part of a release.
