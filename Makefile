@@ -160,7 +160,7 @@ bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the 
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 
 .PHONY: bench-season
-bench-season: ## Run fleets for six months in virtual time, with images and in place (docs/operations/benchmarks.md).
+bench-season: ## Run fleets for three to six months in virtual time, with images and in place (docs/operations/benchmarks.md).
 	GOGC=800 go test -v -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/virtual
 
 # BENCH selects the parts of bench-scale, as go test -bench does.

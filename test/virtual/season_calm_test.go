@@ -150,7 +150,7 @@ func (s *calmSeason) endOutage(d time.Duration, end func()) {
 }
 
 func (s *calmSeason) wantNoAction() {
-	if items, listed := s.requiredActions(); len(items) > 0 {
+	if items, listed := s.requiredActions(s.readHub()); len(items) > 0 {
 		s.fail("action is required: " + string(listed))
 	}
 	for _, condition := range virtual.List[*fleetv1.VersionCatalog](s.Env)[0].Status.Conditions {

@@ -28,11 +28,15 @@ func (s *season) pass(visit func()) {
 		for s.Clock.Since(s.movedAt) < 35*time.Second {
 			s.Run(5 * time.Second)
 		}
+		if s.Hub == nil {
+			s.Jump(s.lasts.until)
+			continue
+		}
 		visit()
 		switch {
 		case slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isAtWork):
 			s.Jump(s.Clock.Now().Add(checkInterval))
-		case s.needsChecks():
+		case s.needsChecks(), s.timesIncident():
 			s.keepChecking()
 		case slices.ContainsFunc(s.clusters, s.isRebuiltForEver):
 			s.keepRebuilding()
@@ -82,15 +86,31 @@ func (s *season) needsChecks() bool {
 	return s.Clock.Since(s.disturbedAt) < time.Hour || slices.ContainsFunc(virtual.List[*fleetv1.CheckRun](s.Env), soaks)
 }
 
-// keepChecking is a jump of up to 45 minutes during which only checks continue.
+// timesIncident reports whether the clock of an incident runs, which counts only the time that its policy observes.
+func (s *season) timesIncident() bool {
+	runs := func(x fleetv1.Incident) bool {
+		isOpen := x.State != "Failed" && x.State != "Ended"
+		return isOpen && x.DueAt != nil && x.ObservedAt.Before(x.DueAt) && s.Clock.Since(fleetv1.Instant(x.ObservedAt)) < time.Hour
+	}
+	return slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](s.Env), func(p *fleetv1.RolloutPolicy) bool {
+		return slices.ContainsFunc(p.Status.Incidents, runs)
+	})
+}
+
+// keepChecking is a jump of up to 45 minutes during which only checks continue, and the policies while a cluster may be broken.
 func (s *season) keepChecking() {
-	s.Hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar"}
+	s.Hub.Stuck = []string{"Rollout", "ClusterUpgrade", "MaintenanceCalendar"}
 	defer func() { s.Hub.Stuck = nil }()
+	timed := s.timesIncident()
+	if !timed && s.Clock.Since(s.disturbedAt) > time.Hour {
+		s.Hub.Stuck = append(s.Hub.Stuck, "RolloutPolicy")
+	}
+	events := len(s.history)
 	for range 10 {
 		next := s.Clock.Now().Add(checkInterval)
 		s.Jump(next)
 		s.Settle()
-		if s.Clock.Now().Before(next) { // An event is due.
+		if s.Clock.Now().Before(next) || len(s.history) > events || timed != s.timesIncident() { // An event is due, or a decision.
 			return
 		}
 	}
@@ -101,13 +121,15 @@ func (s *season) isRebuiltForEver(c *seasonCluster) bool {
 	if !c.healthCheck || c.brokenBy == nil {
 		return false
 	}
-	return c.brokenBy.damage != breaksApplication && s.Clock.Since(c.brokenAt) > 3*time.Hour
+	breaksNodes := c.brokenBy.damage != breaksApplication && c.brokenBy.damage != corruptsData
+	return breaksNodes && s.Clock.Since(c.brokenAt) > 3*time.Hour
 }
 
 // keepRebuilding is a jump to the next visit or event during which only Cluster API continues.
 func (s *season) keepRebuilding() {
-	s.Hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans"}
-	defer func() { s.Hub.Stuck = nil }()
+	hub := s.Hub
+	hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans"}
+	defer func() { hub.Stuck = nil }()
 	events := len(s.history)
 	s.RunUntil(s.nextVisit().Sub(s.Clock.Now()), func() bool { return len(s.history) > events })
 }

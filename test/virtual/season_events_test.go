@@ -43,7 +43,7 @@ func (s *season) drawDay(start time.Duration) {
 		{"the canary is deleted, beside", "production", 90, func(*seasonCluster) { s.remove(s.canary()) }},
 		{"copy", "production", 30, s.addCopy},
 		{"delete", "production", 30, s.remove},
-		{"the hub restarts, beside", "", 7, func(*seasonCluster) { s.StartHub() }},
+		{"the hub restarts, beside", "", 7, func(*seasonCluster) { s.restartHub() }},
 		{"disconnect the management cluster of", "", 30, s.disconnect},
 	} {
 		if s.random.Float64() >= 1/e.everyDays {
@@ -63,12 +63,11 @@ func (s *season) drawDay(start time.Duration) {
 func (s *season) usable(tier string) []*seasonCluster {
 	now := s.Clock.Now()
 	return slices.DeleteFunc(slices.Clone(s.clusters), func(c *seasonCluster) bool {
-		return !strings.HasPrefix(c.tier, tier) || !c.exists.contains(now) || within(c.faults, now) || s.hasFlaw(c)
+		return !strings.HasPrefix(c.tier, tier) || !c.exists.contains(now) || within(s.faults(c), now) || s.hasFlaw(c) || c.brokenBy != nil
 	})
 }
 
-// isOnTrial reports whether a cluster is being upgraded, or goes first in a running rollout and has started. Its deletion
-// could then be caused by the release, and rightly stops that until a person has decided.
+// isOnTrial reports whether a cluster is being upgraded, or goes first in a running rollout and has started.
 func (s *season) isOnTrial(c *seasonCluster) bool {
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
 		goesFirst := cu.Spec.Canary || cu.Spec.Trial
@@ -110,7 +109,7 @@ func (s *season) remediate(c *seasonCluster) {
 
 func (s *season) scale(c *seasonCluster, workers int) {
 	if slices.Contains(s.usable(""), c) {
-		s.owner(c).ScalePool("MachineDeployment", c.name+"-md", workers)
+		s.owner(c).ScalePool("MachineDeployment", c.name+"-md", c.minWorkers+workers-1)
 	}
 }
 
@@ -134,8 +133,10 @@ func (s *season) autoscale(times int) {
 	}
 }
 
-func (s *season) fault(c *seasonCluster, d time.Duration) {
-	c.faults = append(c.faults, period{s.Clock.Now(), s.Clock.Now().Add(d)})
+func (s *season) restartHub() {
+	if s.Hub != nil {
+		s.StartHub()
+	}
 }
 
 func (s *season) addCopy(c *seasonCluster) {
@@ -150,18 +151,24 @@ func (s *season) remove(c *seasonCluster) {
 		return
 	}
 	if all := s.usable(c.tier); slices.Contains(all, c) && len(all) >= s.production && !s.isOnTrial(c) {
-		c.exists.until = s.Clock.Now()
-		s.RemoveCluster(c.member, c.name)
+		s.deleteCluster(c)
 	}
+}
+
+// deleteCluster also ends the faults of a cluster.
+func (s *season) deleteCluster(c *seasonCluster) {
+	for _, x := range s.causes {
+		if len(x.clusters) == 1 && x.clusters[0] == c && x.contains(s.Clock.Now()) {
+			x.until = s.Clock.Now()
+		}
+	}
+	c.exists.until = s.Clock.Now()
+	s.RemoveCluster(c.member, c.name)
 }
 
 func (s *season) disconnect(of *seasonCluster) {
 	d := s.between(10*time.Minute, 8*time.Hour)
-	for _, c := range s.clusters {
-		if c.member == of.member {
-			s.fault(c, d)
-		}
-	}
+	s.startFault(unreachable, d, slices.DeleteFunc(slices.Clone(s.clusters), func(c *seasonCluster) bool { return c.member != of.member })...)
 	s.SetUnreachable(of.member, "i/o timeout")
 	s.After(d, func() { s.SetUnreachable(of.member, "") })
 }
@@ -169,7 +176,7 @@ func (s *season) disconnect(of *seasonCluster) {
 func (s *season) freeze(d time.Duration) {
 	s.note("a Freeze of " + d.String())
 	until := s.Clock.Now().Add(d)
-	s.frozen = period{s.Clock.Now(), until}
-	s.CreateFromYAML(&fleetv1.Freeze{}, fmt.Sprintf("{metadata: {name: holidays}, spec: {scope: {all: true}, by: %q, reason: holidays, until: %q}}",
-		s.User, until.Format(time.RFC3339)))
+	s.frozen = append(s.frozen, period{s.Clock.Now(), until})
+	s.CreateFromYAML(&fleetv1.Freeze{}, fmt.Sprintf("{metadata: {name: freeze%d}, spec: {scope: {all: true}, by: %q, reason: holidays, until: %q}}",
+		len(s.frozen), s.User, until.Format(time.RFC3339)))
 }

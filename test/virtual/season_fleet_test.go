@@ -30,7 +30,7 @@ type season struct {
 	tb testing.TB
 	// releases draws the flaws of images, and random all other events. It is nil in the calm run.
 	releases, random *rand.Rand
-	frozen           period
+	frozen           []period
 	lasts            period
 	clusters         []*seasonCluster
 	judges           []*virtual.Judge
@@ -39,21 +39,27 @@ type season struct {
 	builds              []*build
 	// flawDeck and faultDeck have the indexes of the next flaws and faults.
 	flawDeck, faultDeck deck
-	// neededAt is when a person was last needed, disturbedAt when a fault or a flaw last began or ended, and movedAt when a Machine
-	// or the phase of an upgrade last changed.
-	neededAt, disturbedAt, movedAt time.Time
-	inspectionDue                  bool
-	history                        []string
+	// disturbedAt is when a fault or a flaw last began or ended, and movedAt when a Machine or the phase of an upgrade last changed.
+	disturbedAt, movedAt time.Time
+	// comparedAt is when the status of all clusters was last compared with their nodes.
+	comparedAt    time.Time
+	inspectionDue bool
+	// announced means that the catalog lists a version that has no image yet.
+	announced bool
+	log       *callLog
+	history   []string
+	problems  []string
 }
 
 type seasonResults struct {
-	// actionDays has the days on which action was required, and whether it was needed.
-	actionDays map[int]bool
 	recoveries map[fleetv1.Verb]int
-	// doubted are the good builds that an incident has made look bad.
-	doubted map[int]bool
-	// pausedTrials are the pauses of clusters that were the first to get an image.
-	pausedTrials []period
+	causes     []*cause
+	// baseless are the calls without any cause.
+	baseless []call
+	// delays are the periods by which all clusters may be late.
+	delays []period
+	// lost are the good builds that a cluster without a fault got late or never, and untold those of which no person was told.
+	lost, untold map[int]bool
 	// struck counts the incidents, and undone the broken clusters that have returned to their image.
 	upgrades, struck, undone int
 	longestUndo              time.Duration
@@ -65,18 +71,25 @@ type seasonCluster struct {
 	name, member, tier   string
 	exists               period
 	monthly, healthCheck bool
-	// faults are the periods of its incidents, and those in which it was unreachable.
-	faults []period
-	// ongoing is the fault of its current incident, if any.
-	ongoing faultKind
+	minWorkers           int
+	modelFaults          []virtual.Fault
 	// onUpgrade has functions to call when it starts to install a build, or a later one.
-	onUpgrade map[int]func()
+	onUpgrade map[int][]func()
+	// started is when it got its first machine with each build or a later one. wentFirst has the builds that it got as a canary or a trial.
+	started   []time.Time
+	wentFirst map[int]bool
+	// downSince is set while its Deployment is unavailable or a Node is not ready. changedAt is when that last changed.
+	downSince, changedAt time.Time
+	// damagedUntil is when its owner has restored the data that an image has corrupted.
+	damagedUntil time.Time
 	// got is when it first ran each build or a later one on all machines, without a flaw.
 	got []time.Time
 	// brokenBy is the build whose flaw has shown since brokenAt, or nil.
 	brokenBy *build
 	brokenAt time.Time
-	// awaitedCorrection is when it was broken by an image with a new version.
+	// stoppedMidway means that the hub holds it in the middle of its upgrade to that build.
+	stoppedMidway bool
+	// awaitedCorrection is when it was broken in a way that no rollback repairs.
 	awaitedCorrection []period
 }
 
@@ -96,8 +109,9 @@ func emptySeason(tb testing.TB, spec seasonSpec) *season {
 	tb.Helper()
 	s := &season{
 		Env: virtual.New(tb, fakeapi.Start), seasonSpec: spec, tb: tb, releases: rand.New(rand.NewPCG(spec.seed, uint64(spec.cadence))),
-		seasonResults: seasonResults{recoveries: map[fleetv1.Verb]int{}, actionDays: map[int]bool{}, doubted: map[int]bool{}},
+		seasonResults: seasonResults{recoveries: map[fleetv1.Verb]int{}, lost: map[int]bool{}, untold: map[int]bool{}},
 	}
+	s.log = newCallLog(tb, s.Env)
 	s.BootTime = 20 * time.Second
 	s.DrainTime = 5 * time.Second
 	s.SkipIdlePolls = true
@@ -111,7 +125,6 @@ func newSeason(tb testing.TB, spec seasonSpec) *season {
 	s := emptySeason(tb, spec)
 	s.setUp()
 	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
-	s.frozen = period{s.lasts.from, s.lasts.from}
 	s.After(0, s.publish)
 	s.After(24*day, func() { s.freeze(time.Duration(min(10, spec.weeks)) * day) })
 	return s
@@ -183,7 +196,9 @@ func (s *season) applyDraft(edit func(*files.Objects)) {
 
 func (s *season) add(tier, region, version, image string) {
 	c := &seasonCluster{name: fmt.Sprint(tier, len(s.clusters)), member: region, tier: tier, exists: period{from: s.Clock.Now()}}
-	c.onUpgrade = map[int]func(){}
+	c.onUpgrade = map[int][]func(){}
+	c.wentFirst = map[int]bool{}
+	c.minWorkers = 1
 	c.healthCheck = (len(s.clusters)+int(s.seed))%3 != 1
 	s.clusters = append(s.clusters, c)
 	c.monthly = s.monthly && len(s.clusters) == s.staging+s.production
@@ -248,6 +263,10 @@ func (s *season) observe(before, after client.Object) {
 		if was, found := before.(*fleetv1.ClusterUpgrade); found && was.Status.Phase != is.Status.Phase {
 			s.observePhase(is)
 		}
+	case *fleetv1.RolloutPolicy:
+		if was, found := before.(*fleetv1.RolloutPolicy); found {
+			s.observeIncidents(was, is)
+		}
 	case *fleetv1.Rollout:
 		was, found := before.(*fleetv1.Rollout)
 		if !found {
@@ -259,6 +278,17 @@ func (s *season) observe(before, after client.Object) {
 		}
 		if was.Status.Phase != is.Status.Phase {
 			s.note(fmt.Sprintf("  %s of %s is %s", is.Name, releaseOf(is), is.Status.Phase))
+		}
+	}
+}
+
+func (s *season) observeIncidents(was, is *fleetv1.RolloutPolicy) {
+	for _, x := range is.Status.Incidents {
+		unchanged := func(old fleetv1.Incident) bool {
+			return old.Upgrade == x.Upgrade && old.State == x.State && old.Result == x.Result
+		}
+		if !slices.ContainsFunc(was.Status.Incidents, unchanged) {
+			s.note(fmt.Sprintf("  the incident of %s with %s is %s (%s) %s", x.Cluster, x.Artifact, x.State, x.Cause, x.Result))
 		}
 	}
 }

@@ -11,34 +11,71 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// fail lets the season continue, since one run takes long. It reports the events since the previous problem.
 func (s *season) fail(problem string) {
 	s.tb.Helper()
+	if slices.Contains(s.problems, problem) {
+		return
+	}
+	s.problems = append(s.problems, problem)
 	for _, ro := range virtual.List[*fleetv1.Rollout](s.Env) {
 		if ro.Status.EndedAt == nil {
 			s.note(fmt.Sprintf("%s remains %s: %+v", ro.Name, ro.Status.Phase, ro.Status.Waiting))
 		}
 	}
-	s.tb.Fatalf("at %s %s\n%s", s.Clock.Now().Format("Jan _2 15:04"), problem, strings.Join(s.history, "\n"))
+	s.note("PROBLEM: " + problem)
+	s.tb.Error(strings.Join(s.history, "\n"))
+	s.history = nil
 }
 
 // closed implements Judge.Closed.
 func (s *season) closed(start virtual.Start) string {
 	now := s.Clock.Now()
 	switch {
-	case start.Unheld && within(s.cluster(start.Cluster).faults, now):
+	case start.Unheld && within(s.faults(s.cluster(start.Cluster)), now):
 	case !s.cluster(start.Cluster).hasWindow(now):
 		return "it has no window"
-	case s.frozen.contains(now):
+	case within(s.frozen, now):
 		return "it is frozen"
 	}
 	return ""
+}
+
+// noticeTime is how long the hub may take to notice a change, since the clock jumps.
+const noticeTime = 10 * time.Minute
+
+func (c *seasonCluster) isWitnessOf(build int) bool { return c.tier == "staging" || c.wentFirst[build] }
+
+// othersWith returns the other clusters that run the image of a cluster on all their nodes, and whose state the hub can see.
+func (s *season) othersWith(c *seasonCluster, build int) []*seasonCluster {
+	return slices.DeleteFunc(slices.Clone(s.clusters), func(other *seasonCluster) bool {
+		if other == c || !other.exists.until.IsZero() || s.has(other, unreachable) || s.imageOf(build, other.member) != s.imageOf(build, c.member) {
+			return true
+		}
+		oldest, newest := s.buildsIn(other)
+		return oldest != build || newest != build
+	})
+}
+
+// judgeStart requires that no cluster starts a build while a witness has broken with it. Staging does not follow production.
+func (s *season) judgeStart(c *seasonCluster, build int) {
+	for _, other := range s.othersWith(c, build) {
+		precedes := other.tier == "staging" || c.tier == "production"
+		if !precedes || !other.isWitnessOf(build) || other.downSince.IsZero() {
+			continue
+		}
+		if !other.downSince.Before(other.started[build]) && s.Clock.Since(other.downSince) > noticeTime {
+			s.fail(fmt.Sprintf("%s starts build %d while %s is broken", c.name, build, other.name))
+		}
+	}
 }
 
 // judgeInstallation is called when a cluster gets a bad image.
@@ -48,29 +85,42 @@ func (s *season) judgeInstallation(c *seasonCluster, b *build) {
 	}
 }
 
-// recordDamage allows one broken cluster in each tier, if the flaw shows within the soak.
+// recordDamage allows one broken cluster in each tier, if the flaw shows within the soak. A missing image needs a second one.
 func (s *season) recordDamage(c *seasonCluster, b *build) {
 	if c.brokenBy == nil {
 		c.brokenBy = b
 		c.brokenAt = s.Clock.Now()
+		s.disturbedAt = s.Clock.Now()
+		s.addCause(badImage, c).build = b
+		if b.damage == corruptsData {
+			c.damagedUntil = s.Clock.Now().Add(restoreTime)
+			s.After(restoreTime, s.inspectChange)
+		}
 	}
 	if slices.Contains(b.broken[c.tier], c.name) {
 		return
 	}
 	s.note("  " + c.name + " is broken")
-	s.disturbedAt = s.Clock.Now()
 	b.broken[c.tier] = append(b.broken[c.tier], c.name)
-	if len(b.broken[c.tier]) > 1 && b.delay < afterSoak {
+	allowed := 1
+	if b.damage == getsNoInstance {
+		allowed = 2
+	}
+	if len(b.broken[c.tier]) > allowed && b.delay < afterSoak {
 		s.fail(fmt.Sprintf("an image that %s has broken %v", b.flaw, b.broken))
 	}
 }
 
-// requiredActions returns them also as JSON.
-func (s *season) requiredActions() ([]advice.Item, []byte) {
+func (s *season) readHub() *hubstate.State {
 	state, err := hubstate.Read(s.tb.Context(), s.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		s.tb.Fatal(err)
 	}
+	return state
+}
+
+// requiredActions returns them also as JSON.
+func (s *season) requiredActions(state *hubstate.State) ([]advice.Item, []byte) {
 	items := advice.Required(state, s.Clock.Now())
 	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.
 	return items, listed
@@ -80,83 +130,114 @@ func (c *seasonCluster) isNamedIn(actions []byte) bool {
 	return regexp.MustCompile(`/` + c.name + `\b`).Match(actions)
 }
 
-// judge compares the required actions with the real need for a person: a lasting fault, or a cluster that an image has broken.
+// judge compares what the hub reports with the nodes and the applications.
 func (s *season) judge() {
-	now := s.Clock.Now()
 	for _, j := range s.judges {
-		if len(j.Violations) > 0 {
-			s.fail(j.Violations[0])
+		for _, violation := range j.Violations {
+			s.fail(violation)
 		}
 	}
-	items, listed := s.requiredActions()
+	state := s.readHub()
+	items, listed := s.requiredActions(state)
+	s.recordUnpatched()
+	s.recordCalls(items)
+	for _, item := range items {
+		if len(s.explanations(item)) == 0 {
+			s.fail("no cause is left for " + item.Reason + " of " + item.Name)
+		}
+	}
 	for _, c := range s.clusters {
-		s.judgeRepair(c)
-		if !within(c.faults, now) && c.brokenBy == nil {
+		if !c.exists.until.IsZero() || s.has(c, unreachable) {
 			continue
 		}
-		s.neededAt = now
-		if s.hasWaitedForDays(c) && !c.isNamedIn(listed) {
-			s.fail(fmt.Sprintf("%s requires action, and is not in %s", c.name, listed))
+		s.judgeRepair(c)
+		if within(s.faults(c), s.Clock.Now()) && s.hasWaitedForDays(c) && !c.isNamedIn(listed) {
+			s.fail(c.name + " requires action, and is not listed")
 		}
 	}
-	if len(items) == 1 && items[0].Reason == "PatchOverdue" && s.lacksGoodBuild() {
-		s.neededAt = now
-	}
-	if len(items) > 0 {
-		s.recordAction(items, string(listed))
+	if s.Clock.Since(s.movedAt) > noticeTime && s.Clock.Since(s.comparedAt) > time.Hour {
+		s.comparedAt = s.Clock.Now()
+		s.judgeStatuses(state)
 	}
 }
 
-// lacksGoodBuild reports whether a production cluster has missed a bad build for a week beyond the minAges.
+func (s *season) judgeStatuses(state *hubstate.State) {
+	lagging := laggingClusters(state, s.Clock.Now())
+	for _, wc := range state.WorkloadClusters {
+		c := s.cluster(wc.Spec.Cluster.Name)
+		if c.exists.until.IsZero() && !s.has(c, unreachable) && s.Clock.Since(c.changedAt) > noticeTime {
+			s.judgeStatus(c, wc, lagging[c.name])
+		}
+	}
+}
+
+func laggingClusters(state *hubstate.State, now time.Time) map[string]bool {
+	lagging := map[string]bool{}
+	for _, p := range state.Policies {
+		for _, l := range state.Series(p).Lags(now) {
+			lagging[l.Cluster.Spec.Cluster.Name] = true
+		}
+	}
+	return lagging
+}
+
+// judgeStatus requires that the health, the lag and the incident that the hub reports for a cluster at rest are true now.
+func (s *season) judgeStatus(c *seasonCluster, wc *fleetv1.WorkloadCluster, lags bool) {
+	allReady := !slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return !s.NodeState(node).Ready })
+	if !allReady && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) && !c.downSince.IsZero() {
+		s.fail(c.name + " is reported as healthy, and has a Node that is not ready")
+	}
+	last := len(s.builds) - 1
+	oldest, newest := s.buildsIn(c)
+	isUnverified := slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase != fleetv1.UpgradeSucceeded })
+	isTrue := lags == (oldest < last) || lags && isUnverified
+	if oldest == newest && !s.builds[last].isBad() && !s.announced && !isTrue {
+		s.fail(fmt.Sprintf("%s runs build %d of %d, but its lag is reported as %t", c.name, oldest, last, lags))
+	}
+	isWell := allReady && c.downSince.IsZero() && c.brokenBy == nil
+	for _, p := range virtual.List[*fleetv1.RolloutPolicy](s.Env) {
+		for _, x := range p.Status.Incidents {
+			if x.Cluster == wc.Path() && isWell && (x.OwnFault || x.State == "Broken") && !s.has(c, pausedCluster) {
+				s.fail(fmt.Sprintf("%s is well, but its incident with %s reports a fault", c.name, x.Artifact))
+			}
+		}
+	}
+}
+
+// recordUnpatched starts and ends the cause that bad builds are for a production that they keep unpatched.
+func (s *season) recordUnpatched() {
+	switch x, lacks := s.faultOf(s.clusters[0], unpatched), s.lacksGoodBuild(); {
+	case x == nil && lacks:
+		s.addCause(unpatched, s.clusters[0])
+	case x != nil && !lacks:
+		x.until = s.Clock.Now()
+	}
+}
+
+// lacksGoodBuild reports whether a production cluster lags by a week more than the minAges, and has missed a bad build.
 func (s *season) lacksGoodBuild() bool {
 	return slices.ContainsFunc(s.usable("production"), func(c *seasonCluster) bool {
 		n := len(c.got)
 		if n == len(s.builds) || s.Clock.Since(s.builds[n].at) < 11*day {
 			return false
 		}
-		return len(s.builds[n].broken) > 0 || s.doubted[n]
+		return slices.ContainsFunc(s.builds[n:], func(b *build) bool { return len(b.broken) > 0 })
 	})
 }
 
-// recordAction counts a day with a required action. It is needless if no cluster had a fault at any of the times that it was required.
-func (s *season) recordAction(items []advice.Item, listed string) {
-	today := int(s.Clock.Since(s.lasts.from) / day)
-	unneededFor := s.Clock.Since(s.neededAt)
-	s.actionDays[today] = s.actionDays[today] || unneededFor == 0
-	if unneededFor > 12*time.Hour && len(slices.DeleteFunc(items, s.isSuspendedRollout)) > 0 {
-		s.fail("no cluster has a fault, but action is required: " + listed)
-	}
-}
-
-// isSuspendedRollout reports whether an item is about a rollout that was installing an image when that broke staging.
-func (s *season) isSuspendedRollout(item advice.Item) bool {
-	if item.Kind != "Rollout" || item.Reason != policy.ReasonVersionSuspended {
-		return false
-	}
-	return slices.ContainsFunc(virtual.List[*fleetv1.Rollout](s.Env), func(ro *fleetv1.Rollout) bool {
-		n := buildOfImage(releaseOf(ro))
-		return ro.Name == item.Name && n >= 0 && len(s.builds[n].broken["staging"]) > 0
-	})
-}
-
-func (s *season) daysWithAction() (needed, needless int) {
-	for _, wasNeeded := range s.actionDays {
-		if wasNeeded {
-			needed++
-		} else {
-			needless++
-		}
-	}
-	return needed, needless
-}
-
-// hasWaitedForDays leaves time for the next window and for the patience of a wait, which a Freeze suspends.
+// hasWaitedForDays leaves time for the next window and for the patience of a wait, which a Freeze suspends. An owner's pause
+// matters only once the cluster lags by a week more than the minAges.
 func (s *season) hasWaitedForDays(c *seasonCluster) bool {
 	now := s.Clock.Now()
+	if pause := s.faultOf(c, pausedCluster); pause != nil {
+		n := len(c.got)
+		lags := n < len(s.builds) && !s.builds[n].isBad() && now.Sub(s.builds[n].at) > 12*day
+		return lags && now.Sub(pause.from) > week+day
+	}
 	return slices.ContainsFunc(s.openUpgrades(c), func(cu *fleetv1.ClusterUpgrade) bool {
-		waited := now.Sub(fleetv1.Instant(cu.Status.Since)) - covered([]period{s.frozen}, period{fleetv1.Instant(cu.Status.Since), now})
+		waited := now.Sub(fleetv1.Instant(cu.Status.Since)) - covered(s.frozen, period{fleetv1.Instant(cu.Status.Since), now})
 		if cu.Status.Phase == fleetv1.UpgradeFailed {
-			return waited > 2*time.Hour && cu.Spec.RolledBackBy == "" // judgeRepair holds the hub to its rollback.
+			return waited > 3*time.Hour && cu.Spec.RolledBackBy == "" // judgeRepair holds the hub to its rollback.
 		}
 		return cu.Status.Phase == fleetv1.UpgradeDeferred && waited > 3*day
 	})
@@ -165,40 +246,68 @@ func (s *season) hasWaitedForDays(c *seasonCluster) bool {
 // recordRepair notes that a broken cluster has only ready nodes with good images again.
 func (s *season) recordRepair(c *seasonCluster) {
 	notReady := func(node string) bool { return !s.NodeState(node).Ready }
-	if c.brokenBy == nil || s.hasFlaw(c) || slices.ContainsFunc(s.nodesOf(c), notReady) {
+	if c.brokenBy == nil || !c.exists.until.IsZero() || s.Clock.Now().Before(c.damagedUntil) || s.hasFlaw(c) || slices.ContainsFunc(s.nodesOf(c), notReady) {
 		return
 	}
 	s.note("  " + c.name + " is back")
 	if s.canBeUndone(c) {
 		s.undone++
-		s.longestUndo = max(s.longestUndo, s.Clock.Since(c.brokenAt)-covered([]period{s.frozen}, period{c.brokenAt, s.Clock.Now()}))
+		s.longestUndo = max(s.longestUndo, s.Clock.Since(c.brokenAt)-covered(s.frozen, period{c.brokenAt, s.Clock.Now()}))
 	} else {
 		c.awaitedCorrection = append(c.awaitedCorrection, period{c.brokenAt, s.Clock.Now()})
 	}
+	s.endDamage(c)
+	c.stoppedMidway = false
 	c.brokenBy = nil
 }
 
 // canBeUndone reports whether the last good image of a broken cluster has the version of the bad one, and precedes it.
 func (s *season) canBeUndone(c *seasonCluster) bool {
-	if c.brokenBy == nil || len(c.got) == 0 {
+	if c.brokenBy == nil || c.brokenBy.damage == corruptsData || c.stoppedMidway || len(c.got) == 0 {
 		return false
 	}
 	previous := s.builds[len(c.got)-1]
 	return previous.version == c.brokenBy.version && previous.at.Before(c.brokenBy.at)
 }
 
-// judgeRepair requires that a broken cluster is back when its next window closes. A version needs a corrected image instead.
+// judgeRepair requires that a broken cluster is back when its next window closes. If no rollback can repair it, or something holds
+// that, a person must have been called.
 func (s *season) judgeRepair(c *seasonCluster) {
-	if !s.canBeUndone(c) {
+	if c.brokenBy == nil {
 		return
 	}
-	allowed := 1
-	if c.brokenBy.delay >= afterSoak { // No check runs between a cluster's soak and the end of its rollout, which can take another window.
-		allowed++
-	}
-	if s.windows(c, period{c.brokenAt, s.Clock.Now().Add(-windowLasts)}) >= allowed {
+	now := s.Clock.Now()
+	c.stoppedMidway = c.stoppedMidway || s.isStoppedMidway(c)
+	if s.canBeUndone(c) && s.windows(c, period{c.brokenAt.Add(3 * time.Hour), now.Add(-windowLasts)}) > 0 {
 		s.fail(c.name + " is still broken after its next window")
 	}
+	called := func(x *cause) bool {
+		return len(x.calls) > 0 && (x.build == c.brokenBy || x.contains(now) && slices.Contains(x.clusters, c))
+	}
+	unseen := covered(s.periodsOf(hubOutage, unreachable), period{c.brokenAt, now})
+	if now.Sub(c.brokenAt)-unseen > day+windowLasts && !slices.ContainsFunc(s.causes, called) {
+		s.fail(c.name + " has been broken for more than a day, and no person was called")
+	}
+}
+
+// isStoppedMidway reports whether the image of a broken cluster has been undone in another one before its own upgrade has ended.
+func (s *season) isStoppedMidway(c *seasonCluster) bool {
+	undone := func(x *cause) bool {
+		return x.build == c.brokenBy && !x.until.IsZero() && !slices.Contains(x.clusters, c)
+	}
+	unfinished := func(cu *fleetv1.ClusterUpgrade) bool {
+		return hasStarted(cu) && (cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeDeferred)
+	}
+	return slices.ContainsFunc(s.causes, undone) && slices.ContainsFunc(s.openUpgrades(c), unfinished)
+}
+
+func (s *season) periodsOf(kinds ...faultKind) (all []period) {
+	for _, x := range s.causes {
+		if slices.Contains(kinds, x.kind) {
+			all = append(all, x.period)
+		}
+	}
+	return all
 }
 
 // covered returns how much of a period is in any of some others, in whole hours.

@@ -8,9 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 // The windows of the season's calendars.
@@ -33,8 +30,9 @@ func (c *seasonCluster) hasWindow(t time.Time) bool {
 
 // windows counts the windows of a cluster that open in a period, without those in the Freeze or during a fault of its own.
 func (s *season) windows(c *seasonCluster, p period) (n int) {
+	faults := s.faults(c)
 	for t := p.from.Truncate(day).Add(windowOpens); !t.After(p.until); t = t.Add(day) {
-		if t.After(p.from) && c.hasWindow(t) && !s.frozen.contains(t) && !within(c.faults, t) {
+		if t.After(p.from) && c.hasWindow(t) && !within(s.frozen, t) && !within(faults, t) {
 			n++
 		}
 	}
@@ -69,7 +67,7 @@ func (s *season) arrival(c *seasonCluster, build int) time.Time {
 // lags returns the waits of production clusters with nightly windows and at most a day of faults, in ascending order.
 func (s *season) lags() (all []time.Duration) {
 	for _, w := range s.waits() {
-		if c := w.cluster; c.tier == "production" && !c.monthly && covered(c.faults, w.period) <= day {
+		if c := w.cluster; c.tier == "production" && !c.monthly && covered(s.faults(c), w.period) <= day {
 			all = append(all, w.until.Sub(w.from))
 		}
 	}
@@ -89,47 +87,90 @@ func (s *season) judgeCalm() {
 		}
 	}
 	flawless := !slices.ContainsFunc(s.builds, (*build).isBad)
-	if flawless && len(s.actionDays)+len(s.recoveries) > 0 {
-		s.fail(fmt.Sprintf("the calm run has actions on the days %v, and the recoveries %v", s.actionDays, s.recoveries))
+	if flawless && len(s.log.all)+len(s.recoveries) > 0 {
+		s.fail(fmt.Sprintf("the calm run has the calls %v, and the recoveries %v", s.log.all, s.recoveries))
 	}
 }
 
-// recordDoubt notes the incidents that no observer can tell from a bad image: a worker with the image dies for days, or an owner
-// pauses the first cluster that gets it.
-func (s *season) recordDoubt(c *seasonCluster, in incident) {
-	goesFirst := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary || cu.Spec.Trial }
-	if in.kind == pausedCluster && in.moment != beforeUpgrade && slices.ContainsFunc(s.openUpgrades(c), goesFirst) {
-		s.pausedTrials = append(s.pausedTrials, period{s.Clock.Now(), s.Clock.Now().Add(in.lasts)})
-	}
-	if in.kind == deadWorker && in.moment == duringSoak && !c.healthCheck {
-		_, newest := s.buildsIn(c)
-		s.doubted[newest] = true
-	}
-}
-
-// compareWith requires that each cluster gets each good build at most two of its windows later than in the calm run.
-func (s *season) compareWith(calm *season) {
-	var late []string
-	for _, w := range s.waits() {
-		if s.doubted[w.build] {
-			continue
+// recordDelay notes for how long a new fault may delay other clusters.
+func (s *season) recordDelay(c *seasonCluster, fault *cause) {
+	_, build := s.buildsIn(c)
+	delay := func(d time.Duration) { s.delays = append(s.delays, period{fault.from, fault.from.Add(d)}) }
+	lasts := fault.until.Sub(fault.from)
+	switch fault.kind {
+	case hubOutage, suddenStop:
+		delay(lasts)
+		return
+	case pausedCluster:
+		if s.isOnTrial(c) && c.wentFirst[build] {
+			delay(min(lasts, day))
 		}
+	case noQuota:
+		fault.doubts = []int{len(s.builds) - 1}
+	case applicationOutage, flappingOutage, deadWorker:
+		if build >= 0 && s.staysInDoubt(c, fault, build) {
+			fault.doubts = []int{build}
+		}
+	}
+}
+
+// staysInDoubt reports whether no rollback can tell a fault from a bad image: the upgrade has changed the version, the fault comes
+// and goes, or no other witness of the cluster's tier has the image.
+func (s *season) staysInDoubt(c *seasonCluster, fault *cause, build int) bool {
+	previous := build - 1
+	for previous >= 0 && (s.builds[previous].isBad() || c.started[previous].Equal(c.started[build])) {
+		previous--
+	}
+	if previous < 0 || s.builds[previous].version != s.builds[build].version || fault.kind == flappingOutage {
+		return true
+	}
+	vouches := func(other *seasonCluster) bool {
+		return other.tier == c.tier && other.isWitnessOf(build) && other.downSince.IsZero()
+	}
+	return fault.kind == applicationOutage && !slices.ContainsFunc(s.othersWith(c, build), vouches)
+}
+
+// lacksStaging reports whether each staging cluster has a fault or was rebuilt, so that production waits for follow.afterTimeout.
+func (s *season) lacksStaging(b *build, t time.Time) bool {
+	return t.Sub(b.at) < week+day && !slices.ContainsFunc(s.clusters, func(c *seasonCluster) bool {
+		return c.tier == "staging" && c.exists.contains(t) && c.exists.from.Before(b.at.Add(time.Second)) && !within(s.faults(c), t)
+	})
+}
+
+// missedWindows counts those after the usual arrival of a build, less those that are excused.
+func (s *season) missedWindows(w wait, usual time.Time) int {
+	c := w.cluster
+	missed := s.windows(c, period{usual, w.until})
+	for t := w.from.Truncate(day).Add(windowOpens); !t.After(w.until); t = t.Add(day) {
+		isCounted := !t.After(usual) || s.windows(c, period{t.Add(-time.Second), t}) > 0
+		awaitsCorrection := t.After(usual) && within(c.awaitedCorrection, t)
+		lacksStaging := c.tier == "production" && s.lacksStaging(s.builds[w.build], t)
+		if t.After(w.from) && c.hasWindow(t) && isCounted && (within(s.delays, t) || awaitsCorrection || lacksStaging) {
+			missed--
+		}
+	}
+	return missed
+}
+
+// compareWith requires that each cluster gets each good build at most two of its windows later than in the calm run. A build whose
+// fault stays in doubt may be lost, if a person is told.
+func (s *season) compareWith(calm *season) {
+	for _, w := range s.waits() {
 		// A cluster that was created later is compared with the last one of production.
 		twin := calm.clusters[min(slices.Index(s.clusters, w.cluster), len(calm.clusters)-1)]
 		usual := calm.arrival(twin, w.build)
-		missed := s.windows(w.cluster, period{usual, w.until})
-		for _, pause := range s.pausedTrials {
-			missed -= s.windows(w.cluster, period{policy.Later(pause.from, w.from), policy.Earlier(pause.until, w.until)})
+		missed := s.missedWindows(w, usual)
+		doubts := slices.DeleteFunc(slices.Clone(s.causes), func(x *cause) bool { return !slices.Contains(x.doubts, w.build) })
+		switch {
+		case missed <= 2:
+			s.mostMissed = max(s.mostMissed, missed)
+			continue
+		case len(doubts) == 0:
+			s.fail(fmt.Sprintf("%s gets build %d %d windows after %s", w.cluster.name, w.build, missed, usual.Format("Jan _2")))
+		case !slices.ContainsFunc(doubts, func(x *cause) bool { return len(x.calls) > 0 }):
+			s.untold[w.build] = true
+			s.fail(fmt.Sprintf("build %d is lost to %v, and no person is told", w.build, doubts))
 		}
-		for _, broken := range w.cluster.awaitedCorrection {
-			missed -= s.windows(w.cluster, period{policy.Later(broken.from, usual), policy.Earlier(broken.until, w.until)})
-		}
-		s.mostMissed = max(s.mostMissed, missed)
-		if missed > 2 {
-			late = append(late, fmt.Sprintf("%s gets build %d %d windows after %s", w.cluster.name, w.build, missed, usual.Format("Jan _2")))
-		}
-	}
-	if len(late) > 0 {
-		s.fail(fmt.Sprintf("clusters are later than in the calm run: %q", late))
+		s.lost[w.build] = true
 	}
 }

@@ -43,6 +43,9 @@ const (
 	neverReady        damage = "leaves its Nodes NotReady"
 	breaksApplication damage = "breaks the application"
 	breaksWorkers     damage = "breaks the workers"
+	getsNoInstance    damage = "is missing in the cloud"
+	// corruptsData breaks the application until its owner has restored the data, whatever image it has by then.
+	corruptsData damage = "corrupts data"
 )
 
 // flaw is the zero value for a good image.
@@ -54,8 +57,12 @@ type flaw struct {
 	tier, region string
 }
 
-// afterSoak is a delay that only the observation of staging can catch.
-const afterSoak = 8 * time.Hour
+const (
+	// afterSoak is a delay that only the observation of witnesses can catch.
+	afterSoak = 5 * time.Hour
+	// restoreTime is how long an owner takes to restore corrupted data, and imageDelay how long a late image takes to build.
+	restoreTime, imageDelay = 3 * day, 2 * day
+)
 
 var flaws = []flaw{
 	{damage: neverBoots},
@@ -67,6 +74,10 @@ var flaws = []flaw{
 	{damage: breaksApplication, tier: "production"},
 	{damage: breaksApplication, delay: 2 * time.Hour, tier: "production"},
 	{damage: breaksWorkers, delay: 2 * time.Hour, tier: "production"},
+	{damage: breaksApplication, delay: afterSoak, tier: "production"},
+	{damage: getsNoInstance},
+	{damage: corruptsData},
+	{damage: corruptsData, tier: "production"},
 }
 
 func (f flaw) isBad() bool { return f.damage != "" }
@@ -98,7 +109,7 @@ type build struct {
 // publish adds a build to the catalog, and schedules the next one. A bad one is corrected within a week, for the same version.
 func (s *season) publish() {
 	b := &build{at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
-	b.version = fmt.Sprint("v1.33.", 5+int(b.at.Sub(s.lasts.from)/patchInterval))
+	b.version = s.versionAt(b.at)
 	n := len(s.builds)
 	corrects := n > 0 && s.builds[n-1].isBad()
 	if corrects {
@@ -108,25 +119,44 @@ func (s *season) publish() {
 	s.builds = append(s.builds, b)
 	s.note(fmt.Sprint("build ", n, " of ", b.version, " ", b.flaw))
 
-	if s.random != nil {
-		s.planIncident(n)
-	}
 	listed := fleetv1.ListedVersion{Version: b.version}
 	if s.delivery == bySnap {
 		s.Releases["channel=1.33-classic/stable"] = b.version
 	} else {
 		listed.Values = new(s.buildImages(n))
 	}
+	s.list(listed)
+	if s.random != nil {
+		for _, in := range s.drawIncidents(n) {
+			s.planIncident(n, in)
+		}
+	}
+	s.planNextBuild(b)
+}
+
+func (s *season) versionAt(t time.Time) string {
+	return fmt.Sprint("v1.33.", 5+int(t.Sub(s.lasts.from)/patchInterval))
+}
+
+func (s *season) list(listed fleetv1.ListedVersion) {
+	s.announced = listed.Values == nil && s.delivery != bySnap
 	virtual.Edit(s.Env, s.catalog, func(c *fleetv1.VersionCatalog) {
-		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == b.version })
+		c.Spec.Versions = slices.DeleteFunc(c.Spec.Versions, func(l fleetv1.ListedVersion) bool { return l.Version == listed.Version })
 		c.Spec.Versions = append(c.Spec.Versions, listed)
 	})
+}
+
+func (s *season) planNextBuild(b *build) {
 	next := s.cadence - b.at.Sub(s.lasts.from)%s.cadence
 	if b.isBad() {
 		next = min(next, week)
 	}
-	if s.lasts.contains(b.at.Add(next)) {
-		s.After(next, s.publish)
+	if !s.lasts.contains(b.at.Add(next)) {
+		return
+	}
+	s.After(next, s.publish)
+	if version := s.versionAt(b.at.Add(next)); s.lateImages && !b.isBad() && version != b.version {
+		s.After(next-imageDelay, func() { s.list(fleetv1.ListedVersion{Version: version}) })
 	}
 }
 
@@ -156,20 +186,27 @@ func (s *season) drawFlaw(corrects bool) flaw {
 func (s *season) buildImages(n int) (values []fleetv1.ReleaseValue) {
 	b := s.builds[n]
 	for _, region := range regions {
-		value := fleetv1.ReleaseValue{Name: "image", Value: fmt.Sprintf("ami-%03d", n)}
+		value := fleetv1.ReleaseValue{Name: "image", Value: s.imageOf(n, region)}
 		if s.regional {
-			value.Value = region + value.Value
 			value.Clusters = &metav1.LabelSelector{MatchLabels: map[string]string{"region": region}}
 		}
 		image := virtual.Image{Kubelet: b.version}
 		if b.affects("", region) {
 			image.NeverBoots = b.damage == neverBoots
+			image.NoInstance = b.damage == getsNoInstance
 			image.NeverReady = b.damage == neverReady
 		}
 		s.AddImage(region, value.Value, image)
 		values = append(values, value)
 	}
 	return slices.Compact(values)
+}
+
+func (s *season) imageOf(build int, region string) string {
+	if !s.regional {
+		region = ""
+	}
+	return fmt.Sprintf("%sami-%03d", region, build)
 }
 
 // buildOf returns the number of the build that a node runs; -1 before the first.
@@ -227,15 +264,43 @@ func (s *season) inspectNodes() {
 			s.note(fmt.Sprint("    ", c.name, " runs build ", oldest))
 			c.got = append(c.got, slices.Repeat([]time.Time{s.Clock.Now()}, oldest+1-len(c.got))...)
 		}
+		if len(c.started) <= newest {
+			s.recordStart(c, newest)
+		}
 		c.startsUpgrade(newest)
-		s.applyDrains(c)
+		s.endRepairedFaults(c)
+		s.applySlowDrains(c)
 		s.applyFlaws(c)
+		s.recordState(c)
+	}
+}
+
+func (s *season) recordStart(c *seasonCluster, build int) {
+	c.started = append(c.started, slices.Repeat([]time.Time{s.Clock.Now()}, build+1-len(c.started))...)
+	for _, cu := range s.openUpgrades(c) {
+		if isAtWork(cu) {
+			c.wentFirst[build] = cu.Spec.Canary || cu.Spec.Trial
+			s.judgeStart(c, build)
+		}
+	}
+}
+
+func (s *season) recordState(c *seasonCluster) {
+	hasDeadNode := slices.ContainsFunc(s.nodesOf(c), func(node string) bool { return s.Node(node).NotReady })
+	isDown := hasDeadNode || s.Workloads(c.member, c.name) == virtual.WorkloadsBroken
+	if isDown == !c.downSince.IsZero() {
+		return
+	}
+	c.changedAt = s.Clock.Now()
+	c.downSince = time.Time{}
+	if isDown {
+		c.downSince = s.Clock.Now()
 	}
 }
 
 func (s *season) applyFlaws(c *seasonCluster) {
 	workloads := virtual.WorkloadsAvailable
-	if c.ongoing == applicationOutage {
+	if s.hasOutage(c) {
 		workloads = virtual.WorkloadsBroken
 	}
 	for _, node := range s.nodesOf(c) {
@@ -253,7 +318,7 @@ func (s *season) applyFlaws(c *seasonCluster) {
 		}
 		s.recordDamage(c, b)
 		switch {
-		case b.damage == breaksApplication:
+		case b.damage == breaksApplication, b.damage == corruptsData:
 			workloads = virtual.WorkloadsBroken
 		case b.damage == breaksWorkers && strings.Contains(node, "-md-"):
 			s.setReady(node, false)

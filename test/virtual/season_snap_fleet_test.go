@@ -55,7 +55,8 @@ type snapSeason struct {
 	exposures, repairs int
 	pendingOutage      time.Duration
 	rollouts           int
-	problems           []string
+	// neededAt is when a person was last needed.
+	neededAt time.Time
 }
 
 var (
@@ -95,7 +96,6 @@ func newSnapSeason(tb testing.TB, spec snapSeasonSpec) *snapSeason {
 	s.applyDraft(s.chooseOptions)
 	s.Run(time.Minute)
 	s.lasts = period{s.Clock.Now(), s.Clock.Now().Add(time.Duration(spec.weeks) * week)}
-	s.frozen = period{s.lasts.from, s.lasts.from}
 	for n := range spec.weeks {
 		s.After(time.Duration(n)*week, s.publishRevisions)
 		s.drawWeek(time.Duration(n) * week)
@@ -238,9 +238,7 @@ func (s *snapSeason) startOutage() {
 	s.note("the store is down for " + s.pendingOutage.String())
 	s.SetSnapStoreDown(true)
 	s.After(s.pendingOutage, func() { s.SetSnapStoreDown(false) })
-	for _, c := range s.clusters {
-		s.fault(c, s.pendingOutage)
-	}
+	s.addCause(storeDown, s.clusters...).until = s.Clock.Now().Add(s.pendingOutage)
 	s.pendingOutage = 0
 	s.disturbedAt = s.Clock.Now()
 	s.struck++
@@ -313,6 +311,12 @@ func (s *snapSeason) inspectSnaps() {
 	}
 }
 
+func (s *snapSeason) recordCause(c *seasonCluster, b *build) {
+	if !s.has(c, badImage) {
+		s.addCause(badImage, c).build = b
+	}
+}
+
 // applyFlaw breaks a cluster while any of its nodes runs a bad build, which may be nil.
 func (s *snapSeason) applyFlaw(c *seasonCluster, bad *build) {
 	if c.brokenBy == bad {
@@ -327,6 +331,7 @@ func (s *snapSeason) applyFlaw(c *seasonCluster, bad *build) {
 		return
 	}
 	s.note("  " + c.name + " runs a bad revision")
+	s.recordCause(c, bad)
 	if c.tier == "production" && s.sent[c] != bad && bad.installed[c].IsZero() {
 		s.exposures++
 	}

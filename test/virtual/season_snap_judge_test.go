@@ -18,16 +18,6 @@ import (
 // snapSeasonWindows is the most that a cluster waits for a good build: the two minAges, and two nights for each tier.
 const snapSeasonWindows = 8
 
-// fail reports each problem once, with the events since the previous one. It lets the season continue, since one run takes long.
-func (s *snapSeason) fail(problem string) {
-	if !slices.Contains(s.problems, problem) {
-		s.problems = append(s.problems, problem)
-		s.note("PROBLEM: " + problem)
-		s.tb.Error(strings.Join(s.history, "\n"))
-		s.history = nil
-	}
-}
-
 // judgeRefresh requires that production gets only what staging has run, and that a bad build reaches one cluster of one tier.
 func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 	version, revision := s.ResolveSnap(target, s.Node(node).Architecture)
@@ -52,6 +42,7 @@ func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 		s.fail(fmt.Sprintf("%s gets a revision that %s, and has broken %v", node, b.flaw, b.broken))
 	}
 	b.broken[c.tier] = []string{c.name}
+	s.recordCause(c, b)
 	c.brokenAt = s.Clock.Now() // A new machine may have broken it earlier, while no check ran.
 }
 
@@ -103,6 +94,8 @@ func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 		gotBadBuild := s.sent[c] != nil && s.sent[c].affects(c.tier, "")
 		if gotBadBuild || c.brokenBy != nil {
 			s.neededAt = s.Clock.Now()
+		} else {
+			s.endDamage(c)
 		}
 		staysBroken := gotBadBuild && c.brokenBy != nil && s.Clock.Since(c.brokenAt) > day
 		correctionIsOut := s.sent[c] != s.builds[len(s.builds)-1]
@@ -111,8 +104,8 @@ func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 		}
 	}
 	needed := s.Clock.Since(s.neededAt) < time.Hour // A corrected revision takes some minutes to be verified.
+	s.recordCalls(items)
 	for _, item := range items {
-		s.actionDays[int(s.Clock.Since(s.lasts.from)/day)] = true
 		if !needed {
 			s.fail("no person is needed, but action is required: " + describeAction(item))
 		}
@@ -122,7 +115,7 @@ func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 func describeAction(item advice.Item) string {
 	parts := []string{item.Reason + ": " + item.What}
 	for _, cause := range item.Causes {
-		parts = append(parts, cause.Cluster+" "+cmp.Or(cause.Why, &advice.Why{}).Reason)
+		parts = append(parts, cause.Cluster+" "+cmp.Or(cause.Why, &advice.Why{}).Message)
 	}
 	return strings.Join(parts, "; ")
 }
@@ -154,7 +147,7 @@ func (s *snapSeason) run() {
 				s.fail(violation)
 			}
 		}
-		items, listed := s.requiredActions()
+		items, listed := s.requiredActions(s.readHub())
 		s.judgeActions(items, listed)
 		s.judgeLag()
 		for _, c := range s.clusters {
@@ -179,8 +172,5 @@ func (s *snapSeason) run() {
 		s.fail("not all clusters run " + seasonMinor)
 	case s.rollouts > 2*(len(s.builds)+3):
 		s.fail(fmt.Sprintf("two policies have needed %d Rollouts for %d builds", s.rollouts, len(s.builds)))
-	}
-	if len(s.problems) > 0 {
-		s.season.fail("the season ends:")
 	}
 }

@@ -64,7 +64,7 @@ func measureSnapSeason(b *testing.B, spec snapSeasonSpec) {
 	b.ReportMetric(float64(s.upgrades), "upgrades")
 	b.ReportMetric(float64(s.exposures), "exposures")
 	b.ReportMetric(float64(s.repairs), "repairs")
-	b.ReportMetric(float64(len(s.actionDays)), "action-days")
+	s.reportCalls(b)
 	b.ReportMetric(days(lags[len(lags)/2]), "median-days")
 	b.ReportMetric(days(slices.Max(lags)), "worst-days")
 	b.ReportMetric(days(climbedAt.Sub(s.minorPublishedAt())), "minor-days")

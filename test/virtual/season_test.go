@@ -4,7 +4,9 @@
 package virtual_test
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -36,9 +38,11 @@ type seasonSpec struct {
 	regional bool
 	// monthly gives the last production cluster one window a month.
 	monthly bool
+	// lateImages lists each new version two days before its image.
+	lateImages bool
 	// badBuilds and incidents are by the number of their build. If they are nil, they are drawn.
 	badBuilds map[int]flaw
-	incidents map[int]incident
+	incidents map[int][]incident
 }
 
 func days(d time.Duration) float64 { return d.Hours() / 24 }
@@ -55,7 +59,7 @@ func TestAFleetStaysPatchedForASeasonWithoutACommand(t *testing.T) {
 			9:  {damage: breaksWorkers, delay: 2 * time.Hour},
 			11: {damage: breaksApplication, tier: "production"},
 		},
-		incidents: map[int]incident{0: {pausedCluster, beforeUpgrade, 0, 3 * day}, 10: {slowMachine, duringUpgrade, 1, 35 * time.Minute}},
+		incidents: map[int][]incident{0: {{pausedCluster, beforeUpgrade, 0, 3 * day}}, 10: {{slowMachine, duringUpgrade, 1, 35 * time.Minute}}},
 	})
 	if slices.ContainsFunc(virtual.List[*fleetv1.Rollout](s.Env), func(ro *fleetv1.Rollout) bool { return ro.Spec.Number == 1 }) {
 		t.Error("historyLimit has not deleted the first Rollout of each policy")
@@ -71,12 +75,12 @@ func TestAFleetStaysPatchedForASeasonByCopies(t *testing.T) {
 	sample.SkipInSweeps(t)
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
-		weeks: 8, delivery: byCopies, cadence: week, monthly: true,
-		badBuilds: map[int]flaw{3: {damage: neverReady}, 6: {damage: breaksApplication, tier: "production"}},
-		incidents: map[int]incident{
-			0: {blockedDrain, beforeUpgrade, 2, 13 * day},
-			2: {applicationOutage, duringSoak, 2, 30 * time.Minute},
-			5: {slowDrains, beforeUpgrade, 0, week},
+		weeks: 6, delivery: byCopies, cadence: week, monthly: true, lateImages: true,
+		badBuilds: map[int]flaw{1: {damage: breaksApplication, tier: "production"}, 3: {damage: neverReady}},
+		incidents: map[int][]incident{
+			0: {{blockedDrain, beforeUpgrade, 2, 9 * day}},
+			2: {{applicationOutage, duringSoak, 2, 30 * time.Minute}},
+			4: {{slowDrains, beforeUpgrade, 0, week}},
 		},
 	})
 	for _, region := range regions {
@@ -91,7 +95,7 @@ func TestASeasonWhoseRolloutsOutlastTheirReleases(t *testing.T) {
 	t.Parallel()
 	shortSeason(t, seasonSpec{
 		weeks: 2, delivery: byVariable, cadence: day, badBuilds: map[int]flaw{},
-		incidents: map[int]incident{0: {applicationOutage, duringUpgrade, 2, 30 * time.Minute}, 2: {slowMachine, duringUpgrade, 3, 35 * time.Minute}},
+		incidents: map[int][]incident{0: {{applicationOutage, duringUpgrade, 2, 30 * time.Minute}}, 2: {{slowMachine, duringUpgrade, 3, 35 * time.Minute}}},
 	})
 }
 
@@ -99,9 +103,91 @@ func TestASeasonWithOutagesOfTheSnapStore(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
 	shortSeason(t, seasonSpec{
-		weeks: 7, delivery: bySnap, cadence: patchInterval, badBuilds: map[int]flaw{},
-		incidents: map[int]incident{0: {storeOutage, duringUpgrade, 0, 10 * time.Minute}, 1: {storeOutage, duringUpgrade, 2, 10 * time.Minute}},
+		weeks: 6, delivery: bySnap, cadence: patchInterval, badBuilds: map[int]flaw{},
+		incidents: map[int][]incident{
+			0: {{storeDown, duringUpgrade, 0, 10 * time.Minute}, {failingDownloads, duringUpgrade, 2, 5 * time.Hour}},
+			1: {{longRefreshes, duringUpgrade, 0, time.Hour}, {storeDown, duringUpgrade, 2, 3 * day}, {snapConflict, duringUpgrade, 3, 10 * time.Minute}},
+		},
 	})
+}
+
+// overlappingSeasons have weekly images of one version, with 2 staging and 3 production clusters unless they say otherwise.
+var overlappingSeasons = map[string]struct {
+	spec seasonSpec
+	// wantCalls counts the causes that call a person, and wantLost are the good builds that are lost.
+	wantCalls int
+	wantLost  []int
+}{
+	"long outages": {
+		spec: seasonSpec{weeks: 3, incidents: map[int][]incident{
+			0: {{deletion, duringSoak, 2, 0}},
+			1: {{applicationOutage, duringUpgrade, 1, 9 * week}, {deadWorker, duringSoak, 4, week}, {applicationOutage, duringUpgrade, 3, 5 * time.Hour}},
+			2: {{hubOutage, duringSoak, 0, day}},
+		}},
+		wantCalls: 3,
+	},
+	"local failures": {
+		spec: seasonSpec{weeks: 3, incidents: map[int][]incident{
+			0: {{unreadyPod, beforeUpgrade, 0, 9 * day}, {pausedCluster, duringSoak, 2, 4 * day}},
+			1: {{attachedVolume, duringUpgrade, 3, 3 * day}, {oldManifest, duringUpgrade, 2, 0}},
+			2: {{noQuota, beforeUpgrade, 0, 2 * day}},
+		}},
+		wantCalls: 4,
+	},
+	"a sole staging cluster": {
+		spec: seasonSpec{weeks: 4, staging: 1, production: 2, incidents: map[int][]incident{
+			0: {{pausedCluster, beforeUpgrade, 0, 10 * day}},
+			1: {{applicationOutage, duringSoak, 0, 12 * time.Hour}, {flappingOutage, duringSoak, 2, 8 * time.Hour}},
+			2: {{rebuild, beforeUpgrade, 0, 0}},
+		}},
+		wantCalls: 3, wantLost: []int{1},
+	},
+	"lasting damage": {
+		spec: seasonSpec{
+			weeks: 3, staging: 2, production: 2,
+			badBuilds: map[int]flaw{1: {damage: corruptsData, tier: "production"}, 2: {damage: getsNoInstance}},
+			incidents: map[int][]incident{1: {{suddenStop, duringSoak, 2, day}}},
+		},
+		wantCalls: 3,
+	},
+}
+
+func TestASeasonWithOverlappingFaults(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	t.Parallel()
+	for name, tc := range overlappingSeasons {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tc.spec.delivery = byVariable
+			tc.spec.cadence = week
+			s := shortSeason(t, tc.spec)
+			if calls, lost := s.countCalls().first, slices.Sorted(maps.Keys(s.lost)); len(calls) != tc.wantCalls || !slices.Equal(lost, tc.wantLost) {
+				s.fail(fmt.Sprintf("got the calls %q and the lost builds %v, want %d and %v", calls, lost, tc.wantCalls, tc.wantLost))
+			}
+		})
+	}
+}
+
+func TestASeasonOfTwentyClustersOfWhichOneIsUnhealthy(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	t.Parallel()
+	const unhealthy = 10 // It has no MachineHealthCheck.
+	s := newSeason(t, seasonSpec{
+		weeks: 2, staging: 2, production: 18, delivery: byVariable, cadence: week,
+		badBuilds: map[int]flaw{1: {damage: breaksApplication, delay: afterSoak, tier: "production"}},
+		incidents: map[int][]incident{0: {{deadWorker, beforeUpgrade, unhealthy, 3 * week}}},
+	})
+	s.disturb()
+	s.live()
+	s.judgeCalls()
+	for i, c := range s.clusters {
+		if oldest, newest := s.buildsIn(c); i != unhealthy && c.tier == "production" && (oldest != 0 || newest != 0) {
+			s.fail(fmt.Sprintf("%s runs the builds %d to %d, want the good one", c.name, oldest, newest))
+		}
+	}
+	if len(s.builds[1].broken["production"]) == 0 || len(s.faultOf(s.clusters[unhealthy], deadWorker).calls) != 1 {
+		s.fail("the bad image has broken no cluster, or the unhealthy one has not called once")
+	}
 }
 
 func TestStagingIsRolledBackInASeason(t *testing.T) {
@@ -112,7 +198,7 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 		wantUndone int
 	}{
 		"one region, after which no action is required": {flaw{damage: neverBoots, region: "us"}, 1},
-		"both clusters that break after the soak":       {flaw{damage: breaksApplication, delay: afterSoak}, 2},
+		"both clusters that break after the soak":       {flaw{damage: breaksApplication, delay: 8 * time.Hour}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSeason(t, seasonSpec{
@@ -122,6 +208,7 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 			if s.live(); s.undone != tc.wantUndone {
 				s.fail(fmt.Sprintf("%d clusters were rolled back, want %d", s.undone, tc.wantUndone))
 			}
+			s.judgeCalls()
 		})
 	}
 }
@@ -131,7 +218,7 @@ func TestASeasonInWhichStagingCatchesUpWhileProductionStarts(t *testing.T) {
 	t.Parallel()
 	s := shortSeason(t, seasonSpec{
 		weeks: 2, delivery: byVariable, cadence: week, regional: true, badBuilds: map[int]flaw{},
-		incidents: map[int]incident{0: {blockedDrain, beforeUpgrade, 0, 12*day - 4*time.Hour}},
+		incidents: map[int][]incident{0: {{blockedDrain, beforeUpgrade, 0, 12*day - 4*time.Hour}}},
 	})
 	if !slices.ContainsFunc(s.history, func(line string) bool { return strings.HasSuffix(line, " is Paused") }) {
 		s.fail("production has not waited for the trial in staging")
@@ -145,42 +232,51 @@ func TestASeasonInWhichStagingBreaksDuringABlockedDrain(t *testing.T) {
 		s := newSeason(t, seasonSpec{
 			seed: 1, weeks: 2, staging: 2, production: 2, delivery: byVariable, cadence: week, regional: true,
 			badBuilds: map[int]flaw{1: {damage: damage, delay: 2 * time.Hour, region: "eu"}},
-			incidents: map[int]incident{1: {blockedDrain, beforeUpgrade, 0, 2 * week}},
+			incidents: map[int][]incident{1: {{blockedDrain, beforeUpgrade, 0, 2 * week}}},
 		})
 		s.disturb()
 		if s.live(); len(s.builds[1].broken["staging"]) != 1 {
 			s.fail("staging has not broken")
 		}
+		s.judgeCalls()
 	}
 }
 
-// shortSeason has two staging and three production clusters. The first of each tier is its canary.
+// shortSeason has two staging and three production clusters by default, and only the bad builds that it names. The first cluster of each
+// tier is its canary.
 func shortSeason(t *testing.T, spec seasonSpec) *season {
 	t.Helper()
-	spec.staging = 2
-	spec.production = 3
+	spec.staging = cmp.Or(spec.staging, 2)
+	spec.production = cmp.Or(spec.production, 3)
+	if spec.badBuilds == nil {
+		spec.badBuilds = map[int]flaw{}
+	}
 	s, _ := compareSeasons(t, spec)
+	s.judgeCalls()
 	for n, f := range spec.badBuilds {
 		if len(s.builds[n].broken) == 0 {
-			t.Errorf("build %d %s, but has broken no cluster and so tests nothing", n, f)
+			s.fail(fmt.Sprintf("build %d %s, but has broken no cluster and so tests nothing", n, f))
 		}
 	}
-	if s.struck != len(spec.incidents) {
-		s.fail(fmt.Sprintf("%d of %d incidents have happened", s.struck, len(spec.incidents)))
+	if want := len(slices.Concat(slices.Collect(maps.Values(spec.incidents))...)); s.struck != want {
+		s.fail(fmt.Sprintf("%d of %d incidents have happened", s.struck, want))
 	}
 	return s
 }
 
 // BenchmarkSeason reports the figures of docs/operations/benchmarks.md.
 func BenchmarkSeason(b *testing.B) {
-	for _, cadence := range []time.Duration{week, patchInterval} {
-		for seed := uint64(1); seed <= 10; seed++ {
-			spec := seasonSpec{
-				seed: seed, weeks: 26, staging: 2, production: 4, cadence: cadence,
-				delivery: []delivery{byCopies, byVariable}[seed%2], regional: seed%4 >= 2, monthly: seed%3 == 0,
-			}
-			b.Run(fmt.Sprintf("days=%g/seed=%d", days(cadence), seed), func(b *testing.B) { measureSeason(b, spec) })
-		}
+	for _, spec := range []seasonSpec{
+		{seed: 1, weeks: 13, staging: 2, cadence: week, delivery: byVariable},
+		{seed: 2, weeks: 13, staging: 2, cadence: week, delivery: byCopies, regional: true},
+		{seed: 3, weeks: 13, staging: 2, cadence: week, delivery: byVariable, regional: true, monthly: true},
+		{seed: 4, weeks: 13, staging: 1, cadence: week, delivery: byCopies},
+		{seed: 5, weeks: 26, staging: 2, cadence: patchInterval, delivery: byVariable},
+		{seed: 6, weeks: 26, staging: 1, cadence: patchInterval, delivery: bySnap, badBuilds: map[int]flaw{}},
+	} {
+		spec.production = 4
+		spec.lateImages = spec.delivery != bySnap
+		b.Run(fmt.Sprint("seed=", spec.seed), func(b *testing.B) { measureSeason(b, spec) })
 	}
 }
 
@@ -188,18 +284,27 @@ func measureSeason(b *testing.B, spec seasonSpec) {
 	b.Helper()
 	s, calm := compareSeasons(b, spec)
 	lags := s.lags()
-	needed, needless := s.daysWithAction()
 	b.ReportMetric(float64(s.upgrades), "upgrades")
 	b.ReportMetric(float64(s.struck), "incidents")
-	b.ReportMetric(float64(len(s.doubted)), "doubted-builds")
+	b.ReportMetric(float64(len(s.lost)), "lost-builds")
+	b.ReportMetric(float64(len(s.untold)), "untold-builds")
 	b.ReportMetric(float64(s.undone), "undone")
 	b.ReportMetric(s.longestUndo.Hours(), "undo-hours")
 	b.ReportMetric(float64(s.mostMissed), "missed-windows")
-	b.ReportMetric(float64(needed), "needed-action-days")
-	b.ReportMetric(float64(needless), "needless-action-days")
+	s.reportCalls(b)
 	b.ReportMetric(days(slices.Max(calm.lags())), "calm-days")
 	b.ReportMetric(days(lags[len(lags)/2]), "median-days")
 	b.ReportMetric(days(slices.Max(lags)), "worst-days")
+}
+
+func (s *season) reportCalls(b *testing.B) {
+	b.Helper()
+	count := s.countCalls()
+	b.Logf("first calls: %q\nrepeated: %q\nneedless: %q", count.first, count.repeated, count.needless)
+	b.ReportMetric(float64(len(count.first)+len(count.repeated)+len(count.needless)), "calls")
+	b.ReportMetric(float64(len(count.first)), "called-causes")
+	b.ReportMetric(float64(len(count.repeated)), "repeated-calls")
+	b.ReportMetric(float64(len(count.needless)), "needless-calls")
 }
 
 // compareSeasons runs a season twice. The calm run has the same releases, good and bad, and the same Freeze, but no other event.
