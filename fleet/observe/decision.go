@@ -112,6 +112,20 @@ func (s Series) DueRollbacks(now time.Time) []fleetv1.RolloutSpec {
 	return c.rollbacks(c.state.Reviewed(now).DueRollbacks())
 }
 
+// ComingRollbacks returns those that the policy would create if each stored fault lasted. It needs no results of checks.
+func (s Series) ComingRollbacks() []fleetv1.RolloutSpec {
+	c := s.convert()
+	for i := range c.state.Status.Incidents {
+		x := &c.state.Status.Incidents[i]
+		if x.State == release.IncidentBroken {
+			x.State = release.IncidentSuspended
+			x.Suspensions++
+		}
+		x.ObservedAt = x.DueAt
+	}
+	return c.rollbacks(c.state.DueRollbacks())
+}
+
 func (c *converter) steps(selection release.Selection, v release.Verdict) Steps {
 	if selection.Problem.Reason != "" {
 		return Steps{Steps: c.series.Policy.Status.Steps, Problem: selection.Problem}
@@ -163,7 +177,9 @@ func recoveryOf(s *release.Succession) *fleetv1.RolloutRecovery {
 	if s == nil {
 		return nil
 	}
-	return &fleetv1.RolloutRecovery{Supersedes: s.Supersedes, Reason: s.Reason, First: s.First[:min(len(s.First), fleetv1.MaxRecoveryClusters)]}
+	return &fleetv1.RolloutRecovery{
+		Supersedes: s.Supersedes, Reason: fleetv1.BoundTo(fleetv1.MaxText, s.Reason), First: s.First[:min(len(s.First), fleetv1.MaxRecoveryClusters)],
+	}
 }
 
 // RolloutName returns the name of a Rollout: the policy name, followed by 5 characters of a hash of the policy UID, the target
