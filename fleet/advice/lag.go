@@ -147,7 +147,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		ro := s.Rollout(p.Namespace, step.Rollout)
 		waits := ro != nil && isIntended(waitOf(ro).Reason)
 		c.Stopped = c.Stopped || waits || isStopped(p, l)
-		c.Qualifying = c.Qualifying || waitsForTime(step) || s.advances(p, step)
+		c.Qualifying = c.Qualifying || waitsForTime(p, step) || s.advances(p, step)
 		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {
 			break
 		}
@@ -155,9 +155,12 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	return c
 }
 
-// waitsForTime reports whether minAge or afterTimeout ends the wait of a step.
-func waitsForTime(step fleetv1.PolicyStep) bool {
-	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil
+// waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or a witness has only just broken or soaks again.
+func waitsForTime(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
+	mayRecover := func(x release.Incident) bool {
+		return x.Witness && (x.State == release.IncidentBroken || x.State == release.IncidentSoaking)
+	}
+	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || slices.ContainsFunc(observe.Incidents(p), mayRecover)
 }
 
 // stepOf returns the step for the minor version of a cluster, or the zero value.

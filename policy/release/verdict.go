@@ -27,7 +27,8 @@ func (o *observer) judge(x Incident, u *Upgrade) Incident {
 		return o.fail(x)
 	}
 	if x.Result = o.resultOf(rollback, x, u); x.Result == "" {
-		x.RequiresAction = rollback.Running && !o.isUnderWay(rollback)
+		isHeld := rollback.Running && !o.isUnderWay(rollback)
+		x.RequiresAction = x.RequiresAction || isHeld // Otherwise a rollback that does not heal would call a second time.
 		return o.suspend(x)
 	}
 	x.Rollbacks++
@@ -70,6 +71,7 @@ func (o *observer) isUnderWay(rollback *Record) bool {
 // conclude returns an incident whose rollback has a result. Without a verdict, it follows the other witnesses and its own cluster.
 func (o *observer) conclude(x Incident, u *Upgrade) Incident {
 	others := o.otherWitnesses(x)
+	mayBeTried := !x.OwnFault || x.Cause == CauseNoInstance // A quota that lasts stops the rollback too, but no other cluster.
 	switch {
 	case x.State == IncidentEnded:
 		return x
@@ -80,7 +82,7 @@ func (o *observer) conclude(x Incident, u *Upgrade) Incident {
 		return o.enter(x, IncidentEnded)
 	case o.isRepeated(x) && len(others) == 0:
 		return o.fail(x)
-	case x.Witness && !x.OwnFault && !o.isRepeated(x):
+	case x.Witness && mayBeTried && !o.isRepeated(x):
 		return o.enter(x, IncidentRecovered)
 	}
 	return o.enter(x, IncidentSuspended)
