@@ -18,11 +18,11 @@ import (
 )
 
 // incidents returns an item for each cluster of a policy whose incident requires action. It omits a cluster whose rollback is already listed,
-// as for a missing approval, and one whose management cluster is unreachable.
+// as for a missing approval, and one whose management cluster is unreachable. The item of a Freeze does not say that a cluster is broken.
 func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
 	all, seen := observe.Incidents(p), map[string]bool{}
 	for _, x := range slices.Backward(all) {
-		upgrades := a.UpgradesOf(p.Namespace, x.Cluster)
+		upgrades := a.upgradesBy(p, x.Cluster)
 		if !x.RequiresAction || seen[x.Cluster] || len(upgrades) == 0 {
 			continue
 		}
@@ -30,7 +30,7 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		next := upgrades[len(upgrades)-1]
 		covers := func(item Item) bool {
 			unreachable := item.Reason == fleetv1.UnreachableReason && item.Name == next.Spec.ManagementCluster
-			return item.Namespace == p.Namespace && (unreachable || item.Kind == "Rollout" && item.Name == x.Rollback)
+			return item.Namespace == p.Namespace && (unreachable || item.Kind == "Rollout" && item.Name == x.Rollback && item.Reason != policy.ReasonFrozen)
 		}
 		if wc := a.ClusterOf(next); wc != nil && !slices.ContainsFunc(listed, covers) {
 			items = append(items, a.incidentItem(p, wc, x, all))
@@ -39,8 +39,16 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 	return items
 }
 
+// upgradesBy returns the upgrades of a cluster in the rollouts of a policy, the oldest first.
+func (a advisor) upgradesBy(p *fleetv1.RolloutPolicy, path string) []*fleetv1.ClusterUpgrade {
+	return slices.DeleteFunc(slices.Clone(a.UpgradesOf(p.Namespace, path)), func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := a.rolloutOf(cu)
+		return ro != nil && ro.Spec.Policy.Name != p.Name
+	})
+}
+
 func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, x release.Incident, all []release.Incident) Item {
-	upgrades := a.UpgradesOf(p.Namespace, x.Cluster)
+	upgrades := a.upgradesBy(p, x.Cluster)
 	s := a.subjectOf(wc).with(upgrades[len(upgrades)-1])
 	s.name = x.Cluster
 	s.policyName = p.Name

@@ -196,7 +196,9 @@ var sequenceScenarios = map[string]func(*applications){
 	"a rollback that has not started is dropped when the cluster recovers": func(a *applications) {
 		a.outageInSoak(3 * time.Hour)
 		freeze := a.freeze()
-		a.Run(190 * time.Minute)
+		a.Run(150 * time.Minute)
+		a.wantAdvice("ClusterBroken; [^;]*; rollout [^;]*frozen")
+		a.Run(40 * time.Minute)
 		a.Delete(freeze)
 		a.runQuietly(4 * time.Hour)
 		a.wantFleet(0, 3, "a", "a", "a")

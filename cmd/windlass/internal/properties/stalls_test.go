@@ -103,9 +103,18 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 			return true
 		}
 		return slices.ContainsFunc(items, func(item advice.Item) bool {
-			return item.Name == ro.Name || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout"
+			brokenCluster := item.Reason == "ClusterBroken" && (behindAnother || item.Policy == ro.Spec.Policy.Name && waitsForVerdict(ro))
+			return item.Name == ro.Name || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout" || brokenCluster
 		})
 	})
+}
+
+// waitsForVerdict reports whether a broken cluster has stopped a rollout. The required action then belongs to that cluster.
+func waitsForVerdict(ro *fleetv1.Rollout) bool {
+	reasons := []string{
+		policy.ReasonVersionSuspended, policy.ReasonSoakCheckFailed, policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded, policy.ReasonRolledBack,
+	}
+	return ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason)
 }
 
 // waitsForOwner reports whether a rollout with automatic recovery has only paused clusters left. They require action after a week.
