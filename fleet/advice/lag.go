@@ -147,7 +147,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		ro := s.Rollout(p.Namespace, step.Rollout)
 		waits := ro != nil && isIntended(waitOf(ro).Reason)
 		c.Stopped = c.Stopped || waits || isStopped(p, l)
-		c.Qualifying = c.Qualifying || waitsForTime(p, step) || s.advances(p, step)
+		c.Qualifying = c.Qualifying || s.waitsForTime(p, step) || s.advances(p, step)
 		if step.Reason != policy.ReasonVersionNotVerified && step.Reason != policy.ReasonWaitingForTrial {
 			break
 		}
@@ -155,10 +155,10 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	return c
 }
 
-// waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or a witness has only just broken or soaks again.
-func waitsForTime(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
+// waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or an incident of its policy is about to have a result.
+func (a advisor) waitsForTime(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
 	mayRecover := func(x release.Incident) bool {
-		return x.Witness && (x.State == release.IncidentBroken || x.State == release.IncidentSoaking)
+		return x.State == release.IncidentSoaking || x.IsOpen() && a.observedFor(x.Since) < unfinishedPatience
 	}
 	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || slices.ContainsFunc(observe.Incidents(p), mayRecover)
 }
