@@ -145,7 +145,8 @@ func (a advisor) unexplainedHolds(wc *fleetv1.WorkloadCluster, listed []Item) []
 		if cu.Status.Phase != fleetv1.UpgradeDeferred || report.Ended(ro.Status.Phase) || !a.rolloutSubject(ro).ownPolicy().RecoversAutomatically() {
 			return false
 		}
-		return a.awaitsOwner(cu) || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) })
+		isListed := slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) })
+		return a.awaitsOwner(cu) || isListed && cu.Status.Reason != policy.ReasonVersionRefused // Releasing the hold ends that.
 	}
 	if slices.ContainsFunc(a.reportedUpgrades(wc), isExplained) {
 		return nil
