@@ -125,7 +125,7 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) c
 		Blocked:          report.Blocked(cu.Status),
 		Claimed:          cu.Status.Claimed,
 		FailedRequest:    report.FailedRequest(cu.Status.FailedRequest),
-		Recovery:         cluster.Recovery{Last: report.LocalFailure(cu.Status.LocalFailure)},
+		Recovery:         cluster.Recovery{Last: report.LocalFailure(cu.Status.LocalFailure), Retried: cu.Spec.Retries > 0},
 		NoInstance:       cu.Status.NoInstance,
 		Rewrites:         int(cu.Status.Rewrites),
 		WaveOpen:         reach.WaveOpen,

@@ -24,6 +24,8 @@ type Recovery struct {
 	Automatic bool
 	// Last is the stored Step.LocalFailure.
 	Last LocalFailure
+	// Retried means that an earlier attempt has failed, or has failed locally and was retried by a user.
+	Retried bool
 	// OtherPodsUnread means that another cluster of the rollout has a LocalFailure with PodsUnread.
 	OtherPodsUnread bool
 }
@@ -100,6 +102,9 @@ func (s *clusterSnapshot) localCause(failure Step) LocalFailure {
 	case "":
 		return s.deniedWrite(deferBlockedAfter)
 	case policy.ReasonChangedByOther:
+		if s.Recovery.Retried && s.Recovery.Last.Reason == "" { // The other client may have repaired what the artifact had broken.
+			return LocalFailure{}
+		}
 		return LocalFailure{Reason: policy.ReasonWriteReverted, Message: failure.Message}
 	case policy.ReasonMachineQuarantined:
 		m, _ := s.planned.quarantined()

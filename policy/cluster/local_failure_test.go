@@ -47,6 +47,7 @@ func TestAFailureIsLocalByWhatHasHappened(t *testing.T) {
 		"the first deletion without workload access":  {[]edit{upgraded, timedOut, deleting}, deletion},
 		"the second deletion without workload access": {[]edit{upgraded, timedOut, deleting, second}, ""},
 		"another client has reverted the target":      {[]edit{reverted}, policy.ReasonWriteReverted},
+		"it has reverted an upgrade that had failed":  {[]edit{reverted, func(o *cluster.Observation) { o.Recovery.Retried = true }}, ""},
 	} {
 		for automatic, want := range map[bool]string{true: c.want, false: ""} {
 			o := idle()
