@@ -132,6 +132,9 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime && f.failedAt[cu.Name].Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
+	case cu.Status.Reason == policy.ReasonWriteReverted: // Like a failure, it lasts until a retry.
+		at := cu.Status.LocalFailure.LastAt.Time
+		return at.Sub(f.repairedAt) > settleTime && at.Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
 	case ended != nil:
 		return cu.Status.Phase == fleetv1.UpgradeDeferred
 	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonPlanIncomplete:

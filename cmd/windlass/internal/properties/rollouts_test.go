@@ -172,6 +172,12 @@ func (f *randomFleet) checkLeftovers() {
 	if f.git {
 		f.Run(time.Minute) // the hub removes the record of a commit after its last hold
 	}
+	if len(f.unfinished()) > 0 { // Another policy has waited for that hold.
+		f.finish()
+		f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
+		f.releaseHolds()
+		f.Run(time.Minute)
+	}
 	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
 	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
 		f.Run(24 * time.Hour) // only its TTL removes the Job of a moved cluster, or of a run that was deleted before a restart of the hub

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -81,9 +83,12 @@ func (f *randomFleet) achievements() (text string) {
 }
 
 // longestSilence is longer while a cluster waits for another client, or for machines that cannot be stopped. A local failure
-// requires action after a day.
+// requires action after a day, and a paused canary is replaced then.
 func (f *randomFleet) longestSilence() time.Duration {
 	if slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.LocalFailure != nil }) {
+		return 26 * time.Hour
+	}
+	if slices.ContainsFunc(f.unfinished(), f.waitsForPausedWitness) {
 		return 26 * time.Hour
 	}
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
@@ -92,6 +97,17 @@ func (f *randomFleet) longestSilence() time.Duration {
 		}
 	}
 	return 4 * time.Hour
+}
+
+// waitsForPausedWitness reports whether a rollout waits for a canary or a trial until a known time, and a Cluster is paused.
+func (f *randomFleet) waitsForPausedWitness(ro *fleetv1.Rollout) bool {
+	if w := ro.Status.Waiting; w == nil || w.Reason != policy.ReasonCanaryDeferred || w.Until == nil {
+		return false
+	}
+	return slices.ContainsFunc(f.Objects(mgmt, "Cluster"), func(c *unstructured.Unstructured) bool {
+		paused, _, _ := unstructured.NestedBool(c.Object, "spec", "paused")
+		return paused
+	})
 }
 
 // silentRollouts returns the unfinished rollouts that no required action explains.
@@ -112,7 +128,8 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 // waitsForVerdict reports whether a broken cluster has stopped a rollout. The required action then belongs to that cluster.
 func waitsForVerdict(ro *fleetv1.Rollout) bool {
 	reasons := []string{
-		policy.ReasonVersionSuspended, policy.ReasonSoakCheckFailed, policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded, policy.ReasonRolledBack,
+		policy.ReasonVersionSuspended, policy.ReasonSoakCheckFailed, policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded,
+		policy.ReasonNothingProven, policy.ReasonRolledBack,
 	}
 	return ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason)
 }
