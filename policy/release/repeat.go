@@ -59,11 +59,14 @@ func (s *State) lapseOf(r *Record) (l Lapse) {
 	}
 	var staysHalted bool
 	l.HasFailures, staysHalted = s.reviewFailures(r)
-	if needsAnother := l.HasFailures || l.InSoak || lacksCluster; staysHalted || r.Running && !needsAnother {
+	if staysHalted || l.letsContinue(r) && !lacksCluster {
 		return Lapse{}
 	}
 	return l
 }
+
+// letsContinue reports whether a rollout continues by itself after the fault.
+func (l Lapse) letsContinue(r *Record) bool { return r.Running && !l.HasFailures && !l.InSoak }
 
 // reviewFailures reports whether a failure of a rollout has lapsed, and whether another one keeps it halted.
 func (s *State) reviewFailures(r *Record) (lapsed, staysHalted bool) {
