@@ -320,3 +320,9 @@ func thaw(s subject) []Step {
 	namespace, name := path.Split(freeze)
 	return []Step{{When: "to continue, end that freeze", Verb: "thaw", Args: []string{name}, Namespace: strings.TrimSuffix(namespace, "/")}}
 }
+
+// restoreTarget is the way out of a reverted write while its rollout accepts no retry.
+func restoreTarget(s subject) []Step {
+	restore := inManagementCluster("restore the target in the cluster, and it continues with its rollout. See its state", "describe")
+	return stepsIf(len(s.offer(nil, retry)) == 0, restore(s)...)
+}

@@ -101,7 +101,7 @@ var table = byReason(
 		inManagementCluster("resolve the cause in the Deleting condition of the Machine, and it continues. See the state of the cluster", "describe"), retry, skip),
 	on(policy.ReasonWaitingForK8sd).offer(resolveK8sdUpgrade, skip),
 	on(policy.ReasonStoreUnreachable, policy.ReasonRefreshNotStarted).offer(retry, skip),
-	on(policy.ReasonWriteReverted).offer(retry, releaseBeforeRetry, skip),
+	on(policy.ReasonWriteReverted).offer(retry, restoreTarget, releaseBeforeRetry, skip),
 	on(policy.ReasonWriteDenied).offer(inspectAdmission, register("restore the hub's RBAC permissions"), retry),
 	on(policy.ReasonStopFailed).offer(pauseCluster, inspectAdmission),
 	on(policy.ReasonRequestFailed).offer(inspectAdmission, register("restore the hub's RBAC permissions")),
