@@ -45,7 +45,11 @@ func keepBaselines(ctx context.Context, hub client.Writer, s observe.Series, sta
 		return nil
 	}
 	clusters, baselines := observe.ByName(s.Inventory.Clusters), lastBaselines(s.CheckRuns)
+	last := lastUpgrades(s.Inventory.Upgrades)
 	for _, cu := range slices.Concat(staging.Broken, staging.Recovered) {
+		if later := last[cu.Spec.WorkloadCluster.Name]; later != nil && later.Name != cu.Name { // Its rollout keeps the annotation current.
+			continue
+		}
 		change := uncheckedChange{clusters[cu.Spec.WorkloadCluster.Name], baselines[cu.Name], slices.Contains(staging.Recovered, cu)}
 		current, marked := change.cluster.Annotations[fleetv1.UncheckedAnnotation]
 		if marked != change.passed || marked && current != change.baseline {
