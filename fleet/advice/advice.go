@@ -85,7 +85,7 @@ func (a advisor) problems() []Item {
 		}
 	}
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
-		each(s.ManagementClusters, a.managementCluster), open, a.withoutAwaitedValues(each(s.Policies, a.policy)))
+		a.withSuspendedSoaks(each(s.ManagementClusters, a.managementCluster), open), a.withoutAwaitedValues(each(s.Policies, a.policy)))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
 	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.unexplainedHolds(wc, open) })
 	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds)

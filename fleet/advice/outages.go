@@ -4,10 +4,12 @@
 package advice
 
 import (
+	"slices"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 const (
@@ -43,4 +45,38 @@ func (a advisor) isBriefOutage(item Item) bool {
 		return failed && status.ReadAt != nil && lasted() < sourcePatience
 	}
 	return false
+}
+
+// withSuspendedSoaks returns the items of management clusters, followed by those of rollouts. A soak that only an outage has suspended is
+// no cause of its own, so the item of that outage gets the step that ends it.
+func (a advisor) withSuspendedSoaks(members, rollouts []Item) []Item {
+	var others []Item
+	for _, item := range rollouts {
+		i := slices.IndexFunc(members, func(outage Item) bool { return a.suspendsSoak(outage, item) })
+		if i < 0 {
+			others = append(others, item)
+			continue
+		}
+		end := act("end the soak of rollout "+item.Name+", which the outage has suspended", "promote")
+		members[i].Steps = a.rolloutSubject(a.Rollout(item.Namespace, item.Name)).offer(members[i].Steps, end)
+	}
+	return append(members, others...)
+}
+
+// suspendsSoak reports whether an item is about the soak of a wave whose upgraded clusters are all unreachable for one outage.
+func (a advisor) suspendsSoak(outage, item Item) bool {
+	isSoak := item.Kind == "Rollout" && (item.Reason == policy.ReasonSoakStopped || item.Reason == policy.ReasonSoakWaitsForCheck)
+	if !isSoak || outage.Reason != fleetv1.UnreachableReason || outage.Namespace != item.Namespace || a.isBriefOutage(outage) {
+		return false
+	}
+	done := a.filter(a.Rollout(item.Namespace, item.Name), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Phase == fleetv1.UpgradeSucceeded })
+	if len(done) == 0 {
+		return false
+	}
+	last := slices.MaxFunc(done, func(a, b *fleetv1.ClusterUpgrade) int {
+		return fleetv1.Instant(a.Status.EndedAt).Compare(fleetv1.Instant(b.Status.EndedAt))
+	})
+	return !slices.ContainsFunc(done, func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Spec.Wave == last.Spec.Wave && (cu.Spec.ManagementCluster != outage.Name || a.ClusterOf(cu) == nil)
+	})
 }
