@@ -138,6 +138,7 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 	own := stepOf(s.ownPolicy(), l)
 	if cu := s.upgradeIn(own.Rollout, l.Cluster); isLeftOut(cu) {
 		c.Stopped = cu.Spec.Skip || isIntended(cu.Status.Reason) || isStopped(s.ownPolicy(), l)
+		c.Advancing = s.hasJustFailedLocally(cu)
 		return c // The next release would not change that.
 	}
 	c.Unverified = own.Reason == policy.ReasonVersionNotVerified
@@ -153,6 +154,12 @@ func (s subject) circumstances(l observe.ClusterLag) release.Circumstances {
 		}
 	}
 	return c
+}
+
+// hasJustFailedLocally reports whether a local failure may still end by itself. Afterwards it requires action for its own reason.
+func (a advisor) hasJustFailedLocally(cu *fleetv1.ClusterUpgrade) bool {
+	f := cu.Status.LocalFailure
+	return f != nil && a.observedFor(f.Since.Time) < unfinishedPatience
 }
 
 // waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or an incident of its policy is about to have a result.
