@@ -13,7 +13,7 @@ import (
 )
 
 // A rollback is a rollout for one cluster, whose target has the previous values. It runs beside the rollout that has failed, so that
-// other regions continue. This file finds those that are due or obsolete, and restoration.go the previous values.
+// other regions continue. This file finds those that are due, restoration.go the previous values, and rollback_end.go their end.
 
 // Rollback is a rollout that returns a broken cluster to its previous images.
 type Rollback struct {
@@ -146,49 +146,4 @@ func (u *Upgrade) changedAt() time.Time {
 		return time.Time{}
 	}
 	return cmp.Or(u.StartedAt, u.EndedAt, u.CreatedAt)
-}
-
-// RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. A correction
-// that is only planned has not, since its turn may be days away.
-func (s *State) RollbackIsObsolete(r *Record) bool {
-	if !r.isRollback() {
-		return false
-	}
-	undone := s.upgrade(r.Undoes.Upgrade)
-	if undone == nil {
-		return true
-	}
-	changes, w := s.changesOf(undone), s.Fleet.Workload(undone.Cluster)
-	switch {
-	case w == nil, len(changes) == 0, undone.Retries != r.Undoes.Retries:
-		return true
-	case changes[0] != undone:
-		return changes[0].RolloutUID != r.UID
-	case !r.StartedAt.IsZero():
-		return false
-	}
-	_, remains := s.restoration(changes, w)
-	return !remains
-}
-
-// RollbackIsCancelled reports whether a user has cancelled the rollout whose upgrade a rollback undoes, which stops that too.
-func (s *State) RollbackIsCancelled(r *Record) bool {
-	return r.isRollback() && s.rollout(r.Undoes.Rollout).wasCancelled()
-}
-
-// WhyRollbackEnds returns why a rollback has nothing left to do although it has not succeeded; empty if it has.
-func (s *State) WhyRollbackEnds(r *Record) string {
-	if !r.isRollback() || !r.Running || r.wasCancelled() {
-		return ""
-	}
-	undone := s.upgrade(r.Undoes.Upgrade)
-	x, found := s.incidentOf(undone)
-	switch {
-	case !found:
-	case undone.RolledBackBy == "" && x.Rollback == r.Name && !x.needsUndo(), undone.RolledBackBy == "" && r.Undoes.Dropped < x.dropped():
-		return x.Cluster + " no longer needs the rollback"
-	case x.Rollback == r.Name && x.Result == NotHealed && s.hasFailedItsChecks(r):
-		return x.Cluster + " runs " + r.Undoes.To + " again, and that has not repaired it"
-	}
-	return ""
 }
