@@ -596,7 +596,7 @@ spec:
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
       access, clusterAPI, completeK8sdUpgrades, copyTemplates, engine, grant, kubeconfigSecretRef,
       maxConcurrentClusters, minApprovals, namespaces, policiesFrom, refresh, renewToken,
-      setWorkerRelease, variables, webhookFields, workloadAccess"'
+      rollbackPatches, setWorkerRelease, variables, webhookFields, workloadAccess"'
   - expression: variables.spec_kubeconfigSecretRef == ""
     messageExpression: '"spec.kubeconfigSecretRef: unknown field " + variables.spec_kubeconfigSecretRef
       + "; known fields: name"'
@@ -606,8 +606,9 @@ spec:
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "completeK8sdUpgrades",
       "copyTemplates", "engine", "grant", "kubeconfigSecretRef", "maxConcurrentClusters",
-      "minApprovals", "namespaces", "policiesFrom", "refresh", "renewToken", "setWorkerRelease",
-      "variables", "webhookFields", "workloadAccess"]), "\"" + k + "\"").join(", ")
+      "minApprovals", "namespaces", "policiesFrom", "refresh", "renewToken", "rollbackPatches",
+      "setWorkerRelease", "variables", "webhookFields", "workloadAccess"]), "\"" +
+      k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'

@@ -603,6 +603,15 @@ spec:
                         node group had at planning, if the target changes it.
                       maxLength: 512
                       type: string
+                    previousVersion:
+                      description: previousVersion is the earlier version that its
+                        spec had at planning, if Cluster API replaces its machines.
+                      maxLength: 64
+                      type: string
+                    replacesNodes:
+                      description: replacesNodes is true if a user has allowed the
+                        replacement of Nodes that run that patch.
+                      type: boolean
                     role:
                       description: role of its machines.
                       enum:
@@ -614,6 +623,16 @@ spec:
                         such as channel=1.33-classic/stable.
                       maxLength: 330
                       minLength: 1
+                      type: string
+                    template:
+                      description: template is the machine template that it returns
+                        to, if the policy names templates.
+                      maxLength: 512
+                      type: string
+                    undoes:
+                      description: undoes is the later patch that its spec may have.
+                        No other version is ever lowered.
+                      maxLength: 64
                       type: string
                     version:
                       description: version is the minimum kubelet version, within
@@ -631,6 +650,10 @@ spec:
                 maxItems: 101
                 type: array
                 x-kubernetes-list-type: atomic
+              partial:
+                description: partial is true if only the node groups in owners are
+                  changed and verified, as when a new patch is rolled back.
+                type: boolean
               policyWave:
                 description: policyWave is the wave that the policy gives the cluster,
                   if it runs in another one. The gates of both apply.
@@ -1510,6 +1533,11 @@ spec:
                       - since
                       - state
                       type: object
+                    joined:
+                      description: |-
+                        joined is true once a machine with the target version has had a Node, even one that was never ready. The hub then does not
+                        abort that version.
+                      type: boolean
                     kind:
                       description: kind of the node group.
                       maxLength: 63

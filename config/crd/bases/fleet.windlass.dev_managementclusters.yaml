@@ -200,6 +200,11 @@ spec:
                   renewToken lets the hub renew its ServiceAccount token after an eighth of its lifetime. The ServiceAccount needs the
                   permission to create its own tokens, so a stolen token can be renewed too. Default: false.
                 type: boolean
+              rollbackPatches:
+                description: |-
+                  rollbackPatches lets the hub return a KubeadmControlPlane or a MachineDeployment to an earlier patch of its minor version, in a
+                  rollback. windlass register --rollback-patches also allows that in the admission policy there. Default: false.
+                type: boolean
               setWorkerRelease:
                 description: |-
                   setWorkerRelease lets the hub set the release annotation in the templates of MachineDeployments after an in-place upgrade, so

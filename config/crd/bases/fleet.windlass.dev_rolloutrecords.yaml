@@ -139,6 +139,7 @@ spec:
                       - Promote
                       - Restart
                       - UpgradeNow
+                      - Rollback
                       type: string
                   required:
                   - at

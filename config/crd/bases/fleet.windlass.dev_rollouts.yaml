@@ -82,8 +82,8 @@ spec:
             description: spec is immutable.
             properties:
               action:
-                description: action is the name of the Restart action that created
-                  the Rollout, if any.
+                description: action is the name of the Restart or Rollback action
+                  that created the Rollout, if any.
                 maxLength: 253
                 type: string
               behind:
@@ -156,14 +156,23 @@ spec:
                 - supersedes
                 type: object
               rollback:
-                description: rollback is set if the Rollout returns one cluster to
-                  its previous node image. It has the number of the Rollout that has
+                description: rollback is set if the Rollout repairs one cluster that
+                  an upgrade has broken. It has the number of the Rollout that has
                   failed.
                 properties:
+                  by:
+                    description: by is the author of the Rollback action that has
+                      requested it. It is absent if the hub has started it.
+                    maxLength: 256
+                    type: string
                   cluster:
                     description: cluster as <management cluster>/<namespace>/<name>.
                     maxLength: 360
                     type: string
+                  correction:
+                    description: correction is true if the cluster cannot go back,
+                      and gets the values that the catalog has now for the same version.
+                    type: boolean
                   dropped:
                     description: dropped counts the earlier suspensions of the cluster
                       with this artifact, whose rollbacks may have been dropped.
@@ -197,6 +206,48 @@ spec:
                     maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
+                  nodeGroups:
+                    description: nodeGroups is set if the upgrade has changed the
+                      version. Only these node groups return, and the others keep
+                      what they have.
+                    items:
+                      description: RollbackNodeGroup is a node group with what it
+                        had before an upgrade.
+                      properties:
+                        kind:
+                          description: kind of the node group.
+                          maxLength: 63
+                          type: string
+                        name:
+                          description: name of the node group.
+                          maxLength: 253
+                          type: string
+                        replacesNodes:
+                          description: replacesNodes is true if a user has allowed
+                            the replacement of Nodes that run that patch.
+                          type: boolean
+                        template:
+                          description: template is the machine template that it returns
+                            to, if the policy names templates.
+                          maxLength: 512
+                          type: string
+                        undoes:
+                          description: undoes is the later patch that its spec may
+                            have. No other version is ever lowered.
+                          maxLength: 64
+                          type: string
+                        version:
+                          description: version that it returns to.
+                          maxLength: 64
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      - version
+                      type: object
+                    maxItems: 101
+                    type: array
+                    x-kubernetes-list-type: atomic
                   reason:
                     description: reason describes what has failed.
                     maxLength: 512
@@ -212,7 +263,8 @@ spec:
                     maxLength: 253
                     type: string
                   to:
-                    description: to names the previous images.
+                    description: to names the previous images, the previous patch
+                      or the correction.
                     maxLength: 256
                     type: string
                   upgrade:
@@ -836,6 +888,7 @@ spec:
                       - Promote
                       - Restart
                       - UpgradeNow
+                      - Rollback
                       type: string
                   required:
                   - at

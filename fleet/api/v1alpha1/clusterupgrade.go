@@ -188,6 +188,9 @@ type ClusterUpgradeSpec struct {
 	// repository is set if the target is committed to Git instead of written to the management cluster.
 	// +optional
 	Repository *UpgradeRepository `json:"repository,omitempty"`
+	// partial is true if only the node groups in owners are changed and verified, as when a new patch is rolled back.
+	// +optional
+	Partial bool `json:"partial,omitempty"`
 	// laterSteps are the ClusterClasses and templates of later versions, which must exist before this upgrade starts.
 	// +optional
 	// +listType=atomic
@@ -333,6 +336,12 @@ type UpgradeOwner struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	PreviousTemplate string `json:"previousTemplate,omitempty"`
+	// previousVersion is the earlier version that its spec had at planning, if Cluster API replaces its machines.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	PreviousVersion string `json:"previousVersion,omitempty"`
+	// OwnerUndo is set only in a rollback.
+	OwnerUndo `json:",inline"`
 }
 
 // Path returns <management cluster>/<namespace>/<name>.

@@ -209,6 +209,10 @@ type OwnerProgress struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Done int32 `json:"done,omitempty"`
+	// joined is true once a machine with the target version has had a Node, even one that was never ready. The hub then does not
+	// abort that version.
+	// +optional
+	Joined bool `json:"joined,omitempty"`
 	// runs lists the versions of a MachinePool or a hosted control plane, separated by spaces. They have no entries in status.machines.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512

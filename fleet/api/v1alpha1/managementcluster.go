@@ -192,6 +192,10 @@ type ManagementClusterSpec struct {
 	// +kubebuilder:validation:items:MaxLength=128
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^(label|annotation|variable):[-A-Za-z0-9_./]+$')`,message="spec.webhookFields: each must be label:KEY, annotation:KEY or variable:NAME, for example label:example.com/release"
 	WebhookFields []string `json:"webhookFields,omitempty"`
+	// rollbackPatches lets the hub return a KubeadmControlPlane or a MachineDeployment to an earlier patch of its minor version, in a
+	// rollback. windlass register --rollback-patches also allows that in the admission policy there. Default: false.
+	// +optional
+	RollbackPatches bool `json:"rollbackPatches,omitempty"`
 	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
 	// RunJobs.
 	// +optional

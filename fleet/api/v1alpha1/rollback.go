@@ -13,7 +13,8 @@ const (
 	RollbackNever Rollback = "Never"
 	// RollbackImages returns a cluster to its previous node image if a new image of the same version has broken it.
 	RollbackImages Rollback = "Images"
-	// RollbackPatches also does so for a cluster outside staging that breaks after its soak.
+	// RollbackPatches also does so for a cluster outside staging that breaks after its soak. It aborts a new patch that no Node of the
+	// failing node group has had, and installs a corrected image at once in a broken cluster that cannot go back.
 	RollbackPatches Rollback = "Patches"
 )
 
@@ -23,7 +24,7 @@ const WaveRollback = "rollback"
 // MaxMarkerChanges limits the lists of MarkerChanges.
 const MaxMarkerChanges = 128
 
-// RolloutRollback describes the upgrade that a Rollout undoes.
+// RolloutRollback describes the upgrade that a Rollout undoes or corrects.
 type RolloutRollback struct {
 	// rollout is the name of the Rollout that has broken the cluster.
 	// +required
@@ -47,7 +48,7 @@ type RolloutRollback struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	Reason string `json:"reason"`
-	// to names the previous images.
+	// to names the previous images, the previous patch or the correction.
 	// +required
 	// +kubebuilder:validation:MaxLength=256
 	To string `json:"to"`
@@ -56,6 +57,51 @@ type RolloutRollback struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	Markers []MarkerChange `json:"markers,omitempty"`
+	// nodeGroups is set if the upgrade has changed the version. Only these node groups return, and the others keep what they have.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=101
+	NodeGroups []RollbackNodeGroup `json:"nodeGroups,omitempty"`
+	// correction is true if the cluster cannot go back, and gets the values that the catalog has now for the same version.
+	// +optional
+	Correction bool `json:"correction,omitempty"`
+	// by is the author of the Rollback action that has requested it. It is absent if the hub has started it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	By string `json:"by,omitempty"`
+}
+
+// RollbackNodeGroup is a node group with what it had before an upgrade.
+type RollbackNodeGroup struct {
+	// kind of the node group.
+	// +required
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind"`
+	// name of the node group.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// version that it returns to.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Version string `json:"version"`
+	// OwnerUndo has the fields that the node group also has in the ClusterUpgrade.
+	OwnerUndo `json:",inline"`
+}
+
+// OwnerUndo describes how a rollback takes a node group back.
+type OwnerUndo struct {
+	// undoes is the later patch that its spec may have. No other version is ever lowered.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Undoes string `json:"undoes,omitempty"`
+	// replacesNodes is true if a user has allowed the replacement of Nodes that run that patch.
+	// +optional
+	ReplacesNodes bool `json:"replacesNodes,omitempty"`
+	// template is the machine template that it returns to, if the policy names templates.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Template string `json:"template,omitempty"`
 }
 
 // MarkerChange is the change of a marked value in Git.

@@ -138,10 +138,10 @@ type RolloutSpec struct {
 	// recovery is set if the hub has created the Rollout in place of one that could not continue.
 	// +optional
 	Recovery *RolloutRecovery `json:"recovery,omitempty"`
-	// rollback is set if the Rollout returns one cluster to its previous node image. It has the number of the Rollout that has failed.
+	// rollback is set if the Rollout repairs one cluster that an upgrade has broken. It has the number of the Rollout that has failed.
 	// +optional
 	Rollback *RolloutRollback `json:"rollback,omitempty"`
-	// action is the name of the Restart action that created the Rollout, if any.
+	// action is the name of the Restart or Rollback action that created the Rollout, if any.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`

@@ -50,7 +50,7 @@ type RolloutActionList struct {
 }
 
 // Verb is the type of an action.
-// +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow
+// +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow;Rollback
 type Verb string
 
 // Values of spec.verb.
@@ -69,6 +69,8 @@ const (
 	VerbRestart Verb = "Restart"
 	// VerbUpgradeNow upgrades clusters next, regardless of their wave.
 	VerbUpgradeNow Verb = "UpgradeNow"
+	// VerbRollback undoes the last upgrade of one cluster, in a Rollout of its own.
+	VerbRollback Verb = "Rollback"
 )
 
 // Bypass is a restriction that UpgradeNow can ignore.
@@ -94,11 +96,12 @@ const (
 // RolloutActionSpec is a request and its author.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.rollout)`,message="spec.rollout: is required, for example k8s-1-33-7c2f1",fieldPath=".rollout",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.verb)`,message="spec.verb: is required: Retry, Skip, Resume, Cancel, Promote, Restart or UpgradeNow",fieldPath=".verb",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.verb)`,message="spec.verb: is required: Retry, Skip, Resume, Cancel, Promote, Restart, UpgradeNow or Rollback",fieldPath=".verb",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.by)`,message="spec.by: is required: your own user name, as kubectl auth whoami prints it",fieldPath=".by",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.reason)`,message="spec.reason: is required, for example disk replaced",fieldPath=".reason",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || !(self.verb in ['Retry', 'Skip', 'UpgradeNow']) || has(self.clusters)`,message="spec.clusters: is required with Retry, Skip and UpgradeNow, for example [mgmt-a/shop/eu-1]",fieldPath=".clusters",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Retry', 'Skip', 'UpgradeNow'] || !has(self.clusters)`,message="spec.clusters: can only be set with Retry, Skip and UpgradeNow: other verbs apply to the whole rollout",fieldPath=".clusters",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb != 'Rollback' || has(self.clusters) && size(self.clusters) == 1`,message="spec.clusters: must be one cluster with Rollback, for example [mgmt-a/shop/eu-1]",fieldPath=".clusters"
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Retry', 'Skip', 'UpgradeNow', 'Rollback'] || !has(self.clusters)`,message="spec.clusters: can only be set with Retry, Skip, UpgradeNow and Rollback: other verbs apply to the whole rollout",fieldPath=".clusters",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.until)`,message="spec.until: can only be set with UpgradeNow",fieldPath=".until",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.bypass)`,message="spec.bypass: can only be set with UpgradeNow",fieldPath=".bypass",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Promote', 'Skip', 'UpgradeNow'] || !has(self.countAsVerified)`,message="spec.countAsVerified: can only be set with Promote, Skip and UpgradeNow",fieldPath=".countAsVerified",reason=FieldValueForbidden
@@ -110,11 +113,11 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.rollout: must be the name of a Rollout, for example k8s-1-33-7c2f1"
 	Rollout string `json:"rollout,omitempty"`
 	// verb is Retry (failed clusters), Skip (clusters), Resume (after a halt), Cancel, Promote (end the current soak), Restart (create
-	// a new Rollout of the same target) or UpgradeNow (upgrade clusters next).
+	// a new Rollout of the same target), UpgradeNow (upgrade clusters next) or Rollback (undo the last upgrade of a cluster).
 	// +optional
 	Verb Verb `json:"verb,omitempty"`
-	// clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip and
-	// UpgradeNow.
+	// clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip,
+	// UpgradeNow and Rollback.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=500

@@ -109,7 +109,8 @@ type RolloutPolicySpec struct {
 	// +optional
 	Recovery Recovery `json:"recovery,omitempty"`
 	// rollback is Never (default), Images or Patches. With Images, a cluster returns to its previous node image if a new image of the same
-	// version has broken it; outside staging, only until the end of its soak. Patches extends that to three days. Both require recovery: Automatic.
+	// version has broken it; outside staging, only until the end of its soak. Patches extends that to three days, aborts a new patch whose
+	// machines get no Node, and installs a correction at once where no way back exists. Both require recovery: Automatic.
 	// +optional
 	Rollback Rollback `json:"rollback,omitempty"`
 	// failureBudget is Observed (default: only failures count against maxFailures) or Reserved (clusters in progress also count).

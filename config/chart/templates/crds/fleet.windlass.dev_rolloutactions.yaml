@@ -99,8 +99,8 @@ spec:
                   rule: size(self) > 0
               clusters:
                 description: |-
-                  clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip and
-                  UpgradeNow.
+                  clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip,
+                  UpgradeNow and Rollback.
                 items:
                   maxLength: 360
                   type: string
@@ -156,7 +156,7 @@ spec:
               verb:
                 description: |-
                   verb is Retry (failed clusters), Skip (clusters), Resume (after a halt), Cancel, Promote (end the current soak), Restart (create
-                  a new Rollout of the same target) or UpgradeNow (upgrade clusters next).
+                  a new Rollout of the same target), UpgradeNow (upgrade clusters next) or Rollback (undo the last upgrade of a cluster).
                 enum:
                 - Retry
                 - Skip
@@ -165,6 +165,7 @@ spec:
                 - Promote
                 - Restart
                 - UpgradeNow
+                - Rollback
                 type: string
             type: object
             x-kubernetes-preserve-unknown-fields: true
@@ -175,7 +176,7 @@ spec:
               rule: has(self.rollout)
             - fieldPath: .verb
               message: 'spec.verb: is required: Retry, Skip, Resume, Cancel, Promote,
-                Restart or UpgradeNow'
+                Restart, UpgradeNow or Rollback'
               reason: FieldValueRequired
               rule: has(self.verb)
             - fieldPath: .by
@@ -194,11 +195,16 @@ spec:
               rule: '!has(self.verb) || !(self.verb in [''Retry'', ''Skip'', ''UpgradeNow''])
                 || has(self.clusters)'
             - fieldPath: .clusters
-              message: 'spec.clusters: can only be set with Retry, Skip and UpgradeNow:
-                other verbs apply to the whole rollout'
+              message: 'spec.clusters: must be one cluster with Rollback, for example
+                [mgmt-a/shop/eu-1]'
+              rule: '!has(self.verb) || self.verb != ''Rollback'' || has(self.clusters)
+                && size(self.clusters) == 1'
+            - fieldPath: .clusters
+              message: 'spec.clusters: can only be set with Retry, Skip, UpgradeNow
+                and Rollback: other verbs apply to the whole rollout'
               reason: FieldValueForbidden
-              rule: '!has(self.verb) || self.verb in [''Retry'', ''Skip'', ''UpgradeNow'']
-                || !has(self.clusters)'
+              rule: '!has(self.verb) || self.verb in [''Retry'', ''Skip'', ''UpgradeNow'',
+                ''Rollback''] || !has(self.clusters)'
             - fieldPath: .until
               message: 'spec.until: can only be set with UpgradeNow'
               reason: FieldValueForbidden

@@ -135,6 +135,7 @@ spec:
                       - Promote
                       - Restart
                       - UpgradeNow
+                      - Rollback
                       type: string
                   required:
                   - at
