@@ -33,6 +33,11 @@ func (c *hooks) Admit(ctx context.Context, before, after client.Object) error {
 		return apierrors.NewForbidden(schema.GroupResource{Resource: k.kind}, k.name,
 			errors.New("Windlass may not make this change")) //nolint:staticcheck // a name
 	}
+	if c.process != nil && next != nil {
+		if err := c.admitVersion(k, old, next); err != nil {
+			return err
+		}
+	}
 	if next == nil || text(next, "spec", "topology", "version") == "" {
 		return nil
 	}

@@ -55,6 +55,8 @@ type ManagementCluster struct {
 	Variables []string
 	// CopyTemplates are the kinds of machine templates that Windlass may list, create and delete.
 	CopyTemplates []string
+	// RollbackPatches lets the hub return a KubeadmControlPlane or a MachineDeployment to an earlier patch.
+	RollbackPatches bool
 	// SetWorkerRelease and CompleteK8sdUpgrades are the fields of its registration.
 	SetWorkerRelease, CompleteK8sdUpgrades bool
 	// ClusterAPI is the installed release. Default: one without known obstacles.
@@ -74,7 +76,7 @@ func (e *Env) AddManagementCluster(name string, mc ManagementCluster) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, Refresh: mc.Refresh, ClusterAPI: true,
-			Variables: mc.Variables, CopyTemplates: mc.CopyTemplates,
+			Variables: mc.Variables, CopyTemplates: mc.CopyTemplates, RollbackPatches: mc.RollbackPatches,
 			SetWorkerRelease: mc.SetWorkerRelease, CompleteK8sdUpgrades: mc.CompleteK8sdUpgrades,
 		},
 	})
