@@ -330,6 +330,8 @@ var (
 		"Failed: all attempts on a machine failed; LAST-ERROR has the last error from k8sd", AgainstArtifact)
 	ReasonProgressDeadlineExceeded = declare(OfUpgrade, "ProgressDeadlineExceeded", NoWait,
 		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`", AgainstArtifact)
+	ReasonRollbackRequested = declare(OfUpgrade, "RollbackRequested", NoWait,
+		"Failed: a user has requested the rollback of the cluster before its upgrade had ended", AgainstArtifact)
 	ReasonDrainBlocked = declare(OfUpgrade, "DrainBlocked", ByEvent,
 		"Deferred: a node cannot be drained, although the new nodes work", event("unblocked"), Local, ReleasesSlot, Covered)
 	ReasonDeletionBlocked = declare(OfUpgrade, "DeletionBlocked", ByEvent,

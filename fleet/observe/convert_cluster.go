@@ -27,6 +27,9 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 		return w
 	}
 	w := machinesOf(wc)
+	for i := range w.Groups {
+		w.Groups[i].Pool = nodeimage.PoolOf(wc.Spec.Cluster.Name, w.Groups[i].Kind, w.Groups[i].Name)
+	}
 	w.ID = wc.Name
 	w.UID = string(wc.UID)
 	w.Path = wc.Path()
@@ -34,6 +37,7 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.ObservedAt = fleetv1.Instant(wc.Status.ObservedTime)
 	w.HasClass = wc.Status.ClusterClass != ""
 	w.Declared = c.repositories().of(wc) != nil
+	w.RollsBackPatches = value(c.series.Inventory.Members[wc.Spec.ManagementCluster]).Spec.RollbackPatches
 	w.Ready = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
 	w.Claimed = wc.Status.ClaimedBy != ""
@@ -77,7 +81,7 @@ func groupsOf(owners []fleetv1.OwnerStatus) []release.NodeGroup {
 
 func groupOf(o *fleetv1.OwnerStatus) release.NodeGroup {
 	g := release.NodeGroup{
-		Kind: o.Kind, Name: o.Name, Version: o.Version, Replicas: int(o.Replicas), Outdated: int(o.Outdated),
+		Kind: o.Kind, Name: o.Name, Version: o.Version, Template: o.MachineTemplate, Replicas: int(o.Replicas), Outdated: int(o.Outdated),
 		Incomplete: lacksMachines(*o), Ready: int(o.Ready), Unready: o.Ready < o.Replicas, Versionless: reportsNoVersions(*o),
 		Hosted: o.Hosted, ChoosesPatch: o.Hosted && capi.ProviderOf(o.Kind).ChoosesPatch,
 		Kubelets: names(o.ByKubelet), Refreshes: names(o.ByRelease),

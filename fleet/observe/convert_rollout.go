@@ -23,7 +23,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.Target = c.target(ro.Spec.Target)
 	r.Wanted = Wants(c.series.Policy, ro.Spec)
 	r.Behind = ro.Spec.Behind
-	r.Restart = ro.Spec.Action != ""
+	r.Restart = ro.Spec.Action != "" && !ro.IsRollback()
 	r.First = value(ro.Spec.Recovery).First
 	r.Repeats = value(ro.Spec.Recovery).Repeats
 	r.UserPromotedAt = userPromotedAt(status)
@@ -49,7 +49,10 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 func identityOf(ro *fleetv1.Rollout) *release.Record {
 	r := &release.Record{Rollout: release.Rollout{Name: ro.Name, Version: ro.Spec.Target.Version, Number: ro.Spec.Number}, Step: ro.Spec.Step}
 	if undo := ro.Spec.Rollback; undo != nil {
-		r.Undoes = &release.Undo{Rollout: undo.Rollout, Upgrade: undo.Upgrade, Retries: int(undo.Retries), Dropped: int(undo.Dropped), To: undo.To}
+		r.Undoes = &release.Undo{
+			Rollout: undo.Rollout, Upgrade: undo.Upgrade, Retries: int(undo.Retries), Dropped: int(undo.Dropped), To: undo.To,
+			Correction: undo.Correction, Requested: ro.Spec.Action != "", Partial: len(undo.NodeGroups) > 0,
+		}
 	}
 	return r
 }

@@ -86,6 +86,7 @@ func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 	for _, o := range cu.Spec.Owners {
 		d.Previous = append(d.Previous, o.PreviousTemplate)
 		d.Installed = append(d.Installed, templates.ForPool(o.Name))
+		d.Groups = append(d.Groups, groupHistory(cu, o))
 	}
 	for i := range cu.Status.Owners {
 		if o := &cu.Status.Owners[i]; o.Phase == fleetv1.UpgradeSucceeded {
@@ -93,6 +94,20 @@ func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 		}
 	}
 	return d
+}
+
+func groupHistory(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner) release.GroupHistory {
+	h := release.GroupHistory{ID: o.Kind + "/" + o.Name, Version: o.PreviousVersion}
+	h.Joined = slices.ContainsFunc(cu.Status.Owners, func(p fleetv1.OwnerProgress) bool { return p.Kind == o.Kind && p.Name == o.Name && p.Joined })
+	templates := value(cu.Spec.ClusterAPI).Templates
+	named := templates.Workers
+	if o.Role == fleetv1.RoleControlPlane {
+		named = templates.ControlPlane
+	}
+	if named != "" {
+		h.Template = o.PreviousTemplate
+	}
+	return h
 }
 
 // MayBlameArtifact reports whether an upgrade has failed in a way that its version or its image could have caused.

@@ -102,6 +102,7 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 			})
 		}
 	}
+	h.recordRequest(s)
 	h.recordRollbacks(record)
 	if r := h.Rollout.Spec.Recovery; r != nil {
 		message := "rollout " + h.Rollout.Name + " supersedes it"

@@ -18,32 +18,59 @@ import (
 // These are the limits of target.clusterAPI.variables and images, and of rollback.to.
 const maxTargetEntries, maxRollbackText = 16, 256
 
-// RollbackName returns the name of a rollback. Each failure or suspension has one.
+// RollbackName returns the name of a rollback. Each failure, suspension, correction or action has one.
 func RollbackName(spec fleetv1.RolloutSpec) string {
 	id := fmt.Append(nil, spec.Rollback.Upgrade, "/", spec.Rollback.Retries)
 	if spec.Rollback.Dropped > 0 {
 		id = fmt.Append(id, "/", spec.Rollback.Dropped)
 	}
+	if spec.Rollback.Correction || spec.Action != "" {
+		id = fmt.Append(id, "/", spec.Rollback.To, "/", spec.Action)
+	}
 	sum := sha256.Sum256(id)
 	return spec.Policy.Name + "-" + fmt.Sprintf("%x", sum)[:5]
 }
 
+// RequestedRollback returns the Rollout that a Rollback action creates for a cluster now, or else why it is refused.
+func (s Series) RequestedRollback(path string) (spec fleetv1.RolloutSpec, refusal string) {
+	c := s.convert()
+	r, refusal := c.state.RequestedRollback(path)
+	if r == nil {
+		return spec, refusal
+	}
+	return c.rollback(*r), ""
+}
+
 func (c *converter) rollbacks(due []release.Rollback) (all []fleetv1.RolloutSpec) {
-	p := c.series.Policy
 	for _, r := range due {
-		undo := &fleetv1.RolloutRollback{
-			Rollout: r.Of.Name, Upgrade: r.Upgrade.Name, Retries: int32(r.Upgrade.Retries), Dropped: int32(r.Dropped), Cluster: r.Upgrade.Path,
-			To: fleetv1.BoundTo(maxRollbackText, r.To.String()), Reason: fleetv1.BoundTo(fleetv1.MaxText, r.Reason),
-		}
-		for _, m := range r.To.Markers {
-			undo.Markers = append(undo.Markers, fleetv1.MarkerChange{ID: m.Field, From: m.From, To: m.To})
-		}
-		all = append(all, fleetv1.RolloutSpec{
-			Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Of.Number, Rollback: undo,
-			Target: fleetv1.Target{Version: r.Of.Version, ClusterAPI: targetWith(r.To.Images, c.clusters()[r.Upgrade.Cluster])},
-		})
+		all = append(all, c.rollback(r))
 	}
 	return all
+}
+
+func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
+	undo := &fleetv1.RolloutRollback{
+		Rollout: r.Of.Name, Upgrade: r.Upgrade.Name, Retries: int32(r.Upgrade.Retries), Dropped: int32(r.Dropped), Cluster: r.Upgrade.Path,
+		To: fleetv1.BoundTo(maxRollbackText, r.Goal()), Reason: fleetv1.BoundTo(fleetv1.MaxText, r.Reason), Correction: r.Correction != nil,
+	}
+	p := c.series.Policy
+	spec := fleetv1.RolloutSpec{Policy: fleetv1.LocalRef{Name: p.Name, UID: p.UID}, Number: r.Of.Number, Rollback: undo}
+	if undo.Correction {
+		spec.Target = objectOf(*r.Correction)
+		return spec
+	}
+	spec.Target = fleetv1.Target{Version: r.Of.Version, ClusterAPI: targetWith(r.To.Images, c.clusters()[r.Upgrade.Cluster])}
+	for _, m := range r.To.Markers {
+		undo.Markers = append(undo.Markers, fleetv1.MarkerChange{ID: m.Field, From: m.From, To: m.To})
+	}
+	for _, g := range r.To.Groups {
+		undo.NodeGroups = append(undo.NodeGroups, fleetv1.RollbackNodeGroup{
+			Kind: g.Kind, Name: g.Name, Version: g.Version,
+			OwnerUndo: fleetv1.OwnerUndo{Undoes: g.Undoes, ReplacesNodes: g.ReplacesNodes, Template: g.Template},
+		})
+		spec.Target.Version = undo.NodeGroups[0].Version
+	}
+	return spec
 }
 
 // CanRestore implements release.Fleet with the limits of the API.

@@ -10,9 +10,11 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // UndoneUpgrade returns the upgrade that the Rollout rolls back, or nil.
@@ -23,7 +25,7 @@ func (h Hub) UndoneUpgrade() *fleetv1.ClusterUpgrade {
 	return ByName(h.Upgrades)[h.Rollout.Spec.Rollback.Upgrade]
 }
 
-// RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. A correction
+// RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. An upgrade
 // that is only planned has not, since its turn may be days away.
 func (h Hub) RollbackIsObsolete() bool {
 	if !h.Rollout.IsRollback() {
@@ -53,14 +55,14 @@ func (b *builder) adaptToRollback(f *policy.Fleet, state *release.State, r *rele
 // them before it broke one. Failed upgrades are already that few.
 func (b *builder) limitRepairs(f *policy.Fleet) {
 	undone, rollouts := b.hub.UndoneUpgrade(), ByName(b.hub.Rollouts)
+	if b.hub.Rollout.Spec.Rollback.Correction { // It is untested, so one cluster at a time gets it.
+		f.OtherActive += b.activeRollbacks(func(r *fleetv1.RolloutRollback) bool { return r.Correction })
+		return
+	}
 	if undone == nil || undone.Status.Phase != fleetv1.UpgradeSucceeded || rollouts[undone.Spec.Rollout.Name] == nil {
 		return
 	}
-	for _, cu := range b.elsewhere {
-		if ro := rollouts[cu.Spec.Rollout.Name]; ro != nil && ro.IsRollback() && ro.Spec.Policy == b.hub.Rollout.Spec.Policy {
-			f.OtherActive++
-		}
-	}
+	f.OtherActive += b.activeRollbacks(func(*fleetv1.RolloutRollback) bool { return true })
 	waves := rollouts[undone.Spec.Rollout.Name].Status.Waves
 	if own := slices.IndexFunc(waves, func(w fleetv1.WaveStatus) bool { return w.Name == undone.Spec.Wave }); own >= 0 {
 		for i := range f.Waves {
@@ -74,12 +76,29 @@ func rollbackChecks(rules []fleetv1.PolicyCheck) []fleetv1.PolicyCheck {
 	return slices.DeleteFunc(slices.Clone(rules), func(r fleetv1.PolicyCheck) bool { return !history.AfterUpgrade(r.At) })
 }
 
+// activeRollbacks counts some of the policy's other rollbacks that are in progress.
+func (b *builder) activeRollbacks(counts func(*fleetv1.RolloutRollback) bool) (active int) {
+	rollouts := ByName(b.hub.Rollouts)
+	for _, cu := range b.elsewhere {
+		ro := rollouts[cu.Spec.Rollout.Name]
+		if ro != nil && ro.IsRollback() && ro.Spec.Policy == b.hub.Rollout.Spec.Policy && counts(ro.Spec.Rollback) {
+			active++
+		}
+	}
+	return active
+}
+
 // rollbackInput returns the planner's input for a rollback.
 func (h Hub) rollbackInput(inv Inventory) (plan.Input, error) {
 	in, err := PlanInput(&h.Policy.Spec, h.Rollout.Spec.Target, inv)
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return c.Path != h.Rollout.Spec.Rollback.Cluster })
 	for i := range in.Candidates {
-		in.Candidates[i].AtTarget = false // The inventory does not show all values in Git.
+		c := &in.Candidates[i]
+		c.AtTarget = false                               // The inventory does not show all values in Git.
+		if len(h.Rollout.Spec.Rollback.NodeGroups) > 0 { // Each has its own version, which its upgrade checks.
+			c.ControlPlaneVersions = []string{in.Target.Version}
+			c.WorkerVersions = nil
+		}
 	}
 	in.NoCanaries = true
 	in.Waves = []plan.WaveSpec{{Name: fleetv1.WaveRollback, Rest: true, MaxConcurrency: plan.Amount{Value: 1}}}
@@ -93,14 +112,52 @@ func (h Hub) planRollback(cu *fleetv1.ClusterUpgrade) {
 		return
 	}
 	rollback := h.Rollout.Spec.Rollback
-	cu.Spec.Artifact += " with " + rollback.To
 	cu.Spec.PolicyWave = cmp.Or(undone.Spec.PolicyWave, undone.Spec.Wave)
 	cu.Spec.Repair = true
 	cu.Spec.Failures = 0
+	switch {
+	case rollback.Correction:
+		return
+	case len(rollback.NodeGroups) > 0:
+		planNodeGroups(cu, rollback)
+		return
+	}
+	cu.Spec.Artifact += " with " + rollback.To
 	if cu.Spec.Repository != nil {
 		cu.Spec.Repository.Restore = rollback.Markers
 		cu.Spec.ClusterAPI.Values = undone.Spec.ClusterAPI.Values
 	}
+}
+
+// planNodeGroups limits an upgrade to the node groups that return.
+func planNodeGroups(cu *fleetv1.ClusterUpgrade, rollback *fleetv1.RolloutRollback) {
+	all := cu.Spec.Owners
+	cu.Spec.Artifact = rollback.To
+	cu.Spec.Partial = true
+	cu.Spec.Owners = nil
+	for _, g := range rollback.NodeGroups {
+		o := fleetv1.UpgradeOwner{Kind: g.Kind, Name: g.Name, Role: fleetv1.RoleWorkers} // The upgrade finds that it was deleted.
+		if i := slices.IndexFunc(all, func(o fleetv1.UpgradeOwner) bool { return o.Kind == g.Kind && o.Name == g.Name }); i >= 0 {
+			o = all[i]
+		}
+		o.Version = g.Version
+		o.Target = Text(fleetv1.Target{Version: g.Version, ClusterAPI: cu.Spec.ClusterAPI})
+		o.PreviousVersion = ""
+		o.OwnerUndo = g.OwnerUndo
+		cu.Spec.Owners = append(cu.Spec.Owners, o)
+	}
+}
+
+// previousVersion returns the value of UpgradeOwner.PreviousVersion. If the spec has the target already, as after a restore of the
+// hub, that is the version of the old machines, provided that their image is known.
+func previousVersion(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus) string {
+	pool := nodeimage.PoolOf(cu.Spec.Cluster.Name, o.Kind, o.Name)
+	knowsImage := slices.ContainsFunc(cu.Spec.Variables, func(c fleetv1.VariableChange) bool { return c.Pool == "" || c.Pool == pool })
+	kubelets := Versions(names(o.ByKubelet))
+	if len(kubelets) > 0 && o.Outdated > 0 && version.Newer(o.Version, kubelets[0]) && (knowsImage || !cu.Spec.ClusterAPI.ChangesTemplates()) {
+		return kubelets[0]
+	}
+	return o.Version
 }
 
 // rollbackPrefix starts the names of recorded rollbacks.
@@ -110,10 +167,15 @@ const rollbackPrefix = "recovery-rollback-"
 func (h Hub) recordRollbacks(record func(name string, verb fleetv1.Verb, reason, message string)) {
 	for _, ro := range h.Rollouts {
 		switch r := ro.Spec.Rollback; {
-		case r == nil:
+		case r == nil, ro.Spec.Action != "":
+		case r.Correction && ro.UID == h.Rollout.UID:
+			record(rollbackPrefix+ro.Name, fleetv1.VerbRestart, r.Reason, fmt.Sprintf("rollout %s corrects it to %s", ro.Name, r.To))
 		case ro.UID == h.Rollout.UID:
 			record(rollbackPrefix+ro.Name, fleetv1.VerbRestart, r.Reason, fmt.Sprintf("rollout %s returns it to %s", ro.Name, r.To))
-		case r.Rollout == h.Rollout.Name && h.hasRestored(ro):
+		case r.Rollout != h.Rollout.Name || !h.hasRestored(ro):
+		case r.Correction:
+			record(rollbackPrefix+ro.Name, fleetv1.VerbRestart, "a bad image was corrected", fmt.Sprintf("%s runs %s (rollout %s)", r.Cluster, r.To, ro.Name))
+		default:
 			record(rollbackPrefix+ro.Name, fleetv1.VerbRestart, "a bad image was rolled back", fmt.Sprintf("%s runs %s again (rollout %s)", r.Cluster, r.To, ro.Name))
 		}
 	}
@@ -123,4 +185,17 @@ func (h Hub) hasRestored(rollback *fleetv1.Rollout) bool {
 	h.Rollout = rollback
 	own := OwnUpgrades(h)
 	return len(own) == 1 && own[0].Status.Phase == fleetv1.UpgradeSucceeded
+}
+
+// recordRequest records the action that has created a rollback in that Rollout, since the one that it names may have ended.
+func (h Hub) recordRequest(s *fleetv1.RolloutStatus) {
+	spec := &h.Rollout.Spec
+	isRecorded := slices.ContainsFunc(s.Actions, func(a fleetv1.RecordedAction) bool { return a.Verb == fleetv1.VerbRollback })
+	if spec.Rollback == nil || spec.Action == "" || isRecorded {
+		return
+	}
+	s.Actions = append(s.Actions, fleetv1.RecordedAction{
+		Name: spec.Action, Verb: fleetv1.VerbRollback, By: spec.Rollback.By, At: h.Rollout.CreationTimestamp, Reason: spec.Rollback.Reason,
+		Message: fleetv1.Bound(fmt.Sprintf("rollout %s gives %s %s", h.Rollout.Name, spec.Rollback.Cluster, spec.Rollback.To)),
+	})
 }

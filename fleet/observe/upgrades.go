@@ -68,7 +68,9 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 			if own := policyWaves[placed.ID]; own != w.Name {
 				cu.Spec.PolicyWave = own
 			}
-			cu.Spec.Canary, cu.Spec.Position, cu.Spec.Recheck = w.Canary, int32(placed.Position), placed.Recheck
+			cu.Spec.Canary = w.Canary
+			cu.Spec.Position = int32(placed.Position)
+			cu.Spec.Recheck = placed.Recheck || repairs.MayBeCorrected(placed.Path)
 			cu.Spec.Repair = repairs.Includes(c.upgrade(cu))
 			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
@@ -118,6 +120,9 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 		planned := fleetv1.UpgradeOwner{Kind: o.Kind, Name: o.Name, Role: role, Target: Text(target), Version: target.Version}
 		if repo == nil && getsTemplate(target, wc, o) {
 			planned.PreviousTemplate = o.MachineTemplate
+		}
+		if repo == nil && wc.Status.ClusterClass == "" && Traits(cu).WritesVersion {
+			planned.PreviousVersion = previousVersion(cu, o)
 		}
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)
 	}

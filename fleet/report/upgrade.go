@@ -217,6 +217,7 @@ func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleet
 	p := fleetv1.OwnerProgress{
 		Kind: o.Kind, Name: o.Name, Role: fleetv1.OwnerRole(o.Role), Total: machineTotal(o),
 		GrantedAt: last.GrantedAt, ClearedAt: last.ClearedAt, TemplateSince: last.TemplateSince, Write: last.Write, Hold: last.Hold,
+		Joined: last.Joined || o.Replacement.Joined,
 	}
 	if len(evidence) > 0 {
 		p.Evidence = &evidence

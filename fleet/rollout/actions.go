@@ -86,6 +86,9 @@ func (r actionRunner) applyOrRefuse(ctx context.Context, h observe.Hub, a *fleet
 	if refusal != "" {
 		return nil, r.writeResult(ctx, a, fleetv1.ActionRefused, refusal, now)
 	}
+	if a.Spec.Verb == fleetv1.VerbRollback {
+		return r.rollBack(ctx, h, a, now)
+	}
 	f := fleetFor(h, a)
 	o := policy.Act(f, policy.Action{
 		Name: a.Name, Verb: policy.Verb(a.Spec.Verb), Clusters: a.Spec.Clusters,
@@ -205,7 +208,7 @@ func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleet
 			spec.Skip = true
 		case fleetv1.VerbUpgradeNow:
 			spec.Urgent = &fleetv1.Urgent{Until: metav1.NewTime(urgentUntil(a).Truncate(time.Second)), Bypass: a.Spec.Bypass}
-		case fleetv1.VerbResume, fleetv1.VerbCancel, fleetv1.VerbPromote, fleetv1.VerbRestart:
+		case fleetv1.VerbResume, fleetv1.VerbCancel, fleetv1.VerbPromote, fleetv1.VerbRestart, fleetv1.VerbRollback:
 		}
 		wants = append(wants, desiredSpec{cu, spec})
 	}
@@ -237,7 +240,7 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 		return fmt.Sprintf("RolloutPolicy %s no longer exists: apply it again", h.Rollout.Spec.Policy.Name)
 	}
 	if r := h.Rollout.Spec.Rollback; r != nil {
-		return fmt.Sprintf("a rollback cannot be restarted: publish %s or a corrected image for %s", r.To, r.Cluster)
+		return fmt.Sprintf("a rollback cannot be restarted: run windlass rollback %s -n %s, or publish a corrected image", r.Cluster, a.Namespace)
 	}
 	for _, other := range h.Rollouts {
 		newer := other.Spec.Policy.UID != h.Rollout.Spec.Policy.UID && !other.Spec.Step || observe.Supersedes(other, h.Rollout)

@@ -118,6 +118,7 @@ func baseObservation(cu *fleetv1.ClusterUpgrade, reach Reach, w *member.World) c
 		NotAfterFor:      notAfterRole(cu),
 		NotAfterPool:     cu.Spec.NotAfterPool,
 		Recheck:          cu.Spec.Recheck,
+		RolledBackBy:     cu.Spec.RolledBackBy,
 		Order:            policy.Order(cu.Spec.Upgrade.Order),
 		NotBefore:        fleetv1.Instant(cu.Spec.Upgrade.RefreshedAfter),
 		ProgressDeadline: ptr.Deref(cu.Spec.Upgrade.ProgressDeadline, metav1.Duration{}).Duration,
@@ -184,7 +185,7 @@ func deferralMax(cu *fleetv1.ClusterUpgrade) time.Duration {
 // before the upgrade succeeds (invariant "Unknown is never success").
 func owners(cu *fleetv1.ClusterUpgrade, w member.World) []fleetv1.UpgradeOwner {
 	planned := cu.Spec.Owners
-	if cu.Spec.Upgrade.Order == fleetv1.OrderControlPlaneOnly || len(planned) == 0 {
+	if cu.Spec.Upgrade.Order == fleetv1.OrderControlPlaneOnly || cu.Spec.Partial || len(planned) == 0 {
 		return planned
 	}
 	all := slices.Clone(planned)

@@ -27,14 +27,24 @@ func hasRetryLeft(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpg
 	return err == nil && hubobserve.HasRetryLeft(p, cu), client.IgnoreNotFound(err)
 }
 
-// reportLateMachine writes only status.joinedLate. The rest of the status keeps the state at the failure.
+// reportLateMachine writes only which machines have joined. The rest of the status keeps the state at the failure.
 func (w statusWriter) reportLateMachine(ctx context.Context, stored *fleetv1.ClusterUpgrade, s *clusterSnapshot) (reconcile.Result, error) {
 	status := s.Object.Status
 	status.FailedRequest = nil
 	if s.reach.Ready {
 		status.JoinedLate = hasJoined(&status, s.Observation.Owners)
+		status.Owners = withJoined(status.Owners, s.Observation.Owners)
 	}
 	return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, w.write(ctx, stored, status) // An edit of the policy causes no event.
+}
+
+func withJoined(stored []fleetv1.OwnerProgress, groups []cluster.Owner) []fleetv1.OwnerProgress {
+	all := slices.Clone(stored)
+	for i := range all {
+		p := &all[i]
+		p.Joined = p.Joined || slices.ContainsFunc(groups, func(g cluster.Owner) bool { return g.ID() == p.Kind+"/"+p.Name && g.Replacement.Joined })
+	}
+	return all
 }
 
 // hasJoined reports whether a machine with the target has joined since a failure, or the failure has left none to wait for. A cluster

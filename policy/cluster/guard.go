@@ -30,7 +30,7 @@ func (o Observation) Guard(id string, now time.Time) string {
 		return first.ID() + " has machines to replace first"
 	}
 	end, _ := s.wouldDowngrade()
-	return cmp.Or(s.deletedOrPaused().Message, end.Message, s.skewOf(next).Message, s.Obstacle, s.Refused, s.Replacement.Stuck.Cause)
+	return cmp.Or(s.deletedOrPaused().Message, end.Message, s.skewOf(next).Message, s.Obstacle, s.Refused, s.Replacement.Stuck.Cause, s.Replacement.UndoWaits)
 }
 
 func (s *clusterSnapshot) knownObstacle() policy.Waiting {
@@ -73,7 +73,7 @@ func (s *clusterSnapshot) newerThanTarget(o Owner) string {
 	if runs, found := find(cmp.Or(o.Summary, &Summary{}).Versions, newer); found {
 		return fmt.Sprintf("%s runs %s", o.ID(), runs)
 	}
-	if spec, found := find(o.SpecVersions, newer); found {
+	if spec, found := find(o.SpecVersions, func(v string) bool { return newer(v) && !o.undoes(v) }); found {
 		return fmt.Sprintf("%s has version %s", o.ID(), spec)
 	}
 	return ""

@@ -28,6 +28,8 @@ type Observation struct {
 	AllowSingleControlPlane bool
 	// Recheck has the same meaning as in plan.Cluster.
 	Recheck bool
+	// RolledBackBy names the rollout that undoes the upgrade, if there is one.
+	RolledBackBy string
 	// NotBefore is the earliest time at which the first machine may start, if set.
 	NotBefore time.Time
 	// ProgressDeadline is how long work may be allowed without any machine finishing. Zero means no deadline.

@@ -43,6 +43,9 @@ func (replacement) methodBlocker(s *clusterSnapshot) policy.Waiting {
 	if b := s.Replacement.Stuck; b.Cause != "" {
 		return waiting(policy.ReasonControlPlaneStuck, "%s. %s", b.Cause, b.Advice)
 	}
+	if why := s.Replacement.UndoWaits; why != "" && s.Refused == "" {
+		return waiting(policy.ReasonClusterUnhealthy, "%s", why)
+	}
 	if w := s.repositoryBlocker(); w.Reason != "" || s.Refused == "" {
 		return w
 	}
@@ -314,8 +317,12 @@ func (replacement) awaitsWrite(s *clusterSnapshot, o Owner) bool {
 	return o.hasPendingWork() || o.needsRefresh()
 }
 
-// mayReplaceNewer allows the correction of a worker whose image has a later minor version than its spec and the whole control plane.
+// mayReplaceNewer allows the rollback of a worker that a user has requested, and the correction of one whose image has a later minor
+// version than its spec and the whole control plane.
 func (replacement) mayReplaceNewer(s *clusterSnapshot, o Owner, m Machine) bool {
+	if o.Role == Workers && o.Replacement.ReplacesNodes && o.undoes(m.Kubelet) {
+		return true
+	}
 	supports := func(controlPlane string) bool {
 		return controlPlane != "" && !version.LaterMinor(m.Kubelet, controlPlane)
 	}

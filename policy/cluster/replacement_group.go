@@ -3,7 +3,11 @@
 
 package cluster
 
-import "time"
+import (
+	"time"
+
+	"github.com/windlass-dev/windlass/policy/version"
+)
 
 // turn is the place of a node group in a replacement. Lower ones go first.
 type turn int
@@ -78,7 +82,16 @@ func (r GroupReplacement) replacesNothing() bool { return r.Idle || r.Spec == 0 
 
 // mayBeContinued reports whether the rollout of a node group is one to the version of the target, or one that Windlass has started.
 func (o Owner) mayBeContinued() bool {
+	if o.Replacement.Undoes != "" {
+		return true
+	}
 	return o.HasVersion && (o.Replacement.ChangesVersion || o.Replacement.ChangesVariables)
+}
+
+// undoes reports whether a rollback may take the node group back from a version: a patch of its minor version, up to the one that it names.
+func (o Owner) undoes(v string) bool {
+	patch := o.Replacement.Undoes
+	return patch != "" && !version.Newer(v, patch) && !version.LaterMinor(v, o.Version)
 }
 
 // stuckAt returns when a new machine of the node group has been unusable for too long; zero if none is unusable.

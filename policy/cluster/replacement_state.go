@@ -31,6 +31,8 @@ type Replacement struct {
 	Obstruction string
 	// Stuck is set if the control plane of a ClusterClass cannot finish an earlier version, before which it gets no other.
 	Stuck Blocker
+	// UndoWaits explains why the next node group cannot return to its previous patch at the moment; empty if it can.
+	UndoWaits string
 	// Blocker is the reason why Cluster API is waiting.
 	Blocker Blocker
 	// Hosted means that ProgressDeadline is that of a control plane without Nodes.
@@ -57,6 +59,11 @@ type Blocker struct {
 type GroupReplacement struct {
 	// Spec compares the group with the target.
 	Spec SpecState
+	// Undoes is the later patch that its spec may have, and ReplacesNodes means that its Nodes may run that too.
+	Undoes        string
+	ReplacesNodes bool
+	// Joined means that a machine with a later version than it had before the upgrade has a Node.
+	Joined bool
 	// Marked means that the annotation of this upgrade is on the object to which the version is written.
 	Marked bool
 	// RollsOut means that Cluster API is replacing machines, for this upgrade or another reason. ChangesVersion means that some have

@@ -68,21 +68,36 @@ func (s *State) awaitFailures(r *Record, w policy.Waiting) *policy.Waiting {
 
 // describeRollback is empty unless an upgrade has a rollback that is due, in progress or complete.
 func (s *State) describeRollback(x Incident, u *Upgrade) string {
-	rollback := cmp.Or(s.rollout(u.RolledBackBy), s.rollbackOf(x))
+	rollback := cmp.Or(s.rollbackOf(x), s.rollout(u.RolledBackBy))
 	broke := u.Path + " has broken with " + u.Artifact
-	switch due := s.dueRollback(x, u); {
-	case due != nil:
-		return broke + ", and waits for its rollback to " + due.To.String()
-	case rollback.wasCancelled(), u.RolledBackBy == "" && !rollback.Running:
-		return ""
-	case u.RolledBackBy == "":
-		return broke + ", and waits for its rollback to " + rollback.Undoes.To
-	case x.Result == NotHealed:
-		return broke + ", and its rollback to " + rollback.Undoes.To + " has not repaired it"
-	case rollback.Running:
-		return broke + ", and is being rolled back to " + rollback.Undoes.To
-	case x.IsOpen():
-		return broke + ", and is rolled back to " + rollback.Undoes.To
+	if due := s.dueRollback(x, u); due != nil {
+		return broke + ", and waits for its " + (&Undo{To: due.Goal(), Correction: due.Correction != nil}).noun()
 	}
-	return u.Artifact + " has failed in " + u.Path + ", which is rolled back to " + rollback.Undoes.To
+	switch {
+	case rollback.wasCancelled(), !rollback.Running && !rollback.hasRepaired() && x.Result == "":
+		return ""
+	case u.RolledBackBy != rollback.Name:
+		return broke + ", and waits for its " + rollback.Undoes.noun()
+	case x.Result == NotHealed:
+		return broke + ", and its " + rollback.Undoes.noun() + " has not repaired it"
+	case rollback.Running:
+		return broke + ", and is being " + rollback.Undoes.participle()
+	case x.IsOpen():
+		return broke + ", and is " + rollback.Undoes.participle()
+	}
+	return u.Artifact + " has failed in " + u.Path + ", which is " + rollback.Undoes.participle()
+}
+
+func (u *Undo) noun() string {
+	if u.Correction {
+		return "correction " + u.To
+	}
+	return "rollback to " + u.To
+}
+
+func (u *Undo) participle() string {
+	if u.Correction {
+		return "corrected to " + u.To
+	}
+	return "rolled back to " + u.To
 }

@@ -20,7 +20,7 @@ func (s *State) candidateReleases(versions []plan.Release, last Rollout, values 
 	for _, r := range versions {
 		target := s.Target(r.Version)
 		if !s.Settings.UsesValues {
-			all = append(all, s.withVerification(r, target))
+			all = append(all, s.withoutValues(r, target, last)...)
 			continue
 		}
 		r.ValuesSince = s.Catalog.valuesSince(target, now)
@@ -39,6 +39,20 @@ func (s *State) candidateReleases(versions []plan.Release, last Rollout, values 
 		}
 	}
 	return all
+}
+
+// withoutValues is candidateReleases for one version of a policy that uses no values. An older version follows an abandoned one,
+// such as one that was mistyped, if it is published later. The abandoned one does not follow that in turn.
+func (s *State) withoutValues(r plan.Release, target Target, last Rollout) []plan.Release {
+	switch order := version.CompareReleases(r.Version, last.Version); {
+	case last.Version == "", order == 0:
+	case order < 0:
+		at, abandoned := s.abandonedAt(last)
+		r.NewValues = abandoned && !at.IsZero() && r.FirstSeen.After(at)
+	case !r.Blocked && s.Evidence().Find(target.Resolver.ID(), r.Version).Stopped():
+		return nil
+	}
+	return []plan.Release{s.withVerification(r, target)}
 }
 
 // bringsNothing reports whether a release has no values, and the clusters already run its version. They need no image for it.
@@ -73,15 +87,24 @@ func (s *State) publishedAfter(r plan.Release, current Target, last Rollout, val
 	return slices.DeleteFunc(retained, func(e Edition) bool { return !e.ReplacedAt.After(created) }), last.NewValues
 }
 
-// abandonedAt reports whether the version of the last rollout is blocked, withdrawn or cancelled, so that clusters stay on an
-// older one. The images of that version start if they are published after the returned time.
+// abandonedAt reports whether the version of the last rollout is blocked, withdrawn, aborted or cancelled, so that clusters stay on
+// an older one. The images of that version start if they are published after the returned time.
 func (s *State) abandonedAt(last Rollout) (at time.Time, abandoned bool) {
 	r := cmp.Or(s.rollout(last.Name), &Record{})
-	if s.Catalog.excludes(last.Version) || !s.Catalog.has(last.Version) {
+	if s.Catalog.excludes(last.Version) || !s.Catalog.has(last.Version) || s.isAborted(r) {
 		return r.CreatedAt, true
 	}
 	cancelled := len(r.Artifacts) > 0 && every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
 	return last.EndedAt, !last.Running && cancelled
+}
+
+// isAborted reports whether a rollout has failed, and rollbacks have left no cluster with its version.
+func (s *State) isAborted(r *Record) bool {
+	aborts := func(other *Record) bool {
+		return other.isRollback() && other.Undoes.Rollout == r.Name && other.Undoes.Partial && other.hasRepaired()
+	}
+	has := func(w *Workload) bool { return version.Same(w.controlPlane().Version, r.Version) }
+	return r.hasFailedArtifact() && slices.ContainsFunc(s.Rollouts, aborts) && !slices.ContainsFunc(s.Fleet.Selected(), has)
 }
 
 // withEachValues returns a release for the current values of a version, and one for each retained set. in is the plan's input

@@ -306,6 +306,7 @@ func (f *fixture) undo(u *release.Upgrade) *release.Record {
 func (f *fixture) rollBack(u *release.Upgrade) *release.Record {
 	r := f.undo(u)
 	u.RolledBackBy = r.Name
+	r.Done = 1
 	f.upgrade(r, u.Cluster, policy.Succeeded)
 	end(r, policy.PhaseSucceeded)
 	return r

@@ -106,6 +106,9 @@ func (s *State) Block(t Target) string {
 // Hold returns why a rollout pauses because the catalog does not offer its target, or because a witness has suspended it. It is nil if
 // neither applies.
 func (s *State) Hold(r *Record) *policy.Waiting {
+	if r.isRollback() && r.Undoes.Partial { // The previous patch need not be in any catalog.
+		return nil
+	}
 	hold := s.whyNotOffered(r.Target)
 	if hold.Reason == "" && !r.isRollback() {
 		hold = cmp.Or(s.suspension(r.Target), s.ownSuspension(r))

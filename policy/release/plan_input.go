@@ -27,6 +27,7 @@ func (s *State) Input(r *Record) (plan.Input, error) {
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
 		c.First = repairs.goesFirst(c.ID, c.Path)
+		c.Unchecked = c.Unchecked || repairs.MayBeCorrected(c.Path)
 		if s.Policy.Recovers && s.Status.Lag != nil {
 			c.LagSince = s.Status.Lag(c.ID).Since
 		}

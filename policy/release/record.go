@@ -55,8 +55,10 @@ type Undo struct {
 	Retries int
 	// Dropped counts the earlier suspensions of the cluster with this artifact, whose rollbacks may have been dropped.
 	Dropped int
-	// To names the previous images.
+	// To names the previous images, or is the artifact of a Correction.
 	To string
+	// Requested means that a user has started the rollback, and Partial that it has Restoration.Groups.
+	Correction, Requested, Partial bool
 }
 
 // CheckRecord is what has happened to the checks of a rollout.
@@ -86,6 +88,11 @@ func (r *Record) Supersedes(other *Record) bool {
 }
 
 func (r *Record) isRollback() bool { return r.Undoes != nil }
+
+// isCorrection and isRequested are false for nil.
+func (r *Record) isCorrection() bool { return r != nil && r.isRollback() && r.Undoes.Correction }
+
+func (r *Record) isRequested() bool { return r != nil && r.isRollback() && r.Undoes.Requested }
 
 // isAutomatic reports whether the catalog, a catch-up or a recovery has caused the rollout, rather than a user.
 func (r *Record) isAutomatic() bool {
@@ -168,6 +175,18 @@ type Details struct {
 	Previous, Installed []string
 	// Verified are its node groups that have succeeded, as KIND/NAME.
 	Verified []string
+	// Groups are what its node groups had before.
+	Groups []GroupHistory
+}
+
+// GroupHistory is what a node group had before an upgrade.
+type GroupHistory struct {
+	// ID is KIND/NAME.
+	ID string
+	// Version is empty if it was not recorded. Template is set if the upgrade names another one.
+	Version, Template string
+	// Joined means that a machine with a later version has had a Node since.
+	Joined bool
 }
 
 // Change is that of one field. An empty Pool stands for all without a change of their own.

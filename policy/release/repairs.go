@@ -19,14 +19,17 @@ type Repairs struct {
 	// replaced, by the ID of their cluster.
 	undoes   func() bool
 	replaced func() map[string][]string
+	// corrected returns the result of State.corrected.
+	corrected func() []string
 }
 
 // Repairs returns those of a rollout that is being planned.
 func (s *State) Repairs(r *Record) Repairs {
 	return Repairs{
 		Failures: s.earlierFailures(r), state: s, rollout: r,
-		undoes:   sync.OnceValue(func() bool { return s.returnsToVerified(r) }),
-		replaced: sync.OnceValue(func() map[string][]string { return s.replacedImages(r.Version) }),
+		undoes:    sync.OnceValue(func() bool { return s.returnsToVerified(r) }),
+		corrected: sync.OnceValue(func() []string { return s.corrected(r.Target) }),
+		replaced:  sync.OnceValue(func() map[string][]string { return s.replacedImages(r.Version) }),
 	}
 }
 
@@ -34,6 +37,11 @@ func (s *State) Repairs(r *Record) Repairs {
 func (r Repairs) goesFirst(id, path string) bool {
 	broken := slices.ContainsFunc(r.state.Status.Suspensions, func(s Suspension) bool { return s.Cluster == path && s.State == Suspended })
 	return broken || r.Failures[id] > 0 || slices.Contains(r.rollout.First, path)
+}
+
+// MayBeCorrected reports whether a correction may bring the release to a cluster first. The rollout then only verifies it.
+func (r Repairs) MayBeCorrected(path string) bool {
+	return !r.rollout.isRollback() && slices.Contains(r.corrected(), path)
 }
 
 // Includes reports whether a planned upgrade is a repair: its cluster goes first, or gets an image back that it had before.

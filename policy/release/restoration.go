@@ -18,9 +18,11 @@ type Restoration struct {
 	Markers []Change
 	// Values are those of Images that differ from the current ones.
 	Values []string
+	// Groups is set if only some node groups return, or if they return to a patch or a named template.
+	Groups []GroupRestoration
 }
 
-// String names the previous images.
+// String names the previous images, or the previous patch with them.
 func (r Restoration) String() string {
 	values := slices.Clone(r.Values)
 	if len(values) == 0 {
@@ -28,21 +30,70 @@ func (r Restoration) String() string {
 			values = append(values, m.To)
 		}
 	}
-	return policy.JoinNames(distinct(values))
+	var versions, groups []string
+	for _, g := range r.Groups {
+		versions = append(versions, g.Version)
+		groups = append(groups, g.Name)
+		if g.Template != "" {
+			values = append(values, g.Template)
+		}
+	}
+	images := policy.JoinNames(distinct(values))
+	switch {
+	case len(groups) == 0:
+		return images
+	case images != "":
+		images = " with " + images
+	}
+	return policy.JoinNames(distinct(versions)) + images + " in " + policy.JoinNames(groups)
 }
 
-// restoration returns the values that a cluster had when it last worked, given its upgrades with the last one first. They need not be in
-// any catalog. A value that another client has set since is kept.
-func (s *State) restoration(history []*Upgrade, w *Workload) (r Restoration, found bool) {
+// restoration returns what a cluster had when it last worked, given its upgrades with the last one first, or else why it cannot return
+// to that. The values need not be in any catalog. One that another client has set since is kept. requested means that a user asks.
+func (s *State) restoration(history []*Upgrade, w *Workload, requested bool) (r Restoration, whyNot string) {
 	upgrades := s.sinceWorkingImage(history)
-	if slices.ContainsFunc(upgrades, (*Upgrade).changesVersion) {
-		return r, false
-	}
 	details := make([]Details, len(upgrades))
 	for i, u := range upgrades {
 		details[i] = u.Details()
 	}
-	for _, current := range w.Images() {
+	changesVersion := slices.ContainsFunc(upgrades, (*Upgrade).changesVersion)
+	switch last := upgrades[0]; {
+	case !last.WritesVersion:
+		return r, "the hub does not undo an in-place upgrade"
+	case changesVersion && w.HasClass:
+		return r, "Cluster API refuses an earlier version for a cluster with a ClusterClass"
+	case changesVersion && last.Declared:
+		return r, "the hub does not commit an earlier version to Git"
+	case changesVersion, slices.ContainsFunc(details, Details.namesTemplates):
+		r, whyNot = s.restoreGroups(way{w, upgrades, details, requested})
+	default:
+		r = restoreImages(w, details, last.Declared)
+	}
+	switch {
+	case whyNot != "":
+	case len(r.Values)+len(r.Markers)+len(r.Groups) == 0:
+		whyNot = "it has nothing left that the hub has changed and can restore"
+	case !s.Fleet.CanRestore(w, r):
+		whyNot = "its previous values are too many, or are no plain names"
+	}
+	return r, whyNot
+}
+
+// restoreImages returns all node groups of a cluster to their previous images.
+func restoreImages(w *Workload, details []Details, declared bool) (r Restoration) {
+	r.addImages(details, w.Images())
+	if !declared {
+		return r
+	}
+	if r.Markers = reversed(details); len(r.Markers) == 0 {
+		return Restoration{}
+	}
+	return r
+}
+
+// addImages adds the previous values of those fields that some upgrades have changed.
+func (r *Restoration) addImages(details []Details, images []Image) {
+	for _, current := range images {
 		previous, changed := before(details, current)
 		if changed {
 			r.Images = append(r.Images, previous)
@@ -51,12 +102,6 @@ func (s *State) restoration(history []*Upgrade, w *Workload) (r Restoration, fou
 			r.Values = append(r.Values, previous.Value)
 		}
 	}
-	found = len(r.Values) > 0
-	if upgrades[0].Declared {
-		r.Markers = reversed(details)
-		found = len(r.Markers) > 0
-	}
-	return r, found && s.Fleet.CanRestore(w, r)
 }
 
 // sinceWorkingImage cuts the history of a cluster at its last good upgrade. A correction that fails too must not return to the
@@ -65,10 +110,9 @@ func (s *State) sinceWorkingImage(history []*Upgrade) []*Upgrade {
 	failed := []*Upgrade{history[0]}
 	for _, u := range history[1:] {
 		switch r := s.rollout(u.Rollout); {
-		case r != nil && r.isRollback():
 		case s.hasWorked(r, u):
 			return failed
-		default:
+		case r == nil, !r.isRollback(), r.isCorrection():
 			failed = append(failed, u)
 		}
 	}

@@ -13,9 +13,10 @@ import (
 )
 
 // A rollback is a rollout for one cluster, whose target has the previous values. It runs beside the rollout that has failed, so that
-// other regions continue. This file finds those that are due, restoration.go the previous values, and rollback_end.go their end.
+// other regions continue. This file finds those that are due, and rollback_end.go their end. restoration.go and abort.go find the
+// way back, and correction.go the target of a cluster that has none.
 
-// Rollback is a rollout that returns a broken cluster to its previous images.
+// Rollback is a rollout that repairs a broken cluster.
 type Rollback struct {
 	// Of is the rollout that has failed, and Upgrade its upgrade of the cluster.
 	Of      *Record
@@ -23,8 +24,14 @@ type Rollback struct {
 	// Dropped is Undo.Dropped.
 	Dropped int
 	To      Restoration
-	Reason  string
+	// Correction is set in place of To if the cluster cannot go back. Artifact is what it gets from that.
+	Correction *Target
+	Artifact   string
+	Reason     string
 }
+
+// Goal names what the cluster gets.
+func (r Rollback) Goal() string { return cmp.Or(r.Artifact, r.To.String()) }
 
 func (s *State) rollsBack() bool {
 	return s.Policy.Recovers && s.Settings.RollsBack && !s.Policy.Paused
@@ -33,7 +40,7 @@ func (s *State) rollsBack() bool {
 // DueRollbacks returns those that the policy creates now. Each suspension has one.
 func (s *State) DueRollbacks() (all []Rollback) {
 	for _, x := range s.Status.Incidents {
-		if !x.needsUndo() {
+		if !x.needsUndo() && x.Rollback == "" {
 			continue
 		}
 		if due := s.dueRollback(x, s.upgrade(x.Upgrade)); due != nil {
@@ -52,14 +59,25 @@ func (s *State) upgrade(name string) *Upgrade {
 	return nil
 }
 
-// rollbackOf returns the one for the current suspension of an incident, or nil.
+// rollbackOf returns the newest one for the current suspension of an incident, or nil.
 func (s *State) rollbackOf(x Incident) *Record {
+	return s.newestRollback(func(undo *Undo) bool {
+		return undo.Upgrade == x.Upgrade && undo.Retries == x.Retries && (undo.Requested || undo.Dropped == x.dropped())
+	})
+}
+
+// lastRollbackOf returns the newest one for the current attempt of an upgrade, or nil.
+func (s *State) lastRollbackOf(u *Upgrade) *Record {
+	return s.newestRollback(func(undo *Undo) bool { return undo.Upgrade == u.Name && undo.Retries == u.Retries })
+}
+
+func (s *State) newestRollback(matches func(*Undo) bool) (newest *Record) {
 	for _, r := range s.Rollouts {
-		if r.isRollback() && r.Undoes.Upgrade == x.Upgrade && r.Undoes.Retries == x.Retries && r.Undoes.Dropped == x.dropped() {
-			return r
+		if r.isRollback() && matches(r.Undoes) && (newest == nil || r.CreatedAt.After(newest.CreatedAt)) {
+			newest = r
 		}
 	}
-	return nil
+	return newest
 }
 
 // dropped returns Undo.Dropped for the current suspension. A failed attempt has only one.
@@ -70,31 +88,45 @@ func (x Incident) dropped() int {
 	return max(0, x.Suspensions-1)
 }
 
-// dueRollback returns the rollout that undoes the upgrade of an incident, or nil. One that a user has deleted is not created again.
+// dueRollback returns the rollout that repairs the cluster of an incident, or nil. One that a user has deleted is not created again.
 func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
-	if !x.needsUndo() || x.Rollback != "" || s.rollbackOf(x) != nil || !x.isOf(u) {
+	if !s.rollsBack() || !x.isOf(u) {
 		return nil
 	}
-	r, w := s.rollout(u.Rollout), s.workloadOf(u)
-	if w == nil || r.wasCancelled() || !s.mayUndo(r, u, x) {
+	r, w, earlier := s.rollout(u.Rollout), s.workloadOf(u), s.rollbackOf(x)
+	isFirst := x.needsUndo() && x.Rollback == "" && earlier == nil
+	switch {
+	case w == nil, r.wasCancelled(), u.Skip, u.TriedAgain:
+		return nil
+	case isFirst && !s.mayUndo(r, u, x), !isFirst && !s.givesWayToCorrection(earlier):
 		return nil
 	}
-	history := s.changesOf(u)
+	history := s.changesBesideRollbacks(u)
 	if len(history) == 0 || history[0] != u || !slices.Contains(s.Fleet.Selected(), w) {
 		return nil
 	}
-	previous, found := s.restoration(history, w)
-	if !found {
-		return nil
+	if previous, whyNot := s.restoration(history, w, false); isFirst && whyNot == "" {
+		return &Rollback{Of: r, Upgrade: u, Dropped: x.dropped(), To: previous, Reason: x.whyRepaired()}
 	}
-	reason := fmt.Sprintf("%s got %s, and %s", u.Path, u.Artifact, x.Message)
-	return &Rollback{Of: r, Upgrade: u, Dropped: x.dropped(), To: previous, Reason: reason}
+	return s.dueCorrection(x, u, w)
+}
+
+func (x Incident) whyRepaired() string {
+	return fmt.Sprintf("%s got %s, and %s", x.Cluster, x.Artifact, x.Message)
+}
+
+// changesBesideRollbacks is changesOf without the rollbacks of that upgrade.
+func (s *State) changesBesideRollbacks(own *Upgrade) []*Upgrade {
+	return slices.DeleteFunc(s.changesOf(own), func(u *Upgrade) bool {
+		r := s.rollout(u.Rollout)
+		return r != nil && r.isRollback() && r.Undoes.Upgrade == own.Name
+	})
 }
 
 // mayUndo reports whether the policy allows the rollback of an upgrade. After the soak, only staging has one with rollback: Images.
 func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 	switch {
-	case !s.rollsBack(), u.Skip, u.TriedAgain, u.RolledBackBy != "":
+	case u.RolledBackBy != "":
 		return false
 	case !u.succeeded():
 		return u.MayBlameArtifact()

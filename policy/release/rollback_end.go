@@ -3,9 +3,11 @@
 
 package release
 
+import "cmp"
+
 // This file finds the rollbacks that end without having succeeded.
 
-// RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. A correction
+// RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. An upgrade
 // that is only planned has not, since its turn may be days away.
 func (s *State) RollbackIsObsolete(r *Record) bool {
 	if !r.isRollback() {
@@ -15,22 +17,24 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	if undone == nil {
 		return true
 	}
-	changes, w := s.changesOf(undone), s.Fleet.Workload(undone.Cluster)
+	changes, w := s.changesBesideRollbacks(undone), s.Fleet.Workload(undone.Cluster)
+	newest := cmp.Or(s.lastRollbackOf(undone), r)
 	switch {
-	case w == nil, len(changes) == 0, undone.Retries != r.Undoes.Retries:
+	case w == nil, len(changes) == 0, undone.Retries != r.Undoes.Retries, changes[0] != undone, newest.CreatedAt.After(r.CreatedAt):
 		return true
-	case changes[0] != undone:
-		return changes[0].RolloutUID != r.UID
-	case !r.StartedAt.IsZero():
+	case !r.StartedAt.IsZero(), r.isRequested():
 		return false
+	case r.isCorrection():
+		c, found := s.correctionFor(undone, w)
+		return !found || c.artifact != r.Undoes.To
 	}
-	_, remains := s.restoration(changes, w)
-	return !remains
+	_, whyNot := s.restoration(changes, w, false)
+	return whyNot != ""
 }
 
 // RollbackIsCancelled reports whether a user has cancelled the rollout whose upgrade a rollback undoes, which stops that too.
 func (s *State) RollbackIsCancelled(r *Record) bool {
-	return r.isRollback() && s.rollout(r.Undoes.Rollout).wasCancelled()
+	return r.isRollback() && !r.isRequested() && s.rollout(r.Undoes.Rollout).wasCancelled()
 }
 
 // WhyRollbackEnds returns why a rollback has nothing left to do although it has not succeeded; empty if it has.
@@ -45,7 +49,7 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 	case undone.RolledBackBy == "" && x.Rollback == r.Name && !x.needsUndo(), undone.RolledBackBy == "" && r.Undoes.Dropped < x.dropped():
 		return x.Cluster + " no longer needs the rollback"
 	case x.Rollback == r.Name && x.Result == NotHealed && s.hasFailedItsChecks(r):
-		return x.Cluster + " runs " + r.Undoes.To + " again, and that has not repaired it"
+		return x.Cluster + " has got " + r.Undoes.To + ", and that has not repaired it"
 	}
 	return ""
 }

@@ -64,7 +64,8 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 // with an artifact that has failed in it, and with the first minutes of a fault that stops its soak.
 func (s *State) pauses(x Incident, r *Record) bool {
 	evidence := r.artifact(x.Artifact).Evidence
-	if _, stops := x.suspension(); !stops || x.Cause == CauseFinal || !r.Target.has(x.Artifact) || evidence == policy.EvidenceFailed {
+	isLeftToRollout := x.Cause == CauseFinal && !s.rollout(x.Rollback).isRequested()
+	if _, stops := x.suspension(); !stops || isLeftToRollout || !r.Target.has(x.Artifact) || evidence == policy.EvidenceFailed {
 		return false
 	}
 	if !x.IsOpen() || x.hasLapsed() {

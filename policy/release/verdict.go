@@ -17,12 +17,13 @@ const rollbackPatience = 10 * time.Minute
 
 // judge returns the incident of an attempt whose rollback has started.
 func (o *observer) judge(x Incident, u *Upgrade) Incident {
-	if x.Result != "" {
+	if x.Result != "" && x.Rollback == u.RolledBackBy {
 		return o.conclude(x, u)
 	}
+	x.Result = ""
 	x.Rollback = u.RolledBackBy
 	rollback := o.rollout(u.RolledBackBy)
-	if x.Cause == CauseFinal || rollback == nil || !rollback.Running && rollback.Phase != policy.PhaseSucceeded {
+	if x.Cause == CauseFinal || rollback == nil || !rollback.Running && !rollback.hasRepaired() {
 		x.RequiresAction = false
 		return o.fail(x)
 	}
@@ -32,6 +33,9 @@ func (o *observer) judge(x Incident, u *Upgrade) Incident {
 		return o.suspend(x)
 	}
 	x.Rollbacks++
+	if rollback.isCorrection() { // The catalog has replaced the artifact, so it is not tried again.
+		x.Rollbacks = max(x.Rollbacks, lastRollback)
+	}
 	x.OwnFault = x.Result == NotHealed
 	x.RequiresAction = x.OwnFault
 	return o.conclude(x, u)
@@ -50,6 +54,7 @@ func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
 			return ""
 		}
 		return NotHealed
+	case rollback.isCorrection(), rollback.isRequested():
 	case x.Cause == CauseMachine && x.Rollbacks == 0, x.Cause == CauseNoInstance && x.Witness:
 		return Inconclusive
 	}

@@ -26,6 +26,8 @@ type Workload struct {
 	Architectures []string
 	// HasClass means that it has a ClusterClass, and Declared that a repository declares it.
 	HasClass, Declared bool
+	// RollsBackPatches means that its registration lets the hub lower a patch version.
+	RollsBackPatches bool
 
 	// Ready is its condition Healthy. Health ignores scaling, and is unknown while its management cluster is unreachable.
 	Ready       bool
@@ -49,8 +51,8 @@ type Image struct{ Field, Pool, Value string }
 type NodeGroup struct {
 	Kind, Name   string
 	ControlPlane bool
-	// Version is that of its spec.
-	Version string
+	// Version and Template are those of its spec. Pool is its name in Image.Pool.
+	Version, Template, Pool string
 	// Outdated counts the machines that Cluster API has yet to replace. It also counts those of a group that is paused or not ready.
 	Replicas, Outdated int
 	// Incomplete means that some of its machines do not exist yet.
@@ -67,6 +69,8 @@ type NodeGroup struct {
 	// Snap is nil if the machines run no snap, or if an earlier release has written the inventory.
 	Snap *Snap
 }
+
+func (g NodeGroup) id() string { return g.Kind + "/" + g.Name }
 
 // Snap is the state of the snap in a node group.
 type Snap struct {

@@ -27,12 +27,22 @@ type Group struct {
 
 // NewGroup describes a node group of a cluster.
 func NewGroup(cluster, kind, name string, source *fleetv1.KubeletSource) Group {
-	g := Group{ID: kind + "/" + name, Pool: fleetv1.ControlPlanePool, Source: cmp.Or(source, &fleetv1.KubeletSource{TemplateUnread: true})}
+	g := Group{ID: kind + "/" + name, Pool: PoolOf(cluster, kind, name), Source: cmp.Or(source, &fleetv1.KubeletSource{TemplateUnread: true})}
 	if kind == "MachineDeployment" {
-		g.Pool = strings.TrimPrefix(name, cluster+"-")
 		g.Name = name
 	}
 	return g
+}
+
+// PoolOf returns Group.Pool. A MachinePool has none.
+func PoolOf(cluster, kind, name string) string {
+	switch kind {
+	case "MachineDeployment":
+		return strings.TrimPrefix(name, cluster+"-")
+	case capi.MachinePoolKind:
+		return ""
+	}
+	return fleetv1.ControlPlanePool
 }
 
 // Groups returns those of a cluster in the inventory. With a ClusterClass it has none.

@@ -183,6 +183,8 @@ func (g group) writeTarget(ctx context.Context, wanted drive.Version) error {
 	if err := u.Writer.Replace(ctx, u.State.Cluster, owner, wanted); err != nil {
 		return err
 	}
-	deleteOldCopies(ctx, u, g.NodeGroup, copies)
+	if !u.Object.Spec.Partial { // The other node groups may still return to theirs.
+		deleteOldCopies(ctx, u, g.NodeGroup, copies)
+	}
 	return nil
 }

@@ -53,7 +53,9 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 			rolling = append(rolling, g)
 		}
 	}
-	o.Refused = cmp.Or(unheldReach(u, o.Owners), imageRefusal(u, o.Owners))
+	undo := checkUndo(u, o.Owners)
+	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners))
+	o.Replacement.UndoWaits = undo.wait
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
 	o.Replacement.Blocker = findBlocker(&u.State, rolling)
 	if len(rolling) > 0 {
@@ -197,7 +199,7 @@ func (g group) versionWritten() bool {
 }
 
 func (g group) specFits() bool {
-	return version.SpecFits(g.Version, g.observed.Version) || g.upgradedByProvider()
+	return g.isTarget(g.Version) || g.upgradedByProvider()
 }
 
 // clockSkew is how far the clock of a management cluster may be behind that of the hub.
@@ -242,6 +244,7 @@ func (g group) newTemplate() capi.Template {
 	if t.Name = names.ForPool(g.Name); g.ControlPlane {
 		t.Name = names.ControlPlane
 	}
+	t.Name = cmp.Or(g.planned.Template, t.Name)
 	if t.Name == g.Template.Name || g.upgrade.State.Cluster.Class != "" || g.hasNoTemplate() {
 		return capi.Template{}
 	}
@@ -254,6 +257,7 @@ func (g group) observeRollout() cluster.GroupReplacement {
 		Marked: g.target().Annotations[workload.ReplacingKey] == g.upgrade.Writer.Holder.String(), Idle: state.Idle(g.NodeGroup),
 		HoldMustStay: state.HoldMustStay(g.NodeGroup), Gap: g.gap(), ChangesVariables: state.HasPreviousMachines(g.NodeGroup),
 		ChangesTemplate: g.ControlPlane && g.upgrade.Repository == nil && g.changesTemplate(), TemplateSince: g.templateSince(),
+		Undoes: g.planned.Undoes, ReplacesNodes: g.planned.ReplacesNodes, Joined: g.joinedAfter(g.planned.PreviousVersion) != "",
 	}
 	if g.Summary != nil {
 		r.RollsOut, r.ChangesVersion, r.Stalled = state.Behind(g.NodeGroup) > 0, state.Behind(g.NodeGroup) > 0, g.Summary.Stalled
@@ -285,7 +289,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 	}
 	o := g.observed
 	is := cluster.Machine{Name: m.Name, Proven: method.Verdict(g.verify(m)), Kubelet: m.KubeletVersion, Architecture: m.Architecture}
-	current := version.SpecFits(m.Version, o.Version) && m.SpecUpToDate != capi.False
+	current := g.isTarget(m.Version) && m.SpecUpToDate != capi.False
 	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
 	case current:
 		is.Release, is.Created = o.Target, m.Created
@@ -300,7 +304,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 // verify checks that Cluster API has created a machine for the target, and that it is healthy.
 func (g group) verify(m capi.Machine) capi.Verdict {
 	switch expected := g.observed.Version; {
-	case !version.SpecFits(m.Version, expected), !version.KubeletFits(m.KubeletVersion, g.upgrade.State.KubeletFor(expected)):
+	case !g.isTarget(m.Version), !version.KubeletFits(m.KubeletVersion, g.upgrade.State.KubeletFor(expected)):
 		return capi.Verdict{Status: capi.False, Message: fmt.Sprintf("machine %s has version %s and runs kubelet %q, expected %s", m.Name,
 			m.Version, m.KubeletVersion, expected)}
 	case m.SpecUpToDate == capi.False:

@@ -183,7 +183,7 @@ func (g group) writable() drive.Owner {
 	return drive.Owner{Meta: g.Meta, GVK: g.GVK, Template: g.newTemplate()}
 }
 
-// wanted returns the target to write. A version that is newer than the target stays, since none is ever lowered.
+// wanted returns the target to write. A version that is newer than the target stays, unless a rollback undoes it.
 func (g group) wanted() drive.Version {
 	v := drive.Version{Version: g.upgrade.State.Provider().Complete(g.observed.Version), Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
 	v.Variables = wantedVariables(g.upgrade)

@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another
+// target: it does not wait for follow.after or minAge, and is no evidence for other clusters.
+
+// correction is a release that may repair a cluster.
+type correction struct {
+	target   Target
+	artifact string
+}
+
+// correctionFor returns the one for the cluster of an upgrade, if the catalog has one that nothing speaks against.
+func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool) {
+	c.target = s.rollout(u.Rollout).Target.Resolver.Current()
+	if !c.target.hasValues() || !c.target.Resolver.Complete(w) {
+		return c, false
+	}
+	c.artifact = c.target.Resolver.Artifact(w, u.Declared)
+	had := slices.ContainsFunc(s.changesOf(u), func(other *Upgrade) bool {
+		return other.Artifact == c.artifact && (other == u || !other.succeeded() || other.RolledBackBy != "")
+	})
+	return c, !had && s.mayCorrectWith(c)
+}
+
+func (s *State) mayCorrectWith(c correction) bool {
+	stops := func(x Suspension) bool { return x.Artifact == c.artifact && x.State != OnTrial }
+	failedElsewhere := func(u *Upgrade) bool {
+		return u.Artifact == c.artifact && u.MayBlameArtifact() && u.Reason != policy.ReasonCheckFailed && s.rollout(u.Rollout).isCorrection()
+	}
+	switch {
+	case s.Block(c.target) != "", s.whyNotOffered(c.target).Reason != "":
+		return false
+	case slices.ContainsFunc(s.Status.Suspensions, stops), s.After != nil && slices.ContainsFunc(s.After.Suspensions, stops):
+		return false
+	}
+	return !s.Evidence().Find(c.target.Resolver.ID(), c.artifact).Stopped() && !slices.ContainsFunc(s.Fleet.Upgrades(), failedElsewhere)
+}
+
+// dueCorrection returns the one that the policy installs now, or nil.
+func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
+	if !s.Settings.RollsBackPatches || !x.staysBroken(u, w) {
+		return nil
+	}
+	c, found := s.correctionFor(u, w)
+	tried := func(r *Record) bool {
+		return r.isCorrection() && r.Undoes.Upgrade == u.Name && r.Undoes.To == c.artifact
+	}
+	if !found || slices.ContainsFunc(s.Rollouts, tried) {
+		return nil
+	}
+	return &Rollback{Of: s.rollout(u.Rollout), Upgrade: u, Dropped: x.dropped(), Correction: &c.target, Artifact: c.artifact, Reason: x.whyRepaired()}
+}
+
+// staysBroken reports whether a cluster still suffers from an upgrade. Its owner may have repaired it.
+func (x Incident) staysBroken(u *Upgrade, w *Workload) bool {
+	switch {
+	case x.Dismissed, u.WritesVersion && !w.hasVersion(u.Version):
+		return false
+	case x.Cause.IsObserved():
+		return x.needsUndo() || x.OwnFault
+	case x.Cause == CauseFinal && x.needsUndo():
+		return true
+	}
+	return !w.Ready || slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.Outdated > 0 })
+}
+
+// givesWayToCorrection reports whether a rollback cannot repair its cluster. One that fails only its checks has restored a working image.
+func (s *State) givesWayToCorrection(r *Record) bool {
+	switch {
+	case r.wasCancelled(), r.hasRepaired():
+		return false
+	case s.hasFailedItsChecks(r):
+		return r.isCorrection()
+	}
+	isStuck := func(u *Upgrade) bool { return u.Reason == policy.ReasonVersionRefused || u.failed() && !u.TriedAgain }
+	return !r.Running || slices.ContainsFunc(s.upgradesOf(r), isStuck)
+}
+
+// hasRepaired reports whether a rollback has given its cluster its target.
+func (r *Record) hasRepaired() bool { return r.Phase == policy.PhaseSucceeded && r.Done > 0 }
+
+// corrected returns the clusters in which a correction has installed a release, or may do so before a rollout gets to them. That
+// rollout still verifies them, or a policy with only such a cluster would never verify the release.
+func (s *State) corrected(t Target) (paths []string) {
+	for _, x := range s.Status.Incidents {
+		awaitsCorrection := x.State == IncidentSuspended && s.versionOf(x) == t.Version && !t.has(x.Artifact)
+		if s.Settings.RollsBackPatches && awaitsCorrection {
+			paths = append(paths, x.Cluster)
+		}
+	}
+	for _, r := range s.Rollouts {
+		if !r.isCorrection() || !t.has(r.Undoes.To) {
+			continue
+		}
+		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && slices.Index(s.changesBesideRollbacks(undone), undone) == 0 {
+			paths = append(paths, undone.Path)
+		}
+	}
+	return paths
+}
+
+// versionOf is empty if the upgrade of an incident no longer exists.
+func (s *State) versionOf(x Incident) string { return cmp.Or(s.upgrade(x.Upgrade), &Upgrade{}).Version }

@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// RequestedRollback returns the repair of a cluster that a user requests, or else why there is none. It needs neither a fault nor
+// a setting of the policy.
+func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
+	i := slices.IndexFunc(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
+	if i < 0 {
+		return nil, fmt.Sprintf("policy %s does not select %s", s.Status.Name, path)
+	}
+	w := s.Fleet.Selected()[i]
+	history := s.changesOf(&Upgrade{Cluster: w.ID, ClusterUID: w.UID})
+	last := slices.IndexFunc(history, func(u *Upgrade) bool {
+		r := s.rollout(u.Rollout)
+		return r == nil || !r.isRollback()
+	})
+	if last < 0 {
+		return nil, "no Rollout that still exists has changed " + path + ", so the hub does not know what it had before"
+	}
+	u := history[last]
+	r = &Rollback{Of: s.rollout(u.Rollout), Upgrade: u}
+	if r.Of == nil {
+		return nil, fmt.Sprintf("rollout %s of another policy has last changed %s", u.Rollout, path)
+	}
+	if other := s.lastRollbackOf(u); other != nil && other.Running && !other.wasCancelled() && other.Phase != policy.PhaseHalted {
+		return nil, fmt.Sprintf("rollout %s already repairs %s: windlass status %[1]s -n %[3]s shows what it waits for", other.Name, path, s.Policy.Namespace)
+	}
+	var whyNot string
+	if r.To, whyNot = s.restoration(s.withCorrections(history[:last], history[last:]), w, true); whyNot == "" {
+		return r, ""
+	}
+	if c, found := s.correctionFor(u, w); found && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
+		return &Rollback{Of: r.Of, Upgrade: u, Correction: &c.target, Artifact: c.artifact}, ""
+	}
+	return nil, fmt.Sprintf("%s cannot go back, because %s", path, whyNot)
+}
+
+// withCorrections returns the history of a cluster without its latest rollbacks, unless they are corrections.
+func (s *State) withCorrections(rollbacks, earlier []*Upgrade) []*Upgrade {
+	corrections := slices.DeleteFunc(slices.Clone(rollbacks), func(u *Upgrade) bool { return !s.rollout(u.Rollout).isCorrection() })
+	return append(corrections, earlier...)
+}
