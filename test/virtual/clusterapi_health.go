@@ -67,11 +67,23 @@ func (g *group) mayRemediate(m *unstructured.Unstructured, controlPlane *group) 
 	case skipped, deleting(m), g.paused(), g.isHosted(), g.isMachinePool():
 		return false
 	case !g.isControlPlane(): // the preflight checks of a MachineSet
-		return !controlPlane.upgrading() && g.version() == controlPlane.version()
+		return !controlPlane.upgrading() && g.mayJoin(controlPlane)
 	case slices.ContainsFunc(g.machines, deleting), len(g.machines) < g.replicas():
 		return false
 	}
 	_, others := where(g.machines, func(other *unstructured.Unstructured) bool { return other == m })
 	members, _ := where(others, g.available)
 	return 2*len(members) > len(others)
+}
+
+// mayJoin applies the preflight checks of a MachineSet on versions. Only a ClusterClass requires the patch of the control plane.
+func (g *group) mayJoin(controlPlane *group) bool {
+	if specVersion(g.env.Object(g.cluster.server, "Cluster", g.cluster.name)) != "" {
+		return g.version() == controlPlane.version()
+	}
+	behind := MinorsAhead(controlPlane.version(), g.version())
+	if text(g.object, "spec", "template", "spec", "bootstrap", "configRef", "kind") == kubeadmTemplate {
+		return behind == 0
+	}
+	return behind >= 0 && behind <= 3
 }
