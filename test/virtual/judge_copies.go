@@ -130,7 +130,7 @@ func (w judgedWrite) switchesTemplate() string {
 	switch {
 	case before.version() == after.version() && before.template() == after.template():
 		return ""
-	case CompareVersions(after.version(), t.Version) < 0:
+	case CompareVersions(after.version(), t.Version) < 0 && w.rollback(false) == nil: // In a rollback, each node group has its own version.
 		return "it changes the template without the version"
 	case before.template() != after.template():
 		w.is.env.history.replacedFor[before.template()] = t

@@ -124,15 +124,21 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 		h.report(u, "starts", finding{24, h.lacksCheck(u, fleetv1.BeforeWave, h.gatingWaves(u))}, finding{24, h.spreadsDespiteCheck(u)})
 	}
 	h.report(u, "starts", finding{7, h.lacksApprovals(u)})
+	h.judgeCorrection(u)
 }
 
 // judgeChange is called when a machine starts under a claim.
 func (h *history) judgeChange(holder claim) {
 	u := h.upgrade(holder.UID)
-	if u == nil || u.changed {
+	if u == nil {
+		return
+	}
+	if u.changed {
+		h.report(u, "is changed", finding{12, h.continuesAfterRollback(u)})
 		return
 	}
 	u.changed = true
+	u.changedAt = h.env.Clock.Now()
 	if u.admittedWith == nil {
 		h.report(u, "is changed", finding{4, "the hub has not recorded its start"})
 	}
@@ -141,7 +147,7 @@ func (h *history) judgeChange(holder claim) {
 
 func (h *history) judgeSuccess(u *seenUpgrade) {
 	h.report(u, "succeeds", finding{12, h.endsOnOtherImage(u)})
-	if u.changed {
+	if u.hasArtifact() {
 		h.report(u, "succeeds", finding{24, h.lacksCheck(u, fleetv1.AfterCluster, h.gatingWaves(u))})
 	}
 }
@@ -149,7 +155,7 @@ func (h *history) judgeSuccess(u *seenUpgrade) {
 // judgeEnd is called for each cluster of a Rollout that has succeeded.
 func (h *history) judgeEnd(u *seenUpgrade) {
 	const event = "is part of a success"
-	if !u.changed || u.phase != fleetv1.UpgradeSucceeded {
+	if !u.hasArtifact() || u.phase != fleetv1.UpgradeSucceeded {
 		return
 	}
 	if u.trial && !u.upgradedElsewhere && !h.hasPassed(u) {
@@ -226,7 +232,7 @@ func (h *history) cutsSoakShort(u *seenUpgrade) string {
 // soaksWithWave reports whether a cluster has succeeded in its own wave. Catch-up has no soak.
 func (h *history) soaksWithWave(u *seenUpgrade) bool {
 	inWave := !h.mayCatchUp(u) && !h.rollouts[u.rollout].Spec.Behind
-	return u.changed && u.phase == fleetv1.UpgradeSucceeded && inWave && !h.isLostWitness(u)
+	return u.hasArtifact() && u.phase == fleetv1.UpgradeSucceeded && inWave && !h.isLostWitness(u)
 }
 
 // mayCatchUp reports whether the wave of a cluster had a reason to close without it.

@@ -35,6 +35,9 @@ type history struct {
 	// copies are the machine templates that Windlass has created, and replacedFor has the target for which a node group last left one.
 	copies      map[types.UID]bool
 	replacedFor map[string]fleetv1.Target
+	// newestNodes has the newest version that a Node of each node group has ever had.
+	newestNodes map[groupKey]string
+	catalogs    []seenCatalog
 }
 
 // seenUpgrade is one cluster in one Rollout.
@@ -56,8 +59,13 @@ type seenUpgrade struct {
 	admittedWith *fleetv1.RolloutPolicySpec
 	// trial means that it is not a canary, and was admitted to an artifact that had not passed.
 	trial bool
-	// changed means that Windlass has started one of its machines.
-	changed bool
+	// changed means that Windlass has started one of its machines, first at changedAt.
+	changed   bool
+	changedAt time.Time
+	// verifiesCorrection means that a correction had installed its artifact when it started, and foundBroken that its cluster was broken.
+	verifiesCorrection, foundBroken bool
+	// before has the nodeSpecs of each node group at its start.
+	before map[string][]nodeSpec
 	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it has started.
 	imagesBefore  []string
 	versionBefore string
@@ -109,6 +117,10 @@ func newHistory(e *Env) *history {
 		checks:      map[checkKey]seenCheck{},
 		copies:      map[types.UID]bool{},
 		replacedFor: map[string]fleetv1.Target{},
+		newestNodes: map[groupKey]string{},
+	}
+	for _, c := range List[*fleetv1.VersionCatalog](e) {
+		h.observeCatalog(c)
 	}
 	for _, p := range List[*fleetv1.RolloutPolicy](e) {
 		h.observePolicy(p)
@@ -129,6 +141,8 @@ func (h *history) fork(e *Env) *history {
 		checks:      maps.Clone(h.checks),
 		copies:      maps.Clone(h.copies),
 		replacedFor: maps.Clone(h.replacedFor),
+		newestNodes: maps.Clone(h.newestNodes),
+		catalogs:    slices.Clone(h.catalogs),
 	}
 	for _, u := range h.upgrades {
 		c.upgrades = append(c.upgrades, new(*u))
@@ -150,6 +164,11 @@ func (h *history) observe(before, after client.Object) {
 		h.observeDeletion(before)
 	case *unstructured.Unstructured:
 		h.observePause(o)
+		h.observeMachine(o)
+	case *fleetv1.VersionCatalog:
+		if before == nil || before.GetGeneration() != o.Generation {
+			h.observeCatalog(o)
+		}
 	case *fleetv1.RolloutPolicy:
 		h.observePolicy(o)
 	case *fleetv1.Rollout:

@@ -4,6 +4,8 @@
 package virtual
 
 import (
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,32 +14,91 @@ import (
 
 func (h *history) isRollback(u *seenUpgrade) bool { return h.rollouts[u.rollout].Spec.Rollback != nil }
 
+// isRequested reports whether a user's Rollback action for its cluster has created a rollback.
+func (h *history) isRequested(u *seenUpgrade) bool {
+	for _, a := range h.actions {
+		isForIt := a.Name == h.rollouts[u.rollout].Spec.Action && slices.Contains(a.Spec.Clusters, u.path())
+		if isForIt && a.Spec.Verb == fleetv1.VerbRollback && a.Status.Result != fleetv1.ActionRefused {
+			return true
+		}
+	}
+	return false
+}
+
 // earlierChanges returns the other upgrades that have changed the cluster, the last one first.
 func (h *history) earlierChanges(u *seenUpgrade) []*seenUpgrade {
 	all := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
-		return other == u || other.clusterUID != u.clusterUID || !other.changed
+		return other == u || other.clusterUID != u.clusterUID || !other.hasArtifact()
 	})
 	slices.SortStableFunc(all, func(a, b *seenUpgrade) int { return b.admittedAt.Compare(a.admittedAt) })
 	return all
 }
 
-// noteNodes records the images and the oldest kubelet of a cluster at the start of its upgrade, and what a rollback undoes.
-func (h *history) noteNodes(u *seenUpgrade) {
-	if earlier := h.earlierChanges(u); h.isRollback(u) && len(earlier) > 0 {
-		earlier[0].undone = true
-		u.replacesOneMachine = h.hasOneBrokenMachine(u)
-	}
-	u.imagesBefore = h.nodeImages(u)
-	u.versionBefore, _ = h.env.VersionRange(u.server, u.cluster)
+// sinceRelease cuts earlierChanges after the last one that is no rollback.
+func (h *history) sinceRelease(u *seenUpgrade) []*seenUpgrade {
+	all := h.earlierChanges(u)
+	return all[:slices.IndexFunc(all, func(earlier *seenUpgrade) bool { return !h.isRollback(earlier) })+1]
 }
 
-func (h *history) nodeImages(u *seenUpgrade) (all []string) {
-	for _, g := range h.env.view(u.server, u.cluster).groups {
-		for _, m := range g.machines {
-			all = append(all, h.env.Node(m.GetName()).Image)
+// lastRelease returns the last change of a cluster that is no rollback, or nil.
+func (h *history) lastRelease(u *seenUpgrade) *seenUpgrade {
+	if all := h.sinceRelease(u); len(all) > 0 {
+		return all[len(all)-1]
+	}
+	return nil
+}
+
+// sinceWorking returns the changes that a rollback may undo: the last release, and those since the cluster worked before that.
+func (h *history) sinceWorking(u *seenUpgrade) []*seenUpgrade {
+	all := h.earlierChanges(u)
+	for i := max(1, len(h.sinceRelease(u))); i < len(all); i++ {
+		earlier := all[i]
+		passed := h.rollouts[earlier.rollout].Status.Phase == fleetv1.RolloutSucceeded || h.hasPassed(earlier)
+		if passed && earlier.phase == fleetv1.UpgradeSucceeded && !h.hasFailed(earlier) && !all[i-1].foundBroken {
+			return all[:i]
 		}
 	}
 	return all
+}
+
+// nodeSpec is what a machine is created from.
+type nodeSpec struct{ version, image string }
+
+// nodeSpecs returns that of a node group, and then those of its machines.
+func (g *group) nodeSpecs() []nodeSpec {
+	all := []nodeSpec{{g.version(), g.image()}}
+	for _, m := range g.machines {
+		all = append(all, nodeSpec{text(m, "spec", "version"), g.env.Node(m.GetName()).Image})
+	}
+	return all
+}
+
+// noteNodes records the state of a cluster at the start of its upgrade, and what a rollback undoes.
+func (h *history) noteNodes(u *seenUpgrade) {
+	if h.isRollback(u) {
+		for _, earlier := range h.sinceRelease(u) {
+			earlier.undone = true
+		}
+		u.replacesOneMachine = h.hasOneBrokenMachine(u) && !h.isRequested(u)
+	}
+	u.verifiesCorrection = u.verifiesCorrection || h.followsCorrection(u)
+	u.foundBroken = h.isBroken(u)
+	u.before = map[string][]nodeSpec{}
+	u.imagesBefore = nil
+	for _, g := range h.env.view(u.server, u.cluster).groups {
+		u.before[g.object.GetName()] = g.nodeSpecs()
+		for _, m := range g.machines {
+			u.imagesBefore = append(u.imagesBefore, h.env.Node(m.GetName()).Image)
+		}
+	}
+	u.versionBefore, _ = h.env.VersionRange(u.server, u.cluster)
+}
+
+// isBroken reports whether the last change of a cluster has failed, or a node is not ready.
+func (h *history) isBroken(u *seenUpgrade) bool {
+	failed := func(earlier *seenUpgrade) bool { return h.hasFailed(earlier) || h.failsObservation(earlier) }
+	earlier := h.earlierChanges(u)
+	return len(earlier) > 0 && failed(earlier[0]) || slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, (*group).degraded)
 }
 
 // judgeRollback is called when an upgrade is planned.
@@ -45,25 +106,32 @@ func (h *history) judgeRollback(u *seenUpgrade) {
 	if !h.isRollback(u) {
 		return
 	}
-	h.report(u, "is rolled back", finding{12, h.rollsBackWithoutCause(u)})
+	h.report(u, "is rolled back", finding{12, h.rollsBackWithoutCause(u)}, finding{25, h.correctsWithOtherValues(u)})
 }
 
 func (h *history) rollsBackWithoutCause(u *seenUpgrade) string {
-	earlier := h.earlierChanges(u)
-	allowed := u.plannedWith.Rollback == fleetv1.RollbackImages || u.plannedWith.Rollback == fleetv1.RollbackPatches
-	if !allowed || len(earlier) == 0 {
+	earlier, mode := h.earlierChanges(u), u.plannedWith.Rollback
+	if h.isRequested(u) {
+		return ""
+	}
+	if mode != fleetv1.RollbackImages && mode != fleetv1.RollbackPatches || len(earlier) == 0 {
 		return "the policy does not allow that, or has not changed it"
 	}
-	failed := h.hasFailed(earlier[0]) || h.failsObservation(earlier[0])
 	switch last := earlier[0]; {
-	case h.isRollback(last):
+	case h.isCorrection(u) && mode != fleetv1.RollbackPatches:
+		return "the policy does not allow a correction"
+	case h.isRollback(last) && !h.isCorrection(u):
 		return "its last change was a rollback too"
-	case CompareVersions(last.versionBefore, h.rollouts[u.rollout].Spec.Target.Version) < 0:
+	case h.changesVersion(last) && mode != fleetv1.RollbackPatches:
 		return "its previous image has the version " + last.versionBefore
-	case !failed && !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, (*group).degraded):
+	case !h.isBroken(u):
 		return "it has not failed, and its nodes are ready"
 	}
 	return ""
+}
+
+func (h *history) changesVersion(u *seenUpgrade) bool {
+	return CompareVersions(u.versionBefore, h.rollouts[u.rollout].Spec.Target.Version) < 0
 }
 
 // failsObservation reports whether a check of an upgrade is failing now, during or after its soak.
@@ -73,47 +141,66 @@ func (h *history) failsObservation(u *seenUpgrade) bool {
 	})
 }
 
-// endsOnOtherImage finds a successful rollback that leaves a node with an image which the cluster has not had before.
+// endsOnOtherImage finds a successful rollback that leaves a node with an image which the cluster has not had before. After a new
+// version, a node group may keep what it has, and another one must have had its image with its version.
 func (h *history) endsOnOtherImage(u *seenUpgrade) string {
-	if !h.isRollback(u) {
+	if !h.isRollback(u) || h.isCorrection(u) {
 		return ""
 	}
-	for _, image := range h.nodeImages(u) {
-		had := func(earlier *seenUpgrade) bool {
-			return !h.isRollback(earlier) && slices.Contains(earlier.imagesBefore, image)
+	newVersion := slices.ContainsFunc(h.sinceWorking(u), h.changesVersion)
+	for _, g := range h.env.view(u.server, u.cluster).groups {
+		specs, before := g.nodeSpecs(), u.before[g.object.GetName()]
+		if newVersion && (len(before) == 0 || before[0] == specs[0]) {
+			continue
 		}
-		if !slices.ContainsFunc(h.earlierChanges(u), had) {
-			return "a node has the image " + image + ", which the cluster did not have before"
+		for _, spec := range specs[1:] {
+			if !h.hadImage(u, spec, newVersion) {
+				return fmt.Sprintf("a node of %s has the image %s, which the cluster did not have before", spec.version, spec.image)
+			}
 		}
 	}
 	return ""
 }
 
-// undoneBefore returns the upgrade of a cluster that its last change has rolled back, or nil.
-func (h *history) undoneBefore(u *seenUpgrade) *seenUpgrade {
-	if earlier := h.earlierChanges(u); len(earlier) > 1 && h.isRollback(earlier[0]) {
-		return earlier[1]
+func (h *history) hadImage(u *seenUpgrade, spec nodeSpec, withVersion bool) bool {
+	for _, earlier := range h.earlierChanges(u) {
+		hadBoth := slices.Contains(slices.Concat(slices.Collect(maps.Values(earlier.before))...), spec)
+		if !h.isRollback(earlier) && slices.Contains(earlier.imagesBefore, spec.image) && (hadBoth || !withVersion) {
+			return true
+		}
 	}
-	return nil
+	return false
 }
 
 // repeatsUndoneArtifact finds a cluster that gets an artifact again after its rollback, although no user has requested that.
 func (h *history) repeatsUndoneArtifact(u *seenUpgrade) string {
-	undone := h.undoneBefore(u)
-	if undone == nil || undone.artifact != u.artifact || undone.targetEdits != u.targetEdits || h.rollouts[u.rollout].Spec.Action != "" {
+	since := h.sinceRelease(u)
+	i := slices.IndexFunc(since, func(earlier *seenUpgrade) bool {
+		return earlier.undone && earlier.artifact == u.artifact && (!h.isRollback(earlier) || h.isCorrection(earlier))
+	})
+	if i <= 0 || since[i].targetEdits != u.targetEdits || h.rollouts[u.rollout].Spec.Action != "" && !h.isRollback(u) {
 		return ""
 	}
-	if h.mayTryOnceMore(u, undone) {
+	if h.mayTryOnceMore(u, since[i]) {
 		return ""
 	}
 	return "its artifact was rolled back"
+}
+
+// continuesAfterRollback finds an upgrade that starts a machine after its own rollback has.
+func (h *history) continuesAfterRollback(u *seenUpgrade) string {
+	overtook := func(other *seenUpgrade) bool { return h.isRollback(other) && other.admittedAt.After(u.changedAt) }
+	if u.undone && slices.ContainsFunc(h.earlierChanges(u), overtook) && !h.requestedSince(u, fleetv1.VerbRetry, u.failedAt) {
+		return "it was rolled back"
+	}
+	return ""
 }
 
 // mayTryOnceMore reports whether the only rollback of an artifact in a cluster has given no verdict.
 func (h *history) mayTryOnceMore(u, undone *seenUpgrade) bool {
 	earlier := h.earlierChanges(u)
 	twice := slices.ContainsFunc(earlier, func(other *seenUpgrade) bool { return other != undone && other.undone && other.artifact == u.artifact })
-	return !twice && h.gaveNoVerdict(earlier[0], undone)
+	return !twice && !h.isRollback(u) && !h.isCorrection(earlier[0]) && h.gaveNoVerdict(earlier[0], undone)
 }
 
 // gaveNoVerdict reports whether a rollback has not healed its cluster, or would have done so with any image.

@@ -56,6 +56,9 @@ func (h *history) whyNotPassed(u *seenUpgrade) string {
 	if u.undone {
 		return u.cluster + " was rolled back"
 	}
+	if h.isRollback(u) {
+		return u.cluster + " has got it as a repair"
+	}
 	if u.passed {
 		return ""
 	}
@@ -222,7 +225,7 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 
 // excludes reports whether first is another cluster that has started to try its artifact.
 func (h *history) excludes(first, u *seenUpgrade) bool {
-	started := first.changed || first.inProgress
+	started := (first.hasArtifact() || first.inProgress) && !h.isCorrection(first)
 	return started && first.clusterUID != u.clusterUID && !h.isDismissed(first) && !h.yieldsTrial(first, u) && !h.standsIn(first, u)
 }
 

@@ -39,13 +39,6 @@ func MinorsAhead(a, b string) int {
 	return int(utilversion.MustParseSemantic(a).Minor()) - int(utilversion.MustParseSemantic(b).Minor())
 }
 
-func (w judgedWrite) lowersSpec() string {
-	if from, to := specVersion(w.before), specVersion(w.after); from != to && from != "" && (to == "" || CompareVersions(to, from) < 0) {
-		return fmt.Sprintf("it downgrades the spec from %s to %q", from, to)
-	}
-	return ""
-}
-
 // breaksVersions compares a new version in a spec with the nodes that get it.
 func (w judgedWrite) breaksVersions() string {
 	c, to := w.was, specVersion(w.after)
@@ -54,6 +47,8 @@ func (w judgedWrite) breaksVersions() string {
 		return ""
 	case w.after.GetKind() == "Cluster":
 		return cmp.Or(c.downgrades(c.nodes(), to), c.breaksSkew(c.name+"-cp", to))
+	case w.returnsWorkers():
+		return c.breaksSkew(w.after.GetName(), to)
 	}
 	return cmp.Or(c.downgrades(c.nodesOf(w.after.GetName()), to), c.breaksSkew(w.after.GetName(), to))
 }

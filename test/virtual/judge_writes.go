@@ -125,7 +125,7 @@ func (j *Judge) report(effect string, all ...finding) {
 
 func (j *Judge) write(w judgedWrite, late bool) {
 	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
-	j.report(effect, finding{19, w.lowersSpec()}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
+	j.report(effect, finding{19, w.lowersSpec(late)}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
 	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{26, w.bypassesGit()}, finding{16, w.changesMachineTemplate()})
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
@@ -133,6 +133,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
 	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
+	j.report(effect, finding{19, w.deletesBeforeAbort()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}
