@@ -121,6 +121,8 @@ type subject struct {
 	release  Step
 	// lagging is the path of the cluster with the longest lag.
 	lagging string
+	// isBroken means that the cluster is unhealthy or fails a check, even if its upgrade has succeeded.
+	isBroken bool
 	// dismissal is the annotation with which a user declares the fault of the cluster unrelated.
 	dismissal string
 }

@@ -40,6 +40,7 @@ func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	}
 	s, next := a.subjectOf(wc), upgrades[len(upgrades)-1]
 	s.name = wc.Path()
+	s.isBroken = true
 	s.rollout = next.Spec.Rollout.Name
 	s.policyName = s.ownRollout().Spec.Policy.Name
 	what := "cluster " + s.label() + " is unhealthy after rollout " + last.Spec.Rollout.Name + ", and its repair has not started"

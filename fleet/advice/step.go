@@ -73,7 +73,7 @@ func (s Step) Words() []string {
 }
 
 func (s Step) needsReason() bool {
-	return actions[s.Verb] != "" || slices.Contains([]string{"approve", "reject", "freeze", "thaw"}, s.Verb)
+	return actions[s.Verb] != "" || slices.Contains([]string{"approve", "reject", "freeze", "thaw", "rollback"}, s.Verb)
 }
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./…-]+$`)
@@ -153,7 +153,7 @@ func (s subject) offer(steps []Step, r remedy) []Step {
 		if len(steps) > 0 && unicode.IsLower(rune(step.When[0])) {
 			step.When = "or " + step.When
 		}
-		step.When = strings.ToUpper(step.When[:1]) + step.When[1:] + ":"
+		step.When = strings.ToUpper(step.When[:1]) + step.When[1:] + s.warningFor(step) + ":"
 		if Accepts(s.State, step, s.now) {
 			steps = append(steps, step)
 		}

@@ -62,28 +62,6 @@ func addValues(s subject) []Step {
 	return stepsIf(len(names) > 0, step)
 }
 
-// correctValues replaces the values with which a cluster has failed, since a retry would install them again.
-func correctValues(s subject) []Step {
-	target := s.ownRollout().Spec.Target
-	names := target.ClusterAPI.ValueNames()
-	catalog := s.Catalog(s.namespace, s.catalogName())
-	if len(names) == 0 || catalog == nil || !slices.ContainsFunc(s.clusters, observe.MayBlameArtifact) {
-		return nil
-	}
-	current := target.WithValues(catalog.ValuesOf(target.Version))
-	if !slices.Equal(fleetv1.Fingerprints(current.Values), fleetv1.Fingerprints(target.Values)) {
-		return nil // They have been replaced already.
-	}
-	step := Step{When: "if the node image is at fault, publish a corrected one", Verb: "catalog add", Args: []string{catalog.Name, target.Version}}
-	if slices.ContainsFunc(target.Values, func(v fleetv1.ReleaseValue) bool { return v.Clusters != nil }) {
-		step.When += ", with the same -l as before"
-	}
-	for _, name := range names {
-		step.Flags = append(step.Flags, "--value", name+"=…")
-	}
-	return []Step{step}
-}
-
 // setImage opens the policy if a cluster waits because its node image would stay.
 func setImage(s subject) []Step {
 	applies := s.policyName != "" && slices.ContainsFunc(s.clusters, s.keepsImage)

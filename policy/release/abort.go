@@ -112,8 +112,6 @@ func (back way) whyNotLowered(g NodeGroup, previous GroupHistory) string {
 		return fmt.Sprintf("%s has had a Node with %s, and a control plane is never downgraded", g.id(), g.Version)
 	case hadNode && !back.requested:
 		return fmt.Sprintf("%s has had a Node with %s", g.id(), g.Version)
-	case g.ControlPlane && g.Ready < MinOldMachines && !back.upgrades[0].NoInstance:
-		return fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one may be an etcd member", g.id(), MinOldMachines)
 	}
 	return ""
 }
@@ -129,6 +127,17 @@ func (back way) whyNotAllowed(groups []GroupRestoration) string {
 		return "its management cluster is not registered with --rollback-patches"
 	}
 	return ""
+}
+
+// wayBack is restoration for a rollback that is about to be created. One that exists waits while its control plane lacks machines.
+func (s *State) wayBack(history []*Upgrade, w *Workload, requested bool) (r Restoration, whyNot string) {
+	r, whyNot = s.restoration(history, w, requested)
+	cp := w.controlPlane()
+	aborts := slices.ContainsFunc(r.Groups, func(g GroupRestoration) bool { return g.Kind == cp.Kind && g.Undoes != "" })
+	if aborts && cp.Ready < MinOldMachines && !history[0].NoInstance {
+		whyNot = fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one may be an etcd member", cp.id(), MinOldMachines)
+	}
+	return r, whyNot
 }
 
 func (d Details) namesTemplates() bool {

@@ -105,7 +105,7 @@ func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
 	if len(history) == 0 || history[0] != u || !slices.Contains(s.Fleet.Selected(), w) {
 		return nil
 	}
-	if previous, whyNot := s.restoration(history, w, false); isFirst && whyNot == "" {
+	if previous, whyNot := s.wayBack(history, w, false); isFirst && whyNot == "" {
 		return &Rollback{Of: r, Upgrade: u, Dropped: x.dropped(), To: previous, Reason: x.whyRepaired()}
 	}
 	return s.dueCorrection(x, u, w)

@@ -22,7 +22,7 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	switch {
 	case w == nil, len(changes) == 0, undone.Retries != r.Undoes.Retries, changes[0] != undone, newest.CreatedAt.After(r.CreatedAt):
 		return true
-	case !r.StartedAt.IsZero(), r.isRequested():
+	case !r.StartedAt.IsZero(), r.isRequested(), s.changesOf(undone)[0].RolloutUID == r.UID:
 		return false
 	case r.isCorrection():
 		c, found := s.correctionFor(undone, w)

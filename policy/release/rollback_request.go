@@ -35,7 +35,7 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 		return nil, fmt.Sprintf("rollout %s already repairs %s: windlass status %[1]s -n %[3]s shows what it waits for", other.Name, path, s.Policy.Namespace)
 	}
 	var whyNot string
-	if r.To, whyNot = s.restoration(s.withCorrections(history[:last], history[last:]), w, true); whyNot == "" {
+	if r.To, whyNot = s.wayBack(s.withCorrections(history[:last], history[last:]), w, true); whyNot == "" {
 		return r, ""
 	}
 	if c, found := s.correctionFor(u, w); found && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file has the remedies for a cluster that a release has broken or left unfinished: a rollback, or else a correction.
+
+// maxRollbackSteps limits the clusters for which an item has such a step.
+const maxRollbackSteps = 3
+
+// stoppedChanges returns the last change of each cluster of the subject, or of its rollout, unless that has succeeded and is well.
+func (s subject) stoppedChanges() (all []*fleetv1.ClusterUpgrade) {
+	clusters := s.clusters
+	if len(clusters) == 0 || s.ownRollout().Status.Phase == fleetv1.RolloutHalted {
+		clusters = append(slices.Clone(clusters), s.filter(s.ownRollout(), isUnfinished)...)
+	}
+	for _, cu := range clusters {
+		last := lastChange(s.UpgradesOf(cu.Namespace, cu.Path()))
+		if last != nil && s.ClusterOf(last) != nil && (isUnfinished(last) || s.isBroken) && !slices.Contains(all, last) {
+			all = append(all, last)
+		}
+	}
+	return all
+}
+
+// isUnfinished reports whether an upgrade has stopped halfway, unless another client or an outage has failed it.
+func isUnfinished(cu *fleetv1.ClusterUpgrade) bool {
+	if cu.Status.Phase == fleetv1.UpgradeFailed {
+		return observe.MayBlameArtifact(cu)
+	}
+	return cu.Status.StartedAt != nil && (cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeSkipped)
+}
+
+// goBack offers windlass rollback, after the registration that this needs.
+func goBack(s subject) (steps []Step) {
+	changes := s.stoppedChanges()
+	for _, cu := range changes[:min(len(changes), maxRollbackSteps)] {
+		undo, needsFlag := s.rollbackFor(cu)
+		if undo == nil {
+			continue
+		}
+		step := Step{When: "return " + cu.Spec.Cluster.Name + " to " + undo.To, Verb: "rollback", Clusters: []string{cu.Path()}}
+		if undo.Correction {
+			step.When = "correct " + cu.Spec.Cluster.Name + " to " + undo.To + " now"
+		}
+		if needsFlag {
+			when := "to " + step.When + ", allow the hub to lower a patch version"
+			return append(steps, register(when, "--rollback-patches")(s.with(cu))...)
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}
+
+// rollbackFor returns what windlass rollback would do, or nil if it is refused even with the flag of register.
+func (a advisor) rollbackFor(cu *fleetv1.ClusterUpgrade) (undo *fleetv1.RolloutRollback, needsFlag bool) {
+	p := a.Policy(cu.Namespace, cu.Labels[observe.PolicyLabel])
+	if p == nil {
+		return nil, false
+	}
+	series := a.Series(p)
+	spec, refusal := series.RequestedRollback(cu.Path())
+	mc := series.Inventory.Members[cu.Spec.ManagementCluster]
+	if refusal == "" || mc == nil || mc.Spec.RollbackPatches {
+		return spec.Rollback, false
+	}
+	mc = mc.DeepCopy()
+	mc.Spec.RollbackPatches = true
+	series.Inventory.Members = maps.Clone(series.Inventory.Members)
+	series.Inventory.Members[mc.Name] = mc
+	spec, _ = series.RequestedRollback(cu.Path())
+	return spec.Rollback, true
+}
+
+// correctValues replaces the values with which a cluster has failed, for the version that it is left with.
+func correctValues(s subject) []Step {
+	changes := slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !s.isBroken && !observe.MayBlameArtifact(cu) })
+	if len(changes) == 0 || s.rolloutOf(changes[0]) == nil {
+		return nil
+	}
+	target, catalog := s.rolloutOf(changes[0]).Spec.Target, s.Catalog(s.namespace, s.catalogName())
+	names := target.ClusterAPI.ValueNames()
+	if len(names) == 0 || catalog == nil || observe.ReleasesOf(catalog).Block(target.Version) != "" {
+		return nil
+	}
+	current := target.WithValues(catalog.ValuesOf(target.Version))
+	if !slices.Equal(fleetv1.Fingerprints(current.Values), fleetv1.Fingerprints(target.Values)) {
+		return nil // They have been replaced already.
+	}
+	step := Step{When: "if the node image is at fault, publish a corrected one", Verb: "catalog add", Args: []string{catalog.Name, target.Version}}
+	if slices.ContainsFunc(target.Values, func(v fleetv1.ReleaseValue) bool { return v.Clusters != nil }) {
+		step.When += ", with the same -l as before"
+	}
+	for _, name := range names {
+		step.Flags = append(step.Flags, "--value", name+"=…")
+	}
+	return []Step{step}
+}
+
+// correctEarlierVersion applies to a cluster with a ClusterClass, which gets no other version before it has finished the last one.
+func correctEarlierVersion(s subject) []Step {
+	if len(s.clusters) == 0 || cmp.Or(s.ClusterOf(s.clusters[0]), &fleetv1.WorkloadCluster{}).Status.ClusterClass == "" {
+		return nil
+	}
+	s.clusters = s.clusters[:1]
+	return append(goBack(s), correctValues(s)...)
+}
+
+// warningFor names the failed artifact that a step would install, as the end of a sentence. It is empty if there is none.
+func (s subject) warningFor(step Step) string {
+	var artifact, cluster string
+	switch step.Verb {
+	case "retry", "cleanup":
+		for _, cu := range s.stoppedChanges() {
+			hasFailed := observe.MayBlameArtifact(cu) && observe.Traits(cu).WritesVersion && !s.ownRollout().IsRollback()
+			if hasFailed && (step.Verb == "retry" || s.holdsTarget(cu)) {
+				artifact, cluster = cu.Spec.Artifact, cu.Path()
+			}
+		}
+	case "restart", "resume", "promote":
+		ro := cmp.Or(s.Rollout(s.namespace, step.Args[0]), &fleetv1.Rollout{})
+		if failed := ro.Status.FailedArtifacts(); len(failed) > 0 && ro.Spec.Target.ClusterAPI != nil {
+			artifact, cluster = failed[0].Name, failed[0].Cluster
+		}
+	}
+	if artifact == "" {
+		return ""
+	}
+	return ". That installs " + artifact + ", which has failed in " + cluster
+}
+
+// holdsTarget reports whether releasing the holds of a cluster continues an upgrade. Its owner may have set the pools back.
+func (a advisor) holdsTarget(cu *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(HoldsOf(a.ClusterOf(cu), nil), func(h Hold) bool {
+		values := strings.FieldsFunc(h.Variables, func(r rune) bool { return strings.ContainsRune(" =,", r) })
+		hasValue := slices.ContainsFunc(cu.Spec.Variables, func(c fleetv1.VariableChange) bool { return slices.Contains(values, c.To) })
+		return version.Same(h.Version, cu.Spec.Owners[0].Version) && (hasValue || len(cu.Spec.Variables) == 0)
+	})
+}
