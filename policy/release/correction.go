@@ -68,7 +68,7 @@ func (x Incident) staysBroken(u *Upgrade, w *Workload) bool {
 		return false
 	case x.Cause.IsObserved():
 		return x.needsUndo() || x.OwnFault
-	case x.Cause == CauseFinal && x.needsUndo():
+	case x.Cause == CauseFinal && x.needsUndo(), u.failed() && !u.WritesVersion: // A failed refresh need not show in the health.
 		return true
 	}
 	return !w.Ready || slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.Outdated > 0 })

@@ -128,3 +128,37 @@ func TestEachFormOfCorrection(t *testing.T) {
 		})
 	}
 }
+
+func TestACorrectionIsCommitted(t *testing.T) {
+	t.Parallel()
+	for _, class := range []bool{false, true} {
+		f := newGitFixture(t, newVersion, inGit("eu", class))
+		f.setValues(newVersion, "bad")
+		f.edit(func(s *fleetv1.RolloutPolicySpec) {
+			s.Target = fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}, ClusterAPI: s.Target.ClusterAPI}
+		})
+		f.edit(rollsBackPatches)
+		f.edit(waitsThreeDays)
+		f.Run(minAge + 3*time.Hour)
+		f.wantNodeImages(initial, "bad", initial)
+		f.setValues(newVersion, "good")
+		f.Run(2 * time.Hour)
+		f.wantNodeImages("good")
+		f.wantCommits(2)
+		f.wantAdvice("^$")
+	}
+}
+
+func TestACorrectionIsInstalledInPlace(t *testing.T) {
+	t.Parallel()
+	f := newRevisionFleet(t, "seen1", "seen2")
+	f.BreakSnap(f.PublishSnap(oldRelease), virtual.RefreshFails)
+	f.followSnap(policyName, fleetv1.Follow{Revisions: true}, "seen1", "seen2")
+	f.edit(rollsBackPatches)
+	f.edit(waitsThreeDays)
+	f.wantRevisions(minAge+4*time.Hour, 2, "4002 4002 4002 4002")
+	f.wantAdvice("^CanaryFailed")
+	f.PublishSnap(oldRelease)
+	f.wantRevisions(3*time.Hour, 3, "4006 4006 4002 4002")
+	f.wantAdvice("^$")
+}
