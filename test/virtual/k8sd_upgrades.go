@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -160,21 +162,48 @@ func (d k8sdModel) count(node string, r snapRevision, strategy string) {
 func (d k8sdModel) runHooks(name string) {
 	n := d.env.nodes[name]
 	for ; n.hooksRun < len(n.changes) && !d.env.Clock.Now().Before(n.changes[n.hooksRun].endsAt); n.hooksRun++ {
-		c := n.changes[n.hooksRun]
-		if c.fails() {
-			continue
-		}
-		n.track(c.target)
-		n.HookFailed = d.usesUpgrades(name) && d.cannotOpen(c.revision)
-		if n.HookFailed {
-			continue
-		}
-		n.reported = c.revision
-		if d.usesUpgrades(name) {
-			d.count(name, c.revision, inPlaceStrategy)
+		switch c := n.changes[n.hooksRun]; {
+		case c.undone: // The old k8sd cannot tell that from a refresh.
+			d.postRefresh(name, &n, d.env.snaps.revision(d.env.NodeState(name).Revision))
+		case !c.fails():
+			n.track(c.target)
+			d.postRefresh(name, &n, c.revision)
 		}
 	}
 	d.env.nodes[name] = n
+}
+
+// postRefresh is the step that k8sd runs before it starts its controllers.
+func (d k8sdModel) postRefresh(name string, n *Node, running snapRevision) {
+	n.HookFailed = d.usesUpgrades(name) && d.cannotOpen(running)
+	if n.HookFailed {
+		return
+	}
+	n.reported = running
+	if d.usesUpgrades(name) {
+		d.count(name, running, inPlaceStrategy)
+	}
+}
+
+// leader returns the control plane node that runs the controllers; empty if none can.
+func (d k8sdModel) leader() string {
+	for _, name := range d.nodes() {
+		if groupOf(name) == d.cluster.name+"-cp" && !d.env.nodes[name].HookFailed {
+			return name
+		}
+	}
+	return ""
+}
+
+// lease returns the Lease of the controllers. Without a leader, it keeps a time in the past.
+func (d k8sdModel) lease() *coordinationv1.Lease {
+	l := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "oy6981cu.controller-coordinator"}}
+	l.Spec.RenewTime = new(metav1.NewMicroTime(d.env.objects.get(d.cluster).GetCreationTimestamp().Time))
+	if leader := d.leader(); leader != "" {
+		l.Spec.HolderIdentity = new(leader + "_1")
+		l.Spec.RenewTime = new(metav1.NewMicroTime(d.env.Clock.Now()))
+	}
+	return l
 }
 
 // join decides once whether a new control plane machine gets a Node.
@@ -244,7 +273,7 @@ func (d k8sdModel) countAtOpeningRevision(u *K8sdUpgrade) bool {
 // advanceUpgrade is the upgrade controller. It returns when to run again.
 func (d k8sdModel) advanceUpgrade() time.Time {
 	e, now, u := d.env, d.env.Clock.Now(), d.open()
-	if u == nil {
+	if u == nil || d.leader() == "" {
 		return time.Time{}
 	}
 	waits := u.Phase != featurePhase && !d.countAtOpeningRevision(u)

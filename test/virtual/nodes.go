@@ -47,6 +47,9 @@ const (
 const StoreUnreachable = "cannot perform the following tasks:\n" +
 	`- Download snap "k8s" (4002) from channel "1.33-classic/stable" (received an unexpected http response code (503))`
 
+// hookFails is the error of a change that snapd has undone after the new revision had started.
+const hookFails = "cannot perform the following tasks:\n" + `- Run configure hook of "k8s" snap if present (run hook "configure": exit status 1)`
+
 // The exit statuses of the snap command. k8sd reports nothing else about its failure.
 const snapFailed, snapConflict = 1, 10
 
@@ -89,7 +92,7 @@ type Node struct {
 	// Architecture is empty unless its cluster has a Snap. Tracks is the channel that snapd refreshes it to, unless it is Held.
 	Architecture, Tracks string
 	Held                 bool
-	// HookFailed means that the hook of its last refresh has failed, so that its Node reports the previous revision.
+	// HookFailed means that the post-refresh step of k8sd has failed. Its controllers do not run, and its Node reports the previous revision.
 	HookFailed bool
 	// JoinRefusal is why k8sd has not let it join the control plane.
 	JoinRefusal string
@@ -130,8 +133,8 @@ type snapChange struct {
 	endsAt          time.Time
 	outcome         Outcome
 	revision        snapRevision
-	// inDownload means that it fails before anything is installed.
-	inDownload bool
+	// inDownload means that it fails before anything is installed, and undone that it fails after the new revision has started.
+	inDownload, undone bool
 }
 
 func (c snapChange) fails() bool { return c.outcome == Fails || c.outcome == FailsAtOnce }
@@ -271,6 +274,8 @@ func (e *Env) refreshStatus(name, id string) (k8sd.Status, error) {
 		return k8sd.Status{Status: "Doing"}, nil
 	case n.changes[i-1].inDownload:
 		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: StoreUnreachable}, nil
+	case n.changes[i-1].undone:
+		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: hookFails}, nil
 	case n.changes[i-1].fails():
 		return k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: cmp.Or(n.Error, "no space left on device")}, nil
 	}

@@ -29,6 +29,13 @@ func (m snapModel) publishAndRefresh(version string, nodes ...string) {
 	m.refresh("channel="+virtual.StableChannel(version), nodes...)
 }
 
+// undo refreshes the control plane to a revision whose hook fails.
+func (m snapModel) undo() {
+	m.BreakSnap(m.PublishSnap(virtual.InitialVersion), virtual.RefreshFails)
+	m.refresh("channel="+channel, "cp-1")
+	m.Run(time.Hour)
+}
+
 func (m snapModel) add(group string) {
 	m.Settle()
 	m.AddMachine(mgmt, "eu", "eu-"+group)
@@ -77,6 +84,15 @@ func TestTheModelOfTheSnap(t *testing.T) {
 		"an unchanged channel runs no hook": {held, func(m snapModel) { m.refresh("channel="+channel, "cp-1") }, []string{"4000", "4000"}},
 		"the installed revision does, and fails the second time": {
 			held, func(m snapModel) { m.refresh("revision=4000", "cp-1", "cp-1") }, []string{"4000 hook failed", "4000", "4000 InPlace Completed"},
+		},
+		"an undone refresh runs the hook of the old revision": {held, snapModel.undo, []string{"4000", "4000", "4000 InPlace Completed"}},
+		"which fails after a finished Upgrade": {
+			held, func(m snapModel) { m.undo(); m.undo() }, []string{"4000 hook failed", "4000", "4000 InPlace Completed"},
+		},
+		"until the next good revision": {
+			held,
+			func(m snapModel) { m.undo(); m.undo(); m.publishAndRefresh(same, "cp-1", "md-1") },
+			[]string{"4006", "4006", "4000 InPlace Completed", "4006 InPlace Completed"},
 		},
 		"a later revision keeps the Upgrade open": {
 			held,

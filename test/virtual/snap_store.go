@@ -35,7 +35,7 @@ type SnapFlaw int
 
 // The flaws.
 const (
-	// RefreshFails makes snapd undo each refresh to the revision.
+	// RefreshFails makes snapd undo each refresh to the revision, after that has started.
 	RefreshFails SnapFlaw = iota + 1
 	// NodeNeverReady keeps the Node from being ready while it runs the revision. Its k8sd works.
 	NodeNeverReady

@@ -27,6 +27,7 @@ func (e *Env) newChange(n Node, target string, outcome Outcome) snapChange {
 	c.version = c.revision.version
 	if c.revision.flaw == RefreshFails {
 		c.outcome = Fails
+		c.undone = !c.inDownload
 	}
 	return c
 }
@@ -61,6 +62,15 @@ func (e *Env) RefreshByHand(name, target string) {
 	if !c.changesNothing(e.NodeState(name)) && !e.storeIsDown(e.nodes[name].cluster) {
 		e.EditNode(name, func(n *Node) { n.changes = append(slices.Clip(n.changes), c) })
 	}
+}
+
+// RestartK8sd restarts that service on a node. It repeats a post-refresh step that has failed.
+func (e *Env) RestartK8sd(name string) {
+	e.EditNode(name, func(n *Node) {
+		if n.HookFailed {
+			k8sdModel{e, n.cluster}.postRefresh(name, n, e.snaps.revision(e.NodeState(name).Revision))
+		}
+	})
 }
 
 // autoRefresh returns a node that is not held to the revision of its channel, even an older one. It returns when to check again.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -102,6 +103,9 @@ func (e *Env) connect(p *Process, managementCluster, name string) (*upgrade.Chec
 		}
 	}
 	nodes.otherPods = e.unreadyPod(cluster, nodes.items)
+	if e.snapClusters[name] != nil && e.objects.get(cluster) != nil {
+		nodes.lease = k8sdModel{e, cluster}.lease
+	}
 	return &upgrade.CheckedCluster{Client: nodes, Version: func(context.Context) (string, error) { return apiServer, nil }, Close: func() {}}, nil
 }
 
@@ -112,6 +116,17 @@ type nodeLister struct {
 	items     []corev1.Node
 	workloads Workloads
 	otherPods []corev1.Pod
+	// lease returns that of k8sd. It is nil without a Snap.
+	lease func() *coordinationv1.Lease
+}
+
+// Get implements client.Reader.
+func (l nodeLister) Get(ctx context.Context, name client.ObjectKey, into client.Object, opts ...client.GetOption) error {
+	if lease, is := into.(*coordinationv1.Lease); is && l.lease != nil && client.ObjectKeyFromObject(l.lease()) == name {
+		*lease = *l.lease()
+		return nil
+	}
+	return l.Client.Get(ctx, name, into, opts...)
 }
 
 // List implements client.Reader.
