@@ -80,6 +80,8 @@ func unreadable(err error) string {
 func (s *clusterSnapshot) needsWorkload() bool {
 	o, unfinished := s.Observation, method.Unfinished(s.Observation.Owners)
 	switch {
+	case s.workloadRead && s.guardsControlPlane():
+		return true
 	case cluster.Final(o.Phase):
 		return mayRecover(s.Object) && !unfinished
 	case o.Intent == policy.Withdraw:
@@ -177,5 +179,6 @@ func (s *clusterSnapshot) refuseUnverifiable(g cluster.Owner, subject evidence.S
 
 func (s *clusterSnapshot) dependsOnWorkload(step cluster.Step) bool {
 	awaitsRevision := s.needsRevisions() && step.Phase == policy.Progressing
-	return policy.ReasonIs(step.Reason, policy.ForWorkload) || s.awaitsPoolNodes() || awaitsRevision || s.Observation.K8sd.State != ""
+	awaitsK8sd := s.Observation.K8sd.State != "" || s.guardsControlPlane()
+	return policy.ReasonIs(step.Reason, policy.ForWorkload) || s.awaitsPoolNodes() || awaitsRevision || awaitsK8sd
 }

@@ -93,7 +93,7 @@ func (s *clusterSnapshot) applyK8sd(w *evidence.Workload, unread string) (found 
 	}
 	var f evidence.K8sdFinding
 	if verified, leaving, all := s.verifiedMachines(); !all {
-		f = w.BeforeRefresh(s.pendingRevisions(w))
+		f = s.beforeRefresh(w)
 	} else if f = w.AfterRefresh(verified, leaving); f.LeftOpen == "" {
 		found = []fleetv1.Evidence{{Source: evidence.K8sdUpgrade, Contradiction: fleetv1.BoundTo(fleetv1.MaxText, f.Message)}}
 	}
@@ -120,14 +120,29 @@ func (s *clusterSnapshot) verifiedMachines() (verified, leaving []capi.Machine, 
 	return verified, append(leaving, deleting...), true
 }
 
+// beforeRefresh finds the Upgrade that is in the way of a control plane machine. One that only an undo would meet justifies a deletion,
+// but not a wait for a user.
+func (s *clusterSnapshot) beforeRefresh(w *evidence.Workload) evidence.K8sdFinding {
+	i := slices.IndexFunc(s.Observation.Owners, func(o cluster.Owner) bool { return o.Role == cluster.ControlPlane })
+	if i < 0 || s.Observation.Owners[i].Upgraded() {
+		return evidence.K8sdFinding{}
+	}
+	f := w.BeforeRefresh(s.pendingRevisions(w, s.Observation.Owners[i]))
+	if f.State == "" && s.reach.CompleteK8sdUpgrades {
+		return w.FinishedUpgrade()
+	}
+	return f
+}
+
+// guardsControlPlane reports whether the hub looks for finished Upgrades while the engine works. Each undo can leave another one, which
+// would meet the next attempt.
+func (s *clusterSnapshot) guardsControlPlane() bool {
+	return s.reach.CompleteK8sdUpgrades && s.installsSnap() && s.Observation.RefreshesControlPlane()
+}
+
 // pendingRevisions returns the revisions that control plane machines have yet to install. That of a channel is unknown unless
 // revisions are followed. It is then likely that of an upgraded Node, which justifies a deletion but not a wait for a user.
-func (s *clusterSnapshot) pendingRevisions(w *evidence.Workload) (pending []string) {
-	i := slices.IndexFunc(s.Observation.Owners, func(o cluster.Owner) bool { return o.Role == cluster.ControlPlane })
-	if i < 0 {
-		return nil
-	}
-	cp := s.Observation.Owners[i]
+func (s *clusterSnapshot) pendingRevisions(w *evidence.Workload, cp cluster.Owner) (pending []string) {
 	installed := w.Revisions(s.State.Machines)
 	for _, m := range cp.Machines {
 		want := cmp.Or(s.Object.Spec.Snap.RevisionFor(m.Architecture), protocol.RevisionOf(cp.Target))

@@ -14,10 +14,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// withNodes observes a cluster again with its Nodes, if a MachinePool reports no versions or the target has snap revisions. The only
-// error is errBusy.
+// withNodes observes a cluster again with its Nodes, if a MachinePool reports no versions, the target has snap revisions, or k8sd's
+// Upgrades are watched. The only error is errBusy.
 func (r *Reconciler) withNodes(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
-	needed := s.needsRevisions() || slices.ContainsFunc(s.State.Owners, workload.NodeGroup.NeedsNodes)
+	needed := s.needsRevisions() || s.guardsControlPlane() || slices.ContainsFunc(s.State.Owners, workload.NodeGroup.NeedsNodes)
 	if !s.reach.WorkloadAccess || !needed {
 		return s, nil
 	}

@@ -5,6 +5,7 @@ package cluster
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -25,10 +26,10 @@ type K8sd struct {
 // K8sdState is the effect of one of k8sd's Upgrades.
 type K8sdState string
 
-// These are the states. The first applies before the control plane starts, the second also after the last machine, and the others
-// only then.
+// These are the states. The first applies until the control plane is upgraded, the second also after the last machine, and the
+// others only then.
 const (
-	// K8sdObstructs means that a finished Upgrade has the name of the one that the next control plane node has to create.
+	// K8sdObstructs means that a finished Upgrade has the name of one that the next control plane node may have to create.
 	K8sdObstructs K8sdState = "Obstructs"
 	// K8sdUpgradesFeatures means that k8sd is upgrading the network, DNS and its other features.
 	K8sdUpgradesFeatures K8sdState = "UpgradesFeatures"
@@ -49,6 +50,11 @@ func (k K8sd) write() Action {
 		return CompleteK8sdUpgrade
 	}
 	return None
+}
+
+// RefreshesControlPlane reports whether this upgrade has a request on the control plane, or waits for one of its machines.
+func (o Observation) RefreshesControlPlane() bool {
+	return o.Claim.State == ClaimOurs && slices.ContainsFunc(o.Owners, func(g Owner) bool { return g.Role == ControlPlane && g.busy() })
 }
 
 // k8sdBlocker returns the wait for k8sd that the hub cannot end. It defers the cluster, and is no evidence against the release.

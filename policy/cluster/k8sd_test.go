@@ -36,3 +36,31 @@ func TestOnlyAnUpgradeThatK8sdDoesNotCompleteRequiresAction(t *testing.T) {
 		})
 	}
 }
+
+func TestAFinishedUpgradeIsDeletedWhileTheControlPlaneIsRefreshed(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change func(*Observation)
+		action Action
+		want   Action
+	}{
+		"a machine is refreshed":    {change: func(*Observation) {}, want: DeleteK8sdUpgrade},
+		"another write is due":      {change: func(*Observation) {}, action: SetPermission, want: SetPermission},
+		"the hub may not delete it": {change: func(o *Observation) { o.K8sd.MayWrite = false }},
+		"the Upgrade is open":       {change: func(o *Observation) { o.K8sd.State = K8sdUpgradesFeatures }},
+		"the cluster is paused":     {change: func(o *Observation) { o.Paused = true }},
+		"another has the claim":     {change: func(o *Observation) { o.Claim.State = ClaimOther }},
+		"a worker is refreshed":     {change: func(o *Observation) { o.Owners[0].Role = Workers }},
+		"no machine is refreshed":   {change: func(o *Observation) { o.Owners[0].Machines = nil }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := clusterSnapshot{Observation: Observation{
+				Access: true, Claim: Claim{State: ClaimOurs}, K8sd: K8sd{State: K8sdObstructs, MayWrite: true},
+				Owners: []Owner{{Role: ControlPlane, Machines: []Machine{{InFlight: true}}}},
+			}}
+			tc.change(&s.Observation)
+			if diff := cmp.Diff(tc.want, s.withIdleWrite(Step{Action: tc.action}).Action); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

@@ -110,6 +110,8 @@ func (s *clusterSnapshot) withIdleWrite(step Step) Step {
 		step.Action = DisownPools
 	case s.Replacement.ValuesUnread:
 		step.Action = RecordValues
+	case s.K8sd.write() == DeleteK8sdUpgrade && s.RefreshesControlPlane():
+		step.Action = DeleteK8sdUpgrade
 	}
 	return step
 }

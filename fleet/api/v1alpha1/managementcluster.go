@@ -200,8 +200,8 @@ type ManagementClusterSpec struct {
 	// that new workers install that release. Default: false.
 	// +optional
 	SetWorkerRelease bool `json:"setWorkerRelease,omitempty"`
-	// completeK8sdUpgrades lets the hub complete k8sd's Upgrade in a workload cluster whose nodes are verified, and delete a
-	// finished one that would fail a refresh. It requires workloadAccess. Default: false.
+	// completeK8sdUpgrades lets the hub complete k8sd's Upgrade in a workload cluster whose nodes are verified, and delete
+	// finished ones before a control plane refresh. It requires workloadAccess. Default: false.
 	// +optional
 	CompleteK8sdUpgrades bool `json:"completeK8sdUpgrades,omitempty"`
 	// namespaces limits the hub to these namespaces of the management cluster. Default: all.

@@ -39,6 +39,20 @@ func (w *Workload) BeforeRefresh(revisions []string) K8sdFinding {
 	return K8sdFinding{}
 }
 
+// FinishedUpgrade finds any finished Upgrade. If snapd undoes a refresh, the previous k8sd runs the same hook, which the Upgrade of its own
+// revision fails. Not every Node reports its revision, so none is taken as harmless.
+func (w *Workload) FinishedUpgrade() K8sdFinding {
+	for _, u := range w.Upgrades {
+		if !u.Open() && !u.Deleting {
+			return K8sdFinding{Upgrade: u, K8sd: cluster.K8sd{
+				State:   cluster.K8sdObstructs,
+				Message: fmt.Sprintf("k8sd's finished Upgrade %s could keep its controllers from starting if snapd undoes a refresh", u.Name),
+			}}
+		}
+	}
+	return K8sdFinding{}
+}
+
 func upgradesFeatures(u snap.Upgrade) K8sdFinding {
 	return K8sdFinding{Upgrade: u, K8sd: cluster.K8sd{
 		State: cluster.K8sdUpgradesFeatures, Message: "k8sd is upgrading the network, DNS and its other features (Upgrade " + u.Name + ")",

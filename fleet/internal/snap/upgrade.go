@@ -38,6 +38,8 @@ type Upgrade struct {
 	// Phase is empty until k8sd has written the status.
 	Phase         string
 	UpgradedNodes []string
+	// Deleting means that a finalizer delays its deletion.
+	Deleting bool
 }
 
 // Open reports whether the Upgrade keeps k8sd from accepting control plane nodes and from changing features such as the network.
@@ -72,6 +74,7 @@ func ReadUpgrades(ctx context.Context, c client.Reader) (Upgrades, error) {
 			return fmt.Errorf("an Upgrade has the invalid name %q", o.GetName())
 		}
 		u := Upgrade{Name: o.GetName(), ResourceVersion: o.GetResourceVersion(), Created: o.GetCreationTimestamp().Time}
+		u.Deleting = o.GetDeletionTimestamp() != nil
 		u.Phase, _, _ = unstructured.NestedString(o.Object, "status", "phase")
 		u.UpgradedNodes, _, _ = unstructured.NestedStringSlice(o.Object, "status", "upgradedNodes")
 		all = append(all, u)

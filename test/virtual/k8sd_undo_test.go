@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"testing"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+const undoneVersion = "v1.33.10"
+
+// newPatchedFleet has finished a rollout, whose Upgrade k8sd keeps. Its channel then offers a revision whose hook fails.
+func newPatchedFleet(t *testing.T, mc virtual.ManagementCluster, controlPlane int) canonicalFleet {
+	t.Helper()
+	c := canonicalCluster(virtual.AMD64)
+	c.ControlPlane = controlPlane
+	f := newCanonicalFleet(t, mc, c)
+	f.apply(inPlace())
+	f.wantCompleted()
+	f.BreakSnap(f.PublishSnap(undoneVersion), virtual.RefreshFails)
+	return f
+}
+
+// start changes the target of the policy. attempts may be nil.
+func (f canonicalFleet) start(version string, attempts *int32) {
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Target.Version = version
+		s.Upgrade.Machine = &fleetv1.PolicyMachine{MaxAttempts: attempts}
+	})
+	f.Run(time.Second)
+}
+
+func (f canonicalFleet) awaitUndo() {
+	f.t.Helper()
+	f.await(time.Hour, "eu", "^Failed MachineQuarantined .*Run configure hook")
+	f.Run(15 * time.Minute)
+}
+
+func (f canonicalFleet) wantControllers(running bool) {
+	f.t.Helper()
+	if f.Node("eu-cp-1").HookFailed == running {
+		f.t.Fatalf("want running controllers: %t; Upgrades: %+v", running, f.K8sdUpgrades(mgmt, "eu"))
+	}
+}
+
+func TestK8sdStartsItsControllersAfterEachUndo(t *testing.T) {
+	canonicalEngines(t, canonicalGrants, func(t *testing.T, mc virtual.ManagementCluster) {
+		for _, attempts := range []*int32{nil, new(int32(3))} {
+			f := newPatchedFleet(t, mc, 3)
+			f.start(undoneVersion, attempts)
+			f.awaitUndo()
+			f.wantControllers(true)
+			f.wantNoErrors()
+		}
+	})
+}
+
+func TestFinishedUpgradesAreDeletedDespiteACrash(t *testing.T) {
+	t.Parallel()
+	f := newPatchedFleet(t, canonicalGrants, 1)
+	f.SetK8sdUpgrade(mgmt, "eu", virtual.K8sdUpgrade{Name: "cluster-upgrade-to-k8s-1.33.4-rev-4000", Phase: "Failed"})
+	f.start(undoneVersion, new(int32(2)))
+	for _, point := range samplePoints(t, f.crashPoints(f.awaitUndo)) {
+		f := canonicalFleet{point.fork(t)}
+		f.StartHub()
+		f.await(2*time.Hour, "eu", "^Failed MachineQuarantined") // The response of k8sd may be lost, and with it the error.
+		if f.Run(15 * time.Minute); f.Node("eu-cp-1").HookFailed {
+			t.Fatalf("the hook has failed after a crash %s", point.text)
+		}
+	}
+}
