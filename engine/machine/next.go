@@ -60,7 +60,7 @@ func (o Observation) requested(now time.Time) Step {
 		return wait(ForeignUpgrade)
 	case err != nil:
 		return o.refuse(now, a, err)
-	case a.Quarantined && a.Count >= o.plan().MaxAttempts:
+	case a.Quarantined && o.isLast(a):
 		return wait(Quarantined)
 	case o.Revoked != "" && !o.continuesRevoked():
 		return wait(OldChangeRunning)
@@ -216,7 +216,7 @@ func (o Observation) awaitFailureReason(now time.Time, a protocol.Attempt) (Step
 	default:
 		return waitUntil(BackingOff, earlier(o.NextPoll, end)), true
 	}
-	a.Quarantined = a.Count >= o.plan().MaxAttempts
+	a.Quarantined = o.isLast(a)
 	return write(member.Patch{protocol.AttemptKey: a.Format()}), true
 }
 
@@ -228,7 +228,7 @@ func (o Observation) failedAttempt(now time.Time) Step {
 		return step
 	}
 	switch {
-	case a.Quarantined && a.Count >= o.plan().MaxAttempts:
+	case a.Quarantined && o.isLast(a):
 		return wait(Quarantined)
 	case now.Before(o.retryAt(a)):
 		return waitUntil(BackingOff, o.retryAt(a))

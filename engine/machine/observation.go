@@ -29,6 +29,8 @@ type Observation struct {
 	// Plan is the plan on the machine. PlanErr is set if it cannot be parsed.
 	Plan    protocol.Plan
 	PlanErr error
+	// StopAfterUndo is copied from the goal on the machine.
+	StopAfterUndo bool
 	// Marked means that a node group has requested this upgrade and written its plan to the machine.
 	Marked bool
 	// Managed means that the machine has a hub's holder annotation, so it may start only with the hub's permission.

@@ -133,6 +133,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	o.Attempt, o.AttemptErr = member.Attempt(m)
 	var goal protocol.Goal
 	o.Plan, goal, o.PlanErr = protocol.ReadPlan(m.Annotations)
+	o.StopAfterUndo = goal.StopAfterUndo
 	o.Revision = r.revisionState(m, goal)
 	if text, found := m.Annotations[protocol.InstalledKey]; found {
 		o.Installed = new(protocol.ParseInstalled(text))

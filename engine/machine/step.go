@@ -68,12 +68,18 @@ func (o Observation) finish() Step {
 // may follow.
 func (o Observation) fail(now time.Time, why string) Step {
 	a := o.Attempt
-	a.Quarantined, a.NotBegun = why != "" && a.Count >= o.plan().MaxAttempts, 0
-	unchanged := protocol.Attempt{LastError: why}.Progress() != protocol.MayHaveInstalled
-	if unchanged && a.Count > 1 && mayHaveInstalled(a) {
+	a.LastError = why
+	a.NotBegun = 0
+	a.Quarantined = why != "" && o.isLast(a)
+	if a.Progress() != protocol.MayHaveInstalled && a.Count > 1 && mayHaveInstalled(o.Attempt) {
 		why = "after an attempt that may have changed the node: " + why
 	}
 	return o.failed(now, a, why, member.Patch{})
+}
+
+// isLast reports whether no attempt follows one that has failed.
+func (o Observation) isLast(a protocol.Attempt) bool {
+	return a.Count >= o.plan().MaxAttempts || o.StopAfterUndo && a.Undone()
 }
 
 // mayHaveInstalled reports whether an attempt has failed without certainly leaving the node unchanged. Later errors must not hide that.

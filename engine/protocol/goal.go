@@ -9,7 +9,7 @@ import (
 	"fmt"
 )
 
-// GoalKey holds JSON: `revisions`, `refresh`, `readNodes` and `skipUnjoined`, if the upgrade needs one of them.
+// GoalKey holds JSON: `revisions`, `refresh`, `readNodes`, `skipUnjoined` and `stopAfterUndo`, if the upgrade needs one of them.
 // +windlass:annotation=Windlass;Node group, Machine
 const GoalKey = "windlass.dev/goal"
 
@@ -24,6 +24,8 @@ type Goal struct {
 	ReadNodes bool `json:"readNodes,omitzero"`
 	// SkipUnjoined upgrades a control plane without its machines that have no Node.
 	SkipUnjoined bool `json:"skipUnjoined,omitzero"`
+	// StopAfterUndo makes an attempt that snapd has undone the last one.
+	StopAfterUndo bool `json:"stopAfterUndo,omitzero"`
 }
 
 // ParseGoal parses a goal. It ignores unknown fields, and an empty string yields the zero value.

@@ -5,6 +5,7 @@ package protocol
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -30,6 +31,9 @@ const NotStarted = "the refresh did not start"
 // downloadTask starts snapd's summary of that task.
 const downloadTask = `Download snap "`
 
+// tasksOfNewRevision start snapd's summaries of the tasks that run the new revision.
+var tasksOfNewRevision = []string{"Run post-refresh hook", `Start snap "`, "Run configure hook", "Run health check"}
+
 // Progress returns how far a failed attempt has got.
 func (a Attempt) Progress() Progress {
 	lastError := a.LastError
@@ -47,6 +51,16 @@ func (a Attempt) Progress() Progress {
 		}
 	}
 	return NotDownloaded
+}
+
+// Undone reports whether snapd has undone the refresh after it had switched to the new revision. That restarts the node's services twice.
+func (a Attempt) Undone() bool {
+	for task := range strings.SplitSeq(a.LastError, "; ") {
+		if slices.ContainsFunc(tasksOfNewRevision, func(start string) bool { return strings.HasPrefix(task, start) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // SnapCommandFailed returns the Attempt.LastError of a snap command that has created no change. k8sd drops the output of that command.

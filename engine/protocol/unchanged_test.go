@@ -23,3 +23,19 @@ func TestTheCommandThatShowsTheCauseSurvivesTheRecord(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAFailureOfTheNewRevisionIsAnUndo(t *testing.T) {
+	for lastError, want := range map[string]bool{
+		`Run configure hook of "k8s" snap if present (run hook "configure": exit status 1)`:            true,
+		`Run post-refresh hook of "k8s" snap if present (k8s-dqlite is not supported)`:                 true,
+		`Setup snap "k8s" (4002) security profiles (busy); Start snap "k8s" (4002) services (timeout)`: true,
+		`Run pre-refresh hook of "k8s" snap if present (exit status 1)`:                                false,
+		`Download snap "k8s" (4002) from channel "stable" (unexpected EOF)`:                            false,
+		protocol.NotStarted + ": Run configure hook":                                                   false,
+		"": false,
+	} {
+		if got := (protocol.Attempt{LastError: lastError}).Undone(); got != want {
+			t.Errorf("%q: got %t, want %t", lastError, got, want)
+		}
+	}
+}

@@ -113,6 +113,9 @@ func (inPlace) prepare(s *clusterSnapshot, step Step) Step {
 func (inPlace) failure(s *clusterSnapshot, timedOut bool) (Step, bool) {
 	if m, found := s.planned.quarantined(); found {
 		why := cmp.Or(m.LastError, "no error was reported")
+		if m.Undone {
+			why = "snapd has undone the refresh: " + why
+		}
 		return Step{
 			Phase: policy.Failed, Reason: policy.ReasonMachineQuarantined, CurrentMachine: m.Name, LastError: m.LastError,
 			Message: fmt.Sprintf("machine %s failed %s: %s", m.Name, text.Times(m.Attempts), why),

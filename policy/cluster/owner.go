@@ -136,6 +136,8 @@ type Machine struct {
 	LastError   string
 	// Cause is set if the failed attempts have left the node unchanged. It is the reason of the class policy.Local for how far they got.
 	Cause string
+	// Undone means that snapd has undone the last attempt after starting the new revision.
+	Undone bool
 	// JustEnded means that the stored status has its upgrade in progress, and that its request has ended since.
 	JustEnded bool
 	// NoInstance means that it has neither a providerID nor a Node.

@@ -73,3 +73,41 @@ func TestFinishedUpgradesAreDeletedDespiteACrash(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUndoneRefreshIsRepeatedOnlyIfThePolicySetsTheAttempts(t *testing.T) {
+	canonicalEngines(t, virtual.ManagementCluster{}, func(t *testing.T, mc virtual.ManagementCluster) {
+		for want, attempts := range map[int]*int32{1: nil, 3: new(int32(3))} {
+			f := newPatchedFleet(t, mc, 1)
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Recovery = fleetv1.RecoveryAutomatic })
+			f.start(undoneVersion, attempts)
+			f.awaitUndo()
+			f.Run(day)
+			f.wantRefreshes("eu", 1+want, 1)
+		}
+	})
+}
+
+func TestAnUpgradeOfAnEarlierReleaseKeepsItsAttempts(t *testing.T) {
+	t.Parallel()
+	f := newPatchedFleet(t, virtual.ManagementCluster{}, 1)
+	freeze := f.freeze()
+	f.start(undoneVersion, nil)
+	f.Run(time.Minute)
+	virtual.Edit(f.Env, f.upgrade("eu").Name, func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Upgrade.Machine.StopAfterUndo = false })
+	f.Delete(freeze)
+	f.awaitUndo()
+	f.wantRefreshes("eu", 1+3, 1)
+}
+
+func TestAFailedDownloadKeepsItsAttempts(t *testing.T) {
+	canonicalEngines(t, virtual.ManagementCluster{}, func(t *testing.T, mc virtual.ManagementCluster) {
+		f := newPatchedFleet(t, mc, 1)
+		f.EditNode("eu-cp-1", func(n *virtual.Node) {
+			n.Outcomes = []virtual.Outcome{virtual.Fails}
+			n.Error = virtual.StoreUnreachable
+		})
+		f.PublishSnap(undoneVersion)
+		f.start(undoneVersion, nil)
+		f.await(time.Hour, "eu", "^Failed MachineQuarantined .*failed 3 times: Download snap")
+	})
+}

@@ -82,6 +82,7 @@ func TestSettingsOfAPolicy(t *testing.T) {
 	with := func(edit func(*fleetv1.UpgradeSettings)) fleetv1.UpgradeSettings {
 		s := (*fleetv1.PolicyUpgrade)(nil).Settings()
 		s.BeforeStart, s.DeferralMax = fleetv1.BeforeStartCatchUp, long
+		s.Machine.StopAfterUndo = true
 		edit(&s)
 		return s
 	}
@@ -109,6 +110,10 @@ func TestSettingsOfAPolicy(t *testing.T) {
 				s.ProgressDeadline, s.Machine.Expected = long, short
 				s.SingleControlPlane = fleetv1.SingleControlPlaneAllowMarked
 			}),
+		},
+		"the default number of attempts, if it is set, also applies after an undo": {
+			spec: fleetv1.RolloutPolicySpec{Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{MaxAttempts: new(int32(3))}}},
+			want: with(func(s *fleetv1.UpgradeSettings) { s.Machine.StopAfterUndo = false }),
 		},
 		"no wish to wait is honoured": {
 			spec: fleetv1.RolloutPolicySpec{Deferral: &fleetv1.Deferral{Max: &metav1.Duration{}}},

@@ -151,7 +151,8 @@ type PolicyMachine struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.machine.expected: must be a duration from 1s to 8760h, for example 10m"
 	Expected *metav1.Duration `json:"expected,omitempty"`
-	// maxAttempts after which the machine is quarantined. Default 3.
+	// maxAttempts after which the machine is quarantined. Default: 3, but none follows a refresh that snapd has undone after
+	// starting the new revision.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self >= 1 && self <= 10`,message="upgrade.machine.maxAttempts: must be 1 to 10, for example 3"
 	MaxAttempts *int32 `json:"maxAttempts,omitempty"`
@@ -218,6 +219,10 @@ type MachineSettings struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10
 	MaxAttempts int32 `json:"maxAttempts"`
+	// stopAfterUndo quarantines a machine as soon as snapd has undone a refresh after starting the new revision. It is true in place,
+	// unless the policy sets maxAttempts.
+	// +optional
+	StopAfterUndo bool `json:"stopAfterUndo,omitempty"`
 	// backoff before the next attempt.
 	// +required
 	Backoff metav1.Duration `json:"backoff"`
@@ -272,6 +277,8 @@ func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 		settings.DeferralMax = d.Max
 	}
 	settings.RefreshedAfter = s.Target.RefreshedAfter
+	setsAttempts := s.Upgrade != nil && s.Upgrade.Machine != nil && s.Upgrade.Machine.MaxAttempts != nil
+	settings.Machine.StopAfterUndo = s.Target.ClusterAPI == nil && !setsAttempts
 	if s.Target.ClusterAPI != nil {
 		settings.ProgressDeadline = &metav1.Duration{Duration: settings.Machine.Timeout.Duration} // Cluster API itself never gives up
 		settings.WorkersWithin = &metav1.Duration{Duration: DefaultWorkersWithin}

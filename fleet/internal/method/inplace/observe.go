@@ -140,6 +140,7 @@ func newMachine(m capi.Machine, v verifier, paused bool) cluster.Machine {
 		Attempts:    attempt.Count,
 		LastError:   lastError,
 		Cause:       localCause(attempt),
+		Undone:      attempt.Undone(),
 		Leftovers:   drive.HasLeftovers(m),
 		Kubelet:     m.KubeletVersion, Architecture: m.Architecture, Release: release,
 	}

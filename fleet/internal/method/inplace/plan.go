@@ -35,7 +35,8 @@ func planFor(upgrade method.Upgrade, o fleetv1.UpgradeOwner) protocol.Plan {
 
 // goalFor returns the engine's goal for one node group.
 func goalFor(u method.Upgrade, o fleetv1.UpgradeOwner) protocol.Goal {
-	goal := protocol.Goal{Refresh: u.Object.Spec.Upgrade.RefreshedAfter != nil}
+	settings := u.Object.Spec.Upgrade
+	goal := protocol.Goal{Refresh: settings.RefreshedAfter != nil, StopAfterUndo: settings.Machine.StopAfterUndo}
 	if snap := u.Object.Spec.Snap; snap != nil {
 		goal.Revisions = map[string]string{}
 		for _, r := range snap.Revisions {
