@@ -217,7 +217,9 @@ func (o Observation) awaitFailureReason(now time.Time, a protocol.Attempt) (Step
 		return waitUntil(BackingOff, earlier(o.NextPoll, end)), true
 	}
 	a.Quarantined = o.isLast(a)
-	return write(member.Patch{protocol.AttemptKey: a.Format()}), true
+	p := o.recordUndo(a)
+	p[protocol.AttemptKey] = a.Format()
+	return write(p), true
 }
 
 // failedAttempt handles a failed change. The change is removed when the next attempt is due and the old change has

@@ -54,6 +54,8 @@ type Observation struct {
 	Revision RevisionState
 	// Installed is the record of the last refresh, or nil if the machine has none.
 	Installed *protocol.Installed
+	// NoChange means that k8sd has answered the request without a change, because snapd had nothing to do.
+	NoChange bool
 	// Refreshes is how many this process has requested for the machine in this upgrade, whatever its annotations show.
 	Refreshes int
 	// VersionRefused means that the versions of the machine or of its control plane do not allow the refresh.

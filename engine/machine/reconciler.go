@@ -138,6 +138,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	if text, found := m.Annotations[protocol.InstalledKey]; found {
 		o.Installed = new(protocol.ParseInstalled(text))
 	}
+	o.NoChange = startedNoChange(o.Marks)
 	_, o.Marked = m.Annotations[protocol.PlanKey]
 	_, o.Requested = m.Annotations[protocol.RequestKey]
 	if _, is := r.Refresher.(providerRefresher); is {
@@ -146,6 +147,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 		active := providerMarks.HasTo && providerMarks.To != protocol.PollOnly
 		succeeded := o.Requested && request.Target == o.Marks.To && providerMarks.Succeeded()
 		o.NoRequest = !active && !succeeded
+		o.NoChange = startedNoChange(providerMarks)
 		if !request.RepeatUntil.IsZero() {
 			o.Revoked = request.Target
 		}

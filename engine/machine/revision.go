@@ -105,6 +105,7 @@ func (o Observation) hasRevision() bool {
 // installed returns the record of the refresh that has just succeeded.
 func (o Observation) installed() protocol.Installed {
 	record := protocol.Installed{Target: o.sentTarget(), Revision: cmp.Or(o.Revision.Node, o.want().ExpectedRevision())}
+	record.Undone = o.lastingUndo()
 	// Without an expected patch, a refresh can end before the Machine shows its version.
 	expected := o.plan().ExpectedVersion
 	confirmed := expected != "" && !version.OnlyMinor(expected)

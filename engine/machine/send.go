@@ -22,7 +22,7 @@ func (o Observation) send(now time.Time, target protocol.Target, a protocol.Atte
 	a.Count++
 	p := member.Patch{protocol.AttemptKey: a.Format()}
 	if !o.throughProviders() && !o.showsEarlierRefresh() { // It no longer counts as never refreshed, even if the response is lost.
-		p[protocol.InstalledKey] = protocol.Installed{}.Format()
+		p[protocol.InstalledKey] = o.unknownRefresh()
 	}
 	if d := o.Drain.Record; d != nil { // the node stays cordoned, the drain is finished
 		p[protocol.DrainKey] = protocol.NodeDrain{Node: d.Node, By: d.By, Target: a.Target}.Format()
@@ -43,7 +43,7 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 	a.LastError = err.Error()
 	s := write(member.Patch{protocol.AttemptKey: a.Format()})
 	if !o.throughProviders() { // The cluster may be paused before the next step, and the upgrade abandoned.
-		maps.Copy(s.Patch, forgetInstalled())
+		maps.Copy(s.Patch, o.forgetInstalled())
 	}
 	s.Recheck = o.deadline()
 	return s
@@ -52,7 +52,7 @@ func Sent(o Observation, changeID string, err error, now time.Time) Step {
 func (o Observation) changeStarted(changeID string) Step {
 	s := write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: changeID})
 	if changeID != protocol.ChangeAsked { // after another write the providers could send the refresh twice
-		maps.Copy(s.Patch, forgetInstalled())
+		maps.Copy(s.Patch, o.forgetInstalled())
 	}
 	started := member.Normal(protocol.EventInProgress, "Performing in place upgrade with "+o.Attempt.Target)
 	started.Action = attemptAction(o.Attempt)
@@ -98,7 +98,7 @@ func (o Observation) recoverAttempt(now time.Time) Step {
 	case o.Requested: // the provider's annotations will show the result
 		return write(member.Patch{keys.Status: protocol.StatusInProgress, keys.ChangeID: protocol.ChangeAsked})
 	case o.showsEarlierRefresh() && !o.versionReached(): // the node may have left it, even if its version stays the same
-		return write(forgetInstalled())
+		return write(o.forgetInstalled())
 	}
 	return o.decideByVersion(now, "the response of k8sd to the refresh request was lost")
 }
@@ -111,6 +111,6 @@ func (o Observation) showsEarlierRefresh() bool { return !o.refreshedTo("") }
 func (o Observation) throughProviders() bool { return o.NoRequest || o.Requested }
 
 // forgetInstalled records that the node's snap is unknown. Without a record, the machine would count as never refreshed.
-func forgetInstalled() member.Patch {
-	return member.Patch{keys.Release: nil, protocol.InstalledKey: protocol.Installed{}.Format()}
+func (o Observation) forgetInstalled() member.Patch {
+	return member.Patch{keys.Release: nil, protocol.InstalledKey: o.unknownRefresh()}
 }

@@ -74,7 +74,7 @@ func (o Observation) fail(now time.Time, why string) Step {
 	if a.Progress() != protocol.MayHaveInstalled && a.Count > 1 && mayHaveInstalled(o.Attempt) {
 		why = "after an attempt that may have changed the node: " + why
 	}
-	return o.failed(now, a, why, member.Patch{})
+	return o.failed(now, a, why, o.recordUndo(a))
 }
 
 // isLast reports whether no attempt follows one that has failed.

@@ -48,3 +48,37 @@ func TestAnUndoneAttemptIsTheLastIfTheGoalSaysSo(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUndoIsRecordedUntilARefreshCompletes(t *testing.T) {
+	earlier := protocol.Undo{SentAt: start.Add(-time.Hour), Version: oldVersion}
+	fails := func(message string) func(*machine.Observation) {
+		return func(o *machine.Observation) {
+			o.Answer = &machine.Answer{Status: k8sd.Status{Status: k8sd.StatusError, Completed: true, ErrorMessage: message}}
+		}
+	}
+	succeeds := func(o *machine.Observation) { o.Marks.Status = protocol.StatusDone }
+	for name, tc := range map[string]struct {
+		change func(*machine.Observation)
+		want   protocol.Undo
+	}{
+		"another undo":      {fails(hookError), protocol.Undo{SentAt: start, Version: oldVersion}},
+		"a failed download": {fails(downloadError), earlier},
+		"a new request": {func(o *machine.Observation) {
+			o.Marks, o.Attempt = protocol.Marks{To: target, HasTo: true}, protocol.Attempt{}
+		}, earlier},
+		"a success":        {succeeds, protocol.Undo{}},
+		"nothing was sent": {func(o *machine.Observation) { succeeds(o); o.Attempt.SentAt = time.Time{} }, earlier},
+		"nothing to do":    {func(o *machine.Observation) { succeeds(o); o.NoChange = true }, earlier},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := observed(inFlight("1"))
+			o.Installed = &protocol.Installed{Undone: earlier}
+			tc.change(&o)
+			annotations := map[string]string{protocol.InstalledKey: o.Installed.Format()}
+			apply(annotations, machine.Next(o, start.Add(time.Minute)))
+			if diff := cmp.Diff(tc.want, protocol.ParseInstalled(annotations[protocol.InstalledKey]).Undone); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

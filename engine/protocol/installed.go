@@ -3,10 +3,13 @@
 
 package protocol
 
-import "encoding/json"
+import (
+	"encoding/json"
+	"time"
+)
 
 // InstalledKey holds JSON: the `target` of the last completed refresh, and the kubelet `version` and snap `revision` after it if they
-// are known. It stays after the upgrade.
+// are known; `undone` if snapd has undone a later one. It stays after the upgrade.
 // +windlass:annotation=Windlass;Machine
 const InstalledKey = "windlass.dev/installed"
 
@@ -19,6 +22,16 @@ type Installed struct {
 	Version string `json:"version,omitempty"`
 	// Revision is the one that the Node reported, or else the one that the target was expected to install, if any.
 	Revision string `json:"revision,omitempty"`
+	// Undone is set if snapd has undone a refresh, and has completed none since.
+	Undone Undo `json:"undone,omitzero"`
+}
+
+// Undo is a refresh that snapd has undone after starting the new revision.
+type Undo struct {
+	// SentAt is when it was requested.
+	SentAt time.Time `json:"sentAt"`
+	// Version is the kubelet version before it. Any other shows that another client has refreshed the node since.
+	Version string `json:"version,omitempty"`
 }
 
 // Format encodes the record as an annotation value.

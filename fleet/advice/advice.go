@@ -94,7 +94,7 @@ func (a advisor) problems() []Item {
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
-	return slices.Concat(listed, names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
+	return slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
 }
 
 type advisor struct {
@@ -123,6 +123,8 @@ type subject struct {
 	lagging string
 	// dismissal is the annotation with which a user declares the fault of the cluster unrelated.
 	dismissal string
+	// undone is a cluster whose status has an undone refresh.
+	undone *fleetv1.WorkloadCluster
 }
 
 func (a advisor) subjectOf(o metav1.Object) subject {

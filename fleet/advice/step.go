@@ -29,7 +29,7 @@ const (
 	MemberKubectl Tool = "member-kubectl"
 	// Shell runs Verb, which is a whole command from the status of an object.
 	Shell Tool = "shell"
-	// WorkloadShell is like Shell for a kubectl command that addresses a workload cluster, whose context the user fills in.
+	// WorkloadShell is like Shell for a command on a node of a workload cluster, or for kubectl, whose context the user fills in.
 	WorkloadShell Tool = "workload-shell"
 )
 

@@ -100,6 +100,7 @@ var table = byReason(
 	on(policy.ReasonDeletionBlocked).offer(
 		inManagementCluster("resolve the cause in the Deleting condition of the Machine, and it continues. See the state of the cluster", "describe"), retry, skip),
 	on(policy.ReasonWaitingForK8sd).offer(resolveK8sdUpgrade, skip),
+	on(K8sdStopped).offer(restartK8sd, forgetUndo, preventStoppedK8sd),
 	on(policy.ReasonStoreUnreachable, policy.ReasonRefreshNotStarted).offer(retry, skip),
 	on(policy.ReasonWriteReverted).offer(retry, restoreTarget, releaseBeforeRetry, skip),
 	on(policy.ReasonWriteDenied).offer(inspectAdmission, register("restore the hub's RBAC permissions"), retry),

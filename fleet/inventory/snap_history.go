@@ -30,6 +30,9 @@ type snapHistory struct {
 	openUpgrade                 string
 	// revisionsReported is false for an older snap, whose Nodes lack the annotation.
 	revisionsReported bool
+	undo              undoWatch
+	// suspected means that the last status has an undone refresh.
+	suspected bool
 }
 
 type machineSnap struct {
@@ -67,6 +70,7 @@ func (h *snapHistory) observeMachines(w *member.World) (changed bool) {
 		h.openUpgrade = ""
 		changed = true
 	}
+	h.undo.observeMachines(w.Machines)
 	h.machines = machines
 	h.claimed = claimed
 	h.claimedSinceRead = h.claimedSinceRead || claimed
@@ -106,6 +110,8 @@ func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *me
 	} else if keep {
 		next.OpenUpgrade = previous.OpenUpgrade
 	}
+	next.UndoneRefresh = h.undo.status(previous.UndoneRefresh, w.WorkloadAccess, keep)
+	h.suspected = next.UndoneRefresh != nil
 	for _, o := range ownersOf(*next) {
 		if o.Snap == nil {
 			continue

@@ -29,7 +29,7 @@ const (
 	nodeReadBusy = 30 * time.Second
 
 	// The interval between reads is the shortest after a change, because k8sd annotates a Node shortly after it has joined. It then
-	// grows, but only up to unsettledInterval while the cluster is unreachable or has an open Upgrade.
+	// grows, but only up to unsettledInterval while the cluster is unreachable, has an open Upgrade, or may lack k8sd's controllers.
 	shortestInterval  = time.Minute
 	unsettledInterval = 5 * time.Minute
 	longestInterval   = time.Hour
@@ -123,7 +123,7 @@ func (r *Reconciler) readSnaps(ctx context.Context, req mcreconcile.Request, m m
 	if !w.WorkloadAccess || r.Workloads == nil {
 		return &c.snapHistory, 0
 	}
-	wait, err := c.poll(w, r.Clock.Now(), func() <-chan nodeResult { return r.startRead(ctx, req, m) })
+	wait, err := c.poll(w, r.Clock.Now(), func() <-chan nodeResult { return r.startRead(ctx, req, m, c.undo.machine != "") })
 	if err != nil {
 		log.FromContext(ctx).V(1).Info("Cannot read the snap revisions of Nodes", "error", err)
 	}
@@ -155,9 +155,10 @@ func (c *clusterSnaps) poll(w *member.World, now time.Time, start func() <-chan 
 		c.pending = nil
 		if result.err == nil && !c.outdated {
 			c.observeNodes(w, result.state)
+			c.undo.observeWorkload(result.state, now)
 		}
 		c.interval = min(max(4*c.interval, shortestInterval), longestInterval)
-		if result.err != nil || c.openUpgrade != "" {
+		if result.err != nil || c.openUpgrade != "" || c.suspected {
 			c.interval = min(c.interval, unsettledInterval)
 		}
 		c.lastRead = now
@@ -168,7 +169,7 @@ func (c *clusterSnaps) poll(w *member.World, now time.Time, start func() <-chan 
 	}
 }
 
-func (r *Reconciler) startRead(ctx context.Context, req mcreconcile.Request, m member.Member) <-chan nodeResult {
+func (r *Reconciler) startRead(ctx context.Context, req mcreconcile.Request, m member.Member, withLease bool) <-chan nodeResult {
 	read := func() nodeResult {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), nodeReadTimeout)
 		defer cancel()
@@ -178,6 +179,9 @@ func (r *Reconciler) startRead(ctx context.Context, req mcreconcile.Request, m m
 		}
 		defer c.Close()
 		state, err := snap.Read(ctx, c)
+		if err == nil && withLease {
+			state.Lease = snap.ReadLease(ctx, c)
+		}
 		return nodeResult{state, err}
 	}
 	if r.Workloads.Connect == nil {

@@ -58,6 +58,7 @@ func isShared(reason string) bool {
 // clusterCause returns one name for the reasons that a cause can have. Those that no status reports, such as LeftBehind, name effects.
 func clusterCause(reason string) string {
 	switch {
+	case reason == advice.K8sdStopped:
 	case policy.LookupReason(reason).Name == "", reason == policy.ReasonFailedBefore, reason == policy.ReasonWithdrawn:
 		return anyCause
 	case policy.ReasonIs(reason, policy.ForHealth):

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -54,6 +55,7 @@ func TestK8sdStartsItsControllersAfterEachUndo(t *testing.T) {
 			f.start(undoneVersion, attempts)
 			f.awaitUndo()
 			f.wantControllers(true)
+			f.wantUndo("")
 			f.wantNoErrors()
 		}
 	})
@@ -110,4 +112,69 @@ func TestAFailedDownloadKeepsItsAttempts(t *testing.T) {
 		f.start(undoneVersion, nil)
 		f.await(time.Hour, "eu", "^Failed MachineQuarantined .*failed 3 times: Download snap")
 	})
+}
+
+func (f canonicalFleet) wantUndo(want fleetv1.K8sdControllers) {
+	f.t.Helper()
+	var got fleetv1.K8sdControllers
+	if undo := virtual.List[*fleetv1.WorkloadCluster](f.Env)[0].Status.UndoneRefresh; undo != nil {
+		got = undo.Controllers
+	}
+	if got != want {
+		f.t.Fatalf("the status has the controllers as %q, want %q", got, want)
+	}
+}
+
+func TestStoppedControllersAreReportedUntilTheNextGoodRevision(t *testing.T) {
+	canonicalEngines(t, virtual.ManagementCluster{}, func(t *testing.T, mc virtual.ManagementCluster) {
+		for want, controlPlane := range map[fleetv1.K8sdControllers]int{
+			fleetv1.K8sdControllersStopped: 1, fleetv1.K8sdControllersLikelyStopped: 3, fleetv1.K8sdControllersUnknown: 1,
+		} {
+			f := newPatchedFleet(t, mc, controlPlane)
+			if want == fleetv1.K8sdControllersUnknown {
+				f.RevokeWorkloadAccess(mgmt)
+			}
+			f.start(undoneVersion, nil)
+			f.awaitUndo()
+			f.wantControllers(false)
+			f.wantUndo(want)
+
+			f.StopHub()
+			f.StartHub()
+			f.Run(time.Minute)
+			f.wantUndo(want)
+			f.Run(day)
+			f.wantUndo(want)
+
+			f.PublishSnap("v1.33.11")
+			f.start("v1.33.11", nil)
+			f.await(time.Hour, "eu", "^Succeeded")
+			f.Run(time.Minute)
+			f.wantControllers(true)
+			f.wantUndo("")
+		}
+	})
+}
+
+func TestStoppedControllersAreReportedUntilK8sdRestartsWithoutTheUpgrade(t *testing.T) {
+	t.Parallel()
+	for want, controlPlane := range map[fleetv1.K8sdControllers]int{fleetv1.K8sdControllersStopped: 1, fleetv1.K8sdControllersLikelyStopped: 3} {
+		f := newPatchedFleet(t, virtual.ManagementCluster{}, controlPlane)
+		f.start(undoneVersion, nil)
+		f.awaitUndo()
+		name := virtual.List[*fleetv1.WorkloadCluster](f.Env)[0].Status.UndoneRefresh.Upgrade
+		c, err := f.ConnectWorkload(mgmt, "eu")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := c.Delete(t.Context(), capi.Named(virtual.K8sdUpgradeKind, "", name)); err != nil {
+			t.Fatal(err)
+		}
+		f.Run(time.Hour)
+		f.wantUndo(want)
+		f.RestartK8sd("eu-cp-1")
+		f.Run(6 * time.Minute)
+		f.wantControllers(true)
+		f.wantUndo("")
+	}
 }

@@ -46,6 +46,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	r.Warnings = append(r.Warnings, advice.DoubtfulNames(s, policyName)...)
 	selected := x.selected()
 	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(selected)...)
+	r.Suspected = advice.Suspected(s, selected)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
 		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)
 	})
@@ -67,6 +68,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	if f := &r.Fleet; r.Hub.Problem() != "" {
 		f.Healthy, f.Unhealthy, f.Unknown = 0, 0, f.WorkloadClusters
 		f.Broken = 0
+		f.Suspected = 0
 	}
 	return r, nil
 }

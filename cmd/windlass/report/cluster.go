@@ -93,6 +93,10 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	}
 	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 	c.ClaimedBy = wc.Status.ClaimedBy
+	if undo := wc.Status.UndoneRefresh; undo != nil {
+		c.Broken = undo.Controllers == fleetv1.K8sdControllersStopped
+		c.Suspected = !c.Broken
+	}
 	if cp := wc.Status.ControlPlane; cp != nil {
 		c.Owners = append(c.Owners, ownerOf(*cp, fleetv1.RoleControlPlane))
 	}

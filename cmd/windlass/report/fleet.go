@@ -84,6 +84,8 @@ func sum(r Report, clusters []*Cluster) Fleet {
 			f.Healthy++
 			if c.Broken {
 				f.Broken++
+			} else if c.Suspected {
+				f.Suspected++
 			}
 		case metav1.ConditionFalse:
 			f.Unhealthy++

@@ -186,7 +186,7 @@ func (r *Report) markBroken() {
 		clusters = slices.AppendSeq(clusters, ro.Clusters)
 	}
 	for _, c := range clusters {
-		c.Broken = !c.Deleted && broken[key{c.Namespace, c.Name}]
+		c.Broken = !c.Deleted && (c.Broken || broken[key{c.Namespace, c.Name}])
 	}
 }
 

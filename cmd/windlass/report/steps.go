@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -62,6 +63,13 @@ func (p *page) nextVersions() {
 func (p *page) warnings() {
 	for _, warning := range p.Warnings {
 		p.wrap("\n", "  ", "Warning: "+format.Line(warning)+".")
+	}
+	for _, item := range p.Suspected[:min(len(p.Suspected), shown)] {
+		p.wrap("\n", "  ", "Warning: "+format.Line(item.What)+".")
+		p.text.WriteString(hint.Steps("  ", "", item.Steps, p.HubFlags))
+	}
+	if more := len(p.Suspected) - shown; more > 0 {
+		p.wrap("\n", "", fmt.Sprintf("Such a warning also applies to %s; -o json lists all.", format.Plural(more, "other cluster")))
 	}
 }
 

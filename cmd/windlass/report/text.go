@@ -94,8 +94,9 @@ func (p *page) head() {
 		where = "namespace " + p.Namespace
 	}
 	health := "all healthy"
-	if healthy := f.Healthy - f.Broken; healthy < f.WorkloadClusters {
-		health = counted(Count{"healthy", healthy}, Count{"broken", f.Broken}, Count{"unhealthy", f.Unhealthy}, Count{"unknown", f.Unknown})
+	if healthy := f.Healthy - f.Broken - f.Suspected; healthy < f.WorkloadClusters {
+		health = counted(Count{"healthy", healthy}, Count{"broken", f.Broken}, Count{"possibly broken", f.Suspected},
+			Count{"unhealthy", f.Unhealthy}, Count{"unknown", f.Unknown})
 	}
 	if p.Hub.Problem() != "" {
 		health = "health unknown"

@@ -39,6 +39,8 @@ type Report struct {
 	Rollouts []Rollout `json:"rollouts"`
 	// Required lists the required actions with their next steps.
 	Required []advice.Item `json:"required,omitempty"`
+	// Suspected lists the faults that the hub cannot confirm. They require no action.
+	Suspected []advice.Item `json:"suspected,omitempty"`
 	// Incidents lists the clusters that are broken, or whose fault still delays a release, sorted by name.
 	Incidents []Incident `json:"incidents,omitempty"`
 	// HubFlags select the hub in the commands of Text. They may be empty.
@@ -81,6 +83,8 @@ type Fleet struct {
 	Unknown          int `json:"unknown"`
 	// Broken counts the clusters in Healthy that have a fault although their machines are healthy, such as a failing check.
 	Broken int `json:"broken,omitempty"`
+	// Suspected counts the other clusters in Healthy that may have one.
+	Suspected int `json:"suspected,omitempty"`
 	// Unselected counts the clusters that no policy selects. It is absent in the report of a policy.
 	Unselected int `json:"unselected,omitempty"`
 	// Upgrades counts clusters of the current rollouts as their status does.
@@ -284,8 +288,11 @@ type Cluster struct {
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
-	// Broken means that Report.Incidents has a fault of the cluster that has not ended. Its machines may be healthy.
+	// Broken means that Report.Incidents has a fault of the cluster that has not ended, or that k8sd does not run its controllers. Its
+	// machines may be healthy.
 	Broken bool `json:"broken,omitempty"`
+	// Suspected means that Report.Suspected has an item for the cluster.
+	Suspected bool `json:"suspected,omitempty"`
 	// RolledBack means that a rollback has undone this upgrade.
 	RolledBack bool `json:"rolledBack,omitempty"`
 	// AtTarget means that the upgrade did not succeed, but the cluster is now healthy at the target or a newer version.

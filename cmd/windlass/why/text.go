@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	fleetreport "github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -65,13 +66,21 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		p.printf("It is declared by ClusterRepository %s.", c.repository)
 	}
 	p.b.WriteString(c.sources)
-	for _, item := range c.required {
-		p.printf("")
-		p.printf("Action required: %s.", item.What)
-		p.b.WriteString(hint.Steps("", program, item.Steps, c.HubFlags))
-	}
+	p.items("Action required", c.required, program, c.HubFlags)
+	p.items("Warning", c.suspected, program, c.HubFlags)
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+func (p *page) items(title string, items []advice.Item, program, hubFlags string) {
+	for _, item := range items {
+		p.printf("")
+		p.printf("%s: %s.", title, item.What)
+		if item.Reason == advice.K8sdStopped && len(item.Causes) > 0 { // No rollout above shows it.
+			p.row("why", item.Reason+": "+format.Line(item.Causes[0].Why.Message))
+		}
+		p.b.WriteString(hint.Steps("", program, item.Steps, hubFlags))
+	}
 }
 
 func (p *page) incident(x report.Incident) {

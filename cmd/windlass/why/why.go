@@ -52,6 +52,8 @@ type Cluster struct {
 	policies []string
 	// required are the actions for it that InRollout does not have.
 	required []advice.Item
+	// suspected are its faults that the hub cannot confirm.
+	suspected []advice.Item
 	// incidents are its faults since an upgrade.
 	incidents []report.Incident
 }
@@ -113,6 +115,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 		return Cluster{}, err
 	}
 	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
+	c.suspected = advice.Suspected(s, []*fleetv1.WorkloadCluster{wc})
 	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
 }

@@ -1256,6 +1256,37 @@ spec:
                   of its ManagementCluster. Calendars with timeZoneFrom use it.
                 maxLength: 64
                 type: string
+              undoneRefresh:
+                description: undoneRefresh is set while k8sd may not run its controllers
+                  on a control plane machine, because snapd has undone a refresh.
+                properties:
+                  controllers:
+                    description: |-
+                      controllers is Stopped if no node renews k8sd's Lease, LikelyStopped if only an Upgrade suggests that, and Unknown if the
+                      workload cluster was not read.
+                    enum:
+                    - Stopped
+                    - LikelyStopped
+                    - Unknown
+                    type: string
+                  machine:
+                    description: machine is the name of the Machine.
+                    maxLength: 253
+                    type: string
+                  time:
+                    description: time is when the refresh was requested.
+                    format: date-time
+                    type: string
+                  upgrade:
+                    description: upgrade is the finished Upgrade that has the revision
+                      of the node, if one was seen.
+                    maxLength: 253
+                    type: string
+                required:
+                - controllers
+                - machine
+                - time
+                type: object
               unsupported:
                 description: unsupported explains why the cluster cannot be upgraded,
                   such as machines without a known node group.

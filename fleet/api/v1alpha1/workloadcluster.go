@@ -124,6 +124,9 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	OpenUpgrade string `json:"openUpgrade,omitempty"`
+	// undoneRefresh is set while k8sd may not run its controllers on a control plane machine, because snapd has undone a refresh.
+	// +optional
+	UndoneRefresh *UndoneRefresh `json:"undoneRefresh,omitempty"`
 	// holds are the objects of the cluster on which Windlass keeps Cluster API from replacing machines.
 	// +optional
 	// +listType=atomic

@@ -21,6 +21,8 @@ type State struct {
 	// Revisions has an entry for each Node, by its name. That of a Node which reports no revision is empty.
 	Revisions map[string]string
 	Upgrades  Upgrades
+	// Lease is not set by Read, because few clusters need it.
+	Lease Lease
 }
 
 // Read lists the Nodes and the Upgrades of a workload cluster.

@@ -840,6 +840,11 @@ spec:
                         maximum: 10
                         minimum: 1
                         type: integer
+                      stopAfterUndo:
+                        description: |-
+                          stopAfterUndo quarantines a machine as soon as snapd has undone a refresh after starting the new revision. It is true in place,
+                          unless the policy sets maxAttempts.
+                        type: boolean
                       timeout:
                         description: timeout of one attempt.
                         type: string

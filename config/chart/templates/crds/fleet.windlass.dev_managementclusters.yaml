@@ -89,8 +89,8 @@ spec:
                 type: boolean
               completeK8sdUpgrades:
                 description: |-
-                  completeK8sdUpgrades lets the hub complete k8sd's Upgrade in a workload cluster whose nodes are verified, and delete a
-                  finished one that would fail a refresh. It requires workloadAccess. Default: false.
+                  completeK8sdUpgrades lets the hub complete k8sd's Upgrade in a workload cluster whose nodes are verified, and delete
+                  finished ones before a control plane refresh. It requires workloadAccess. Default: false.
                 type: boolean
               copyTemplates:
                 description: |-

@@ -1243,8 +1243,9 @@ spec:
                             && duration(self) >= duration('1s') && duration(self)
                             <= duration('8760h')
                       maxAttempts:
-                        description: maxAttempts after which the machine is quarantined.
-                          Default 3.
+                        description: |-
+                          maxAttempts after which the machine is quarantined. Default: 3, but none follows a refresh that snapd has undone after
+                          starting the new revision.
                         format: int32
                         type: integer
                         x-kubernetes-validations:

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// undoneSituation has installed one revision, and then one that snapd has undone.
+func undoneSituation(t *testing.T, controlPlane int, workloadAccess bool) *situation {
+	t.Helper()
+	s := snapSituation(t, snapCluster("eu-1", controlPlane, virtual.Snap{Held: true}))
+	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "soakDuration: 4h", "soakDuration: 1m", "recovery: Automatic", "recovery: Manual")
+	s.PublishSnap(guideVersion)
+	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
+	s.Run(90 * time.Minute)
+	s.prints("status", "all healthy")
+	s.BreakSnap(s.PublishSnap(guidePatch), virtual.RefreshFails)
+	s.RunUntil(6*time.Hour, func() bool { return len(s.Node("eu-1-cp-1").Requests) == 2 })
+	if !workloadAccess {
+		s.RevokeWorkloadAccess("mgmt-eu")
+	}
+	s.Run(20 * time.Minute)
+	return s
+}
+
+func TestCanonicalUndoneRefreshIsReportedWithItsFix(t *testing.T) {
+	for name, tc := range map[string]struct {
+		controlPlane   int
+		workloadAccess bool
+	}{"stopped": {1, true}, "likely": {3, true}, "unknown": {1, false}} {
+		t.Run(name, func(t *testing.T) {
+			s := undoneSituation(t, tc.controlPlane, tc.workloadAccess)
+			s.record("status")
+			s.record("explain eu-1")
+			golden.Equal(t, "testdata/canonical-undone-"+name+".txt", s.recorded.String())
+			s.Run(time.Hour)
+			for _, command := range []string{"status", "status patches", "status --all", "explain eu-1"} {
+				s.prints(command, "sudo snap restart k8s.k8sd", "!all healthy")
+			}
+			s.Annotate("mgmt-eu", "Machine", "eu-1-cp-1", map[string]string{protocol.InstalledKey: "{}"})
+			s.Run(time.Minute)
+			s.prints("status", "all healthy", "!sudo snap restart")
+		})
+	}
+}
