@@ -41,6 +41,7 @@ var messageReaders = map[string]string{
 
 	// Records that earlier releases write, and would reject with a new field.
 	"engine/protocol.Progress": "an attempt has only the constants of engine/protocol, or the failed tasks of snapd as text",
+	"engine/protocol.Undone":   "k8sd reports the failed tasks of snapd only as text",
 
 	// Typesetting, which decides nothing.
 	"policy/text.Unrepeated":             "omits a repeated detail",
