@@ -29,6 +29,8 @@ type Observation struct {
 	// Plan is the plan on the machine. PlanErr is set if it cannot be parsed.
 	Plan    protocol.Plan
 	PlanErr error
+	// StopAfterUndo is copied from the goal on the machine.
+	StopAfterUndo bool
 	// Marked means that a node group has requested this upgrade and written its plan to the machine.
 	Marked bool
 	// Managed means that the machine has a hub's holder annotation, so it may start only with the hub's permission.
@@ -52,6 +54,8 @@ type Observation struct {
 	Revision RevisionState
 	// Installed is the record of the last refresh, or nil if the machine has none.
 	Installed *protocol.Installed
+	// NoChange means that k8sd has answered the request without a change, because snapd had nothing to do.
+	NoChange bool
 	// Refreshes is how many this process has requested for the machine in this upgrade, whatever its annotations show.
 	Refreshes int
 	// VersionRefused means that the versions of the machine or of its control plane do not allow the refresh.

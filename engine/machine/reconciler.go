@@ -133,10 +133,12 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	o.Attempt, o.AttemptErr = member.Attempt(m)
 	var goal protocol.Goal
 	o.Plan, goal, o.PlanErr = protocol.ReadPlan(m.Annotations)
+	o.StopAfterUndo = goal.StopAfterUndo
 	o.Revision = r.revisionState(m, goal)
 	if text, found := m.Annotations[protocol.InstalledKey]; found {
 		o.Installed = new(protocol.ParseInstalled(text))
 	}
+	o.NoChange = startedNoChange(o.Marks)
 	_, o.Marked = m.Annotations[protocol.PlanKey]
 	_, o.Requested = m.Annotations[protocol.RequestKey]
 	if _, is := r.Refresher.(providerRefresher); is {
@@ -145,6 +147,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 		active := providerMarks.HasTo && providerMarks.To != protocol.PollOnly
 		succeeded := o.Requested && request.Target == o.Marks.To && providerMarks.Succeeded()
 		o.NoRequest = !active && !succeeded
+		o.NoChange = startedNoChange(providerMarks)
 		if !request.RepeatUntil.IsZero() {
 			o.Revoked = request.Target
 		}
