@@ -175,6 +175,20 @@ rules:
   resources: [applications]
   verbs: [get]
 ---
+# access: Upgrade, clusterAPI: true, rollbackPatches: true. The custom verb rollback-patch is checked by writes.yaml: it allows
+# setting an earlier patch of the same minor version, unless a topology owns the object.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: windlass-member-rollback-patches
+rules:
+- apiGroups: [cluster.x-k8s.io]
+  resources: [machinedeployments]
+  verbs: [rollback-patch]
+- apiGroups: [controlplane.cluster.x-k8s.io]
+  resources: [kubeadmcontrolplanes]
+  verbs: [rollback-patch]
+---
 # The kubeconfig and node token of each workload cluster, to drain nodes and call k8sd.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # RBAC cannot limit a patch to annotations: permission to patch a pool also allows scaling it to zero. This policy rejects every
-# other change by the hub and the engine, and every downgrade. The hub tests it and reports the WriteConfined condition of the
-# ManagementCluster. It requires Kubernetes 1.30 or newer.
+# other change by the hub and the engine, and every downgrade except a rollback that the registration allows. The hub tests it and
+# reports the WriteConfined condition of the ManagementCluster. It requires Kubernetes 1.30 or newer.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -235,6 +235,19 @@ spec:
       variables.ranks[0][1] != variables.ranks[1][1] ? variables.ranks[1][1] < variables.ranks[0][1] :
       variables.ranks[1][2] < variables.ranks[0][2] &&
       (variables.builds[1] == "" || variables.distributions[0] == variables.distributions[1])
+  # The verb rollback-patch allows the hub an earlier patch or build of the same minor version. The first 41 characters of a rank are
+  # the major and the minor version.
+  - name: earlierPatch
+    expression: >-
+      request.userInfo.username == "system:serviceaccount:windlass-system:windlass-member" &&
+      (request.resource.resource + "." + request.resource.group) in
+      ["kubeadmcontrolplanes.controlplane.cluster.x-k8s.io", "machinedeployments.cluster.x-k8s.io"] &&
+      variables.labels.all(side, !("topology.cluster.x-k8s.io/owned" in side)) &&
+      variables.releases[1].split(".").size() == 3 && variables.ranks[0][0].substring(0, 41) == variables.ranks[1][0].substring(0, 41)
+  - name: rollsBack
+    expression: >-
+      variables.earlierPatch &&
+      authorizer.group(request.resource.group).resource(request.resource.resource).namespace(request.namespace).check("rollback-patch").allowed()
   - name: unexpected # fields that change together with a version, other than registered variables
     expression: >-
       variables.versions[0] == variables.versions[1] ? [] : variables.changedLabels + variables.others.map(k, "annotation:" + string(k)) +
@@ -260,12 +273,13 @@ spec:
     message: Windlass may change only annotations, and nothing else of an object; a webhook that sets defaults in the same write counts, too
     messageExpression: >- # an empty one gives the message above
       variables.webhookAdvice == "" ? "" : "Windlass may change only annotations and the version" + variables.webhookAdvice
-  - expression: variables.versions[0] in ["", variables.versions[1]] || variables.comparable && !variables.downgrades
+  - expression: variables.versions[0] in ["", variables.versions[1]] || variables.comparable && (!variables.downgrades || variables.rollsBack)
     reason: Invalid # the hub takes Forbidden for a missing permission
     message: Windlass may not downgrade
     messageExpression: >-
       variables.versions[1] == "" ? "Windlass may not remove the version " + variables.versions[0] :
-      variables.comparable ? "Windlass may not downgrade from " + variables.versions[0] + " to " + variables.versions[1] :
+      variables.comparable ? "Windlass may not downgrade from " + variables.versions[0] + " to " + variables.versions[1] +
+      (variables.earlierPatch ? ". To allow rollbacks to an earlier patch, run windlass register with --rollback-patches" : "") :
       "Windlass may not change the version from " + variables.versions[0] + " to " + variables.versions[1] + ", which cannot be compared"
   - expression: >- # unless onlyVersions holds, the second rule rejects every change of the spec
       request.resource.resource != "clusters" || [oldObject, object].exists(o, !("spec" in o)) || object.spec == oldObject.spec ||

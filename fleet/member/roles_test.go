@@ -68,6 +68,12 @@ func TestRegistrationGrantsExactlyTheRequiredPermissions(t *testing.T) {
 			false,
 			slices.Concat(replacing, optional("get", copied...), optional("list", copied...), optional("create", copied...), optional("delete", copied...)),
 		},
+		"rollbackPatches": {
+			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true},
+			false,
+			slices.Concat(replacing, optional("rollback-patch", "machinedeployments.cluster.x-k8s.io", "kubeadmcontrolplanes."+capi.ControlPlaneGroup)),
+		},
+		"rollbackPatches, without clusterAPI": {fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, RollbackPatches: true}, false, nil},
 		"setWorkerRelease": {
 			fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, SetWorkerRelease: true}, false, optional("set-release", "machinedeployments.cluster.x-k8s.io"),
 		},

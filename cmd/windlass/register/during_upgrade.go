@@ -37,6 +37,7 @@ func (r Registration) revokes(current Registration) bool {
 		current.Spec.Access == fleetv1.AccessUpgrade && r.Spec.Access != fleetv1.AccessUpgrade,
 		current.Spec.ClusterAPI && !r.Spec.ClusterAPI,
 		current.Spec.SetWorkerRelease && !r.Spec.SetWorkerRelease, // An upgrade may be about to write the annotation.
+		current.Spec.RollbackPatches && !r.Spec.RollbackPatches,   // A rollback may be about to write the version.
 		current.Drain && !r.Drain,
 		len(without(current.Spec.Variables, r.Spec.Variables)) > 0,
 		len(without(current.Spec.CopyTemplates, r.Spec.CopyTemplates)) > 0,

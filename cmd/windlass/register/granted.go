@@ -77,6 +77,7 @@ func (g grants) missingFlags(r Registration, given Settings) (flags []string) {
 		{"--namespaces=" + cmp.Or(strings.Join(r.Spec.Namespaces, ","), "'*'"), true, len(given.Namespaces) > 0, g.covers(readRole, r.Spec.Namespaces)},
 		{"--access=Upgrade", r.Spec.Access == fleetv1.AccessUpgrade, given.Access != "", has(upgradeRole)},
 		{"--cluster-api", r.replacesMachines(), given.ClusterAPI != nil, has(clusterAPIRole)},
+		{"--rollback-patches", r.Spec.RollbackPatches, given.RollbackPatches != nil, has(rollbackRole)},
 		{"--set-worker-release", r.Spec.SetWorkerRelease, given.SetWorkerRelease != nil, has(releaseRole)},
 		{"--engine=Agent", r.hasAgent(), given.Engine != "", has(agentAccount)},
 		{"--refresh=K8sd", r.callsK8sd(), given.Refresh != "", has(k8sdRole) || given.Engine != "" && has(agentAccount)},

@@ -36,8 +36,11 @@ func TestARenewalGrantsNothingThatWasAddedOnTheHub(t *testing.T) {
 		"--renew-token":          {readOnly, `"spec":{"renewToken":true}`, &register.Settings{RenewToken: new(true)}},
 		"--cluster-api":          {upgrade, `"spec":{"clusterAPI":true}`, &register.Settings{ClusterAPI: new(true)}},
 		"--set-worker-release":   {upgrade, `"spec":{"setWorkerRelease":true}`, &register.Settings{SetWorkerRelease: new(true)}},
-		"--refresh=K8sd":         {upgrade, `"spec":{"refresh":"K8sd"}`, &register.Settings{Refresh: "K8sd"}},
-		"--engine=Agent":         {upgrade, `"spec":{"engine":"Agent"}`, &register.Settings{Engine: "Agent"}},
+		"--rollback-patches": {
+			register.Settings{Access: "Upgrade", ClusterAPI: new(true)}, `"spec":{"rollbackPatches":true}`, &register.Settings{RollbackPatches: new(true)},
+		},
+		"--refresh=K8sd": {upgrade, `"spec":{"refresh":"K8sd"}`, &register.Settings{Refresh: "K8sd"}},
+		"--engine=Agent": {upgrade, `"spec":{"engine":"Agent"}`, &register.Settings{Engine: "Agent"}},
 
 		"--engine-image=example.com/other:v1":        {agent, state(`"image":"example.com/other:v1"`), nil},
 		"--engine-pull-secret=other":                 {agent, state(`"pullSecrets":["other"]`), nil},

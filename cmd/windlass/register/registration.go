@@ -34,6 +34,7 @@ const (
 	providerRole   = "windlass-member-provider"
 	clusterAPIRole = "windlass-member-cluster-api"
 	releaseRole    = "windlass-member-worker-release"
+	rollbackRole   = "windlass-member-rollback-patches"
 	k8sdRole       = "windlass-member-k8sd"
 	secretsRole    = "windlass-member-secrets"
 	tokenRole      = "windlass-member-token"
@@ -76,6 +77,9 @@ func (r Registration) readsSecrets() bool {
 	return r.callsK8sd() || r.engineRunsInHub() && r.Drain || r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 }
 
+// rollsBackPatches reports whether the hub may return a node group to an earlier patch.
+func (r Registration) rollsBackPatches() bool { return r.replacesMachines() && r.Spec.RollbackPatches }
+
 // roles returns the roles that the hub needs in namespaces with clusters. Their rules are in config/member.
 func (r Registration) roles() []string {
 	roles := []string{readRole}
@@ -90,6 +94,9 @@ func (r Registration) roles() []string {
 	}
 	if r.replacesMachines() {
 		roles = append(roles, clusterAPIRole)
+	}
+	if r.rollsBackPatches() {
+		roles = append(roles, rollbackRole)
 	}
 	if r.readsKubeadmConfigs() {
 		roles = append(roles, kubeadmConfigsRole)

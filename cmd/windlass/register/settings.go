@@ -30,6 +30,8 @@ type Settings struct {
 	WebhookFields []string
 	// CopyTemplates are the kinds of machine templates that the hub may copy, in the same way.
 	CopyTemplates []string
+	// RollbackPatches lets the hub return a KubeadmControlPlane or a MachineDeployment to an earlier patch.
+	RollbackPatches *bool
 	// SetWorkerRelease lets the hub select the snap of new workers.
 	SetWorkerRelease *bool
 	// CompleteK8sdUpgrades lets the hub complete and delete k8sd's Upgrades.
@@ -78,13 +80,21 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	r.Spec.WebhookFields = givenOr(s.WebhookFields, old.Spec.WebhookFields)
 	r.Spec.CopyTemplates = givenOr(s.CopyTemplates, old.Spec.CopyTemplates)
 	r.Spec.WorkloadAccess = fleetv1.WorkloadAccess(cmp.Or(s.WorkloadAccess, string(old.Spec.WorkloadAccess)))
+	r.Spec.RollbackPatches = ptr.Deref(s.RollbackPatches, r.rollsBackPatches()) // It is revoked with the access that it needs.
 	r.Spec = s.withSnapWrites(r.Spec)
 	r.Drain = ptr.Deref(s.Drain, drains && keepsSecrets(old.Spec, r.Spec))
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
 	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r), s.checkVariables(r),
-		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkSnapWrites(r.Spec))
+		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkRollbackPatches(r), checkSnapWrites(r.Spec))
+}
+
+func checkRollbackPatches(r Registration) error {
+	if r.Spec.RollbackPatches && !r.replacesMachines() {
+		return errors.New("--rollback-patches requires --cluster-api and --access Upgrade")
+	}
+	return nil
 }
 
 // keepsSecrets reports whether the hub keeps its access to Secrets after a change. It does not if the access may have been

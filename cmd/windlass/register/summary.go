@@ -40,6 +40,9 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	if r.copiesTemplates() {
 		lines = append(lines, "The hub may copy these kinds of machine templates with another node image: "+strings.Join(r.Spec.CopyTemplates, ", ")+".")
 	}
+	if r.rollsBackPatches() {
+		lines = append(lines, "In a rollback, the hub may return a KubeadmControlPlane or a MachineDeployment to an earlier patch.")
+	}
 	lines = append(lines, describeSnapWrites(r.Spec)...)
 	if r.hasAgent() && len(r.Agent.ControlPlaneKinds)+len(r.Agent.SnapFolders) > 0 {
 		lines = append(lines, "The hub's own --control-plane-kinds and --snap-folders must include those of the agent; set them in the chart value args.")

@@ -203,13 +203,15 @@ spec:
       only annotations and the version" + variables.webhookAdvice'
     reason: Forbidden
   - expression: variables.versions[0] in ["", variables.versions[1]] || variables.comparable
-      && !variables.downgrades
+      && (!variables.downgrades || variables.rollsBack)
     message: Windlass may not downgrade
     messageExpression: 'variables.versions[1] == "" ? "Windlass may not remove the
       version " + variables.versions[0] : variables.comparable ? "Windlass may not
-      downgrade from " + variables.versions[0] + " to " + variables.versions[1] :
-      "Windlass may not change the version from " + variables.versions[0] + " to "
-      + variables.versions[1] + ", which cannot be compared"'
+      downgrade from " + variables.versions[0] + " to " + variables.versions[1] +
+      (variables.earlierPatch ? ". To allow rollbacks to an earlier patch, run windlass
+      register with --rollback-patches" : "") : "Windlass may not change the version
+      from " + variables.versions[0] + " to " + variables.versions[1] + ", which cannot
+      be compared"'
     reason: Invalid
   - expression: request.resource.resource != "clusters" || [oldObject, object].exists(o,
       !("spec" in o)) || object.spec == oldObject.spec || !variables.onlyVersions
@@ -423,6 +425,14 @@ spec:
       < variables.ranks[0][1] : variables.ranks[1][2] < variables.ranks[0][2] && (variables.builds[1]
       == "" || variables.distributions[0] == variables.distributions[1])'
     name: downgrades
+  - expression: request.userInfo.username == "system:serviceaccount:windlass-system:windlass-member"
+      && (request.resource.resource + "." + request.resource.group) in ["kubeadmcontrolplanes.controlplane.cluster.x-k8s.io",
+      "machinedeployments.cluster.x-k8s.io"] && variables.labels.all(side, !("topology.cluster.x-k8s.io/owned"
+      in side)) && variables.releases[1].split(".").size() == 3 && variables.ranks[0][0].substring(0,
+      41) == variables.ranks[1][0].substring(0, 41)
+    name: earlierPatch
+  - expression: variables.earlierPatch && authorizer.group(request.resource.group).resource(request.resource.resource).namespace(request.namespace).check("rollback-patch").allowed()
+    name: rollsBack
   - expression: 'variables.versions[0] == variables.versions[1] ? [] : variables.changedLabels
       + variables.others.map(k, "annotation:" + string(k)) + (request.resource.resource
       != "clusters" ? [] : variables.edits[0].map(e, !variables.paths.exists(p, p[0]

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -67,7 +68,7 @@ func tryVersion(ctx context.Context, c client.Client, o *unstructured.Unstructur
 
 // This is in the API suite because make test-oldest runs that on the oldest supported Kubernetes, whose CEL has fewer libraries.
 var _ = Describe("the admission policy of a management cluster", Ordered, ContinueOnFailure, func() {
-	var windlass client.Client
+	var windlass, rollsBack client.Client
 	BeforeAll(func(ctx SpecContext) {
 		Expect(server.InstallSchemaless(ctx, versionKinds...)).To(Succeed())
 		Expect(hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: versionedNamespace}})).To(Succeed())
@@ -86,6 +87,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 			return windlass.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"paused":true}}`)), client.DryRunAll)
 		}).Should(MatchError(ContainSubstring("may change only annotations")))
 		Eventually(tryVersion).WithArguments(ctx, windlass, o, "v1.33.10").Should(Succeed())
+		rollsBack = registerRollbacks(ctx, "rollbacks", fleetv1.EngineHub)
 	})
 	wantRejected := func(err error, kind, message string) {
 		GinkgoHelper()
@@ -93,23 +95,44 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 		Expect(err).To(MatchError(HaveSuffix(message)), kind)
 	}
 
-	DescribeTable("allows an upgrade and rejects the way back", func(ctx SpecContext, lower, higher string) {
+	// tryUpgrade expects that an upgrade is allowed, and returns an object that has the higher version.
+	tryUpgrade := func(ctx context.Context, lower, higher string) *unstructured.Unstructured {
+		GinkgoHelper()
 		Expect(version.CompareReleases(lower, higher)).To(BeNumerically("<=", 0), "the hub has the opposite order")
-		Expect(tryVersion(ctx, windlass, createVersioned(ctx, kubeadmKind, lower), higher)).To(Succeed())
-		err := tryVersion(ctx, windlass, createVersioned(ctx, kubeadmKind, higher), lower)
-		wantRejected(err, kubeadmKind.Kind, "Windlass may not downgrade from "+higher+" to "+lower)
+		for _, c := range []client.Client{windlass, rollsBack} {
+			Expect(tryVersion(ctx, c, createVersioned(ctx, kubeadmKind, lower), higher)).To(Succeed())
+		}
+		return createVersioned(ctx, kubeadmKind, higher)
+	}
+
+	DescribeTable("allows an upgrade and rejects the way back, also with --rollback-patches", func(ctx SpecContext, lower, higher string) {
+		o := tryUpgrade(ctx, lower, higher)
+		for _, c := range []client.Client{windlass, rollsBack} {
+			wantRejected(tryVersion(ctx, c, o, lower), kubeadmKind.Kind, "Windlass may not downgrade from "+higher+" to "+lower)
+		}
 	},
 		EntryDescription("%s and %s"),
 		Entry(nil, "v1.99.9", "v2.0.0"),
 		Entry(nil, "v1.33.10", "v1.34.2"),
 		Entry(nil, "v1.9.0", "v1.10.0"),
-		Entry(nil, "v1.33.9", "v1.33.10"),
-		Entry(nil, "1.33.9", "v1.33.10"),
-		Entry(nil, "v1.33.9", "1.33.10"),
 		Entry(nil, "v1.33", "v1.34"),
 		Entry(nil, "1.33", "v1.34.0"),
 		Entry(nil, "v1.33.9", "1.34"),
 		Entry(nil, "v1.33", "v1.33.9"),
+		Entry(nil, "v1.33.9", "v1.34.0-alpha.1"),
+		Entry(nil, "v1.33.9", "v2.33.10"),
+		Entry(nil, "v1.3.9", "v1.33.10"),
+	)
+
+	DescribeTable("allows an upgrade, and the way back only with --rollback-patches", func(ctx SpecContext, lower, higher string) {
+		o := tryUpgrade(ctx, lower, higher)
+		wantRejected(tryVersion(ctx, windlass, o, lower), kubeadmKind.Kind, "Windlass may not downgrade from "+higher+" to "+lower+rollbackAdvice)
+		Expect(tryVersion(ctx, rollsBack, o, lower)).To(Succeed())
+	},
+		EntryDescription("%s and %s"),
+		Entry(nil, "v1.33.9", "v1.33.10"),
+		Entry(nil, "1.33.9", "v1.33.10"),
+		Entry(nil, "v1.33.9", "1.33.10"),
 		Entry(nil, "v1.33.9+rke2r1", "v1.33.9+rke2r2"),
 		Entry(nil, "v1.33.9+rke2r9", "v1.33.9+rke2r10"),
 		Entry(nil, "v1.33.9+rke2r3", "v1.33.10+rke2r1"),
@@ -124,7 +147,6 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 		Entry(nil, "v1.33.9", "v1.33.9-k0s.0"),
 		Entry(nil, "v1.33.9+rke2r2", "v1.33.10"),
 		Entry(nil, "v1.34.0-rc.1", "v1.34.0"),
-		Entry(nil, "v1.33.9", "v1.34.0-alpha.1"),
 		Entry(nil, "v1.34.0-alpha.3", "v1.34.0-beta.0"),
 		Entry(nil, "v1.34.0-beta.2", "v1.34.0-rc.0"),
 		Entry(nil, "v1.34.0-rc.9", "v1.34.0-rc.10"),
@@ -151,6 +173,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 				Expect(err).NotTo(HaveOccurred(), kind.Kind)
 			} else {
 				wantRejected(err, kind.Kind, rejection)
+				wantRejected(tryVersion(ctx, rollsBack, o, to), kind.Kind, rejection)
 				Expect(tryVersion(ctx, hub, o, to)).To(Succeed(), "another user, %s", kind.Kind)
 			}
 		}
@@ -171,6 +194,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 	Describe("with copied templates", copySpecs)
 	Describe("with the last key of a map", lastKeySpecs)
 	Describe("with the release of new workers", workerReleaseSpecs)
+	Describe("with --rollback-patches", rollbackPatchesSpecs)
 
 	It("makes the hub report both versions, and no missing permission", func(ctx SpecContext) {
 		o := createVersioned(ctx, poolKind, "v1.34.2")

@@ -22,6 +22,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/rights"
@@ -69,6 +70,13 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	Expect(again("r", register.Settings{SetWorkerRelease: new(true)})).To(ContainSubstring("may set the snap of new workers"))
 	Eventually(tryWorkerRelease).WithArguments(ctx, member).Should(Succeed())
 
+	Expect(again("s", register.Settings{ClusterAPI: new(true)})).NotTo(ContainSubstring("earlier patch"))
+	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(MatchError(HaveSuffix("with --rollback-patches")))
+	Expect(again("t", register.Settings{RollbackPatches: new(true)})).To(And(ContainSubstring("to an earlier patch"), Not(ContainSubstring("Warning"))))
+	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(Succeed())
+	_, registered := rita("")
+	Expect(meta.IsStatusConditionTrue(registered.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%+v", registered.Status.Conditions)
+
 	Expect(again("c", register.Settings{Access: "ReadOnly"})).To(ContainSubstring("The hub has read-only access"))
 	Expect(remainingNames(ctx, member.Client, &rbacv1.RoleBindingList{})).To(ConsistOf("windlass-member-read" + officeSuffix))
 	Expect(remainingNames(ctx, testEnv.Hub, &corev1.SecretList{}, client.InNamespace(env.HubNamespace))).To(
@@ -85,8 +93,20 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	}
 }, SpecTimeout(2*time.Minute))
 
-// tryWorkerRelease sets the release of new workers as the hub, in a dry run.
 func tryWorkerRelease(ctx context.Context, member *env.Management) error {
+	return tryPool(ctx, member, func(pool *clusterv1.MachineDeployment) {
+		pool.Spec.Template.Annotations = map[string]string{build.Release: "channel=1.34-classic/stable"}
+	})
+}
+
+func tryEarlierPatch(ctx context.Context, member *env.Management) error {
+	return tryPool(ctx, member, func(pool *clusterv1.MachineDeployment) {
+		pool.Spec.Template.Spec.Version = version.MinorOf(pool.Spec.Template.Spec.Version) + ".0"
+	})
+}
+
+// tryPool changes a MachineDeployment as the hub, in a dry run.
+func tryPool(ctx context.Context, member *env.Management, change func(*clusterv1.MachineDeployment)) error {
 	GinkgoHelper()
 	cfg := rest.CopyConfig(member.Config)
 	cfg.Impersonate.UserName = "system:serviceaccount:windlass-system:windlass-member" + officeSuffix
@@ -95,7 +115,7 @@ func tryWorkerRelease(ctx context.Context, member *env.Management) error {
 	var pools clusterv1.MachineDeploymentList
 	Expect(member.Client.List(ctx, &pools)).To(Succeed())
 	changed := pools.Items[0].DeepCopy()
-	changed.Spec.Template.Annotations = map[string]string{build.Release: "channel=1.34-classic/stable"}
+	change(changed)
 	return c.Patch(ctx, changed, client.MergeFrom(&pools.Items[0]), client.DryRunAll)
 }
 
