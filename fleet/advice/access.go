@@ -19,6 +19,9 @@ func MissingAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, che
 	for _, name := range slices.Sorted(maps.Keys(needed)) {
 		mc := inv.Members[name]
 		if lacking := needed[name].lacking(mc); len(lacking) > 0 {
+			if needed[name].lacksRollbacks(mc) {
+				lacking = append(lacking, rollbackPatchesFlag)
+			}
 			steps = append(steps, Step{
 				When: "its registration lacks " + strings.Join(lacking, ", "),
 				Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
@@ -34,6 +37,8 @@ type access struct {
 	clusterAPI       bool
 	variables, kinds []string
 	workloads        []fleetv1.WorkloadAccess
+	// abortable are the clusters whose rollbacks can use --rollback-patches. Their upgrades work without it.
+	abortable []string
 }
 
 // neededAccess has an entry for each management cluster in which a policy selects a cluster.
@@ -46,6 +51,9 @@ func neededAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, chec
 			a.workloads = union(a.workloads, workloads...)
 			if declarations[wc.Name].Repository == nil {
 				a.kinds = union(a.kinds, observe.CopiedKinds(target, wc)...)
+				if mayAbort(p, wc) {
+					a.abortable = append(a.abortable, wc.Path())
+				}
 			}
 			needed[wc.Spec.ManagementCluster] = a
 		}
@@ -72,7 +80,7 @@ func (a access) with(t *fleetv1.ClusterAPITarget) access {
 	return a
 }
 
-// lacking returns the names of the flags that a registration lacks.
+// lacking returns the names of the flags that a registration lacks for upgrades.
 func (a access) lacking(mc *fleetv1.ManagementCluster) (names []string) {
 	if mc.Spec.Access != fleetv1.AccessUpgrade {
 		names = append(names, "--access=Upgrade")
@@ -92,6 +100,9 @@ func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.Workloa
 	flags := []string{"--access=Upgrade"}
 	if a.clusterAPI {
 		flags = append(flags, "--cluster-api")
+	}
+	if a.lacksRollbacks(mc) {
+		flags = append(flags, rollbackPatchesFlag)
 	}
 	flags = append(flags, a.extensions(mc)...)
 	getsSecrets := a.missingLevel(mc) != "" && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)

@@ -4,6 +4,9 @@
 package doctor
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -16,13 +19,29 @@ const readOnlyMessage = "the hub has read-only access to management cluster "
 // missingAccess has the command for each management cluster whose registration lacks something that a policy needs.
 type missingAccess map[*fleetv1.ManagementCluster]advice.Step
 
-func findMissingAccess(s *hubstate.State) missingAccess {
+func policiesByNamespace(s *hubstate.State) map[string][]*fleetv1.RolloutPolicy {
 	byNamespace := map[string][]*fleetv1.RolloutPolicy{}
 	for _, p := range s.Policies {
 		byNamespace[p.Namespace] = append(byNamespace[p.Namespace], p)
 	}
+	return byNamespace
+}
+
+// rollbackAccess warns of the registrations that allow the upgrades of a policy, but not all of its rollbacks.
+func (d *Diagnosis) rollbackAccess(s *hubstate.State, hubFlags string) {
+	policies := policiesByNamespace(s)
+	for _, namespace := range slices.Sorted(maps.Keys(policies)) {
+		for _, step := range advice.RollbackAccess(policies[namespace], s.Inventory(namespace), s.ChecksIn(namespace)) {
+			d.Suggestions = append(d.Suggestions, Finding{
+				Message: "management cluster " + step.Args[0] + ": " + step.When + ". To allow that, run", Command: step.Command("", hubFlags),
+			})
+		}
+	}
+}
+
+func findMissingAccess(s *hubstate.State) missingAccess {
 	missing := missingAccess{}
-	for namespace, policies := range byNamespace {
+	for namespace, policies := range policiesByNamespace(s) {
 		for _, step := range advice.MissingAccess(policies, s.Inventory(namespace), s.ChecksIn(namespace)) {
 			missing[s.ManagementCluster(namespace, step.Args[0])] = step
 		}

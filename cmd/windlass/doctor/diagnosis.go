@@ -98,6 +98,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.Warnings = append(d.Warnings, advice.BriefOutages(state, cmp.Or(s.Clock, now))...)
 		d.members(state, required, own.HubFlags)
 		d.clusters(state, own.HubFlags)
+		d.rollbackAccess(state, own.HubFlags)
 		d.snaps(state)
 		d.catalogValues(state)
 		d.obstacles(state, cmp.Or(s.Clock, now))

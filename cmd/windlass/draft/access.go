@@ -26,8 +26,12 @@ func (r Request) registrations(objects *files.Objects, text string) (steps []Ste
 			inv.Members[name] = &fleetv1.ManagementCluster{ObjectMeta: mc.ObjectMeta}
 		}
 	}
-	for _, step := range advice.MissingAccess(drafted.Policies, inv, slices.Concat(objects.Checks, drafted.Checks)) {
+	checks := slices.Concat(objects.Checks, drafted.Checks)
+	for _, step := range advice.MissingAccess(drafted.Policies, inv, checks) {
 		steps = append(steps, Step{"Allow these upgrades in " + step.Args[0], step.Command("", r.HubFlags)})
+	}
+	for _, step := range advice.RollbackAccess(drafted.Policies, inv, checks) {
+		steps = append(steps, Step{"Allow rollbacks to the previous patch in " + step.Args[0], step.Command("", r.HubFlags)})
 	}
 	for _, step := range advice.OptionalAccess(drafted.Policies, inv) {
 		steps = append(steps, Step{"Optionally, " + step.When + " (docs/guides/canonical-kubernetes.md)", step.Command("", r.HubFlags)})

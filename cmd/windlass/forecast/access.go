@@ -19,6 +19,8 @@ type registrations struct {
 	missing []Missing
 	// assumed are the commands that register those of an inventory without a hub.
 	assumed []string
+	// optional are those that allow its upgrades, but not all of its rollbacks.
+	optional []Missing
 }
 
 // registrations also covers releases that are not published yet. A command includes the needs of the Siblings, because its flags
@@ -37,6 +39,11 @@ func (s *Series) registrations() (r registrations) {
 			r.assumed = append(r.assumed, command)
 		default:
 			r.missing = append(r.missing, Missing{ManagementCluster: name, Message: own[name], Command: command})
+		}
+	}
+	for _, step := range advice.RollbackAccess(s.policies, inv, checks) {
+		if name := step.Args[0]; s.mayUpgradeIn(name) {
+			r.optional = append(r.optional, Missing{ManagementCluster: name, Message: step.When, Command: step.Command("", s.HubFlags)})
 		}
 	}
 	for _, step := range s.steps {
@@ -68,10 +75,17 @@ func (s *Series) mayUpgradeIn(member string) bool {
 	})
 }
 
-// missing prints the unmet prerequisites of a forecast, and the registrations that it assumes.
-func (p *printer) missing(missing []Missing, assumed []string) {
+// registrations prints the unmet prerequisites of a forecast, and the registrations that it assumes.
+func (p *printer) registrations(r registrations) {
+	p.missing("The hub is not yet allowed to upgrade %s of this plan:", r.missing)
+	p.missing("Warning: rollbacks are limited in %s of this plan:", r.optional)
+	p.b.WriteString(RegisterText(r.assumed))
+}
+
+// missing prints a list under a title, into which it formats the number of management clusters.
+func (p *printer) missing(title string, missing []Missing) {
 	if len(missing) > 0 {
-		p.line("\nThe hub is not yet allowed to upgrade %s of this plan:", format.Plural(len(missing), "management cluster"))
+		p.line("\n"+title, format.Plural(len(missing), "management cluster"))
 	}
 	for _, m := range missing {
 		p.wrapped("  ", "    ", m.ManagementCluster+": "+m.Message)
@@ -79,7 +93,6 @@ func (p *printer) missing(missing []Missing, assumed []string) {
 			p.b.WriteString(format.Command("    ", m.Command))
 		}
 	}
-	p.b.WriteString(RegisterText(assumed))
 }
 
 // RegisterText formats the commands of Overview.Register, without duplicates.

@@ -61,6 +61,8 @@ type Overview struct {
 	Variables []VariableChange       `json:"variables,omitempty"`
 	// Refreshes state which clusters are refreshed by snap revision, and why the others use the channel.
 	Refreshes []string `json:"refreshes,omitempty"`
+	// Optional lists the management clusters that allow the upgrades of the policy, but not all of its rollbacks.
+	Optional []Missing `json:"optional,omitempty"`
 	// Warnings name planned clusters whose upgrade may be reverted, may stall or may interrupt their API.
 	Warnings []string `json:"warnings,omitempty"`
 	// Missing lists the unmet prerequisites of the rollout. The forecast assumes that they are met.

@@ -39,8 +39,9 @@ type SeriesSummary struct {
 	Upcoming []string `json:"upcoming,omitempty"`
 	// Refreshes is as in Overview, for the next release of a policy without steps.
 	Refreshes []string `json:"refreshes,omitempty"`
-	// Missing and Register are as in Overview, for all steps and for later releases.
+	// Missing, Optional and Register are as in Overview, for all steps and for later releases.
 	Missing  []Missing `json:"missing,omitempty"`
+	Optional []Missing `json:"optional,omitempty"`
 	Register []string  `json:"register,omitempty"`
 
 	// blocked is why the policy does not start the rollout of its next version.
@@ -76,6 +77,7 @@ func (s *Series) summary() SeriesSummary {
 	o := SeriesSummary{Policy: s.chosen().Name, From: s.in.From, Steps: []StepSummary{}, Versions: map[string]int{}}
 	needed := s.registrations()
 	o.Missing = needed.missing
+	o.Optional = needed.optional
 	o.Register = needed.assumed
 	for _, step := range s.steps {
 		if !step.finished {
@@ -131,6 +133,7 @@ func (s StepSummary) with(r registrations) StepSummary {
 		overview = &s.Simulation.Overview
 	}
 	overview.Missing = r.missing
+	overview.Optional = r.optional
 	overview.Register = r.assumed
 	return s
 }
@@ -245,7 +248,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	}
 	p.line("")
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
-	p.missing(o.Missing, o.Register)
+	p.registrations(registrations{missing: o.Missing, optional: o.Optional, assumed: o.Register})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

@@ -37,7 +37,7 @@ func (o Summary) Text(w io.Writer, zone *time.Location) error {
 	p.notUpgraded(o)
 	p.ineligible(o.Overview)
 	p.end(o)
-	p.missing(o.Missing, o.Register)
+	p.registrations(registrations{missing: o.Missing, optional: o.Optional, assumed: o.Register})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

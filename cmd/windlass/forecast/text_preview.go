@@ -40,7 +40,7 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 		p.endList(len(v.AtTarget))
 	}
 	p.previewEnd(v)
-	p.missing(v.Missing, v.Register)
+	p.registrations(registrations{missing: v.Missing, optional: v.Optional, assumed: v.Register})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

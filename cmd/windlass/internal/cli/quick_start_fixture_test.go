@@ -101,6 +101,9 @@ func (q *quickStart) apply() {
 	if kinds := q.copiedKinds(); kinds != "" {
 		q.env.RegisterTemplates(mgmt, strings.Split(kinds, ",")...)
 	}
+	if q.printed(`windlass register .*(--rollback-patches)`) != "" {
+		q.env.RegisterRollbackPatches(mgmt, true)
+	}
 	q.write("policy.yaml", q.draft)
 	q.succeeds("plan -f ./policy.yaml")
 	objects, err := files.Read(strings.NewReader(q.draft), files.Stdin)

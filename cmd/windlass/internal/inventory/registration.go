@@ -26,7 +26,9 @@ func IsOffline(mc *fleetv1.ManagementCluster) bool { return mc.Labels[offlineLab
 func managementCluster(name, namespace string, now time.Time) *fleetv1.ManagementCluster {
 	mc := &fleetv1.ManagementCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{offlineLabel: offlineValue}},
-		Spec:       fleetv1.ManagementClusterSpec{KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, ClusterAPI: true},
+		Spec: fleetv1.ManagementClusterSpec{
+			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true,
+		},
 	}
 	mc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))
 	mc.Status.Conditions = []metav1.Condition{{

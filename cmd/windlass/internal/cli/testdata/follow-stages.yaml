@@ -1,6 +1,10 @@
 # Warning: the hub has no workload access in mgmt-eu, mgmt-us, so the draft does
 # not stop a release that breaks workloads. Register with --workload-access Read
 # and --namespaces, and draft again (docs/guides/checks.md).
+# Allow rollbacks to the previous patch in mgmt-eu:
+#   windlass register mgmt-eu -n fleet --member-context=… --rollback-patches
+# Allow rollbacks to the previous patch in mgmt-us:
+#   windlass register mgmt-us -n fleet --member-context=… --rollback-patches
 # Clusters by management cluster: mgmt-us (1)
 # Machines by version: v1.33.4 (5)
 apiVersion: fleet.windlass.dev/v1alpha1
