@@ -22,8 +22,8 @@ const maxRollbackSteps = 3
 // stoppedChanges returns the last change of each cluster of the subject, or of its rollout, unless that has succeeded and is well.
 func (s subject) stoppedChanges() (all []*fleetv1.ClusterUpgrade) {
 	clusters := s.clusters
-	if len(clusters) == 0 || s.ownRollout().Status.Phase == fleetv1.RolloutHalted {
-		clusters = append(slices.Clone(clusters), s.filter(s.ownRollout(), isUnfinished)...)
+	if len(clusters) == 0 {
+		clusters = s.filter(s.ownRollout(), isUnfinished)
 	}
 	for _, cu := range clusters {
 		last := lastChange(s.UpgradesOf(cu.Namespace, cu.Path()))

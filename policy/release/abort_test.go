@@ -122,6 +122,7 @@ func TestAClusterThatCannotGoBackGetsACorrection(t *testing.T) {
 			f.followStaging()
 			f.After.Suspensions = suspended(corrected, "test", 1)
 		}, ""},
+		"its owner has set it back":        {func(f *fixture) { f.controlPlane().Version = v7 }, ""},
 		"the cluster is well again":        {func(f *fixture) { f.Workload("eu-1").Ready = true }, ""},
 		"a user has cancelled the rollout": {func(f *fixture) { cancel(f.lastRollout()) }, ""},
 		"it is created once": {func(f *fixture) {

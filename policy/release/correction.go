@@ -22,7 +22,8 @@ type correction struct {
 // correctionFor returns the one for the cluster of an upgrade, if the catalog has one that nothing speaks against.
 func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool) {
 	c.target = s.rollout(u.Rollout).Target.Resolver.Current()
-	if !c.target.hasValues() || !c.target.Resolver.Complete(w) {
+	isSetBack := u.WritesVersion && !w.hasVersion(u.Version)
+	if isSetBack || !c.target.hasValues() || !c.target.Resolver.Complete(w) {
 		return c, false
 	}
 	c.artifact = c.target.Resolver.Artifact(w, u.Declared)
@@ -64,7 +65,7 @@ func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
 // staysBroken reports whether a cluster still suffers from an upgrade. Its owner may have repaired it.
 func (x Incident) staysBroken(u *Upgrade, w *Workload) bool {
 	switch {
-	case x.Dismissed, u.WritesVersion && !w.hasVersion(u.Version):
+	case x.Dismissed:
 		return false
 	case x.Cause.IsObserved():
 		return x.needsUndo() || x.OwnFault
