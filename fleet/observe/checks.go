@@ -64,7 +64,7 @@ func (h Hub) CheckRules() []fleetv1.PolicyCheck {
 		return h.Rollout.Status.Checks
 	}
 	if h.Rollout.IsRollback() {
-		return rollbackChecks(h.Policy.Spec.Checks)
+		return h.rollbackChecks()
 	}
 	return h.Policy.Spec.Checks
 }

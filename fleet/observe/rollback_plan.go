@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -41,7 +40,7 @@ func (b *builder) adaptToRollback(f *policy.Fleet, state *release.State, r *rele
 	for i := range f.Waves {
 		f.Waves[i].Soak = 0
 	}
-	if why := state.WhyRollbackEnds(r); why != "" && f.Stopped != policy.PhaseSuperseded {
+	if why := state.WhyRollbackEnds(r); why != "" && !f.Cancelled && f.Stopped != policy.PhaseSuperseded {
 		f.Stopped = policy.PhaseSuperseded
 		f.StoppedReason = policy.ReasonSuperseded
 		f.StoppedMessage = why
@@ -67,11 +66,6 @@ func (b *builder) limitRepairs(f *policy.Fleet) {
 			f.Waves[i].MaxConcurrency = int(waves[own].MaxConcurrency)
 		}
 	}
-}
-
-// rollbackChecks omits the checks before an upgrade, which a broken cluster would fail, and those that clean up after them.
-func rollbackChecks(rules []fleetv1.PolicyCheck) []fleetv1.PolicyCheck {
-	return slices.DeleteFunc(slices.Clone(rules), func(r fleetv1.PolicyCheck) bool { return !history.AfterUpgrade(r.At) })
 }
 
 // rollbackInput returns the planner's input for a rollback.

@@ -37,6 +37,9 @@ const (
 func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) Hub {
 	h.Rollout = h.Rollout.DeepCopy()
 	h.Rollout.Status = status
+	if h.Rollout.IsRollback() {
+		h.Rollout.Status.Plan.KeepsJobs = true
+	}
 	all := Upgrades(h, inv, p)
 	h.Rollout.Status.Artifacts = h.inheritedArtifacts(all)
 	for _, cu := range h.Upgrades {

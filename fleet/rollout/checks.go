@@ -79,7 +79,8 @@ func overrideChecks(h observe.Hub, f policy.Fleet, a *fleetv1.RolloutAction, o p
 		}
 	}
 	after := &fleetv1.CheckHistory{Failures: history.WithAction(checkFailures(h), a, paths, bypassed, now)}
-	if slices.ContainsFunc(paths, func(path string) bool { return history.Unverified(after, path) != "" }) {
+	isUnverified := func(path string) bool { return history.Unverified(after, path) != "" }
+	if !h.Rollout.IsRollback() && slices.ContainsFunc(paths, isUnverified) {
 		remark = "; a check has not passed, so the version does not count as verified for follow.after"
 	}
 	return after.Failures, remark

@@ -217,7 +217,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	h.RecordRecoveries(&status, now)
 	status.Waits = report.TimedWaits(clocks)
 	next := policy.Earlier(policy.Earlier(d.Recheck, r.confirmHealth(ctx, ro, d, now)), report.AnnounceWave(&status, f, d, now))
-	if err := cmp.Or(r.writer().markRolledBack(ctx, h, d), r.writer().markUnchecked(ctx, h, d, &status)); err != nil {
+	if err := cmp.Or(r.writer().markRolledBack(ctx, h, d, now), r.writer().markUnchecked(ctx, h, d, &status)); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
 	if err := r.finalizer().record(ctx, h, status); err != nil {

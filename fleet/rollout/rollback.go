@@ -6,6 +6,7 @@ package rollout
 import (
 	"context"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -25,17 +26,37 @@ func (r *PolicyReconciler) startRollbacks(ctx context.Context, p *fleetv1.Rollou
 	return nil
 }
 
-// markRolledBack ends the attempt of an upgrade before its rollback starts. Otherwise a retry or a soak could pass with the previous
-// image. Until then, the cluster may still recover.
-func (w writer) markRolledBack(ctx context.Context, h observe.Hub, d policy.Decision) error {
-	if !slices.ContainsFunc(d.Intents, func(change policy.IntentChange) bool { return change.Intent == policy.Run }) {
+// markRolledBack ends the attempt of an upgrade before its rollback changes the cluster. Otherwise a retry or a soak could pass with
+// the previous image. Until then, the cluster may still recover, and the rollback is no evidence.
+func (w writer) markRolledBack(ctx context.Context, h observe.Hub, d policy.Decision, now time.Time) error {
+	undone := h.UndoneUpgrade()
+	if undone == nil || undone.Spec.RolledBackBy == h.Rollout.Name {
 		return nil
 	}
-	undone := h.UndoneUpgrade()
-	if undone == nil {
+	starts := func(cu *fleetv1.ClusterUpgrade) bool {
+		return intentAfter(cu, d) == policy.Run && !awaitsChecksBefore(h, cu, now)
+	}
+	if !slices.ContainsFunc(observe.OwnUpgrades(h), starts) {
 		return nil
 	}
 	spec := undone.Spec
 	spec.RolledBackBy = h.Rollout.Name
 	return w.writeSpecs(ctx, []desiredSpec{{undone, spec}})
+}
+
+func intentAfter(cu *fleetv1.ClusterUpgrade, d policy.Decision) policy.Intent {
+	for _, change := range d.Intents {
+		if change.ID == cu.Name {
+			return change.Intent
+		}
+	}
+	return policy.Intent(cu.Spec.Intent)
+}
+
+// awaitsChecksBefore reports whether a BeforeCluster check of the policy has not passed.
+func awaitsChecksBefore(h observe.Hub, cu *fleetv1.ClusterUpgrade, now time.Time) bool {
+	checks := h.RolloutChecks()
+	return slices.ContainsFunc(checks.OfUpgrade(cu, now), func(run *fleetv1.CheckRun) bool {
+		return run.Spec.At == fleetv1.BeforeCluster && !run.Spec.RecordsBaseline && checks.State(run, cu.Path()).Result != policy.CheckPassed
+	})
 }

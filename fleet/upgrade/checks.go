@@ -4,6 +4,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -46,7 +47,20 @@ func (r *Reconciler) readChecks(ctx context.Context, s *clusterSnapshot, ro *fle
 	for _, run := range s.checks.OfUpgrade(cu, now) {
 		s.Observation.Checks = append(s.Observation.Checks, s.checks.State(run, cu.Path()))
 	}
-	return s.findDeniedCheck(ctx, r.Hub, now)
+	return cmp.Or(s.findDeniedCheck(ctx, r.Hub, now), s.findUnrecordedRollback(ctx, r.Hub))
+}
+
+// findUnrecordedRollback sets Observation.Unrecorded. The rollout records a rollback in the upgrade that it undoes once the
+// BeforeCluster checks have passed.
+func (s *clusterSnapshot) findUnrecordedRollback(ctx context.Context, hub client.Reader) error {
+	rollback := s.checks.Rollout.Spec.Rollback
+	if rollback == nil {
+		return nil
+	}
+	undone := &fleetv1.ClusterUpgrade{}
+	err := hub.Get(ctx, client.ObjectKey{Namespace: s.Object.Namespace, Name: rollback.Upgrade}, undone, client.UnsafeDisableDeepCopy)
+	s.Observation.Unrecorded = err == nil && undone.Spec.RolledBackBy == ""
+	return client.IgnoreNotFound(err)
 }
 
 // findDeniedCheck sets Observation.DeniedCheck. It stops neither a rollback nor an upgrade that has reached a node group, because

@@ -14,13 +14,16 @@ import (
 // has closed.
 const checksValidFor = time.Hour
 
+// recordInterval is how often a rollback checks whether its start is recorded.
+const recordInterval = 2 * time.Second
+
 // checkBefore returns the step of a cluster that must pass its checks before a node group starts. They run under the claim.
 func (s *clusterSnapshot) checkBefore() (Step, bool) {
 	check, unpassed := policy.Unpassed(s.Checks, policy.BeforeCluster)
 	if !unpassed {
 		restart := Step{Phase: policy.Pending, Reason: policy.ReasonWaiting, Message: "its checks have expired, and run again"}
 		if !s.checksExpired() {
-			return Step{}, false
+			return s.awaitRecord(), s.Unrecorded
 		}
 		return s.cleanUp(Step{Phase: policy.Holding, Reason: policy.ReasonCleaningUp, Message: restart.Message}, restart), true
 	}
@@ -34,6 +37,14 @@ func (s *clusterSnapshot) checkBefore() (Step, bool) {
 	}
 	step.Checks = policy.BeforeCluster
 	return step, true
+}
+
+// awaitRecord is the step of a rollback whose checks have passed, until its rollout has seen that too. No event reports that.
+func (s *clusterSnapshot) awaitRecord() Step {
+	return Step{
+		Phase: policy.Progressing, Reason: policy.ReasonStarting, Message: "recording the start of the rollback",
+		Checks: policy.BeforeCluster, Recheck: s.now.Add(recordInterval),
+	}
 }
 
 // checksExpired stays true after the release of the claim, until the status no longer has the start.

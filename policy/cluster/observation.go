@@ -115,6 +115,8 @@ type Observation struct {
 	Claim        Claim
 	// DeniedCheck describes a check of this upgrade that the registration does not allow.
 	DeniedCheck string
+	// Unrecorded means that this is a rollback whose start the rollout has yet to record (invariant "Intent before effect").
+	Unrecorded bool
 	// Checks are the runs before and after this upgrade attempt.
 	Checks   []policy.Check
 	Deferral Deferral

@@ -53,7 +53,7 @@ type Undo struct {
 	Rollout, Upgrade string
 	// Retries is that of the upgrade when it failed.
 	Retries int
-	// Dropped counts the earlier suspensions of the cluster with this artifact, whose rollbacks may have been dropped.
+	// Dropped counts the earlier rollbacks of the attempt that may have been dropped: after a recovery, or an edit of the policy.
 	Dropped int
 	// To names the previous images.
 	To string

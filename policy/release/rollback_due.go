@@ -52,17 +52,19 @@ func (s *State) upgrade(name string) *Upgrade {
 	return nil
 }
 
-// rollbackOf returns the one for the current suspension of an incident, or nil.
-func (s *State) rollbackOf(x Incident) *Record {
+// rollbackOf returns the last one for the current suspension of an incident, or nil.
+func (s *State) rollbackOf(x Incident) (last *Record) {
+	dropped := x.dropped()
 	for _, r := range s.Rollouts {
-		if r.isRollback() && r.Undoes.Upgrade == x.Upgrade && r.Undoes.Retries == x.Retries && r.Undoes.Dropped == x.dropped() {
-			return r
+		if r.isRollback() && r.Undoes.Upgrade == x.Upgrade && r.Undoes.Retries == x.Retries && r.Undoes.Dropped >= dropped {
+			last = r
+			dropped = r.Undoes.Dropped
 		}
 	}
-	return nil
+	return last
 }
 
-// dropped returns Undo.Dropped for the current suspension. A failed attempt has only one.
+// dropped returns the lowest Undo.Dropped for the current suspension. A failed attempt has only one.
 func (x Incident) dropped() int {
 	if !x.Cause.IsObserved() {
 		return 0
@@ -72,7 +74,13 @@ func (x Incident) dropped() int {
 
 // dueRollback returns the rollout that undoes the upgrade of an incident, or nil. One that a user has deleted is not created again.
 func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
-	if !x.needsUndo() || x.Rollback != "" || s.rollbackOf(x) != nil || !x.isOf(u) {
+	dropped := x.dropped()
+	switch last := s.rollbackOf(x); {
+	case !x.needsUndo(), !x.isOf(u):
+		return nil
+	case last.wasDropped() && cmp.Or(x.Rollback, last.Name) == last.Name:
+		dropped = last.Undoes.Dropped + 1
+	case x.Rollback != "", last != nil:
 		return nil
 	}
 	r, w := s.rollout(u.Rollout), s.workloadOf(u)
@@ -88,7 +96,7 @@ func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
 		return nil
 	}
 	reason := fmt.Sprintf("%s got %s, and %s", u.Path, u.Artifact, x.Message)
-	return &Rollback{Of: r, Upgrade: u, Dropped: x.dropped(), To: previous, Reason: reason}
+	return &Rollback{Of: r, Upgrade: u, Dropped: dropped, To: previous, Reason: reason}
 }
 
 // mayUndo reports whether the policy allows the rollback of an upgrade. After the soak, only staging has one with rollback: Images.

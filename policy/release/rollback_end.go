@@ -3,6 +3,8 @@
 
 package release
 
+import "github.com/windlass-dev/windlass/policy"
+
 // This file finds the rollbacks that end without having succeeded.
 
 // RollbackIsObsolete reports whether a retry, a later upgrade or another client has taken over the cluster of a rollback. A correction
@@ -21,7 +23,7 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 		return true
 	case changes[0] != undone:
 		return changes[0].RolloutUID != r.UID
-	case !r.StartedAt.IsZero():
+	case undone.RolledBackBy != "":
 		return false
 	}
 	_, remains := s.restoration(changes, w)
@@ -41,6 +43,9 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 	undone := s.upgrade(r.Undoes.Upgrade)
 	x, found := s.incidentOf(undone)
 	switch {
+	case undone == nil:
+	case undone.RolledBackBy == "" && !s.stillAllows(undone):
+		return "the policy no longer allows the rollback of " + undone.Path
 	case !found:
 	case undone.RolledBackBy == "" && x.Rollback == r.Name && !x.needsUndo(), undone.RolledBackBy == "" && r.Undoes.Dropped < x.dropped():
 		return x.Cluster + " no longer needs the rollback"
@@ -48,4 +53,20 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 		return x.Cluster + " runs " + r.Undoes.To + " again, and that has not repaired it"
 	}
 	return ""
+}
+
+// stillAllows reports whether the policy would create the rollback of an upgrade now. A pause only holds it.
+func (s *State) stillAllows(undone *Upgrade) bool {
+	unpaused := *s
+	unpaused.Policy.Paused = false
+	x, found := s.incidentOf(undone)
+	if r := s.rollout(undone.Rollout); r != nil && found && x.needsUndo() && undone.succeeded() {
+		return unpaused.mayUndo(r, undone, x)
+	}
+	return unpaused.rollsBack()
+}
+
+// wasDropped reports whether the hub has ended a rollback, which may be nil. If that had not started, another one may take its place.
+func (r *Record) wasDropped() bool {
+	return r != nil && !r.Running && r.Phase == policy.PhaseSuperseded
 }

@@ -224,8 +224,12 @@ func (o *observer) isLostFromSight(x Incident, seen sighting) bool {
 // is left to its rollout.
 func (o *observer) withAction(x Incident, u *Upgrade, seen sighting) Incident {
 	rollback := o.rollbackOf(x)
-	if rollback != nil {
+	switch {
+	case rollback == nil:
+	case !rollback.wasDropped() || !x.needsUndo():
 		x.Rollback = rollback.Name
+	case x.Rollback == rollback.Name:
+		x.Rollback = ""
 	}
 	switch {
 	case x.State != IncidentSuspended:

@@ -41,6 +41,8 @@ func (o *observer) judge(x Incident, u *Upgrade) Incident {
 // without an instance may lack only quota.
 func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
 	switch {
+	case rollback.Running && o.awaitsJob(rollback):
+		return ""
 	case o.hasFailedItsChecks(rollback), rollback.Phase == policy.PhaseHalted && rollback.RequiresAction:
 		return NotHealed
 	case rollback.Running:
@@ -61,8 +63,16 @@ func (s *State) hasFailedItsChecks(rollback *Record) bool {
 	return rollback.StoppedBy == policy.ReasonSoakCheckFailed || slices.ContainsFunc(s.upgradesOf(rollback), failed)
 }
 
+// awaitsJob reports whether a check before its upgrade holds a rollback that continues or is retried. That says nothing about the artifact.
+func (s *State) awaitsJob(rollback *Record) bool {
+	return slices.ContainsFunc(s.upgradesOf(rollback), func(u *Upgrade) bool { return u.Reason == policy.ReasonCheckBlocked })
+}
+
 // isUnderWay reports whether a rollback is new or in progress. Otherwise something holds it, such as a Freeze or a closed window.
 func (o *observer) isUnderWay(rollback *Record) bool {
+	if rollback.Reason == policy.ReasonWaitingForCheck && !rollback.RequiresAction { // Its Job is running.
+		return true
+	}
 	isHeld := policy.ReasonIs(rollback.Reason, policy.Idle) && !policy.ReasonIs(rollback.Reason, policy.InSoak)
 	started := rollback.Active+rollback.Done+rollback.Failed > 0 || rollback.Reason == policy.ReasonRetrying
 	return o.now.Sub(rollback.CreatedAt) < rollbackPatience || started && !isHeld && !rollback.RequiresAction

@@ -95,17 +95,28 @@ func checksOf(p *fleetv1.RolloutPolicySpec, at fleetv1.CheckPoint, waves []strin
 	return names
 }
 
-// requiredChecks omits those that were added to the policy when their point may have been over.
+// requiredChecks omits those that were added to the policy when their point may have been over. Before its upgrade and in the
+// end, a rollback needs the Jobs and webhooks of the upgrade that it undoes.
 func (h *history) requiredChecks(u *seenUpgrade, at fleetv1.CheckPoint, waves []string) []string {
-	if h.isRollback(u) && at != fleetv1.AfterCluster && at != fleetv1.Soak {
-		return nil
+	onlyEffects := h.isRollback(u) && at != fleetv1.AfterCluster && at != fleetv1.Soak
+	if onlyEffects {
+		waves = u.undoneWaves
 	}
 	original := u.admittedWith
 	if original == nil || at == fleetv1.BeforeWave {
 		original = u.plannedWith
 	}
 	known := checksOf(original, at, waves)
-	return slices.DeleteFunc(checksOf(h.policyOf(u), at, waves), func(name string) bool { return !slices.Contains(known, name) })
+	return slices.DeleteFunc(checksOf(h.policyOf(u), at, waves), func(name string) bool {
+		return !slices.Contains(known, name) || onlyEffects && h.onlyReads(name)
+	})
+}
+
+// onlyReads reports whether a Check exists, and is neither a Job nor a webhook.
+func (h *history) onlyReads(name string) bool {
+	return slices.ContainsFunc(List[*fleetv1.Check](h.env), func(c *fleetv1.Check) bool {
+		return c.Name == name && c.Spec.Job == nil && c.Spec.Webhook == nil
+	})
 }
 
 func (h *history) report(u *seenUpgrade, event string, all ...finding) {

@@ -113,6 +113,12 @@ func (f gateForger) do(verb string, args ...string) {
 		f.plan(fleetv1.RolloutSpec{Action: "restart"}, "first", args)
 	case "rollback":
 		f.plan(fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{}}, "previous", args)
+	case "start-rollback":
+		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+			if cu.Spec.Rollout.Name == f.rollback().Name {
+				virtual.Edit(f.Env, cu.Name, func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Intent = fleetv1.IntentRun })
+			}
+		}
 	case "change":
 		f.change(args[0])
 	case "start":
@@ -216,6 +222,11 @@ func TestTheJudgeFindsMissingGates(t *testing.T) {
 		"an unwanted rollback": {settings: recovers, script: "plan eu, fail eu, hour, rollback eu", want: "the policy does not allow that"},
 		"a reverted version": {
 			settings: recovers + ", rollback: Images", script: "plan eu, fail eu, hour, rollback eu", want: "its previous image has the version",
+		},
+
+		"a rollback lacks the Job of its trial": {
+			settings: check("BeforeWave", "canaries"), want: "us has not passed the BeforeWave check app",
+			script: "plan us, Passed BeforeWave us, fail us, hour, rollback us, start-rollback",
 		},
 
 		"a trial lacks its own check": {settings: check("BeforeWave", "rest"), script: "plan us, start us", want: "BeforeWave check app"},

@@ -62,6 +62,8 @@ type seenUpgrade struct {
 	imagesBefore  []string
 	versionBefore string
 	undone        bool
+	// undoneWaves are the gating waves of the upgrade that it rolls back.
+	undoneWaves []string
 	// noWitness means that it has a fault of its own, so that it does not go first even if the policy has it as a canary.
 	noWitness bool
 	// replacesOneMachine means that it is a rollback of a cluster with a single broken machine.

@@ -25,6 +25,7 @@ func (h *history) earlierChanges(u *seenUpgrade) []*seenUpgrade {
 func (h *history) noteNodes(u *seenUpgrade) {
 	if earlier := h.earlierChanges(u); h.isRollback(u) && len(earlier) > 0 {
 		earlier[0].undone = true
+		u.undoneWaves = h.gatingWaves(earlier[0])
 		u.replacesOneMachine = h.hasOneBrokenMachine(u)
 	}
 	u.imagesBefore = h.nodeImages(u)

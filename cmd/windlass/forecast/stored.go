@@ -12,6 +12,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -97,14 +98,14 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 	return nil
 }
 
-// restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster.
+// restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster, or the hub drops it.
 func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, own stored) {
-	hub := observe.Hub{Rollout: ro, Policy: p, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
+	hub := observe.Hub{Rollout: ro, Policy: p, Policies: s.policies, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
 	for _, other := range own.rollouts {
 		hub.Upgrades = append(hub.Upgrades, own.upgrades[other.Name]...)
 	}
 	switch {
-	case hub.RollbackIsObsolete():
+	case hub.RollbackIsObsolete(), observe.Fleet(hub).Stopped == policy.PhaseSuperseded:
 		ro.Status.Phase = fleetv1.RolloutSuperseded
 		ro.Status.EndedAt = fleetv1.WholeSeconds(s.now)
 		s.addEnded(ro, nil)

@@ -138,6 +138,8 @@ func ifItLasts(x release.Incident, result string) string {
 func rollbackOutlook(ro *fleetv1.Rollout) string {
 	rollback, why := "its rollback to "+ro.Spec.Rollback.To+" (rollout "+ro.Name+")", rolloutWhy(ro.Status)
 	switch {
+	case ro.Status.Phase == fleetv1.RolloutSucceeded && ro.Status.Done == 0:
+		return rollback + " has ended without it"
 	case ro.Status.Phase == fleetv1.RolloutSucceeded:
 		return rollback + " has finished, and its checks have not passed yet"
 	case Over(string(ro.Status.Phase)):

@@ -36,7 +36,7 @@ type RolloutRollback struct {
 	// retries is the number of retries after which that has failed.
 	// +optional
 	Retries int32 `json:"retries,omitempty"`
-	// dropped counts the earlier suspensions of the cluster with this artifact, whose rollbacks may have been dropped.
+	// dropped counts the earlier rollbacks of that attempt which may have been dropped: after a recovery, or an edit of the policy.
 	// +optional
 	Dropped int32 `json:"dropped,omitempty"`
 	// cluster as <management cluster>/<namespace>/<name>.

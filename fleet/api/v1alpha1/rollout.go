@@ -345,6 +345,10 @@ type RolloutPlan struct {
 	// not cover the gates of trials, and its clusters suspend no release.
 	// +optional
 	Migrated bool `json:"migrated,omitempty"`
+	// keepsJobs is true for a rollback that runs the policy's Jobs and webhooks before its upgrade and at Finally. One that an earlier
+	// release has planned does not.
+	// +optional
+	KeepsJobs bool `json:"keepsJobs,omitempty"`
 }
 
 // FailingCluster is a cluster that failed, and its last error.

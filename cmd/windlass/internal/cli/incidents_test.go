@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/golden"
@@ -132,4 +133,58 @@ func TestThePrintedStepDeclaresAFaultUnrelated(t *testing.T) {
 		}
 	}
 	golden.Equal(t, "testdata/incident-unrelated.txt", s.transcript.String())
+}
+
+// failedBackupSession has a canary whose rollback waits, because the Job before it has failed.
+func failedBackupSession(t *testing.T) (*session, map[string]advice.Step) {
+	t.Helper()
+	s := incidentSession(t, fleetv1.RollbackPatches)
+	s.create(&fleetv1.Check{}, "{metadata: {name: backup}, spec: {job: {cronJob: "+virtual.CronJob+"}}}")
+	virtual.Edit(s.env, "prod", func(p *fleetv1.RolloutPolicy) {
+		p.Spec.Checks = append(p.Spec.Checks, fleetv1.PolicyCheck{Name: "backup", At: fleetv1.BeforeCluster})
+	})
+	s.awaitRollback()
+	return s, s.expect(5*time.Minute, "CheckBlocked: get delete upgrade-now skip cancel")
+}
+
+func TestThePrintedStepBypassesTheJobBeforeARollback(t *testing.T) {
+	s, steps := failedBackupSession(t)
+	s.windlass("explain eu-1")
+	s.env.Run(20 * time.Minute)
+	s.look("the cluster is deferred", true)
+	s.take(steps["upgrade-now"])
+	s.env.Run(3 * time.Minute)
+	s.env.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+	s.expect(time.Hour)
+	golden.Equal(t, "testdata/incident-failed-job.txt", s.transcript.String())
+}
+
+func TestThePrintedStepRepeatsTheJobBeforeARollback(t *testing.T) {
+	s, steps := failedBackupSession(t)
+	e := s.env
+	e.Delete(&fleetv1.CheckRun{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: steps["delete"].Args[1]}})
+	e.Run(50 * time.Second)
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsUnreachable) // The Job passes, and the cluster does not recover.
+	e.Run(15 * time.Second)
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
+	s.expect(3 * time.Minute)
+	if out := s.windlass("status"); !strings.Contains(strings.Join(strings.Fields(out), " "), ") is in progress") {
+		t.Errorf("the rollback has not started:\n%s", out)
+	}
+}
+
+func TestThePlanOfAPolicyThatForbidsAWaitingRollbackOmitsIt(t *testing.T) {
+	s := incidentSession(t, fleetv1.RollbackPatches)
+	s.windlass("freeze --all --for 5h --reason sale")
+	s.awaitRollback()
+	s.env.Run(time.Minute)
+	s.env.StopHub()
+	rollback := virtual.List[*fleetv1.RolloutPolicy](s.env)[0].Status.Incidents[0].Rollback
+	for _, setting := range []fleetv1.Rollback{fleetv1.RollbackPatches, fleetv1.RollbackNever} {
+		virtual.Edit(s.env, "prod", func(p *fleetv1.RolloutPolicy) { p.Spec.Rollback = setting })
+		out := s.windlass("plan prod")
+		if got, want := strings.Contains(out, rollback), setting != fleetv1.RollbackNever; got != want {
+			t.Errorf("with rollback: %s, the plan has the rollback: %t, want %t\n%s", setting, got, want, out)
+		}
+	}
 }

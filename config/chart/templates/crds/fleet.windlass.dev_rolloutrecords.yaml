@@ -654,6 +654,11 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  keepsJobs:
+                    description: |-
+                      keepsJobs is true for a rollback that runs the policy's Jobs and webhooks before its upgrade and at Finally. One that an earlier
+                      release has planned does not.
+                    type: boolean
                   migrated:
                     description: |-
                       migrated is true if an earlier release has committed the plan without artifacts, and the hub has added them. Its digest does

@@ -161,8 +161,9 @@ spec:
                     maxLength: 360
                     type: string
                   dropped:
-                    description: dropped counts the earlier suspensions of the cluster
-                      with this artifact, whose rollbacks may have been dropped.
+                    description: 'dropped counts the earlier rollbacks of that attempt
+                      which may have been dropped: after a recovery, or an edit of
+                      the policy.'
                     format: int32
                     type: integer
                   markers:
@@ -1296,6 +1297,11 @@ spec:
                     format: int32
                     minimum: 0
                     type: integer
+                  keepsJobs:
+                    description: |-
+                      keepsJobs is true for a rollback that runs the policy's Jobs and webhooks before its upgrade and at Finally. One that an earlier
+                      release has planned does not.
+                    type: boolean
                   migrated:
                     description: |-
                       migrated is true if an earlier release has committed the plan without artifacts, and the hub has added them. Its digest does
