@@ -84,9 +84,14 @@ func (r *Reconciler) notOwnWrite(ctx context.Context) predicate.TypedPredicate[*
 	}}
 }
 
-// clusterOf returns the cluster that an object of a management cluster belongs to.
+// clusterOf returns the cluster that an object of a management cluster belongs to. A new control plane names none until
+// Cluster API has adopted it.
 func clusterOf(_ context.Context, name multicluster.ClusterName, o *unstructured.Unstructured) []mcreconcile.Request {
-	return []mcreconcile.Request{member.Request(name, member.ClusterKey(o))}
+	key := member.ClusterKey(o)
+	if key.Name == "" {
+		return nil
+	}
+	return []mcreconcile.Request{member.Request(name, key)}
 }
 
 // clusterOfRecord returns the cluster of a WorkloadCluster. This detects a Cluster that was deleted while the hub

@@ -30,3 +30,28 @@ func TestManagementClusterWithAReusedNameInheritsNoClusters(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestAnObjectIsReconciledOnceItNamesItsCluster(t *testing.T) {
+	for name, tc := range map[string]struct {
+		labels map[string]string
+		want   []string
+	}{
+		"a control plane that Cluster API has not adopted": {},
+		"an adopted one": {labels: map[string]string{"cluster.x-k8s.io/cluster-name": "eu"}, want: []string{"eu"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := &unstructured.Unstructured{}
+			o.SetKind("KubeadmControlPlane")
+			o.SetNamespace("shop")
+			o.SetName("eu-cp")
+			o.SetLabels(tc.labels)
+			var got []string
+			for _, r := range clusterOf(t.Context(), "fleet/a", o) {
+				got = append(got, r.Name)
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

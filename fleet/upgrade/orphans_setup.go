@@ -61,6 +61,9 @@ func (o *Orphans) requestsForObject(
 	ctx context.Context, name multicluster.ClusterName, object *unstructured.Unstructured,
 ) []mcreconcile.Request {
 	req := member.Request(name, member.ClusterKey(object))
+	if req.Name == "" { // Cluster API has not adopted the control plane yet.
+		return nil
+	}
 	copied := protocol.CopiedClaim(object.GetAnnotations(), string(object.GetUID()))
 	if o.isClearing(req) || workload.HasHold(object) || copied || object.GetAnnotations()[workload.PreviousTemplateKey] != "" ||
 		hasRecord(object.GetAnnotations()) || o.namesUnknownUpgrade(ctx, object) {
