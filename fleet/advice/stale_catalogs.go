@@ -49,3 +49,34 @@ func addRelease(s subject) []Step {
 	}
 	return []Step{step}
 }
+
+// addFirstReleasesOrEdit leaves the policy as it is if its catalog has no source, and lacks the minor versions of the clusters.
+func addFirstReleasesOrEdit(s subject) (steps []Step) {
+	when := "VersionCatalog " + s.catalogName() + " has no source. Add a release of "
+	for _, minor := range s.unlistedMinors() {
+		step := Step{When: when + minor.String(), Verb: "catalog add", Args: []string{s.catalogName(), minor.String() + ".…"}}
+		for _, name := range s.ownPolicy().Spec.Target.ClusterAPI.ValueNames() {
+			step.Flags = append(step.Flags, "--value", name+"=…")
+		}
+		steps = append(steps, step)
+		when = "And one of "
+	}
+	if len(steps) == 0 {
+		return append(edit(s), plan(s)...)
+	}
+	return steps
+}
+
+// unlistedMinors returns those of a following policy's clusters for which a catalog without a source has no release.
+func (s subject) unlistedMinors() (minors []minorVersion) {
+	if c := s.Catalog(s.namespace, s.follow().Catalog); c == nil || c.Spec.Source != "" {
+		return nil
+	}
+	for _, wc := range s.Series(s.ownPolicy()).Selected() {
+		if cp := wc.Status.ControlPlane; cp != nil {
+			minors = append(minors, minorOf(cp.Version))
+		}
+	}
+	slices.Sort(minors)
+	return slices.DeleteFunc(slices.Compact(minors), func(minor minorVersion) bool { return minor == 0 || s.hasRelease(minor) })
+}

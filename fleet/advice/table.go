@@ -42,8 +42,9 @@ var table = byReason(
 
 	// Policies, catalogs and Checks.
 	on(notDecoded).offer(showManifest),
-	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonNoClusters, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
+	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
 		edit, plan),
+	on(policy.ReasonNoClusters).offer(addFirstReleasesOrEdit),
 	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
 	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
