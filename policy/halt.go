@@ -27,9 +27,12 @@ func (s *rolloutSnapshot) halt(reason, format string, args ...any) *state {
 // maxErrorLength limits how many characters of an external error a halt message quotes.
 const maxErrorLength = 400
 
-// failureMessage returns the truncated message of a failed cluster.
+// failureMessage returns the message of a failed cluster, which ends with advice, or else its truncated error.
 func (c *Cluster) failureMessage() string {
-	text := []rune(cmp.Or(c.Message, c.lastError()))
+	if c.Message != "" {
+		return c.Message
+	}
+	text := []rune(c.lastError())
 	if len(text) > maxErrorLength {
 		return string(text[:maxErrorLength-1]) + "…"
 	}

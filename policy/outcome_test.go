@@ -136,3 +136,11 @@ func checkStable(t interface {
 		}
 	}
 }
+
+func TestAHaltQuotesTheAdviceOfALongFailure(t *testing.T) {
+	f := build(fleet(1, 1), is(0, "Run Failed settled"))
+	f.Clusters[0].Message = "machine m has no Node, and " + strings.Repeat("a condition is long, ", 30) + "too. Correct it in the catalog"
+	if d := policy.Decide(f, noon); !strings.Contains(d.Message, f.Clusters[0].Message) {
+		t.Errorf("the halt lacks a part of the failure: %s", d.Message)
+	}
+}

@@ -21,7 +21,6 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // SecretName is the Secret with the webhook URLs of a namespace, one per line. A URL often contains a token, so it is never logged.
@@ -88,7 +87,7 @@ func (r *Recorder) Metrics() []prometheus.Collector {
 // Eventf records an event. It never blocks.
 func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
 	note = fmt.Sprintf(note, args...)
-	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", text.Truncate(strings.ToValidUTF8(note, "?"), maxNote, "…"))
+	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", eventNote(note))
 	var about, in string
 	switch o := regarding.(type) {
 	case *fleetv1.Rollout:
@@ -106,6 +105,16 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	if !r.namespaces.add(in, message{r.clock.Now(), fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}) {
 		r.drop(in, "the queue is full")
 	}
+}
+
+// eventNote shortens a message to maxNote bytes, and keeps the advice at its end.
+func eventNote(message string) string {
+	note := strings.ToValidUTF8(message, "?")
+	whole := note
+	for most := maxNote; len(note) > maxNote; most-- {
+		note = fleetv1.BoundTo(most, whole)
+	}
+	return note
 }
 
 // Start posts messages until ctx ends.

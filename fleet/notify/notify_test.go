@@ -195,6 +195,14 @@ func TestTheNoteOfAnEventIsLimitedInBytes(t *testing.T) {
 	}
 }
 
+func TestTheNoteOfAnEventKeepsItsAdvice(t *testing.T) {
+	recorded := events.NewFakeRecorder(1)
+	halted(New(recorded, nil, nil), "fleet", strings.Repeat("a long cause … ", 100)+"ends. Fix it")
+	if note := strings.TrimPrefix(<-recorded.Events, "Warning Halted "); len(note) > 1024 || !strings.HasSuffix(note, "ends. Fix it") {
+		t.Errorf("%d bytes: %q", len(note), note)
+	}
+}
+
 func TestAnAddressIsNeverLogged(t *testing.T) {
 	refused := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
 	defer refused.Close()

@@ -17,7 +17,7 @@ func TestTheReasonOfARecoveryFitsItsField(t *testing.T) {
 	// The reason of a repetition names a cluster and an artifact, and the latter alone may fill the field.
 	reason := "mgmt/shop/eu-1 had a fault with " + strings.Repeat("a", fleetv1.MaxText)
 	got := recoveryOf(&release.Succession{Reason: reason}).Reason
-	if diff := cmp.Diff(reason[:fleetv1.MaxText-1]+"…", got); diff != "" {
+	if diff := cmp.Diff(reason[:fleetv1.MaxText/3]+" … "+strings.Repeat("a", fleetv1.MaxText-fleetv1.MaxText/3-3), got); diff != "" {
 		t.Errorf("reason (-want +got):\n%s", diff)
 	}
 }

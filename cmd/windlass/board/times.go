@@ -5,6 +5,7 @@ package board
 
 import (
 	"regexp"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -72,7 +73,7 @@ var timestamp = regexp.MustCompile(`(?:\b(at|on) )?\b(\d{4}-\d\d-\d\dT\d\d:\d\d:
 // phrases truncates a message and splits it at timestamps, so that they are displayed like all other times.
 func (b *board) phrases(most int, message string) (all []phrase) {
 	const mostTimes = 4
-	message, done := clip(message, most), 0
+	message, done := clipSentences(message, most), 0
 	for _, match := range timestamp.FindAllStringSubmatchIndex(message, mostTimes) {
 		t, err := time.Parse(time.RFC3339, message[match[4]:match[5]])
 		if err != nil || t.IsZero() {
@@ -90,4 +91,13 @@ func (b *board) phrases(most int, message string) (all []phrase) {
 // clip returns text as a single line, truncated to the given length.
 func clip(text string, most int) string {
 	return fleetv1.BoundTo(most, format.Line(text))
+}
+
+// clipSentences is clip for a message. It omits a sentence that does not fit, unless that is the first, so that no advice is cut off.
+func clipSentences(message string, most int) string {
+	clipped := clip(message, most)
+	if end := strings.LastIndex(clipped, ". "); end > 0 && clipped != format.Line(message) && strings.HasSuffix(clipped, "…") {
+		return clipped[:end] + ". …"
+	}
+	return clipped
 }

@@ -4,7 +4,9 @@
 package v1alpha1
 
 import (
+	"strings"
 	"time"
+	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -185,13 +187,28 @@ const MaxText = 512
 // Bound truncates a message to MaxMessage characters, so that a long external error never makes a status invalid.
 func Bound(message string) string { return BoundTo(MaxMessage, message) }
 
-// BoundTo truncates a text to a number of characters, and replaces invalid UTF-8.
+// BoundTo truncates a text to a number of characters, and replaces invalid UTF-8. A message ends with the next step, so with a limit of
+// at least MaxText, a text of several words loses its middle instead of its end.
 func BoundTo(most int, text string) string {
+	const gap = " … "
 	runes := []rune(text)
-	if len(runes) > most {
+	if len(runes) <= most {
+		return string(runes)
+	}
+	if most < MaxText || !strings.Contains(text, " ") {
 		return string(runes[:most-1]) + "…"
 	}
-	return string(runes)
+	headLength := most / 3
+	tailLength := most - headLength - utf8.RuneCountInString(gap)
+	head := string(runes[:headLength])
+	if i := strings.LastIndex(head, " "); i > len(head)/2 {
+		head = head[:i]
+	}
+	tail := string(runes[len(runes)-tailLength:])
+	if i := strings.Index(tail, " "); i < len(tail)/2 {
+		tail = tail[i+1:]
+	}
+	return head + gap + tail
 }
 
 // Instant returns the value of an optional time, or the zero time.

@@ -127,8 +127,12 @@ func TestSettingsOfAPolicy(t *testing.T) {
 func TestBound(t *testing.T) {
 	long := strings.Repeat("é", fleetv1.MaxMessage)
 	tests := map[string]struct{ message, want string }{
-		"a short message stays":                   {"refused", "refused"},
-		"one of just the length stays":            {long, long},
+		"a short message stays":        {"refused", "refused"},
+		"one of just the length stays": {long, long},
+		"a sentence keeps its advice": {
+			"the cause " + strings.Repeat("and more ", 200) + "is long. Fix it",
+			"the cause " + strings.Repeat("and more ", 36) + "and … more " + strings.Repeat("and more ", 73) + "is long. Fix it",
+		},
 		"a longer one is cut, and says so":        {long + "é", strings.TrimSuffix(long, "é") + "…"},
 		"what is no UTF-8 is replaced":            {"a\xffb", "a\uFFFDb"},
 		"what is no UTF-8 is replaced and is cut": {long + "\xff", strings.TrimSuffix(long, "é") + "…"},
