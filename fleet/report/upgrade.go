@@ -30,6 +30,8 @@ type Input struct {
 	Step   cluster.Step
 	// Together has the same meaning as in cluster.Observation.
 	Together bool
+	// MissingNode has the same meaning as in cluster.Replacement.
+	MissingNode string
 	// Checked means that the rollout has checks.
 	Checked bool
 	// Claimed means that this upgrade holds the claim on the cluster.
@@ -82,6 +84,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	setWorkTime(&s, step.WorkAllowed, restart, at)
 	setLocalFailure(&s, step.LocalFailure)
 	setNoInstance(cu, &s, step)
+	s.MissingNode = missingNode(s.MissingNode, in, restart)
 	countWindows(cu, &s, changes.started, at)
 	setOutsideWindow(cu, &s, in.Seen, changes.ended, at)
 	reportLateMachines(cu, &s, in, at)
@@ -95,6 +98,17 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 		LastTransitionTime: at,
 	}, step.Phase == policy.Succeeded, working, step.Phase == policy.Failed || step.NeedsPerson)
 	return s
+}
+
+// missingNode returns the value of status.missingNode. restart means that the progress deadline starts again.
+func missingNode(stored string, in Input, restart bool) string {
+	switch {
+	case cluster.Final(in.Step.Phase), restart && in.MissingNode == stored:
+		return ""
+	case !in.Seen:
+		return stored
+	}
+	return in.MissingNode
 }
 
 // untilText returns the value of status.until. It is never empty for an upgrade that is waiting or has failed.

@@ -317,8 +317,8 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	l := report.Input{
 		Owners: s.Observation.Owners, Orders: s.Observation.ProviderOrders, Step: cluster.Next(s.Observation, now),
 		Seen: s.reach.Ready && s.State.Present, States: map[string]string{}, Checked: len(s.checks.Rules) > 0, Evidence: s.evidence,
-		Together: s.Observation.Together,
-		Claimed:  s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
+		Together: s.Observation.Together, MissingNode: s.Observation.Replacement.MissingNode,
+		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
 	if s.overdue && l.Step.Reason == s.Object.Status.Reason && !cluster.Final(l.Step.Phase) {
 		l.Step.NeedsPerson = true

@@ -33,6 +33,8 @@ type Replacement struct {
 	Stuck Blocker
 	// Blocker is the reason why Cluster API is waiting.
 	Blocker Blocker
+	// MissingNode is the last new machine that had no Node, even if it is gone. The caller stores it until another machine is upgraded.
+	MissingNode string
 	// Hosted means that ProgressDeadline is that of a control plane without Nodes.
 	Hosted bool
 	// PoolNodes is the size of a MachinePool without Machines that is in progress, by which ProgressDeadline was multiplied; otherwise 0.

@@ -152,6 +152,11 @@ type ClusterUpgradeStatus struct {
 	// are a quota and the image.
 	// +optional
 	NoInstance bool `json:"noInstance,omitempty"`
+	// missingNode is the last new machine that had no Node, until the upgrade makes progress or ends. It stays if a MachineHealthCheck
+	// deletes that machine.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	MissingNode string `json:"missingNode,omitempty"`
 	// joinedLate is true if the upgrade has timed out, and a machine with the target has joined. Only then does automatic recovery retry it.
 	// +optional
 	JoinedLate bool `json:"joinedLate,omitempty"`

@@ -1427,6 +1427,12 @@ spec:
                 description: message explains the reason.
                 maxLength: 1024
                 type: string
+              missingNode:
+                description: |-
+                  missingNode is the last new machine that had no Node, until the upgrade makes progress or ends. It stays if a MachineHealthCheck
+                  deletes that machine.
+                maxLength: 253
+                type: string
               noInstance:
                 description: |-
                   noInstance is true while the new machines get no instance (no providerID), and after that has failed the upgrade. The likely causes

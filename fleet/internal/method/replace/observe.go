@@ -55,7 +55,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	}
 	o.Refused = cmp.Or(unheldReach(u, o.Owners), imageRefusal(u, o.Owners))
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
-	o.Replacement.Blocker = findBlocker(&u.State, rolling)
+	o.Replacement.Blocker, o.Replacement.MissingNode = withMissingNode(findBlocker(&u.State, rolling), rolling, u.Object.Status.MissingNode)
 	if len(rolling) > 0 {
 		o.Replacement.Obstruction = rolling[0].obstruction()
 	}
