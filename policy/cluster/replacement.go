@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -268,6 +269,22 @@ func (s *clusterSnapshot) stopDeadline() time.Time {
 	return last.Add(s.ProgressDeadline)
 }
 
+// These start the clauses of unfinishedText.
+const (
+	continuesText         = "; Cluster API continues to upgrade "
+	providerContinuesText = "; its provider continues to upgrade "
+	notUpgradedText       = "; not upgraded: "
+)
+
+// WithoutUnfinished returns the stored message of an upgrade without the node groups that it has left unfinished, for example after
+// its rollback.
+func WithoutUnfinished(message string) string {
+	for _, clause := range []string{continuesText, providerContinuesText, notUpgradedText} {
+		message, _, _ = strings.Cut(message, clause)
+	}
+	return message
+}
+
 func (replacement) unfinishedText(s *clusterSnapshot) string {
 	var text string
 	var behind []string
@@ -276,15 +293,15 @@ func (replacement) unfinishedText(s *clusterSnapshot) string {
 		case o.Role == ControlPlane && o.Replacement.Spec == SpecOutdated:
 			return ""
 		case o.Role == ControlPlane && o.hasTarget():
-			text = "; Cluster API continues to upgrade " + o.ID() + " whenever it can"
+			text = continuesText + o.ID() + " whenever it can"
 		case o.machinePool() && o.hasTarget() && o.HasVersion:
-			text += "; its provider continues to upgrade " + o.ID()
+			text += providerContinuesText + o.ID()
 		case o.Role == Workers && !o.done():
 			behind = append(behind, o.ID())
 		}
 	}
 	if len(behind) > 0 {
-		text += "; not upgraded: " + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are"
+		text += notUpgradedText + policy.JoinNames(behind) + ". Cluster API may not remediate these pools until they are"
 	}
 	return text + s.Replacement.Reminder
 }

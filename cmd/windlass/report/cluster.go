@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -62,6 +63,9 @@ func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 		return &Why{Reason: no.Reason, Message: no.Message}
 	}
 	s := cu.Status
+	if cu.Spec.RolledBackBy != "" {
+		s.Message = cluster.WithoutUnfinished(s.Message)
+	}
 	turn := s.Reason == "" || s.Reason == policy.ReasonWaiting
 	pending := s.Phase == "" || s.Phase == fleetv1.UpgradePending
 	if turn && pending && ofWave != nil {

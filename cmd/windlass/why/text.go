@@ -18,6 +18,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	fleetreport "github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -106,20 +107,42 @@ func (p *page) inRollout(path string, in InRollout) {
 	case in.recovered && cu.Status.Phase == fleetv1.UpgradeFailed:
 		p.printf("%s has recovered: it is healthy at the target, after %s in %s.", path, cu.Status.Reason, where)
 	case fleetreport.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:
-		p.printf("%s was not upgraded: rollout %s is %s, and does not continue.", path, in.Rollout.Name, in.Rollout.Status.Phase)
+		p.printf("%s %s: rollout %s is %s, and does not continue.", path, in.omission(), in.Rollout.Name, in.Rollout.Status.Phase)
 		if policy.ReasonIs(cu.Status.Reason, policy.ReleasesSlot) {
 			p.printf("It was %s with %s: %s", cu.Status.Phase, cu.Status.Reason, cu.Status.Message)
 		}
-	case len(in.Conditions) == 0:
+	case len(in.Conditions) == 0, in.rollback != nil:
 		p.started(path, where, in)
 	default:
-		p.printf("%s has not started. It is in %s.", path, where)
+		p.printf("%s %s.", path, in.wait(where))
 		p.conditions(in.Conditions)
 		if predicted := cu.Spec.Predicted; predicted != nil && predicted.Window != "" {
 			p.printf("")
 			p.printf("It is expected to start in the window %s.", predicted.Window)
 		}
 	}
+}
+
+// omission describes a cluster that a rollout has ended without.
+func (in InRollout) omission() string {
+	switch {
+	case in.unfinished:
+		return "has an unfinished upgrade"
+	case in.Rollout.IsRollback():
+		return "was not rolled back"
+	}
+	return "was not upgraded"
+}
+
+// wait describes a cluster that waits for its start conditions.
+func (in InRollout) wait(where string) string {
+	switch {
+	case in.Rollout.IsRollback():
+		return "waits for its rollback to " + in.Rollout.Spec.Rollback.To + ", in rollout " + in.Rollout.Name
+	case in.unfinished:
+		return "has an unfinished upgrade, and waits in " + where
+	}
+	return "has not started. It is in " + where
 }
 
 // conditions prints a table. The first condition that is not met is why the cluster waits.
@@ -157,7 +180,11 @@ func (p *page) conditions(all []policy.Condition) {
 func (p *page) started(path, where string, in InRollout) {
 	s := &in.Upgrade.Status
 	p.printf("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
-	p.row("why", strings.TrimSuffix(s.Reason+": "+s.Message, ": "))
+	message := s.Message
+	if in.Upgrade.Spec.RolledBackBy != "" {
+		message = cluster.WithoutUnfinished(message)
+	}
+	p.row("why", strings.TrimSuffix(s.Reason+": "+message, ": "))
 	if !s.Since.IsZero() {
 		p.row("since", s.Since.UTC().Format(time.RFC3339))
 	}

@@ -65,6 +65,8 @@ type InRollout struct {
 
 	recovered bool
 	steps     []advice.Step
+	// unfinished means that this upgrade or an earlier one has changed the cluster, and that none has succeeded since.
+	unfinished bool
 	// rollback is the Rollout that undoes the upgrade, or nil.
 	rollback *fleetv1.Rollout
 }
@@ -157,6 +159,7 @@ func (c Cluster) concerns(item advice.Item, wc *fleetv1.WorkloadCluster, policie
 // rollouts returns the rollouts that are upgrading a cluster, sorted by age, or else the last one that did.
 func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 	var open, last []InRollout
+	unfinished := false
 	for _, cu := range s.UpgradesOf(s.Namespace, path) {
 		ro := s.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
 		if ro == nil || ro.UID != cu.Spec.Rollout.UID {
@@ -164,6 +167,12 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 		}
 		in := InRollout{Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now)}
 		in.rollback = s.Rollout(cu.Namespace, cu.Spec.RolledBackBy)
+		if in.recovered || cu.Status.Phase == fleetv1.UpgradeSucceeded {
+			unfinished = false
+		} else if hasChanged(cu) {
+			unfinished = true
+		}
+		in.unfinished = unfinished
 		if last = []InRollout{in}; ro.Status.EndedAt == nil {
 			in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
 			open = append(open, in)
@@ -173,4 +182,9 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 		return last
 	}
 	return open
+}
+
+// hasChanged reports whether an upgrade has reached a node group.
+func hasChanged(cu *fleetv1.ClusterUpgrade) bool {
+	return slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
 }

@@ -188,3 +188,42 @@ func TestThePlanOfAPolicyThatForbidsAWaitingRollbackOmitsIt(t *testing.T) {
 		}
 	}
 }
+
+func TestExplainDescribesAHalfUpgradedClusterThroughItsRollback(t *testing.T) {
+	s := incidentSession(t, fleetv1.RollbackImages)
+	e := s.env
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+	e.Run(2 * time.Hour)
+	e.NextBootTime = 999 * time.Hour
+	s.windlass("catalog add images " + guideVersion + " --value image=bad")
+	e.Run(40 * time.Minute)
+	s.windlass("freeze --all --for 1h --reason sale")
+	s.transcript.Reset()
+	e.Run(30 * time.Minute)
+	s.windlass("explain eu-1")
+	e.Run(time.Hour)
+	after := s.windlass("explain eu-1") + (&session{t: t, env: e}).windlass("status prod -o json")
+	if strings.Contains(strings.Join(strings.Fields(after), " "), "continues to upgrade") || strings.Contains(s.transcript.String(), "has not started") {
+		t.Errorf("the output is outdated:\n%s", s.transcript.String())
+	}
+	golden.Equal(t, "testdata/incident-half-upgraded.txt", s.transcript.String())
+}
+
+func TestExplainDoesNotSayThatAHalfUpgradedClusterHasNotStarted(t *testing.T) {
+	s := incidentSession(t, fleetv1.RollbackNever)
+	e := s.env
+	e.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+	e.Run(2 * time.Hour)
+	e.NextBootTime = 999 * time.Hour
+	s.windlass("catalog add images " + guideVersion + " --value image=bad")
+	e.Run(40 * time.Minute)
+	s.windlass("freeze --all --for 5h --reason sale")
+	s.windlass("catalog add images " + guideVersion + " --value image=good")
+	e.Run(time.Hour)
+	if out := s.windlass("explain eu-1"); !strings.Contains(out, "eu-1 has an unfinished upgrade, and waits in wave canaries") {
+		t.Errorf("the output does not mention the upgrade that has failed:\n%s", out)
+	}
+	if out := s.windlass("explain eu-2"); !strings.Contains(out, "eu-2 has not started") {
+		t.Errorf("the output does not say that the cluster is unchanged:\n%s", out)
+	}
+}
