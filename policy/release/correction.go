@@ -103,7 +103,7 @@ func (s *State) corrected(t Target) (paths []string) {
 		if !r.isCorrection() || !t.has(r.Undoes.To) {
 			continue
 		}
-		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && slices.Index(s.changesBesideRollbacks(undone), undone) == 0 {
+		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && s.isLastChange(undone) {
 			paths = append(paths, undone.Path)
 		}
 	}

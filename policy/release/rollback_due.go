@@ -62,7 +62,7 @@ func (s *State) upgrade(name string) *Upgrade {
 // rollbackOf returns the newest one for the current suspension of an incident, or nil.
 func (s *State) rollbackOf(x Incident) *Record {
 	return s.newestRollback(func(undo *Undo) bool {
-		return undo.Upgrade == x.Upgrade && undo.Retries == x.Retries && (undo.Requested || undo.Dropped == x.dropped())
+		return undo.Upgrade == x.Upgrade && undo.Retries == x.Retries && (undo.Requested || undo.Dropped >= x.dropped())
 	})
 }
 
@@ -73,14 +73,19 @@ func (s *State) lastRollbackOf(u *Upgrade) *Record {
 
 func (s *State) newestRollback(matches func(*Undo) bool) (newest *Record) {
 	for _, r := range s.Rollouts {
-		if r.isRollback() && matches(r.Undoes) && (newest == nil || r.CreatedAt.After(newest.CreatedAt)) {
+		if r.isRollback() && matches(r.Undoes) && (newest == nil || r.follows(newest)) {
 			newest = r
 		}
 	}
 	return newest
 }
 
-// dropped returns Undo.Dropped for the current suspension. A failed attempt has only one.
+// follows reports whether a rollback was created after another one of the same upgrade.
+func (r *Record) follows(other *Record) bool {
+	return cmp.Or(r.CreatedAt.Compare(other.CreatedAt), cmp.Compare(r.Undoes.Dropped, other.Undoes.Dropped)) > 0
+}
+
+// dropped returns the lowest Undo.Dropped for the current suspension. A failed attempt has only one.
 func (x Incident) dropped() int {
 	if !x.Cause.IsObserved() {
 		return 0
@@ -90,26 +95,36 @@ func (x Incident) dropped() int {
 
 // dueRollback returns the rollout that repairs the cluster of an incident, or nil. One that a user has deleted is not created again.
 func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
-	if !s.rollsBack() || !x.isOf(u) {
+	if !s.rollsBack() || !x.isOf(u) || u.Skip || u.TriedAgain {
 		return nil
 	}
-	r, w, earlier := s.rollout(u.Rollout), s.workloadOf(u), s.rollbackOf(x)
-	isFirst := x.needsUndo() && x.Rollback == "" && earlier == nil
-	switch {
-	case w == nil, r.wasCancelled(), u.Skip, u.TriedAgain:
-		return nil
-	case isFirst && !s.mayUndo(r, u, x), !isFirst && !s.givesWayToCorrection(earlier):
+	r, w := s.rollout(u.Rollout), s.workloadOf(u)
+	if w == nil || r.wasCancelled() {
 		return nil
 	}
-	history := s.changesBesideRollbacks(u)
-	if len(history) == 0 || history[0] != u || !slices.Contains(s.Fleet.Selected(), w) {
+	dropped, isFirst := s.nextRollback(x, u)
+	mayStart := isFirst && x.needsUndo() && s.mayUndo(r, u, x)
+	isDue := mayStart || !isFirst && s.givesWayToCorrection(s.rollbackOf(x))
+	if !isDue || !s.isLastChange(u) || !slices.Contains(s.Fleet.Selected(), w) {
 		return nil
 	}
-	if previous, whyNot := s.wayBack(history, w, false); isFirst && whyNot == "" {
-		return &Rollback{Of: r, Upgrade: u, Dropped: x.dropped(), To: previous, Reason: x.whyRepaired()}
+	if previous, whyNot := s.wayBack(s.changesBesideRollbacks(u), w, false); mayStart && whyNot == "" {
+		return &Rollback{Of: r, Upgrade: u, Dropped: dropped, To: previous, Reason: x.whyRepaired()}
 	}
 	return s.dueCorrection(x, u, w)
 }
+
+// nextRollback returns Undo.Dropped for another rollback of an incident, and whether that is the first that may start.
+func (s *State) nextRollback(x Incident, u *Upgrade) (dropped int, isFirst bool) {
+	earlier := s.rollbackOf(x)
+	if earlier.wasDropped() && u.RolledBackBy == "" && cmp.Or(x.Rollback, earlier.Name) == earlier.Name {
+		return earlier.Undoes.Dropped + 1, true
+	}
+	return x.dropped(), x.Rollback == "" && earlier == nil
+}
+
+// isLastChange reports whether only its own rollbacks have changed the cluster of an upgrade since.
+func (s *State) isLastChange(u *Upgrade) bool { return slices.Index(s.changesBesideRollbacks(u), u) == 0 }
 
 func (x Incident) whyRepaired() string {
 	return fmt.Sprintf("%s got %s, and %s", x.Cluster, x.Artifact, x.Message)

@@ -3,7 +3,11 @@
 
 package release
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/windlass-dev/windlass/policy"
+)
 
 // This file finds the rollbacks that end without having succeeded.
 
@@ -17,18 +21,18 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	if undone == nil {
 		return true
 	}
-	changes, w := s.changesBesideRollbacks(undone), s.Fleet.Workload(undone.Cluster)
+	w := s.Fleet.Workload(undone.Cluster)
 	newest := cmp.Or(s.lastRollbackOf(undone), r)
 	switch {
-	case w == nil, len(changes) == 0, undone.Retries != r.Undoes.Retries, changes[0] != undone, newest.CreatedAt.After(r.CreatedAt):
+	case w == nil, undone.Retries != r.Undoes.Retries, !s.isLastChange(undone), newest.follows(r):
 		return true
-	case !r.StartedAt.IsZero(), r.isRequested(), s.changesOf(undone)[0].RolloutUID == r.UID:
+	case undone.RolledBackBy == r.Name, r.isRequested(), s.changesOf(undone)[0].RolloutUID == r.UID:
 		return false
 	case r.isCorrection():
 		c, found := s.correctionFor(undone, w)
 		return !found || c.artifact != r.Undoes.To
 	}
-	_, whyNot := s.restoration(changes, w, false)
+	_, whyNot := s.restoration(s.changesBesideRollbacks(undone), w, false)
 	return whyNot != ""
 }
 
@@ -45,6 +49,9 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 	undone := s.upgrade(r.Undoes.Upgrade)
 	x, found := s.incidentOf(undone)
 	switch {
+	case undone == nil, r.isRequested() && undone.RolledBackBy != r.Name:
+	case undone.RolledBackBy != r.Name && !s.stillAllows(r, undone):
+		return "the policy no longer allows the rollback of " + undone.Path
 	case !found:
 	case undone.RolledBackBy == "" && x.Rollback == r.Name && !x.needsUndo(), undone.RolledBackBy == "" && r.Undoes.Dropped < x.dropped():
 		return x.Cluster + " no longer needs the rollback"
@@ -52,4 +59,24 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 		return x.Cluster + " has got " + r.Undoes.To + ", and that has not repaired it"
 	}
 	return ""
+}
+
+// stillAllows reports whether the policy would create the rollback of an upgrade now. A pause only holds it.
+func (s *State) stillAllows(rollback *Record, undone *Upgrade) bool {
+	switch {
+	case !s.Policy.Recovers, !s.Settings.RollsBack:
+		return false
+	case rollback.isCorrection():
+		return s.Settings.RollsBackPatches
+	}
+	x, found := s.incidentOf(undone)
+	if r := s.rollout(undone.Rollout); r != nil && found && x.needsUndo() && undone.succeeded() {
+		return s.mayUndo(r, undone, x)
+	}
+	return true
+}
+
+// wasDropped reports whether the hub has ended a rollback, which may be nil. If that had not started, another one may take its place.
+func (r *Record) wasDropped() bool {
+	return r != nil && !r.Running && r.Phase == policy.PhaseSuperseded
 }
