@@ -16,6 +16,8 @@ type seenCatalog struct {
 	name       string
 	versions   []fleetv1.ListedVersion
 	replacedAt time.Time
+	// fromStore means that the snap store offers the versions, and that the spec only lists exceptions.
+	fromStore bool
 }
 
 func (h *history) observeCatalog(c *fleetv1.VersionCatalog) {
@@ -25,7 +27,7 @@ func (h *history) observeCatalog(c *fleetv1.VersionCatalog) {
 			h.catalogs[i].replacedAt = now
 		}
 	}
-	h.catalogs = append(h.catalogs, seenCatalog{name: c.Name, versions: c.Spec.Versions})
+	h.catalogs = append(h.catalogs, seenCatalog{name: c.Name, versions: c.Spec.Versions, fromStore: c.Spec.Source == fleetv1.SourceSnap})
 }
 
 // isCorrection takes the hub's word, since that only adds rules.
@@ -58,7 +60,10 @@ func (h *history) correctsWithOtherValues(u *seenUpgrade) string {
 
 func (c seenCatalog) offers(t fleetv1.Target) bool {
 	i := slices.IndexFunc(c.versions, func(v fleetv1.ListedVersion) bool { return v.Version == t.Version })
-	if i < 0 || c.versions[i].Blocked {
+	if i < 0 {
+		return c.fromStore && len(t.Values) > 0
+	}
+	if c.versions[i].Blocked {
 		return false
 	}
 	listed := c.versions[i]
