@@ -30,7 +30,8 @@ func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool
 	had := slices.ContainsFunc(s.changesOf(u), func(other *Upgrade) bool {
 		return other.Artifact == c.artifact && (other == u || !other.succeeded() || other.RolledBackBy != "")
 	})
-	return c, !had && s.mayCorrectWith(c)
+	sameRevisions := !u.WritesVersion && c.target.has(u.Artifact) // The artifact also changes if an architecture loses its last machine.
+	return c, !had && !sameRevisions && s.mayCorrectWith(c)
 }
 
 func (s *State) mayCorrectWith(c correction) bool {

@@ -162,3 +162,14 @@ func TestACorrectionIsInstalledInPlace(t *testing.T) {
 	f.wantRevisions(3*time.Hour, 3, "4006 4006 4002 4002")
 	f.wantAdvice("^$")
 }
+
+func TestTheSameRevisionIsNoCorrectionForFewerArchitectures(t *testing.T) {
+	t.Parallel()
+	f := newRevisionFleet(t, "seen-arm")
+	f.BreakSnap(f.PublishSnap(oldRelease), virtual.RefreshFails)
+	f.followSnap(policyName, fleetv1.Follow{Revisions: true}, "seen-arm")
+	f.edit(rollsBackPatches)
+	f.wantRevisions(4*time.Hour, 2, "4002 4003")
+	f.Owner(mgmt, "seen-arm").ScalePool("MachineDeployment", "seen-arm-md", 0)
+	f.wantRevisions(time.Hour, 2, "4002")
+}
