@@ -104,3 +104,13 @@ func (m Machine) refreshUnfinished() bool {
 
 // Unjoined reports whether a control plane machine has no Node. It does not count for the quorum.
 func (m Machine) Unjoined() bool { return m.ControlPlane && m.NodeName == "" }
+
+// WasRefreshed reports whether a machine that is not being deleted has a Node, and has been refreshed in place at any time.
+func (m Machine) WasRefreshed() bool {
+	_, recorded := m.Annotations[protocol.InstalledKey]
+	return !m.Deleting && m.NodeName != "" && (recorded || protocol.ReadInstalled(m.Annotations).Target != "")
+}
+
+// Repairable reports whether another refresh may make a machine ready. Its kubelet must report NotReady itself: k8sd is reached
+// through the kubelet, so nothing can be sent to a Node whose state is Unknown.
+func (m Machine) Repairable() bool { return m.NodeReady == False && m.WasRefreshed() }

@@ -55,6 +55,8 @@ type DrainState struct {
 	Record *protocol.NodeDrain
 	// Healthy means that the machine and its node are healthy.
 	Healthy bool
+	// Waived means that the refresh repairs a NotReady node. That serves no requests, and its Pods may be unable to terminate.
+	Waived bool
 	// NextTry is the earliest time of the next call to drain or uncordon.
 	NextTry time.Time
 	// Drained and Uncordoned are the results of the calls in this reconcile. They are nil before the call.
@@ -75,7 +77,7 @@ type UncordonResult struct{ Err error }
 func (o Observation) drain(now time.Time, a protocol.Attempt) (Step, bool) {
 	wanted, d := o.plan().Drain, o.Drain.Record
 	switch {
-	case wanted == nil:
+	case wanted == nil, o.Drain.Waived:
 		return Step{}, false
 	case d != nil && d.Node != o.NodeName:
 		return o.uncordon(wait(Draining), now), true // the machine has a new node

@@ -161,6 +161,7 @@ func (r *Reconciler) observe(ctx context.Context, m capi.Machine) (Observation, 
 	}
 	o.NextPoll = r.Pace.NextPoll(m.Key(), pollKey(m))
 	o.Drain = r.drainState(m)
+	o.Drain.Waived = goal.UnreadyFirst && m.Repairable()
 	return r.observeCluster(ctx, r.Member.Cache, m, o)
 }
 

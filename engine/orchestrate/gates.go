@@ -62,7 +62,7 @@ func notVerified(o Observation, now time.Time) (Step, bool) {
 		if v := o.verify(m); m.Marked() && o.atTarget(m) && !v.Good() {
 			return wait(MachineNotProven, "%s", v.Message), true
 		}
-		if step := unhealthy(m, now); o.Subject.Serial && step.Action != "" {
+		if step := unhealthy(m, now); o.Subject.Serial && step.Action != "" && !o.startsUnready(m) {
 			return step, true
 		}
 	}
@@ -106,9 +106,9 @@ func nodesUnknown(o Observation, now time.Time) (Step, bool) {
 
 func notReady(o Observation, _ time.Time) (Step, bool) {
 	n := len(o.Machines)
-	switch {
-	case !o.Subject.Ready.Good():
-		return wait(NotReady, "%s", o.Subject.Ready.Message), true
+	switch ready := o.readiness(); {
+	case !ready.Good():
+		return wait(NotReady, "%s", ready.Message), true
 	case o.ControlPlaneBusy != "":
 		return wait(ControlPlaneInFlight, "control plane machine %s is being upgraded", o.ControlPlaneBusy), true
 	case o.ControlPlaneAsked != "": // workers must never be newer than the control plane

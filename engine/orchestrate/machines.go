@@ -12,8 +12,8 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
-// SetMachines stores the node group's machines, sorted by name but with those that MayRefresh first, and a busy control
-// plane machine that is not the node group's. Subject must be set before.
+// SetMachines stores the node group's machines, sorted by name but with those that MayRefresh or need a repair first, and a busy
+// control plane machine that is not the node group's. Subject and Goal must be set before.
 func (o *Observation) SetMachines(owner Owner, machines []capi.Machine) {
 	machines = slices.Clone(machines)
 	slices.SortFunc(machines, func(a, b capi.Machine) int { return strings.Compare(a.Name, b.Name) })
@@ -26,7 +26,7 @@ func (o *Observation) SetMachines(owner Owner, machines []capi.Machine) {
 			o.ControlPlaneBusy = m.Name
 		}
 	}
-	slices.SortStableFunc(o.Machines, func(a, b Machine) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(o.Machines, func(a, b Machine) int { return o.rank(a) - o.rank(b) })
 }
 
 // skipUnjoined reduces a control plane to the machines that have a Node, if its goal allows that. k8sd refuses a new one whose version
@@ -46,11 +46,14 @@ func (o *Observation) skipUnjoined() {
 	o.RollsOut = ""
 }
 
-func rank(m Machine) int {
-	if m.MayRefresh() {
+func (o *Observation) rank(m Machine) int {
+	switch {
+	case m.MayRefresh():
 		return 0
+	case o.needsRepair(m):
+		return 1
 	}
-	return 1
+	return 2
 }
 
 func (o *Observation) machine(m capi.Machine, busy bool) Machine {

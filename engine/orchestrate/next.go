@@ -88,7 +88,7 @@ func startMachine(o Observation, now time.Time) Step {
 		if step.Action == "" {
 			return o.startMachine(m)
 		}
-		if o.Subject.Serial && m.MayRefresh() {
+		if o.Subject.Serial && (m.MayRefresh() || o.startsUnready(m)) { // no other machine may go down beside it
 			return step
 		}
 		if firstBlocker.Action == "" {
@@ -110,7 +110,7 @@ func (o Observation) startBlocker(m Machine, now time.Time) Step {
 		return step
 	}
 	switch h := m.Health(); {
-	case !h.Good():
+	case !h.Good() && !o.startsUnready(m):
 		return wait(MachineUnhealthy, "%s", h.Message)
 	case o.targetFor(m) == "":
 		return wait(Invalid, "the target has no revision for architecture %q of machine %s", m.Architecture, m.Name)

@@ -9,7 +9,8 @@ import (
 	"fmt"
 )
 
-// GoalKey holds JSON: `revisions`, `refresh`, `readNodes`, `skipUnjoined` and `stopAfterUndo`, if the upgrade needs one of them.
+// GoalKey holds JSON: `revisions`, `refresh`, `readNodes`, `skipUnjoined`, `stopAfterUndo` and `unreadyFirst`, if the upgrade needs one
+// of them.
 // +windlass:annotation=Windlass;Node group, Machine
 const GoalKey = "windlass.dev/goal"
 
@@ -26,6 +27,8 @@ type Goal struct {
 	SkipUnjoined bool `json:"skipUnjoined,omitzero"`
 	// StopAfterUndo makes an attempt that snapd has undone the last one.
 	StopAfterUndo bool `json:"stopAfterUndo,omitzero"`
+	// UnreadyFirst starts with a machine whose Node is NotReady after an earlier refresh, and does not drain it.
+	UnreadyFirst bool `json:"unreadyFirst,omitzero"`
 }
 
 // ParseGoal parses a goal. It ignores unknown fields, and an empty string yields the zero value.

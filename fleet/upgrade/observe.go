@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
 	"github.com/windlass-dev/windlass/fleet/internal/snap"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/member"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -161,6 +162,9 @@ func bypasses(cu *fleetv1.ClusterUpgrade, b fleetv1.Bypass) bool {
 func quorum(cu *fleetv1.ClusterUpgrade, w *member.World) *cluster.Verdict {
 	if !cu.Spec.Repair && !bypasses(cu, fleetv1.BypassHealth) {
 		return nil
+	}
+	if cu.Spec.UnreadyFirst {
+		return new(method.Verdict(workload.RepairHealth(w)))
 	}
 	return new(method.Verdict(w.QuorumHealth()))
 }

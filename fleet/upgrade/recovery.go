@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
@@ -32,10 +33,27 @@ func (w statusWriter) reportLateMachine(ctx context.Context, stored *fleetv1.Clu
 	status := s.Object.Status
 	status.FailedRequest = nil
 	if s.reach.Ready {
-		status.JoinedLate = hasJoined(&status, s.Observation.Owners)
+		status.JoinedLate = hasJoined(&status, s.Observation.Owners) && !s.hasLaterRevision()
 		status.Owners = withJoined(status.Owners, s.Observation.Owners)
 	}
 	return reconcile.Result{RequeueAfter: ratelimit.MaxRequeue}, w.write(ctx, stored, status) // An edit of the policy causes no event.
+}
+
+// hasLaterRevision reports whether a Node runs a later snap revision than the target, as after a repair by hand. Its machine counts as
+// upgraded, but does not show that the target works.
+func (s *clusterSnapshot) hasLaterRevision() bool {
+	if s.Object.Spec.Snap == nil {
+		return false
+	}
+	for _, target := range s.Object.Spec.Snap.Revisions {
+		for _, m := range s.State.Machines {
+			runs := s.NodeRevisions[m.Name]
+			if m.Architecture == target.Architecture && runs != target.Revision && protocol.RevisionAtLeast(runs, target.Revision) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func withJoined(stored []fleetv1.OwnerProgress, groups []cluster.Owner) []fleetv1.OwnerProgress {

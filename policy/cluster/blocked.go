@@ -29,12 +29,21 @@ func (s *clusterSnapshot) deferBlocked(step Step) Step {
 		return s.cleanUpAndDefer(s.Reason, s.Message)
 	case !s.isBlocked(step):
 		return step
-	case s.Blocked.At(s.now) < deferBlockedAfter:
+	}
+	patience := deferBlockedAfter
+	unready, broken := s.brokenByRefresh()
+	if broken {
+		patience = s.MachineTimeout
+	}
+	if s.Blocked.At(s.now) < patience {
 		step.Blocked = true
 		if !s.Blocked.Since.IsZero() {
-			step.Recheck = policy.Earlier(step.Recheck, s.Blocked.Since.Add(deferBlockedAfter-s.Blocked.Elapsed))
+			step.Recheck = policy.Earlier(step.Recheck, s.Blocked.Since.Add(patience-s.Blocked.Elapsed))
 		}
 		return step
+	}
+	if broken {
+		return s.failUnready(unready)
 	}
 	if w := cmp.Or(s.startBlocker(), s.nothingToRefresh()); policy.ReasonIs(step.Reason, policy.ShowsAtWork) && w.Reason != "" {
 		return s.cleanUpAndDefer(w.Reason, w.Message) // Prefer a reason that clears without another attempt.

@@ -104,7 +104,7 @@ func (s *clusterSnapshot) localCause(failure Step) LocalFailure {
 	}
 	switch failure.Reason {
 	case "":
-		return s.deniedWrite(deferBlockedAfter)
+		return cmp.Or(s.deniedWrite(deferBlockedAfter), s.repairNotStarted())
 	case policy.ReasonChangedByOther:
 		if s.Recovery.Retried && s.Recovery.Last.Reason == "" { // The other client may have repaired what the artifact had broken.
 			return LocalFailure{}

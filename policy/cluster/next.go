@@ -26,6 +26,7 @@
 //   - confirm.go: All machines are verified, and a second read must confirm that.
 //   - failure.go: A machine has exhausted its attempts, or the progress deadline has passed.
 //   - local_failure.go: The cluster has caused a failure, and is deferred.
+//   - unready.go: A refresh has left a Node unready.
 //   - drain.go: An old machine is being drained or deleted.
 //   - instance.go: A new machine gets no instance.
 //   - cleanup.go: The hub is removing its annotations.

@@ -34,6 +34,8 @@ type Observation struct {
 	NotBefore time.Time
 	// ProgressDeadline is how long work may be allowed without any machine finishing. Zero means no deadline.
 	ProgressDeadline time.Duration
+	// MachineTimeout is how long a Node may stay unready after its refresh.
+	MachineTimeout time.Duration
 	// BeforeStart applies if the management cluster is unreachable before the upgrade has started.
 	BeforeStart BeforeStart
 	// WaveOpen means that the cluster's wave is open, so the cluster may be started at any time.

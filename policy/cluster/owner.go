@@ -138,6 +138,8 @@ type Machine struct {
 	Cause string
 	// Undone means that snapd has undone the last attempt after starting the new revision.
 	Undone bool
+	// Unready is set if its Node is not ready, and a refresh may be the cause.
+	Unready Unreadiness
 	// JustEnded means that the stored status has its upgrade in progress, and that its request has ended since.
 	JustEnded bool
 	// NoInstance means that it has neither a providerID nor a Node.

@@ -35,8 +35,17 @@ func (s *State) Repairs(r *Record) Repairs {
 
 // goesFirst reports whether an earlier rollout has left a cluster failed, broken or partially upgraded.
 func (r Repairs) goesFirst(id, path string) bool {
+	return r.isBroken(id, path) || slices.Contains(r.rollout.First, path)
+}
+
+func (r Repairs) isBroken(id, path string) bool {
 	broken := slices.ContainsFunc(r.state.Status.Suspensions, func(s Suspension) bool { return s.Cluster == path && s.State == Suspended })
-	return broken || r.Failures[id] > 0 || slices.Contains(r.rollout.First, path)
+	return broken || r.Failures[id] > 0
+}
+
+// FollowsFailure reports whether automatic recovery gives a cluster this rollout after an earlier one has failed there or broken it.
+func (r Repairs) FollowsFailure(id, path string) bool {
+	return r.state.Policy.Recovers && (r.rollout.isRollback() || r.isBroken(id, path))
 }
 
 // MayBeCorrected reports whether a correction may bring the release to a cluster first. The rollout then only verifies it.

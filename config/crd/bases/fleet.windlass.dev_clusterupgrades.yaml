@@ -815,6 +815,11 @@ spec:
                 description: trial is true if the cluster was started as the first
                   with its artifact. It then also has the gates of the canaries.
                 type: boolean
+              unreadyFirst:
+                description: |-
+                  unreadyFirst is true for a repair in place after a failure, with automatic recovery. A machine whose Node is NotReady after an
+                  earlier refresh is the first of its node group, and is not drained.
+                type: boolean
               upgrade:
                 description: upgrade settings of the policy, with every default filled
                   in.

@@ -4,6 +4,8 @@
 package workload
 
 import (
+	"slices"
+
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
@@ -27,6 +29,22 @@ func (w *ClusterState) QuorumHealth() capi.Verdict {
 		return capi.Verdict{Status: capi.False, Message: failing[0] + ", so etcd could lose its quorum"}
 	}
 	return worst
+}
+
+// RepairHealth is QuorumHealth for an upgrade that starts with an unready machine. If that is the only unhealthy one of a complete control
+// plane, its refresh takes no further machine down.
+func RepairHealth(w *ClusterState) capi.Verdict {
+	if w.Unaccounted() != "" {
+		return w.QuorumHealth()
+	}
+	cp := w.Owners[0]
+	machines := w.MachinesOf(cp)
+	failing := slices.DeleteFunc(slices.Clone(machines), func(m capi.Machine) bool { return m.Health().Good() && m.Etcd().Good() })
+	complete := len(machines) == int(ptr.Deref(cp.Replicas, 1))
+	if complete && len(failing) == 1 && failing[0].Repairable() && cp.Etcd.Status != capi.False {
+		return w.Cluster.Health()
+	}
+	return w.QuorumHealth()
 }
 
 // etcdMembers counts the machines of a control plane that have joined, and describes those that are unhealthy or missing. The health

@@ -22,6 +22,7 @@ import (
 func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o := u.Observation
 	o.AllowSingleControlPlane = u.AllowsSingleControlPlane()
+	o.MachineTimeout = u.Object.Spec.Upgrade.Machine.Timeout.Duration
 	o.ProviderAbsent, o.EngineAbsent = u.Engine.ProviderAbsent, u.Engine.Absent
 	if !u.State.Present {
 		return o
@@ -65,6 +66,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 		m := newMachine(machine, v, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
 		m.Preparing = m.Preparing && !refused
 		m.JustEnded = !m.InFlight && !m.Requested && wasInProgress(&u.Object.Status, m.Name)
+		m.Unready = unreadiness(u, machine, m.Release == p.Target)
 		o.Machines = append(o.Machines, m)
 	}
 	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
@@ -74,6 +76,21 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	refreshAgain(u.Object, &o)
 	o.Write = write.Next(o.Write, seeRequest(o))
 	return o, plan
+}
+
+// unreadiness returns the value of cluster.Machine.Unready. If the cluster did not have to be healthy at its start, and has no failure
+// to repair, only a machine that awaits its verification is known to have been ready before.
+func unreadiness(u method.Upgrade, m capi.Machine, hasTarget bool) cluster.Unreadiness {
+	_, unverified := m.Annotations[protocol.PlanKey]
+	repairs := u.Object.Spec.UnreadyFirst
+	switch {
+	case m.NodeReady == capi.True, !m.WasRefreshed():
+	case hasTarget && (unverified || repairs || u.Observation.Quorum == nil):
+		return cluster.UnreadyWithTarget
+	case repairs:
+		return cluster.UnreadyBeforeRepair
+	}
+	return ""
 }
 
 // wasInProgress reports whether a status has the start of a machine's upgrade, but not its end.

@@ -46,6 +46,7 @@ func goalFor(u method.Upgrade, o fleetv1.UpgradeOwner) protocol.Goal {
 	if len(goal.Revisions) > 0 || protocol.RevisionOf(o.Target) != "" {
 		goal.ReadNodes = u.State.WorkloadAccess
 	}
+	goal.UnreadyFirst = u.Object.Spec.UnreadyFirst
 	goal.SkipUnjoined = o.Role == fleetv1.RoleControlPlane && u.Observation.Unjoined != ""
 	return goal
 }
