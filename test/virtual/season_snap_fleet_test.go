@@ -47,14 +47,16 @@ type snapSeason struct {
 	// sent is the last build that Windlass has sent to each cluster, and succeeded the last target that it has reported as reached.
 	sent      map[*seasonCluster]*build
 	succeeded map[*seasonCluster]fleetv1.Target
+	// corrections has the last build that has followed a bad one in each cluster, with rollback: Patches.
+	corrections map[*seasonCluster]*build
 	// climbed is when each cluster first ran seasonMinor on all nodes.
 	climbed map[*seasonCluster]time.Time
 	// refused are the clusters in which k8sd has refused a join.
 	refused map[*seasonCluster]bool
-	// exposures counts how often a bad build has reached a production cluster with a new machine, and repairs the refreshes by owners.
-	exposures, repairs int
-	pendingOutage      time.Duration
-	rollouts           int
+	// exposures counts how often a bad build has reached a production cluster with a new machine.
+	exposures     int
+	pendingOutage time.Duration
+	rollouts      int
 	// neededAt is when a person was last needed.
 	neededAt time.Time
 }
@@ -84,7 +86,7 @@ func newSnapSeason(tb testing.TB, spec snapSeasonSpec) *snapSeason {
 	s := &snapSeason{
 		season: emptySeason(tb, spec.seasonSpec), spec: spec, buildOf: map[string]int{}, staged: map[string]bool{},
 		sent: map[*seasonCluster]*build{}, succeeded: map[*seasonCluster]fleetv1.Target{}, climbed: map[*seasonCluster]time.Time{},
-		refused: map[*seasonCluster]bool{},
+		refused: map[*seasonCluster]bool{}, corrections: map[*seasonCluster]*build{},
 	}
 	s.random = rand.New(rand.NewPCG(spec.seed, 1))
 	s.RefreshTime = 5 * time.Second
@@ -139,6 +141,9 @@ func (s *snapSeason) chooseOptions(drafted *files.Objects) {
 	}
 	for _, p := range drafted.Policies {
 		p.Spec.Target.SnapsHeld = s.spec.byRevision
+		if s.spec.byRevision { // By channel, the next release repairs a broken cluster.
+			p.Spec.Rollback = fleetv1.RollbackPatches
+		}
 		p.Spec.Target.MinorUpgrade = "Allow"
 		p.Spec.Target.Follow.MaxMinorsBehind = new(int32(0))
 	}
@@ -214,22 +219,6 @@ func (s *snapSeason) replaceUnready(c *seasonCluster) {
 		}
 		s.RemoveObject(c.member, "Machine", node)
 		s.SettleModels()
-	}
-}
-
-// repairNodes is the response of an owner to a required action. Windlass refreshes no node that is not ready, so the owner installs the
-// corrected revision there, two days after its publication.
-func (s *snapSeason) repairNodes(c *seasonCluster) {
-	if newest := s.builds[len(s.builds)-1]; newest.isBad() || s.Clock.Since(newest.at) < 2*day {
-		return
-	}
-	for _, node := range s.joinedNodes(c) {
-		if state := s.NodeState(node); s.builds[s.buildOf[state.Revision]].damage == neverReady && !state.Refreshing {
-			s.note("its owner refreshes " + node)
-			s.RefreshByHand(node, "channel="+virtual.StableChannel(state.Kubelet))
-			s.SettleModels()
-			s.repairs++
-		}
 	}
 }
 

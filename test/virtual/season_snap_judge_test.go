@@ -18,7 +18,7 @@ import (
 // snapSeasonWindows is the most that a cluster waits for a good build: the two minAges, and two nights for each tier.
 const snapSeasonWindows = 8
 
-// judgeRefresh requires that production gets only what staging has run, and that a bad build reaches one cluster of one tier.
+// judgeRefresh requires that production gets only what staging has run, or a correction, and that a bad build reaches one cluster of one tier.
 func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 	version, revision := s.ResolveSnap(target, s.Node(node).Architecture)
 	n, built := s.buildOf[revision]
@@ -26,13 +26,19 @@ func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 		s.fail(node + " is refreshed to " + target + ", which is not a new build")
 	}
 	b, release := s.builds[n], fmt.Sprint(n, " ", version)
+	if previous := s.sent[c]; previous != nil && previous != b && previous.affects(c.tier, "") {
+		s.neededAt = s.Clock.Now() // The clock may have jumped since judgeActions last saw the bad build.
+		if s.spec.byRevision {
+			s.corrections[c] = b
+		}
+	}
 	s.sent[c] = b
 	switch sameMinor := virtual.MinorsAhead(version, s.NodeState(node).Kubelet) == 0; {
 	case sameMinor && s.spec.byRevision != strings.HasPrefix(target, "revision="):
 		s.fail(fmt.Sprintf("%s is refreshed to %s, and snapsHeld is %t", node, target, s.spec.byRevision))
 	case c.tier == "staging":
 		s.staged[release] = true
-	case !s.staged[release]:
+	case !s.staged[release] && s.corrections[c] != b:
 		s.fail(node + " gets build " + release + " before staging")
 	}
 	if !b.affects(c.tier, "") || slices.Contains(b.broken[c.tier], c.name) {
@@ -98,8 +104,7 @@ func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 			s.endDamage(c)
 		}
 		staysBroken := gotBadBuild && c.brokenBy != nil && s.Clock.Since(c.brokenAt) > day
-		correctionIsOut := s.sent[c] != s.builds[len(s.builds)-1]
-		if staysBroken && !correctionIsOut && !c.isNamedIn(listed) {
+		if staysBroken && !c.isNamedIn(listed) {
 			s.fail(c.name + " stays broken, and no action names it")
 		}
 	}
@@ -153,9 +158,6 @@ func (s *snapSeason) run() {
 		for _, c := range s.clusters {
 			s.judgeMachines(c)
 			s.replaceUnready(c)
-			if c.isNamedIn(listed) {
-				s.repairNodes(c)
-			}
 		}
 	})
 	for n, f := range s.badBuilds {

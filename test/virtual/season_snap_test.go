@@ -22,6 +22,7 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 	}{
 		"by revision": {1, true, flaw{damage: failsToInstall}, sample.SkipInSweeps},
 		"by channel":  {2, false, flaw{damage: breaksApplication}, sample.OnlyInSweeps},
+		"unready":     {3, true, flaw{damage: neverReady}, sample.OnlyInSweeps},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tc.assign(t)
@@ -63,7 +64,6 @@ func measureSnapSeason(b *testing.B, spec snapSeasonSpec) {
 	climbedAt := slices.MaxFunc(slices.Collect(maps.Values(s.climbed)), time.Time.Compare)
 	b.ReportMetric(float64(s.upgrades), "upgrades")
 	b.ReportMetric(float64(s.exposures), "exposures")
-	b.ReportMetric(float64(s.repairs), "repairs")
 	s.reportCalls(b)
 	b.ReportMetric(days(lags[len(lags)/2]), "median-days")
 	b.ReportMetric(days(slices.Max(lags)), "worst-days")
