@@ -213,8 +213,10 @@ var (
 	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent,
 		"the source has not been read since `follow.minAge` passed, or for a cluster that installs a snap channel, in the last ten minutes",
 		event("next read"), Covered)
-	ReasonWaitingForStep  = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", event("its turn"), Covered)
-	ReasonStepCancelled   = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
+	ReasonWaitingForStep = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", event("its turn"), Covered)
+	ReasonStepCancelled  = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
+	ReasonReleaseFailed  = declare(OfStep, "ReleaseFailed", ByPerson,
+		"a cluster records that it has failed there, [before the policy was created or restored](on-call.md#restore-a-hub-from-a-backup)")
 	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
 	ReasonCatalogNotReady = declare(OfStep, "CatalogNotReady", ByPerson,
 		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used")

@@ -148,6 +148,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 		upgrades.Setup(ctx, mgr),
 		(&upgrade.Checks{Hub: hub, Live: live, Members: members, Outbound: o.outbound, Clock: now, Events: messages, MayWrite: mayWrite}).Setup(local),
 		(&upgrade.Orphans{Upgrades: upgrades, Live: live}).Setup(ctx, mgr),
+		(&upgrade.FailureRecorder{Upgrades: upgrades}).Setup(mgr),
 		mgr.Add(host{
 			hub: hub, members: members, rollouts: rollouts, upgrades: upgrades,
 			engine: engine.New(engine.Options{

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Item is one problem that requires action.
@@ -92,6 +93,7 @@ func (a advisor) problems() []Item {
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.incidents(p, listed) })...)
 	listed = append(listed, a.lastingFaults(listed)...)
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.leftBroken(p, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	return slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
@@ -127,6 +129,8 @@ type subject struct {
 	dismissal string
 	// undone is a cluster whose status has an undone refresh.
 	undone *fleetv1.WorkloadCluster
+	// failures are those that the hub knows only from their clusters.
+	failures []release.Failure
 }
 
 func (a advisor) subjectOf(o metav1.Object) subject {

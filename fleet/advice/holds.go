@@ -137,7 +137,7 @@ func heldImages(s fleetv1.WorkloadClusterStatus, h fleetv1.Hold) string {
 // is listed or is its owner's stop.
 func (a advisor) unexplainedHolds(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	items := a.holds(wc)
-	if len(items) == 0 {
+	if len(items) == 0 || a.keepsFailedArtifact(wc) {
 		return nil
 	}
 	isExplained := func(cu *fleetv1.ClusterUpgrade) bool {

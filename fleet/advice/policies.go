@@ -28,6 +28,9 @@ func (a advisor) policy(p *fleetv1.RolloutPolicy) (items []Item) {
 		return nil
 	case why.Reason == policy.ReasonCatalogNotReady:
 		items = s.itemsFor(why, name+" gets no new releases")
+	case why.Reason == policy.ReasonReleaseFailed:
+		s.version = a.Series(p).Target(p.Spec.Target.Version).Version
+		return s.failedRelease()
 	case withheld(why.Reason) && (ro == nil || ro.Status.EndedAt != nil):
 		s.version = p.Spec.Target.Version
 		return s.itemsFor(why, name+" does not start "+s.version)
@@ -93,6 +96,8 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 			return append(items, s.unverifiable(own, s.Series(after))...)
 		}
 		s.rollout = after.Status.Unverified[i].Rollout
+	case step.Reason == policy.ReasonReleaseFailed:
+		return append(items, s.failedRelease()...)
 	case step.Reason == policy.ReasonVersionSuspended:
 		if s.isSuspensionExplained(step.Next) {
 			return items

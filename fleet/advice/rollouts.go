@@ -236,7 +236,7 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 		left, more = append(left, slices.DeleteFunc(behind, s.awaitsNextRelease)...), unnamed
 	}
 	if reason == leftBehind {
-		left = a.withFailedArtifacts(ro, left)
+		left = s.withOmitted(ro, a.withFailedArtifacts(ro, left))
 	}
 	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) || s.isListedAsHeld(c) }); len(left) == 0 {
 		return nil

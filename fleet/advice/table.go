@@ -51,6 +51,7 @@ var table = byReason(
 	on(policy.ReasonVersionNotVerified).offer(act("repeat the rollout of the earlier policy with its checks", "restart"), acceptUnverified, edit),
 	on(policy.ReasonVersionSuspended).offer(inspectEarlierPolicy, goBack, acceptSuspended),
 	on(valuesNotVerified).offer(act("accept the values without verifying them on a cluster", "restart"), acceptUnverified, editEarlierPolicy, edit),
+	on(policy.ReasonReleaseFailed).offer(blockFailed, publishImage, dismissFailures),
 	on(catalogStale).offer(addRelease),
 	on(imagesTooFrequent).offer(keepValues),
 	on(patchOverdue).offer(explainLag, edit),

@@ -24,6 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
 	"github.com/windlass-dev/windlass/fleet/internal/fingerprint"
 	"github.com/windlass-dev/windlass/fleet/internal/gitops"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -89,6 +90,9 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 
 		ClusterClass: fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Class),
 		Variables:    variables(&w),
+
+		PreviousValues:  w.PreviousValues(),
+		FailedArtifacts: workload.FailedArtifacts(w.Cluster),
 	}
 	if claim, found, err := drive.ClaimOf(w.Cluster); found || err != nil {
 		s.ClaimedBy = fleetv1.BoundTo(fleetv1.MaxText, claim.By())

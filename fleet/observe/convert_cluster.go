@@ -43,6 +43,9 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.Claimed = wc.Status.ClaimedBy != ""
 	w.Held = len(wc.Status.Holds) > 0
 	w.Unchecked = unchecked(wc, c.series.Policy.Spec.Checks)
+	w.Failures = failuresOf(wc, wc.Status.FailedArtifacts)
+	w.Interrupted = isInterrupted(wc)
+	w.CanResume = c.canResume(wc)
 	w.Images = func() []release.Image { return imagesOf(wc) }
 	w.ImageText = func() string { return imageText(wc) }
 	c.workloads[wc] = w

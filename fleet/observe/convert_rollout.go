@@ -26,6 +26,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.Restart = ro.Spec.Action != "" && !ro.IsRollback()
 	r.First = value(ro.Spec.Recovery).First
 	r.Repeats = value(ro.Spec.Recovery).Repeats
+	r.Resumes = value(ro.Spec.Recovery).Resumes
 	r.UserPromotedAt = userPromotedAt(status)
 	r.Failed = int(status.Failed)
 	r.UpgradedElsewhere = int(status.UpgradedElsewhere)

@@ -42,6 +42,9 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		Details: func() release.Details { return detailsOf(cu) },
 		Checks:  func() []policy.Check { return c.observedResults(cu) },
 	}
+	if spec.Continues && status.Phase == fleetv1.UpgradeFailed { // A lost hub has written the target, even if this upgrade had nothing left to write.
+		u.Written = true
+	}
 	if len(spec.Owners) > 0 {
 		u.Version = spec.Owners[0].Version
 	}

@@ -169,6 +169,7 @@ func (c *converter) specOf(next *release.NewRollout) *fleetv1.RolloutSpec {
 	if spec.Recovery != nil {
 		spec.Recovery.Finishes = r.Finishes
 		spec.Recovery.Repeats = r.Repeats
+		spec.Recovery.Resumes = r.Resumes
 	}
 	return spec
 }

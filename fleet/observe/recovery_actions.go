@@ -109,6 +109,8 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 		switch {
 		case r.Repeats:
 			message = "rollout " + h.Rollout.Name + " continues the release of rollout " + r.Supersedes
+		case r.Resumes:
+			message = "rollout " + h.Rollout.Name + " resumes it, so that it can be rolled back"
 		case r.Finishes:
 			message = "rollout " + h.Rollout.Name + " finishes it"
 		}

@@ -72,6 +72,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 			cu.Spec.Position = int32(placed.Position)
 			cu.Spec.Recheck = placed.Recheck || repairs.MayBeCorrected(placed.Path)
 			cu.Spec.Repair = repairs.Includes(c.upgrade(cu))
+			c.continueLostUpgrade(cu, h.Rollout.Spec.Target)
 			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)

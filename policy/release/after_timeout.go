@@ -193,7 +193,9 @@ func (s *State) targetOf(r *plan.Release) Target {
 }
 
 func (s *State) isOpposed(t Target) bool {
-	return slices.ContainsFunc(s.Stages, func(stage Stage) bool { return stage.opposes(t) || s.leavesUnhealthy(&stage, t) })
+	return slices.ContainsFunc(s.Stages, func(stage Stage) bool {
+		return stage.opposes(t) || s.leavesUnhealthy(&stage, t) || s.awaitsUser(&stage, t)
+	})
 }
 
 // leavesUnhealthy reports whether a release has reached a cluster of an earlier policy that is now unhealthy, before the end of its

@@ -4,6 +4,7 @@
 package release
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -74,6 +75,8 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 	if p.OneVersion {
 		p.Steps = make([]Step, 1)
 		p.Steps[0], v.Current, v.Withheld = s.onlyStep()
+		p.Steps[0].Inherited = s.inheritedOffer(&p.Steps[0], now)
+		v.Withheld = cmp.Or(v.Withheld, p.Steps[0].Inherited.Waiting)
 		v.Behind = s.leftBehind(v.Current)
 		v.Start = s.proposed(Next(p, now).Start)
 		return v
@@ -92,6 +95,7 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		status.Withdrawn = step.Withdrawn.Version
 		var recheck time.Time
 		status.AfterClock, recheck = s.applyAfterTimeout(&step, now)
+		step.Inherited = s.inheritedOffer(&step, now)
 		freezeChange = policy.Earlier(freezeChange, recheck)
 		statuses = append(statuses, status)
 		p.Steps = append(p.Steps, step)
@@ -132,6 +136,9 @@ func (s *State) proposed(p *Proposal) *NewRollout {
 			Supersedes: p.Previous, First: distinct(s.clustersToFinish()[p.Version]),
 			Reason: "Cluster API accepts no newer version for a cluster that has not finished " + p.Version,
 		}
+	case Resume:
+		next.Record.Resumes = true
+		next.Succession = &Succession{First: s.clustersToResume(target), Reason: "a lost hub has left an upgrade to " + p.Version + " broken"}
 	case CatchUp:
 		next.Record.Target = s.rollout(p.Previous).Target
 		next.Record.Behind = true

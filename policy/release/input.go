@@ -59,6 +59,8 @@ type Step struct {
 	Withdrawn Offer
 	// Unfinished are the versions that clusters with a ClusterClass must finish, the oldest first.
 	Unfinished []Unfinished
+	// Inherited takes the place of the next release after the loss of a hub. It either waits for a user, or is resumed.
+	Inherited Offer
 }
 
 // Offer is a version, and why it cannot start yet. Either may be empty.

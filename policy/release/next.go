@@ -41,6 +41,8 @@ const (
 	Finish Action = "Finish"
 	// Repeat continues the release of the last rollout, after a failure has lapsed.
 	Repeat Action = "Repeat"
+	// Resume continues a release only in the clusters that a lost hub has left broken with it.
+	Resume Action = "Resume"
 )
 
 // Proposal is a rollout that a step would create.
@@ -116,6 +118,8 @@ func Next(p Policy, now time.Time) Decision {
 func (s *step) nextOffer() Offer {
 	following := s.policy.Following
 	switch {
+	case s.Inherited.Version != "":
+		return s.Inherited
 	case following != nil && s.Unpublished:
 		message := fmt.Sprintf("VersionCatalog %s has no release of %s", s.policy.Catalog, MinorName(s.Minor))
 		return Offer{Waiting: policy.Waiting{Reason: policy.ReasonNoVersion, Message: message}}

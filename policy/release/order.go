@@ -83,7 +83,7 @@ func (s *step) awaitTurn(turn *step, steps []*step) (outcome Outcome, waits bool
 		return outcome, true
 	}
 	// A paused policy with one version still gets its rollout, so that users can review the plan.
-	showsPlan := s.policy.OneVersion && s.Proposal.Action == Start
+	showsPlan := s.policy.OneVersion && (s.Proposal.Action == Start || s.Proposal.Action == Resume)
 	if s.policy.Paused && !showsPlan {
 		return s.waitingFor(policy.ReasonPaused, "the policy is paused"), true
 	}

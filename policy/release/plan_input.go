@@ -192,6 +192,7 @@ func (s *State) omitStopped(in *plan.Input, r *Record) {
 	if automatic {
 		s.omitRolledBack(in, r.Target)
 	}
+	s.omitInherited(in, r)
 	id := r.Target.Resolver.ID()
 	open := slices.DeleteFunc(s.Evidence(), func(e Entry) bool { return e.Target != id || e.Cleared() })
 	if len(open) == 0 {

@@ -22,8 +22,8 @@ type Record struct {
 	Step, Wanted bool
 	// Behind means that it is a catch-up, and Restart that a user has requested it.
 	Behind, Restart bool
-	// Repeats means that it was started by the action Repeat.
-	Repeats bool
+	// Repeats and Resumes mean that it was started by the action Repeat or Resume.
+	Repeats, Resumes bool
 	// Undoes is set for a rollback.
 	Undoes *Undo
 	// First are the paths of the clusters that an earlier rollout has left unfinished.

@@ -36,7 +36,7 @@ func (s *State) Repairs(r *Record) Repairs {
 // goesFirst reports whether an earlier rollout has left a cluster failed, broken or partially upgraded.
 func (r Repairs) goesFirst(id, path string) bool {
 	broken := slices.ContainsFunc(r.state.Status.Suspensions, func(s Suspension) bool { return s.Cluster == path && s.State == Suspended })
-	return broken || r.Failures[id] > 0 || slices.Contains(r.rollout.First, path)
+	return broken || r.Failures[id] > 0 || slices.Contains(r.rollout.First, path) || r.state.isLeftBroken(r.state.Fleet.Workload(id))
 }
 
 // MayBeCorrected reports whether a correction may bring the release to a cluster first. The rollout then only verifies it.

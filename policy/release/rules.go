@@ -24,6 +24,7 @@ type rule struct {
 // rules are in order of precedence. The first that applies wins.
 var rules = []rule{
 	{"an edited target starts at once", isEdited, startOffer},
+	{"an upgrade that a lost hub has left broken is resumed", mayResume, resume},
 	{"a cluster finishes its version before it gets a newer one", mayFinish, finish},
 	{"a release supersedes a rollout that cannot continue", canSupersede, supersede},
 	{"a release continues after a failure has lapsed", mayRepeat, repeat},

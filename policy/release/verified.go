@@ -40,6 +40,7 @@ func (r *Record) verifiedAt() time.Time {
 	cancelled := slices.ContainsFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
 	switch {
 	case cancelled, r.hasFailedArtifact():
+	case r.Resumes: // It has omitted the other clusters.
 	case !r.PromotedAt.IsZero() && r.Failed == 0:
 		return r.PromotedAt
 	case r.Phase == policy.PhaseSucceeded:

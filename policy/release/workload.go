@@ -37,6 +37,12 @@ type Workload struct {
 	Claimed, Unchecked bool
 	// Held means that an upgrade has left a hold on one of its pools.
 	Held bool
+	// Failures are those that its Cluster records. Interrupted means that it has a hold, or machines from before a copy of a
+	// template or a change of variables.
+	Failures    []Failure
+	Interrupted bool
+	// CanResume reports whether it is on its way to a target, and its previous images are known without a ClusterUpgrade. It is costly.
+	CanResume func(Target) bool
 
 	// Images returns the current values of its variables, or without a ClusterClass those of its image fields. ImageText returns all text
 	// in which the inventory can show a value. Both are costly.

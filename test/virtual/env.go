@@ -189,6 +189,7 @@ func (e *Env) changed(server string, before, o client.Object) {
 	e.triggerModels(k, known)
 	if e.Hub != nil {
 		e.Hub.trigger(k, known)
+		e.Hub.triggerRecorder(before)
 		e.Hub.triggerObserver(before, o)
 	}
 	e.history.observe(before, o)

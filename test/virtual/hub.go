@@ -86,7 +86,8 @@ func (e *Env) StartHub() *Hub {
 				return e.connect(h.Process, managementCluster, cluster.Name)
 			}},
 		},
-		"orphans": &upgrade.Orphans{Upgrades: h.upgrades, Live: c},
+		"orphans":  &upgrade.Orphans{Upgrades: h.upgrades, Live: c},
+		"failures": &upgrade.FailureRecorder{Upgrades: h.upgrades},
 	}
 	e.Hub = h
 	e.objects.each(h.trigger)
@@ -110,6 +111,7 @@ func (e *Env) StopHub() {
 
 // trigger enqueues the controllers of an object.
 func (h *Hub) trigger(k key, o client.Object) {
+	h.triggerRecorder(o)
 	switch o := o.(type) {
 	case *fleetv1.RolloutAction:
 		k.kind, k.name = "Rollout", o.Spec.Rollout
@@ -137,6 +139,31 @@ func (h *Hub) trigger(k key, o client.Object) {
 				result.RequeueAfter = 0
 			}
 			return result, err
+		})
+	}
+}
+
+// triggerRecorder mirrors the watches of the FailureRecorder.
+func (h *Hub) triggerRecorder(o client.Object) {
+	var clusters []*fleetv1.WorkloadCluster
+	var incidents []fleetv1.Incident
+	switch o := o.(type) {
+	case *fleetv1.WorkloadCluster:
+		clusters = append(clusters, o)
+	case *fleetv1.RolloutPolicy:
+		incidents = o.Status.Incidents
+		for _, wc := range h.env.objects[hubServer]["WorkloadCluster"] {
+			clusters = append(clusters, wc.(*fleetv1.WorkloadCluster))
+		}
+	}
+	for _, wc := range clusters {
+		if len(wc.Status.FailedArtifacts) == 0 && !slices.ContainsFunc(incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path }) {
+			continue
+		}
+		request := member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc))
+		h.env.tasks.add(taskID{"failures", keyOf(hubServer, wc)}, func() (reconcile.Result, error) {
+			defer clear(h.env.tasks.running.reads)
+			return h.remote["failures"].Reconcile(context.Background(), request)
 		})
 	}
 }

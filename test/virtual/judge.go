@@ -129,12 +129,12 @@ func (c clusterView) isBadImage(name string) bool {
 }
 
 // Leftovers returns what Windlass has written to a management cluster or for checks that still has an effect, each as "<kind> <name>: <what>".
-// Annotations that only record the result of a refresh, why pools have different templates, that nodes have an old image, or that
-// a hold awaits a commit, are not included.
+// Annotations that only record the result of a refresh, failed artifacts, why pools have different templates, that nodes have an old
+// image, or that a hold awaits a commit, are not included.
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
-		"windlass.dev/template-release", "windlass.dev/installed",
+		"windlass.dev/template-release", "windlass.dev/installed", failedArtifactsKey,
 		fleetv1.AllowSingleControlPlaneAnnotation, fleetv1.ExcludeAnnotation, fleetv1.RunsHubAnnotation, fleetv1.RunsManagementClusterAnnotation,
 		fleetv1.KubeletSourceAnnotation, // which only users write
 	}

@@ -98,7 +98,8 @@ func (h *history) noteNodes(u *seenUpgrade) {
 func (h *history) isBroken(u *seenUpgrade) bool {
 	failed := func(earlier *seenUpgrade) bool { return h.hasFailed(earlier) || h.failsObservation(earlier) }
 	earlier := h.earlierChanges(u)
-	return len(earlier) > 0 && failed(earlier[0]) || slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, (*group).degraded)
+	hasFailed := len(earlier) > 0 && slices.ContainsFunc(h.attemptsOf(earlier[0]), failed)
+	return hasFailed || slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, (*group).degraded)
 }
 
 // judgeRollback is called when an upgrade is planned.
@@ -132,6 +133,14 @@ func (h *history) rollsBackWithoutCause(u *seenUpgrade) string {
 
 func (h *history) changesVersion(u *seenUpgrade) bool {
 	return CompareVersions(u.versionBefore, h.rollouts[u.rollout].Spec.Target.Version) < 0
+}
+
+// attemptsOf returns an upgrade, and those that have continued it for a restored policy. They need not start a machine themselves.
+func (h *history) attemptsOf(u *seenUpgrade) []*seenUpgrade {
+	return slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
+		continues := other.policy != u.policy && other.clusterUID == u.clusterUID && other.artifact == u.artifact && other.admittedAt.After(u.admittedAt)
+		return other != u && !continues
+	})
 }
 
 // failsObservation reports whether a check of an upgrade is failing now, during or after its soak.
@@ -181,7 +190,8 @@ func (h *history) repeatsUndoneArtifact(u *seenUpgrade) string {
 	if i <= 0 || since[i].targetEdits != u.targetEdits || h.rollouts[u.rollout].Spec.Action != "" && !h.isRollback(u) {
 		return ""
 	}
-	if h.mayTryOnceMore(u, since[i]) {
+	acceptedAfterRestore := since[i].policy != u.policy && h.isDeclaredUnrelated(u)
+	if acceptedAfterRestore || h.mayTryOnceMore(u, since[i]) {
 		return ""
 	}
 	return "its artifact was rolled back"

@@ -25,6 +25,7 @@ const (
 	deferKey           = "topology.cluster.x-k8s.io/defer-upgrade"
 	skipRemediationKey = "cluster.x-k8s.io/skip-remediation"
 	pendingCommitKey   = "windlass.dev/pending-commit"
+	failedArtifactsKey = "windlass.dev/failed-artifacts"
 	requestKey         = "windlass.dev/in-place-upgrade-to"
 	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"
 	// byWindlass is the value of a pause or a deferral that is a hold.
@@ -133,7 +134,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
 	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
-	j.report(effect, finding{19, w.deletesBeforeAbort()})
+	j.report(effect, finding{19, w.deletesBeforeAbort()}, finding{11, w.recordsFalseFailure()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}

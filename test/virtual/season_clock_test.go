@@ -128,7 +128,7 @@ func (s *season) isRebuiltForEver(c *seasonCluster) bool {
 // keepRebuilding is a jump to the next visit or event during which only Cluster API continues.
 func (s *season) keepRebuilding() {
 	hub := s.Hub
-	hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans"}
+	hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans", "failures"}
 	defer func() { hub.Stuck = nil }()
 	events := len(s.history)
 	s.RunUntil(s.nextVisit().Sub(s.Clock.Now()), func() bool { return len(s.history) > events })

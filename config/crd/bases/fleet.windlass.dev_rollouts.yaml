@@ -147,8 +147,14 @@ spec:
                     description: repeats is true if the Rollout continues the same
                       release, because a failure in the other one no longer counts.
                     type: boolean
+                  resumes:
+                    description: resumes is true if the Rollout upgrades only the
+                      clusters in first, which a lost hub has left broken, so that
+                      they can be rolled back.
+                    type: boolean
                   supersedes:
-                    description: supersedes is the name of that Rollout.
+                    description: supersedes is the name of that Rollout. It is empty
+                      with resumes.
                     maxLength: 253
                     type: string
                 required:

@@ -170,6 +170,9 @@ type ClusterUpgradeSpec struct {
 	// repair is true if the target may be what the cluster needs to become healthy, so that it starts despite unhealthy workers.
 	// +optional
 	Repair bool `json:"repair,omitempty"`
+	// continues is true if variables includes changes that a lost hub has already written.
+	// +optional
+	Continues bool `json:"continues,omitempty"`
 	// position in the plan, from 0.
 	// +required
 	// +kubebuilder:validation:Minimum=0

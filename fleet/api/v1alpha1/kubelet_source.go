@@ -81,6 +81,10 @@ type KubeletSource struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Images []ImageField `json:"images,omitempty"`
+	// previousVersion is the version that the node group had when the hub copied its machine template.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	PreviousVersion string `json:"previousVersion,omitempty"`
 	// settings has FIELD=HASH for the other fields of the machine template, separated by commas. It is absent with a ClusterClass.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
@@ -128,6 +132,10 @@ type ImageField struct {
 	// role is Image or Checksum for the fields of a known provider.
 	// +optional
 	Role ImageRole `json:"role,omitempty"`
+	// previous is the value in the template from which the hub has copied this one, if it was another one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Previous string `json:"previous,omitempty"`
 	// earlier are values that the node group shared with the others before the hub copied its template.
 	// +optional
 	// +listType=atomic

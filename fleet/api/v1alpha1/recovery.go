@@ -28,7 +28,7 @@ func (p *RolloutPolicy) RecoversAutomatically() bool {
 
 // RolloutRecovery describes how a Rollout takes over from one that could not continue.
 type RolloutRecovery struct {
-	// supersedes is the name of that Rollout.
+	// supersedes is the name of that Rollout. It is empty with resumes.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Supersedes string `json:"supersedes"`
@@ -48,6 +48,9 @@ type RolloutRecovery struct {
 	// repeats is true if the Rollout continues the same release, because a failure in the other one no longer counts.
 	// +optional
 	Repeats bool `json:"repeats,omitempty"`
+	// resumes is true if the Rollout upgrades only the clusters in first, which a lost hub has left broken, so that they can be rolled back.
+	// +optional
+	Resumes bool `json:"resumes,omitempty"`
 	// blocked lists the clusters that could not start in it. Only earlier releases set it.
 	// +optional
 	// +listType=atomic

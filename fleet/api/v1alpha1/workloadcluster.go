@@ -177,6 +177,18 @@ type WorkloadClusterStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
 	Variables []ClusterVariable `json:"variables,omitempty"`
+	// previousValues are those of the variables before the hub changed them, as FIELD=VALUE, until the machines are replaced. They are
+	// from an annotation of the Cluster.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	// +kubebuilder:validation:items:MaxLength=512
+	PreviousValues []string `json:"previousValues,omitempty"`
+	// failedArtifacts are those in the annotation windlass.dev/failed-artifacts of the Cluster.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=8
+	FailedArtifacts []FailedArtifact `json:"failedArtifacts,omitempty"`
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`

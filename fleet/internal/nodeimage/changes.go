@@ -23,6 +23,8 @@ type Group struct {
 	// Pool is the value of ${pool}, and Name the whole name of a MachineDeployment.
 	Pool, Name string
 	Source     *fleetv1.KubeletSource
+	// Version is that of its spec. Only Copy needs it.
+	Version string
 }
 
 // NewGroup describes a node group of a cluster.
@@ -114,6 +116,22 @@ func Changes(images []fleetv1.TemplateImage, groups []Group) (all []Change, err 
 		err = cmp.Or(err, problem)
 	}
 	return slices.DeleteFunc(all, func(c Change) bool { return c.To == c.Value }), err
+}
+
+// Written returns the changes with which the hub's copies have given a node group the images of a target. It returns none unless the
+// group has all of those.
+func (g Group) Written(images []fleetv1.TemplateImage) (all []Change) {
+	values, err := g.values(images)
+	if err != nil || slices.ContainsFunc(values, func(c Change) bool { return c.To != c.Value }) {
+		return nil
+	}
+	for _, c := range values {
+		if c.Previous != "" {
+			c.Value = c.Previous
+			all = append(all, c)
+		}
+	}
+	return all
 }
 
 // values returns the value of each field that an entry sets. An entry for the pool takes precedence, and then one for the kind.

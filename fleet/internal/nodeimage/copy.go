@@ -21,13 +21,15 @@ import (
 const (
 	// CopyLabel of a machine template names the Cluster for which the hub has created it.
 	CopyLabel = "windlass.dev/copy-for"
-	// copyKey holds the name of a copy, that of its original, and the earlier values of its image fields.
+	// copyKey holds the name of a copy, that of its original, the earlier values of its image fields, and the previous version.
 	// +windlass:annotation=Windlass;machine template
 	copyKey = "windlass.dev/copy"
 	// maxPrefix keeps the name of a copy a valid label value.
 	maxPrefix = 49
 	// maxEarlier is the limit of ImageField.Earlier.
 	maxEarlier = 2
+	// maxVersion is the limit of UpgradeOwner.PreviousVersion.
+	maxVersion = 64
 )
 
 // record is the value of copyKey.
@@ -37,6 +39,9 @@ type record struct {
 	Original string `json:"original"`
 	// Earlier has the value that the node groups last shared and the first one, by field.
 	Earlier map[string][]string `json:"earlier,omitempty"`
+	// Previous has the values that the copy has replaced, by field, and PreviousVersion the version that its node group had with them.
+	Previous        map[string]string `json:"previous,omitempty"`
+	PreviousVersion string            `json:"previousVersion,omitempty"`
 }
 
 // recordOf returns a zero record unless the hub has created the template.
@@ -59,7 +64,7 @@ func Original(o *unstructured.Unstructured) string { return cmp.Or(recordOf(o).O
 func Copy(source *unstructured.Unstructured, changes []Change, cluster metav1.OwnerReference) *unstructured.Unstructured {
 	o := capi.Named(source.GroupVersionKind(), source.GetNamespace(), "")
 	o.Object["spec"] = source.DeepCopy().Object["spec"]
-	r, path := record{Original: Original(source), Earlier: map[string][]string{}}, specPath(o.GetKind())
+	r, path := record{Original: Original(source), Earlier: map[string][]string{}, Previous: map[string]string{}}, specPath(o.GetKind())
 	for _, l := range capi.Leaves(o, path...) {
 		i := slices.IndexFunc(changes, func(c Change) bool { return c.Field == l.Path() })
 		if i < 0 {
@@ -68,6 +73,8 @@ func Copy(source *unstructured.Unstructured, changes []Change, cluster metav1.Ow
 		c := changes[i]
 		l.Value = c.To
 		capi.SetLeaf(o, l, path...)
+		r.Previous[c.Field] = c.Value
+		r.PreviousVersion = c.Group.Version
 		if c.shared {
 			r.Earlier[c.Field] = slices.Compact([]string{c.common, c.history()[len(c.Earlier)]})
 		}

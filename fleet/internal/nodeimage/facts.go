@@ -27,6 +27,9 @@ type Facts struct {
 	// Snap is set for a bootstrap template of Canonical Kubernetes.
 	Snap *capi.SnapConfig
 
+	// previousVersion is KubeletSource.PreviousVersion.
+	previousVersion string
+
 	settings string
 	script   script
 	// versioned are the kinds that a ClusterClass patches depending on the version, or anyKind.
@@ -51,7 +54,7 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	}
 	leaves := capi.Leaves(o, specPath(o.GetKind())...)
 	images := imageFields(o, leaves, named)
-	return Facts{Found: true, Images: images, settings: settings(leaves, images)}
+	return Facts{Found: true, Images: images, settings: settings(leaves, images), previousVersion: fleetv1.BoundTo(maxVersion, recordOf(o).PreviousVersion)}
 }
 
 // DependsOnVersion reports whether a patch of a ClusterClass may change the templates of a kind for another version.

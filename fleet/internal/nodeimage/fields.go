@@ -44,13 +44,13 @@ func matches(field, path string) bool {
 
 // imageFields returns the fields of the provider and the named ones. For an unknown provider, it adds those that look like an image.
 func imageFields(o *unstructured.Unstructured, leaves []capi.Leaf, named []fleetv1.TemplateImage) (all []fleetv1.ImageField) {
-	kind, earlier := kindOf(o), recordOf(o).Earlier
+	kind, copied := kindOf(o), recordOf(o)
 	add := func(field string, role fleetv1.ImageRole) {
 		for _, l := range leaves {
 			path := l.Path()
 			listed := slices.ContainsFunc(all, func(f fleetv1.ImageField) bool { return f.Field == path })
 			if matches(field, path) && l.Value != "" && !listed && path != "" && len(path) <= maxField {
-				all = append(all, imageField(l, role, earlier[path]))
+				all = append(all, imageField(l, role, copied))
 			}
 		}
 	}
@@ -74,8 +74,12 @@ func imageFields(o *unstructured.Unstructured, leaves []capi.Leaf, named []fleet
 	return all[:min(len(all), fleetv1.MaxImageFields)]
 }
 
-func imageField(l capi.Leaf, role fleetv1.ImageRole, earlier []string) fleetv1.ImageField {
+func imageField(l capi.Leaf, role fleetv1.ImageRole, copied record) fleetv1.ImageField {
 	f := fleetv1.ImageField{Field: l.Path(), Value: shown(l.Value), Integer: l.Number, Role: role}
+	if previous := copied.Previous[f.Field]; fleetv1.IsPlainName(previous) {
+		f.Previous = previous
+	}
+	earlier := copied.Earlier[f.Field]
 	for _, value := range earlier[:min(len(earlier), maxEarlier)] {
 		f.Earlier = append(f.Earlier, shown(value))
 	}

@@ -39,7 +39,7 @@ var downloading = []string{"Canonical", "RKE2", "k3s", "k0s", "k0smotron", "Talo
 
 // Source returns where the new machines of a node group get their kubelet.
 func Source(g NodeGroup) *fleetv1.KubeletSource {
-	s := &fleetv1.KubeletSource{Images: g.Template.Images}
+	s := &fleetv1.KubeletSource{Images: g.Template.Images, PreviousVersion: g.Template.previousVersion}
 	if g.Template.Name != "" {
 		s.Object = g.Template.id()
 		s.TemplateKind = fleetv1.BoundTo(fleetv1.MaxText, capi.TemplateKind(g.Template.Ref))

@@ -87,6 +87,21 @@ func (w *ClusterState) variableRecord() variableRecord {
 	return r
 }
 
+// PreviousValues returns status.previousValues of the WorkloadCluster. It omits the variables that are not registered.
+func (w *ClusterState) PreviousValues() (all []string) {
+	for _, g := range w.variableRecord() {
+		for field, value := range g.Values {
+			pair := field + "=" + value
+			if slices.Contains(w.RegisteredVariables, field) && fleetv1.IsPlainName(value) && len(pair) <= fleetv1.MaxText {
+				all = append(all, pair)
+			}
+		}
+	}
+	slices.Sort(all)
+	all = slices.Compact(all)
+	return all[:min(len(all), fleetv1.MaxVariables)]
+}
+
 // RecordVariables returns the value of PreviousVariablesKey to write together with changes.
 func (w *ClusterState) RecordVariables(changes []fleetv1.VariableChange) string {
 	if len(changes) == 0 {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 )
 
@@ -24,7 +25,7 @@ type leftovers struct {
 }
 
 // leftoversOf finds the leftovers on a Cluster, a Machine or a node group. It excludes the annotations of cluster owners,
-// and the annotation that records a machine's installed release.
+// and those that record a machine's installed release and a cluster's failed artifacts.
 func leftoversOf(o *unstructured.Unstructured) leftovers {
 	l := holdsOf(o)
 	annotations := o.GetAnnotations()
@@ -60,6 +61,8 @@ func isOurs(key string, annotations map[string]string) bool {
 	switch theirs := protocol.Provider; key {
 	case drive.ClaimKey:
 		return true
+	case fleetv1.FailedArtifactsAnnotation:
+		return false // a restored hub needs it
 	case capi.SkipRemediationAnnotation:
 		return protected && annotations[key] == "" // a user has set any other value
 	case theirs.To, theirs.Status, theirs.ChangeID, theirs.LastFailed:

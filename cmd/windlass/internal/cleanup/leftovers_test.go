@@ -24,6 +24,14 @@ func TestDeferralsOfBothKindsOfPoolsAreRemoved(t *testing.T) {
 	}
 }
 
+func TestTheFailedArtifactsStay(t *testing.T) {
+	cluster := &unstructured.Unstructured{}
+	cluster.SetAnnotations(map[string]string{"windlass.dev/failed-artifacts": "{}", "windlass.dev/start-before": ""})
+	if diff := cmp.Diff([]string{"/metadata/annotations/windlass.dev~1start-before"}, leftoversOf(cluster).paths); diff != "" {
+		t.Errorf("paths (-want +got):\n%s", diff)
+	}
+}
+
 func TestAPendingCommitIsRemovedWithAWarning(t *testing.T) {
 	cluster := &unstructured.Unstructured{}
 	cluster.SetAnnotations(map[string]string{"windlass.dev/pending-commit": `{"version":"v1.34.2"}`})

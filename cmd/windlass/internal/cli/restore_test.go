@@ -50,8 +50,8 @@ func lose[P client.Object](e *virtual.Env) {
 	}
 }
 
-// restoreHub follows the runbook up to its check of the status, with a backup whose catalog has an image.
-func (s *session) restoreHub(image string) {
+// restoreHub follows the runbook up to its check of the status, with a backup whose catalog has an image. The edits are for staging.
+func (s *session) restoreHub(image string, edits ...func(*fleetv1.RolloutPolicy)) {
 	s.env.StopHub()
 	for _, kind := range []func(*virtual.Env){
 		lose[*fleetv1.RolloutPolicy], lose[*fleetv1.Rollout], lose[*fleetv1.ClusterUpgrade], lose[*fleetv1.RolloutRecord],
@@ -64,6 +64,9 @@ func (s *session) restoreHub(image string) {
 	s.env.Run(time.Minute)
 	s.wantExit("freeze --all --reason=restore", exitOK)
 	s.createImagePolicies(image)
+	for _, edit := range edits {
+		virtual.Edit(s.env, "staging", edit)
+	}
 }
 
 // restoreManagementCluster removes the managedFields of the objects that can have holds, as a backup tool does.
@@ -117,6 +120,21 @@ func TestRolloutsFinishAfterARestore(t *testing.T) {
 			if s.expect(2 * time.Hour); len(e.Created) > created {
 				s.t.Errorf("%q were created after the restore", e.Created[created:])
 			}
+		},
+		"restored-failure": func(s *session, e *virtual.Env) {
+			e.AddImage(mgmt, "june", virtual.Image{NeverBoots: true})
+			s.addImageFleet()
+			s.createImagePolicies("june")
+			recovers := func(p *fleetv1.RolloutPolicy) { p.Spec.Recovery = fleetv1.RecoveryAutomatic }
+			virtual.Edit(e, "staging", recovers)
+			e.Run(2 * time.Hour)
+			s.restoreHub("june", recovers)
+			s.wantExit("thaw "+virtual.List[*fleetv1.Freeze](e)[0].Name+" --reason=restored", exitOK)
+			s.take(s.expect(time.Minute, "ReleaseFailed: catalog block catalog add annotate")["catalog block"])
+			s.expect(time.Minute, "ClusterBroken: catalog add describe annotate")
+			s.wantExit("catalog add upstream v1.33.9 --value image=july", exitOK)
+			s.expect(3 * time.Hour)
+			s.wantImages("july")
 		},
 		"restored-holds": func(s *session, e *virtual.Env) {
 			s.addImageFleet()

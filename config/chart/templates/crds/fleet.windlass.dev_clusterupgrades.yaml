@@ -299,6 +299,10 @@ spec:
                     use images to let the hub copy the current templates, or templates
                     to name existing ones'
                   rule: '!has(self.images) || !has(self.templates)'
+              continues:
+                description: continues is true if variables includes changes that
+                  a lost hub has already written.
+                type: boolean
               failures:
                 description: failures counts the failures of the cluster in earlier
                   rollouts of the policy since its last success.

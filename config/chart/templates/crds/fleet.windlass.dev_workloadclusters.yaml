@@ -345,6 +345,12 @@ spec:
                             integer:
                               description: integer is true if the field is an integer.
                               type: boolean
+                            previous:
+                              description: previous is the value in the template from
+                                which the hub has copied this one, if it was another
+                                one.
+                              maxLength: 253
+                              type: string
                             role:
                               description: role is Image or Checksum for the fields
                                 of a known provider.
@@ -372,6 +378,11 @@ spec:
                       object:
                         description: object has the image or the script, as <kind>/<name>.
                         maxLength: 512
+                        type: string
+                      previousVersion:
+                        description: previousVersion is the version that the node
+                          group had when the hub copied its machine template.
+                        maxLength: 128
                         type: string
                       settings:
                         description: settings has FIELD=HASH for the other fields
@@ -647,6 +658,28 @@ spec:
                 x-kubernetes-list-map-keys:
                 - role
                 x-kubernetes-list-type: map
+              failedArtifacts:
+                description: failedArtifacts are those in the annotation windlass.dev/failed-artifacts
+                  of the Cluster.
+                items:
+                  description: FailedArtifact is a version with its values that has
+                    failed in a cluster.
+                  properties:
+                    brokeAt:
+                      description: brokeAt is when the fault started.
+                      format: date-time
+                      type: string
+                    name:
+                      description: name of the artifact, such as "v1.33.7 with image=ami-0b7".
+                      maxLength: 512
+                      type: string
+                  required:
+                  - brokeAt
+                  - name
+                  type: object
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: atomic
               fingerprints:
                 description: fingerprints are hashes of its endpoint and of the provider
                   IDs of some machines. A ManagementCluster with one of them is this
@@ -930,6 +963,12 @@ spec:
                               integer:
                                 description: integer is true if the field is an integer.
                                 type: boolean
+                              previous:
+                                description: previous is the value in the template
+                                  from which the hub has copied this one, if it was
+                                  another one.
+                                maxLength: 253
+                                type: string
                               role:
                                 description: role is Image or Checksum for the fields
                                   of a known provider.
@@ -957,6 +996,11 @@ spec:
                         object:
                           description: object has the image or the script, as <kind>/<name>.
                           maxLength: 512
+                          type: string
+                        previousVersion:
+                          description: previousVersion is the version that the node
+                            group had when the hub copied its machine template.
+                          maxLength: 128
                           type: string
                         settings:
                           description: settings has FIELD=HASH for the other fields
@@ -1184,6 +1228,16 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              previousValues:
+                description: |-
+                  previousValues are those of the variables before the hub changed them, as FIELD=VALUE, until the machines are replaced. They are
+                  from an annotation of the Cluster.
+                items:
+                  maxLength: 512
+                  type: string
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               replacements:
                 description: replacements are the measured times of machine replacements,
                   by role.

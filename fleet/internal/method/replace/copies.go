@@ -36,6 +36,7 @@ func imageGroup(u method.Upgrade, g workload.NodeGroup) []nodeimage.Group {
 	}
 	template := nodeimage.Object{Ref: g.Template.Ref, Facts: nodeimage.Read(u.Templates.Read[g.Template.Ref], images)}
 	group := nodeimage.NewGroup(u.State.Cluster.Name, g.GVK.Kind, g.Name, nodeimage.Source(nodeimage.NodeGroup{Template: template}))
+	group.Version = g.Version
 	// An undo returns to an earlier template, which does not record the image that the other node groups still have.
 	for _, planned := range u.Object.Spec.Variables {
 		for i := range group.Source.Images {

@@ -177,7 +177,9 @@ func (g group) specState(written bool) (state cluster.SpecState, ours bool) {
 	case !written:
 		return cluster.SpecOutdated, false
 	case g.LacksValues():
-	case applied && verified(o) && g.contradiction() == "", !started && o.Replacement.Idle && !o.Held:
+	case applied && verified(o) && g.contradiction() == "":
+		return cluster.SpecApplied, false
+	case !started && o.Replacement.Idle && !o.Held && !u.Object.Spec.Continues: // The machines of a lost upgrade must fail this one.
 		return cluster.SpecApplied, false
 	}
 	return cluster.SpecRollingOut, started

@@ -61,7 +61,7 @@ func ignoredVariable(c capi.Cluster, rolling []group) cluster.Blocker {
 
 // keptMachines names the node groups whose machines are older than an upgrade that was planned to change variables.
 func keptMachines(u method.Upgrade) string {
-	if len(u.Object.Spec.Variables) == 0 || u.State.Cluster.Class == "" {
+	if len(u.Object.Spec.Variables) == 0 || u.State.Cluster.Class == "" || u.Object.Spec.Continues {
 		return ""
 	}
 	var kept []string

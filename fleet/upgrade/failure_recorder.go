@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
+	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
+	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// recordRetryInterval is how often a record is retried while its management cluster is unreachable or read-only, or denies it.
+const recordRetryInterval = 10 * time.Minute
+
+// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation current. No upgrade or rollback waits for it. Its requests name a
+// WorkloadCluster.
+type FailureRecorder struct {
+	// Upgrades has the clients.
+	Upgrades *Reconciler
+}
+
+// Setup adds the controller to the manager.
+func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
+	c, err := member.NewController(mgr, "failurerecord", "workloadCluster", f, 1, time.Second, time.Minute)
+	if err != nil {
+		return err
+	}
+	cache := mgr.GetLocalManager().GetCache()
+	return objects.Join(
+		c.Watch(member.Local(cache, &fleetv1.RolloutPolicy{}, func(ctx context.Context, p *fleetv1.RolloutPolicy) []mcreconcile.Request {
+			clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, p.Namespace) // A cached read fails only when the hub stops.
+			return failureRequests(p, clusters...)
+		})),
+		c.Watch(member.Local(cache, &fleetv1.WorkloadCluster{}, func(_ context.Context, wc *fleetv1.WorkloadCluster) []mcreconcile.Request {
+			return failureRequests(&fleetv1.RolloutPolicy{}, wc) // An update is mapped before and after, so this includes a removal.
+		})),
+	)
+}
+
+// failureRequests returns requests for the clusters that have a record, or an incident in a policy.
+func failureRequests(p *fleetv1.RolloutPolicy, clusters ...*fleetv1.WorkloadCluster) (requests []mcreconcile.Request) {
+	for _, wc := range clusters {
+		hasIncident := slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path })
+		if hasIncident || len(wc.Status.FailedArtifacts) > 0 {
+			requests = append(requests, member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc)))
+		}
+	}
+	return requests
+}
+
+// Reconcile updates the annotation of one cluster.
+func (f *FailureRecorder) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
+	r, wc, mc := f.Upgrades, &fleetv1.WorkloadCluster{}, &fleetv1.ManagementCluster{}
+	if err := errors.Join(r.Hub.Get(ctx, req.NamespacedName, wc), r.Hub.Get(ctx, member.Key(req.ClusterName), mc)); err != nil {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	m, engaged := r.Members.Member(req.ClusterName)
+	if !engaged || r.Members.Health(req.ClusterName).State != member.Ready || mc.WhyReadOnly(nil) != "" {
+		return reconcile.Result{RequeueAfter: recordRetryInterval}, nil
+	}
+	o := capi.Object(m.Kinds.Cluster)
+	if err := m.Cluster.GetClient().Get(ctx, wc.Spec.Cluster.Key(), o); err != nil || o.GetUID() != wc.Spec.Cluster.UID {
+		return reconcile.Result{}, client.IgnoreNotFound(err)
+	}
+	cluster := capi.ParseCluster(o)
+	stored := workload.FailedArtifacts(cluster)
+	failed, err := failedArtifacts(ctx, r.Hub, wc, stored)
+	if err != nil || equality.Semantic.DeepEqual(failed, stored) {
+		return reconcile.Result{}, err
+	}
+	if cluster.IsPaused() {
+		return reconcile.Result{RequeueAfter: recordRetryInterval}, nil
+	}
+	writer := drive.Member{Client: m.Cluster.GetClient(), Kinds: m.Kinds, MayWrite: r.MayWrite}
+	switch err := writer.RecordFailures(ctx, cluster, failed); {
+	case errors.Is(err, drive.ErrStale):
+		return reconcile.Result{RequeueAfter: retryDelay}, nil
+	case objects.IsDenied(err):
+		log.FromContext(ctx).Info("the record of failed artifacts was denied, so a restored hub would not know them", "error", err.Error())
+		return reconcile.Result{RequeueAfter: recordRetryInterval}, nil
+	case err != nil:
+		return reconcile.Result{}, fmt.Errorf("recording failed artifacts: %w", err)
+	}
+	return reconcile.Result{}, nil
+}
+
+// failedArtifacts returns the stored record of a cluster with what each policy has found since.
+func failedArtifacts(ctx context.Context, hub client.Reader, wc *fleetv1.WorkloadCluster, stored []fleetv1.FailedArtifact) ([]fleetv1.FailedArtifact, error) {
+	policies, err := objects.Shared[fleetv1.RolloutPolicy](ctx, hub, wc.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	rollouts, err := objects.Shared[fleetv1.Rollout](ctx, hub, wc.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, hub, wc.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	return workload.LastFailures(hubobserve.FailedArtifacts(wc, stored, policies, rollouts, upgrades)), nil
+}

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// A Cluster keeps the artifacts that have failed there, so that a failure survives the hub. This file derives that record, and
+// lost_hub.go has what follows from it.
+
+// Failure is an artifact that has failed in a cluster.
+type Failure struct {
+	// Cluster is a path.
+	Cluster, Artifact string
+	BrokeAt           time.Time
+}
+
+// Dismissal is Incident.Dismissal.
+func (f Failure) Dismissal() string {
+	return Incident{Cluster: f.Cluster, BrokeAt: f.BrokeAt}.Dismissal()
+}
+
+// Pairs returns the values of the artifact as NAME=VALUE.
+func (f Failure) Pairs() []string {
+	_, values, found := strings.Cut(f.Artifact, " with ")
+	if !found {
+		return nil
+	}
+	pairs := strings.Split(values, ", ")
+	if len(f.Artifact) == MaxArtifactLength { // The last value was cut off.
+		return pairs[:len(pairs)-1]
+	}
+	return pairs
+}
+
+func (f Failure) version() string {
+	v, _, _ := strings.Cut(f.Artifact, " with ")
+	return v
+}
+
+// FailuresIn returns the stored failures of a cluster with what the policy has found since. The last result of each artifact counts.
+// One of a version that the cluster has left is dropped.
+func (s *State) FailuresIn(w *Workload, stored []Failure) []Failure {
+	all := slices.Clone(stored)
+	for _, u := range slices.Backward(s.changesOf(&Upgrade{Cluster: w.ID, ClusterUID: w.UID})) {
+		r := s.rollout(u.Rollout)
+		if r == nil || r.isRollback() {
+			continue
+		}
+		same := func(f Failure) bool { return f.Artifact == u.Artifact }
+		switch x, found := lastIncident(s.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name }); {
+		case found && x.blames(u):
+			all = append(slices.DeleteFunc(all, same), Failure{Cluster: w.Path, Artifact: u.Artifact, BrokeAt: x.BrokeAt})
+		case found && x.clears(u):
+			all = slices.DeleteFunc(all, same)
+		case !found && s.hasWorked(r, u):
+			all = slices.DeleteFunc(all, func(f Failure) bool { return same(f) && f.BrokeAt.Before(u.EndedAt) })
+		}
+	}
+	return slices.DeleteFunc(all, func(f Failure) bool {
+		return slices.Contains(s.Settings.Dismissals, f.Dismissal()) || version.Newer(w.controlPlane().Version, f.version())
+	})
+}
+
+// blames reports whether the artifact of an upgrade has failed, or is suspended and has no verdict yet.
+func (x Incident) blames(u *Upgrade) bool {
+	switch {
+	case x.Dismissed, u.failed() && !u.MayBlameArtifact():
+		return false
+	case x.State == IncidentFailed:
+		return true
+	case x.wasUndoneInVain():
+		return false
+	}
+	isUndoneWithoutFailing := !x.Witness && u.RolledBackBy != "" // Only a witness fails an artifact.
+	return x.State == IncidentSuspended || isUndoneWithoutFailing
+}
+
+// clears reports whether an incident that does not blame its artifact has a result. That of a cluster which is no witness also ends
+// when a correction overtakes it, which shows nothing.
+func (x Incident) clears(u *Upgrade) bool {
+	if x.State == IncidentEnded && (x.Witness || u.succeeded()) {
+		return true
+	}
+	return x.Dismissed || x.wasUndoneInVain() || x.State == IncidentRecovered
+}

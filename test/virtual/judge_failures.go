@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+)
+
+// failureRecord is the value of failedArtifactsKey.
+type failureRecord struct {
+	Cluster   string `json:"cluster"`
+	Artifacts []struct {
+		Name string `json:"name"`
+	} `json:"artifacts"`
+}
+
+// recordedFailures returns the names of the artifacts in the annotation of a Cluster, or nil if that is invalid or of another one.
+func recordedFailures(o *unstructured.Unstructured) (names []string) {
+	var r failureRecord
+	if json.Unmarshal([]byte(o.GetAnnotations()[failedArtifactsKey]), &r) != nil || r.Cluster != o.GetNamespace()+"/"+o.GetName() {
+		return nil
+	}
+	for _, a := range r.Artifacts {
+		names = append(names, a.Name)
+	}
+	return names
+}
+
+// onlyRecordsFailures reports whether a write adds nothing else to a Cluster. That needs no claim.
+func (w judgedWrite) onlyRecordsFailures() bool {
+	return w.after.GetKind() == "Cluster" && w.additions() == "sets "+failedArtifactsKey
+}
+
+// recordsFalseFailure finds a record that is unbounded, or that gets an artifact which no upgrade was allowed to install in the cluster.
+func (w judgedWrite) recordsFalseFailure() string {
+	if set, _ := w.changedAnnotations(); !slices.Contains(set, failedArtifactsKey) {
+		return ""
+	}
+	before, after := recordedFailures(w.before), recordedFailures(w.after)
+	if w.after.GetKind() != "Cluster" || len(after) == 0 || len(after) > 8 {
+		return "its record of failures is not that of a Cluster with 1 to 8 artifacts"
+	}
+	h := w.is.env.history
+	for _, name := range after {
+		got := func(u *seenUpgrade) bool {
+			return u.clusterUID == w.after.GetUID() && u.admittedWith != nil && h.installs(u, name)
+		}
+		isWatched := slices.ContainsFunc(h.upgrades, func(u *seenUpgrade) bool { return u.clusterUID == w.after.GetUID() })
+		if isWatched && !slices.Contains(before, name) && !slices.ContainsFunc(h.upgrades, got) {
+			return "it records that " + name + " has failed, which the cluster never got"
+		}
+	}
+	return ""
+}
+
+// installs reports whether the Rollout of an upgrade has the version and the values of an artifact.
+func (h *history) installs(u *seenUpgrade, artifact string) bool {
+	target := h.rollouts[u.rollout].Spec.Target
+	version, values, _ := strings.Cut(artifact, " with ")
+	var pairs []string
+	for _, v := range target.Values {
+		pairs = append(pairs, v.Name+"="+v.Value)
+	}
+	lacks := func(pair string) bool { return pair != "" && !slices.Contains(pairs, pair) }
+	return !h.isRollback(u) && version == target.Version && !slices.ContainsFunc(strings.Split(values, ", "), lacks)
+}
