@@ -90,6 +90,7 @@ var _ = BeforeSuite(func() {
 		{Name: surgeless, Workers: 2},
 		{Name: hooked, ClusterClass: true, Workers: 1},
 		{Name: stuck, ClusterClass: true, Image: "base"},
+		{Name: restored, ClusterClass: true, Workers: 1, Image: "base"},
 		{Name: reclassed, ClusterClass: true},
 		{Name: classy, ClusterClass: true, Workers: 3},
 		{Name: listed, ClusterClass: true, Workers: 1, ClassVersions: []string{before, after}},
@@ -103,6 +104,7 @@ var _ = BeforeSuite(func() {
 	}
 	Expect(made.Wait()).To(Succeed())
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd}
+	spec.Variables = []string{"node.image"}
 	Expect(hub.Register(ctx, stack.Server, spec, nil)).To(Succeed())
 	startScripted(ctx)
 	Expect(hub.Register(ctx, scripted.Server, fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true}, nil)).To(Succeed())
