@@ -9,11 +9,9 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // UndoneUpgrade returns the upgrade that the Rollout rolls back, or nil.
@@ -140,18 +138,6 @@ func planNodeGroups(cu *fleetv1.ClusterUpgrade, rollback *fleetv1.RolloutRollbac
 		o.OwnerUndo = g.OwnerUndo
 		cu.Spec.Owners = append(cu.Spec.Owners, o)
 	}
-}
-
-// previousVersion returns the value of UpgradeOwner.PreviousVersion. If the spec has the target already, as after a restore of the
-// hub, that is the version of the old machines, provided that their image is known.
-func previousVersion(cu *fleetv1.ClusterUpgrade, o fleetv1.OwnerStatus) string {
-	pool := nodeimage.PoolOf(cu.Spec.Cluster.Name, o.Kind, o.Name)
-	knowsImage := slices.ContainsFunc(cu.Spec.Variables, func(c fleetv1.VariableChange) bool { return c.Pool == "" || c.Pool == pool })
-	kubelets := Versions(names(o.ByKubelet))
-	if len(kubelets) > 0 && o.Outdated > 0 && version.Newer(o.Version, kubelets[0]) && (knowsImage || !cu.Spec.ClusterAPI.ChangesTemplates()) {
-		return kubelets[0]
-	}
-	return o.Version
 }
 
 // rollbackPrefix starts the names of recorded rollbacks.
