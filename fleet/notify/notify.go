@@ -92,6 +92,9 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	switch o := regarding.(type) {
 	case *fleetv1.Rollout:
 		about, in = "rollout "+o.Name, o.Namespace
+		if undo := o.Spec.Rollback; undo != nil {
+			about += " (" + undo.Cluster + ", " + undo.Summary() + ")"
+		}
 	case *fleetv1.RolloutPolicy:
 		about, in = "policy "+o.Name, o.Namespace
 	case *fleetv1.ManagementCluster:

@@ -104,6 +104,21 @@ func TestAChatGetsItsMessagesInOrderWhileAnotherHangs(t *testing.T) {
 	}
 }
 
+func TestAMessageAboutARepairNamesItsClusterAndTarget(t *testing.T) {
+	told := make(chan string, 1)
+	r, _ := start(t, func(_ http.ResponseWriter, _ *http.Request, body string) { told <- body }, "/hook")
+	for want, undo := range map[string]fleetv1.RolloutRollback{
+		"mgmt/shop/eu-1, rollback to v1.33.4 in eu-1-md":     {Cluster: "mgmt/shop/eu-1", To: "v1.33.4 in eu-1-md"},
+		"mgmt/shop/eu-2, correction to v1.33.9 with image=b": {Cluster: "mgmt/shop/eu-2", To: "v1.33.9 with image=b", Correction: true},
+	} {
+		ro := &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "k8s-1"}, Spec: fleetv1.RolloutSpec{Rollback: &undo}}
+		r.Eventf(ro, nil, "Normal", "Ended", "Deciding", "Succeeded")
+		if diff := cmp.Diff(`{"text":"Ended: rollout k8s-1 (`+want+`) in namespace fleet: Succeeded (2026-12-01T12:00:00Z)"}`, <-told); diff != "" {
+			t.Errorf("(-want +got):\n%s", diff)
+		}
+	}
+}
+
 func TestTemporaryErrorsAreRetried(t *testing.T) {
 	const s = time.Second
 	day := append([]time.Duration{2 * s, 4 * s, 8 * s, 16 * s, 32 * s, 64 * s, 128 * s, 256 * s, 512 * s}, slices.Repeat([]time.Duration{maxRetry}, 95)...)

@@ -22,6 +22,7 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 	ro := h.Rollout
 	r.Policy, r.Target, r.Version = ro.Spec.Policy.Name, observe.Text(ro.Spec.Target), ro.Spec.Target.Version
 	r.Values = boundValues(ro.Spec.Target.Values)
+	r.Repair = ro.Spec.Rollback.Summary()
 	r.Settings, r.Digest, r.Action = s.Settings, s.Digest, ro.Spec.Action
 	r.Phase, r.Plan, r.Waves, r.Actions = s.Phase, s.Plan, s.Waves, s.Actions
 	r.CheckHistory, r.Caveat = s.CheckHistory, s.Caveat

@@ -64,7 +64,11 @@ func (p *page) head(r Report) {
 		p.wrap(indent, indent, r.Message)
 	}
 	p.text.WriteString("\n")
-	p.row("target", r.Target+", minimum version "+r.Version)
+	if r.Repair != "" { // Its version may be that of one pool.
+		p.row("target", r.Repair)
+	} else {
+		p.row("target", r.Target+", minimum version "+r.Version)
+	}
 	p.row("values", strings.Join(images.Values(r.Values), ", "))
 	change := r.Reference
 	if r.RequestedBy != "" {
@@ -72,7 +76,11 @@ func (p *page) head(r Report) {
 	}
 	p.row("change", change)
 	p.row("warning", r.Caveat)
-	if r.Action != "" {
+	switch {
+	case r.Action == "":
+	case r.Repair != "":
+		p.row("requested", "by RolloutAction "+r.Action)
+	default:
 		p.row("restart", "by RolloutAction "+r.Action)
 	}
 	p.row("started", cmp.Or(formatMinute(r.StartedAt), "never"))

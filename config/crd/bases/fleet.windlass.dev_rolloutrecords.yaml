@@ -79,8 +79,8 @@ spec:
             description: spec is immutable.
             properties:
               action:
-                description: action is the name of the Restart action that created
-                  the Rollout, if any.
+                description: action is the name of the Restart or Rollback action
+                  that created the Rollout, if any.
                 maxLength: 253
                 type: string
               actions:
@@ -710,6 +710,11 @@ spec:
               reference:
                 description: reference of the change that the policy named.
                 maxLength: 256
+                type: string
+              repair:
+                description: repair is set if the Rollout was a rollback or a correction.
+                  It names the node groups if only those got the target.
+                maxLength: 512
                 type: string
               requestedBy:
                 description: requestedBy is the user who requested the change.

@@ -71,6 +71,30 @@ type RolloutRollback struct {
 	By string `json:"by,omitempty"`
 }
 
+// Noun is "rollback" or "correction".
+func (r *RolloutRollback) Noun() string {
+	if r.Correction {
+		return "correction"
+	}
+	return "rollback"
+}
+
+// Summary is Noun with the target, such as "rollback to v1.33.4 in eu-1-md". It is empty for nil.
+func (r *RolloutRollback) Summary() string {
+	if r == nil {
+		return ""
+	}
+	return r.Noun() + " to " + r.To
+}
+
+// Result is what happens to the cluster, such as "rolled back to v1.33.4 in eu-1-md".
+func (r *RolloutRollback) Result() string {
+	if r.Correction {
+		return "corrected to " + r.To
+	}
+	return "rolled back to " + r.To
+}
+
 // RollbackNodeGroup is a node group with what it had before an upgrade.
 type RollbackNodeGroup struct {
 	// kind of the node group.

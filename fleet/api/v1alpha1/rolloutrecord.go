@@ -120,7 +120,11 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	RequestedBy string `json:"requestedBy,omitempty"`
-	// action is the name of the Restart action that created the Rollout, if any.
+	// repair is set if the Rollout was a rollback or a correction. It names the node groups if only those got the target.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Repair string `json:"repair,omitempty"`
+	// action is the name of the Restart or Rollback action that created the Rollout, if any.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
