@@ -32,7 +32,7 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 		return nil, fmt.Sprintf("rollout %s of another policy has last changed %s", u.Rollout, path)
 	}
 	if other := s.lastRollbackOf(u); other != nil && other.Running && !other.wasCancelled() && other.Phase != policy.PhaseHalted {
-		return nil, fmt.Sprintf("rollout %s already repairs %s: windlass status %[1]s -n %[3]s shows what it waits for", other.Name, path, s.Policy.Namespace)
+		return nil, fmt.Sprintf("rollout %s already repairs %s: windlass explain %[2]s -n %[3]s shows what it waits for", other.Name, path, s.Policy.Namespace)
 	}
 	var whyNot string
 	if r.To, whyNot = s.wayBack(s.withCorrections(history[:last], history[last:]), w, true); whyNot == "" {
@@ -41,7 +41,11 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 	if c, found := s.correctionFor(u, w); found && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
 		return &Rollback{Of: r.Of, Upgrade: u, Correction: &c.target, Artifact: c.artifact}, ""
 	}
-	return nil, fmt.Sprintf("%s cannot go back, because %s", path, whyNot)
+	refusal = fmt.Sprintf("%s cannot go back, because %s", path, whyNot)
+	if r.Of.Target.hasValues() && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
+		refusal += fmt.Sprintf(". To correct it instead, add another image for %s to the catalog, and repeat this", r.Of.Version)
+	}
+	return nil, refusal
 }
 
 // withCorrections returns the history of a cluster without its latest rollbacks, unless they are corrections.

@@ -21,7 +21,7 @@ import (
 // Action describes a RolloutAction to create.
 type Action struct {
 	Verb fleetv1.Verb
-	// Rollout is the name of a Rollout, or of a policy to select its current Rollout.
+	// Rollout is the name of a Rollout, or of a policy to select its current Rollout. Rollback finds it by its cluster.
 	Rollout string
 	// Clusters holds cluster paths or unique suffixes of them. Failed adds all failed clusters.
 	Clusters []string
@@ -44,6 +44,13 @@ func Command(v fleetv1.Verb) string {
 
 // Do creates a RolloutAction and prints its result.
 func (p *Commands) Do(ctx context.Context, a Action) error {
+	if a.Verb == fleetv1.VerbRollback {
+		return p.rollBack(ctx, a)
+	}
+	return p.actOnRollout(ctx, a)
+}
+
+func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 	bypass, err := a.bypass()
 	if err != nil {
 		return err
@@ -153,7 +160,7 @@ func (p *Commands) selectedClusters(ctx context.Context, a Action, ro *fleetv1.R
 
 // AboutClusters reports whether a verb applies to individual clusters rather than to the whole rollout.
 func AboutClusters(v fleetv1.Verb) bool {
-	return v == fleetv1.VerbRetry || v == fleetv1.VerbSkip || v == fleetv1.VerbUpgradeNow
+	return v == fleetv1.VerbRetry || v == fleetv1.VerbSkip || v == fleetv1.VerbUpgradeNow || v == fleetv1.VerbRollback
 }
 
 func (a Action) bypass() ([]fleetv1.Bypass, error) {

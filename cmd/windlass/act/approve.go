@@ -143,7 +143,9 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 	}
 	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave != wave.Name })
 	target := observe.Text(ro.Spec.Target)
-	if ro.Spec.Target.Version != "" {
+	if ro.IsRollback() {
+		target = "be " + ro.Spec.Rollback.Result()
+	} else if ro.Spec.Target.Version != "" {
 		target += ", minimum version " + ro.Spec.Target.Version
 	}
 	p.printf("Wave %s of rollout %s: %s to %s.", wave.Name, ro.Name, format.Plural(len(upgrades), "cluster"), target)

@@ -51,7 +51,7 @@ func withActionFlags(o *options, command *cobra.Command, reason string, do actio
 	return command
 }
 
-// actionCommands returns one command for each verb of a RolloutAction.
+// actionCommands returns one command for each verb of a RolloutAction that takes a rollout.
 func actionCommands(o *options) []*cobra.Command {
 	var all []*cobra.Command
 	for _, v := range []struct {
@@ -118,7 +118,7 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 		command.Flags().StringSliceVar(&a.Bypass, "bypass", nil, "Restrictions to ignore: calendar, freeze, deferral, checks, health, obstacles")
 	case fleetv1.VerbResume, fleetv1.VerbPromote:
 		digestFlag(command.Flags())
-	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart:
+	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart, fleetv1.VerbRollback:
 	}
 	if verb == fleetv1.VerbPromote || verb == fleetv1.VerbSkip || verb == fleetv1.VerbUpgradeNow {
 		command.Flags().BoolVar(&a.CountAsVerified, "count-as-verified", false, "Let the version count for follow.after although checks have not passed")
@@ -129,6 +129,28 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 			return err
 		}
 		return p.Do(ctx, a)
+	})
+}
+
+func rollbackCommand(o *options) *cobra.Command {
+	const reason = "pods lose their volumes since the upgrade"
+	command := &cobra.Command{
+		Use: "rollback <cluster>", Short: "Undo the last upgrade of a cluster",
+		Long: "rollback stops the upgrade of a cluster, and repairs it in a rollout of its own, with any policy:\n\n" +
+			"  After a new image, the cluster returns to the previous one.\n" +
+			"  After a new patch, its MachineDeployments return to the previous one, which replaces running\n" +
+			"    Nodes. A control plane returns only if it has had no Node with the new patch. Both require\n" +
+			"    register --rollback-patches.\n" +
+			"  A cluster that cannot go back gets a correction, if you have published one for its version.\n\n" +
+			"It waits for maintenance windows, Freezes, approvals and the policy's Jobs. If the release has\n" +
+			"passed its canaries, other clusters still get it. To preview a rollback, use --dry-run=server.",
+		Example: "  windlass rollback eu-1 --dry-run=server --reason preview\n" +
+			"  windlass rollback eu-1 --reason " + strconv.Quote(reason) + " --reference INC4711",
+		Args: oneCluster, ValidArgsFunction: o.completeClusters,
+	}
+	digestFlag(command.Flags())
+	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Commands, args []string) error {
+		return p.Do(ctx, act.Action{Verb: fleetv1.VerbRollback, Clusters: args})
 	})
 }
 

@@ -27,12 +27,7 @@ func explainCommand(o *options) *cobra.Command {
 			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by a unique suffix.\n" +
 			"It also shows where each node group gets its kubelet. With -f, it shows only that, and needs no hub.",
 		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1\n  windlass explain eu-1 -f fleet.yaml",
-		Args: func(c *cobra.Command, args []string) error {
-			if len(args) != 1 {
-				return fmt.Errorf("specify one cluster: %s", usage(c))
-			}
-			return nil
-		},
+		Args:    oneCluster, ValidArgsFunction: o.completeClusters,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(paths) > 0 {
 				return explainOffline(c, paths, args[0])

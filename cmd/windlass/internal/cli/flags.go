@@ -53,6 +53,14 @@ func oneRollout(c *cobra.Command, args []string) error {
 	return fmt.Errorf("%s applies to a whole rollout, but %d names were specified; specify one rollout or policy", c.Name(), len(args))
 }
 
+// oneCluster accepts the name of a cluster.
+func oneCluster(c *cobra.Command, args []string) error {
+	if len(args) != 1 {
+		return fmt.Errorf("specify one cluster: %s", usage(c))
+	}
+	return nil
+}
+
 // rolloutAndMoreArgs accepts the name of a rollout or policy, and then others.
 func rolloutAndMoreArgs(c *cobra.Command, args []string) error {
 	if len(args) == 0 {

@@ -149,7 +149,7 @@ func TestAWrongVerbIsAnsweredWithTheRightCommand(t *testing.T) {
 	s := newSituation(t)
 	for line, want := range map[string]string{
 		"pause k8s": "windlass freeze --policy", "suspend k8s --all": "windlass freeze --policy", "get rollouts -o wide -n shop": "windlass status --all -n shop",
-		"describe eu-1": "windlass explain <cluster>", "rollback": "windlass catalog add",
+		"describe eu-1": "windlass explain <cluster>",
 	} {
 		s.prints(line, "Error: unknown command", want)
 	}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -32,6 +33,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
 // options holds the global flags, which select the hub and the namespace.
@@ -126,6 +128,24 @@ func terminal(out io.Writer) (io.Writer, bool) {
 
 // completePolicies returns policy names for shell completion.
 func (o *options) completePolicies(c *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+	return complete(o, c, args, func(p *fleetv1.RolloutPolicy) string { return p.Name })
+}
+
+// completeClusters returns the paths of clusters, or the name of one whose path does not start with the typed text.
+func (o *options) completeClusters(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	return complete(o, c, args, func(wc *fleetv1.WorkloadCluster) string {
+		if strings.HasPrefix(wc.Path(), typed) {
+			return wc.Path()
+		}
+		return wc.Spec.Cluster.Name
+	})
+}
+
+// complete returns a word for each object of a kind, as the first argument of a command.
+func complete[T any, P interface {
+	*T
+	client.Object
+}](o *options, c *cobra.Command, args []string, word func(P) string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
@@ -133,14 +153,14 @@ func (o *options) completePolicies(c *cobra.Command, args []string, _ string) ([
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}
-	var list fleetv1.RolloutPolicyList
-	if err := hub.List(c.Context(), &list, client.InNamespace(namespace)); err != nil {
+	all, err := objects.List[T, P](c.Context(), hub, client.InNamespace(namespace))
+	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}
-	var names []string
-	for _, p := range list.Items {
-		names = append(names, p.Name)
+	var words []string
+	for _, one := range all {
+		words = append(words, word(one))
 	}
-	slices.Sort(names)
-	return slices.Compact(names), cobra.ShellCompDirectiveNoFileComp
+	slices.Sort(words)
+	return slices.Compact(words), cobra.ShellCompDirectiveNoFileComp
 }

@@ -49,10 +49,6 @@ func foreignVerbs() (all []*cobra.Command) {
 		"pause": stop, "suspend": stop,
 		"get":      {{"To list the policies, rollouts and clusters", "status --all"}},
 		"describe": {{"To see why a cluster waits", "explain <cluster>"}, {"To see the waves of a policy", "status <policy>"}},
-		"rollback": {
-			{"A Kubernetes version cannot be reverted. To keep it from other clusters", `cancel <policy> --reason "…"`},
-			{"To return to a previous node image", "catalog add <catalog> <version> --value image=…"},
-		},
 	} {
 		all = append(all, &cobra.Command{
 			Use: verb, Hidden: true, FParseErrWhitelist: cobra.FParseErrWhitelist{UnknownFlags: true},

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package act
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// describeRollback prints what a rollback changes in its cluster.
+func (p *Commands) describeRollback(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback) {
+	undone := observe.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
+	if undone == nil {
+		return
+	}
+	release := cmp.Or(undone.Spec.Artifact, "its target")
+	switch phase := undone.Status.Phase; {
+	case phase == fleetv1.UpgradeSucceeded:
+		p.printf("Rollout %s has upgraded %s to %s.", undo.Rollout, wc.Path(), release)
+	case policy.ClusterPhase(phase).Ended():
+		p.printf("The upgrade of %s to %s is %s in rollout %s.", wc.Path(), release, phase, undo.Rollout)
+	default:
+		p.printf("Rollout %s is upgrading %s to %s. That upgrade stops.", undo.Rollout, wc.Path(), release)
+	}
+	switch {
+	case undo.Correction && observe.Traits(undone).InstallsSnap:
+		p.printf("It cannot go back, so it is corrected to %s. The snap is refreshed on its running Nodes.", undo.To)
+	case undo.Correction:
+		p.printf("It cannot go back, so it is corrected to %s. Machines that lack that are replaced, also those with running Nodes.", undo.To)
+	case len(undo.NodeGroups) == 0:
+		p.printf("It returns to the image %s, and keeps its version. Machines with the newer image are replaced, also those with running Nodes.", undo.To)
+	default:
+		p.printf("It returns to %s:", undo.To)
+		p.describeNodeGroups(wc, undo.NodeGroups)
+	}
+	if !undo.Correction {
+		p.printf("The cluster then lacks %s.", release)
+	}
+	p.describeOthers(state.Rollout(wc.Namespace, undo.Rollout), undone)
+	if p.isDryRun() {
+		p.printf("A rollback waits for maintenance windows, Freezes, approvals and the policy's Jobs.")
+	}
+}
+
+// describeOthers prints whether the other clusters of a rollout still get the release that one is rolled back from.
+func (p *Commands) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.ClusterUpgrade) {
+	if ro == nil || ro.Status.EndedAt != nil || ro.Status.Total < 2 {
+		return
+	}
+	passed := slices.ContainsFunc(ro.Status.Artifacts, func(a fleetv1.RolloutArtifact) bool {
+		return a.Name == undone.Spec.Artifact && policy.Evidence(a.Evidence) == policy.EvidencePassed
+	})
+	if passed {
+		p.printf("Other clusters still get that release, unless you cancel rollout %s.", ro.Name)
+	} else if undone.Status.Phase == fleetv1.UpgradeSucceeded {
+		p.printf("That release has not passed its soak, so it fails, and rollout %s starts it in no other cluster.", ro.Name)
+	}
+}
+
+// describeNodeGroups lists all node groups of a cluster, with the version that each returns to or keeps.
+func (p *Commands) describeNodeGroups(wc *fleetv1.WorkloadCluster, groups []fleetv1.RollbackNodeGroup) {
+	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		i := slices.IndexFunc(groups, func(g fleetv1.RollbackNodeGroup) bool { return g.Kind == o.Kind && g.Name == o.Name })
+		if i < 0 {
+			p.item("%s %s stays at %s.", o.Kind, o.Name, o.Version)
+			continue
+		}
+		g := groups[i]
+		if g.Undoes == "" {
+			p.item("%s %s stays at %s, and returns to its previous image. That replaces its running Nodes with the newer one.", o.Kind, o.Name, g.Version)
+			continue
+		}
+		p.item("%s %s returns from %s to %s. %s", o.Kind, o.Name, g.Undoes, g.Version, replacedNodes(o.ByKubelet, g.Undoes))
+	}
+}
+
+func replacedNodes(kubelets []fleetv1.VersionCount, undone string) string {
+	n := 0
+	for _, k := range kubelets {
+		if version.KubeletFits(k.Name, undone) {
+			n += int(k.Count)
+		}
+	}
+	if n == 0 {
+		return "No running Node is replaced."
+	}
+	return fmt.Sprintf("That replaces %s.", format.Plural(n, "running Node"))
+}
