@@ -83,6 +83,7 @@ rules:
   - cancel
   - promote
   - restart
+  - rollback
 - apiGroups:
   - fleet.windlass.dev
   resources:

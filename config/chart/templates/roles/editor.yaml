@@ -17,7 +17,7 @@ rules:
   verbs: [get, list, watch, create, delete]
 - apiGroups: [fleet.windlass.dev]
   resources: [rolloutactions]
-  verbs: [get, list, watch, create, delete, retry, skip, resume, cancel, promote, restart]
+  verbs: [get, list, watch, create, delete, retry, skip, resume, cancel, promote, restart, rollback]
 - apiGroups: [fleet.windlass.dev]
   resources: [managementclusters, clusterrepositories, workloadclusters, rollouts, clusterupgrades, rolloutrecords]
   verbs: [get, list, watch]
