@@ -75,7 +75,7 @@ func effects() map[EventKind]effect {
 			"the policy is edited: its digest is {name} now",
 			onFleet(func(f *policy.Fleet, e Event) { f.Digest = e.Name }),
 		},
-		ClusterRolledBack: {"{cluster} is rolled back", (*simulation).markRolledBack},
+		ClusterRolledBack: {"another rollout repairs {cluster}", (*simulation).markRolledBack},
 		ReleaseBlocked:    {"{version} is blocked", onFleet(func(f *policy.Fleet, e Event) { f.Blocked = "its VersionCatalog blocks " + e.Version })},
 		TargetMoves:       {"the channel now has {version}", (*simulation).moveTarget},
 		RolloutCancelled:  {"the rollout is cancelled", onFleet(func(f *policy.Fleet, _ Event) { f.Cancelled = true })},

@@ -76,6 +76,7 @@ func (rc *rolloutCluster) finishMachines() {
 		return
 	}
 	rc.done += ended.Count
+	rc.result.DoneMachines += ended.Count
 	rc.status.LastProgressAt = ended.Until
 	rc.work = slices.Clone(rc.work)
 	rc.work[0].Machines -= ended.Count
@@ -91,6 +92,8 @@ func (rc *rolloutCluster) dropFinishedWork() {
 	for len(rc.work) > 0 && rc.work[0].Machines <= 0 {
 		rc.work = rc.work[1:]
 		rc.workIndex++
+		rc.result.DoneGroups = rc.workIndex
+		rc.result.DoneMachines = 0
 	}
 }
 

@@ -47,6 +47,8 @@ type ClusterResult struct {
 	Reason, Message string
 	// FailedMachine is the name of the machine that a MachineFails event has hit, if any.
 	FailedMachine string
+	// DoneGroups counts the node groups that have finished, and DoneMachines the upgraded machines of the next one.
+	DoneGroups, DoneMachines int
 	// Version is the oldest version that the cluster runs after a successful upgrade, if that is known.
 	Version string
 	// Window is the maintenance window in which the first machine started, or zero if no calendar applies. Windows is the number of windows used.

@@ -21,6 +21,7 @@ func (s *Series) omissions() (all []string) {
 	for _, step := range s.steps {
 		if step.simulation != nil {
 			all = slices.Concat(all, step.omittedRecoveries(), s.omittedDamage(step), s.omittedDrop(step), s.omittedTakeover(step), s.omittedHold(step))
+			all = append(all, s.omittedRecheck(step)...)
 		}
 	}
 	for _, p := range s.policies {
@@ -142,10 +143,27 @@ func (s *Series) omittedTakeover(step *seriesStep) []string {
 	for _, later := range s.steps[slices.Index(s.steps, step)+1:] {
 		includes := slices.ContainsFunc(later.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == undo.Cluster })
 		if includes && (began.IsZero() || later.At.Before(began)) {
-			return []string{fmt.Sprintf("the forecast omits that the hub drops the rollback of %s if Rollout %s reaches it first", undo.Cluster, later.Hub.Rollout.Name)}
+			return []string{fmt.Sprintf("the forecast omits that the hub drops the %s of %s if Rollout %s reaches it first",
+				undo.Noun(), undo.Cluster, later.Hub.Rollout.Name)}
 		}
 	}
 	return nil
+}
+
+// omittedRecheck is about a rollout that was planned before a correction had installed its release in a cluster.
+func (s *Series) omittedRecheck(step *seriesStep) (all []string) {
+	undo := step.Hub.Rollout.Spec.Rollback
+	if undo == nil || !undo.Correction {
+		return nil
+	}
+	for _, other := range s.steps {
+		repeats := slices.ContainsFunc(other.Fleet.Clusters, func(c policy.Cluster) bool { return c.Path == undo.Cluster && c.Artifact == undo.To })
+		if repeats && other != step && step.runsAt(other.At) {
+			all = append(all, fmt.Sprintf("the forecast omits that Rollout %s only checks %s after its correction, and so ends earlier",
+				other.Hub.Rollout.Name, undo.Cluster))
+		}
+	}
+	return all
 }
 
 // omittedHold is about a suspension in the followed policy while a step is running.

@@ -117,6 +117,11 @@ func (s *Series) recordProgress(step *seriesStep) {
 		status.Message = c.Message
 		status.CurrentMachine = c.FailedMachine
 		status.EndedAt = fleetv1.WholeSeconds(c.Ended)
+		if cu := step.Hub.Upgrades[i]; !c.Began.IsZero() && step.repairsVersion(cu) {
+			for _, o := range finishedGroups(cu, c) {
+				status.Owners = append(status.Owners, fleetv1.OwnerProgress{Kind: o.Kind, Name: o.Name, Role: o.Role, Phase: fleetv1.UpgradeSucceeded})
+			}
+		}
 	}
 	s.updateInventory(step)
 }
@@ -143,6 +148,9 @@ func (s *Series) updateInventory(step *seriesStep) {
 // afterUpgrade returns the n-th cluster of a step after its upgrade. One that has failed specifies the new image.
 func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now time.Time) *fleetv1.WorkloadCluster {
 	result, target := s.simulation.Clusters[n], s.Hub.Rollout.Spec.Target
+	if result.Phase == policy.Failed && s.repairsVersion(s.Hub.Upgrades[n]) {
+		return afterFailedVersion(before, s.Hub.Upgrades[n], result)
+	}
 	if result.Phase == policy.Failed {
 		wc := before.DeepCopy()
 		images.Apply(s.Hub.Upgrades[n], wc)
@@ -155,6 +163,9 @@ func (s *seriesStep) afterUpgrade(n int, before *fleetv1.WorkloadCluster, now ti
 		return wc
 	}
 	wc := atTarget(before, observe.Target(target), cmp.Or(result.Version, target.Version), policy.Order(s.Policy.Spec.Settings().Order))
+	if cu := s.Hub.Upgrades[n]; cu.Spec.Partial {
+		wc = afterPartial(before, cu)
+	}
 	images.Apply(s.Hub.Upgrades[n], wc)
 	meta.RemoveStatusCondition(&wc.Status.Conditions, fleetv1.StableCondition)
 	meta.SetStatusCondition(&wc.Status.Conditions, metav1.Condition{ // an upgrade succeeds only in a healthy cluster

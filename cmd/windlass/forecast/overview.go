@@ -23,6 +23,8 @@ type Overview struct {
 	Namespace string `json:"namespace,omitempty"`
 	Target    string `json:"target"`
 	Version   string `json:"version"`
+	// Repair is set for a rollback or a correction, such as "rollback to v1.33.4 in eu-1-md".
+	Repair string `json:"repair,omitempty"`
 	// Continues is the name of the running Rollout that the forecast continues, if any.
 	Continues string `json:"continues,omitempty"`
 	// Others are the other rollouts of a policy with one version, such as that of new values. The output for a policy with several
@@ -129,6 +131,7 @@ func (r *Rollout) Overview() Overview {
 		Minor: r.Plan.Minor, AtTarget: len(r.Plan.AtTarget), Ineligible: len(r.Plan.Ineligible), Skewed: r.Plan.Skewed,
 		Calendars: r.calendars(), Checks: r.Policy.Spec.Checks, ReserveBudget: r.Fleet.ReserveBudget, Missing: r.Missing, Warnings: r.warnings(),
 		Templates: r.templateChanges(), Values: target.Values, Variables: r.variableChanges(), Refreshes: r.refreshes(),
+		Repair: r.Hub.Rollout.Spec.Rollback.Summary(),
 	}
 	if r.continued {
 		h.Continues, h.AtTarget = r.Hub.Rollout.Name, int(r.Hub.Rollout.Status.Plan.AtTarget)

@@ -46,10 +46,14 @@ func (s *seriesStep) activity(d policy.Decision) activity {
 func (r *Rollout) recoveryWarnings() (all []string) {
 	status := fleetv1.RolloutStatus{Plan: r.Hub.Rollout.Status.Plan}
 	r.Hub.RecordRecoveries(&status, r.At)
-	for _, a := range status.Actions {
+	for _, a := range status.Recoveries() {
 		all = append(all, a.Reason+"; "+a.Message)
 	}
-	if r.Hub.Rollout.IsRollback() {
+	switch undo := r.Hub.Rollout.Spec.Rollback; {
+	case undo == nil, undo.Correction:
+	case len(undo.NodeGroups) > 0:
+		all = append(all, "the times assume that the rollback replaces every machine of its node groups; it ends earlier if some have not changed")
+	default:
 		all = append(all, "the times assume that the rollback replaces every machine; it ends earlier if some still have the previous image")
 	}
 	if absent := r.Hub.AbsentCanaries(); len(absent) > 0 {

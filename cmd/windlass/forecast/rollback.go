@@ -4,6 +4,7 @@
 package forecast
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -47,6 +48,18 @@ func (r *Rollout) repairEvents() (events []simulate.Event) {
 		}
 	}
 	return events
+}
+
+// afterPartial returns a cluster in which only the node groups of a rollback have changed, each to its own version.
+func afterPartial(before *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade) *fleetv1.WorkloadCluster {
+	wc := before.DeepCopy()
+	for _, o := range cu.Spec.Owners {
+		group := nodeGroup(wc, o)
+		setVersion(group, o.Version, 0)
+		group.Ready = group.Replicas
+		group.MachineTemplate = cmp.Or(o.Template, group.MachineTemplate)
+	}
+	return wc
 }
 
 // nextFailure returns when the next upgrade of a policy that rolls back fails, or zero. The hub's code then opens an incident, and

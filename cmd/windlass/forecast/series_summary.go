@@ -66,8 +66,9 @@ type StepSummary struct {
 
 	// Image distinguishes the steps of one version. It is empty for a target without values and variables.
 	Image string `json:"image,omitempty"`
-	// RollbackOf is set if the step returns a cluster to its previous image. It names the Rollout that has broken the cluster.
+	// RollbackOf is set if the step is a rollback or a Correction. It names the Rollout that has broken the cluster.
 	RollbackOf string `json:"rollbackOf,omitempty"`
+	Correction bool   `json:"correction,omitempty"`
 	// Rollout and Result are its input and its whole result.
 	Rollout *Rollout    `json:"-"`
 	Result  *Simulation `json:"-"`
@@ -92,6 +93,7 @@ func (s *Series) summary() SeriesSummary {
 		}
 		if undo := step.Hub.Rollout.Spec.Rollback; undo != nil {
 			one.RollbackOf = undo.Rollout
+			one.Correction = undo.Correction
 		}
 		for _, c := range t.Clusters {
 			if c.Phase == policy.Succeeded {
@@ -201,7 +203,10 @@ func (o SeriesSummary) Failure() (phase, message string) {
 
 func (s StepSummary) release() string {
 	name := strings.TrimSpace(s.Version + " " + s.Image)
-	if s.RollbackOf != "" {
+	switch {
+	case s.Correction:
+		return name + " (correction)"
+	case s.RollbackOf != "":
 		return name + " (rollback)"
 	}
 	return name
