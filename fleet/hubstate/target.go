@@ -20,8 +20,20 @@ func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool 
 		return false
 	}
 	wc, mc := s.ClusterOf(cu), s.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster)
-	return wc != nil && mc != nil && inventoryDecides(ro, cu, wc) && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition) &&
+	return wc != nil && mc != nil && inventoryDecides(ro, cu, wc) && !hasUndoneVersion(cu, wc) &&
+		meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition) &&
 		meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) && observe.Completed(ro.Spec.Target, cu, wc)
+}
+
+// hasUndoneVersion reports whether a node group still has the patch that a rollback takes back. That is newer than its target.
+func hasUndoneVersion(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
+	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		i := slices.IndexFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool { return o.Kind == group.Kind && o.Name == group.Name })
+		if i >= 0 && cu.Spec.Owners[i].Undoes != "" && (group.Version != cu.Spec.Owners[i].Version || group.Outdated > 0) {
+			return true
+		}
+	}
+	return false
 }
 
 // inventoryDecides reports whether the versions in the inventory can show that nothing is left to do for a cluster. They show neither the

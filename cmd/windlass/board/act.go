@@ -51,6 +51,10 @@ var verbs = map[string]verb{
 	},
 	"upgrade-now": {"Upgrade the cluster now", "It is upgraded next, without waiting for what --bypass names.", "the check is wrong"},
 	"cancel":      {"Cancel the rollout", "No further machine starts. Machines that are being upgraded finish.", "wrong version"},
+	"rollback": {
+		"Roll back the cluster", "Its last upgrade is undone or corrected as shown below. Maintenance windows, freezes and approvals still apply.",
+		"pods lose their volumes since the upgrade",
+	},
 	"restart": {
 		"Restart the rollout", "The hub makes a new plan, with canaries and approvals, for the clusters that are not at the target.", "proxy repaired",
 	},

@@ -60,7 +60,7 @@ type finding struct {
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
 	fleetv1.RecordedCluster
-	Rollout, Link, Version, Image string
+	Rollout, Link, Version, Image, Repair string
 	// ended orders upgrades that never started.
 	ended *metav1.Time
 }
@@ -73,7 +73,8 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 		return "", nil, notFound("There is no cluster %s in namespace %s.", path, namespace)
 	}
 	preflight := advice.Step{Verb: "preflight", Args: []string{"--cluster", path}, Namespace: namespace}
-	page := clusterView{cluster: c, Labels: c.labels(), Commands: s.stepsForCluster(c), Preflight: preflight.Command("", b.HubFlags), Unread: s.ReadErrors()}
+	page := clusterView{cluster: c, Labels: c.labels(), Preflight: preflight.Command("", b.HubFlags), Unread: s.ReadErrors()}
+	page.Commands = append(s.stepsForCluster(c), s.rollbackSteps(c)...)
 	if c.Progress == stateFailed || c.Progress == stateAction {
 		page.Problem = &s.problemsOf([]*cluster{c}).List[0]
 		page.Problem.Whole = true
@@ -95,7 +96,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Findings = first(findingsOf(c, page.Checks, page.Repository != ""), pageSize)
 	records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
-	page.History = first(historyOf(c, s.UpgradesOf(namespace, path), records), pageSize/2)
+	page.History = first(s.historyOf(c, records), pageSize/2)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
 }
@@ -145,6 +146,21 @@ func (s *hubView) stepsForCluster(c *cluster) []advice.Step {
 		return s.accepted(c.Namespace, advice.Step{Verb: "skip", Args: []string{c.Rollout.Name}, Clusters: []string{c.Path}}, freeze)
 	}
 	return nil
+}
+
+// rollbackSteps offers the rollback of a cluster, if the hub would accept that.
+func (s *hubView) rollbackSteps(c *cluster) []advice.Step {
+	if c.Rollout == nil || s.simulated != nil {
+		return nil
+	}
+	p := s.Policy(c.Namespace, c.Rollout.Policy)
+	if p == nil {
+		return nil
+	}
+	if _, refusal := s.Series(p).RequestedRollback(c.Path); refusal != "" {
+		return nil
+	}
+	return []advice.Step{{Verb: "rollback", Clusters: []string{c.Path}, Namespace: c.Namespace}}
 }
 
 // addStart adds when an upgrade is expected, and its start conditions.
@@ -211,7 +227,7 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 }
 
 // historyOf returns the upgrades of a cluster that have ended, the latest first: from records, and from rollouts that have none yet.
-func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv1.RolloutRecord) (history []pastUpgrade) {
+func (s *hubView) historyOf(c *cluster, records []*fleetv1.RolloutRecord) (history []pastUpgrade) {
 	same := func(uid types.UID) bool { return c.Object == nil || c.Object.Spec.Cluster.UID == uid }
 	heads, recorded := map[fleetv1.LocalRef]*fleetv1.RolloutRecordSpec{}, map[string]bool{}
 	for _, part := range records {
@@ -224,11 +240,11 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 			if name := part.Spec.Rollout.Name; entry.Name == c.Path && same(entry.UID) {
 				head := cmp.Or(heads[part.Spec.Rollout], &part.Spec)
 				image := cmp.Or(images.Changes(entry.Variables), images.Label(fleetv1.Target{Values: head.Values}))
-				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, image, head.EndedAt}), true
+				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, image, head.Repair, head.EndedAt}), true
 			}
 		}
 	}
-	for _, cu := range upgrades {
+	for _, cu := range s.UpgradesOf(c.Namespace, c.Path) {
 		name, status := cu.Spec.Rollout.Name, &cu.Status
 		if recorded[name] || !same(cu.Spec.Cluster.UID) || status.EndedAt == nil || len(cu.Spec.Owners) == 0 {
 			continue
@@ -236,7 +252,7 @@ func historyOf(c *cluster, upgrades []*fleetv1.ClusterUpgrade, records []*fleetv
 		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{
 			Result: status.Phase, Reason: status.Reason, Message: status.Message, From: cu.Spec.From, StartedAt: status.StartedAt, EndedAt: status.EndedAt,
 			Commit: repositories.Hash(cu),
-		}, Image: images.Changes(cu.Spec.Variables)})
+		}, Image: images.Changes(cu.Spec.Variables), Repair: cmp.Or(s.Rollout(c.Namespace, name), &fleetv1.Rollout{}).Spec.Rollback.Summary()})
 	}
 	slices.SortFunc(history, func(a, b pastUpgrade) int {
 		return cmp.Or(fleetv1.Instant(b.When()).Compare(fleetv1.Instant(a.When())), cmp.Compare(a.Rollout, b.Rollout))

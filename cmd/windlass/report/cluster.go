@@ -33,18 +33,20 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 		c.Phase = string(fleetv1.UpgradeIneligible)
 	}
 	c.Deleted = s.Phase == fleetv1.UpgradeRemoved || wc == nil && policy.ClusterPhase(c.Phase).Ended()
-	if rollback := x.Rollout(cu.Namespace, cu.Spec.RolledBackBy); rollback != nil {
-		c.RolledBack = rollback.Status.EndedAt != nil && rollback.Status.Done+rollback.Status.Failed > 0
-	}
+	c.setRepair(x.Rollout(cu.Namespace, cu.Spec.RolledBackBy))
 	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
 	c.Machine, c.LastError = s.CurrentMachine, s.LastError
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Owners = owners(cu, c.Owners)
 	c.Machines = machines(cu, c.Owners)
-	if s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc) {
+	hasChanged := s.Phase == fleetv1.UpgradeSucceeded && wc != nil && !hubstate.Reached(cu, wc)
+	if hasChanged || c.Repaired != "" {
 		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
 	}
 	for _, o := range c.Owners {
+		if cu.Spec.Partial && o.Target == "" {
+			continue
+		}
 		of := &c.Workers
 		if o.Role == string(fleetv1.RoleControlPlane) {
 			of = &c.ControlPlane
@@ -55,6 +57,19 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	c.PartiallyUpgraded = observe.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
 	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
 	return c
+}
+
+// setRepair records a rollback that has ended. ro may be nil.
+func (c *Cluster) setRepair(ro *fleetv1.Rollout) {
+	if ro == nil || !ro.IsRollback() || ro.Status.EndedAt == nil || ro.Status.Done+ro.Status.Failed == 0 {
+		return
+	}
+	c.Corrected = ro.Spec.Rollback.Correction
+	c.RolledBack = !c.Corrected
+	c.Repaired = ro.Spec.Rollback.Result()
+	if c.Why.requiresAction() && c.Why.own() != nil { // It cannot be retried. An incident shows whether it is still broken.
+		c.Why.Until = ""
+	}
 }
 
 // upgradeWhy returns an upgrade's own reason, or that of its wave while it is queued.

@@ -46,12 +46,12 @@ func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Inci
 	if len(byCluster) == 0 {
 		return nil
 	}
-	previous := map[string]string{}
+	coming := map[string]*fleetv1.RolloutRollback{}
 	for _, spec := range x.Series(p).ComingRollbacks() {
-		previous[spec.Rollback.Upgrade] = spec.Rollback.To
+		coming[spec.Rollback.Upgrade] = spec.Rollback
 	}
 	for _, incident := range byCluster {
-		next, until := x.outlook(p, incident, previous[incident.Upgrade], now)
+		next, until := x.outlook(p, incident, coming[incident.Upgrade], now)
 		why := &Why{Reason: string(incident.State), Message: incident.Message + "; " + next, Since: &metav1.Time{Time: incident.BrokeAt}}
 		if !isBroken(incident) {
 			why.Message = next + "; the fault was: " + incident.Message
@@ -90,22 +90,22 @@ func isBroken(x release.Incident) bool {
 	return unresolved && x.Result == "" && !x.DueAt.IsZero()
 }
 
-// outlook returns what happens next in an incident, and when if that is known. previous is empty unless a rollback would follow.
-func (x *index) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, previous string, now time.Time) (next string, at time.Time) {
+// outlook returns what happens next in an incident, and when if that is known. coming is nil unless a rollback would follow.
+func (x *index) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, coming *fleetv1.RolloutRollback, now time.Time) (next string, at time.Time) {
 	rollback := x.Rollout(p.Namespace, incident.Rollback)
 	switch {
 	case incident.OwnFault:
-		return ownFaultOutlook(incident), at
+		return ownFaultOutlook(incident, repairKind(rollback)), at
 	case !isBroken(incident):
-		return recoveryOutlook(incident)
+		return recoveryOutlook(incident, repairKind(rollback))
 	case !incident.IsOpen():
 		return "a later release has not repaired it yet", at
 	case rollback != nil && rollback.IsRollback():
 		return rollbackOutlook(rollback), at
 	case !incident.Cause.IsObserved():
-		return failureOutlook(incident, previous, now)
-	case previous != "":
-		return ifItLasts(incident, "is rolled back to "+previous), incident.DueAt
+		return failureOutlook(incident, coming, now)
+	case coming != nil:
+		return ifItLasts(incident, "is "+coming.Result()), incident.DueAt
 	case incident.RequiresAction:
 		return "it will not be rolled back, and the release waits for it", at
 	}
@@ -113,14 +113,14 @@ func (x *index) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, pre
 }
 
 // failureOutlook is outlook for an attempt that has failed.
-func failureOutlook(x release.Incident, previous string, now time.Time) (next string, at time.Time) {
+func failureOutlook(x release.Incident, coming *fleetv1.RolloutRollback, now time.Time) (next string, at time.Time) {
 	switch {
-	case previous == "":
+	case coming == nil:
 		return "it will not be rolled back, and its rollout shows the next step", at
 	case now.Before(x.DueAt):
-		return "it will be rolled back to " + previous + ", unless a late machine joins", x.DueAt
+		return "it will be " + coming.Result() + ", unless a late machine joins", x.DueAt
 	}
-	return "it will be rolled back to " + previous, at
+	return "it will be " + coming.Result(), at
 }
 
 // ifItLasts describes the first two hours of a fault.
@@ -136,7 +136,7 @@ func ifItLasts(x release.Incident, result string) string {
 }
 
 func rollbackOutlook(ro *fleetv1.Rollout) string {
-	rollback, why := "its rollback to "+ro.Spec.Rollback.To+" (rollout "+ro.Name+")", rolloutWhy(ro.Status)
+	rollback, why := "its "+ro.Spec.Rollback.Summary()+" (rollout "+ro.Name+")", rolloutWhy(ro.Status)
 	switch {
 	case ro.Status.Phase == fleetv1.RolloutSucceeded && ro.Status.Done == 0:
 		return rollback + " has ended without it"
@@ -150,18 +150,27 @@ func rollbackOutlook(ro *fleetv1.Rollout) string {
 	return rollback + " is waiting: " + why.Reason
 }
 
-func ownFaultOutlook(x release.Incident) string {
+// repairKind is "rollback" for a Rollout that no longer exists.
+func repairKind(ro *fleetv1.Rollout) string {
+	if ro == nil || !ro.IsRollback() {
+		return "rollback"
+	}
+	return ro.Spec.Rollback.Noun()
+}
+
+func ownFaultOutlook(x release.Incident, repair string) string {
 	switch {
 	case x.Dismissed:
 		return "a user has declared that unrelated; other clusters go first until it recovers"
 	case x.IsOpen() && x.Witness:
-		return "a rollback has not repaired it; " + x.Artifact + " is suspended until it recovers, or another canary or staging cluster is well with that"
+		return "a " + repair + " has not repaired it; " + x.Artifact + " is suspended until it recovers, " +
+			"or another canary or staging cluster is well with that"
 	}
-	return "a rollback has not repaired it; other clusters go first until it recovers"
+	return "a " + repair + " has not repaired it; other clusters go first until it recovers"
 }
 
 // recoveryOutlook is outlook for a cluster whose fault has ended.
-func recoveryOutlook(x release.Incident) (next string, at time.Time) {
+func recoveryOutlook(x release.Incident, repair string) (next string, at time.Time) {
 	switch {
 	case x.State == release.IncidentRecovered:
 		return "it has recovered, and waits for another attempt with " + x.Artifact, at
@@ -172,7 +181,7 @@ func recoveryOutlook(x release.Incident) (next string, at time.Time) {
 	case x.Result == "":
 		return fmt.Sprintf("it has recovered, but has broken %d times, so %s stays suspended", x.Suspensions, x.Artifact), at
 	}
-	return "it works again after its rollback, and waits until a canary or staging cluster is well with " + x.Artifact, at
+	return "it works again after its " + repair + ", and waits until a canary or staging cluster is well with " + x.Artifact, at
 }
 
 // markBroken sets Cluster.Broken in all lists of a report.

@@ -36,8 +36,11 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 		},
 		Why: rolloutWhy(s), StartedAt: s.StartedAt, EndedAt: s.EndedAt,
 	}
-	if ro.IsRollback() {
-		r.RollbackOf = ro.Spec.Rollback.Rollout
+	if undo := ro.Spec.Rollback; undo != nil {
+		r.RollbackOf = undo.Rollout
+		r.Correction = undo.Correction
+		r.Repair = undo.Summary()
+		r.RepairBy = undo.By
 	}
 	if p := s.Plan; p != nil {
 		r.Plan = &Plan{

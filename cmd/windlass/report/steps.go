@@ -91,7 +91,12 @@ func (p *page) lags() {
 
 // stepOf returns the text that distinguishes the rollouts of a policy with several versions or images.
 func (p *page) stepOf(ro Rollout) string {
-	if ro.Image != "" {
+	switch {
+	case ro.Correction:
+		return " correction"
+	case ro.RollbackOf != "": // Its version may be that of one pool.
+		return " rollback"
+	case ro.Image != "":
 		return " " + ro.Version + " " + ro.Image
 	}
 	if slices.ContainsFunc(p.Policies, func(of Policy) bool { return of.Namespace == ro.Namespace && of.Name == ro.Policy && len(of.Steps) > 0 }) {

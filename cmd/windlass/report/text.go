@@ -108,62 +108,6 @@ func (p *page) head() {
 	}
 }
 
-// progress sums up the rollouts that have not ended, or those of the policy.
-func (p *page) progress() string {
-	var u, ended Upgrades
-	var rollbacks, rolledBack int
-	for _, ro := range p.Rollouts {
-		isShown := ro.Current && (p.Policy != "" || !ro.ended())
-		switch {
-		case ro.RollbackOf != "": // Its cluster is in the rollout that it undoes.
-			rollbacks += ro.Upgrades.Active
-		case isShown, ro.stopping():
-			u.add(ro.Upgrades)
-			rolledBack += ro.rolledBack()
-		default:
-			ended.add(ro.Upgrades)
-		}
-	}
-	text := u.String() + "."
-	if u.Total == 0 {
-		text = "No cluster is being upgraded."
-	}
-	if undone := counted(Count{"in progress", rollbacks}, Count{"finished", rolledBack}); undone != "" {
-		text += " Rollbacks: " + undone + "."
-	}
-	if left := counted(Count{"failed", ended.Failed}, Count{"skipped", ended.Skipped}); left != "" {
-		text += " In rollouts that ended: " + left + "."
-	}
-	return text
-}
-
-// rolledBack counts the clusters whose upgrade is undone.
-func (ro Rollout) rolledBack() (n int) {
-	for c := range ro.Clusters {
-		if c.RolledBack {
-			n++
-		}
-	}
-	return n
-}
-
-// String formats the progress of the upgrades as one line.
-func (u Upgrades) String() string {
-	more := counted(Count{"in progress", u.Active}, Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
-	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, "cluster")), more)
-}
-
-// counted lists the counts that are not zero.
-func counted(counts ...Count) string {
-	var texts []string
-	for _, c := range counts {
-		if c.Count > 0 {
-			texts = append(texts, fmt.Sprintf("%d %s", c.Count, c.Name))
-		}
-	}
-	return strings.Join(texts, ", ")
-}
-
 func (p *page) requiredActions() {
 	if len(p.Required) > 0 {
 		p.wrap("\n", "", "ACTION REQUIRED")

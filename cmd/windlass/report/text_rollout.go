@@ -22,12 +22,8 @@ func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+ro.Phase)
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
 	about("why", p.formatReason(p.withVerdict(ro).brief(ro.Why.requiresAction()))) // its message is printed above
-	target := ro.Target
-	if !strings.Contains(target, ro.Version) {
-		target = join(target, ro.Version)
-	}
-	about("target", target)
-	if ro.Image != "" {
+	about("target", ro.targetText())
+	if ro.Image != "" && ro.RollbackOf == "" {
 		about("values", cmp.Or(strings.Join(images.Values(ro.Values), ", "), ro.Image))
 	}
 	if plan := ro.Plan; plan != nil {
@@ -60,11 +56,23 @@ func (p *page) rollout(ro Rollout) {
 	p.table("CLUSTERS AND MACHINES", "MACHINE STATE VERSION", clusters)
 }
 
+func (ro Rollout) targetText() string {
+	switch {
+	case ro.RepairBy != "":
+		return ro.Repair + ", after rollout " + ro.RollbackOf + "; requested by " + ro.RepairBy
+	case ro.RollbackOf != "":
+		return ro.Repair + ", after rollout " + ro.RollbackOf
+	case strings.Contains(ro.Target, ro.Version):
+		return ro.Target
+	}
+	return join(ro.Target, ro.Version)
+}
+
 // cluster returns the header above the machines of a cluster.
 func (p *page) cluster(c Cluster) string {
 	state := []string{c.Phase, c.Done().String() + " machines", "wave " + c.Wave}
-	if c.RolledBack {
-		state = append(state, "rolled back")
+	if c.Repaired != "" {
+		state = append(state, c.Repaired)
 	}
 	switch {
 	case c.Deleted:

@@ -198,8 +198,14 @@ type Rollout struct {
 	// Image distinguishes the rollouts of one version, and Values are those of the release that the target uses.
 	Image  string                 `json:"image,omitempty"`
 	Values []fleetv1.ReleaseValue `json:"values,omitempty"`
-	// RollbackOf is the name of the rollout whose upgrade of one cluster it undoes. It is empty for other rollouts.
+	// RollbackOf is the name of the rollout whose upgrade of one cluster it undoes or corrects. It is empty for other rollouts.
 	RollbackOf string `json:"rollbackOf,omitempty"`
+	// Correction means that this cluster cannot go back, and gets other values for the same version.
+	Correction bool `json:"correction,omitempty"`
+	// Repair describes that, such as "rollback to v1.33.4 in eu-1-md". Other node groups than those that it names do not get Version.
+	Repair string `json:"repair,omitempty"`
+	// RepairBy is the user who has requested it. It is empty if the hub has started it.
+	RepairBy string `json:"repairBy,omitempty"`
 	// Digest identifies the plan that an approval covers.
 	Digest string `json:"digest,omitempty"`
 	// Phase is the phase of the rollout, and Wave is its current wave.
@@ -293,8 +299,11 @@ type Cluster struct {
 	Broken bool `json:"broken,omitempty"`
 	// Suspected means that Report.Suspected has an item for the cluster.
 	Suspected bool `json:"suspected,omitempty"`
-	// RolledBack means that a rollback has undone this upgrade.
-	RolledBack bool `json:"rolledBack,omitempty"`
+	// RolledBack means that a rollback has undone this upgrade, in all node groups or in some. Corrected means that a correction has
+	// replaced it. Repaired describes either, such as "rolled back to v1.33.4 in eu-1-md".
+	RolledBack bool   `json:"rolledBack,omitempty"`
+	Corrected  bool   `json:"corrected,omitempty"`
+	Repaired   string `json:"repaired,omitempty"`
 	// AtTarget means that the upgrade did not succeed, but the cluster is now healthy at the target or a newer version.
 	AtTarget bool `json:"atTarget,omitempty"`
 	// PartiallyUpgraded means that an in-place upgrade is waiting or has ended between its first control plane node and its last node.

@@ -198,7 +198,7 @@ func (p *page) started(path, where string, in InRollout) {
 		p.row("since", s.Since.UTC().Format(time.RFC3339))
 	}
 	if ro := in.rollback; ro != nil && ro.IsRollback() {
-		p.row("rollback", fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
+		p.row(ro.Spec.Rollback.Noun(), fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
 	} else {
 		p.row("until", until(in))
 	}

@@ -103,7 +103,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	var selecting []string
 	for _, p := range s.Policies {
 		explained := func(in InRollout) bool {
-			return in.Rollout.Spec.Policy.UID == p.UID && (in.recovered || len(in.steps) > 0)
+			return in.Rollout.Spec.Policy.UID == p.UID && (in.recovered || len(in.steps) > 0 || in.Rollout.IsRollback())
 		}
 		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) && !slices.ContainsFunc(c.Rollouts, explained) {
 			c.Behind = append(c.Behind, p.Name)

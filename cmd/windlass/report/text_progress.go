@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+)
+
+// progress sums up the rollouts that have not ended, or those of the policy.
+func (p *page) progress() string {
+	var u, ended Upgrades
+	for _, ro := range p.Rollouts {
+		switch {
+		case ro.RollbackOf != "": // Its cluster is in the rollout that it undoes.
+		case p.countsInProgress(ro):
+			u.add(ro.Upgrades)
+		default:
+			ended.add(ro.Upgrades)
+		}
+	}
+	text := u.String() + "."
+	if u.Total == 0 {
+		text = "No cluster is being upgraded."
+	}
+	text += p.repairProgress()
+	if left := counted(Count{"failed", ended.Failed}, Count{"skipped", ended.Skipped}); left != "" {
+		text += " In rollouts that ended: " + left + "."
+	}
+	return text
+}
+
+// repairProgress sums up the rollbacks and the corrections of the rollouts that progress counts.
+func (p *page) repairProgress() (text string) {
+	var rollbacks, rolledBack, corrections, corrected int
+	for _, ro := range p.Rollouts {
+		switch {
+		case ro.Correction:
+			corrections += ro.Upgrades.Active
+		case ro.RollbackOf != "":
+			rollbacks += ro.Upgrades.Active
+		case p.countsInProgress(ro):
+			rolledBack += ro.count(func(c *Cluster) bool { return c.RolledBack })
+			corrected += ro.count(func(c *Cluster) bool { return c.Corrected })
+		}
+	}
+	if counts := counted(Count{"in progress", rollbacks}, Count{"finished", rolledBack}); counts != "" {
+		text += " Rollbacks: " + counts + "."
+	}
+	if counts := counted(Count{"in progress", corrections}, Count{"finished", corrected}); counts != "" {
+		text += " Corrections: " + counts + "."
+	}
+	return text
+}
+
+func (p *page) countsInProgress(ro Rollout) bool {
+	isShown := ro.Current && (p.Policy != "" || !ro.ended())
+	return isShown || ro.stopping()
+}
+
+func (ro Rollout) count(is func(*Cluster) bool) (n int) {
+	for c := range ro.Clusters {
+		if is(c) {
+			n++
+		}
+	}
+	return n
+}
+
+// String formats the progress of the upgrades as one line.
+func (u Upgrades) String() string {
+	more := counted(Count{"in progress", u.Active}, Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
+	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, "cluster")), more)
+}
+
+// counted lists the counts that are not zero.
+func counted(counts ...Count) string {
+	var texts []string
+	for _, c := range counts {
+		if c.Count > 0 {
+			texts = append(texts, fmt.Sprintf("%d %s", c.Count, c.Name))
+		}
+	}
+	return strings.Join(texts, ", ")
+}
