@@ -61,11 +61,11 @@ func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadClus
 	case rollback == nil, x.Result != "", rollback.Status.EndedAt != nil:
 	case isRunning(rollback):
 		s.rollout = rollback.Name
-		what += ", and is being rolled back"
+		what += ", and is being repaired"
 	default:
 		s = s.with(a.UpgradesIn(rollback)...)
 		s.rollout = rollback.Name
-		what += ", and its rollback waits"
+		what += ", and its repair waits"
 		message += "; rollout " + rollback.Name + ": " + cmp.Or(waitOf(rollback).Message, waitOf(rollback).Reason)
 	}
 	return s.item(clusterBroken, what, Cause{x.Cluster, action(clusterBroken, message, &metav1.Time{Time: x.BrokeAt})})
@@ -103,13 +103,12 @@ func declareUnrelated(s subject) []Step {
 // hurryRepair applies only to a repair that waits for its window or for a Freeze.
 func hurryRepair(s subject) []Step {
 	switch ro := s.ownRollout(); {
-	case !ro.IsRollback():
-	case isRunning(ro):
+	case ro.IsRollback() && isRunning(ro), !ro.IsRollback() && s.dismissal != "":
 		return nil
 	case waitOf(ro).Freeze != "":
-		return bypass("freeze", "start its rollback now, in spite of the Freeze")(s)
+		return bypass("freeze", "start its repair now, in spite of the Freeze")(s)
 	}
-	return stepsIf(s.dismissal == "" || s.ownRollout().IsRollback(), bypass("calendar", "start its repair now, even outside its maintenance windows")(s)...)
+	return bypass("calendar", "start its repair now, even outside its maintenance windows")(s)
 }
 
 // isExplained reports whether an incident stands for the failure of an upgrade, or for that of its rollback.

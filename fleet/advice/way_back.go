@@ -133,12 +133,14 @@ func (s subject) warningFor(step Step) string {
 			artifact, cluster = failed[0].Name, failed[0].Cluster
 		}
 	}
-	if artifact == "" {
+	switch {
+	case artifact == "":
 		return ""
+	case step.Verb == "cleanup": // Its introduction names what it installs.
+		return ", which has failed in " + cluster
 	}
 	return ". That installs " + artifact + ", which has failed in " + cluster
 }
-
 
 // holdsTarget reports whether releasing the holds of a cluster continues an upgrade. Its owner may have set the pools back.
 func (a advisor) holdsTarget(cu *fleetv1.ClusterUpgrade) bool {

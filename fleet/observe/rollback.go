@@ -106,7 +106,6 @@ func variablesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) *[]
 	return &variables
 }
 
-
 // templateImagesWith is variablesWith for machine templates. One entry stands for all node groups, unless their images differ now.
 func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) *[]fleetv1.TemplateImage {
 	var changes []nodeimage.Change

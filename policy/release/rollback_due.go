@@ -124,7 +124,9 @@ func (s *State) nextRollback(x Incident, u *Upgrade) (dropped int, isFirst bool)
 }
 
 // isLastChange reports whether only its own rollbacks have changed the cluster of an upgrade since.
-func (s *State) isLastChange(u *Upgrade) bool { return slices.Index(s.changesBesideRollbacks(u), u) == 0 }
+func (s *State) isLastChange(u *Upgrade) bool {
+	return slices.Index(s.changesBesideRollbacks(u), u) == 0
+}
 
 func (x Incident) whyRepaired() string {
 	return fmt.Sprintf("%s got %s, and %s", x.Cluster, x.Artifact, x.Message)

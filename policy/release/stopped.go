@@ -26,7 +26,7 @@ func (p *Policy) WhyStopped(r Rollout) string {
 func (r Rollout) whyStopped() string {
 	switch {
 	case r.Reason == policy.ReasonRolledBack:
-		return "had an image that was rolled back"
+		return "had an image that broke a cluster"
 	case r.Phase == policy.PhaseHalted && r.RequiresAction, r.awaitsRetry():
 		return "was halted (" + r.Reason + ")"
 	case r.Phase == policy.PhasePaused && policy.ReasonIs(r.Reason, policy.LostRelease):
