@@ -106,7 +106,7 @@ func variablesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) *[]
 	return &variables
 }
 
-// templateImagesWith is variablesWith for machine templates.
+// templateImagesWith is variablesWith for machine templates. One entry stands for all node groups, unless their images differ now.
 func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster) *[]fleetv1.TemplateImage {
 	var changes []nodeimage.Change
 	groups := nodeimage.Groups(wc.Spec.Cluster.Name, &wc.Status)
@@ -117,12 +117,19 @@ func templateImagesWith(values map[[2]string]string, wc *fleetv1.WorkloadCluster
 			}
 		}
 	}
-	var images []fleetv1.TemplateImage
-	for _, c := range nodeimage.Recorded(changes, len(groups)) {
-		images = append(images, fleetv1.TemplateImage{Field: c.Name, Pool: c.Pool, Value: c.To})
-	}
-	if len(images) == 0 {
+	if len(changes) == 0 {
 		return nil
 	}
+	images := templateImages(nodeimage.Recorded(changes, len(groups)))
+	if _, err := nodeimage.Changes(images, groups); err != nil {
+		images = templateImages(nodeimage.Recorded(changes, len(groups)+1))
+	}
 	return &images
+}
+
+func templateImages(changes []fleetv1.VariableChange) (images []fleetv1.TemplateImage) {
+	for _, c := range changes {
+		images = append(images, fleetv1.TemplateImage{Field: c.Name, Pool: c.Pool, Value: c.To})
+	}
+	return images
 }

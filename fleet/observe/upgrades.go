@@ -76,6 +76,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 			cu.Spec.Recheck = placed.Recheck || repairs.MayBeCorrected(placed.Path)
 			cu.Spec.Repair = repairs.Includes(c.upgrade(cu))
 			cu.Spec.UnreadyFirst = Traits(cu).InstallsSnap && repairs.FollowsFailure(placed.ID, placed.Path)
+			c.continueLostUpgrade(cu, h.Rollout.Spec.Target)
 			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
@@ -126,7 +127,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 			planned.PreviousTemplate = o.MachineTemplate
 		}
 		if repo == nil && wc.Status.ClusterClass == "" && Traits(cu).WritesVersion {
-			planned.PreviousVersion = previousVersion(cu, o)
+			planned.PreviousVersion = o.Version
 		}
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)
 	}

@@ -40,7 +40,7 @@ func (r Repairs) goesFirst(id, path string) bool {
 
 func (r Repairs) isBroken(id, path string) bool {
 	broken := slices.ContainsFunc(r.state.Status.Suspensions, func(s Suspension) bool { return s.Cluster == path && s.State == Suspended })
-	return broken || r.Failures[id] > 0
+	return broken || r.Failures[id] > 0 || r.state.isLeftBroken(r.state.Fleet.Workload(id))
 }
 
 // FollowsFailure reports whether automatic recovery gives a cluster this rollout after an earlier one has failed there or broken it.

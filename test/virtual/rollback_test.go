@@ -314,6 +314,18 @@ func TestRollbackOfCopiedTemplates(t *testing.T) {
 	f.wantFleet(2*time.Hour, 3, "good")
 }
 
+func TestPoolsWithImagesOfTheirOwnReturnToACommonOne(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t)
+	f.PublishImage("new-"+fleetv1.ControlPlanePool, virtual.Image{})
+	f.PublishImage("new-md", virtual.Image{})
+	f.setImages("new")
+	images := &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}-${pool}"}}}
+	f.apply(fleetv1.Target{Version: virtual.InitialVersion, ValuesFrom: "upstream", ClusterAPI: images}, rollsBack)
+	f.awaitRollback(fleetv1.RolloutSucceeded)
+	f.wantFleet(time.Hour, 2, firstImage)
+}
+
 func TestRollbackInGit(t *testing.T) {
 	t.Parallel()
 	for _, shape := range []string{"chart image", "class image"} {

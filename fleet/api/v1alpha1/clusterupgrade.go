@@ -174,6 +174,9 @@ type ClusterUpgradeSpec struct {
 	// earlier refresh is the first of its node group, and is not drained.
 	// +optional
 	UnreadyFirst bool `json:"unreadyFirst,omitempty"`
+	// continues is true if variables includes changes that a lost hub has already written.
+	// +optional
+	Continues bool `json:"continues,omitempty"`
 	// position in the plan, from 0.
 	// +required
 	// +kubebuilder:validation:Minimum=0
@@ -340,7 +343,7 @@ type UpgradeOwner struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	PreviousTemplate string `json:"previousTemplate,omitempty"`
-	// previousVersion is the earlier version that its spec had at planning, if Cluster API replaces its machines.
+	// previousVersion is the version that its spec had before, if the hub writes that directly.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	PreviousVersion string `json:"previousVersion,omitempty"`
