@@ -32,7 +32,7 @@ func (e *Env) RegisterRollbackPatches(managementCluster string, allowed bool) {
 func (c *hooks) admitVersion(k key, before, after *unstructured.Unstructured) error {
 	field := capi.VersionField(k.kind)
 	change := versionChange{from: text(before, field...), to: text(after, field...), granted: c.env.members[c.server].RollbackPatches}
-	if change.from == change.to {
+	if change.from == change.to || c.env.members[c.server].AdmitsDowngrades {
 		return nil
 	}
 	hasKind := k.kind == Kubeadm || k.kind == "MachineDeployment"

@@ -57,6 +57,8 @@ type ManagementCluster struct {
 	CopyTemplates []string
 	// RollbackPatches lets the hub return a KubeadmControlPlane or a MachineDeployment to an earlier patch.
 	RollbackPatches bool
+	// AdmitsDowngrades removes the admission rule on versions, so that only the judge finds one.
+	AdmitsDowngrades bool
 	// SetWorkerRelease and CompleteK8sdUpgrades are the fields of its registration.
 	SetWorkerRelease, CompleteK8sdUpgrades bool
 	// ClusterAPI is the installed release. Default: one without known obstacles.

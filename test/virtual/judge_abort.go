@@ -174,3 +174,24 @@ func (w judgedWrite) deletesBeforeAbort() string {
 	}
 	return ""
 }
+
+// NotReturned is NotAtTarget for a rollback of some node groups. Each must have exactly its version.
+func (e *Env) NotReturned(managementCluster, name string, target fleetv1.Target, groups []fleetv1.RollbackNodeGroup) (problems []string) {
+	c := e.view(managementCluster, name)
+	for _, g := range c.groups {
+		i := slices.IndexFunc(groups, func(named fleetv1.RollbackNodeGroup) bool { return named.Name == g.object.GetName() })
+		if i < 0 || deleting(g.object) || g.excluded() {
+			continue
+		}
+		want := nodeSpec{groups[i].Version, cmp.Or(e.imageOf(c.server, groups[i].Template), c.wantedImage(g, target), g.image())}
+		if len(g.machines) != g.replicas() {
+			problems = append(problems, fmt.Sprintf("%s has %d of %d machines", groups[i].Name, len(g.machines), g.replicas()))
+		}
+		for _, has := range g.nodeSpecs() {
+			if has != want {
+				problems = append(problems, fmt.Sprintf("%s has %v instead of %v", groups[i].Name, has, want))
+			}
+		}
+	}
+	return problems
+}

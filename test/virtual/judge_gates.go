@@ -142,6 +142,9 @@ func (h *history) judgeChange(holder claim) {
 	if u.admittedWith == nil {
 		h.report(u, "is changed", finding{4, "the hub has not recorded its start"})
 	}
+	if u.hadTarget {
+		h.report(u, "is changed", finding{12, "a correction has already installed its target"})
+	}
 	h.report(u, "is changed", finding{24, h.lacksCheck(u, fleetv1.BeforeCluster, h.gatingWaves(u))})
 }
 

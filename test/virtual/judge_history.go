@@ -64,6 +64,8 @@ type seenUpgrade struct {
 	changedAt time.Time
 	// verifiesCorrection means that a correction had installed its artifact when it started, and foundBroken that its cluster was broken.
 	verifiesCorrection, foundBroken bool
+	// hadTarget means that such a correction had also finished.
+	hadTarget bool
 	// before has the nodeSpecs of each node group at its start.
 	before map[string][]nodeSpec
 	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it has started.

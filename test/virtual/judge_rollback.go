@@ -82,6 +82,7 @@ func (h *history) noteNodes(u *seenUpgrade) {
 		u.replacesOneMachine = h.hasOneBrokenMachine(u) && !h.isRequested(u)
 	}
 	u.verifiesCorrection = u.verifiesCorrection || h.followsCorrection(u)
+	u.hadTarget = u.verifiesCorrection && len(h.env.NotAtTarget(u.server, u.cluster, h.rollouts[u.rollout].Spec.Target)) == 0
 	u.foundBroken = h.isBroken(u)
 	u.before = map[string][]nodeSpec{}
 	u.imagesBefore = nil

@@ -36,7 +36,7 @@ func newForger(t *testing.T, c virtual.Cluster) forger {
 	t.Helper()
 	e := virtual.New(t, fakeapi.Start)
 	e.Releases = map[string]string{"channel=old": "v1.33.1", "channel=a": "v1.33.9", "channel=b": "v1.33.9", "channel=next": "v1.34.2"}
-	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Refresh: fleetv1.RefreshProvider})
+	e.AddManagementCluster(mgmt, virtual.ManagementCluster{Refresh: fleetv1.RefreshProvider, AdmitsDowngrades: true})
 	c.Name, c.Kind, c.ControlPlane, c.Pools = "eu", virtual.Kubeadm, 1, []int{1}
 	e.AddCluster(mgmt, c)
 	connection, _ := e.StartHub().Member(member.Name(virtual.Namespace, mgmt))

@@ -240,7 +240,7 @@ func (h *history) mayTryAgain(first, u *seenUpgrade) bool {
 	if first.rollout == u.rollout {
 		return false
 	}
-	if !first.changed || h.isLost(first) || h.isDeclaredUnrelated(first) || h.mayLackOnlyQuota(first) {
+	if !first.hasArtifact() || h.isLost(first) || h.isDeclaredUnrelated(first) || h.mayLackOnlyQuota(first) {
 		return true
 	}
 	requested := first.targetEdits != u.targetEdits
