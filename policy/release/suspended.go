@@ -57,7 +57,40 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 			hold = x.waiting(x.Cluster)
 		}
 	}
+	if u := s.failedCorrection(r.Target); u != nil && !r.Restart && hold.Reason != policy.ReasonVersionSuspended {
+		message := u.Artifact + " has failed as the correction of " + u.Path + ", in rollout " + u.Rollout
+		return policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: message}
+	}
 	return hold
+}
+
+// failedCorrection returns the correction with which an artifact of a release has failed in a canary or a trial, or nil. Another
+// cluster would otherwise go first in place of that one, and break too.
+func (s *State) failedCorrection(t Target) *Upgrade {
+	for _, r := range s.Rollouts {
+		if !r.isCorrection() || !t.has(r.Undoes.To) {
+			continue
+		}
+		undone, own := s.upgrade(r.Undoes.Upgrade), s.upgradesOf(r)
+		if undone != nil && (undone.Canary || undone.Trial) && len(own) == 1 && s.speaksAgainstArtifact(r, own[0]) {
+			return own[0]
+		}
+	}
+	return nil
+}
+
+// speaksAgainstArtifact reports whether a correction has failed, unless a quota or a fault of the cluster itself may be the cause.
+func (s *State) speaksAgainstArtifact(correction *Record, u *Upgrade) bool {
+	x, found := s.incidentOf(s.upgrade(correction.Undoes.Upgrade))
+	if found && (x.Dismissed || x.State == IncidentEnded) {
+		return false
+	}
+	endedUnverified := u.succeeded() && correction.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
+	if s.hasFailedItsChecks(correction) || endedUnverified {
+		hasRecovered := found && x.Rollback == correction.Name && x.Result != "" && !x.OwnFault
+		return !hasRecovered
+	}
+	return u.MayBlameArtifact() && !u.TriedAgain && !u.NoInstance
 }
 
 // pauses reports whether an incident stops a rollout of its policy. The rollout itself deals with an attempt that has not succeeded,
