@@ -233,12 +233,20 @@ func (o *observer) withAction(x Incident, u *Upgrade, seen sighting) Incident {
 	case !x.needsUndo():
 		x.RequiresAction = x.Cause.IsObserved() && x.Suspensions >= lastSuspension || o.isLostFromSight(x, seen)
 	case rollback != nil && rollback.Running && !rollback.wasCancelled():
-		x.RequiresAction = x.RequiresAction || !o.isUnderWay(rollback)
+		cameLate := rollback.isCorrection() && x.hasWaitedUntil(rollback.CreatedAt)
+		x.RequiresAction = x.RequiresAction || cameLate || !o.isUnderWay(rollback)
 	default:
-		x.RequiresAction = x.Cause.IsObserved() && o.dueRollback(x, u) == nil
+		x.RequiresAction = x.Cause.IsObserved()
+		if due := o.dueRollback(x, u); due != nil {
+			x.RequiresAction = due.Correction != nil && x.hasWaitedUntil(o.now)
+		}
 	}
 	return x
 }
+
+// hasWaitedUntil reports whether a cluster has required action before its correction came. It does so until that has a result, or a
+// correction that waits for its window would call a second time.
+func (x Incident) hasWaitedUntil(t time.Time) bool { return t.Sub(x.DueAt) >= rollbackPatience }
 
 // withAttempt moves an incident to another attempt of its cluster with the same artifact.
 func (o *observer) withAttempt(x Incident, u *Upgrade) Incident {
