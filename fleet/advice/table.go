@@ -60,10 +60,11 @@ var table = byReason(
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
 	// Rollouts. A stop also offers cancel, unless a user is expected to lift it.
-	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, retry, correctValues,
+	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, retry, correctTarget,
 		act("continue without it; if no canary has passed, another cluster goes first", "resume")),
-	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, goBack, retry, correctValues, act("continue without the failed clusters", "resume")),
-	on(policy.ReasonNothingProven).offer(cancelForSuccessor, retry, act("continue without a cluster that this rollout has upgraded", "resume")),
+	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, goBack, retry, correctTarget, act("continue without the failed clusters", "resume")),
+	on(policy.ReasonNothingProven).offer(cancelForSuccessor, goBack, retry, correctTarget,
+		act("continue without a cluster that this rollout has upgraded", "resume")),
 	on(policy.ReasonTargetMoved).offer(act("accept the new version and continue", "resume"), retry),
 	on(policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded).offer(cancelForSuccessor, act("restart the deadline and continue", "resume"), retry),
 	on(policy.ReasonCanaryRemoved).offer(act("continue without it; if no canary has passed, another cluster goes first", "resume"), retry),
@@ -81,7 +82,7 @@ var table = byReason(
 	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(goBack, correctValues, restartOrNewPolicy),
 
 	// Clusters.
-	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, retry, correctValues, skip),
+	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, retry, correctTarget, skip),
 	on(clusterBroken).offer(inspectCluster, hurryRepair, goBack, correctValues, declareUnrelated),
 	on(poolHeld).offer(cancelForSuccessor, goBack, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),

@@ -89,7 +89,11 @@ func correctValues(s subject) []Step {
 	if len(changes) == 0 || s.rolloutOf(changes[0]) == nil {
 		return nil
 	}
-	target, catalog := s.rolloutOf(changes[0]).Spec.Target, s.Catalog(s.namespace, s.catalogName())
+	return s.publishCorrection(s.rolloutOf(changes[0]).Spec.Target)
+}
+
+func (s subject) publishCorrection(target fleetv1.Target) []Step {
+	catalog := s.Catalog(s.namespace, s.catalogName())
 	names := target.ClusterAPI.ValueNames()
 	if len(names) == 0 || catalog == nil || observe.ReleasesOf(catalog).Block(target.Version) != "" {
 		return nil
@@ -106,6 +110,19 @@ func correctValues(s subject) []Step {
 		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
 	return []Step{step}
+}
+
+// correctTarget is correctValues for a rollout, which may have had a rollback. The hub then refuses a retry.
+func correctTarget(s subject) []Step {
+	isUndone := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" }
+	steps, ro := correctValues(s), s.ownRollout()
+	switch {
+	case len(steps) > 0, s.policyName == "", len(s.filter(ro, isUndone)) == 0:
+		return steps
+	case len(ro.Spec.Target.Values) > 0:
+		return s.publishCorrection(ro.Spec.Target)
+	}
+	return kubectl("correct the target in the policy", "edit", []string{"rolloutpolicy", s.policyName})
 }
 
 // correctEarlierVersion applies to a cluster with a ClusterClass, which gets no other version before it has finished the last one.
