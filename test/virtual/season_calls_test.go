@@ -73,7 +73,7 @@ func (s *season) faultOf(c *seasonCluster, kind faultKind) *cause {
 func (s *season) has(c *seasonCluster, kind faultKind) bool { return s.faultOf(c, kind) != nil }
 
 func (s *season) endDamage(c *seasonCluster) {
-	if x := s.faultOf(c, badImage); x != nil {
+	for x := s.faultOf(c, badImage); x != nil; x = s.faultOf(c, badImage) {
 		x.until = s.Clock.Now()
 	}
 }

@@ -60,9 +60,9 @@ type seasonResults struct {
 	delays []period
 	// lost are the good builds that a cluster without a fault got late or never, and untold those of which no person was told.
 	lost, untold map[int]bool
-	// struck counts the incidents, and undone the broken clusters that have returned to their image.
-	upgrades, struck, undone int
-	longestUndo              time.Duration
+	// struck counts the incidents.
+	upgrades, struck int
+	repairs          map[repairKind]repairs
 	// mostMissed is the largest number of windows by which a cluster was later than in the calm run.
 	mostMissed int
 }
@@ -84,13 +84,15 @@ type seasonCluster struct {
 	damagedUntil time.Time
 	// got is when it first ran each build or a later one on all machines, without a flaw.
 	got []time.Time
-	// brokenBy is the build whose flaw has shown since brokenAt, or nil.
-	brokenBy *build
-	brokenAt time.Time
-	// stoppedMidway means that the hub holds it in the middle of its upgrade to that build.
+	// brokenBy is the build whose flaw has shown since brokenAt, or nil. brokeFrom is the version that it had before.
+	brokenBy  *build
+	brokenAt  time.Time
+	brokeFrom string
+	// corrected has the builds that a correction has brought or passed.
+	corrected map[int]bool
+	// stoppedMidway means that the hub holds it in the middle of its upgrade to that build. heldMidway is when it did so before.
 	stoppedMidway bool
-	// awaitedCorrection is when it was broken in a way that no rollback repairs.
-	awaitedCorrection []period
+	heldMidway    []period
 }
 
 // period has no end while until is zero.
@@ -111,6 +113,7 @@ func emptySeason(tb testing.TB, spec seasonSpec) *season {
 		Env: virtual.New(tb, fakeapi.Start), seasonSpec: spec, tb: tb, releases: rand.New(rand.NewPCG(spec.seed, uint64(spec.cadence))),
 		seasonResults: seasonResults{recoveries: map[fleetv1.Verb]int{}, lost: map[int]bool{}, untold: map[int]bool{}},
 	}
+	s.repairs = map[repairKind]repairs{}
 	s.log = newCallLog(tb, s.Env)
 	s.BootTime = 20 * time.Second
 	s.DrainTime = 5 * time.Second
@@ -132,7 +135,7 @@ func newSeason(tb testing.TB, spec seasonSpec) *season {
 
 func (s *season) setUp() {
 	for _, name := range regions {
-		s.AddManagementCluster(name, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{awsKind}})
+		s.AddManagementCluster(name, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: []string{awsKind}, RollbackPatches: true})
 		j := s.StartJudge(name)
 		j.Closed = s.closed
 		s.judges = append(s.judges, j)
@@ -198,12 +201,13 @@ func (s *season) add(tier, region, version, image string) {
 	c := &seasonCluster{name: fmt.Sprint(tier, len(s.clusters)), member: region, tier: tier, exists: period{from: s.Clock.Now()}}
 	c.onUpgrade = map[int][]func(){}
 	c.wentFirst = map[int]bool{}
+	c.corrected = map[int]bool{}
 	c.minWorkers = 1
 	c.healthCheck = (len(s.clusters)+int(s.seed))%3 != 1
 	s.clusters = append(s.clusters, c)
 	c.monthly = s.monthly && len(s.clusters) == s.staging+s.production
 	cluster := virtual.Cluster{
-		Name: c.name, Version: version, Image: image, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}, ImageVariable: "amiID",
+		Name: c.name, Version: version, Image: image, Kind: virtual.Kubeadm, ControlPlane: max(1, s.controlPlane), Pools: []int{1}, ImageVariable: "amiID",
 		Labels: map[string]string{"tier": tier, "region": region},
 	}
 	if c.monthly {

@@ -87,11 +87,17 @@ func (s *season) judgeInstallation(c *seasonCluster, b *build) {
 
 // recordDamage allows one broken cluster in each tier, if the flaw shows within the soak. A missing image needs a second one.
 func (s *season) recordDamage(c *seasonCluster, b *build) {
+	if !slices.ContainsFunc(s.causes, func(x *cause) bool { return x.build == b && x.clusters[0] == c && x.until.IsZero() }) {
+		s.addCause(badImage, c).build = b
+	}
 	if c.brokenBy == nil {
 		c.brokenBy = b
 		c.brokenAt = s.Clock.Now()
+		c.brokeFrom = virtual.InitialVersion
+		if n := len(c.got); n > 0 {
+			c.brokeFrom = s.builds[n-1].version
+		}
 		s.disturbedAt = s.Clock.Now()
-		s.addCause(badImage, c).build = b
 		if b.damage == corruptsData {
 			c.damagedUntil = s.Clock.Now().Add(restoreTime)
 			s.After(restoreTime, s.inspectChange)
@@ -241,64 +247,6 @@ func (s *season) hasWaitedForDays(c *seasonCluster) bool {
 		}
 		return cu.Status.Phase == fleetv1.UpgradeDeferred && waited > 3*day
 	})
-}
-
-// recordRepair notes that a broken cluster has only ready nodes with good images again.
-func (s *season) recordRepair(c *seasonCluster) {
-	notReady := func(node string) bool { return !s.NodeState(node).Ready }
-	if c.brokenBy == nil || !c.exists.until.IsZero() || s.Clock.Now().Before(c.damagedUntil) || s.hasFlaw(c) || slices.ContainsFunc(s.nodesOf(c), notReady) {
-		return
-	}
-	s.note("  " + c.name + " is back")
-	if s.canBeUndone(c) {
-		s.undone++
-		s.longestUndo = max(s.longestUndo, s.Clock.Since(c.brokenAt)-covered(s.frozen, period{c.brokenAt, s.Clock.Now()}))
-	} else {
-		c.awaitedCorrection = append(c.awaitedCorrection, period{c.brokenAt, s.Clock.Now()})
-	}
-	s.endDamage(c)
-	c.stoppedMidway = false
-	c.brokenBy = nil
-}
-
-// canBeUndone reports whether the last good image of a broken cluster has the version of the bad one, and precedes it.
-func (s *season) canBeUndone(c *seasonCluster) bool {
-	if c.brokenBy == nil || c.brokenBy.damage == corruptsData || c.stoppedMidway || len(c.got) == 0 {
-		return false
-	}
-	previous := s.builds[len(c.got)-1]
-	return previous.version == c.brokenBy.version && previous.at.Before(c.brokenBy.at)
-}
-
-// judgeRepair requires that a broken cluster is back when its next window closes. If no rollback can repair it, or something holds
-// that, a person must have been called.
-func (s *season) judgeRepair(c *seasonCluster) {
-	if c.brokenBy == nil {
-		return
-	}
-	now := s.Clock.Now()
-	c.stoppedMidway = c.stoppedMidway || s.isStoppedMidway(c)
-	if s.canBeUndone(c) && s.windows(c, period{c.brokenAt.Add(3 * time.Hour), now.Add(-windowLasts)}) > 0 {
-		s.fail(c.name + " is still broken after its next window")
-	}
-	called := func(x *cause) bool {
-		return len(x.calls) > 0 && (x.build == c.brokenBy || x.contains(now) && slices.Contains(x.clusters, c))
-	}
-	unseen := covered(s.periodsOf(hubOutage, unreachable), period{c.brokenAt, now})
-	if now.Sub(c.brokenAt)-unseen > day+windowLasts && !slices.ContainsFunc(s.causes, called) {
-		s.fail(c.name + " has been broken for more than a day, and no person was called")
-	}
-}
-
-// isStoppedMidway reports whether the image of a broken cluster has been undone in another one before its own upgrade has ended.
-func (s *season) isStoppedMidway(c *seasonCluster) bool {
-	undone := func(x *cause) bool {
-		return x.build == c.brokenBy && !x.until.IsZero() && !slices.Contains(x.clusters, c)
-	}
-	unfinished := func(cu *fleetv1.ClusterUpgrade) bool {
-		return hasStarted(cu) && (cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeDeferred)
-	}
-	return slices.ContainsFunc(s.causes, undone) && slices.ContainsFunc(s.openUpgrades(c), unfinished)
 }
 
 func (s *season) periodsOf(kinds ...faultKind) (all []period) {

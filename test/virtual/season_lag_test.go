@@ -64,6 +64,17 @@ func (s *season) arrival(c *seasonCluster, build int) time.Time {
 	return cmp.Or(c.exists.until, s.lasts.until)
 }
 
+// usualArrival is that of the last cluster of the tier if a correction has brought the build early. Another run may break another cluster.
+func (s *season) usualArrival(c *seasonCluster, build int) time.Time {
+	usual := s.arrival(c, build)
+	for _, other := range s.clusters {
+		if c.corrected[build] && other.tier == c.tier {
+			usual = later(usual, s.arrival(other, build))
+		}
+	}
+	return usual
+}
+
 // lags returns the waits of production clusters with nightly windows and at most a day of faults, in ascending order.
 func (s *season) lags() (all []time.Duration) {
 	for _, w := range s.waits() {
@@ -143,9 +154,9 @@ func (s *season) missedWindows(w wait, usual time.Time) int {
 	missed := s.windows(c, period{usual, w.until})
 	for t := w.from.Truncate(day).Add(windowOpens); !t.After(w.until); t = t.Add(day) {
 		isCounted := !t.After(usual) || s.windows(c, period{t.Add(-time.Second), t}) > 0
-		awaitsCorrection := t.After(usual) && within(c.awaitedCorrection, t)
+		isHeld := t.After(usual) && within(c.heldMidway, t)
 		lacksStaging := c.tier == "production" && s.lacksStaging(s.builds[w.build], t)
-		if t.After(w.from) && c.hasWindow(t) && isCounted && (within(s.delays, t) || awaitsCorrection || lacksStaging) {
+		if t.After(w.from) && c.hasWindow(t) && isCounted && (within(s.delays, t) || isHeld || lacksStaging) {
 			missed--
 		}
 	}
@@ -158,7 +169,7 @@ func (s *season) compareWith(calm *season) {
 	for _, w := range s.waits() {
 		// A cluster that was created later is compared with the last one of production.
 		twin := calm.clusters[min(slices.Index(s.clusters, w.cluster), len(calm.clusters)-1)]
-		usual := calm.arrival(twin, w.build)
+		usual := calm.usualArrival(twin, w.build)
 		missed := s.missedWindows(w, usual)
 		doubts := slices.DeleteFunc(slices.Clone(s.causes), func(x *cause) bool { return !slices.Contains(x.doubts, w.build) })
 		switch {

@@ -36,6 +36,8 @@ type seasonSpec struct {
 	// cadence is the time between two images. With regional, each region has its own.
 	cadence  time.Duration
 	regional bool
+	// controlPlane is the number of its machines, by default one.
+	controlPlane int
 	// monthly gives the last production cluster one window a month.
 	monthly bool
 	// lateImages lists each new version two days before its image.
@@ -205,8 +207,8 @@ func TestStagingIsRolledBackInASeason(t *testing.T) {
 				weeks: 2, staging: 2, production: 2, delivery: byVariable, cadence: week,
 				regional: tc.flaw.region != "", badBuilds: map[int]flaw{1: tc.flaw},
 			})
-			if s.live(); s.undone != tc.wantUndone {
-				s.fail(fmt.Sprintf("%d clusters were rolled back, want %d", s.undone, tc.wantUndone))
+			if s.live(); s.repairs[undone].count != tc.wantUndone {
+				s.fail(fmt.Sprintf("%d clusters were rolled back, want %d", s.repairs[undone].count, tc.wantUndone))
 			}
 			s.judgeCalls()
 		})
@@ -273,6 +275,7 @@ func BenchmarkSeason(b *testing.B) {
 		{seed: 4, weeks: 13, staging: 1, cadence: week, delivery: byCopies},
 		{seed: 5, weeks: 26, staging: 2, cadence: patchInterval, delivery: byVariable},
 		{seed: 6, weeks: 26, staging: 1, cadence: patchInterval, delivery: bySnap, badBuilds: map[int]flaw{}},
+		{seed: 7, weeks: 26, staging: 2, cadence: patchInterval, delivery: byCopies, controlPlane: 3},
 	} {
 		spec.production = 4
 		spec.lateImages = spec.delivery != bySnap
@@ -283,13 +286,18 @@ func BenchmarkSeason(b *testing.B) {
 func measureSeason(b *testing.B, spec seasonSpec) {
 	b.Helper()
 	s, calm := compareSeasons(b, spec)
+	if spec.cadence == patchInterval && spec.badBuilds == nil && s.repairs[aborted].count+s.repairs[corrected].count == 0 {
+		s.fail("no bad patch has been repaired, so the season tests none")
+	}
 	lags := s.lags()
 	b.ReportMetric(float64(s.upgrades), "upgrades")
 	b.ReportMetric(float64(s.struck), "incidents")
 	b.ReportMetric(float64(len(s.lost)), "lost-builds")
 	b.ReportMetric(float64(len(s.untold)), "untold-builds")
-	b.ReportMetric(float64(s.undone), "undone")
-	b.ReportMetric(s.longestUndo.Hours(), "undo-hours")
+	for _, kind := range []repairKind{undone, aborted, corrected} {
+		b.ReportMetric(float64(s.repairs[kind].count), string(kind))
+		b.ReportMetric(s.repairs[kind].longest.Hours(), string(kind)+"-hours")
+	}
 	b.ReportMetric(float64(s.mostMissed), "missed-windows")
 	s.reportCalls(b)
 	b.ReportMetric(days(slices.Max(calm.lags())), "calm-days")

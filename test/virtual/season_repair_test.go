@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
+)
+
+// repairKind is how a broken cluster has come back.
+type repairKind string
+
+const (
+	undone    repairKind = "undone"
+	aborted   repairKind = "aborted"
+	corrected repairKind = "corrected"
+)
+
+// repairs counts those of a kind. longest is timed from when the repair was possible, without the Freeze.
+type repairs struct {
+	count   int
+	longest time.Duration
+}
+
+// verdictTime is how long the hub may watch a broken cluster before it repairs that.
+const verdictTime = 3 * time.Hour
+
+func TestASeasonWithBadMonthlyPatches(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		spec seasonSpec
+		want map[repairKind]int
+	}{
+		"with a ClusterClass, and a correction that fails too": {
+			seasonSpec{delivery: byVariable, weeks: 7, badBuilds: map[int]flaw{1: {damage: neverBoots}, 2: {damage: neverReady}}},
+			map[repairKind]int{corrected: 1},
+		},
+		"without one": {
+			seasonSpec{delivery: byCopies, weeks: 7, controlPlane: 3, badBuilds: map[int]flaw{1: {damage: neverBoots}, 2: {damage: breaksApplication, tier: "production"}}},
+			map[repairKind]int{aborted: 1, corrected: 1},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tc.spec.cadence = patchInterval
+			tc.spec.staging = 2
+			tc.spec.production = 2
+			s := newSeason(t, tc.spec)
+			s.live()
+			s.judgeCalm()
+			s.judgeCalls()
+			got := map[repairKind]int{}
+			for kind, r := range s.repairs {
+				got[kind] = r.count
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				s.fail("the repairs (-want +got):\n" + diff)
+			}
+		})
+	}
+}
+
+// recordRepair notes that a broken cluster has only ready nodes with good images again.
+func (s *season) recordRepair(c *seasonCluster) {
+	now := s.Clock.Now()
+	notReady := func(node string) bool { return !s.NodeState(node).Ready }
+	if c.brokenBy == nil || !c.exists.until.IsZero() || now.Before(c.damagedUntil) || s.hasFlaw(c) || slices.ContainsFunc(s.nodesOf(c), notReady) {
+		return
+	}
+	s.note("  " + c.name + " is back")
+	kind, since := s.expectedRepair(c)
+	if build, _ := s.buildsIn(c); build >= 0 && s.builds[build].at.After(c.brokenBy.at) {
+		for n := len(c.got) - 1; n >= 0 && c.got[n].After(c.brokenAt); n-- {
+			c.corrected[n] = true
+		}
+	}
+	switch {
+	case c.stoppedMidway:
+		c.heldMidway = append(c.heldMidway, period{c.brokenAt, now})
+	case c.brokenBy.damage != corruptsData && !since.IsZero():
+		took := now.Sub(since) - covered(s.frozen, period{since, now})
+		s.repairs[kind] = repairs{s.repairs[kind].count + 1, max(s.repairs[kind].longest, took)}
+	}
+	s.endDamage(c)
+	c.stoppedMidway = false
+	c.brokenBy = nil
+}
+
+// expectedRepair returns what brings a broken cluster back, and since when that is possible. The time is zero until a correction
+// is published.
+func (s *season) expectedRepair(c *seasonCluster) (repairKind, time.Time) {
+	switch {
+	case c.brokeFrom == c.brokenBy.version:
+		return undone, c.brokenAt
+	case s.canAbort(c):
+		return aborted, c.brokenAt
+	}
+	for _, b := range s.builds {
+		if b.version == c.brokenBy.version && b.at.After(c.brokenBy.at) && !b.affects(c.tier, c.member) {
+			return corrected, later(c.brokenAt, b.at)
+		}
+	}
+	return corrected, time.Time{}
+}
+
+// canAbort reports whether no Node has got the new patch of a broken cluster, and its control plane can lose the stuck machine.
+func (s *season) canAbort(c *seasonCluster) bool {
+	keepsQuorum := c.brokenBy.damage == neverBoots && s.controlPlane >= 3
+	return s.delivery == byCopies && (keepsQuorum || c.brokenBy.damage == getsNoInstance)
+}
+
+func later(a, b time.Time) time.Time {
+	if a.After(b) {
+		return a
+	}
+	return b
+}
+
+// judgeRepair requires that a broken cluster is back when the first window closes in which it can go back, or has a correction. If it
+// is broken for longer than a day, a person must have been called.
+func (s *season) judgeRepair(c *seasonCluster) {
+	if c.brokenBy == nil {
+		return
+	}
+	now := s.Clock.Now()
+	c.stoppedMidway = c.stoppedMidway || s.isStoppedMidway(c)
+	if kind, since := s.expectedRepair(c); !since.IsZero() && !c.stoppedMidway {
+		due := later(later(since.Add(noticeTime), c.brokenAt.Add(verdictTime)), c.damagedUntil)
+		if s.windows(c, period{due, now.Add(-windowLasts)}) > 0 {
+			s.fail(fmt.Sprintf("%s is still broken after the first window in which it could be %s", c.name, kind))
+		}
+	}
+	called := func(x *cause) bool {
+		return len(x.calls) > 0 && (x.build == c.brokenBy || x.contains(now) && slices.Contains(x.clusters, c))
+	}
+	unseen := covered(s.periodsOf(hubOutage, unreachable), period{c.brokenAt, now})
+	if now.Sub(c.brokenAt)-unseen > day+windowLasts && !slices.ContainsFunc(s.causes, called) {
+		s.fail(c.name + " has been broken for more than a day, and no person was called")
+	}
+}
+
+// isStoppedMidway reports whether the image of a broken cluster has been undone in another one before its own upgrade has ended.
+func (s *season) isStoppedMidway(c *seasonCluster) bool {
+	wasUndone := func(x *cause) bool {
+		return x.build == c.brokenBy && !x.until.IsZero() && !slices.Contains(x.clusters, c)
+	}
+	unfinished := func(cu *fleetv1.ClusterUpgrade) bool {
+		return hasStarted(cu) && (cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeDeferred)
+	}
+	return slices.ContainsFunc(s.causes, wasUndone) && slices.ContainsFunc(s.openUpgrades(c), unfinished)
+}
