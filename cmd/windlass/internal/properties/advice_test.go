@@ -159,7 +159,7 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 	}
 	continues := func(step advice.Step) bool {
 		if isCorrection(step) {
-			return false // The image may be good.
+			return f.hasRollback(item.Name) // Otherwise the image may be good.
 		}
 		return step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
 	}

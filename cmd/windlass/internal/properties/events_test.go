@@ -26,6 +26,9 @@ type fleetEvent struct {
 
 // wait lets some time pass, half of the time from the next start of a machine on: most faults need one in progress.
 func (f *randomFleet) wait() {
+	if f.repairs && f.oneIn(3, "after a rollback") {
+		f.awaitRollback()
+	}
 	if starts := f.starts; f.oneIn(2, "after a start") {
 		f.RunUntil(10*time.Minute, func() bool { return f.starts > starts })
 		f.Run(time.Duration(oneOf(f, "seconds", 0, 5, 20, 50)) * time.Second)
@@ -37,7 +40,7 @@ func (f *randomFleet) wait() {
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
 	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
-		f.pipelineEvents(), f.variableEvents(), f.gitEvents()))
+		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents()))
 }
 
 // happen draws one of some events.

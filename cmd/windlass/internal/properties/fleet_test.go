@@ -29,9 +29,11 @@ type randomFleet struct {
 	t *rapid.T
 	// replace is the upgrade method. With builds, all clusters run RKE2. With git, a ClusterRepository declares most clusters.
 	replace, builds, git bool
-	judge                *virtual.Judge
-	stops                stops
-	pipeline             imagePipeline
+	// repairs means that its first release is a bad patch, which most policies roll back.
+	repairs  bool
+	judge    *virtual.Judge
+	stops    stops
+	pipeline imagePipeline
 	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
 	rollouts map[string]knownRollout
 	verified map[string]bool
@@ -61,6 +63,7 @@ type knownRollout struct {
 	policy string
 	// target is its own, and declared that of its policy when it was created.
 	target, declared fleetv1.Target
+	rollback         *fleetv1.RolloutRollback
 }
 
 // replacedKinds have a control plane of each shape.
@@ -108,14 +111,16 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
 		advisedAt: map[string]time.Time{},
 	}
-	f.replace = *onlyValues || *onlyCopies || *onlyGit || !f.oneIn(3, "in place")
-	f.builds = f.replace && f.oneIn(4, "builds")
+	f.replace = *onlyValues || *onlyCopies || *onlyGit || *onlyRepairs || !f.oneIn(3, "in place")
+	f.repairs = f.replace && (*onlyRepairs || f.oneIn(4, "a bad patch"))
+	f.builds = f.replace && !f.repairs && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
 	for _, risk := range []string{"stable", "candidate", "edge"} {
 		f.Releases["channel=1.34/"+risk] = "v1.34.2"
 	}
 	mc := virtual.ManagementCluster{OldPermissions: f.replace && f.oneIn(4, "old registration")}
+	mc.RollbackPatches = f.replace && !mc.OldPermissions && !f.oneIn(6, "no --rollback-patches")
 	if !f.replace && !f.oneIn(3, "k8sd") {
 		mc.Refresh, mc.ProviderWinsRace = fleetv1.RefreshProvider, f.oneIn(2, "provider wins race")
 	}
@@ -158,6 +163,11 @@ func (f *randomFleet) drawCluster(i int) {
 		c.Kind = virtual.RKE2
 	} else if f.replace {
 		c.Kind = oneOf(f, "provider", replacedKinds...)
+	}
+	if f.repairs && !f.oneIn(3, "may have no way back") {
+		c.Kind = virtual.Kubeadm
+		c.ControlPlane = 3
+		c.Class = false
 	}
 	if f.replace || i == 2 {
 		c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(f.t, "MachinePools"), f.oneIn(2, "with Machines")
@@ -204,6 +214,9 @@ func (f *randomFleet) versions() []string {
 
 // drawTarget draws a target with one version, with two, or with those of the catalog.
 func (f *randomFleet) drawTarget() fleetv1.Target {
+	if f.repairs && len(f.policies())+len(f.rollouts) == 0 {
+		return f.drawBadPatch()
+	}
 	t := f.drawVersion()
 	shapes := []string{"one", "one", "one", "one", "several", "follow"}
 	if f.pipeline.field != "" {
@@ -272,7 +285,7 @@ func (f *randomFleet) addPolicy() {
 		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
 		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
 	}}
-	p.Spec.Recovery = oneOf(f, "recovery", fleetv1.RecoveryManual, fleetv1.RecoveryAutomatic)
+	f.drawRecovery(&p.Spec)
 	soak := oneOf(f, "soak", nil, nil, &metav1.Duration{Duration: 20 * time.Minute})
 	if p.Spec.Waves[0].SoakDuration = soak; f.oneIn(2, "canary") {
 		p.Spec.Canaries = fleetv1.Canaries{Names: []string{"mgmt/shop/eu-1"}, SoakDuration: soak}
@@ -280,8 +293,8 @@ func (f *randomFleet) addPolicy() {
 	if !f.replace {
 		p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
 	}
-	f.note("%s policy %s with priority %d, canaries %v, soak %v and target %s", p.Spec.Recovery, p.Name, *p.Spec.Priority, p.Spec.Canaries.Names, soak,
-		targetText(p.Spec.Target))
+	f.note("%s policy %s with rollback %q, priority %d, canaries %v, soak %v and target %s", p.Spec.Recovery, p.Name, p.Spec.Rollback,
+		*p.Spec.Priority, p.Spec.Canaries.Names, soak, targetText(p.Spec.Target))
 	delete(f.stops.pausedAt, p.Name)
 	f.stops.restrict(p)
 	f.Create(p)

@@ -66,6 +66,7 @@ func (f *randomFleet) awaitWays() []string {
 		f.checkJudges()
 		f.checkStops()
 		f.addMissingValues()
+		f.publishCorrections()
 		if ended() {
 			return nil
 		}
@@ -98,7 +99,7 @@ func (f *randomFleet) needlessStops() (all []*fleetv1.ClusterUpgrade) {
 		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
 			cluster := f.Object(mgmt, "Cluster", cu.Spec.Cluster.Name)
 			if cu.Spec.Rollout.UID == ro.UID && f.stopped(ro, cu) && !f.asksOperator(cu) && cluster != nil && cluster.GetUID() == cu.Spec.Cluster.UID &&
-				f.Obstacle(mgmt, cluster.GetName(), ro.Spec.Target) == "" && len(f.NotAtTarget(mgmt, cluster.GetName(), ro.Spec.Target)) > 0 {
+				f.Obstacle(mgmt, cluster.GetName(), ro.Spec.Target) == "" && len(f.notAtTarget(ro.Name, cluster.GetName())) > 0 {
 				all = append(all, cu)
 			}
 		}

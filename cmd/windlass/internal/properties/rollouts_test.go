@@ -83,7 +83,7 @@ func (f *randomFleet) observe(before, after client.Object) {
 		return
 	case *fleetv1.Rollout:
 		if before == nil {
-			known := knownRollout{policy: o.Spec.Policy.Name, target: o.Spec.Target}
+			known := knownRollout{policy: o.Spec.Policy.Name, target: o.Spec.Target, rollback: o.Spec.Rollback}
 			for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
 				if p.Name == known.policy {
 					known.declared = p.Spec.Target
@@ -123,9 +123,9 @@ func (f *randomFleet) countWrite(o client.Object) {
 
 // judgeResult compares each claim of success with the management cluster and the nodes, at the instant at which it is written.
 func (f *randomFleet) judgeResult(before, after client.Object) {
-	verify := func(rollout, cluster string, target fleetv1.Target) {
+	verify := func(rollout, cluster string) {
 		f.verified[rollout+" "+cluster] = true
-		if problems := f.NotAtTarget(mgmt, cluster, target); len(problems) > 0 {
+		if problems := f.notAtTarget(rollout, cluster); len(problems) > 0 {
 			f.lies = append(f.lies, fmt.Sprintf("rollout %s reports %s at its target: %s", rollout, cluster, strings.Join(problems, "; ")))
 		}
 	}
@@ -134,20 +134,21 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 		if was, is := before.(*fleetv1.Rollout); is && (was.Status.Plan == nil || o.Status.EndedAt != nil) {
 			f.acceptWeakChecks()
 		}
-		// A step has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
-		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && !o.Spec.Step && !f.stops.unreachable {
+		// A step or a rollback has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
+		hasAll := !o.Spec.Step && !o.IsRollback()
+		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && hasAll && !f.stops.unreachable {
 			for _, c := range f.Objects(mgmt, "Cluster") {
 				planned := func(cu *fleetv1.ClusterUpgrade) bool {
 					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()
 				}
 				if !slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), planned) {
-					verify(o.Name, c.GetName(), o.Spec.Target)
+					verify(o.Name, c.GetName())
 				}
 			}
 		}
 	case *fleetv1.ClusterUpgrade:
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
-			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name, f.rollouts[o.Spec.Rollout.Name].target)
+			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name)
 			f.judgeChecks(o)
 		}
 		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Spec.Intent == fleetv1.IntentWait && o.Spec.Intent == fleetv1.IntentRun {

@@ -115,7 +115,7 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 	items := f.required()
 	return slices.DeleteFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
 		behindAnother := f.waitsForAnother(ro)
-		if f.waitsForOwner(ro) || behindAnother && slices.ContainsFunc(f.unfinished(), f.waitsForOwner) {
+		if f.awaitsNextRelease(ro) || f.waitsForOwner(ro) || behindAnother && slices.ContainsFunc(f.unfinished(), f.waitsForOwner) {
 			return true
 		}
 		return slices.ContainsFunc(items, func(item advice.Item) bool {

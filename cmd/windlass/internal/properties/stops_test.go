@@ -62,6 +62,7 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 		return "the calendar excludes this time"
 	case seen(f.stops.pausedAt[ro.policy]):
 		return "policy " + ro.policy + " is paused"
+	case ro.rollback != nil && !ro.rollback.Correction: // It installs nothing from the catalog.
 	case ro.declared.Catalog() != "":
 		return f.catalogForbids(ro, s.Version, seen)
 	}

@@ -32,6 +32,8 @@ type imagePipeline struct {
 	published map[string][][]fleetv1.ReleaseValue
 	// last is the newest Rollout.
 	last string
+	// corrected are the Rollouts for whose failed image the operator has published another one.
+	corrected []string
 	// edited are the clusters whose owners have changed a variable, or reverted a commit.
 	edited []string
 }
@@ -132,7 +134,7 @@ func (f *randomFleet) buildImage(region string) fleetv1.ReleaseValue {
 	v := fleetv1.ReleaseValue{Name: "image", Value: fmt.Sprint(f.pipeline.prefix, f.pipeline.built)}
 	f.PublishImage(v.Value+"-gpu", virtual.Image{})
 	f.PublishImage(strings.ReplaceAll(v.Value, " ", "-"), virtual.Image{}) // as addMissingValues spells it
-	if f.AddImage(mgmt, v.Value, virtual.Image{}); f.oneIn(8, "bad image") {
+	if f.AddImage(mgmt, v.Value, virtual.Image{}); f.repairs && f.pipeline.built == 1 || f.oneIn(8, "bad image") {
 		v.Value = f.pipeline.bad
 	}
 	if region != "" {
@@ -274,7 +276,10 @@ func (f *randomFleet) missingValue() (advice.Step, bool) {
 func (f *randomFleet) judgeCopy(ro *fleetv1.Rollout, created bool) {
 	want := f.rollouts[ro.Name].target.Values
 	if created {
-		if f.pipeline.last = ro.Name; strings.Contains(targetText(ro.Spec.Target), "${values.") {
+		if !ro.IsRollback() {
+			f.pipeline.last = ro.Name
+		}
+		if strings.Contains(targetText(ro.Spec.Target), "${values.") {
 			_, want = f.catalogEntry(ro.Spec.Target.Version)
 		}
 	}
