@@ -60,7 +60,7 @@ func (o Observation) requested(now time.Time) Step {
 		return wait(ForeignUpgrade)
 	case err != nil:
 		return o.refuse(now, a, err)
-	case a.Quarantined && a.Count >= o.plan().MaxAttempts:
+	case a.Quarantined && o.isLast(a):
 		return wait(Quarantined)
 	case o.Revoked != "" && !o.continuesRevoked():
 		return wait(OldChangeRunning)
@@ -216,8 +216,10 @@ func (o Observation) awaitFailureReason(now time.Time, a protocol.Attempt) (Step
 	default:
 		return waitUntil(BackingOff, earlier(o.NextPoll, end)), true
 	}
-	a.Quarantined = a.Count >= o.plan().MaxAttempts
-	return write(member.Patch{protocol.AttemptKey: a.Format()}), true
+	a.Quarantined = o.isLast(a)
+	p := o.recordUndo(a)
+	p[protocol.AttemptKey] = a.Format()
+	return write(p), true
 }
 
 // failedAttempt handles a failed change. The change is removed when the next attempt is due and the old change has
@@ -228,7 +230,7 @@ func (o Observation) failedAttempt(now time.Time) Step {
 		return step
 	}
 	switch {
-	case a.Quarantined && a.Count >= o.plan().MaxAttempts:
+	case a.Quarantined && o.isLast(a):
 		return wait(Quarantined)
 	case now.Before(o.retryAt(a)):
 		return waitUntil(BackingOff, o.retryAt(a))

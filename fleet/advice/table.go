@@ -42,8 +42,9 @@ var table = byReason(
 
 	// Policies, catalogs and Checks.
 	on(notDecoded).offer(showManifest),
-	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonNoClusters, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
+	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
 		edit, plan),
+	on(policy.ReasonNoClusters).offer(addFirstReleasesOrEdit),
 	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
 	on(policy.ReasonCatalogUnavailable).offer(applyCatalog),
@@ -101,6 +102,7 @@ var table = byReason(
 	on(policy.ReasonDeletionBlocked).offer(
 		inManagementCluster("resolve the cause in the Deleting condition of the Machine, and it continues. See the state of the cluster", "describe"), retry, skip),
 	on(policy.ReasonWaitingForK8sd).offer(resolveK8sdUpgrade, skip),
+	on(K8sdStopped).offer(restartK8sd, forgetUndo, preventStoppedK8sd),
 	on(policy.ReasonStoreUnreachable, policy.ReasonRefreshNotStarted).offer(retry, skip),
 	on(policy.ReasonWriteReverted).offer(retry, restoreTarget, releaseBeforeRetry, skip),
 	on(policy.ReasonWriteDenied).offer(inspectAdmission, register("restore the hub's RBAC permissions"), retry),

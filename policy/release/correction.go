@@ -22,7 +22,8 @@ type correction struct {
 // correctionFor returns the one for the cluster of an upgrade, if the catalog has one that nothing speaks against.
 func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool) {
 	c.target = s.rollout(u.Rollout).Target.Resolver.Current()
-	if !c.target.hasValues() || !c.target.Resolver.Complete(w) {
+	isSetBack := u.WritesVersion && !w.hasVersion(u.Version)
+	if isSetBack || !c.target.hasValues() || !c.target.Resolver.Complete(w) {
 		return c, false
 	}
 	c.artifact = c.target.Resolver.Artifact(w, u.Declared)
@@ -64,11 +65,11 @@ func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
 // staysBroken reports whether a cluster still suffers from an upgrade. Its owner may have repaired it.
 func (x Incident) staysBroken(u *Upgrade, w *Workload) bool {
 	switch {
-	case x.Dismissed, u.WritesVersion && !w.hasVersion(u.Version):
+	case x.Dismissed:
 		return false
 	case x.Cause.IsObserved():
 		return x.needsUndo() || x.OwnFault
-	case x.Cause == CauseFinal && x.needsUndo():
+	case x.Cause == CauseFinal && x.needsUndo(), u.failed() && !u.WritesVersion: // A failed refresh need not show in the health.
 		return true
 	}
 	return !w.Ready || slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return g.Outdated > 0 })
@@ -102,7 +103,7 @@ func (s *State) corrected(t Target) (paths []string) {
 		if !r.isCorrection() || !t.has(r.Undoes.To) {
 			continue
 		}
-		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && slices.Index(s.changesBesideRollbacks(undone), undone) == 0 {
+		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && s.isLastChange(undone) {
 			paths = append(paths, undone.Path)
 		}
 	}

@@ -79,6 +79,9 @@ func (h *history) noteNodes(u *seenUpgrade) {
 		for _, earlier := range h.sinceRelease(u) {
 			earlier.undone = true
 		}
+		if undone := h.lastRelease(u); undone != nil {
+			u.undoneWaves = h.gatingWaves(undone)
+		}
 		u.replacesOneMachine = h.hasOneBrokenMachine(u) && !h.isRequested(u)
 	}
 	u.verifiesCorrection = u.verifiesCorrection || h.followsCorrection(u)

@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -62,6 +63,9 @@ func upgradeWhy(cu *fleetv1.ClusterUpgrade, ofWave *Why) *Why {
 		return &Why{Reason: no.Reason, Message: no.Message}
 	}
 	s := cu.Status
+	if cu.Spec.RolledBackBy != "" {
+		s.Message = cluster.WithoutUnfinished(s.Message)
+	}
 	turn := s.Reason == "" || s.Reason == policy.ReasonWaiting
 	pending := s.Phase == "" || s.Phase == fleetv1.UpgradePending
 	if turn && pending && ofWave != nil {
@@ -93,6 +97,10 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	}
 	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 	c.ClaimedBy = wc.Status.ClaimedBy
+	if undo := wc.Status.UndoneRefresh; undo != nil {
+		c.Broken = undo.Controllers == fleetv1.K8sdControllersStopped
+		c.Suspected = !c.Broken
+	}
 	if cp := wc.Status.ControlPlane; cp != nil {
 		c.Owners = append(c.Owners, ownerOf(*cp, fleetv1.RoleControlPlane))
 	}

@@ -867,6 +867,11 @@ spec:
                         maximum: 10
                         minimum: 1
                         type: integer
+                      stopAfterUndo:
+                        description: |-
+                          stopAfterUndo quarantines a machine as soon as snapd has undone a refresh after starting the new revision. It is true in place,
+                          unless the policy sets maxAttempts.
+                        type: boolean
                       timeout:
                         description: timeout of one attempt.
                         type: string
@@ -1453,6 +1458,12 @@ spec:
               message:
                 description: message explains the reason.
                 maxLength: 1024
+                type: string
+              missingNode:
+                description: |-
+                  missingNode is the last new machine that had no Node, until the upgrade makes progress or ends. It stays if a MachineHealthCheck
+                  deletes that machine.
+                maxLength: 253
                 type: string
               noInstance:
                 description: |-

@@ -82,6 +82,7 @@ func TestSettingsOfAPolicy(t *testing.T) {
 	with := func(edit func(*fleetv1.UpgradeSettings)) fleetv1.UpgradeSettings {
 		s := (*fleetv1.PolicyUpgrade)(nil).Settings()
 		s.BeforeStart, s.DeferralMax = fleetv1.BeforeStartCatchUp, long
+		s.Machine.StopAfterUndo = true
 		edit(&s)
 		return s
 	}
@@ -110,6 +111,10 @@ func TestSettingsOfAPolicy(t *testing.T) {
 				s.SingleControlPlane = fleetv1.SingleControlPlaneAllowMarked
 			}),
 		},
+		"the default number of attempts, if it is set, also applies after an undo": {
+			spec: fleetv1.RolloutPolicySpec{Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{MaxAttempts: new(int32(3))}}},
+			want: with(func(s *fleetv1.UpgradeSettings) { s.Machine.StopAfterUndo = false }),
+		},
 		"no wish to wait is honoured": {
 			spec: fleetv1.RolloutPolicySpec{Deferral: &fleetv1.Deferral{Max: &metav1.Duration{}}},
 			want: with(func(s *fleetv1.UpgradeSettings) { s.DeferralMax = &metav1.Duration{} }),
@@ -127,8 +132,12 @@ func TestSettingsOfAPolicy(t *testing.T) {
 func TestBound(t *testing.T) {
 	long := strings.Repeat("é", fleetv1.MaxMessage)
 	tests := map[string]struct{ message, want string }{
-		"a short message stays":                   {"refused", "refused"},
-		"one of just the length stays":            {long, long},
+		"a short message stays":        {"refused", "refused"},
+		"one of just the length stays": {long, long},
+		"a sentence keeps its advice": {
+			"the cause " + strings.Repeat("and more ", 200) + "is long. Fix it",
+			"the cause " + strings.Repeat("and more ", 36) + "and … more " + strings.Repeat("and more ", 73) + "is long. Fix it",
+		},
 		"a longer one is cut, and says so":        {long + "é", strings.TrimSuffix(long, "é") + "…"},
 		"what is no UTF-8 is replaced":            {"a\xffb", "a\uFFFDb"},
 		"what is no UTF-8 is replaced and is cut": {long + "\xff", strings.TrimSuffix(long, "é") + "…"},
