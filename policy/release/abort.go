@@ -48,6 +48,9 @@ func (s *State) restoreGroups(back way) (r Restoration, whyNot string) {
 		if previous.Version == g.Version && cmp.Or(previous.Template, g.Template) == g.Template && len(own.Values) == 0 {
 			continue
 		}
+		if version.Newer(g.Version, back.upgrades[0].Version) { // Its previous image was built for another version.
+			return Restoration{}, fmt.Sprintf("another client has given %s the version %s", g.id(), g.Version)
+		}
 		restored := GroupRestoration{Kind: g.Kind, Name: g.Name, Version: previous.Version, Template: previous.Template}
 		if previous.Version != g.Version {
 			if whyNot = back.whyNotLowered(g, previous); whyNot != "" {

@@ -29,7 +29,7 @@ func afterBadPatch() *fixture {
 	}
 	w.Images = func() (all []release.Image) {
 		for _, g := range w.Groups {
-			all = append(all, release.Image{Field: "image", Pool: g.Pool, Value: map[string]string{v7: "eu-a", v8: "eu-b"}[g.Version]})
+			all = append(all, release.Image{Field: "image", Pool: g.Pool, Value: map[string]string{v7: "eu-a", v8: "eu-b", v9: "eu-b"}[g.Version]})
 		}
 		return all
 	}
