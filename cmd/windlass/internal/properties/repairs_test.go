@@ -93,6 +93,16 @@ func (f *randomFleet) notAtTarget(rollout, cluster string) []string {
 	return f.NotAtTarget(mgmt, cluster, ro.target)
 }
 
+// rollbackOf returns spec.rollback of a Rollout, or nil.
+func (f *randomFleet) rollbackOf(name string) *fleetv1.RolloutRollback {
+	for _, ro := range f.rollbacks() {
+		if ro.Name == name {
+			return ro.Spec.Rollback
+		}
+	}
+	return nil
+}
+
 func (f *randomFleet) hasRollback(rollout string) bool {
 	return slices.ContainsFunc(f.rollbacks(), func(ro *fleetv1.Rollout) bool { return ro.Spec.Rollback.Rollout == rollout })
 }

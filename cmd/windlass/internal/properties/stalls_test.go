@@ -120,6 +120,9 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 		}
 		return slices.ContainsFunc(items, func(item advice.Item) bool {
 			brokenCluster := item.Reason == "ClusterBroken" && (behindAnother || item.Policy == ro.Spec.Policy.Name && waitsForVerdict(ro))
+			if undo := f.rollbackOf(item.Name); undo != nil && undo.Rollout == ro.Name && waitsForVerdict(ro) {
+				return true
+			}
 			return item.Name == ro.Name || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout" || brokenCluster
 		})
 	})
