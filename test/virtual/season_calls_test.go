@@ -15,7 +15,7 @@ import (
 // These are the causes that releases have.
 const (
 	badImage  faultKind = "a bad image"
-	unpatched faultKind = "no patch for eleven days because of bad images"
+	unpatched faultKind = "no patch for a week after minAge because of bad images"
 )
 
 // selfHealing is how long each cause may last without a person. No person is ever needed for the other kinds.

@@ -210,7 +210,7 @@ func (s *season) judgeStatus(c *seasonCluster, wc *fleetv1.WorkloadCluster, lags
 	}
 }
 
-// recordUnpatched starts and ends the cause that bad builds are for a production that they keep unpatched.
+// recordUnpatched starts and ends the cause that bad builds are for a tier that they keep unpatched.
 func (s *season) recordUnpatched() {
 	switch x, lacks := s.faultOf(s.clusters[0], unpatched), s.lacksGoodBuild(); {
 	case x == nil && lacks:
@@ -220,11 +220,12 @@ func (s *season) recordUnpatched() {
 	}
 }
 
-// lacksGoodBuild reports whether a production cluster lags by a week more than the minAges, and has missed a bad build.
+// lacksGoodBuild reports whether a cluster lags by a week more than its minAges, and has missed a bad build.
 func (s *season) lacksGoodBuild() bool {
-	return slices.ContainsFunc(s.usable("production"), func(c *seasonCluster) bool {
+	grace := map[string]time.Duration{"staging": week + day, "production": week + 4*day}
+	return slices.ContainsFunc(s.usable(""), func(c *seasonCluster) bool {
 		n := len(c.got)
-		if n == len(s.builds) || s.Clock.Since(s.builds[n].at) < 11*day {
+		if n == len(s.builds) || s.Clock.Since(s.builds[n].listedAt) < grace[c.tier] {
 			return false
 		}
 		return slices.ContainsFunc(s.builds[n:], func(b *build) bool { return len(b.broken) > 0 })

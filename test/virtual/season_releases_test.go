@@ -98,8 +98,9 @@ func (f flaw) String() string {
 // build is one release: a version with its node images.
 type build struct {
 	flaw
-	at      time.Time
-	version string
+	// listedAt precedes at if the catalog had its version without an image.
+	at, listedAt time.Time
+	version      string
 	// installed is when each cluster that the flaw affects has got it.
 	installed map[*seasonCluster]time.Time
 	// broken are the names of the clusters in which the flaw has shown, by tier.
@@ -110,6 +111,10 @@ type build struct {
 func (s *season) publish() {
 	b := &build{at: s.Clock.Now(), installed: map[*seasonCluster]time.Time{}, broken: map[string][]string{}}
 	b.version = s.versionAt(b.at)
+	b.listedAt = b.at
+	if s.announced {
+		b.listedAt = b.at.Add(-imageDelay)
+	}
 	n := len(s.builds)
 	corrects := n > 0 && s.builds[n-1].isBad()
 	if corrects {
