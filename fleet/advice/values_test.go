@@ -46,6 +46,10 @@ func TestWhenACorrectedImageIsOffered(t *testing.T) {
 			ro.Spec.Target.Version = "v1.33.9"
 			state.Rollouts = []*fleetv1.Rollout{ro}
 			failed := &fleetv1.ClusterUpgrade{Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeFailed, Reason: tc.reason}}
+			wc := state.WorkloadClusters[0]
+			failed.Spec = fleetv1.ClusterUpgradeSpec{Rollout: fleetv1.LocalRef{Name: ro.Name}, WorkloadCluster: fleetv1.LocalRef{Name: wc.Name}, Cluster: wc.Spec.Cluster}
+			failed.Status.Owners = []fleetv1.OwnerProgress{{Write: &fleetv1.WriteStatus{State: "Applied"}}}
+			state.ClusterUpgrades = []*fleetv1.ClusterUpgrade{failed}
 			s := subject{advisor: advisor{State: state}, policyName: p.Name, rollout: ro.Name}.with(failed)
 			if diff := cmp.Diff(tc.want, correctValues(s)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

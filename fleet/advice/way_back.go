@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -147,21 +146,30 @@ func (s subject) warningFor(step Step) string {
 		}
 	case "restart", "resume", "promote":
 		ro := cmp.Or(s.Rollout(s.namespace, step.Args[0]), &fleetv1.Rollout{})
-		if failed := ro.Status.FailedArtifacts(); len(failed) > 0 && ro.Spec.Target.ClusterAPI != nil {
+		if failed := ro.Status.FailedArtifacts(); len(failed) > 0 && observe.Method(ro.Spec.Target.ClusterAPI).Traits().WritesVersion {
 			artifact, cluster = failed[0].Name, failed[0].Cluster
 		}
 	}
-	if artifact == "" {
+	switch {
+	case artifact == "":
 		return ""
+	case step.Verb == "cleanup": // Its introduction names what it installs.
+		return ", which has failed in " + cluster
 	}
 	return ". That installs " + artifact + ", which has failed in " + cluster
 }
 
 // holdsTarget reports whether releasing the holds of a cluster continues an upgrade. Its owner may have set the pools back.
 func (a advisor) holdsTarget(cu *fleetv1.ClusterUpgrade) bool {
-	return slices.ContainsFunc(HoldsOf(a.ClusterOf(cu), nil), func(h Hold) bool {
-		values := strings.FieldsFunc(h.Variables, func(r rune) bool { return strings.ContainsRune(" =,", r) })
-		hasValue := slices.ContainsFunc(cu.Spec.Variables, func(c fleetv1.VariableChange) bool { return slices.Contains(values, c.To) })
-		return version.Same(h.Version, cu.Spec.Owners[0].Version) && (hasValue || len(cu.Spec.Variables) == 0)
-	})
+	wc := a.ClusterOf(cu)
+	images := make([]string, 0, len(wc.Status.Variables))
+	for _, v := range wc.Status.Variables {
+		images = append(images, v.Value)
+	}
+	for _, pool := range wc.Status.Pools {
+		images = append(images, pool.KubeletSource.Image())
+	}
+	hasImage := func(c fleetv1.VariableChange) bool { return slices.Contains(images, c.To) }
+	hasVersion := func(h fleetv1.Hold) bool { return version.Same(heldVersion(wc.Status, h), cu.Spec.Owners[0].Version) }
+	return slices.ContainsFunc(wc.Status.Holds, hasVersion) && (len(cu.Spec.Variables) == 0 || slices.ContainsFunc(cu.Spec.Variables, hasImage))
 }

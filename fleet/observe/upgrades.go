@@ -75,6 +75,7 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 			cu.Spec.Position = int32(placed.Position)
 			cu.Spec.Recheck = placed.Recheck || repairs.MayBeCorrected(placed.Path)
 			cu.Spec.Repair = repairs.Includes(c.upgrade(cu))
+			c.continueLostUpgrade(cu, h.Rollout.Spec.Target)
 			h.planRollback(cu)
 			last = max(last, cu.Spec.Position)
 			list = append(list, cu)
@@ -125,7 +126,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 			planned.PreviousTemplate = o.MachineTemplate
 		}
 		if repo == nil && wc.Status.ClusterClass == "" && Traits(cu).WritesVersion {
-			planned.PreviousVersion = previousVersion(cu, o)
+			planned.PreviousVersion = o.Version
 		}
 		cu.Spec.Owners = append(cu.Spec.Owners, planned)
 	}

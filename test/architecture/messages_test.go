@@ -44,6 +44,8 @@ var messageReaders = map[string]string{
 	"engine/protocol.Undone":   "k8sd reports the failed tasks of snapd only as text",
 
 	// Typesetting, which decides nothing.
+	"cmd/windlass/board.clipSentences":   "shortens a message between two sentences",
+	"policy/cluster.WithoutUnfinished":   "omits a clause of a stored message that a rollback has outdated",
 	"policy/text.Unrepeated":             "omits a repeated detail",
 	"policy/text.WithoutSubject":         "omits a repeated name",
 	"cmd/windlass/report.withoutRepeats": "omits a cluster that the message above it names",

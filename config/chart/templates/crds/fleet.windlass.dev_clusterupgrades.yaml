@@ -299,6 +299,10 @@ spec:
                     use images to let the hub copy the current templates, or templates
                     to name existing ones'
                   rule: '!has(self.images) || !has(self.templates)'
+              continues:
+                description: continues is true if variables includes changes that
+                  a lost hub has already written.
+                type: boolean
               failures:
                 description: failures counts the failures of the cluster in earlier
                   rollouts of the policy since its last success.
@@ -600,8 +604,8 @@ spec:
                       maxLength: 512
                       type: string
                     previousVersion:
-                      description: previousVersion is the earlier version that its
-                        spec had at planning, if Cluster API replaces its machines.
+                      description: previousVersion is the version that its spec had
+                        before, if the hub writes that directly.
                       maxLength: 64
                       type: string
                     replacesNodes:
