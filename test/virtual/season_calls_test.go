@@ -15,7 +15,7 @@ import (
 // These are the causes that releases have.
 const (
 	badImage  faultKind = "a bad image"
-	unpatched faultKind = "no patch for eleven days because of bad images"
+	unpatched faultKind = "no patch for a week after minAge because of bad images"
 )
 
 // selfHealing is how long each cause may last without a person. No person is ever needed for the other kinds.
@@ -73,7 +73,7 @@ func (s *season) faultOf(c *seasonCluster, kind faultKind) *cause {
 func (s *season) has(c *seasonCluster, kind faultKind) bool { return s.faultOf(c, kind) != nil }
 
 func (s *season) endDamage(c *seasonCluster) {
-	if x := s.faultOf(c, badImage); x != nil {
+	for x := s.faultOf(c, badImage); x != nil; x = s.faultOf(c, badImage) {
 		x.until = s.Clock.Now()
 	}
 }

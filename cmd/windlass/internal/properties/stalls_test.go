@@ -115,11 +115,14 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 	items := f.required()
 	return slices.DeleteFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
 		behindAnother := f.waitsForAnother(ro)
-		if f.waitsForOwner(ro) || behindAnother && slices.ContainsFunc(f.unfinished(), f.waitsForOwner) {
+		if f.awaitsNextRelease(ro) || f.waitsForOwner(ro) || behindAnother && slices.ContainsFunc(f.unfinished(), f.waitsForOwner) {
 			return true
 		}
 		return slices.ContainsFunc(items, func(item advice.Item) bool {
 			brokenCluster := item.Reason == "ClusterBroken" && (behindAnother || item.Policy == ro.Spec.Policy.Name && waitsForVerdict(ro))
+			if undo := f.rollbackOf(item.Name); undo != nil && undo.Rollout == ro.Name && waitsForVerdict(ro) {
+				return true
+			}
 			return item.Name == ro.Name || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout" || brokenCluster
 		})
 	})
