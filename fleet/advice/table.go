@@ -81,12 +81,12 @@ var table = byReason(
 	on(policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze).offer(thaw),
 	on(policy.ReasonWindowTooShort, policy.ReasonWorkersTooLate, policy.ReasonCalendarInvalid).offer(editCalendar, edit, bypassCalendar),
 	on(policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying).offer(editCluster, skip),
-	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(goBack, correctValues, restartOrNewPolicy),
+	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(undoFailure, correctValues, restartOrNewPolicy, undoStop),
 
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, retry, correctTarget, skip),
 	on(clusterBroken).offer(inspectCluster, hurryRepair, goBack, correctValues, declareUnrelated),
-	on(poolHeld).offer(cancelForSuccessor, goBack, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold),
+	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold, undoStop),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),

@@ -41,9 +41,19 @@ func isUnfinished(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Status.StartedAt != nil && (cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeSkipped)
 }
 
-// goBack offers windlass rollback, after the registration that this needs.
-func goBack(s subject) (steps []Step) {
-	changes := s.stoppedChanges()
+func goBack(s subject) []Step { return s.rollbackSteps(s.stoppedChanges()) }
+
+// undoFailure is goBack for the upgrades that have failed, and undoStop for the others, where continuing is the better step.
+func undoFailure(s subject) []Step {
+	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !observe.MayBlameArtifact(cu) }))
+}
+
+func undoStop(s subject) []Step {
+	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), observe.MayBlameArtifact))
+}
+
+// rollbackSteps offers windlass rollback, or else the registration that this needs.
+func (s subject) rollbackSteps(changes []*fleetv1.ClusterUpgrade) (steps []Step) {
 	for _, cu := range changes[:min(len(changes), maxRollbackSteps)] {
 		undo, needsFlag := s.rollbackFor(cu)
 		if undo == nil {

@@ -177,7 +177,7 @@ func TestCanonicalClustersWithAClusterClassAreLedToTheGuide(t *testing.T) {
 
 func TestCanonicalWithdrawnRevisionIsBlockedWithoutItsVersion(t *testing.T) {
 	s := snapSituation(t, snapCluster("eu-1", 1, virtual.Snap{Held: true}), snapCluster("eu-2", 1, virtual.Snap{Held: true}))
-	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "recovery: Automatic", "recovery: Manual")
+	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "recovery: Automatic", "recovery: Manual", "rollback: Patches", "rollback: Never")
 	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
 	previous := s.NewestSnap(guideVersion)
 	withdrawn := s.PublishSnap(guideVersion).Revisions["amd64"]

@@ -17,7 +17,7 @@ import (
 func undoneSituation(t *testing.T, controlPlane int, workloadAccess bool) *situation {
 	t.Helper()
 	s := snapSituation(t, snapCluster("eu-1", controlPlane, virtual.Snap{Held: true}))
-	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "soakDuration: 4h", "soakDuration: 1m", "recovery: Automatic", "recovery: Manual")
+	edit := strings.NewReplacer("minAge: 72h", "minAge: 1h", "soakDuration: 4h", "soakDuration: 1m", "recovery: Automatic", "recovery: Manual", "rollback: Patches", "rollback: Never")
 	s.PublishSnap(guideVersion)
 	s.applySnapDraft(s.saveDraft(edit.Replace(s.prints("policy new --follow"))))
 	s.Run(90 * time.Minute)

@@ -171,7 +171,7 @@ func TestCountsAndAdviceMatchTheFleet(t *testing.T) {
 				s.wantExit(verb+" prod --reason=test", exitOK)
 				e.Delete(virtual.List[*fleetv1.RolloutAction](e)[0])
 			}
-			s.expect(2*time.Hour, "FailureBudgetExceeded: retry cancel")
+			s.expect(2*time.Hour, "FailureBudgetExceeded: register retry cancel")
 			s.wantExit("status --fail-on=failed", exitFinding)
 		},
 		"two-catalogs": func(s *session, e *virtual.Env) {
@@ -185,9 +185,9 @@ func TestCountsAndAdviceMatchTheFleet(t *testing.T) {
 			s.addImageFleet()
 			e.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
 			s.createImagePolicies("bad")
-			correct := s.expect(2*time.Hour, "FailureBudgetExceeded: retry catalog add cancel", "PoolHeld: retry cleanup")["catalog add"]
+			correct := s.expect(2*time.Hour, "FailureBudgetExceeded: retry catalog add cancel", "PoolHeld: catalog add retry cleanup")["catalog add"]
 			s.wantExit(strings.Replace(strings.Join(correct.Words(), " "), "…", "good", 1), exitOK)
-			s.take(s.expect(time.Minute, "FailureBudgetExceeded: cancel retry", "PoolHeld: cancel retry cleanup")["cancel"])
+			s.take(s.expect(time.Minute, "FailureBudgetExceeded: cancel rollback retry", "PoolHeld: cancel rollback retry cleanup")["cancel"])
 			s.expect(4 * time.Hour)
 			s.wantImages("good")
 		},

@@ -49,7 +49,7 @@ spec:
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
-  # Undo a node image that breaks a cluster; Never waits for the next image.
+  # Undo an image or a patch that breaks a cluster; Never waits for the next.
   rollback: Patches
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
@@ -100,7 +100,7 @@ spec:
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
-  # Undo a node image that breaks a cluster; Never waits for the next image.
+  # Undo an image or a patch that breaks a cluster; Never waits for the next.
   rollback: Patches
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
