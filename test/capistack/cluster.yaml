@@ -6,7 +6,10 @@ apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
 kind: DevMachineTemplate
 metadata: {name: {{.Name}}, namespace: {{.Namespace}}}
 {{- if and .Image (not .ClusterClass)}}
-spec: {template: {metadata: {annotations: {size: small}}, spec: {backend: {inMemory: {}, docker: {customImage: {{.Image}}}}}}}
+spec:
+  template:
+    metadata: {annotations: {size: small}}
+    spec: {backend: {inMemory: {node: {provisioning: {startupDuration: 0s}}}, docker: {customImage: {{.Image}}}}}
 {{- else}}
 spec: {template: {spec: {backend: {inMemory: {}}}}}
 {{- end}}

@@ -6,10 +6,7 @@ package clusterapi_test
 import (
 	"context"
 	"encoding/json"
-	"encoding/pem"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"sync/atomic"
 	"time"
 
@@ -177,30 +174,13 @@ func blockDrains(ctx context.Context, name string) (release func()) {
 func timeOutVersionWrites(ctx context.Context, namespace string, times int32) *atomic.Int32 {
 	GinkgoHelper()
 	var attempts atomic.Int32
-	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		defer GinkgoRecover()
-		var review admissionv1.AdmissionReview
-		Expect(json.NewDecoder(r.Body).Decode(&review)).To(Succeed())
-		review.Response = &admissionv1.AdmissionResponse{UID: review.Request.UID, Allowed: attempts.Add(1) > times}
-		if !review.Response.Allowed {
-			review.Response.Result = &apierrors.NewTimeoutError("request did not complete", 0).ErrStatus
-		}
-		Expect(json.NewEncoder(w).Encode(review)).To(Succeed())
-	}))
-	DeferCleanup(server.Close)
-	config := &registrationv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: namespace}, Webhooks: []registrationv1.ValidatingWebhook{{
-		Name: "timeout.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(registrationv1.SideEffectClassNone),
-		ClientConfig: registrationv1.WebhookClientConfig{
-			URL: &server.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
-		},
-		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
-		Rules: []registrationv1.RuleWithOperations{{
-			Operations: []registrationv1.OperationType{registrationv1.Update},
-			Rule:       registrationv1.Rule{APIGroups: []string{controlPlaneKind.Group}, APIVersions: []string{"*"}, Resources: []string{"*"}},
-		}},
-		MatchConditions: []registrationv1.MatchCondition{{Name: "version", Expression: "!request.dryRun && object.spec.version != oldObject.spec.version"}},
-	}}}
-	Expect(stack.Client.Create(ctx, config)).To(Succeed())
-	DeferCleanup(func(ctx SpecContext) error { return stack.Client.Delete(ctx, config) }, NodeTimeout(time.Minute))
+	changes := requests(registrationv1.Update, controlPlaneKind.Group, "*")
+	intercept(ctx, stack.Client, changes, "request.namespace == '"+namespace+"' && object.spec.version != oldObject.spec.version",
+		func(context.Context, *admissionv1.AdmissionRequest) *apierrors.StatusError {
+			if attempts.Add(1) > times {
+				return nil
+			}
+			return apierrors.NewTimeoutError("request did not complete", 0)
+		})
 	return &attempts
 }

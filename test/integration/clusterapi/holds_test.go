@@ -61,7 +61,7 @@ func releaseHold(ctx context.Context, hold string) (string, error) {
 	GinkgoHelper()
 	cli, err := hub.World.Build(ctx, "windlass")
 	Expect(err).NotTo(HaveOccurred())
-	kubeconfig := filepath.Join(hub.World.Dir(), "cleanup.kubeconfig")
+	kubeconfig := filepath.Join(GinkgoT().TempDir(), "kubeconfig")
 	Expect(os.WriteFile(kubeconfig, stack.Kubeconfig(), 0o600)).To(Succeed())
 	out, err := exec.CommandContext(ctx, cli, "cleanup", "--kubeconfig="+kubeconfig, "--member-context="+member, "--hold="+hold).CombinedOutput()
 	return strings.TrimSpace(string(out)), err

@@ -290,7 +290,7 @@ var _ = It("may set versions and name machine templates in the management cluste
 		g.Expect(meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%v", mc.Status.Conditions)
 	}).WithContext(ctx).Should(Succeed())
 	cfg := rest.CopyConfig(stack.Config)
-	cfg.Impersonate.UserName = "system:serviceaccount:windlass-system:windlass-member"
+	cfg.Impersonate.UserName = memberUser
 	user, err := client.New(cfg, client.Options{Scheme: stack.Client.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
 	try := func(o client.Object, patch string) error {

@@ -8,6 +8,7 @@ package clusterapi_test
 import (
 	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -80,7 +81,7 @@ var _ = BeforeSuite(func() {
 	DeferCleanup(func() error { return stack.Close() })
 	var made errgroup.Group
 	made.SetLimit(5) // all at once make requests to the API server time out
-	for _, c := range append(modeledClusters(), []capistack.ClusterSpec{
+	for _, c := range slices.Concat(canaries(), modeledClusters(), []capistack.ClusterSpec{
 		{Name: pooled, PoolWorkers: 2},
 		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
 		{Name: climbing, Workers: 1, Version: "v1.32.3"},
@@ -98,13 +99,15 @@ var _ = BeforeSuite(func() {
 		{Name: synced},
 		{Name: edge},
 		{Name: second, ClusterClass: true, Workers: 1, MoreWorkers: 1},
-	}...) {
-		c.Namespace, c.Version, c.ControlPlane = c.Name, cmp.Or(c.Version, before), 1
+	}) {
+		c.Namespace, c.Version, c.ControlPlane = c.Name, cmp.Or(c.Version, before), cmp.Or(c.ControlPlane, 1)
 		made.Go(func() error { return stack.Cluster(ctx, c) })
 	}
 	Expect(made.Wait()).To(Succeed())
-	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd}
-	spec.Variables = []string{"node.image"}
+	spec := fleetv1.ManagementClusterSpec{
+		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd,
+		Variables: []string{"node.image"}, CopyTemplates: []string{devTemplateKind.Kind}, RollbackPatches: true,
+	}
 	Expect(hub.Register(ctx, stack.Server, spec, nil)).To(Succeed())
 	startScripted(ctx)
 	Expect(hub.Register(ctx, scripted.Server, fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true}, nil)).To(Succeed())
@@ -166,4 +169,5 @@ var (
 	poolKind         = clusterv1.GroupVersion.WithKind("MachineDeployment")
 	machineKind      = clusterv1.GroupVersion.WithKind("Machine")
 	controlPlaneKind = controlplanev1.GroupVersion.WithKind("KubeadmControlPlane")
+	devTemplateKind  = schema.FromAPIVersionAndKind(capi.InfrastructureGroup+"/v1beta2", "DevMachineTemplate")
 )
