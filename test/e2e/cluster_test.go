@@ -24,8 +24,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
-
-	"github.com/windlass-dev/windlass/test/e2e/sandbox"
 )
 
 // cluster is a workload cluster, whose Nodes, /version and application are polled throughout the test.
@@ -38,8 +36,8 @@ type cluster struct {
 	outages []string
 }
 
-// connect waits for the nodes of a cluster, deploys the application and starts to poll.
-func connect(name string) *cluster {
+// connect waits until a sample of a cluster matches, deploys the application and starts to poll.
+func connect(name string, ready OmegaMatcher) *cluster {
 	GinkgoHelper()
 	kubeconfig := filepath.Join(os.TempDir(), name+".kubeconfig")
 	eventually(fmt.Sprintf("kubectl get -n shop secret %s-kubeconfig -o 'jsonpath={.data.value}' | base64 -d > %s", name, kubeconfig)).Should(BeEmpty())
@@ -47,7 +45,7 @@ func connect(name string) *cluster {
 	Expect(err).NotTo(HaveOccurred())
 	config.QPS, config.Timeout = -1, 10*time.Second
 	c := &cluster{name: name, kubectl: "kubectl --kubeconfig " + kubeconfig + " ", client: kubernetes.NewForConfigOrDie(config)}
-	Eventually(running, c.sample).WithTimeout(10*time.Minute).Should(beAt(sandbox.Initial), func() string { return fmt.Sprint(context.Cause(running)) })
+	Eventually(running, c.sample).WithTimeout(10*time.Minute).Should(ready, func() string { return fmt.Sprint(context.Cause(running)) })
 	run(c.kubectl + "apply -f test/e2e/testdata/workloads.yaml")
 	run(c.kubectl + "rollout status deployment/web")
 	Eventually(c.callApplication).Should(Succeed())

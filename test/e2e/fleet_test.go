@@ -24,7 +24,7 @@ const (
 )
 
 var _ = Describe("A fleet of real nodes", Ordered, func() {
-	var canary, other *cluster
+	var canary, other, aborted *cluster
 	var engineImage string
 
 	It("names the Pod and the image that cannot be pulled", func() {
@@ -40,9 +40,9 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	It("runs the hub as a Pod, and registers its own cluster", func() {
 		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass"))
 		engineImage = words[len(words)-1]
-		canary, other = connect("eu-1"), connect("eu-2")
+		canary, other = connect("eu-1", beAt(sandbox.Initial)), connect("eu-2", beAt(sandbox.Initial))
 		Expect(run(register + " --access Upgrade --cluster-api --variables image --copy-templates SandboxMachineTemplate" +
-			" --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
+			" --rollback-patches --workload-access RunJobs --namespaces shop")).To(ContainSubstring("2 clusters, 6 machines"))
 		Expect(run("windlass policy new | windlass plan -f -")).To(ContainSubstring("It selects 2 clusters"))
 		// Only eu-2 has an image variable, so each cluster gets its own policy.
 		Expect(run("windlass policy new --follow | kubectl apply --dry-run=server -f -")).
@@ -97,7 +97,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	It("patches nodes in place through the agent, across a restart of the API server", func() {
 		run(register + " --engine Agent --engine-image " + engineImage + " --engine-control-plane-kinds " + kubeadm)
 		nodes.K8sd.Release("channel=1.34-classic/stable", sandbox.NextPatch)
-		// Meanwhile, the other cluster gets a new image and runs into its budget.
+		// Meanwhile, a third cluster starts, and the other one gets a new image and runs into its budget.
+		createCluster("eu-3", "cluster.yaml", sandbox.NextPatch, sandbox.NextMinor)
 		run("kubectl apply -f test/e2e/testdata/patch-in-place.yaml -f test/e2e/testdata/image.yaml")
 		run("windlass catalog add images " + sandbox.NextMinor + " --value image=os-feb --value workerImage=worker-feb")
 		run("windlass watch patch-in-place --until-done")
@@ -124,7 +125,29 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		other.takeHistory().expectImages(sandbox.NextMinor, sandbox.NextMinor, "os-feb", "worker-feb")
 	})
 
+	It("aborts the patch of a pool whose new machine never joins, and replaces no node", func() {
+		const pool = `kubectl get -n shop machinedeployment eu-3-workers -o 'jsonpath={.spec.template.spec.version} {..infrastructureRef.name}'`
+		unpatched := haveOlderWorkers(sandbox.NextPatch, sandbox.NextMinor)
+		aborted = connect("eu-3", unpatched)
+		run("kubectl apply -f test/e2e/testdata/bad-patch.yaml")
+		eventually(pool).Should(HavePrefix(sandbox.NextPatch + " eu-3-wl-"))
+		run(`kubectl patch -n fleet rolloutpolicy bad-patch --type merge -p '{"spec": {"upgrade": null}}'`) // The rollback may take longer.
+		eventually("windlass status bad-patch | tr -s ' \n' ' '").Should(MatchRegexp("^No action required.* Rollbacks: 1 finished"))
+		Expect(run("windlass status bad-patch")).To(ContainSubstring("RolledBack"))
+		Expect(run("kubectl get -n shop machines -l cluster.x-k8s.io/cluster-name=eu-3 -o name | wc -l")).To(Equal("3"))
+		Expect(run(pool)).To(Equal(sandbox.NextMinor + " eu-3"))
+		h := aborted.takeHistory()
+		Expect(h).To(HaveEach(unpatched))
+		Expect(h.survivors()).To(HaveLen(3))
+
+		By("replacing a worker, which joins with the previous patch and image")
+		worker := h[0].names(func(n node) bool { return n.Worker })[0]
+		run("kubectl delete -n shop machine " + worker)
+		Eventually(running, aborted.sample).Should(And(unpatched, HaveField("Nodes", Not(ContainElement(HaveField("Name", worker))))))
+	})
+
 	It("has served the application throughout", func() {
+		Expect(aborted.failedCalls()).To(BeEmpty())
 		Expect(canary.failedCalls()).To(BeEmpty())
 		Expect(other.failedCalls()).To(BeEmpty())
 
@@ -141,8 +164,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		for _, kubectl := range []string{"kubectl ", canary.kubectl, other.kubectl} {
 			kinds := kubectl + "api-resources --verbs list -o name | grep -v '^events\\|^componentstatuses\\|^endpoints$' | paste -sd,"
 			const fields = `{.kind} {.metadata.namespace}/{.metadata.name} {.metadata.labels} {.metadata.annotations} {.metadata.finalizers}`
-			// The test has labeled the CronJob, and eu-1 needs its templates.
-			const kept = `/^CronJob/d; /^SandboxMachineTemplate shop.eu-1-wl-/d`
+			// The test has labeled the CronJob, and eu-1 needs its templates. eu-3 keeps its previous one, and what has failed there.
+			const kept = `/^CronJob/d; /^SandboxMachineTemplate shop.eu-[13]-wl-/d; /^Cluster shop.eu-3 /s|windlass.dev/failed-artifacts||`
 			// Cluster API removes the annotations that it has copied to MachineSets.
 			eventually(kubectl + "get -A $(" + kinds + `) -o 'jsonpath={range .items[*]}` + fields + `{"\n"}{end}' | sed -n '` + kept + `; /windlass/p'`).
 				WithTimeout(time.Minute).Should(BeEmpty())

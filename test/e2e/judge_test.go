@@ -34,6 +34,13 @@ func beAt(version string) OmegaMatcher {
 		HaveEach(And(HaveField("Version", version), HaveField("Ready", true), HaveField("Cordoned", false))))))
 }
 
+// haveOlderWorkers matches the sample of a complete and healthy cluster whose workers have their first image and an earlier version.
+func haveOlderWorkers(controlPlane, workers string) OmegaMatcher {
+	healthy := And(HaveField("Ready", true), HaveField("Cordoned", false), HaveField("Image", "os-jan"))
+	worker := And(healthy, HaveField("Worker", true), HaveField("Version", workers))
+	return And(HaveField("Server", controlPlane), HaveField("Nodes", ConsistOf(And(healthy, HaveField("Version", controlPlane)), worker, worker)))
+}
+
 // expectUpgrade requires that the control plane went first, that workers were drained one at a time, and that no node went back.
 func (h history) expectUpgrade(from, to string) {
 	GinkgoHelper()

@@ -54,8 +54,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(os.WriteFile(clientcmd.RecommendedHomeFile, nodes.Kubeconfig, 0o600)).To(Succeed())
 	run("kubectl config rename-context kubernetes-admin@kubernetes mgmt-a")
 	run("kubectl create namespace shop")
-	createCluster("eu-1", "cluster.yaml")
-	createCluster("eu-2", "cluster-with-class.yaml")
+	createCluster("eu-1", "cluster.yaml", sandbox.Initial, sandbox.Initial)
+	createCluster("eu-2", "cluster-with-class.yaml", sandbox.Initial, sandbox.Initial)
 	// A ClusterClass requires an infrastructure cluster, which has nothing to provision.
 	eventually(`kubectl patch -n shop sandboxcluster eu-2 --type merge -p '{"status": {"initialization": {"provisioned": true}}}'`).
 		WithTimeout(2 * time.Minute).Should(ContainSubstring("patched"))
@@ -69,11 +69,12 @@ var _ = JustAfterEach(func() {
 	}
 })
 
-func createCluster(name, manifest string) {
+func createCluster(name, manifest, version, workerVersion string) {
 	GinkgoHelper()
 	port, err := nodes.Balance(running, name)
 	Expect(err).NotTo(HaveOccurred())
-	run(fmt.Sprintf("sed 's/$NAME/%s/g; s/$PORT/%d/; s/$VERSION/%s/' test/e2e/testdata/%s | kubectl apply -f -", name, port, sandbox.Initial, manifest))
+	run(fmt.Sprintf("sed 's/$NAME/%s/g; s/$PORT/%d/; s/$VERSION/%s/; s/$WORKER_VERSION/%s/' test/e2e/testdata/%s | kubectl apply -f -",
+		name, port, version, workerVersion, manifest))
 }
 
 // execute runs a shell command in the root of the repository.

@@ -105,8 +105,11 @@ func (s *Sandbox) bootstrap(ctx context.Context, m *clusterv1.Machine, n *node) 
 	if err := s.client.Get(ctx, client.ObjectKey{Namespace: m.Namespace, Name: m.Spec.InfrastructureRef.Name}, infrastructure); err != nil {
 		return err
 	}
-	// Images differ only in their name, which the kubelet reports as osImage.
+	// Images differ only in their name, which the kubelet reports as osImage. A broken one boots, and never joins.
 	image, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "image")
+	if strings.HasSuffix(image, "-broken") {
+		config.Commands = nil
+	}
 	if err := n.run(ctx, fmt.Sprintf("echo 'PRETTY_NAME=%q' > /etc/os-release\n%s", image, strings.Join(config.Commands, "\n"))); err != nil {
 		return err
 	}

@@ -55,7 +55,7 @@ spec:
   template:
     spec:
       clusterName: $NAME
-      version: $VERSION
+      version: $WORKER_VERSION
       bootstrap:
         configRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: $NAME}
       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: SandboxMachineTemplate, name: $NAME}

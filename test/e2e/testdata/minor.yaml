@@ -21,7 +21,7 @@ spec:
       images: # for eu-1, which has no ClusterClass
       - {field: image, value: "os-${version}"}
       - {field: image, pool: workers, value: "worker-${version}"}
-  clusters: {all: true}
+  clusters: {names: [mgmt-a/shop/eu-1, mgmt-a/shop/eu-2]}
   canaries: {names: [mgmt-a/shop/eu-1], soakDuration: 5s}
   waves: [{name: rest, rest: true}]
   anyTime: true
