@@ -147,7 +147,8 @@ func (s *State) newest() (newest *Record) {
 	return newest
 }
 
-// inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such, and would miss its next step.
+// inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such. It would miss its next step, or
+// be planned again and count as upgraded by another client.
 func (s *State) inventoryLags(now time.Time) bool {
 	const longest = 5 * time.Minute
 	upgrades := s.Fleet.Upgrades()
@@ -166,7 +167,7 @@ func (s *State) inventoryLags(now time.Time) bool {
 		older := func(g NodeGroup) bool {
 			return slices.ContainsFunc(g.Kubelets, func(kubelet string) bool { return version.Newer(want, kubelet) })
 		}
-		if w := s.Fleet.Workload(id); w != nil && slices.ContainsFunc(w.Included(s.Settings.Order), older) {
+		if w := s.Fleet.Workload(id); w != nil && (w.Claimed || slices.ContainsFunc(w.Included(s.Settings.Order), older)) {
 			return true
 		}
 	}

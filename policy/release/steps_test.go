@@ -93,6 +93,10 @@ func TestTheNextRolloutWaitsFiveMinutesForTheInventory(t *testing.T) {
 	scenarios{
 		"it lacks the last upgrade": {unchanged, "v1.33.8 WaitingForStep"},
 		"it has that":               {func(f *fixture) { f.pool("eu-2").Kubelets = []string{v7} }, "start v1.33.8@eu-b"},
-		"the time is up":            {func(f *fixture) { f.lastUpgrade().EndedAt = noon.Add(-5 * time.Minute) }, "start v1.33.8@eu-b"},
+		"it still has the claim": {func(f *fixture) {
+			f.pool("eu-2").Kubelets = []string{v7}
+			f.Workload("eu-2").Claimed = true
+		}, "v1.33.8 WaitingForStep"},
+		"the time is up": {func(f *fixture) { f.lastUpgrade().EndedAt = noon.Add(-5 * time.Minute) }, "start v1.33.8@eu-b"},
 	}.run(t, justUpgraded, nextRollout)
 }
