@@ -117,7 +117,7 @@ func (c canary) releasePool(ctx context.Context) {
 	}).WithPolling(time.Second).WithTimeout(time.Minute).Should(Succeed())
 }
 
-// deleteOutdatedWithoutNode returns the kubelets of the remaining machines, once these are up to date.
+// deleteOutdatedWithoutNode deletes such a machine, or else returns the kubelet of each. It is empty unless that is up to date.
 func (c canary) deleteOutdatedWithoutNode(ctx context.Context) (kubelets []string, err error) {
 	var list clusterv1.MachineList
 	if err := stack.Client.List(ctx, &list, client.InNamespace(string(c))); err != nil {
@@ -126,12 +126,12 @@ func (c canary) deleteOutdatedWithoutNode(ctx context.Context) (kubelets []strin
 	for _, m := range list.Items {
 		outdated := meta.IsStatusConditionFalse(m.Status.Conditions, clusterv1.MachineUpToDateCondition)
 		switch {
-		case m.Status.NodeInfo != nil && !outdated:
-			kubelets = append(kubelets, m.Status.NodeInfo.KubeletVersion)
-		case m.Status.NodeInfo == nil && outdated:
+		case outdated && m.Status.NodeInfo == nil:
 			return nil, stack.Client.Delete(ctx, &m)
+		case outdated, m.Status.NodeInfo == nil:
+			kubelets = append(kubelets, "")
 		default:
-			return nil, nil
+			kubelets = append(kubelets, m.Status.NodeInfo.KubeletVersion)
 		}
 	}
 	return kubelets, nil
