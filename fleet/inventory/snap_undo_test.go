@@ -22,8 +22,8 @@ func TestTheStateOfK8sdAfterAnUndo(t *testing.T) {
 	}
 	kept := snap.Upgrades{upgrade("1", snap.Completed, -time.Hour)}
 	// The clock of the workload cluster is a day behind.
-	lease := func(holder string, minute time.Duration) snap.Lease {
-		return snap.Lease{Holder: holder, Renewed: sent.Add(minute*time.Minute - 24*time.Hour)}
+	lease := func(holder string, minute int) snap.Lease {
+		return snap.Lease{Holder: holder, Renewed: sent.Add(time.Duration(minute)*time.Minute - 24*time.Hour)}
 	}
 	stale, byOther := []snap.Lease{lease("node", 0), lease("node", 0)}, []snap.Lease{lease("other", 0), lease("other", 4)}
 	for name, tc := range map[string]struct {

@@ -6,6 +6,7 @@ package release_test
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -138,7 +139,8 @@ func TestAUserMayAlsoReturnRunningWorkers(t *testing.T) {
 	requested := func(f *fixture) []string {
 		r, refusal := f.RequestedRollback("eu-1")
 		if r == nil {
-			return []string{refusal}
+			cause, _, _ := strings.Cut(refusal, ". To correct it")
+			return []string{cause}
 		}
 		return []string{fmt.Sprint(r.Goal(), " ", cmp.Or(append(r.To.Groups, release.GroupRestoration{})...).ReplacesNodes)}
 	}

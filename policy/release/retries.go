@@ -48,7 +48,7 @@ func (s *State) AwaitRecovery(r *Record, w *policy.Waiting, now time.Time) *poli
 	next := *w
 	next.NeedsPerson = false
 	next.Until = until
-	next.Message += "; the hub retries a cluster once if it becomes healthy"
+	next.Message += "; the hub retries a cluster once if its late machine joins"
 	return &next
 }
 

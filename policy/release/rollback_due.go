@@ -99,7 +99,7 @@ func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
 		return nil
 	}
 	r, w := s.rollout(u.Rollout), s.workloadOf(u)
-	if w == nil || r.wasCancelled() {
+	if r.wasCancelled() {
 		return nil
 	}
 	dropped, isFirst := s.nextRollback(x, u)

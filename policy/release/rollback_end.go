@@ -49,11 +49,11 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 	undone := s.upgrade(r.Undoes.Upgrade)
 	x, found := s.incidentOf(undone)
 	switch {
-	case undone == nil, r.isRequested() && undone.RolledBackBy != r.Name:
+	case undone == nil:
 	case undone.RolledBackBy != r.Name && !s.stillAllows(r, undone):
 		return "the policy no longer allows the rollback of " + undone.Path
 	case !found:
-	case undone.RolledBackBy == "" && x.Rollback == r.Name && !x.needsUndo(), undone.RolledBackBy == "" && r.Undoes.Dropped < x.dropped():
+	case undone.RolledBackBy == "" && !x.stillNeeds(r):
 		return x.Cluster + " no longer needs the rollback"
 	case x.Rollback == r.Name && x.Result == NotHealed && s.hasFailedItsChecks(r):
 		return x.Cluster + " has got " + r.Undoes.To + ", and that has not repaired it"
@@ -61,9 +61,18 @@ func (s *State) WhyRollbackEnds(r *Record) string {
 	return ""
 }
 
+// stillNeeds reports whether the fault for which a rollback was created lasts. A user's request needs none.
+func (x Incident) stillNeeds(rollback *Record) bool {
+	hasRecovered := x.Rollback == rollback.Name && !x.needsUndo()
+	isOfEarlierFault := rollback.Undoes.Dropped < x.dropped()
+	return rollback.isRequested() || !hasRecovered && !isOfEarlierFault
+}
+
 // stillAllows reports whether the policy would create the rollback of an upgrade now. A pause only holds it.
 func (s *State) stillAllows(rollback *Record, undone *Upgrade) bool {
 	switch {
+	case rollback.isRequested():
+		return true
 	case !s.Policy.Recovers, !s.Settings.RollsBack:
 		return false
 	case rollback.isCorrection():

@@ -45,6 +45,9 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 	if r.Of.Target.hasValues() && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
 		refusal += fmt.Sprintf(". To correct it instead, add another image for %s to the catalog, and repeat this", r.Of.Version)
 	}
+	if u.WritesVersion {
+		refusal += ". See docs/on-call.md#go-back-by-hand"
+	}
 	return nil, refusal
 }
 

@@ -236,16 +236,22 @@ func (o *observer) withAction(x Incident, u *Upgrade, seen sighting) Incident {
 		x.RequiresAction = false
 	case !x.needsUndo():
 		x.RequiresAction = x.Cause.IsObserved() && x.Suspensions >= lastSuspension || o.isLostFromSight(x, seen)
-	case rollback != nil && rollback.Running && !rollback.wasCancelled():
-		cameLate := rollback.isCorrection() && x.hasWaitedUntil(rollback.CreatedAt)
-		x.RequiresAction = x.RequiresAction || cameLate || !o.isUnderWay(rollback)
 	default:
-		x.RequiresAction = x.Cause.IsObserved()
-		if due := o.dueRollback(x, u); due != nil {
-			x.RequiresAction = due.Correction != nil && x.hasWaitedUntil(o.now)
-		}
+		x.RequiresAction = o.lacksRepair(x, u, rollback)
 	}
 	return x
+}
+
+// lacksRepair reports whether a cluster whose rollback is due requires action. rollback is nil if it has none yet.
+func (o *observer) lacksRepair(x Incident, u *Upgrade, rollback *Record) bool {
+	if rollback != nil && rollback.Running && !rollback.wasCancelled() {
+		cameLate := rollback.isCorrection() && x.hasWaitedUntil(rollback.CreatedAt)
+		return x.RequiresAction || cameLate || !o.isUnderWay(rollback)
+	}
+	if due := o.dueRollback(x, u); due != nil {
+		return due.Correction != nil && x.hasWaitedUntil(o.now)
+	}
+	return x.Cause.IsObserved()
 }
 
 // hasWaitedUntil reports whether a cluster has required action before its correction came. It does so until that has a result, or a

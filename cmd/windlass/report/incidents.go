@@ -10,12 +10,14 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -53,7 +55,12 @@ func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Inci
 	for _, incident := range byCluster {
 		next, until := x.outlook(p, incident, coming[incident.Upgrade], now)
 		why := &Why{Reason: string(incident.State), Message: incident.Message + "; " + next, Since: &metav1.Time{Time: incident.BrokeAt}}
-		if !isBroken(incident) {
+		broken := isBroken(incident)
+		if broken && x.isSetBack(p, incident) {
+			broken = false
+			next = "its owner has set it back, and it is healthy"
+		}
+		if !broken {
 			why.Message = next + "; the fault was: " + incident.Message
 		}
 		if incident.OwnFault {
@@ -65,7 +72,7 @@ func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Inci
 			why.Until = until.UTC().Format(time.RFC3339)
 		}
 		all = append(all, Incident{
-			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: isBroken(incident), Why: why,
+			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: broken, Why: why,
 		})
 	}
 	return all
@@ -88,6 +95,23 @@ func isBroken(x release.Incident) bool {
 	}
 	unresolved := x.State == release.IncidentBroken || x.State == release.IncidentSuspended
 	return unresolved && x.Result == "" && !x.DueAt.IsZero()
+}
+
+// isSetBack reports whether another client has repaired a cluster whose machines were being replaced. Its upgrade stays failed.
+func (x *index) isSetBack(p *fleetv1.RolloutPolicy, incident release.Incident) bool {
+	upgrades := x.UpgradesOf(p.Namespace, incident.Cluster)
+	i := slices.IndexFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Name == incident.Upgrade })
+	isOfAttempt := incident.Cause == release.CauseAttempt || incident.Cause == release.CauseNoInstance
+	if i < 0 || !isOfAttempt || incident.Rollback != "" || !observe.Traits(upgrades[i]).WritesVersion {
+		return false
+	}
+	wc := x.ClusterOf(upgrades[i])
+	if wc == nil || !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) {
+		return false
+	}
+	isChanging := func(o fleetv1.OwnerStatus) bool { return o.Outdated > 0 }
+	hasFinished := upgrades[i].Status.ProvenSince != nil || upgrades[i].Status.JoinedLate
+	return !hasFinished && !slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isChanging)
 }
 
 // outlook returns what happens next in an incident, and when if that is known. coming is nil unless a rollback would follow.

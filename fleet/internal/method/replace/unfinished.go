@@ -53,7 +53,8 @@ func (g group) stuckOnEarlierVersion() cluster.Blocker {
 		Machine: machine,
 		Cause: fmt.Sprintf("%s has not finished its upgrade to %s, because machine %s has no Node, and Cluster API starts no other version before that",
 			g.ID(), g.Version, machine),
-		Advice: fmt.Sprintf("Give the Cluster a working node image for %s, even if that version is blocked, and then delete that machine", g.Version),
+		Advice: fmt.Sprintf("Give the Cluster a working node image for %s, even if that version is blocked, and then delete that machine. "+
+			"For a mistyped version, see docs/on-call.md#go-back-by-hand", g.Version),
 	}
 }
 
