@@ -86,7 +86,7 @@ var table = byReason(
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, retry, correctTarget, skip),
 	on(clusterBroken).offer(inspectCluster, hurryRepair, goBack, correctValues, declareUnrelated),
-	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), releaseHold, undoStop),
+	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), undoStop, releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),

@@ -56,7 +56,8 @@ func undoStop(s subject) []Step {
 func (s subject) rollbackSteps(changes []*fleetv1.ClusterUpgrade) (steps []Step) {
 	for _, cu := range changes[:min(len(changes), maxRollbackSteps)] {
 		undo, needsFlag := s.rollbackFor(cu)
-		if undo == nil {
+		isBroken := s.isBroken || observe.MayBlameArtifact(cu)
+		if undo == nil || undo.Correction && !isBroken {
 			continue
 		}
 		step := Step{When: "return " + cu.Spec.Cluster.Name + " to " + undo.To, Verb: "rollback", Clusters: []string{cu.Path()}}

@@ -84,7 +84,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	setWorkTime(&s, step.WorkAllowed, restart, at)
 	setLocalFailure(&s, step.LocalFailure)
 	setNoInstance(cu, &s, step)
-	s.MissingNode = missingNode(s.MissingNode, in, restart)
+	s.MissingNode = missingNode(&s, in, restart)
 	countWindows(cu, &s, changes.started, at)
 	setOutsideWindow(cu, &s, in.Seen, changes.ended, at)
 	reportLateMachines(cu, &s, in, at)
@@ -101,12 +101,12 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 }
 
 // missingNode returns the value of status.missingNode. restart means that the progress deadline starts again.
-func missingNode(stored string, in Input, restart bool) string {
+func missingNode(s *fleetv1.ClusterUpgradeStatus, in Input, restart bool) string {
 	switch {
-	case cluster.Final(in.Step.Phase), restart && in.MissingNode == stored:
+	case cluster.Final(in.Step.Phase), s.StartedAt == nil, restart && in.MissingNode == s.MissingNode:
 		return ""
 	case !in.Seen:
-		return stored
+		return s.MissingNode
 	}
 	return in.MissingNode
 }

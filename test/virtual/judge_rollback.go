@@ -95,7 +95,22 @@ func (h *history) noteNodes(u *seenUpgrade) {
 			u.imagesBefore = append(u.imagesBefore, h.env.Node(m.GetName()).Image)
 		}
 	}
-	u.versionBefore, _ = h.env.VersionRange(u.server, u.cluster)
+	u.versionBefore = h.env.view(u.server, u.cluster).oldestIncluded()
+}
+
+// oldestIncluded returns the oldest kubelet outside the pools that are excluded from upgrades, or the oldest version of the cluster.
+func (c clusterView) oldestIncluded() string {
+	var nodes []string
+	for _, g := range c.groups {
+		if !g.excluded() {
+			nodes = append(nodes, c.nodesOf(g.object.GetName())...)
+		}
+	}
+	if kubelets := c.kubelets(nodes); len(kubelets) > 0 {
+		return kubelets[0]
+	}
+	oldest, _ := c.env.VersionRange(c.server, c.name)
+	return oldest
 }
 
 // isBroken reports whether the last change of a cluster has failed, or a node is not ready.

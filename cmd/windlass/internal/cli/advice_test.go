@@ -149,7 +149,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.startRollout(virtual.Kubeadm, replaceTarget, withCanary, "anyTime: true")
 		e.RunUntil(time.Hour, func() bool { return slices.Contains(e.Nodes(), "eu-1-md-3") })
 		s.windlass("cancel prod --reason=test")
-		s.take(s.expect(time.Hour, "PoolHeld: restart cleanup register")["restart"])
+		s.take(s.expect(time.Hour, "PoolHeld: restart register cleanup")["restart"])
 		s.expect(2 * time.Hour)
 	},
 	"climb": func(s *session, e *virtual.Env) {

@@ -131,6 +131,8 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return false
 	case ended != nil && f.Clock.Since(ended.Time) > 3*time.Hour:
 		return false
+	case cu.Status.Reason == policy.ReasonRollbackRequested: // A user has stopped it.
+		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime && f.failedAt[cu.Name].Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
 	case cu.Status.Reason == policy.ReasonWriteReverted: // Like a failure, it lasts until a retry.

@@ -265,11 +265,16 @@ func (f *randomFleet) addMissingValues() {
 
 func (f *randomFleet) missingValue() (advice.Step, bool) {
 	for _, item := range f.required() {
-		if len(item.Steps) > 0 && item.Steps[0].Verb == "catalog add" && !isCorrection(item.Steps[0]) {
+		if len(item.Steps) > 0 && addsValue(item.Steps[0]) {
 			return item.Steps[0], true
 		}
 	}
 	return advice.Step{}, false
+}
+
+// addsValue is false for a correction, and for the first release of a minor version, which only the user can name.
+func addsValue(step advice.Step) bool {
+	return step.Verb == "catalog add" && !isCorrection(step) && !strings.HasSuffix(step.Args[1], "…")
 }
 
 // judgeCopy requires that a new Rollout has the values of the catalog, and that they never change.
