@@ -179,7 +179,7 @@ func (h *history) judgeEnd(u *seenUpgrade) {
 		h.report(u, event, finding{8, h.whyWaveNotSoaked(u)})
 	}
 	for _, name := range h.requiredChecks(u, fleetv1.Finally, h.gatingWaves(u)) {
-		if _, ran := h.checks[checkKey{u.rollout, u.name, name, fleetv1.Finally}]; !ran {
+		if _, ran := h.checks[checkKey{u.rollout, u.name, name, fleetv1.Finally}]; !ran && u.changed { // They follow a start.
 			h.report(u, event, finding{24, "its Finally check " + name + " has not run"})
 		}
 	}

@@ -155,3 +155,16 @@ func TestARollbackActionSurvivesACrash(t *testing.T) {
 		}
 	}
 }
+
+func TestARollbackWritesThePreviousVersionAsItWasSpelled(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{RollbackPatches: true}, virtual.Cluster{Name: "eu", Kind: virtual.K0s, ControlPlane: 1, Pools: []int{1}})
+	f.apply(replaceWith("good"))
+	f.await(time.Hour, "eu", "^Succeeded")
+	f.Run(time.Minute)
+	f.requestRollback("eu", "^Done")
+	f.awaitRollback(fleetv1.RolloutSucceeded)
+	if got := f.specVersion("eu-md"); got != virtual.InitialVersion {
+		t.Errorf("the pool has %s", got)
+	}
+}

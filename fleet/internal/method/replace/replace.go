@@ -187,6 +187,9 @@ func (g group) writable() drive.Owner {
 func (g group) wanted() drive.Version {
 	v := drive.Version{Version: g.upgrade.State.Provider().Complete(g.observed.Version), Class: g.upgrade.Object.Spec.ClusterAPI.ClusterClass}
 	v.Variables = wantedVariables(g.upgrade)
+	if g.planned.Undoes != "" { // Another spelling of the previous version would replace the old machines.
+		v.Version = g.observed.Version
+	}
 	if g.versionWritten() { // only the image changes
 		v.Version = cmp.Or(g.upgrade.State.Cluster.TopologyVersion, g.Version)
 	}
