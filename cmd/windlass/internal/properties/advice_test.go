@@ -158,7 +158,7 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 		}
 	}
 	continues := func(step advice.Step) bool {
-		if isCorrection(step) {
+		if isCorrection(step) || strings.Contains(step.When, "so that the policy continues with") {
 			return f.hasRollback(item.Name) // Otherwise the image may be good.
 		}
 		return step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
