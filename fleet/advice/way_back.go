@@ -126,11 +126,11 @@ func (s subject) publishCorrection(target fleetv1.Target) []Step {
 func correctTarget(s subject) []Step {
 	isUndone := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" }
 	steps, ro := correctValues(s), s.ownRollout()
-	switch {
-	case len(steps) > 0, s.policyName == "", len(s.filter(ro, isUndone)) == 0:
+	if len(steps) > 0 || s.policyName == "" || len(s.filter(ro, isUndone)) == 0 {
 		return steps
-	case len(ro.Spec.Target.Values) > 0:
-		return s.publishCorrection(ro.Spec.Target)
+	}
+	if steps = s.publishCorrection(ro.Spec.Target); len(steps) > 0 || len(cancelForSuccessor(s)) > 0 {
+		return steps
 	}
 	return kubectl("correct the target in the policy", "edit", []string{"rolloutpolicy", s.policyName})
 }

@@ -154,10 +154,10 @@ func (h *history) changesVersion(u *seenUpgrade) bool {
 	return CompareVersions(u.versionBefore, h.rollouts[u.rollout].Spec.Target.Version) < 0
 }
 
-// attemptsOf returns an upgrade, and those that have continued it for a restored policy. They need not start a machine themselves.
+// attemptsOf returns an upgrade, and those that have continued it after a restart or a restore. They need not start a machine themselves.
 func (h *history) attemptsOf(u *seenUpgrade) []*seenUpgrade {
 	return slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
-		continues := other.policy != u.policy && other.clusterUID == u.clusterUID && other.artifact == u.artifact && other.admittedAt.After(u.admittedAt)
+		continues := !h.isRollback(other) && other.clusterUID == u.clusterUID && other.artifact == u.artifact && other.admittedAt.After(u.admittedAt)
 		return other != u && !continues
 	})
 }
@@ -172,7 +172,8 @@ func (h *history) failsObservation(u *seenUpgrade) bool {
 // endsOnOtherImage finds a successful rollback that leaves a node with an image which the cluster has not had before. After a new
 // version, a node group may keep what it has, and another one must have had its image with its version.
 func (h *history) endsOnOtherImage(u *seenUpgrade) string {
-	if !h.isRollback(u) || h.isCorrection(u) {
+	keepsAllNodes := !u.changed && len(h.earlierChanges(u)) == 0
+	if !h.isRollback(u) || h.isCorrection(u) || keepsAllNodes {
 		return ""
 	}
 	newVersion := slices.ContainsFunc(h.sinceWorking(u), h.changesVersion)
