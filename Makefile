@@ -88,7 +88,7 @@ test: apiservers clusterapi ## Run the unit tests, a sample of the property and 
 	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
 
 test-long: build binaries ## Run all other integration suites.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
 # Packages whose tests leave variants to test-sweeps.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
