@@ -141,6 +141,7 @@ func (s *Series) updateInventory(step *seriesStep) {
 	for i, wc := range s.inv.Clusters {
 		if n, changed := positions[wc.Name]; changed {
 			s.inv.Clusters[i] = step.afterUpgrade(n, wc, s.now)
+			s.inv.Clusters[i].Status.ClaimedBy = "" // The forecast may have begun during the upgrade.
 		}
 	}
 }
