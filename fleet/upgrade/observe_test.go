@@ -122,12 +122,13 @@ func TestObserveReadsTheClusterUpgrade(t *testing.T) {
 		ProvenSince: at(2), Settled: true, RunSeconds: 90, RunningSince: at(3), DeferredSince: at(4),
 	}
 	cu.Spec.Upgrade.ProgressDeadline = &metav1.Duration{Duration: 4 * time.Hour}
+	cu.Spec.Upgrade.Machine.Timeout.Duration = 45 * time.Minute
 	cu.Spec.Upgrade.BeforeStart = fleetv1.BeforeStartWait
 	want := cluster.Observation{
 		Intent: policy.Run, NotAfter: start.Add(time.Hour), NotAfterFor: cluster.NoRole, Order: policy.ControlPlaneFirst, AllowSingleControlPlane: true,
 		Phase: policy.Verifying, Reason: "Confirming", Message: "m", LastError: "e", Settled: true,
 		StartedAt: start.Add(time.Minute), ProvenSince: start.Add(2 * time.Minute), ReachMessage: "no answer", Access: true,
-		ProgressDeadline: 4 * time.Hour, Worked: policy.Clock{Elapsed: 90 * time.Second, Since: at(3).Time},
+		ProgressDeadline: 4 * time.Hour, MachineTimeout: 45 * time.Minute, Worked: policy.Clock{Elapsed: 90 * time.Second, Since: at(3).Time},
 		WaveOpen: true, Deferral: cluster.Deferral{Since: at(4).Time, Max: 168 * time.Hour}, BeforeStart: cluster.BeforeStartWait, SilentSince: start,
 	}
 	got := observe(cu, Reach{Message: "no answer", Access: true, WaveOpen: true, SilentSince: start}, member.World{}, ours)
