@@ -123,7 +123,7 @@ type subject struct {
 	release  Step
 	// lagging is the path of the cluster with the longest lag.
 	lagging string
-	// isBroken means that the cluster is unhealthy or fails a check, even if its upgrade has succeeded.
+	// isBroken means that its last upgrade may have made the cluster unhealthy or fail a check, even if that upgrade has succeeded.
 	isBroken bool
 	// dismissal is the annotation with which a user declares the fault of the cluster unrelated.
 	dismissal string

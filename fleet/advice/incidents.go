@@ -51,7 +51,7 @@ func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadClus
 	upgrades := a.upgradesBy(p, x.Cluster)
 	s := a.subjectOf(wc).with(upgrades[len(upgrades)-1])
 	s.name = x.Cluster
-	s.isBroken = true
+	s.isBroken = x.Result != release.NotHealed // A fault that outlasts a rollback is not one of the release.
 	s.policyName = p.Name
 	s.rollout = s.clusters[0].Spec.Rollout.Name
 	s.dismissal = dismissal(p, x, all)

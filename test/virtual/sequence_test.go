@@ -229,7 +229,7 @@ var sequenceScenarios = map[string]func(*applications){
 		a.outageAfterUpgrade("eu1", 3*time.Hour)
 		a.runQuietly(115 * time.Minute)
 		a.Run(15 * time.Minute)
-		a.wantAdvice("^ClusterBroken; [^;]*; kubectl [^;]*; kubectl annotate[^;]*$")
+		a.wantAdvice("^ClusterBroken; [^;]*; kubectl [^;]*; windlass rollback [^;]*; windlass catalog add [^;]*; kubectl annotate[^;]*$")
 		a.Run(55 * time.Minute)
 		a.runQuietly(100 * time.Minute)
 		a.wantFleet(0, 2, "a", initial, initial)
