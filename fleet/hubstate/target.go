@@ -25,7 +25,7 @@ func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool 
 		meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) && observe.Completed(ro.Spec.Target, cu, wc)
 }
 
-// hasUndoneVersion reports whether a node group still has the patch that a rollback takes back. That is newer than its target.
+// hasUndoneVersion reports whether a node group still has the patch that a rollback undoes. That is newer than its target.
 func hasUndoneVersion(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
 	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
 		i := slices.IndexFunc(cu.Spec.Owners, func(o fleetv1.UpgradeOwner) bool { return o.Kind == group.Kind && o.Name == group.Name })

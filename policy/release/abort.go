@@ -66,7 +66,7 @@ func (s *State) restoreGroups(back way) (r Restoration, whyNot string) {
 	return r, back.whyNotAllowed(r.Groups)
 }
 
-// undoneIn returns the upgrades that a node group takes back: those after the last one that has verified it with a new version.
+// undoneIn returns the upgrades that are undone in a node group: those after the last one that has verified it with a new version.
 func (back way) undoneIn(g NodeGroup) []Details {
 	returnsRunning := back.requested && g.Kind == "MachineDeployment"
 	if returnsRunning || !slices.ContainsFunc(back.upgrades, (*Upgrade).changesVersion) {
