@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -180,7 +181,9 @@ func (a advisor) holdsTarget(cu *fleetv1.ClusterUpgrade) bool {
 	for _, pool := range wc.Status.Pools {
 		images = append(images, pool.KubeletSource.Image())
 	}
-	hasImage := func(c fleetv1.VariableChange) bool { return slices.Contains(images, c.To) }
+	hasImage := func(c fleetv1.VariableChange) bool {
+		return slices.ContainsFunc(images, func(image string) bool { return nodeimage.Same(image, c.To) })
+	}
 	hasVersion := func(h fleetv1.Hold) bool { return version.Same(heldVersion(wc.Status, h), cu.Spec.Owners[0].Version) }
 	return slices.ContainsFunc(wc.Status.Holds, hasVersion) && (len(cu.Spec.Variables) == 0 || slices.ContainsFunc(cu.Spec.Variables, hasImage))
 }

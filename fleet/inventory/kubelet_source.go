@@ -69,7 +69,7 @@ func AddSourceHistory(next, previous *fleetv1.WorkloadClusterStatus, upgrades []
 		if s.Image() == "" || !nodeimage.IsFixed(s) || s.Type == fleetv1.KubeletScript {
 			continue
 		}
-		if before := sameTemplate(o, previous); before.Image() == s.Image() {
+		if before := sameTemplate(o, previous); nodeimage.Same(before.Image(), s.Image()) {
 			s.FollowedVersion = before.FollowedVersion
 			s.VerifiedVersion = before.VerifiedVersion
 		} else if !recorded {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
@@ -64,8 +65,11 @@ func unsettableFields(w *member.World) map[string]bool {
 	return fields
 }
 
-// mayShow omits several words that only contain the version, since they may be a command with a secret.
+// mayShow omits credentials, and several words that only contain the version, since they may be a command with a secret.
 func mayShow(field, value, number string) bool {
+	if nodeimage.IsCredential(field, value) {
+		return false
+	}
 	if strings.Contains(value, " ") {
 		return capi.NamesImage(field)
 	}

@@ -20,6 +20,7 @@ import (
 func TestOnlyRegisteredVariablesAndImagesAreRecorded(t *testing.T) {
 	w := member.World{RegisteredVariables: []string{"node.os", "node.absent"}, Cluster: capi.Cluster{TopologyVersion: "v1.33.4+rke2r1", Variables: []capi.Variable{
 		{Name: "amiID", Strings: map[string]string{"": "ami-1"}},
+		{Name: "image", Strings: map[string]string{"": "https://bob:secret@example.com/a"}},
 		{Name: "imagePullSecret", Strings: map[string]string{"": "secret"}},
 		{Name: "node", Strings: map[string]string{"os": "noble", "password": "secret", "disk": "kube-1.33.4"}},
 		{Name: "node", Pool: "gpu", Strings: map[string]string{"disk": "secret"}},
@@ -28,7 +29,7 @@ func TestOnlyRegisteredVariablesAndImagesAreRecorded(t *testing.T) {
 	for _, v := range inventory.Status("", w).Variables {
 		got = append(got, v.Label()+"="+v.Value)
 	}
-	if diff := cmp.Diff([]string{"node.os=noble", "node.os of gpu=", "amiID=ami-1", "node.disk=kube-1.33.4", "node.disk of gpu="}, got); diff != "" {
+	if diff := cmp.Diff([]string{"node.os=noble", "node.os of gpu=", "amiID=ami-1", "image=", "node.disk=kube-1.33.4", "node.disk of gpu="}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -6,6 +6,7 @@ package observe
 import (
 	"cmp"
 	"slices"
+	"unicode/utf8"
 
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -24,7 +25,7 @@ func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv
 		t.ClusterAPI.Templates = t.ClusterAPI.Templates.ForCluster(wc.Spec.Cluster.Name)
 		t.ClusterAPI.Values = nil
 	}
-	if filled, missing = t.ForCluster(wc.Labels); len(missing) > 0 {
+	if filled, missing = t.ForCluster(wc.Labels); len(missing) > 0 || unfitForVariables(t, wc) != "" {
 		if wc.Status.ClusterClass != "" {
 			t.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: t.ClusterAPI.ClusterClass, Variables: t.ClusterAPI.Variables}
 		} else if t.ClusterAPI.ChangesTemplates() {
@@ -34,6 +35,28 @@ func ClusterTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster) (filled fleetv
 	}
 	filled.Values = nil
 	return filled, missing
+}
+
+// unfitForVariables returns a value that the variables of a target use for a cluster although it is not a plain name, or "".
+func unfitForVariables(t fleetv1.Target, wc *fleetv1.WorkloadCluster) string {
+	if len(t.ClusterAPI.VariableList()) == 0 {
+		return ""
+	}
+	for _, name := range (&fleetv1.ClusterAPITarget{Variables: t.ClusterAPI.Variables}).ValueNames() {
+		if v, found := fleetv1.ValueFor(t.Values, name, wc.Labels); found && !fleetv1.IsPlainName(v) {
+			return v
+		}
+	}
+	return ""
+}
+
+// unfitVariable refuses the values of a target if its variables cannot take them. filled is the result of targetFor.
+func unfitVariable(t, filled fleetv1.Target, wc *fleetv1.WorkloadCluster) policy.Waiting {
+	if v := unfitForVariables(t, wc); v != "" && len(filled.ClusterAPI.VariableList()) > 0 {
+		return refusal(policy.ReasonValueInvalid, "%q is not a plain name, and a ClusterClass may pass a variable to a shell: correct the value "+
+			"in the VersionCatalog, with only ASCII letters, digits and -._:/@+", v)
+	}
+	return policy.Waiting{}
 }
 
 func targetFor(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) (filled fleetv1.Target, missing []string) {
@@ -97,7 +120,7 @@ func candidateFor(w *release.Workload, wc *fleetv1.WorkloadCluster, mc *fleetv1.
 	hidden := unregistered(wc, mc, filled.ClusterAPI)
 	c.MissingValues, c.Refusal = missing, cmp.Or(c.Refusal, withoutClass(wc, filled.ClusterAPI))
 	if len(missing) == 0 {
-		c.Refusal = cmp.Or(c.Refusal, variableRefusal(wc, filled.ClusterAPI, hidden), imageRefusal(wc, filled.ClusterAPI))
+		c.Refusal = cmp.Or(c.Refusal, unfitVariable(t, filled, wc), variableRefusal(wc, filled.ClusterAPI, hidden), imageRefusal(wc, filled.ClusterAPI))
 	}
 	if len(missing) == 0 && len(t.Values) > 0 {
 		c.Refusal = cmp.Or(c.Refusal, invalidName(filled.ClusterAPI))
@@ -149,7 +172,7 @@ func invalidName(t *fleetv1.ClusterAPITarget) policy.Waiting {
 		}
 	}
 	for i, image := range t.ImageList() {
-		if len(image.Value) > validation.DNS1123SubdomainMaxLength {
+		if utf8.RuneCountInString(image.Value) > validation.DNS1123SubdomainMaxLength {
 			return refusal(policy.ReasonValueInvalid, "target.clusterAPI.images[%d] would be longer than 253 characters: correct the value in the VersionCatalog", i)
 		}
 	}
@@ -159,7 +182,10 @@ func invalidName(t *fleetv1.ClusterAPITarget) policy.Waiting {
 // storableTarget returns the target for a ClusterUpgrade. If its values are missing or invalid, it returns the original one and false.
 func storableTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool) (fleetv1.Target, bool) {
 	filled, missing := targetFor(t, wc, declared)
-	if len(missing) > 0 || len(t.ClusterAPI.ValueNames()) > 0 && invalidName(filled.ClusterAPI).Reason != "" {
+	if len(missing) > 0 {
+		return t, false
+	}
+	if len(t.ClusterAPI.ValueNames()) > 0 && cmp.Or(invalidName(filled.ClusterAPI), unfitVariable(t, filled, wc)).Reason != "" {
 		return t, false
 	}
 	return filled, true

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -82,7 +83,7 @@ func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
 	templates := value(cu.Spec.ClusterAPI).Templates
 	d.Installed = slices.AppendSeq([]string{templates.ControlPlane}, maps.Values(value(cu.Spec.Repository).Values))
 	for _, change := range cu.Spec.Variables {
-		d.Changes = append(d.Changes, release.Change{Field: change.Field(), Pool: change.Pool, From: change.From, To: change.To})
+		d.Changes = append(d.Changes, asInInventory(cu.Spec.ClusterAPI, change))
 		d.Previous = append(d.Previous, change.From)
 		d.Installed = append(d.Installed, change.To)
 	}
@@ -116,4 +117,15 @@ func groupHistory(cu *fleetv1.ClusterUpgrade, o fleetv1.UpgradeOwner) release.Gr
 // MayBlameArtifact reports whether an upgrade has failed in a way that its version or its image could have caused.
 func MayBlameArtifact(cu *fleetv1.ClusterUpgrade) bool {
 	return (&release.Upgrade{Phase: policy.ClusterPhase(cu.Status.Phase), Reason: cu.Status.Reason}).MayBlameArtifact()
+}
+
+// asInInventory converts a change, and hides those values of a machine template that the inventory hides.
+func asInInventory(t *fleetv1.ClusterAPITarget, change fleetv1.VariableChange) release.Change {
+	c := release.Change{Field: change.Field(), Pool: change.Pool, From: change.From, To: change.To}
+	isVariable := slices.ContainsFunc(t.VariableList(), func(v fleetv1.ClusterVariable) bool { return v.Field() == c.Field })
+	if len(t.ImageList()) > 0 && !isVariable {
+		c.From = nodeimage.Shown(c.Field, c.From)
+		c.To = nodeimage.Shown(c.Field, c.To)
+	}
+	return c
 }

@@ -60,7 +60,7 @@ func (c *converter) withLostChanges(t fleetv1.Target, wc *fleetv1.WorkloadCluste
 	for i, change := range changes {
 		previous[i] = change.From
 	}
-	if !c.state.MayReturnTo(w, t.Version, previous) {
+	if slices.ContainsFunc(previous, nodeimage.IsHidden) || !c.state.MayReturnTo(w, t.Version, previous) { // A hidden one may be blocked.
 		return nil
 	}
 	return changes

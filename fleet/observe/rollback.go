@@ -75,9 +75,19 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 
 // CanRestore implements release.Fleet with the limits of the API.
 func (c *converter) CanRestore(w *release.Workload, r release.Restoration) bool {
-	t := targetWith(r.Images, c.cluster(w))
+	wc := c.cluster(w)
+	t := targetWith(r.Images, wc)
 	fits := len(t.VariableList())+len(t.ImageList()) <= maxTargetEntries && len(r.Markers) <= fleetv1.MaxMarkerChanges
-	return fits && !slices.ContainsFunc(r.Values, func(v string) bool { return !fleetv1.IsPlainName(v) })
+	switch {
+	case !fits:
+		return false
+	case !slices.ContainsFunc(r.Values, func(v string) bool { return !fleetv1.IsPlainName(v) }):
+		return true
+	case w.HasClass, w.Declared:
+		return false
+	}
+	_, err := ImageChanges(t, wc) // A copy also takes other names, and the hidden value that it has recorded.
+	return err == nil
 }
 
 // targetWith returns a target that gives some of a cluster's variables or image fields other values.

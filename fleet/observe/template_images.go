@@ -72,7 +72,7 @@ func ApplyImages(t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) {
 		for _, c := range imageChangesOf(t, wc, *o) {
 			o.KubeletSource = o.KubeletSource.DeepCopy()
 			images := o.KubeletSource.Images
-			images[slices.IndexFunc(images, func(f fleetv1.ImageField) bool { return f.Field == c.Field })].Value = c.To
+			images[slices.IndexFunc(images, func(f fleetv1.ImageField) bool { return f.Field == c.Field })].Value = nodeimage.Shown(c.Field, c.To)
 		}
 	}
 	if wc.Status.ControlPlane != nil {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -76,5 +77,14 @@ func TestLongArtifactsKeepDifferentNames(t *testing.T) {
 	b := release.Artifact("v1.33.7", map[string]string{"a": long, "b": long, "c": "2"})
 	if a == b || len(a) > release.MaxArtifactLength {
 		t.Errorf("got %q and %q, want different names of at most %d bytes", a, b, release.MaxArtifactLength)
+	}
+}
+
+func TestALongArtifactIsNotCutInsideALetter(t *testing.T) {
+	for _, value := range []string{strings.Repeat("ü", 252), "x" + strings.Repeat("ü", 252)} {
+		artifact := release.Artifact("v1.33.7", map[string]string{"a": "1", "b": value})
+		if !utf8.ValidString(artifact) || !release.Contains("v1.33.7", []string{"a=1", "b=" + value}, artifact) {
+			t.Errorf("%q is invalid, or is not found in its release", artifact)
+		}
 	}
 }

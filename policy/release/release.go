@@ -49,7 +49,8 @@ func Artifact(version string, values map[string]string) string {
 		return name
 	}
 	hash := fmt.Sprintf("... (%x)", sha256.Sum256([]byte(name)))
-	return name[:MaxArtifactLength-len(hash)] + hash
+	head := strings.ToValidUTF8(name[:MaxArtifactLength-len(hash)], "")
+	return head + strings.Repeat(".", MaxArtifactLength-len(head+hash)) + hash // Its length shows that it was cut off.
 }
 
 // Contains reports whether a release has an artifact. pairs are its values as NAME=VALUE.

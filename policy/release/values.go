@@ -93,7 +93,8 @@ func (s *State) hasLaterImage(own Target) func(plan.Candidate) bool {
 		text := w.ImageText() // Searching it is much faster than Installed.
 		mentioned := func(pair string) bool {
 			_, value, _ := strings.Cut(pair, "=")
-			return strings.Contains(text, value) && !slices.Contains(own.Pairs, pair)
+			mayHave := strings.Contains(text, value) || strings.Contains(text, "(hidden ")
+			return mayHave && !slices.Contains(own.Pairs, pair)
 		}
 		has := func(t Target) bool { return slices.ContainsFunc(t.Pairs, mentioned) && t.Resolver.Installed(w) }
 		return slices.ContainsFunc(later, has) && !own.Resolver.Installed(w)

@@ -5,7 +5,11 @@ package virtual
 
 import (
 	"cmp"
+	"crypto/pbkdf2"
+	"crypto/sha256"
+	"fmt"
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -30,10 +34,26 @@ func (c clusterView) imagePatterns(g *group, t fleetv1.Target) map[string]string
 		field := cmp.Or(entry.Field, template.image)
 		forPool := slices.Contains([]string{"", pool, g.object.GetName()}, entry.Pool)
 		if forPool && cmp.Or(entry.Kind, template.kind) == template.kind && template.value(field) != "" {
-			patterns[field] = expand(entry.Value, pool, t)
+			patterns[field] = g.revealed(field, expand(entry.Value, pool, t))
 		}
 	}
 	return patterns
+}
+
+// revealed returns the value that a rollback means by a hidden one: that of a machine template whose field has this hash.
+func (g *group) revealed(field, value string) string {
+	if !strings.HasPrefix(value, "(hidden ") {
+		return value
+	}
+	for _, o := range g.env.Objects(g.cluster.server, g.infrastructure().Kind) {
+		candidate := g.env.machineTemplate(g.cluster.server, o.GetName()).value(field)
+		short := fmt.Sprintf("%.4x", sha256.Sum256([]byte(candidate)))
+		hash, _ := pbkdf2.Key(sha256.New, short, []byte("windlass.dev/hidden"), 50_000, 4) // These lengths are valid.
+		if strings.HasPrefix(value, fmt.Sprintf("(hidden %x:", hash)) {
+			return candidate
+		}
+	}
+	return value
 }
 
 func (c clusterView) imagePattern(g *group, t fleetv1.Target) string {

@@ -204,8 +204,8 @@ func (r *Rollout) validateEvent(h eventFields) error {
 
 func checkValues(values map[string]string) error {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		if !fleetv1.IsPlainName(values[name]) {
-			return fmt.Errorf("values.%s: %q must be a plain name, for example ami-0a1b2c3d", name, values[name])
+		if !fleetv1.IsImageName(values[name]) {
+			return fmt.Errorf("values.%s: %q must be a name of letters, digits, single spaces and -._:/@+()[]%%~, for example ami-0a1b2c3d", name, values[name])
 		}
 	}
 	return nil

@@ -167,23 +167,24 @@ spec:
                           maxLength: 63
                           type: string
                         value:
-                          description: value is a plain name or an integer. It can
-                            contain ${version}, ${version.number}, ${minor}, ${pool}
-                            and ${values.NAME}.
+                          description: |-
+                            value is an integer, or a name of letters, digits, single spaces and "-._:/@+()[]%~".
+                            It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
                           maxLength: 253
                           type: string
                       required:
                       - value
                       type: object
                       x-kubernetes-validations:
-                      - message: 'target.clusterAPI.images[].value: must be a plain
-                          name, for example ami-0a1b2c3d'
+                      - message: 'target.clusterAPI.images[].value: must be a name
+                          of letters, digits, single spaces and -._:/@+()[]%~, for
+                          example ami-0a1b2c3d'
                         messageExpression: '''target.clusterAPI.images[].value: "''
-                          + self.value + ''" must be a plain name, for example ami-0a1b2c3d,
-                          "ubuntu-${version}" or "${values.image}"'''
-                        rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
-                          '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
-                          | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
+                          + self.value + ''" must be a name of letters, digits, single
+                          spaces and -._:/@+()[]%~, for example ami-0a1b2c3d, "ubuntu-${version}"
+                          or "${values.image}"'''
+                        rule: self.value.matches('^[\\p{L}\\p{N}/(\\[_~%$]') && self.value.matches('^([-\\p{L}\\p{M}\\p{N}._:/@+()\\[\\]%~]|
+                          (- )?[\\p{L}\\p{N}/(\\[_~%]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
                     maxItems: 16
                     minItems: 1
                     type: array
@@ -279,7 +280,8 @@ spec:
                           name, for example ami-0a1b2c3d'
                         messageExpression: '''target.clusterAPI.variables[].value:
                           "'' + self.value + ''" must be a plain name, for example
-                          ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                          ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}",
+                          because a variable may reach a shell'''
                         rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
                           '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
                           | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
@@ -423,23 +425,25 @@ spec:
                             maxLength: 63
                             type: string
                           value:
-                            description: value is a plain name or an integer. It can
-                              contain ${version}, ${version.number}, ${minor}, ${pool}
-                              and ${values.NAME}.
+                            description: |-
+                              value is an integer, or a name of letters, digits, single spaces and "-._:/@+()[]%~".
+                              It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
                             maxLength: 253
                             type: string
                         required:
                         - value
                         type: object
                         x-kubernetes-validations:
-                        - message: 'target.clusterAPI.images[].value: must be a plain
-                            name, for example ami-0a1b2c3d'
+                        - message: 'target.clusterAPI.images[].value: must be a name
+                            of letters, digits, single spaces and -._:/@+()[]%~, for
+                            example ami-0a1b2c3d'
                           messageExpression: '''target.clusterAPI.images[].value:
-                            "'' + self.value + ''" must be a plain name, for example
-                            ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
-                          rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
-                            '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
-                            | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
+                            "'' + self.value + ''" must be a name of letters, digits,
+                            single spaces and -._:/@+()[]%~, for example ami-0a1b2c3d,
+                            "ubuntu-${version}" or "${values.image}"'''
+                          rule: self.value.matches('^[\\p{L}\\p{N}/(\\[_~%$]') &&
+                            self.value.matches('^([-\\p{L}\\p{M}\\p{N}._:/@+()\\[\\]%~]|
+                            (- )?[\\p{L}\\p{N}/(\\[_~%]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
                       maxItems: 16
                       minItems: 1
                       type: array
@@ -537,7 +541,8 @@ spec:
                             plain name, for example ami-0a1b2c3d'
                           messageExpression: '''target.clusterAPI.variables[].value:
                             "'' + self.value + ''" must be a plain name, for example
-                            ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                            ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}",
+                            because a variable may reach a shell'''
                           rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
                             '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
                             | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'

@@ -679,9 +679,9 @@ spec:
                               maxLength: 63
                               type: string
                             value:
-                              description: value is a plain name or an integer. It
-                                can contain ${version}, ${version.number}, ${minor},
-                                ${pool} and ${values.NAME}.
+                              description: |-
+                                value is an integer, or a name of letters, digits, single spaces and "-._:/@+()[]%~".
+                                It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
                               maxLength: 253
                               type: string
                           required:
@@ -690,13 +690,15 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.images[].value: must be a
-                              plain name, for example ami-0a1b2c3d'
+                              name of letters, digits, single spaces and -._:/@+()[]%~,
+                              for example ami-0a1b2c3d'
                             messageExpression: '''target.clusterAPI.images[].value:
-                              "'' + self.value + ''" must be a plain name, for example
-                              ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
-                            rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
-                              '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (-
-                              )?[A-Za-z0-9]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
+                              "'' + self.value + ''" must be a name of letters, digits,
+                              single spaces and -._:/@+()[]%~, for example ami-0a1b2c3d,
+                              "ubuntu-${version}" or "${values.image}"'''
+                            rule: self.value.matches('^[\\p{L}\\p{N}/(\\[_~%$]') &&
+                              self.value.matches('^([-\\p{L}\\p{M}\\p{N}._:/@+()\\[\\]%~]|
+                              (- )?[\\p{L}\\p{N}/(\\[_~%]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
                         maxItems: 16
                         minItems: 1
                         type: array
@@ -797,7 +799,8 @@ spec:
                               a plain name, for example ami-0a1b2c3d'
                             messageExpression: '''target.clusterAPI.variables[].value:
                               "'' + self.value + ''" must be a plain name, for example
-                              ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                              ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}",
+                              because a variable may reach a shell'''
                             rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
                               '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (-
                               )?[A-Za-z0-9]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
@@ -1013,11 +1016,12 @@ spec:
                           pattern: ^[A-Za-z][A-Za-z0-9]*$
                           type: string
                         value:
-                          description: value consists of letters, digits and the characters
-                            "-._:/@+", with single spaces between words, such as ami-0a1b2c3d,
-                            "101" or "Ubuntu 24.04".
+                          description: |-
+                            value consists of letters, digits and the characters "-._:/@+()[]%~", with single spaces between words, such as ami-0a1b2c3d, "101" or "Ubuntu 24.04".
+                            A variable or a marker in Git takes only a plain name, which has only ASCII and none of "()[]%~", because it may reach a shell.
                           maxLength: 253
-                          pattern: ^[A-Za-z0-9/](:*[-A-Za-z0-9._/@+]| (- )?[A-Za-z0-9])*:*$
+                          pattern: ^[\p{L}\p{N}/(\[_~%]([-\p{L}\p{M}\p{N}._:/@+()\[\]%~]|
+                            (- )?[\p{L}\p{N}/(\[_~%])*$
                           type: string
                       required:
                       - name

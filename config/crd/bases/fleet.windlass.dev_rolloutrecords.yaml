@@ -811,11 +811,12 @@ spec:
                       pattern: ^[A-Za-z][A-Za-z0-9]*$
                       type: string
                     value:
-                      description: value consists of letters, digits and the characters
-                        "-._:/@+", with single spaces between words, such as ami-0a1b2c3d,
-                        "101" or "Ubuntu 24.04".
+                      description: |-
+                        value consists of letters, digits and the characters "-._:/@+()[]%~", with single spaces between words, such as ami-0a1b2c3d, "101" or "Ubuntu 24.04".
+                        A variable or a marker in Git takes only a plain name, which has only ASCII and none of "()[]%~", because it may reach a shell.
                       maxLength: 253
-                      pattern: ^[A-Za-z0-9/](:*[-A-Za-z0-9._/@+]| (- )?[A-Za-z0-9])*:*$
+                      pattern: ^[\p{L}\p{N}/(\[_~%]([-\p{L}\p{M}\p{N}._:/@+()\[\]%~]|
+                        (- )?[\p{L}\p{N}/(\[_~%])*$
                       type: string
                   required:
                   - name

@@ -10,7 +10,8 @@ import (
 
 // TemplateImage is a new value for an image field of machine templates.
 type TemplateImage struct {
-	// value is a plain name or an integer. It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
+	// value is an integer, or a name of letters, digits, single spaces and "-._:/@+()[]%~".
+	// It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Value string `json:"value"`

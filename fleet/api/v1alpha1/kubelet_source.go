@@ -122,7 +122,7 @@ type ImageField struct {
 	// +required
 	// +kubebuilder:validation:MaxLength=128
 	Field string `json:"field"`
-	// value is the current one. Unless it is a plain name or an integer, it may be secret, and is replaced by a hash.
+	// value is the current one. If it looks like a credential or cannot be printed, it is replaced by a hash and that reason.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Value string `json:"value,omitempty"`

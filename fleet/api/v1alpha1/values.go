@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -22,10 +23,11 @@ type ReleaseValue struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:Pattern=`^[A-Za-z][A-Za-z0-9]*$`
 	Name string `json:"name"`
-	// value consists of letters, digits and the characters "-._:/@+", with single spaces between words, such as ami-0a1b2c3d, "101" or "Ubuntu 24.04".
+	// value consists of letters, digits and the characters "-._:/@+()[]%~", with single spaces between words, such as ami-0a1b2c3d, "101" or "Ubuntu 24.04".
+	// A variable or a marker in Git takes only a plain name, which has only ASCII and none of "()[]%~", because it may reach a shell.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
-	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9/](:*[-A-Za-z0-9._/@+]| (- )?[A-Za-z0-9])*:*$`
+	// +kubebuilder:validation:Pattern=`^[\p{L}\p{N}/(\[_~%]([-\p{L}\p{M}\p{N}._:/@+()\[\]%~]| (- )?[\p{L}\p{N}/(\[_~%])*$`
 	Value string `json:"value"`
 	// clusters matches labels of WorkloadClusters. Default: all clusters.
 	// +optional
@@ -45,12 +47,19 @@ type SeenValue struct {
 
 var (
 	plainName      = regexp.MustCompile(`^[A-Za-z0-9/](:*[-A-Za-z0-9._/@+]| (- )?[A-Za-z0-9])*:*$`)
+	imageName      = regexp.MustCompile(`^[\p{L}\p{N}/(\[_~%]([-\p{L}\p{M}\p{N}._:/@+()\[\]%~]| (- )?[\p{L}\p{N}/(\[_~%])*$`)
 	valueReference = regexp.MustCompile(`\$\{values\.([A-Za-z][A-Za-z0-9]*)\}`)
 )
 
-// IsPlainName reports whether a string may be the value of a release or of a variable. It excludes the syntax of shells and templates.
+// IsPlainName reports whether a string may be the value of a variable or of a marker in Git. It excludes the syntax of shells and templates.
 // A word after a space starts with a letter or a digit, so it is neither an option nor an absolute path.
 func IsPlainName(value string) bool { return len(value) <= 253 && plainName.MatchString(value) }
+
+// IsImageName reports whether a string may be the value of a release or of a field in a copied machine template, which pass through no
+// shell. Every plain name is one. The text that stands for a hidden ImageField is not.
+func IsImageName(value string) bool {
+	return utf8.RuneCountInString(value) <= 253 && imageName.MatchString(value) && !strings.HasPrefix(value, "(hidden ")
+}
 
 // Fingerprints returns "NAME=HASH" for each name among the values, sorted. The hash covers all entries of that name, in their order.
 func Fingerprints(values []ReleaseValue) (all []string) {
@@ -100,7 +109,7 @@ func ValueFor(values []ReleaseValue, name string, cluster map[string]string) (va
 			continue
 		}
 		selector, err := metav1.LabelSelectorAsSelector(v.selector())
-		if err != nil || !IsPlainName(v.Value) {
+		if err != nil || !IsImageName(v.Value) {
 			return "", false
 		}
 		if selector.Matches(labels.Set(cluster)) {

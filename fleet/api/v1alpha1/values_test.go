@@ -94,3 +94,24 @@ func TestOverridesChangeWithTheirVariableOrAreRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestNamesForCopiesAndForShells(t *testing.T) {
+	type accepted struct{ Image, Plain bool }
+	for want, names := range map[accepted][]string{
+		{true, true}: {"ami-0a1b", "101", "Ubuntu 24.04 - LTS", "https://example.com:8443/a.img", "a:"},
+		{true, false}: {
+			"/dc/vm/Templates (Linux)/a", "[store 1] a.vmdk", "http://[fd00::1]:80/a%20b", "~a", "Büro", "Bu\u0308ro", "镜像", "a /b", "a: b",
+			strings.Repeat("ü", 253),
+		},
+		{false, false}: {
+			"", " a", "a ", "a  b", "-a", "a -b", "a,b", "a=b", "$(id)", "${version}", "a;b", "a'b", "a\nb", "a\x1bb", "a\u202eb", "a\u2066b",
+			"a\u200bb", "a\u00a0b", "a\xffb", strings.Repeat("a", 254), "(hidden 8c9b2854)",
+		},
+	} {
+		for _, name := range names {
+			if diff := cmp.Diff(want, accepted{fleetv1.IsImageName(name), fleetv1.IsPlainName(name)}); diff != "" {
+				t.Errorf("%q (-want +got):\n%s", name, diff)
+			}
+		}
+	}
+}

@@ -114,7 +114,8 @@ func newValue(c ClusterVariable, current, wanted []ClusterVariable) (string, err
 	case pattern == "":
 		return "", fmt.Errorf("variable %s would keep %q: add an entry without pool to target.clusterAPI.variables", c.Label(), c.Value)
 	case !IsPlainName(to):
-		return "", fmt.Errorf("variable %s would be %q, which is not a plain name of up to 253 characters, such as ami-0a1b2c3d", c.Label(), to)
+		return "", fmt.Errorf("variable %s would be %q, which is not a plain name of up to 253 characters, such as ami-0a1b2c3d: a ClusterClass "+
+			"may pass it to a shell, so use only ASCII letters, digits and -._:/@+", c.Label(), to)
 	case own == "" && to == pattern && c.Value != to && c.Value != valueOf(current, general):
 		return "", fmt.Errorf("variable %s is %q, unlike that of the Cluster, and both would become %s: put ${pool} into its value in "+
 			"target.clusterAPI.variables, or add an entry with pool: %s", c.Label(), c.Value, to, c.Pool)

@@ -110,6 +110,7 @@ func Changes(images []fleetv1.TemplateImage, groups []Group) (all []Change, err 
 		all = append(all, own...)
 		err = cmp.Or(err, problem)
 	}
+	alignEarlier(all)
 	for i := range all {
 		var problem error
 		all[i].common, problem = commonValue(all[i], all)
@@ -152,6 +153,9 @@ func (g Group) values(images []fleetv1.TemplateImage) (all []Change, err error) 
 			continue
 		}
 		to := strings.ReplaceAll(image.Value, "${pool}", g.Pool)
+		if Same(field.Value, to) {
+			field.Value = to
+		}
 		all = append(all, Change{ImageField: field, Group: g, To: to, shared: image.Pool == "" && to == image.Value})
 	}
 	return all, g.check(all)
@@ -190,8 +194,9 @@ func (g Group) check(values []Change) error {
 	setsChecksum := slices.ContainsFunc(values, func(c Change) bool { return c.Role == fleetv1.ImageRoleChecksum })
 	for _, c := range values {
 		switch {
-		case !fleetv1.IsPlainName(c.To):
-			return fmt.Errorf("field %s of %s would be %q, which is not a plain name of up to 253 characters, such as ami-0a1b2c3d", c.Field, g.ID, c.To)
+		case c.restoresHidden():
+		case !fleetv1.IsImageName(c.To):
+			return fmt.Errorf("field %s of %s would be %q, which is not a name of up to 253 characters, such as ami-0a1b2c3d", c.Field, g.ID, c.To)
 		case c.Integer && !capi.IsInteger(c.To):
 			return fmt.Errorf("field %s of %s is an integer, and would be %q: use a value such as 101", c.Field, g.ID, c.To)
 		case c.Role == fleetv1.ImageRoleImage && c.To != c.Value && checksum >= 0 && !setsChecksum:

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 const (
@@ -71,9 +72,15 @@ func Copy(source *unstructured.Unstructured, changes []Change, cluster metav1.Ow
 			continue
 		}
 		c := changes[i]
-		l.Value = c.To
-		capi.SetLeaf(o, l, path...)
 		r.Previous[c.Field] = c.Value
+		if fleetv1.IsImageName(l.Value) { // A rollback needs it, also if it is hidden on the hub.
+			r.Previous[c.Field] = l.Value
+		}
+		l.Value = c.To
+		if IsHidden(c.To) {
+			l.Value = recordOf(source).Previous[c.Field]
+		}
+		capi.SetLeaf(o, l, path...)
 		r.PreviousVersion = c.Group.Version
 		if c.shared {
 			r.Earlier[c.Field] = slices.Compact([]string{c.common, c.history()[len(c.Earlier)]})

@@ -75,25 +75,15 @@ func imageFields(o *unstructured.Unstructured, leaves []capi.Leaf, named []fleet
 }
 
 func imageField(l capi.Leaf, role fleetv1.ImageRole, copied record) fleetv1.ImageField {
-	f := fleetv1.ImageField{Field: l.Path(), Value: shown(l.Value), Integer: l.Number, Role: role}
-	if previous := copied.Previous[f.Field]; fleetv1.IsPlainName(previous) {
-		f.Previous = previous
+	f := fleetv1.ImageField{Field: l.Path(), Value: Shown(l.Path(), l.Value), Integer: l.Number, Role: role}
+	if previous := copied.Previous[f.Field]; fleetv1.IsImageName(previous) {
+		f.Previous = Shown(f.Field, previous)
 	}
 	earlier := copied.Earlier[f.Field]
 	for _, value := range earlier[:min(len(earlier), maxEarlier)] {
-		f.Earlier = append(f.Earlier, shown(value))
+		f.Earlier = append(f.Earlier, Shown(f.Field, value))
 	}
 	return f
-}
-
-var hiddenValue = regexp.MustCompile(`^\(hidden [0-9a-f]{8}\)$`)
-
-// shown replaces a value that may be secret, such as a signed URL, by a hash that still tells it from others.
-func shown(value string) string {
-	if fleetv1.IsPlainName(value) || hiddenValue.MatchString(value) {
-		return value
-	}
-	return fmt.Sprintf("(hidden %.4x)", sha256.Sum256([]byte(value)))
 }
 
 // settings returns the value of KubeletSource.Settings.
@@ -101,7 +91,7 @@ func settings(leaves []capi.Leaf, images []fleetv1.ImageField) string {
 	content := map[string][]byte{}
 	for _, l := range leaves {
 		isImage := slices.ContainsFunc(images, func(f fleetv1.ImageField) bool { return f.Field == l.Path() })
-		if !isImage && len(l.Keys) > 0 {
+		if !isImage && len(l.Keys) > 0 && !IsCredential(l.Path(), l.Value) { // A short hash could reveal one.
 			content[l.Keys[0]] = fmt.Appendf(content[l.Keys[0]], "%q=%q\n", l.Path(), l.Value)
 		}
 	}

@@ -131,7 +131,7 @@ func (g NodeGroup) imageVariable(image string) (field string) {
 		versioned := number != "" && VersionNumber.FindString(v.Value) == number
 		switch {
 		case v.Value == "", capi.IsInteger(v.Value) && !named:
-		case v.Value == image:
+		case Same(v.Value, image):
 			return v.Field()
 		case named, versioned && strings.Contains(image, v.Value):
 			field = cmp.Or(field, v.Field())

@@ -4,7 +4,6 @@
 package nodeimage_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -118,13 +117,6 @@ func TestSourceFollowsTheClass(t *testing.T) {
 				t.Error(diff)
 			}
 		})
-	}
-}
-
-func TestSourceHidesASignedURL(t *testing.T) {
-	s := nodeimage.Source(nodeimage.NodeGroup{Template: object(template(t, "Metal3Machine", `{image: {url: "https://example.com/a?key=secret"}}`))})
-	if !strings.HasPrefix(s.Image(), "(hidden ") {
-		t.Errorf("the image is %q", s.Image())
 	}
 }
 

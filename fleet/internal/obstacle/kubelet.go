@@ -107,7 +107,7 @@ func (s subject) changesSource() bool {
 	}
 	changes, err := nodeimage.Changes(t.ImageList(), nodeimage.Groups(s.Name, s.Cluster))
 	getsImage := slices.ContainsFunc(changes, func(c nodeimage.Change) bool {
-		return c.Group.ID == s.id() || c.To == s.group.KubeletSource.Image() // It may have the new image already.
+		return c.Group.ID == s.id() || nodeimage.Same(c.To, s.group.KubeletSource.Image()) // It may have the new image already.
 	})
 	return getsImage || err != nil || cmp.Or(name, s.group.MachineTemplate) != s.group.MachineTemplate
 }

@@ -22,7 +22,7 @@ type failureRecord struct {
 	Artifacts []fleetv1.FailedArtifact `json:"artifacts"`
 }
 
-var artifactName = regexp.MustCompile(`^v?[0-9][[:print:]]*$`)
+var artifactName = regexp.MustCompile(`^v?[0-9][\pL\pM\pN[:print:]]*$`)
 
 // FailedArtifacts returns those that the annotation of a Cluster records, the oldest first. Its owner can edit that, so invalid text
 // is ignored.

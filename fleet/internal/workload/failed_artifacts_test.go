@@ -42,7 +42,9 @@ func TestOnlyValidFailedArtifactsAreRead(t *testing.T) {
 			record("shop/eu", entry("v1.33.7\nrun this", 2026), entry("latest", 2026), entry("v1"+strings.Repeat("0", 600), 2026), entry("v1.33.8", 0), entry(artifact, 2026)),
 			[]string{artifact},
 		},
-		"too many": {record("shop/eu", nine...), strings.Fields("v1.33.7 v1.33.6 v1.33.5 v1.33.4 v1.33.3 v1.33.2 v1.33.1 v1.33.0")},
+		"other letters":           {record("shop/eu", entry("v1.33.7 with image=Büro (a)", 2026)), []string{"v1.33.7 with image=Büro (a)"}},
+		"a bidirectional control": {text: record("shop/eu", entry("v1.33.7 with image=a\u202eb", 2026))},
+		"too many":                {record("shop/eu", nine...), strings.Fields("v1.33.7 v1.33.6 v1.33.5 v1.33.4 v1.33.3 v1.33.2 v1.33.1 v1.33.0")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := capi.Cluster{Meta: capi.Meta{Namespace: "shop", Name: "eu", Annotations: map[string]string{fleetv1.FailedArtifactsAnnotation: tc.text}}}

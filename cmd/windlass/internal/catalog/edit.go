@@ -58,8 +58,8 @@ func SetValues(pairs []string, selector string) (Edit, error) {
 		switch {
 		case !valueName.MatchString(name):
 			return Edit{}, fmt.Errorf("--value %q must start with a name of up to 32 letters and digits, for example image=ami-0a1b2c3d", pair)
-		case !fleetv1.IsPlainName(value):
-			return Edit{}, fmt.Errorf("--value %q must end in a plain name of up to 253 letters, digits and - . _ : / @ +, with single spaces between words, for example image=ami-0a1b2c3d", pair)
+		case !fleetv1.IsImageName(value):
+			return Edit{}, fmt.Errorf("--value %q must end in a name of up to 253 letters, digits and - . _ : / @ + ( ) [ ] %% ~, with single spaces between words, for example image=ami-0a1b2c3d", pair)
 		case slices.ContainsFunc(values, func(v fleetv1.ReleaseValue) bool { return v.Name == name }):
 			return Edit{}, fmt.Errorf("--value %q repeats the name %s; run the command once for each --selector", pair, name)
 		}

@@ -183,6 +183,9 @@ func CheckValues(t fleetv1.Target, wc *fleetv1.WorkloadCluster) error {
 		if _, err := observe.ImageChanges(filled.ClusterAPI, wc); err != nil && !errors.Is(err, observe.ErrImageUnread) {
 			return err
 		}
+		if err := checkPlainNames(filled.ClusterAPI, wc); err != nil {
+			return err
+		}
 	}
 	return observe.CheckVariableTypes(wc, observe.VariableChanges(t, wc))
 }

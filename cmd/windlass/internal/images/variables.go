@@ -6,6 +6,7 @@ package images
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -116,4 +117,16 @@ func withChanges(variables []fleetv1.ClusterVariable, changes []fleetv1.Variable
 		}
 	}
 	return variables
+}
+
+// checkPlainNames returns an error if a variable would get a name that only a copied machine template can take.
+func checkPlainNames(filled *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) error {
+	for _, v := range filled.VariableList() {
+		name := strings.ReplaceAll(v.Value, "${pool}", fleetv1.DefaultPool)
+		if wc.Status.ClusterClass != "" && fleetv1.IsImageName(name) && !fleetv1.IsPlainName(name) {
+			return fmt.Errorf("variable %s would be %q, which a ClusterClass may pass to a shell; use only ASCII letters, digits and -._:/@+",
+				v.Label(), v.Value)
+		}
+	}
+	return nil
 }

@@ -163,23 +163,24 @@ spec:
                           maxLength: 63
                           type: string
                         value:
-                          description: value is a plain name or an integer. It can
-                            contain ${version}, ${version.number}, ${minor}, ${pool}
-                            and ${values.NAME}.
+                          description: |-
+                            value is an integer, or a name of letters, digits, single spaces and "-._:/@+()[]%~".
+                            It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
                           maxLength: 253
                           type: string
                       required:
                       - value
                       type: object
                       x-kubernetes-validations:
-                      - message: 'target.clusterAPI.images[].value: must be a plain
-                          name, for example ami-0a1b2c3d'
+                      - message: 'target.clusterAPI.images[].value: must be a name
+                          of letters, digits, single spaces and -._:/@+()[]%~, for
+                          example ami-0a1b2c3d'
                         messageExpression: '''target.clusterAPI.images[].value: "''
-                          + self.value + ''" must be a plain name, for example ami-0a1b2c3d,
-                          "ubuntu-${version}" or "${values.image}"'''
-                        rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
-                          '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
-                          | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
+                          + self.value + ''" must be a name of letters, digits, single
+                          spaces and -._:/@+()[]%~, for example ami-0a1b2c3d, "ubuntu-${version}"
+                          or "${values.image}"'''
+                        rule: self.value.matches('^[\\p{L}\\p{N}/(\\[_~%$]') && self.value.matches('^([-\\p{L}\\p{M}\\p{N}._:/@+()\\[\\]%~]|
+                          (- )?[\\p{L}\\p{N}/(\\[_~%]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
                     maxItems: 16
                     minItems: 1
                     type: array
@@ -275,7 +276,8 @@ spec:
                           name, for example ami-0a1b2c3d'
                         messageExpression: '''target.clusterAPI.variables[].value:
                           "'' + self.value + ''" must be a plain name, for example
-                          ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                          ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}",
+                          because a variable may reach a shell'''
                         rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
                           '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
                           | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
@@ -419,23 +421,25 @@ spec:
                             maxLength: 63
                             type: string
                           value:
-                            description: value is a plain name or an integer. It can
-                              contain ${version}, ${version.number}, ${minor}, ${pool}
-                              and ${values.NAME}.
+                            description: |-
+                              value is an integer, or a name of letters, digits, single spaces and "-._:/@+()[]%~".
+                              It can contain ${version}, ${version.number}, ${minor}, ${pool} and ${values.NAME}.
                             maxLength: 253
                             type: string
                         required:
                         - value
                         type: object
                         x-kubernetes-validations:
-                        - message: 'target.clusterAPI.images[].value: must be a plain
-                            name, for example ami-0a1b2c3d'
+                        - message: 'target.clusterAPI.images[].value: must be a name
+                            of letters, digits, single spaces and -._:/@+()[]%~, for
+                            example ami-0a1b2c3d'
                           messageExpression: '''target.clusterAPI.images[].value:
-                            "'' + self.value + ''" must be a plain name, for example
-                            ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
-                          rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
-                            '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
-                            | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'
+                            "'' + self.value + ''" must be a name of letters, digits,
+                            single spaces and -._:/@+()[]%~, for example ami-0a1b2c3d,
+                            "ubuntu-${version}" or "${values.image}"'''
+                          rule: self.value.matches('^[\\p{L}\\p{N}/(\\[_~%$]') &&
+                            self.value.matches('^([-\\p{L}\\p{M}\\p{N}._:/@+()\\[\\]%~]|
+                            (- )?[\\p{L}\\p{N}/(\\[_~%]|( | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$')
                       maxItems: 16
                       minItems: 1
                       type: array
@@ -533,7 +537,8 @@ spec:
                             plain name, for example ami-0a1b2c3d'
                           messageExpression: '''target.clusterAPI.variables[].value:
                             "'' + self.value + ''" must be a plain name, for example
-                            ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}"'''
+                            ami-0a1b2c3d, "ubuntu-${version}" or "${values.image}",
+                            because a variable may reach a shell'''
                           rule: 'self.value.matches(''^[A-Za-z0-9/$]'') && !self.value.contains('':
                             '') && self.value.matches(''^([-A-Za-z0-9._:/@+]| (- )?[A-Za-z0-9]|(
                             | - )?[$][{](version|version[.]number|minor|pool|values[.][A-Za-z][A-Za-z0-9]*)[}])+$'')'

@@ -359,9 +359,9 @@ spec:
                               - Checksum
                               type: string
                             value:
-                              description: value is the current one. Unless it is
-                                a plain name or an integer, it may be secret, and
-                                is replaced by a hash.
+                              description: value is the current one. If it looks like
+                                a credential or cannot be printed, it is replaced
+                                by a hash and that reason.
                               maxLength: 253
                               type: string
                           required:
@@ -977,9 +977,9 @@ spec:
                                 - Checksum
                                 type: string
                               value:
-                                description: value is the current one. Unless it is
-                                  a plain name or an integer, it may be secret, and
-                                  is replaced by a hash.
+                                description: value is the current one. If it looks
+                                  like a credential or cannot be printed, it is replaced
+                                  by a hash and that reason.
                                 maxLength: 253
                                 type: string
                             required:

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -102,7 +103,7 @@ func inspectUncommitted(ctx context.Context, u method.Upgrade, c *cluster.Commit
 		c.Problem = commit.Refusal(c.Repository, fmt.Errorf("all marked values have the target, but no machine template has one of them; check the "+
 			"GitOps tool. If the chart derives other names from them, and the machines have those, confirm that on the hub: "+
 			"kubectl annotate --overwrite workloadcluster %s -n %s %s=%s",
-			cu.Spec.WorkloadCluster.Name, cu.Namespace, fleetv1.CommittedValuesAnnotation, strings.ReplaceAll(cu.Spec.Repository.ValuesText(), " ", `\ `)))
+			cu.Spec.WorkloadCluster.Name, cu.Namespace, fleetv1.CommittedValuesAnnotation, shellSyntax.ReplaceAllString(cu.Spec.Repository.ValuesText(), `\$0`)))
 	}
 	c.WasAtTarget = !slices.ContainsFunc(u.Object.Spec.From, func(v string) bool { return !version.KubeletFits(v, u.Groups[0].Version) })
 	return nil
@@ -134,3 +135,6 @@ func lacksNewTemplates(u method.Upgrade) bool {
 	c := u.Object.Status.Commit
 	return c.OnlyTemplates && !u.State.TemplateChanged(c.Templates)
 }
+
+// shellSyntax matches the characters of a release's values that a shell interprets.
+var shellSyntax = regexp.MustCompile(`[ ()\[\]~]`)

@@ -41,7 +41,7 @@ func imageGroup(u method.Upgrade, g workload.NodeGroup) []nodeimage.Group {
 	for _, planned := range u.Object.Spec.Variables {
 		for i := range group.Source.Images {
 			f := &group.Source.Images[i]
-			if f.Field == planned.Name && f.Value == planned.To && cmp.Or(planned.Pool, group.Pool) == group.Pool {
+			if f.Field == planned.Name && nodeimage.Same(f.Value, planned.To) && cmp.Or(planned.Pool, group.Pool) == group.Pool {
 				f.Earlier = append(f.Earlier, planned.From)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -59,7 +60,22 @@ func fill(markers []marker.Marker, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Workl
 	if changes := cu.Spec.Repository.Restore; len(changes) > 0 {
 		return restore(markers, changes)
 	}
+	if err := checkPlainNames(markers, cu.Spec.Repository.Values); err != nil {
+		return nil, err
+	}
 	return marker.Fill(markers, versionToCommit(cu, wc), cu.Spec.Repository.Values)
+}
+
+// checkPlainNames refuses a value that only a copied machine template can take, if a marker uses it.
+func checkPlainNames(markers []marker.Marker, values map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		i := slices.IndexFunc(markers, func(m marker.Marker) bool { return strings.Contains(m.Template, "${values."+name+"}") })
+		if i >= 0 && !fleetv1.IsPlainName(values[name]) {
+			return fmt.Errorf("%s: the value %s=%q is not a plain name, and a chart may pass it to a shell; publish one with only ASCII "+
+				"letters, digits and -._:/@+", markers[i].Path, name, values[name])
+		}
+	}
+	return nil
 }
 
 // versionToCommit keeps a version that satisfies the target, as a direct write does.
