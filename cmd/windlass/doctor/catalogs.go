@@ -9,12 +9,15 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// catalogValues warns of those that apply to no cluster.
+// catalogValues warns of the entries of catalogs and policies that do not have their intended effect.
 func (d *Diagnosis) catalogValues(in *hubstate.State) {
-	objects := &files.Objects{Policies: in.Policies, Members: in.ManagementClusters, Clusters: in.WorkloadClusters}
+	objects := &files.Objects{Policies: in.Policies, Members: in.ManagementClusters, Clusters: in.WorkloadClusters, Rollouts: in.Rollouts}
 	var warnings []string
 	for _, c := range in.Catalogs {
 		warnings = append(warnings, images.Unreached(c, objects)...)
 	}
-	d.Warnings = append(d.Warnings, shorten(warnings, "values apply to no cluster")...)
+	for _, p := range in.Policies {
+		warnings = append(warnings, images.UnmatchedEntries(p, objects)...)
+	}
+	d.Warnings = append(d.Warnings, shorten(warnings, "entries match nothing or omit staging")...)
 }

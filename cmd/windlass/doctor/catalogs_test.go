@@ -4,6 +4,8 @@
 package doctor_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -55,5 +57,15 @@ func TestUnreadEndOfLifeDatesAreOnlyAWarning(t *testing.T) {
 		if diff := cmp.Diff(want, got.Warnings); diff != "" || len(got.ToDo) > 0 {
 			t.Errorf("required: %v; warnings (-want +got):\n%s", got.ToDo, diff)
 		}
+	}
+}
+
+func TestAnEntryThatMatchesNothingIsAWarning(t *testing.T) {
+	w := newFixture(t)
+	w.eu1.Status.ControlPlane = &fleetv1.OwnerStatus{Name: "cp"}
+	w.policy.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Pool: "gpu", Value: "a"}}}
+	got := w.diagnose(t).Warnings
+	if !slices.ContainsFunc(got, func(text string) bool { return strings.Contains(text, "target.clusterAPI.images[0] has no effect") }) {
+		t.Errorf("the warnings are %q", got)
 	}
 }

@@ -54,7 +54,7 @@ func (s *Series) Notes(fromFiles *files.Objects) []string {
 			notes = append(notes, images.Unreached(c, s.objects)...)
 		}
 	}
-	return notes
+	return append(notes, images.UnmatchedEntries(s.chosen(), s.objects)...)
 }
 
 func (s *Series) unusedRepositories(fromFiles *files.Objects) (notes []string) {

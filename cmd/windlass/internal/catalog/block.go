@@ -7,8 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/utils/ptr"
-
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -24,17 +23,8 @@ func Block(pairs []string) (Edit, error) {
 
 // unknownValues warns about blocked values that the catalog does not have. A running rollout may still have them.
 func (r Release) unknownValues(c *fleetv1.VersionCatalog, pairs []string) (warnings []string) {
-	known := slices.Clone(c.ValuesOf(r.Version))
-	for _, seen := range c.Status.Versions {
-		if seen.Version != r.Version {
-			continue
-		}
-		for _, published := range slices.Concat(ptr.Deref(seen.History, nil), ptr.Deref(seen.Revisions, nil)) {
-			known = append(known, published.ReleaseValues()...)
-		}
-	}
 	for _, pair := range pairs {
-		if !slices.ContainsFunc(known, func(v fleetv1.ReleaseValue) bool { return v.Pair() == pair }) {
+		if !slices.Contains(images.KnownValues(c, r.Version), pair) {
 			warnings = append(warnings, fmt.Sprintf("%s is neither a current nor a retained value of %s; check the spelling.", pair, r.Version))
 		}
 	}

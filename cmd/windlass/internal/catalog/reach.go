@@ -42,6 +42,9 @@ func (r Release) reach(ctx context.Context, hub client.Reader, c *fleetv1.Versio
 		} else {
 			warnings = append(warnings, reach.String())
 		}
+		if unstaged := usage.Unstaged(r.Version, index); unstaged != "" {
+			warnings = append(warnings, unstaged)
+		}
 	}
 	if refusal := usage.Refusal(r.Version); refusal != "" {
 		warnings = append(warnings, refusal)

@@ -130,16 +130,16 @@ func takesValue(wc *fleetv1.WorkloadCluster, t fleetv1.Target, name string) bool
 	return slices.Contains(needed, name)
 }
 
-// Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster. Past and future releases
-// are not compared with the clusters.
+// Unreached describes the entries of a catalog that are probably mistakes, since they apply to no cluster, omit staging or block
+// nothing. Past and future releases are not compared with the clusters.
 func Unreached(c *fleetv1.VersionCatalog, o *files.Objects) (warnings []string) {
-	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Values != nil })
+	withValues := filter(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return v.Values != nil || v.BlockedValues != nil })
 	if len(withValues) == 0 {
 		return nil
 	}
 	u := UsageOf(c, o)
 	for _, v := range withValues {
-		for _, finding := range u.unreached(v.Version) {
+		for _, finding := range append(u.unmatchedBlocks(v, allIn(o.Rollouts, c.Namespace)), u.unreached(v.Version)...) {
 			warnings = append(warnings, "VersionCatalog "+c.Name+", "+v.Version+": "+finding)
 		}
 	}
@@ -159,6 +159,9 @@ func (u Usage) unreached(release string) []string {
 	for i := range values {
 		if r := u.Reach(release, i); slices.Contains(reported, r.cause) {
 			findings = append(findings, r.String())
+		}
+		if unstaged := u.Unstaged(release, i); unstaged != "" {
+			findings = append(findings, unstaged)
 		}
 	}
 	return findings
