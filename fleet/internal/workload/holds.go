@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 const (
@@ -68,7 +69,28 @@ func (w *ClusterState) Idle(g NodeGroup) bool {
 	}
 	// The controller does not observe a paused group. Its machines still report whether they are up to date.
 	machines := w.MachinesOf(g)
-	return (!g.SpecNotObserved || g.Paused) && !slices.ContainsFunc(machines, g.Outdated) && !w.mayBeMoving(g, machines)
+	if slices.ContainsFunc(machines, g.Outdated) || hasOtherSpecs(g, machines) {
+		return false
+	}
+	return (!g.SpecNotObserved || g.Paused) && !w.mayBeMoving(g, machines)
+}
+
+// hasOtherSpecs reports whether machines cannot all have the spec of their group, whatever their conditions are. Those change one by one
+// after a user has restored an earlier spec, so for a moment all machines may be UpToDate.
+func hasOtherSpecs(g NodeGroup, machines []capi.Machine) bool {
+	sets := map[string]bool{}
+	for _, m := range machines {
+		if m.Deleting {
+			continue
+		}
+		if version.Downgrades(m.Version, g.Version) {
+			return true
+		}
+		if m.Set != "" {
+			sets[m.Set] = true
+		}
+	}
+	return len(sets) > 1
 }
 
 // mayBeMoving reports whether the machines of a paused group may be incomplete. clusterctl move creates and
