@@ -96,7 +96,7 @@ var table = byReason(
 	on(policy.ReasonSkewTooWide, policy.ReasonTemplatesDiffer, policy.ReasonVariableRefused).offer(edit, editCluster, skip),
 	on(policy.ReasonStarting, policy.ReasonReadingRepository, policy.ReasonWindowUnknown, policy.ReasonStaleOwnerRelease, policy.ReasonCleaningUp).offer(
 		inspectCluster, hubLog, skip),
-	on(policy.ReasonKnownObstacle).offer(setImage, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
+	on(policy.ReasonKnownObstacle).offer(setImage, replaceValues, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
 	on(policy.ReasonControlPlaneStuck).offer(correctEarlierVersion, repairControlPlane, skip),
 	on(policy.ReasonDrainBlocked).offer(
 		inManagementCluster("scale up the workload or relax its PodDisruptionBudget, and it continues. See the state of the cluster", "describe"), retry, skip),

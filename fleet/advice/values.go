@@ -62,6 +62,30 @@ func addValues(s subject) []Step {
 	return stepsIf(len(names) > 0, step)
 }
 
+// replaceValues publishes other images if a cluster waits because its new one does not fit the current one.
+func replaceValues(s subject) []Step {
+	ro := s.ownRollout()
+	if s.catalogName() == "" || !slices.ContainsFunc(s.clusters, s.awaitsOtherImage) {
+		return nil
+	}
+	step := Step{When: "publish the right image, with -l if it is only for some clusters", Verb: "catalog add", Args: []string{s.catalogName(), ro.Spec.Target.Version}}
+	for _, name := range ro.Spec.Target.ClusterAPI.ValueNames() {
+		step.Flags = append(step.Flags, "--value", name+"=…")
+	}
+	return stepsIf(len(step.Flags) > 0, step)
+}
+
+func (a advisor) awaitsOtherImage(cu *fleetv1.ClusterUpgrade) bool {
+	wc := a.ClusterOf(cu)
+	if wc == nil {
+		return false
+	}
+	u := observe.UpgradeOf(wc, a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
+	checked := observe.FindObstacles(u).Certain()
+	u.Restores = true
+	return observe.FindObstacles(u).Certain() != checked
+}
+
 // setImage opens the policy if a cluster waits because its node image would stay.
 func setImage(s subject) []Step {
 	applies := s.policyName != "" && slices.ContainsFunc(s.clusters, s.keepsImage)
@@ -75,6 +99,7 @@ func (a advisor) keepsImage(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	}
 	u := observe.UpgradeOf(wc.DeepCopy(), a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
+	u.Restores = true // The names of new images are the concern of replaceValues.
 	withImages := observe.FindObstacles(u).Certain()
 	for i, group := range u.Groups {
 		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript && group.MachineTemplate != "" {

@@ -115,6 +115,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 	s.SingleControlPlaneAllowed = w.Cluster.Annotations[fleetv1.AllowSingleControlPlaneAnnotation] == "true"
 	s.Fingerprints, s.RunsHub = fingerprint.OfCluster(w.Cluster, w.Machines), w.Cluster.Annotations[fleetv1.RunsHubAnnotation] == "true"
 	s.RunsManagementCluster = fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Annotations[fleetv1.RunsManagementClusterAnnotation])
+	s.ReplaceImage = fleetv1.BoundTo(fleetv1.MaxText, strings.TrimSpace(w.Cluster.Annotations[fleetv1.ReplaceImageAnnotation]))
 	setOwnerRequest(&s, w.Cluster)
 	return s
 }

@@ -61,7 +61,7 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		wc := c.cluster(w)
 		mc := members[wc.Spec.ManagementCluster]
 		selected[w.Path] = true
-		next, own := candidateFor(w, wc, mc, target)
+		next, own := candidateFor(w, c.series.WithPublishedImages(wc, target), mc, target)
 		next.CanaryMatch = match.canary(wc, w.Path)
 		next.WaveMatches = match.waves(wc, w.Path)
 		next.Manages = len(hosts.Manages(wc))

@@ -5,6 +5,7 @@ package observe
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -54,8 +55,21 @@ func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *f
 		}
 		u.Groups = OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order))
 		u.Target, u.InPlace, u.Declared = cu.Spec.Owners[0].Version, !Traits(cu).WritesVersion, cu.Spec.Repository != nil
+		u.ImageCheck = cu.Spec.Upgrade.ImageCheck
+		u.Restores = cu.Spec.Restores
+		u.UsualChanges = cu.Spec.UsualChanges
+		u.Committed = committedChanges(wc, cu.Spec.Repository)
 	}
 	return u
+}
+
+// committedChanges returns the values of a commit, each with the one that was last verified in the cluster, if that is known.
+func committedChanges(wc *fleetv1.WorkloadCluster, r *fleetv1.UpgradeRepository) (all []fleetv1.VariableChange) {
+	values, verified := value(r).Values, CommittedValues(wc)
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		all = append(all, fleetv1.VariableChange{VariableRef: fleetv1.VariableRef{Name: name}, From: verified[name], To: values[name]})
+	}
+	return all
 }
 
 // Bypasses reports whether an UpgradeNow action lifts a restriction. It does not expire once the upgrade has started.

@@ -107,6 +107,7 @@ func (h Hub) planRollback(cu *fleetv1.ClusterUpgrade) {
 	cu.Spec.PolicyWave = cmp.Or(undone.Spec.PolicyWave, undone.Spec.Wave)
 	cu.Spec.Repair = true
 	cu.Spec.Failures = 0
+	cu.Spec.Restores = !rollback.Correction
 	switch {
 	case rollback.Correction:
 		return

@@ -59,8 +59,10 @@ func Upgrades(h Hub, inv Inventory, p plan.Plan) []*fleetv1.ClusterUpgrade {
 	var list []*fleetv1.ClusterUpgrade
 	var last int32
 	repairs, policyWaves, artifact := c.state.Repairs(c.record(h.Rollout)), h.policyWaves(inv), artifactNamer(h.Rollout.Spec.Target)
+	families := c.series.families(h.Rollout.Spec.Target)
 	newUpgrade := func(id, wave string) *fleetv1.ClusterUpgrade {
-		cu := upgradeOf(h, inv, repos, byID[id], wave)
+		cu := upgradeOf(h, inv, repos, c.series.WithPublishedImages(byID[id], h.Rollout.Spec.Target), wave)
+		cu.Spec.UsualChanges = families.usualChanges(cu.Spec.Variables)
 		cu.Spec.Artifact = artifact(byID[id], cu.Spec.Repository != nil)
 		cu.Spec.Failures = int32(repairs.Failures[id])
 		return cu

@@ -31,7 +31,8 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	err := cmp.Or(
 		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}, mc)),
 		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, recorded)))
-	if hubobserve.Traits(cu).WritesVersion && state.Lacks(s.Groups[0].Version) {
+	checksImages := cu.Spec.Upgrade.ImageCheck == fleetv1.ImageCheckWait
+	if hubobserve.Traits(cu).WritesVersion && (checksImages || state.Lacks(s.Groups[0].Version)) {
 		state.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 			facts, readErr := s.Writer.Facts(ctx, namespace, ref, cu.Spec.ClusterAPI.ImageList())
 			err = cmp.Or(err, readErr)
@@ -40,6 +41,7 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	}
 	state.RegisteredVariables = workload.VariableFields(cu.Spec.ClusterAPI)
 	current := &fleetv1.WorkloadCluster{Spec: fleetv1.WorkloadClusterSpec{Cluster: cu.Spec.Cluster}, Status: inventory.Status("", state)}
+	current.Annotations = recorded.Annotations
 	inventory.AddSourceHistory(&current.Status, &recorded.Status, nil)
 	u := hubobserve.UpgradeOf(current, mc, cu, now)
 	u.Groups = slices.DeleteFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return !slices.Contains(ids, g.Kind+"/"+g.Name) })

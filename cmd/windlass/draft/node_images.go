@@ -45,22 +45,34 @@ type releaseValue struct {
 // currentImage is the image with which a node group runs a version.
 type currentImage struct{ value, version string }
 
-// family is equal for images whose names differ only in the version.
-func (c currentImage) family() string {
-	number, _, _ := strings.Cut(strings.TrimPrefix(c.version, "v"), "+")
-	return strings.NewReplacer(number, "", strings.ReplaceAll(number, ".", "-"), "").Replace(c.value)
-}
-
 // distinct returns one image of each family, without those that the inventory does not show.
 func distinct(all []currentImage) (values []string) {
-	seen := map[string]bool{}
 	for _, c := range all {
-		if c.value != "" && !seen[c.family()] {
-			seen[c.family()] = true
+		if c.value != "" && !slices.ContainsFunc(values, c.isLike) {
 			values = append(values, c.value)
 		}
 	}
 	return values
+}
+
+// isLike reports whether one value can replace this image and another one. That also holds for two that are only a version.
+func (c currentImage) isLike(other string) bool {
+	if isVersion(c.value) && isVersion(other) {
+		return c.value[0] == other[0] // Both have a v, or neither.
+	}
+	return fleetv1.SameImageFamily(c.value, other)
+}
+
+func isVersion(value string) bool {
+	return fleetv1.ImageVersion(value) != "" && fleetv1.ImageFamily(value) == ""
+}
+
+// ReplacesMachines reports whether the target has clusterAPI.
+func (d draft) ReplacesMachines() bool {
+	if d.Following != nil {
+		return !d.Following.InPlace
+	}
+	return d.Version != ""
 }
 
 // imagesFor drafts the node images of the clusters of one group.

@@ -29,6 +29,9 @@ var managedScope = map[string]string{
 func (d draft) CatalogAdd(hubFlags string) string {
 	command := hint.ForHub("windlass catalog add", hubFlags) + " " + d.Catalog + " " + cmp.Or(d.Version, "<version>") + " -n " + d.Namespace
 	words := []string{command}
+	if len(d.Images.Values) > 0 {
+		words = append(words, "--check-version")
+	}
 	for _, v := range d.Images.Values {
 		words = append(words, "--value", v.name+"=…")
 	}

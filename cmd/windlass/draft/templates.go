@@ -50,7 +50,7 @@ func copiedGroups(wc *fleetv1.WorkloadCluster) (all []copiedGroup) {
 			}
 			earlier = append(earlier, g.image.value)
 		} else {
-			g.ownImage = g.kind != all[0].kind || !slices.Contains(earlier, g.image.value)
+			g.ownImage = g.kind != all[0].kind || !slices.ContainsFunc(earlier, g.image.isLike)
 		}
 		all = append(all, g)
 	}

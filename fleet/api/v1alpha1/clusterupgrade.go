@@ -222,6 +222,14 @@ type ClusterUpgradeSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
 	Variables []VariableChange `json:"variables,omitempty"`
+	// usualChanges has an example of each family of node images that the same values replace in the policy's other clusters.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	UsualChanges []VariableChange `json:"usualChanges,omitempty"`
+	// restores is true if the cluster returns to node images that it has had. Those are not checked.
+	// +optional
+	Restores bool `json:"restores,omitempty"`
 	// intent is the state that the rollout requests for the cluster.
 	// +required
 	Intent Intent `json:"intent"`

@@ -122,6 +122,10 @@ type PolicyUpgrade struct {
 	// any other version in its spec.topology. Default: Refuse.
 	// +optional
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
+	// imageCheck is Warn (default) or Wait. With Wait, a cluster is not upgraded while its new node image names another version, is
+	// of another family than the policy's other clusters have, or would keep the running version.
+	// +optional
+	ImageCheck ImageCheck `json:"imageCheck,omitempty"`
 }
 
 // Drain configures node drains.
@@ -186,6 +190,9 @@ type UpgradeSettings struct {
 	// managedTopology selects whether a cluster with a ClusterClass is upgraded in place. Default: Refuse.
 	// +optional
 	ManagedTopology ManagedTopology `json:"managedTopology,omitempty"`
+	// imageCheck selects whether the cluster waits if its new node image does not fit the current one. Default: Warn.
+	// +optional
+	ImageCheck ImageCheck `json:"imageCheck,omitempty"`
 	// progressDeadline is how long the cluster may run without finishing a machine. If it is absent, there is no deadline.
 	// +optional
 	ProgressDeadline *metav1.Duration `json:"progressDeadline,omitempty"`
@@ -242,6 +249,7 @@ func (u *PolicyUpgrade) Settings() UpgradeSettings {
 	}
 	u = cmp.Or(u, &PolicyUpgrade{})
 	s.ManagedTopology, s.HostedTimeout = cmp.Or(u.ManagedTopology, ManagedTopologyRefuse), u.HostedTimeout
+	s.ImageCheck = u.ImageCheck
 	if u.Order != "" {
 		s.Order = u.Order
 	}

@@ -115,11 +115,16 @@ func newValue(c ClusterVariable, current, wanted []ClusterVariable) (string, err
 		return "", fmt.Errorf("variable %s would keep %q: add an entry without pool to target.clusterAPI.variables", c.Label(), c.Value)
 	case !IsPlainName(to):
 		return "", fmt.Errorf("variable %s would be %q, which is not a plain name of up to 253 characters, such as ami-0a1b2c3d", c.Label(), to)
-	case own == "" && to == pattern && c.Value != to && c.Value != valueOf(current, general):
+	case own == "" && to == pattern && !followsCluster(c.Value, valueOf(current, general), to):
 		return "", fmt.Errorf("variable %s is %q, unlike that of the Cluster, and both would become %s: put ${pool} into its value in "+
 			"target.clusterAPI.variables, or add an entry with pool: %s", c.Label(), c.Value, to, c.Pool)
 	}
 	return to, nil
+}
+
+// followsCluster reports whether an override gets the same value as the Cluster's variable without losing a difference.
+func followsCluster(override, general, to string) bool {
+	return override == to || SameImageFamily(override, general)
 }
 
 func valueOf(all []ClusterVariable, ref VariableRef) string {

@@ -192,6 +192,10 @@ type WorkloadClusterStatus struct {
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`
+	// replaceImage is the value of the annotation fleet.windlass.dev/replace-image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	ReplaceImage string `json:"replaceImage,omitempty"`
 	// durations are the measured times of in-place machine upgrades, by role.
 	// +optional
 	// +listType=map

@@ -1150,6 +1150,11 @@ func (in *ClusterUpgradeSpec) DeepCopyInto(out *ClusterUpgradeSpec) {
 		*out = make([]VariableChange, len(*in))
 		copy(*out, *in)
 	}
+	if in.UsualChanges != nil {
+		in, out := &in.UsualChanges, &out.UsualChanges
+		*out = make([]VariableChange, len(*in))
+		copy(*out, *in)
+	}
 	if in.NotAfter != nil {
 		in, out := &in.NotAfter, &out.NotAfter
 		*out = (*in).DeepCopy()

@@ -202,44 +202,6 @@ func (g Group) check(values []Change) error {
 	return nil
 }
 
-// commonValue returns a value that a node group shares with those that get the same one, or shared before an unfinished upgrade.
-// Unless such values connect them all, the change would erase a difference such as that between Linux and Windows.
-func commonValue(c Change, all []Change) (string, error) {
-	if !c.shared {
-		return "", nil
-	}
-	peers := slices.DeleteFunc(slices.Clone(all), func(other Change) bool { return !other.shared || other.To != c.To })
-	if others := unconnected(c, peers); len(others) > 0 {
-		return "", fmt.Errorf("%s has the image %s, unlike %s, and both would get %s: put ${pool} into its value in target.clusterAPI.images, "+
-			"or add an entry with pool: %s", others[0].Group.ID, others[0].Value, c.Group.ID, c.To, others[0].Group.Pool)
-	}
-	count := map[string]int{}
-	for _, peer := range peers {
-		count[peer.Value]++
-	}
-	count[c.Value]-- // It is about to leave that value.
-	return slices.MaxFunc(c.history(), func(a, b string) int { return cmp.Compare(count[a], count[b]) }), nil
-}
-
-// unconnected returns the changes to which no chain of shared values leads from the first.
-func unconnected(first Change, all []Change) []Change {
-	rest, values := slices.Clone(all), first.history()
-	for i := 0; i < len(values); i++ {
-		var next []Change
-		for _, c := range rest {
-			if slices.Contains(c.history(), values[i]) {
-				values = append(values, c.history()...)
-			} else {
-				next = append(next, c)
-			}
-		}
-		rest = next
-	}
-	return rest
-}
-
-func (c Change) history() []string { return append([]string{c.Value}, c.Earlier...) }
-
 // Of returns the changes of one node group.
 func Of(changes []Change, id string) []Change {
 	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return c.Group.ID != id })

@@ -27,6 +27,8 @@ type match struct {
 	unknown string
 	// disputed means that the sources of the fact disagree. The text and the fix are then complete.
 	disputed bool
+	// onRequest makes this a warning unless the policy has upgrade.imageCheck: Wait.
+	onRequest bool
 }
 
 const seeUnknownFacts = "see docs/obstacles.md#unknown-facts"

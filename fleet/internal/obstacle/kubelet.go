@@ -86,7 +86,7 @@ func (s subject) sameImage() []fleetv1.OwnerStatus {
 }
 
 func (s subject) versionInImage() string {
-	return nodeimage.VersionNumber.FindString(s.group.KubeletSource.Image())
+	return fleetv1.ImageVersion(s.group.KubeletSource.Image())
 }
 
 // changesSource reports whether the target gives the node group another image or script, or is refused with a message of its own.

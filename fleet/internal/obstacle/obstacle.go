@@ -26,6 +26,12 @@ type Upgrade struct {
 	Target string
 	// ClusterAPI has the node image of the target. It may be nil, and may have placeholders.
 	ClusterAPI *fleetv1.ClusterAPITarget
+	// Committed are the values of a commit. From is empty unless an earlier commit was verified.
+	Committed []fleetv1.VariableChange
+	// ImageCheck, Restores and UsualChanges are those of the ClusterUpgrade.
+	ImageCheck   fleetv1.ImageCheck
+	Restores     bool
+	UsualChanges []fleetv1.VariableChange
 	// InPlace means that the machines are kept. Declared means that the target is committed to Git.
 	InPlace, Declared bool
 	// MachineTimeout is upgrade.machine.timeout, or zero if the policy has the default.
@@ -124,6 +130,9 @@ func (s subject) finding(m match) fleetv1.Finding {
 	}
 	if m.unless != "" && s.rule.certain {
 		f.Problem, f.Warning = f.Problem+", unless "+m.unless, true
+	}
+	if m.onRequest && s.ImageCheck != fleetv1.ImageCheckWait {
+		f.Warning = true
 	}
 	return f
 }

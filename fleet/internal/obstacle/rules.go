@@ -55,6 +55,14 @@ var rules = [...]rule{
 	},
 	{fact: unknownKubelet},
 	{
+		fact: wrongImageVersion, certain: true, effect: "so new machines may not run ${target}", fix: "publish an image of ${target}",
+		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
+	},
+	{
+		fact: otherImageFamily, certain: true, effect: "which may be another operating system", fix: "${fix}",
+		source: "https://cluster-api.sigs.k8s.io/tasks/updating-machine-templates",
+	},
+	{
 		fact: oldTalos, certain: true, effect: "so new machines would not run ${target}", fix: "use an image with a newer Talos: ${fix}",
 		source: "https://github.com/siderolabs/talos/tree/main/pkg/machinery/compatibility",
 	},

@@ -33,6 +33,10 @@ spec:
     # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
+  upgrade:
+    # A cluster waits if its new node image names another version, or if it has
+    # another kind of image than the others; Warn upgrades it anyway.
+    imageCheck: Wait
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
   # Upgrade at any time

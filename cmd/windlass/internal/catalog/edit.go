@@ -18,7 +18,10 @@ import (
 
 // Edit is a change to the entry of a release.
 type Edit struct {
-	Block  bool
+	Block bool
+	// CheckVersion refuses a value that names another version or none. Otherwise that is a warning.
+	CheckVersion bool
+
 	values []fleetv1.ReleaseValue
 	// blockedValues have the form NAME=VALUE.
 	blockedValues []string

@@ -46,6 +46,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 	}
 	var report string
 	var edited *fleetv1.VersionCatalog
+	var wrong []string
 	err := retry.RetryOnConflict(conflicts, func() error {
 		var old fleetv1.VersionCatalog
 		if err := hub.Get(ctx, r.Catalog, &old); err != nil {
@@ -59,6 +60,10 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		}
 		c, lines := r.edited(&old, edit)
 		edited = c.DeepCopy()
+		wrong = r.wrongVersions(ctx, hub, &old, edited, edit.values)
+		if len(wrong) > 0 && edit.CheckVersion {
+			return errors.New(wrong[0] + "; correct the value, or omit --check-version if the names of your images have changed")
+		}
 		if equality.Semantic.DeepEqual(old.Spec, c.Spec) {
 			report = r.report("unchanged", lines)
 			return nil
@@ -74,6 +79,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		return Result{}, fmt.Errorf("changing %s in VersionCatalog %s: %w", r.Version, r.Catalog, err)
 	}
 	counts, warnings := r.reach(ctx, hub, edited, edit.values)
+	warnings = append(warnings, wrong...)
 	warnings = append(warnings, r.unknownValues(edited, edit.blockedValues)...)
 	return Result{Report: report + counts + note, Warnings: warnings}, nil
 }

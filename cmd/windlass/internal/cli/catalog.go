@@ -18,6 +18,7 @@ import (
 func versionCatalogCommand(o *options) *cobra.Command {
 	var values []string
 	var selector string
+	var checkVersion bool
 	add := withCatalogEdit(o, &cobra.Command{
 		Use: "add <catalog> <version>", Short: "List a release in a VersionCatalog, and set its values",
 		Long: "add sets the given values for the clusters that --selector matches, and keeps all other entries.\n" +
@@ -26,7 +27,13 @@ func versionCatalogCommand(o *options) *cobra.Command {
 			"Several pipelines can run it at the same time. A blocked release stays blocked, and running rollouts keep their values.",
 		Example: "  windlass catalog add upstream v1.34.2 --value image=ubuntu-2404-20261201\n" +
 			"  windlass catalog add upstream v1.34.2 --value image=ami-0a1b2c3d -l region=eu-west-1",
-	}, func() (catalog.Edit, error) { return catalog.SetValues(values, selector) })
+	}, func() (catalog.Edit, error) {
+		edit, err := catalog.SetValues(values, selector)
+		edit.CheckVersion = checkVersion
+		return edit, err
+	})
+	add.Flags().BoolVar(&checkVersion, "check-version", false,
+		"Refuse a value that does not name the version where the previous value names its own. Default: warn")
 	add.Flags().StringArrayVar(&values, "value", nil, "A value as NAME=VALUE, which policies use as ${values.NAME}; can be repeated")
 	add.Flags().StringVarP(&selector, "selector", "l", "", "Labels of the WorkloadClusters that get the values. Default: all clusters")
 	block := withCatalogEdit(o, &cobra.Command{

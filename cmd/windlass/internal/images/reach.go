@@ -168,8 +168,9 @@ func (u Usage) unreached(release string) []string {
 func (u Usage) Refusal(release string) string {
 	for _, p := range u.policies {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
+		series := observe.Series{Policy: p, Catalog: u.catalog}
 		for _, wc := range u.selected[p] {
-			if err := CheckValues(target, wc); err != nil && u.installs(p, release, wc) {
+			if err := CheckValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)
 			}
 		}
@@ -209,7 +210,7 @@ func (u Usage) installs(p *fleetv1.RolloutPolicy, release string, wc *fleetv1.Wo
 	switch {
 	case current == "", version.Downgrades(current, release), observe.ReleasesOf(u.catalog).Block(release) != "":
 		return false
-	case version.LaterMinor(release, current) && observe.StepTarget(target, release).MinorUpgrade != fleetv1.MinorUpgradeAllow:
+	case version.LaterMinor(release, observe.ReleaseMinor(p, wc)) && observe.StepTarget(target, release).MinorUpgrade != fleetv1.MinorUpgradeAllow:
 		return false
 	}
 	return target.Follow != nil || target.Version == release || slices.Contains(target.Versions, release)

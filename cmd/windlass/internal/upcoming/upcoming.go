@@ -40,7 +40,7 @@ func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) f
 	refuses := func(wc *fleetv1.WorkloadCluster) bool { return images.CheckValues(t, wc) != nil }
 	accepting := slices.DeleteFunc(slices.Clone(clusters), refuses)
 	for i, integer := range t.Values {
-		t.Values[i].Value = "example-" + strings.ToLower(integer.Name)
+		t.Values[i].Value = strings.TrimSuffix("example-"+strings.ToLower(integer.Name)+"-"+fleetv1.ImageVersion(t.Version), "-")
 		if slices.ContainsFunc(accepting, refuses) {
 			t.Values[i] = integer
 		}
@@ -58,6 +58,7 @@ func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) obser
 		return u
 	}
 	u.Target = NextPatch(images.Version(wc))
+	u.ImageCheck = s.Policy.Spec.Upgrade.Settings().ImageCheck
 	u.Declared = observe.RepositoryOf(s.Inventory.Repositories, wc) != nil
 	forCluster := observe.ClusterTarget
 	if u.Declared {
@@ -80,7 +81,7 @@ func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.T
 		if u.Target == "" || wc.Status.Unsupported != "" {
 			continue
 		}
-		if _, err := observe.ImageChanges(u.ClusterAPI, wc); err != nil {
+		if _, err := observe.ImageChanges(u.ClusterAPI, s.WithPublishedImages(wc, withNewestValues(s))); err != nil {
 			found.Add(wc.Path(), when+"the upgrade is refused, because "+err.Error())
 		}
 		obstacles := causedByTarget(u)

@@ -524,8 +524,8 @@ spec:
       + "; known fields: beforeStart, grace, maxUnknown"'
   - expression: variables.spec_upgrade == ""
     messageExpression: '"spec.upgrade: unknown field " + variables.spec_upgrade +
-      "; known fields: drain, hostedTimeout, machine, managedTopology, maxConcurrentMachines,
-      order, progressDeadline, singleControlPlane, workersWithin"'
+      "; known fields: drain, hostedTimeout, imageCheck, machine, managedTopology,
+      maxConcurrentMachines, order, progressDeadline, singleControlPlane, workersWithin"'
   - expression: variables.spec_upgrade_drain == ""
     messageExpression: '"spec.upgrade.drain: unknown field " + variables.spec_upgrade_drain
       + "; known fields: timeout"'
@@ -655,7 +655,7 @@ spec:
       : ""'
     name: spec_unreachable
   - expression: 'has(object.spec.upgrade) ? dyn(object.spec.upgrade).map(k, !(k in
-      ["drain", "hostedTimeout", "machine", "managedTopology", "maxConcurrentMachines",
+      ["drain", "hostedTimeout", "imageCheck", "machine", "managedTopology", "maxConcurrentMachines",
       "order", "progressDeadline", "singleControlPlane", "workersWithin"]), "\"" +
       k + "\"").join(", ") : ""'
     name: spec_upgrade

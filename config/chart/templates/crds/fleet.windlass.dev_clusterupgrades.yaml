@@ -743,6 +743,10 @@ spec:
                 - name
                 - syncTimeout
                 type: object
+              restores:
+                description: restores is true if the cluster returns to node images
+                  that it has had. Those are not checked.
+                type: boolean
               retries:
                 description: retries counts the Retry actions for the cluster. Each
                   one resets its attempts.
@@ -856,6 +860,13 @@ spec:
                     description: hostedTimeout is how long the upgrade of a control
                       plane without Nodes may take. Default 2h.
                     type: string
+                  imageCheck:
+                    description: 'imageCheck selects whether the cluster waits if
+                      its new node image does not fit the current one. Default: Warn.'
+                    enum:
+                    - Warn
+                    - Wait
+                    type: string
                   machine:
                     description: machine configures timeouts and retries.
                     properties:
@@ -958,6 +969,44 @@ spec:
                 required:
                 - until
                 type: object
+              usualChanges:
+                description: usualChanges has an example of each family of node images
+                  that the same values replace in the policy's other clusters.
+                items:
+                  description: VariableChange is the change of a string in the variables
+                    of a Cluster.
+                  properties:
+                    from:
+                      description: from is the previous value.
+                      maxLength: 253
+                      type: string
+                    name:
+                      description: name of the variable, such as amiID.
+                      maxLength: 256
+                      minLength: 1
+                      type: string
+                    path:
+                      description: 'path of a string or an integer inside an object
+                        variable, such as image.name. Default: the whole variable.'
+                      maxLength: 128
+                      type: string
+                    pool:
+                      description: 'pool selects one override: the name of a pool
+                        in spec.topology.workers, or control-plane. Default: the variable
+                        of the Cluster.'
+                      maxLength: 63
+                      type: string
+                    to:
+                      description: to is the new value.
+                      maxLength: 253
+                      type: string
+                  required:
+                  - name
+                  - to
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               variables:
                 description: |-
                   variables are the changes of variables that were planned. Without a ClusterClass, they are those of image fields in machine

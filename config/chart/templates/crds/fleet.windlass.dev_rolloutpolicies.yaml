@@ -1219,6 +1219,14 @@ spec:
                         to 8760h, for example 2h'
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
+                  imageCheck:
+                    description: |-
+                      imageCheck is Warn (default) or Wait. With Wait, a cluster is not upgraded while its new node image names another version, is
+                      of another family than the policy's other clusters have, or would keep the running version.
+                    enum:
+                    - Warn
+                    - Wait
+                    type: string
                   machine:
                     description: machine configures timeouts and retries.
                     properties:

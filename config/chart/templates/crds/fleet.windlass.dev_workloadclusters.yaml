@@ -1238,6 +1238,10 @@ spec:
                 maxItems: 200
                 type: array
                 x-kubernetes-list-type: atomic
+              replaceImage:
+                description: replaceImage is the value of the annotation fleet.windlass.dev/replace-image.
+                maxLength: 512
+                type: string
               replacements:
                 description: replacements are the measured times of machine replacements,
                   by role.

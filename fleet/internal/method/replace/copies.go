@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
@@ -37,16 +38,25 @@ func imageGroup(u method.Upgrade, g workload.NodeGroup) []nodeimage.Group {
 	template := nodeimage.Object{Ref: g.Template.Ref, Facts: nodeimage.Read(u.Templates.Read[g.Template.Ref], images)}
 	group := nodeimage.NewGroup(u.State.Cluster.Name, g.GVK.Kind, g.Name, nodeimage.Source(nodeimage.NodeGroup{Template: template}))
 	group.Version = g.Version
-	// An undo returns to an earlier template, which does not record the image that the other node groups still have.
-	for _, planned := range u.Object.Spec.Variables {
-		for i := range group.Source.Images {
-			f := &group.Source.Images[i]
-			if f.Field == planned.Name && f.Value == planned.To && cmp.Or(planned.Pool, group.Pool) == group.Pool {
-				f.Earlier = append(f.Earlier, planned.From)
-			}
-		}
+	for i := range group.Source.Images {
+		f := &group.Source.Images[i]
+		f.Earlier = append(plannedPeers(u.Object.Spec.Variables, group.Pool, *f), f.Earlier...)
 	}
 	return []nodeimage.Group{group}
+}
+
+// plannedPeers returns the images that the plan has found to belong to the current one of a node group. Its template records neither
+// what the catalog has published, nor, after an undo, the image that the other node groups still have.
+func plannedPeers(planned []fleetv1.VariableChange, pool string, f fleetv1.ImageField) (images []string) {
+	i := slices.IndexFunc(planned, func(c fleetv1.VariableChange) bool {
+		return c.Name == f.Field && cmp.Or(c.Pool, pool) == pool && slices.Contains([]string{c.From, c.To}, f.Value)
+	})
+	for _, c := range planned {
+		if i >= 0 && c.Name == f.Field && c.To == planned[i].To && c.From != f.Value {
+			images = append(images, c.From)
+		}
+	}
+	return images
 }
 
 // lacksImages reports whether the template of the group has other images than the target. If it cannot be read, the annotation that is

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package images
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Running is an image with the version that it is meant for.
+type Running struct{ Image, Version string }
+
+// Replaced returns the images that a value of a release would replace in the clusters whose kubelet comes from their image.
+func (u Usage) Replaced(release, value string) (all []Running) {
+	for _, p := range u.policies {
+		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
+		for _, wc := range u.selected[p] {
+			if !u.installs(p, release, wc) || !hasKubeletInImage(wc) {
+				continue
+			}
+			for _, c := range observe.VariableChanges(target, wc) {
+				if one := (Running{c.From, Version(wc)}); c.To == value && !slices.Contains(all, one) {
+					all = append(all, one)
+				}
+			}
+		}
+	}
+	return all
+}
+
+func hasKubeletInImage(wc *fleetv1.WorkloadCluster) bool {
+	return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool {
+		return o.KubeletSource == nil || !slices.Contains([]fleetv1.KubeletSourceType{fleetv1.KubeletDownload, fleetv1.KubeletScript}, o.KubeletSource.Type)
+	})
+}

@@ -1,0 +1,222 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/catalog/seen"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+)
+
+// Images belong together if their names have one family, or if the catalog has published them under the same name and selector.
+
+// maxUsualChanges is the limit of ClusterUpgradeSpec.UsualChanges.
+const maxUsualChanges = 16
+
+// publishedWith returns an image of a target, and those that other values of its entry in the catalog have resulted in.
+func (s Series) publishedWith(image string, t fleetv1.Target) []string {
+	all := []string{image}
+	if s.Catalog == nil {
+		return all
+	}
+	var published []fleetv1.ReleaseValue
+	for _, v := range s.Catalog.Spec.Versions {
+		published = append(published, s.Catalog.ValuesOf(v.Version)...)
+		for _, earlier := range seen.History(s.Catalog, v.Version) {
+			published = append(published, earlier.ReleaseValues()...)
+		}
+	}
+	for _, ro := range s.Rollouts {
+		published = append(published, ro.Spec.Target.Values...)
+	}
+	for _, own := range t.Values {
+		for _, other := range published {
+			if other.Name == own.Name && strings.Contains(image, own.Value) && equality.Semantic.DeepEqual(other.Clusters, own.Clusters) {
+				all = append(all, strings.Replace(image, own.Value, other.Value, 1))
+			}
+		}
+	}
+	return distinct(all)
+}
+
+// WithPublishedImages returns a cluster in which a pool that a user has given an image of the catalog counts as sharing the image of
+// its control plane. The target has values.
+func (s Series) WithPublishedImages(wc *fleetv1.WorkloadCluster, t fleetv1.Target) *fleetv1.WorkloadCluster {
+	if s.Catalog == nil || len(imageGroups(t.ClusterAPI, wc)) < 2 {
+		return wc
+	}
+	filled, missing := ClusterTarget(t, wc)
+	if len(missing) > 0 || imageRefusal(wc, filled.ClusterAPI).Reason == "" {
+		return wc
+	}
+	wc = wc.DeepCopy()
+	for _, own := range imageChangesOf(filled.ClusterAPI, wc, *wc.Status.ControlPlane) {
+		published := s.publishedWith(own.To, t)
+		for _, pool := range wc.Status.Pools {
+			fields := value(pool.KubeletSource).Images
+			for i, f := range fields {
+				if slices.Contains(published, f.Value) && !nodeimage.FamiliesDiffer(f.Value, own.Value) {
+					fields[i].Earlier = append(fields[i].Earlier, own.Value)
+				}
+			}
+		}
+	}
+	return wc
+}
+
+// families finds the images that the values of a target replace in the clusters of a policy.
+type families struct {
+	series   Series
+	target   fleetv1.Target
+	clusters []*fleetv1.WorkloadCluster
+	// replaced has the current images that have a family, by their new image, once for each cluster.
+	replaced map[string][]string
+	// lineages and common keep the results of lineage and mostCommon.
+	lineages, common map[string][]string
+}
+
+func (s Series) families(t fleetv1.Target) *families {
+	f := &families{series: s, target: t, replaced: map[string][]string{}, lineages: map[string][]string{}, common: map[string][]string{}}
+	if len(t.ClusterAPI.ImageList())+len(t.ClusterAPI.VariableList()) == 0 {
+		return f
+	}
+	f.clusters = s.Selected()
+	for _, wc := range f.clusters {
+		counted := map[string]bool{}
+		for _, c := range VariableChanges(t, wc) {
+			if !counted[c.To] && isEvidence(wc, c.From) {
+				f.replaced[c.To] = append(f.replaced[c.To], c.From)
+				counted[c.To] = true
+			}
+		}
+	}
+	return f
+}
+
+// isEvidence reports whether an image of a cluster shows what the policy is meant to replace.
+func isEvidence(wc *fleetv1.WorkloadCluster, image string) bool {
+	return fleetv1.ImageFamily(image) != "" && !fleetv1.SameImageFamily(image, wc.Status.ReplaceImage)
+}
+
+// usualChanges returns ClusterUpgradeSpec.UsualChanges for the changes of one cluster.
+func (f *families) usualChanges(changes []fleetv1.VariableChange) (all []fleetv1.VariableChange) {
+	for _, c := range changes {
+		if slices.ContainsFunc(all, func(listed fleetv1.VariableChange) bool { return listed.To == c.To }) {
+			continue
+		}
+		for _, image := range f.usualFor(c) {
+			all = append(all, fleetv1.VariableChange{VariableRef: fleetv1.VariableRef{Name: c.Name, Path: c.Path}, From: image, To: c.To})
+		}
+	}
+	return all[:min(len(all), maxUsualChanges)]
+}
+
+// usualFor returns one image of each family that a new image may replace. If no cluster has its own family yet, that is the most common
+// one. Where several are equally common, it is none of them: the result then has the others.
+func (f *families) usualFor(c fleetv1.VariableChange) []string {
+	if _, known := f.lineages[c.To]; !known {
+		f.lineages[c.To] = f.lineage(c.To)
+		f.common[c.To] = mostCommon(f.replaced[c.To])
+	}
+	if len(f.lineages[c.To]) > 0 {
+		return f.lineages[c.To]
+	}
+	common := slices.Clone(f.common[c.To])
+	if len(common) > 1 {
+		return slices.DeleteFunc(common, func(image string) bool { return fleetv1.SameImageFamily(image, c.From) })
+	}
+	return common
+}
+
+// lineage returns one image of each family that belongs to a new image, or that such an image has replaced in a cluster. It is empty
+// unless a cluster has one of them.
+func (f *families) lineage(image string) []string {
+	published := f.series.publishedWith(image, f.target)
+	belongs := remembered(func(other string) bool {
+		return slices.ContainsFunc(published, func(one string) bool { return fleetv1.SameImageFamily(one, other) })
+	})
+	var current, replaced []string
+	for _, wc := range f.clusters {
+		for _, own := range imagesOf(wc) {
+			if belongs(own.Value) {
+				current = append(current, own.Value)
+			}
+		}
+		for _, g := range nodeimage.Groups(wc.Spec.Cluster.Name, &wc.Status) {
+			for _, field := range g.Source.Images {
+				if belongs(field.Value) {
+					replaced = append(replaced, slices.DeleteFunc(slices.Clone(field.Earlier), func(from string) bool { return !isEvidence(wc, from) })...)
+				}
+			}
+		}
+	}
+	if len(current) == 0 {
+		return nil
+	}
+	return onePerFamily(slices.Concat(current, replaced, f.replacedByUpgrades(belongs), published))
+}
+
+// replacedByUpgrades returns the images that earlier upgrades have replaced with some others. A ClusterClass records none of them.
+func (f *families) replacedByUpgrades(belongs func(image string) bool) (images []string) {
+	clusters := ByName(f.clusters)
+	for _, cu := range f.series.Inventory.Upgrades {
+		wc := clusters[cu.Spec.WorkloadCluster.Name]
+		for _, c := range cu.Spec.Variables {
+			if wc != nil && cu.Status.StartedAt != nil && belongs(c.To) && isEvidence(wc, c.From) {
+				images = append(images, c.From)
+			}
+		}
+	}
+	return images
+}
+
+// remembered evaluates a condition once for each image, since most clusters have the same few.
+func remembered(holds func(string) bool) func(string) bool {
+	results := map[string]bool{}
+	return func(image string) bool {
+		if _, known := results[image]; !known {
+			results[image] = holds(image)
+		}
+		return results[image]
+	}
+}
+
+// onePerFamily keeps the first image of each family, and no opaque ID.
+func onePerFamily(images []string) (first []string) {
+	visited := map[string]bool{}
+	for _, image := range images {
+		if visited[image] {
+			continue
+		}
+		visited[image] = true
+		if fleetv1.ImageFamily(image) != "" && !slices.ContainsFunc(first, func(one string) bool { return fleetv1.SameImageFamily(one, image) }) {
+			first = append(first, image)
+		}
+	}
+	return first
+}
+
+// mostCommon returns one image of each family that no other outnumbers.
+func mostCommon(images []string) []string {
+	count := map[string]int{}
+	for _, image := range images {
+		count[image]++
+	}
+	first, byFamily, most := onePerFamily(slices.Sorted(maps.Keys(count))), map[string]int{}, 0
+	for _, one := range first {
+		for image, n := range count {
+			if fleetv1.SameImageFamily(one, image) {
+				byFamily[one] += n
+			}
+		}
+		most = max(most, byFamily[one])
+	}
+	return slices.DeleteFunc(first, func(one string) bool { return byFamily[one] < most })
+}
