@@ -47,13 +47,16 @@ func TestFlagsOfBothAPIVersions(t *testing.T) {
 	}
 }
 
-func TestFlagsOfOtherProviders(t *testing.T) {
+func TestFlagsInOtherForms(t *testing.T) {
 	for manifest, want := range map[string][]string{
 		`RKE2ControlPlane, spec: {serverConfig: {kubeAPIServer: {extraArgs: [--token=secret, "disable-admission-plugins=A, B"]}}}`: {
 			"kube-apiserver --disable-admission-plugins=", "kube-apiserver --token=", "kube-apiserver plugin:A=", "kube-apiserver plugin:B=",
 		},
 		`KThreesControlPlane, spec: {kthreesConfigSpec: {agentConfig: {kubeletArgs: [feature-gates=A=false]}, serverConfig: {kubeAPIServerArg: [v=2]}}}`: {
 			"kubelet --feature-gates=", "kubelet A=false", "kube-apiserver --v=",
+		},
+		`KubeadmControlPlane, spec: {kubeadmConfigSpec: {clusterConfiguration: {featureGates: {A: true, B: false}}}}`: {
+			"kubeadm A=true", "kubeadm B=false",
 		},
 		`KamajiControlPlane, spec: {admissionControllers: [A], apiServer: {extraArgs: [--profiling, two words]}}`: {
 			"kube-apiserver --profiling=", "kube-apiserver plugin:A=",

@@ -30,10 +30,13 @@ const (
 	apiServer         = "kube-apiserver"
 	controllerManager = "kube-controller-manager"
 	scheduler         = "kube-scheduler"
+	kubeadm           = "kubeadm"
 
 	joinArguments = "joinConfiguration.nodeRegistration.kubeletExtraArgs"
 	// kamajiPlugins lists admission plugins instead of arguments.
 	kamajiPlugins = "spec.admissionControllers"
+	// kubeadmGates maps the feature gates of kubeadm itself to booleans.
+	kubeadmGates = "spec.kubeadmConfigSpec.clusterConfiguration.featureGates"
 )
 
 // argumentFields has the arguments of a machine that joins a cluster, or of a hosted control plane, by kind.
@@ -45,6 +48,7 @@ var argumentFields = map[string][]struct{ component, path string }{
 		{apiServer, "spec.kubeadmConfigSpec.clusterConfiguration.apiServer.extraArgs"},
 		{controllerManager, "spec.kubeadmConfigSpec.clusterConfiguration.controllerManager.extraArgs"},
 		{scheduler, "spec.kubeadmConfigSpec.clusterConfiguration.scheduler.extraArgs"},
+		{kubeadm, kubeadmGates},
 	},
 	"RKE2ControlPlane": {
 		{kubelet, "spec.agentConfig.kubelet.extraArgs"},
@@ -89,7 +93,7 @@ func Flags(u *unstructured.Unstructured) (all []Flag) {
 // flagValues has each Flag.Value by its Flag.Name.
 type flagValues map[string]string
 
-// flagValues reads arguments, which are a map, a list of names and values, or a list of strings.
+// flagValues reads arguments, which are a map, a list of names and values, or a list of strings, and the gates of kubeadm.
 func (o object) flagValues(field string) flagValues {
 	values := flagValues{}
 	for kept := range strings.FieldsSeq(o.text(flagsField, field)) {
@@ -97,6 +101,13 @@ func (o object) flagValues(field string) flagValues {
 		values[name] = value
 	}
 	path := strings.Split(field, ".")
+	if field == kubeadmGates {
+		gates, _, _ := unstructured.NestedFieldNoCopy(o.fields, path...)
+		for gate := range asObject(gates).fields {
+			values.set(gate, strconv.FormatBool(asObject(gates).is(true, gate)))
+		}
+		return values
+	}
 	byName, _, _ := unstructured.NestedStringMap(o.fields, path...)
 	for name, value := range byName {
 		values.add(name, value)

@@ -29,6 +29,17 @@ func (n names) addGate(entry *ast.KeyValueExpr) {
 	}
 }
 
+// kubeadmGates returns the keys of kubeadm's list of features, each of which embeds a FeatureSpec. kubeadm enforces no locks.
+func kubeadmGates(file *ast.File) map[string]bool {
+	all := map[string]bool{}
+	for node := range ast.Preorder(file) {
+		if entry, is := node.(*ast.KeyValueExpr); is && fields(entry.Value)["FeatureSpec"] != nil {
+			all[identifier(entry.Key)] = true
+		}
+	}
+	return all
+}
+
 // gateSettings returns each "<gate>" and "<gate>=<value>" that any component accepts.
 func gateSettings(release map[string]names) map[string]bool {
 	all := map[string]bool{}
@@ -44,7 +55,7 @@ func gateSettings(release map[string]names) map[string]bool {
 	return all
 }
 
-// removedGates compares two results of gateSettings. It omits the values of a gate that is gone.
+// removedGates compares two results of gateSettings or kubeadmGates. It omits the values of a gate that is gone.
 func removedGates(before, after map[string]bool) []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(before)), func(setting string) bool {
 		gate, _, hasValue := strings.Cut(setting, "=")

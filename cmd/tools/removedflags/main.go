@@ -24,7 +24,11 @@ const (
 `
 )
 
-const apiServer = "kube-apiserver"
+const (
+	apiServer = "kube-apiserver"
+	// kubeadm has feature gates of its own, and no flags that a configuration could set.
+	kubeadm = "kubeadm"
+)
 
 var components = []string{apiServer, "kube-controller-manager", "kube-scheduler", "kubelet"}
 
@@ -58,8 +62,8 @@ func run() error {
 	return os.WriteFile(output, []byte(header+strings.Join(lines, "")), 0o600)
 }
 
-// removed returns "<component> --<flag>", "plugin:<name>", "<gate>" and "<gate>=<value>" for each setting that is no longer accepted.
-// A flag whose name has only moved, or that is defined in an unusual way, is not listed.
+// removed returns "<component> --<flag>", "plugin:<name>", "kubeadm <gate>", "<gate>" and "<gate>=<value>" for each setting that is no
+// longer accepted. A flag whose name has only moved, or that is defined in an unusual way, is not listed.
 func removed(before, after map[string]names) (all []string) {
 	for _, component := range components {
 		for _, flag := range slices.Sorted(maps.Keys(before[component].flags)) {
@@ -72,6 +76,9 @@ func removed(before, after map[string]names) (all []string) {
 		if !after[apiServer].plugins[plugin] {
 			all = append(all, "plugin:"+plugin)
 		}
+	}
+	for _, gate := range removedGates(before[kubeadm].kubeadmGates, after[kubeadm].kubeadmGates) {
+		all = append(all, kubeadm+" "+gate)
 	}
 	return append(all, removedGates(gateSettings(before), gateSettings(after))...)
 }

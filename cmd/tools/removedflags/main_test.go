@@ -38,3 +38,18 @@ func TestRemoved(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestRemovedGatesOfKubeadm(t *testing.T) {
+	release := func(list string) map[string]names {
+		file, err := parser.ParseFile(token.NewFileSet(), "", "package features; var gates = FeatureList{"+list+"}", 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return map[string]names{kubeadm: {kubeadmGates: kubeadmGates(file)}}
+	}
+	before := release(`Gone: {FeatureSpec: spec{Default: true}, DeprecationMessage: "old"}, Locked: {FeatureSpec: spec{Default: true}}`)
+	after := release(`Locked: {FeatureSpec: spec{Default: true, LockToDefault: true}}, Added: {FeatureSpec: spec{}}`)
+	if diff := cmp.Diff([]string{"kubeadm Gone"}, removed(before, after)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

@@ -24,6 +24,8 @@ var modules = []string{
 	"kubernetes", "apiextensions-apiserver", "apiserver", "client-go", "cloud-provider", "component-base", "controller-manager", "kube-aggregator",
 }
 
+const kubeadmFeatures = "cmd/kubeadm/app/features/features.go"
+
 // source has the directory of each of the modules of one release.
 type source map[string]string
 
@@ -60,10 +62,12 @@ type names struct {
 	// gates has the accepted values of each registered feature gate, and gateNames its name, by the name of its constant.
 	gates     map[string][]string
 	gateNames map[string]string
+	// kubeadmGates is set only for kubeadm.
+	kubeadmGates map[string]bool
 }
 
 func newNames(minor int) names {
-	return names{minor, map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string][]string{}, map[string]string{}}
+	return names{minor, map[string]bool{}, map[string]bool{}, map[string]bool{}, map[string][]string{}, map[string]string{}, nil}
 }
 
 // components returns the names in each component, including the packages that it imports.
@@ -75,6 +79,11 @@ func (s source) components(minor int) (map[string]names, error) {
 			return nil, err
 		}
 	}
+	features, err := parser.ParseFile(token.NewFileSet(), filepath.Join(s["kubernetes"], kubeadmFeatures), nil, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	all[kubeadm] = names{kubeadmGates: kubeadmGates(features)}
 	return all, nil
 }
 

@@ -18,7 +18,7 @@ import (
 //go:embed removed.txt
 var removedList string
 
-// removedIn has the minor version for each "<component> --<flag>", "plugin:<name>", "<gate>" and "<gate>=<value>".
+// removedIn has the minor version for each "<component> --<flag>", "plugin:<name>", "kubeadm <gate>", "<gate>" and "<gate>=<value>".
 var removedIn = sync.OnceValue(func() map[string]string {
 	all := map[string]string{}
 	for line := range strings.Lines(removedList) {
@@ -62,11 +62,16 @@ func Removed(object string, flags []capi.Flag, current string) (all []fleetv1.Re
 // RejectedBy describes a flag of an object that the minor version of a target is the first to reject; empty if there is none.
 func RejectedBy(target, object string, flags []capi.Flag) string {
 	for _, f := range rejected(object, flags) {
-		if version.Fits(target, f.RemovedIn) {
+		if version.Fits(target, f.RemovedIn) && !isGateOfKubeadm(f) {
 			return object + " " + describeFlag(f)
 		}
 	}
 	return ""
+}
+
+// isGateOfKubeadm reports whether kubeadm itself gets a setting. It validates those when it creates a cluster, but not when a machine joins.
+func isGateOfKubeadm(f fleetv1.RemovedFlag) bool {
+	return strings.HasSuffix(f.Field, ".clusterConfiguration.featureGates")
 }
 
 func describeFlag(f fleetv1.RemovedFlag) string {
@@ -78,19 +83,26 @@ func describeFlag(f fleetv1.RemovedFlag) string {
 	return "sets " + name + " in " + f.Field + " although " + f.RemovedIn + " has " + change
 }
 
-func removedFlags(s subject) (all []match) {
+func removedFlags(s subject) []match {
+	if s.group.FlagsUnread && !s.InPlace && s.changesMinor() {
+		return []match{{object: "the kubeadm configuration of workers", text: "is unknown, and may have removed flags", unknown: seeUnknownFacts}}
+	}
+	return s.removedByTarget(func(f fleetv1.RemovedFlag) bool { return !isGateOfKubeadm(f) })
+}
+
+func removedGatesOfKubeadm(s subject) []match { return s.removedByTarget(isGateOfKubeadm) }
+
+// removedByTarget finds the selected settings that the group's version accepts, and the target does not.
+func (s subject) removedByTarget(selected func(fleetv1.RemovedFlag) bool) (all []match) {
 	if s.InPlace || !s.changesMinor() {
 		return nil
-	}
-	if s.group.FlagsUnread {
-		return []match{{object: "the kubeadm configuration of workers", text: "is unknown, and may have removed flags", unknown: seeUnknownFacts}}
 	}
 	place := "that field"
 	if s.Cluster.ClusterClass != "" {
 		place = "the template, patch or variable of ClusterClass " + s.Cluster.ClusterClass + " that sets it"
 	}
 	for _, f := range s.group.RemovedFlags {
-		if version.LaterMinor(f.RemovedIn, s.group.Version) && !version.LaterMinor(f.RemovedIn, s.Target) {
+		if selected(f) && version.LaterMinor(f.RemovedIn, s.group.Version) && !version.LaterMinor(f.RemovedIn, s.Target) {
 			all = append(all, match{object: f.Object, text: describeFlag(f), unless: s.mayLoseFlags(), fix: place})
 		}
 	}

@@ -41,6 +41,19 @@ func sets(component string, settings ...string) func(*Upgrade) {
 	return func(u *Upgrade) { u.Groups[0].RemovedFlags = Removed("config", flags, u.Groups[0].Version) }
 }
 
+func gatesOfKubeadm(gates ...string) (flags []capi.Flag) {
+	for _, gate := range gates {
+		flags = append(flags, capi.Flag{Component: "kubeadm", Field: "spec.kubeadmConfigSpec.clusterConfiguration.featureGates", Name: gate, Value: "false"})
+	}
+	return flags
+}
+
+func kubeadmSets(gates ...string) func(*Upgrade) {
+	return func(u *Upgrade) {
+		u.Groups[0].RemovedFlags = Removed("config", gatesOfKubeadm(gates...), u.Groups[0].Version)
+	}
+}
+
 // classUses generates the flags from some variables. The target changes the variable image.
 func classUses(variables ...string) func(*Upgrade) {
 	return func(u *Upgrade) {
@@ -140,6 +153,14 @@ var upgrades = map[string]struct {
 	"that plugin":                {"v1.31.8", "v1.32.4", edits{sets("kube-apiserver", "plugin:ValidatingAdmissionPolicy")}, ""},
 	"a removed plugin":           {"v1.30.8", "v1.31.4", edits{sets("kube-apiserver", "plugin:PersistentVolumeLabel")}, "certain"},
 
+	"a removed gate of kubeadm": {"v1.32.8", "v1.33.4", edits{kubeadmSets("EtcdLearnerMode", "PublicKeysECDSA")}, "warning"},
+	"two of them":               {"v1.36.2", "v1.37.1", edits{kubeadmSets("NodeLocalCRISocket", "PublicKeysECDSA")}, "warning warning"},
+	"one that is only locked":   {"v1.31.8", "v1.32.4", edits{kubeadmSets("EtcdLearnerMode")}, ""},
+	"a patch with that gate":    {"v1.32.4", "v1.32.8", edits{kubeadmSets("EtcdLearnerMode")}, ""},
+	"a release that sets one":   {"v1.35.5", "v1.36.2", edits{release("v1.12.1")}, "warning warning"},
+	"one that is only untested": {"v1.35.5", "v1.36.2", edits{release("v1.12.2")}, "warning"},
+	"that release with RKE2":    {"v1.35.5", "v1.36.2", edits{release("v1.12.1"), func(u *Upgrade) { u.Groups[0].Kind = "RKE2ControlPlane" }}, "warning"},
+
 	"a class that keeps a flag": {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses("region")}, "certain"},
 	"one whose input changes":   {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses("image")}, "warning"},
 	"another class":             {"v1.32.8", "v1.33.4", edits{cloudProvider, classUses(), func(u *Upgrade) { u.ClusterAPI.ClusterClass = "next" }}, "warning"},
@@ -205,6 +226,12 @@ func TestFind(t *testing.T) {
 				t.Errorf("(-want +got):\n%s%+v", diff, Find(u))
 			}
 		})
+	}
+}
+
+func TestAGateOfKubeadmDoesNotExplainAMachineWithoutANode(t *testing.T) {
+	if got := RejectedBy("v1.33.4", "config", gatesOfKubeadm("EtcdLearnerMode")); got != "" {
+		t.Errorf("got %q", got)
 	}
 }
 

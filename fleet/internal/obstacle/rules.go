@@ -49,6 +49,17 @@ var rules = [...]rule{
 		source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
 	},
 	{
+		// kubeadm join does not validate its feature gates, so this rule and the next do not stop an upgrade.
+		fact: removedGatesOfKubeadm, effect: "so kubeadm ${target} ignores it in an upgrade, and refuses it in a new cluster",
+		fix: "remove it from ${fix}", source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
+	},
+	{
+		from: []string{"v1.36.0"}, fact: withKubeadm(oldClusterAPI), releases: []string{"v1.12.2"},
+		effect: "which cannot create a cluster with ${target}, because it sets kubeadm's removed feature gate ControlPlaneKubeletLocalMode",
+		fix:    "upgrade Cluster API in that management cluster before you create one; ${releases} omits the gate",
+		source: "https://github.com/kubernetes-sigs/cluster-api/pull/13211",
+	},
+	{
 		fact: fixedKubelet, certain: true, effect: "so new machines would not run ${target}",
 		fix:    "${fix} (if they get it in another way, " + stateSource + ")",
 		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",

@@ -79,3 +79,20 @@ func TestPreflightPassesOnlyWhatItHasRead(t *testing.T) {
 	}
 	golden.Equal(t, "testdata/obstacles-unread.txt", all.String())
 }
+
+func TestPreflightWarnsOfTheRemovedGatesOfKubeadm(t *testing.T) {
+	dump := `---
+{apiVersion: clusterctl.cluster.x-k8s.io/v1alpha3, kind: Provider, metadata: {name: cluster-api, namespace: capi}, version: v1.11.11}` +
+		dumpOf("eu", "KubeadmControlPlane", "kubeadmConfigSpec: {clusterConfiguration: {featureGates: {EtcdLearnerMode: true, RootlessControlPlane: true}}}") +
+		strings.ReplaceAll(dumpOf("us", "KubeadmControlPlane", ""), "v1.32.8", "v1.35.4")
+	s := sessionWithClusters(t)
+	s.write("mgmt.yaml", dump)
+	_, inventory, _ := windlass(t, "inventory", "-f", filepath.Join(s.dir, "mgmt.yaml"), "-o", "yaml")
+	s.write("fleet.yaml", inventory)
+	var all strings.Builder
+	for _, flags := range []string{"--cluster eu --to v1.33.4", "--cluster us --to v1.36.2"} {
+		code, out, errs := windlass(t, append([]string{"preflight", "-f", filepath.Join(s.dir, "fleet.yaml")}, strings.Fields(flags)...)...)
+		fmt.Fprintf(&all, "$ windlass preflight -f fleet.yaml %s\n%s%sexit code %d\n\n", flags, out, errs, code)
+	}
+	golden.Equal(t, "testdata/obstacles-kubeadm.txt", all.String())
+}
