@@ -118,3 +118,22 @@ func TestInstalledRelease(t *testing.T) {
 		}
 	}
 }
+
+func TestAControlPlaneHasTheOldestVersionThatItReports(t *testing.T) {
+	for name, tc := range map[string]struct{ status, want string }{
+		"only the list":        {`versions: [{version: v1.33.9}]`, "v1.33.9"},
+		"during an upgrade":    {`versions: [{version: v1.33.4, replicas: 1}, {version: v1.33.10, replicas: 2}]`, "v1.33.4"},
+		"in the wrong order":   {`versions: [{version: v1.33.10}, {version: v1.33.4}]`, "v1.33.4"},
+		"two builds":           {`versions: [{version: v1.33.4+rke2r2}, {version: v1.33.4+rke2r1}]`, "v1.33.4+rke2r1"},
+		"both fields":          {`version: v1.33.9, versions: [{version: v1.33.4}]`, "v1.33.4"},
+		"an empty list":        {`version: v1.33.9, versions: []`, "v1.33.9"},
+		"a list of other form": {`version: v1.33.9, versions: [v1.33.9]`, "v1.33.9"},
+		"neither field":        {`ready: true`, ""},
+	} {
+		for _, u := range asReadAndCached(t, "{kind: ExampleControlPlane, status: {"+tc.status+"}}") {
+			if diff := cmp.Diff(tc.want, capi.ParseControlPlane(u).StatusVersion); diff != "" {
+				t.Errorf("%s (-want +got):\n%s", name, diff)
+			}
+		}
+	}
+}

@@ -160,7 +160,7 @@ type ControlPlane struct {
 	Template        Template
 	// GitOpsManager is the field manager of a GitOps tool that owns the version; empty if none does.
 	GitOpsManager string
-	// StatusVersion is the version that the provider reports. Its patch is 0 if the provider only copies that from the spec.
+	// StatusVersion is the oldest version that the provider reports. Its patch is 0 if the provider only copies that from the spec.
 	StatusVersion string
 	// External means that the control plane has no Nodes, NotReady that status.ready is false, and Updating that the provider reports
 	// an upgrade in progress.

@@ -193,8 +193,20 @@ func (o object) is(value bool, path ...string) bool {
 	return err == nil && found && got == value
 }
 
+// oldestReported returns the oldest of a control plane's status.versions, or else the deprecated status.version.
+func (o object) oldestReported() string {
+	entries, _ := sliceAt(o.fields, "status", "versions")
+	oldest := ""
+	for _, entry := range entries {
+		if v := cmp.Or(asObject(entry).text("version"), oldest); oldest == "" || version.CompareReleases(oldest, v) > 0 {
+			oldest = v
+		}
+	}
+	return cmp.Or(oldest, o.text("status", "version"))
+}
+
 func (o object) statusVersion(p Provider) string {
-	reported := o.text("status", "version")
+	reported := o.oldestReported()
 	// AKS copies status.version from the spec. It measures the other field, for as long as automatic upgrades are enabled.
 	measured, channel := o.text("status", "autoUpgradeVersion"), o.text(aksChannel...)
 	if measured != "" && (version.Newer(measured, reported) || !slices.Contains([]string{"", "none", "node-image"}, channel)) {

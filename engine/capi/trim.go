@@ -68,7 +68,6 @@ var keptControlPlaneFields = [...][]string{
 	{"status", "autoUpgradeVersion"},
 	{"status", "externalManagedControlPlane"},
 	{"status", "ready"},
-	{"status", "version"},
 }
 
 // generations are kept only while they differ, because they are only ever compared.
@@ -123,6 +122,9 @@ func keepSummaries(trimmed map[string]any, u *unstructured.Unstructured) {
 	if strings.HasSuffix(u.GetKind(), "ControlPlane") {
 		trimmed[configHashField] = configHash(u)
 		keepFlags(object{trimmed}, u)
+		if oldest := (object{u.Object}).oldestReported(); oldest != "" {
+			setField(trimmed, oldest, "status", "version")
+		}
 	}
 	if config := ParseSnapConfig(u); config != nil && config.Held {
 		trimmed[snapHeldField] = true

@@ -93,6 +93,26 @@ func TestK0sIsVerifiedIfItLeavesTheVersionsOfItsMachinesUnchanged(t *testing.T) 
 	f.await(2*time.Minute, "eu", "^Succeeded Proven")
 }
 
+func TestAHostedControlPlaneIsVerifiedByStatusVersionsAlone(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.UnknownHosted, ControlPlane: 1})
+	reports := func(versions ...any) {
+		f.distort(virtual.UnknownHosted, "eu", func(s status) {
+			delete(s, "version")
+			s["versions"] = versions
+		})
+	}
+	old, target := status{"version": virtual.InitialVersion}, status{"version": newVersion}
+	reports(old)
+	f.apply(to(newVersion))
+	f.await(time.Hour, "eu", "^Progressing")
+	reports(old, target)
+	f.Run(30 * time.Minute)
+	f.await(0, "eu", "^Progressing")
+	reports(target)
+	f.await(2*time.Minute, "eu", "^Succeeded Proven")
+}
+
 func TestTheSpecOfEKSFollowsAnAutomaticUpgrade(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.EKS, ControlPlane: 1, Pools: []int{1}})
