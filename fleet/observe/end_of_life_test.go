@@ -43,3 +43,23 @@ func TestAVersionHasUpstreamsEndOfLifeUnlessVendorsSupportAllItsClusters(t *test
 		})
 	}
 }
+
+func TestTheDatesOfAManagedServiceApplyOnlyToItsClusters(t *testing.T) {
+	var catalogs []*fleetv1.VersionCatalog
+	for product, date := range map[string]string{"google-kubernetes-engine": "2026-04-11", "azure-kubernetes-service": "2026-05-31", "kubernetes": "2026-06-28"} {
+		c := &fleetv1.VersionCatalog{}
+		c.Name = product
+		c.Spec.EndOfLifeURL = "https://example.com/products/" + product + "/"
+		c.Status.Versions = []fleetv1.SeenVersion{{Version: "v1.33.4"}}
+		c.Status.Minors = []fleetv1.CatalogMinor{{Minor: "v1.33", EndOfLife: date}}
+		catalogs = append(catalogs, c)
+	}
+	for kind, want := range map[string]string{"GCPManagedControlPlane": "2026-04-11", "AzureManagedControlPlane": "2026-05-31", "KubeadmControlPlane": "2026-06-28"} {
+		wc := &fleetv1.WorkloadCluster{}
+		wc.Status.ControlPlane = &fleetv1.OwnerStatus{Kind: kind, ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}
+		got := observe.FleetVersions([]*fleetv1.WorkloadCluster{wc}, catalogs)[0].EndOfLife
+		if diff := cmp.Diff(want, got.Format(time.DateOnly)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", kind, diff)
+		}
+	}
+}

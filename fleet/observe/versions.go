@@ -155,7 +155,9 @@ func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fle
 		Newest: currency.Newest, PatchesBehind: currency.PatchesBehind, Blocked: currency.Blocked, Stale: currency.Stale,
 	}}
 	for _, c := range currency.Related {
-		v.EndOfLife = policy.Earlier(v.EndOfLife, EndOfSupport(objects[c], wc, release.MinorName(release.MinorNumber(running))))
+		if !isOfOtherService(objects[c], wc) {
+			v.EndOfLife = policy.Earlier(v.EndOfLife, EndOfSupport(objects[c], wc, release.MinorName(release.MinorNumber(running))))
+		}
 	}
 	if currency.Catalog != nil && SupportsInPlace(wc) {
 		v.revisions = currency.Catalog.NewestRevisions(running)

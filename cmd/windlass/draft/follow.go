@@ -18,8 +18,6 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-const upstreamEndOfLife = "https://endoflife.date/api/v1/products/kubernetes"
-
 // following is the part of a draft that follows a catalog.
 type following struct {
 	After, MinAge string
@@ -27,7 +25,7 @@ type following struct {
 	Source  fleetv1.VersionSource
 	Current string
 	InPlace bool
-	// EndOfLifeURL is empty if the vendor has its own dates. LacksDates means that the catalog exists, and has none.
+	// EndOfLifeURL is empty if the vendor's dates have to be listed. LacksDates means that the catalog exists, and has none.
 	EndOfLifeURL string
 	LacksDates   bool
 	// KeepsValues means that the catalog needs spec.keepValuesFor, and LacksHistory that it exists without that.
@@ -62,9 +60,7 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 		return "", fmt.Errorf("%s; omit --follow to draft a minor upgrade", why)
 	}
 	base.Source = sourceOf(provider, base.InPlace)
-	if !observe.HasVendorSupport(provider) {
-		base.EndOfLifeURL = upstreamEndOfLife
-	}
+	base.EndOfLifeURL = observe.EndOfLifeURL(provider)
 	catalog, exists := f.catalog(fleetv1.VersionCatalogSpec{Source: base.Source, EndOfLifeURL: base.EndOfLifeURL}, provider, d)
 	d.Catalog = catalog.Name
 	base.LacksDates = exists && catalog.Spec.EndOfLifeURL == "" && len(catalog.Spec.Minors) == 0

@@ -4,12 +4,15 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -57,4 +60,24 @@ func TestADraftPointsOutThatAnExistingCatalogHasNoDates(t *testing.T) {
 	catalog.Name = "upstream"
 	s.Create(catalog)
 	s.prints("policy new --follow", "catalog: upstream", "no end-of-life dates", "!kind: VersionCatalog")
+}
+
+func TestADraftHasTheDatesOfEachManagedService(t *testing.T) {
+	s := kubeadmSituation(t)
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "aks", Kind: virtual.AKS, MachinePools: []int{1}})
+	s.AddCluster("mgmt-eu", virtual.Cluster{Name: "gke", Kind: virtual.GKE, MachinePools: []int{1}})
+	s.Run(time.Minute)
+	draft := s.prints("policy new --follow")
+	objects, err := files.Read(strings.NewReader(draft), files.Stdin)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := map[string]string{}
+	for _, c := range objects.Catalogs {
+		got[c.Name] = strings.TrimPrefix(c.Spec.EndOfLifeURL, "https://endoflife.date/api/v1/products/")
+	}
+	want := map[string]string{"aks": "azure-kubernetes-service", "gke": "google-kubernetes-engine", "kubernetes": "kubernetes"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
 }
