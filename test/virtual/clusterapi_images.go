@@ -72,16 +72,16 @@ func (g *group) topologyTemplate(cluster *unstructured.Unstructured) string {
 	if image, patched := g.env.topologyImage(g.cluster.server, cluster, g.object.GetName()); !patched {
 		return g.fixedTemplate(cluster, image)
 	} else if !g.isHosted() && image != g.env.imageOf(g.cluster.server, g.template()) {
-		return g.rotateTemplate(image)
+		return g.rotateTemplate(g.object.GetName(), image)
 	}
 	return g.template()
 }
 
 // rotateTemplate creates a template with a new name, even for an image that the group has had before.
-func (g *group) rotateTemplate(image string) string {
+func (g *group) rotateTemplate(prefix, image string) string {
 	e, counter := g.env, key{"", "templates", "", g.object.GetName()}
 	e.incarnations[counter]++
-	name := fmt.Sprintf("%s-t%d", g.object.GetName(), e.incarnations[counter])
+	name := fmt.Sprintf("%s-t%d", prefix, e.incarnations[counter])
 	g.createTemplate(name, image)
 	return name
 }
@@ -119,20 +119,18 @@ func (e *Env) setScalar(in fields, value string, path ...string) {
 	}
 }
 
-// fixedTemplate returns the template of a class with a fixed image. With Cluster.RenamesTemplates, its name depends on the variable.
+// fixedTemplate returns the template of a class with a fixed image. With Cluster.RenamesTemplates, each change of the variable rotates it.
 func (g *group) fixedTemplate(cluster *unstructured.Unstructured, image string) string {
 	if !flag(cluster, "spec", "renamesTemplates") {
 		return image
 	}
 	value := variablesOf(cluster)[effectiveVariable(cluster, topologyName(cluster.GetName(), g.object.GetName()), text(cluster, "spec", "imageVariable"))]
-	name := g.object.GetName() + "-" + checksum(value)
-	if value == image {
-		return image
+	prefix, current := g.object.GetName()+"-"+checksum(image+value), g.template()
+	isOriginal := current == image && value == image
+	if isOriginal || strings.HasPrefix(current, prefix) {
+		return current
 	}
-	if g.env.Object(g.cluster.server, templateKind.Kind, name) == nil {
-		g.createTemplate(name, image)
-	}
-	return name
+	return g.rotateTemplate(prefix, image)
 }
 
 // updateInPlace gives a machine and its node the template of the group.
@@ -149,8 +147,8 @@ func (g *group) updateInPlace(m *unstructured.Unstructured) {
 func (g *group) startWithImage(image string) {
 	switch _, path := g.paths(); {
 	case g.isMachinePool():
-		g.env.must(unstructured.SetNestedField(g.object.Object, g.rotateTemplate(image), "spec", "instanceTemplate"))
+		g.env.must(unstructured.SetNestedField(g.object.Object, g.rotateTemplate(g.object.GetName(), image), "spec", "instanceTemplate"))
 	case !g.isHosted():
-		g.env.must(unstructured.SetNestedField(g.object.Object, g.rotateTemplate(image), path...))
+		g.env.must(unstructured.SetNestedField(g.object.Object, g.rotateTemplate(g.object.GetName(), image), path...))
 	}
 }

@@ -74,6 +74,18 @@ func TestARenamedTemplateWithThePreviousImageIsNotPatched(t *testing.T) {
 	})
 }
 
+func TestTheRecordOfAnIgnoredVariableIsRemovedAfterItsValueReturns(t *testing.T) {
+	t.Parallel()
+	f := variableFixture(t, func(c *virtual.Cluster) { c.IgnoresVariable, c.RenamesTemplates = true, true })
+	f.apply(variableTarget(virtual.InitialVersion, "new"))
+	f.await(time.Hour, "eu", "^Failed .*ignores variable")
+	f.retarget(variableTarget(virtual.InitialVersion, virtual.InitialImage))
+	f.Run(3 * time.Hour)
+	if left := f.Leftovers(mgmt); len(left) > 0 {
+		t.Errorf("left behind: %q; %s", left, f.state("eu"))
+	}
+}
+
 func TestADerivedImageIsReportedAsNotSeen(t *testing.T) {
 	t.Parallel()
 	f := variableFixture(t)
