@@ -129,5 +129,6 @@ func (f *randomFleet) publishCorrections() {
 		f.pipeline.corrected = append(f.pipeline.corrected, ro.Name)
 		f.buildImages(entry.Version)
 		f.list(entry)
+		f.Run(time.Minute) // It supersedes the rollout, whose commands status lists until then.
 	}
 }
