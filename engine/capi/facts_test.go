@@ -47,13 +47,16 @@ func TestFlagsOfBothAPIVersions(t *testing.T) {
 	}
 }
 
-func TestFlagsOfOtherProviders(t *testing.T) {
+func TestFlagsInOtherForms(t *testing.T) {
 	for manifest, want := range map[string][]string{
 		`RKE2ControlPlane, spec: {serverConfig: {kubeAPIServer: {extraArgs: [--token=secret, "disable-admission-plugins=A, B"]}}}`: {
 			"kube-apiserver --disable-admission-plugins=", "kube-apiserver --token=", "kube-apiserver plugin:A=", "kube-apiserver plugin:B=",
 		},
 		`KThreesControlPlane, spec: {kthreesConfigSpec: {agentConfig: {kubeletArgs: [feature-gates=A=false]}, serverConfig: {kubeAPIServerArg: [v=2]}}}`: {
 			"kubelet --feature-gates=", "kubelet A=false", "kube-apiserver --v=",
+		},
+		`KubeadmControlPlane, spec: {kubeadmConfigSpec: {clusterConfiguration: {featureGates: {A: true, B: false}}}}`: {
+			"kubeadm A=true", "kubeadm B=false",
 		},
 		`KamajiControlPlane, spec: {admissionControllers: [A], apiServer: {extraArgs: [--profiling, two words]}}`: {
 			"kube-apiserver --profiling=", "kube-apiserver plugin:A=",
@@ -112,6 +115,25 @@ func TestInstalledRelease(t *testing.T) {
 		}
 		if got := capi.InstalledRelease(objects); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAControlPlaneHasTheOldestVersionThatItReports(t *testing.T) {
+	for name, tc := range map[string]struct{ status, want string }{
+		"only the list":        {`versions: [{version: v1.33.9}]`, "v1.33.9"},
+		"during an upgrade":    {`versions: [{version: v1.33.4, replicas: 1}, {version: v1.33.10, replicas: 2}]`, "v1.33.4"},
+		"in the wrong order":   {`versions: [{version: v1.33.10}, {version: v1.33.4}]`, "v1.33.4"},
+		"two builds":           {`versions: [{version: v1.33.4+rke2r2}, {version: v1.33.4+rke2r1}]`, "v1.33.4+rke2r1"},
+		"both fields":          {`version: v1.33.9, versions: [{version: v1.33.4}]`, "v1.33.4"},
+		"an empty list":        {`version: v1.33.9, versions: []`, "v1.33.9"},
+		"a list of other form": {`version: v1.33.9, versions: [v1.33.9]`, "v1.33.9"},
+		"neither field":        {`ready: true`, ""},
+	} {
+		for _, u := range asReadAndCached(t, "{kind: ExampleControlPlane, status: {"+tc.status+"}}") {
+			if diff := cmp.Diff(tc.want, capi.ParseControlPlane(u).StatusVersion); diff != "" {
+				t.Errorf("%s (-want +got):\n%s", name, diff)
+			}
 		}
 	}
 }

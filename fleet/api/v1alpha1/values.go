@@ -55,10 +55,13 @@ var (
 // A word after a space starts with a letter or a digit, so it is neither an option nor an absolute path.
 func IsPlainName(value string) bool { return len(value) <= 253 && plainName.MatchString(value) }
 
+// hiddenPrefix starts the text that stands for a hidden ImageField.
+const hiddenPrefix = "(hidden "
+
 // IsImageName reports whether a string may be the value of a release or of a field in a copied machine template, which pass through no
-// shell. Every plain name is one. The text that stands for a hidden ImageField is not.
+// shell. Every plain name is one.
 func IsImageName(value string) bool {
-	return utf8.RuneCountInString(value) <= 253 && imageName.MatchString(value) && !strings.HasPrefix(value, "(hidden ")
+	return utf8.RuneCountInString(value) <= 253 && imageName.MatchString(value) && !strings.HasPrefix(value, hiddenPrefix)
 }
 
 // Fingerprints returns "NAME=HASH" for each name among the values, sorted. The hash covers all entries of that name, in their order.

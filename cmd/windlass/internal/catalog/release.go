@@ -46,7 +46,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 	}
 	var report string
 	var edited *fleetv1.VersionCatalog
-	var slips []string
+	var slips, wrong []string
 	err := retry.RetryOnConflict(conflicts, func() error {
 		var old fleetv1.VersionCatalog
 		if err := hub.Get(ctx, r.Catalog, &old); err != nil {
@@ -61,6 +61,10 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		c, lines := r.edited(&old, edit)
 		edited = c.DeepCopy()
 		slips = append(r.aheadOfSource(&old, edit), r.repeatedValues(&old, edit)...)
+		wrong = r.wrongVersions(ctx, hub, &old, edited, edit.values)
+		if len(wrong) > 0 && edit.CheckVersion {
+			return errors.New(wrong[0] + "; correct the value, or omit --check-version if the names of your images have changed")
+		}
 		if equality.Semantic.DeepEqual(old.Spec, c.Spec) {
 			report = r.report("unchanged", lines)
 			return nil
@@ -76,7 +80,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 		return Result{}, fmt.Errorf("changing %s in VersionCatalog %s: %w", r.Version, r.Catalog, err)
 	}
 	counts, warnings := r.reach(ctx, hub, edited, edit.values)
-	warnings = slices.Concat(slips, warnings, r.unknownValues(edited, edit.blockedValues))
+	warnings = slices.Concat(slips, warnings, wrong, r.unknownValues(edited, edit.blockedValues))
 	return Result{Report: report + counts + note, Warnings: warnings}, nil
 }
 
