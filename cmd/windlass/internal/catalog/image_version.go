@@ -26,7 +26,7 @@ func (r Release) wrongVersions(ctx context.Context, hub client.Reader, old, edit
 			fleet, _ = readFleet(ctx, hub, r.Catalog.Namespace) // A pipeline may have access only to the catalog.
 		}
 		if len(before) == 0 && fleet != nil {
-			before = images.UsageOf(edited, fleet).Replaced(r.Version, value.Value)
+			before = images.UsageOf(edited, fleet).CurrentImages(r.Version, value.Value)
 		}
 		for _, b := range before {
 			if named := fleetv1.WrongImageVersion(b.Image, b.Version, value.Value, r.Version); named != "" {

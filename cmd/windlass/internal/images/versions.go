@@ -14,8 +14,8 @@ import (
 // Running is an image with the version that it is meant for.
 type Running struct{ Image, Version string }
 
-// Replaced returns the images that a value of a release would replace in the clusters whose kubelet comes from their image.
-func (u Usage) Replaced(release, value string) (all []Running) {
+// CurrentImages returns the images that a value of a release would replace in the clusters whose kubelet comes from their image.
+func (u Usage) CurrentImages(release, value string) (all []Running) {
 	for _, p := range u.policies {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
 		for _, wc := range u.selected[p] {
