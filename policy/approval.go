@@ -8,17 +8,22 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// artifactsNamed is how many artifacts of a wave a message names.
+const artifactsNamed = 3
+
 // approvals returns the users who approved a wave, and a wait if it is rejected or needs more approvals. Approvals are
-// checked before each start, so an expired approval or a changed plan blocks the next cluster.
-func (f *Fleet) approvals(w *Wave, m *decisionTime) (given []string, why *Waiting) {
-	needed := w.ApprovalsNeeded()
+// checked before each start, so an expired approval or a changed plan blocks the next cluster. gate has the number of approvals.
+func (s *rolloutSnapshot) approvals(w *wave, gate *Wave) (given []string, why *Waiting) {
+	needed := gate.ApprovalsNeeded()
 	if needed <= 0 {
 		return nil, nil
 	}
 	var rejected *Approval
-	latest := f.latestApprovals(w.Name, m)
+	latest := s.latestApprovals(w.Name, s.decisionTime)
 	for i := range latest {
 		switch a := &latest[i]; {
 		case !a.Rejected:
@@ -29,27 +34,48 @@ func (f *Fleet) approvals(w *Wave, m *decisionTime) (given []string, why *Waitin
 	}
 	switch {
 	case rejected != nil:
-		why = wait(ReasonApprovalRejected, "%s rejected wave %s", cmp.Or(rejected.By, rejected.Name), w.Name)
+		why = wait(ReasonApprovalRejected, "%s rejected wave %s%s", cmp.Or(rejected.By, rejected.Name), w.Name, s.valuesNote(w))
 		if rejected.Reason != "" {
 			why.Message += ": " + rejected.Reason
 		}
 	case len(given) < needed:
-		why = wait(ReasonAwaitingApproval, "wave %s has %d of %d approvals for plan %s", w.Name, len(given), needed,
-			ShortDigest(f.Digest))
+		why = wait(ReasonAwaitingApproval, "wave %s has %d of %d approvals for plan %s%s", w.Name, len(given), needed,
+			ShortDigest(s.Digest), s.valuesNote(w))
 		if len(given) > 0 {
 			why.Message += ": from " + strings.Join(given, ", ")
 		}
-		if f.requesterMissing() {
+		if s.requesterMissing() {
 			why.Message += "; no approval is valid until the policy sets spec.change.requestedBy"
 		}
-		if len(given) >= w.Approvals {
-			why.Message += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", w.MinApprovalsOf, needed)
+		if len(given) >= gate.Approvals {
+			why.Message += fmt.Sprintf("; ManagementCluster %s requires %d (minApprovals)", gate.MinApprovalsOf, needed)
 		}
-		if f.Caveat != "" {
-			why.Message += "; warning: " + f.Caveat
+		if s.Caveat != "" {
+			why.Message += "; warning: " + s.Caveat
 		}
 	}
 	return given, why
+}
+
+// valuesNote names the artifacts of a wave in parentheses, so that approvers can tell two images of one version apart. It is empty if
+// they have no values.
+func (s *rolloutSnapshot) valuesNote(w *wave) string {
+	if w.valuesNote != nil {
+		return *w.valuesNote
+	}
+	var names []string
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		if c.Wave == w.index && strings.Contains(c.Artifact, " with ") && !slices.Contains(names, c.Artifact) {
+			names = append(names, c.Artifact)
+		}
+	}
+	note := ""
+	if len(names) > 0 {
+		note = " (" + text.Abbreviate(names, artifactsNamed) + ")"
+	}
+	w.valuesNote = &note
+	return note
 }
 
 // ApprovalsNeeded returns how many distinct users must approve before a cluster of the wave starts.
@@ -65,9 +91,9 @@ func (s *rolloutSnapshot) unapproved(c *Cluster) *Waiting {
 		return nil
 	}
 	w := &s.waves[c.Wave]
-	_, why := s.approvals(s.strictestGate(w), s.decisionTime)
+	_, why := s.approvals(w, s.strictestGate(w))
 	if why != nil && why.Reason == ReasonAwaitingApproval && !s.wouldTry(c) {
-		_, why = s.approvals(w.Wave, s.decisionTime)
+		_, why = s.approvals(w, w.Wave)
 	}
 	return why
 }
@@ -107,7 +133,7 @@ func (s *rolloutSnapshot) expectsTrial(w *wave) bool {
 // awaitedApproval returns a wait if no pending cluster of the current wave can start for lack of approvals.
 func (s *rolloutSnapshot) awaitedApproval() *Waiting {
 	w := s.wave()
-	_, why := s.approvals(s.strictestGate(w), s.decisionTime)
+	_, why := s.approvals(w, s.strictestGate(w))
 	if why == nil || w.pending == 0 {
 		return nil
 	}

@@ -160,6 +160,35 @@ func minApprovals(n int) func(*policy.Fleet) {
 	return func(f *policy.Fleet) { f.Waves[1].MinApprovals, f.Waves[1].MinApprovalsOf = n, "bank" }
 }
 
+func TestARequestForApprovalNamesTheValuesOfItsWave(t *testing.T) {
+	const a, b = "v1.33.9 with image=a", "v1.33.9 with image=b"
+	for name, tc := range map[string]struct {
+		// artifacts are those of the canary, and of the clusters of the wave.
+		artifacts []string
+		approvals []policy.Approval
+		want      string
+	}{
+		"no values":            {[]string{"v1.33.9", "v1.33.9"}, nil, "wave w1 has 0 of 1 approvals for plan d1"},
+		"one image":            {[]string{a, a, a}, nil, "wave w1 has 0 of 1 approvals for plan d1 (" + a + ")"},
+		"two images":           {[]string{a, a, b}, nil, "wave w1 has 0 of 1 approvals for plan d1 (" + a + ", " + b + ")"},
+		"that of another wave": {[]string{a, b}, nil, "wave w1 has 0 of 1 approvals for plan d1 (" + b + ")"},
+		"a rejection": {
+			[]string{a, a}, []policy.Approval{approval("bob", 1, rejects)}, "bob rejected wave w1 (" + a + "): the database is being moved",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := build(fleet(1, len(tc.artifacts)-1), sets(done), approvals(tc.approvals...))
+			f.Waves[1].Approvals = 1
+			for i, artifact := range tc.artifacts {
+				f.Clusters[i].Artifact = artifact
+			}
+			if why := policy.Decide(f, noon).Waiting; why == nil || why.Message != tc.want {
+				t.Errorf("got %+v, want %q", why, tc.want)
+			}
+		})
+	}
+}
+
 func TestMinApprovalsApplyToEveryStartRegardlessOfPolicy(t *testing.T) {
 	alone := func(f *policy.Fleet) { f.Waves[1].Approvals = 0 }
 	first := func(f *policy.Fleet) { f.Clusters[2].Urgent = &policy.Urgent{Until: noon.Add(time.Hour)} }

@@ -28,6 +28,8 @@ type wave struct {
 	frozen   *int
 	// gate caches rolloutSnapshot.strictestGate.
 	gate *Wave
+	// valuesNote caches rolloutSnapshot.valuesNote.
+	valuesNote *string
 	// trialSoaksSince is when a trial that the wave waits for has started its soak, or zero.
 	trialSoaksSince time.Time
 }
@@ -263,7 +265,7 @@ func (s *rolloutSnapshot) waveState(i int, phase Phase) WaveState {
 	if w.isCatchUp {
 		state.Planned = w.clusters
 	}
-	state.ApprovedBy, _ = s.approvals(gate, s.decisionTime)
+	state.ApprovedBy, _ = s.approvals(w, gate)
 	state.Approved = len(state.ApprovedBy)
 	if i < s.current {
 		state.SoakClock, state.SoakUntil, state.Soaking = w.soak.clock, w.soak.until, !w.soak.over

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -155,6 +157,9 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 	if more := len(upgrades) - clustersShown; more > 0 {
 		p.item("and %d more; %s status %s -n %s lists all", more, p.Program, ro.Spec.Policy.Name, p.Namespace)
 	}
+	if !ro.IsRollback() {
+		p.showValues(ro.Spec.Target, upgrades)
+	}
 	p.printf("Settings: %s.", settings(ro, wave))
 	if ro.Status.Caveat != "" {
 		p.printf("Warning: %s.", ro.Status.Caveat)
@@ -169,6 +174,22 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 		}
 	}
 	return nil
+}
+
+// showValues prints the values that the clusters get, such as their node images.
+func (p *Commands) showValues(target fleetv1.Target, upgrades []*fleetv1.ClusterUpgrade) {
+	clusters := map[string]int{}
+	for _, cu := range upgrades {
+		if _, values, found := strings.Cut(cu.Spec.Artifact, " with "); found {
+			clusters[values]++
+		}
+	}
+	for _, values := range slices.Sorted(maps.Keys(clusters)) {
+		p.printf("Values for %s: %s", format.Plural(clusters[values], "cluster"), values)
+	}
+	if fixed := images.Label(target.WithValues(nil)); fixed != "" {
+		p.printf("Values in the policy: %s", fixed)
+	}
 }
 
 // showOverrides prints the checks that have not passed, and the actions with which the rollout has continued nevertheless.

@@ -157,8 +157,8 @@ func rollbackCommand(o *options) *cobra.Command {
 func approveCommand(o *options) *cobra.Command {
 	return decisionCommand(o, fleetv1.DecisionApproved, "canaries checked, no alerts", &cobra.Command{
 		Use: "approve <rollout or policy> [wave]", Short: "Approve a wave of a rollout",
-		Long: "approve shows the clusters and settings of the wave, and approves them as they are now. If the plan\n" +
-			"changes so that it allows more, the approval becomes invalid. The default wave is the one waiting for approval.\n" +
+		Long: "approve shows the clusters, images and settings of the wave, and approves them as they are now. If the\n" +
+			"plan changes so that it allows more, the approval becomes invalid. The default wave is the one waiting for approval.\n" +
 			"To preview it, use --dry-run=server.",
 		Example: "  windlass approve k8s-1-33 --dry-run=server --reason preview\n" +
 			"  windlass approve k8s-1-33 rest --reason \"canaries checked, no alerts\"",
