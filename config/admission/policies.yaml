@@ -275,6 +275,107 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: windlass-pipelines
+spec:
+  failurePolicy: Fail
+  matchConditions:
+  - expression: authorizer.requestResource.check("add-values").allowed() && !authorizer.requestResource.check("update").allowed()
+    name: by-pipeline
+  matchConstraints:
+    resourceRules:
+    - apiGroups:
+      - fleet.windlass.dev
+      apiVersions:
+      - v1alpha1
+      operations:
+      - UPDATE
+      resources:
+      - versioncatalogs
+  validations:
+  - expression: variables.changedMetadata.size() == 0
+    messageExpression: '"metadata." + string(variables.changedMetadata[0]) + ": a
+      pipeline can only add values to spec.versions"'
+    reason: Forbidden
+  - expression: variables.changedFields.size() == 0
+    messageExpression: '"spec." + string(variables.changedFields[0]) + ": a pipeline
+      can only add values to spec.versions"'
+    reason: Forbidden
+  - expression: variables.removed.size() == 0
+    messageExpression: '"spec.versions: a pipeline cannot remove " + variables.removed[0]
+      + "; with server-side apply, use another field manager for each version"'
+    reason: Forbidden
+  - expression: variables.changedSettings.size() == 0
+    messageExpression: '"spec.versions: a pipeline cannot change " + variables.changedSettings[0][0]
+      + "; that requires the ClusterRole windlass-editor"'
+    reason: Forbidden
+  - expression: variables.withoutValues.size() == 0
+    messageExpression: '"spec.versions: a pipeline can add " + string(variables.withoutValues[0].version)
+      + " only with values, for example image=ami-0a1b2c3d"'
+    reason: Forbidden
+  - expression: variables.lostValues.size() == 0
+    messageExpression: '"spec.versions: a pipeline cannot remove a value of " + string(variables.lostValues[0].version)
+      + "; keep an entry for each name and selector that it has"'
+    reason: Forbidden
+  - expression: variables.metadataManagers[1].all(manager, manager in variables.metadataManagers[0])
+    message: 'metadata.managedFields: a pipeline cannot take over the fields of kubectl
+      apply, and does not need them'
+    reason: Forbidden
+  variables:
+  - expression: dyn(object.metadata)
+    name: metadata
+  - expression: dyn(oldObject.metadata)
+    name: oldMetadata
+  - expression: (variables.metadata.filter(k, !(k in variables.oldMetadata)) + variables.oldMetadata.filter(k,
+      !(k in variables.metadata) || variables.metadata[k] != variables.oldMetadata[k]))
+      .filter(k, !(k in ["generation", "managedFields", "resourceVersion"]))
+    name: changedMetadata
+  - expression: dyn(object.spec)
+    name: spec
+  - expression: dyn(oldObject.spec)
+    name: oldSpec
+  - expression: (variables.spec.filter(k, !(k in variables.oldSpec)) + variables.oldSpec.filter(k,
+      !(k in variables.spec) || variables.spec[k] != variables.oldSpec[k])).filter(k,
+      k != "versions")
+    name: changedFields
+  - expression: 'has(variables.spec.versions) ? variables.spec.versions : []'
+    name: versions
+  - expression: 'has(variables.oldSpec.versions) ? variables.oldSpec.versions : []'
+    name: oldVersions
+  - expression: variables.versions.map(v, string(v.version))
+    name: names
+  - expression: variables.oldVersions.map(v, string(v.version))
+    name: oldNames
+  - expression: variables.oldNames.filter(name, !(name in variables.names))
+    name: removed
+  - expression: variables.versions.filter(v, !(v.version in variables.oldNames))
+    name: added
+  - expression: 'variables.oldVersions.map(v, v.version in variables.names, {"old":
+      dyn(v), "new": dyn(variables.versions[variables.names.indexOf(string(v.version))])}).filter(e,
+      e.old != e.new) + variables.added.map(v, {"old": dyn({"version": v.version}),
+      "new": dyn(v)})'
+    name: edits
+  - expression: 'variables.edits.map(e, (e.old.filter(k, !(k in e.new) && e.old[k]
+      != false) + e.new.filter(k, e.new[k] != (k in e.old ? e.old[k] : dyn(false))))
+      .filter(k, k != "values").map(k, string(k) + " of " + string(e.new.version))).filter(fields,
+      fields.size() > 0)'
+    name: changedSettings
+  - expression: variables.added.filter(v, !has(v.values) || v.values.size() == 0)
+    name: withoutValues
+  - expression: 'variables.edits.filter(e, has(e.old.values) && e.old.?values != e.new.?values).map(e,
+      {"version": dyn(e.old.version), "keys": dyn( [e.old, e.new].map(v, v.?values.orValue([]).map(x,
+      [x.name, x.?clusters.?matchLabels.orValue({}), dyn(x.?clusters.?matchExpressions.orValue([]).map(r,
+      [r.key, r.operator, r.?values.orValue([])]))])))})'
+    name: valueKeys
+  - expression: variables.valueKeys.filter(v, v.keys[0].exists(key, !(key in v.keys[1])))
+    name: lostValues
+  - expression: '[variables.oldMetadata, variables.metadata].map(metadata, metadata.?managedFields.orValue([])
+      .filter(m, m.operation == "Apply" && "f:metadata" in m.?fieldsV1.orValue({})).map(m,
+      m.?manager.orValue("")))'
+    name: metadataManagers
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: windlass-hub-secrets
 spec:
   failurePolicy: Fail
@@ -1026,6 +1127,15 @@ metadata:
   name: windlass-checkruns
 spec:
   policyName: windlass-checkruns
+  validationActions:
+  - Deny
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: windlass-pipelines
+spec:
+  policyName: windlass-pipelines
   validationActions:
   - Deny
 ---

@@ -59,6 +59,12 @@ rules:
 - apiGroups:
   - fleet.windlass.dev
   resources:
+  - versioncatalogs
+  verbs:
+  - add-values
+- apiGroups:
+  - fleet.windlass.dev
+  resources:
   - approvals
   - checkruns
   verbs:
@@ -187,6 +193,7 @@ rules:
   - windlass-checkruns
   - windlass-freezes
   - windlass-hub-secrets
+  - windlass-pipelines
   - windlass-verbs
   resources:
   - validatingadmissionpolicies

@@ -68,7 +68,7 @@ spec: {scope: {all: true}, reason: holidays, by: windlass-test, liftedBy: somebo
 
 // installAdmission installs the hub's admission policies and waits until they are enforced.
 func (s *Server) installAdmission(ctx context.Context, root string) error {
-	for _, file := range []string{"checkruns.yaml", "unknown_fields.yaml", "acts.yaml", "secrets.yaml"} {
+	for _, file := range []string{"checkruns.yaml", "pipelines.yaml", "unknown_fields.yaml", "acts.yaml", "secrets.yaml"} {
 		data, err := os.ReadFile(filepath.Join(root, "config", "chart", "templates", "admission", file))
 		if err != nil {
 			return err

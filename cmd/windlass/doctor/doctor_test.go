@@ -107,7 +107,7 @@ func cluster(managementCluster, name string) *fleetv1.WorkloadCluster {
 func admissionPolicies(t *testing.T) []*admissionv1.ValidatingAdmissionPolicy {
 	t.Helper()
 	var all []*admissionv1.ValidatingAdmissionPolicy
-	for _, file := range []string{"acts", "checkruns", "secrets", "unknown_fields"} {
+	for _, file := range []string{"acts", "checkruns", "pipelines", "secrets", "unknown_fields"} {
 		text, err := config.Files.ReadFile("chart/templates/admission/" + file + ".yaml")
 		if err != nil {
 			t.Fatal(err)

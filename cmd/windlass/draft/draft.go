@@ -140,8 +140,11 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	}
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
 	register, err := r.registrations(objects, result.YAML)
+	if err != nil {
+		return result, err
+	}
 	result.Steps = slices.Concat(register, result.Steps)
-	return result, err
+	return r.withPipelineAccounts(result)
 }
 
 // workloadsCheck returns the name of a Check with builtin Workloads, or a free name for one.

@@ -86,6 +86,9 @@ func set(all []fleetv1.ReleaseValue, value fleetv1.ReleaseValue) (result []fleet
 		all[first].Value = value.Value
 		return all, from
 	}
+	if hidden := slices.IndexFunc(all, same); hidden >= 0 { // A pipeline may not replace a selector, even with an equivalent one.
+		value.Clusters = all[hidden].Clusters
+	}
 	return slices.Insert(slices.DeleteFunc(all, same), first, value), from + " (from a more general entry)"
 }
 

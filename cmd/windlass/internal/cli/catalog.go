@@ -72,11 +72,8 @@ func withCatalogEdit(o *options, command *cobra.Command, parse func() (catalog.E
 		}
 		release := catalog.Release{Catalog: client.ObjectKey{Namespace: namespace, Name: args[0]}, Version: args[1]}
 		result, err := release.Apply(c.Context(), hub, edit, *dryRun == "server")
-		if apierrors.IsForbidden(err) {
-			return fmt.Errorf("%w; you need get and patch on versioncatalogs, as in the ClusterRole windlass-editor", err)
-		}
 		if err != nil {
-			return withAdvice(err)
+			return withCatalogAdvice(err)
 		}
 		_, err = io.WriteString(c.OutOrStdout(), result.Report)
 		for _, warning := range result.Warnings {
@@ -85,4 +82,15 @@ func withCatalogEdit(o *options, command *cobra.Command, parse func() (catalog.E
 		return err
 	}
 	return command
+}
+
+// withCatalogAdvice adds the required role to an authorization error. The message of an admission policy already includes advice.
+func withCatalogAdvice(err error) error {
+	if !apierrors.IsForbidden(err) {
+		return withAdvice(err)
+	}
+	if _, byAdmission := apierrors.StatusCause(err, ""); byAdmission { // Its cause has no type, and RBAC reports none.
+		return err
+	}
+	return fmt.Errorf("%w; you need get and patch on this VersionCatalog, as in the ClusterRole windlass-editor or the Role of its pipeline", err)
 }

@@ -61,10 +61,10 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 	var (
 		printed = regexp.MustCompile(`\b(windlass\x00? (` + strings.Join(verbs, "|") + `)\b|kubectl (-|(annotate|apply|create|delete|describe|drain|edit|get|` +
 			`label|logs|patch|rollout|scale|uncordon|wait)\x00? )).*?([;,.] |\n|$)`)
-		scoped = regexp.MustCompile(` -n | -A\b|^windlass (init|migrate|uninstall|cleanup)|^kubectl delete crd `)
+		scoped = regexp.MustCompile(` -n | -A\b|^windlass (init|migrate|uninstall|cleanup)|^kubectl (delete crd|get validatingadmissionpolicybinding) `)
 		// hubResource matches the kubectl commands that may address the hub.
 		hubResource = regexp.MustCompile(`^kubectl \w+ (-n \S+ |--overwrite )?(%s|mc|workloadcluster|cu|rp|crd|freeze|check|rollout|versioncatalog|secret|rolebinding|deployment/|` +
-			`pods\S* -n (windlass-system|%s$))|^kubectl apply -n %s `)
+			`pods\S* -n (windlass-system|%s$))|^kubectl apply -n %s |^kubectl get validatingadmissionpolicybinding `)
 		prose = regexp.MustCompile(`^(windlass board printed|windlass init: delete Deployment|kubectl get -o yaml prints)`)
 		count int
 	)

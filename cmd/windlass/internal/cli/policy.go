@@ -32,6 +32,7 @@ func policyCommand(o *options) *cobra.Command {
 		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
 			"the rest. A mixed fleet gets one policy for each distribution, and for each source of node images.\n" +
 			"Standard error names the clusters that it does not patch, and the register and catalog add commands that it needs.\n" +
+			"If releases need node images, a comment at the end has a ServiceAccount with which a pipeline can only publish them.\n" +
 			"With --follow it installs each patch release, in staging first if the labels suggest that. With --version it installs that\n" +
 			"version. Otherwise it targets the current snap channel, or the newest known patch of the next minor version.\n" +
 			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +

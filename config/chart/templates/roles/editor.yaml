@@ -12,6 +12,10 @@ rules:
 - apiGroups: [fleet.windlass.dev]
   resources: [rolloutpolicies, maintenancecalendars, freezes, checks, versioncatalogs]
   verbs: [get, list, watch, create, update, patch, delete]
+# Only a user who has this verb can grant it to an image pipeline. It does not restrict a user who also has update.
+- apiGroups: [fleet.windlass.dev]
+  resources: [versioncatalogs]
+  verbs: [add-values]
 - apiGroups: [fleet.windlass.dev]
   resources: [approvals, checkruns]
   verbs: [get, list, watch, create, delete]

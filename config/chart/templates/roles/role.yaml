@@ -33,6 +33,7 @@ rules:
   - windlass-checkruns
   - windlass-freezes
   - windlass-hub-secrets
+  - windlass-pipelines
   - windlass-verbs
   resources:
   - validatingadmissionpolicies
