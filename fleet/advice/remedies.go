@@ -217,13 +217,23 @@ func applyCatalog(s subject) []Step {
 	return kubectl("apply a valid manifest of VersionCatalog "+s.catalogName(), "apply", nil, "-f", "…")
 }
 
-// setInCatalog uses server-side apply with a field manager for each version, which keeps all other entries of spec.versions.
+// setInCatalog sets a field of one entry in spec.versions, and fails if that has moved. It uses no server-side apply, with which kubectl
+// would take over the fields of an earlier kubectl apply, and remove them.
 func setInCatalog(when, field string) remedy {
 	return func(s subject) []Step {
-		steps := kubectl(when, "apply", nil, "--server-side", "--force-conflicts", "--field-manager=windlass-"+s.version)
-		steps[0].Input = fmt.Sprintf(`{"apiVersion":%q,"kind":"VersionCatalog","metadata":{"name":%q},"spec":{"versions":[{"version":%q,%q:true}]}}`,
-			fleetv1.GroupVersion, s.catalogName(), s.version, field)
-		return steps
+		listed := cmp.Or(s.Catalog(s.namespace, s.catalogName()), &fleetv1.VersionCatalog{}).Spec.Versions
+		entry := fmt.Sprintf(`{"version":%q,%q:true}`, s.version, field)
+		var patch string
+		switch i := slices.IndexFunc(listed, func(v fleetv1.ListedVersion) bool { return v.Version == s.version }); {
+		case i >= 0:
+			patch = fmt.Sprintf(`[{"op":"test","path":"/spec/versions/%d/version","value":%q},{"op":"add","path":"/spec/versions/%[1]d/%[3]s","value":true}]`,
+				i, s.version, field)
+		case listed != nil:
+			patch = `[{"op":"add","path":"/spec/versions/-","value":` + entry + `}]`
+		default:
+			patch = `[{"op":"test","path":"/spec/versions","value":null},{"op":"add","path":"/spec/versions","value":[` + entry + `]}]`
+		}
+		return kubectl(when, "patch", []string{"versioncatalog", s.catalogName()}, "--type=json", "-p", patch)
 	}
 }
 

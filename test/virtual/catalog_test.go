@@ -15,6 +15,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -260,6 +262,35 @@ func TestASnapChannelQualifiesOnlyIfEachArchitectureDoes(t *testing.T) {
 	f.wantSteps(policyName, "v1.33.5 Progressing >")
 	f.list(blocked)
 	f.wantSteps(policyName, "v1.33.5 Halted >")
+}
+
+func TestTheCommandThatAcceptsAReleaseChangesNothingElse(t *testing.T) {
+	t.Parallel()
+	other := fleetv1.ListedVersion{Version: "v1.32.1", Blocked: true}
+	accepted := fleetv1.ListedVersion{Version: newRelease, Accepted: true}
+	for name, c := range map[string]struct{ before, want []fleetv1.ListedVersion }{
+		"no list":       {nil, []fleetv1.ListedVersion{accepted}},
+		"another entry": {[]fleetv1.ListedVersion{other}, []fleetv1.ListedVersion{other, accepted}},
+		"its own entry": {[]fleetv1.ListedVersion{other, {Version: newRelease}}, []fleetv1.ListedVersion{other, accepted}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newCatalogFixture(t, virtual.Canonical, fleetv1.SourceSnap)
+			f.followAfter(180)
+			virtual.Edit(f.Env, "upstream", func(catalog *fleetv1.VersionCatalog) { catalog.Spec.Versions = c.before })
+			f.offer(oldRelease)
+			f.Run(2 * time.Hour)
+			flags := f.fixture.wantAdvice("^VersionWithdrawn")[0].Steps[1].Flags
+			catalog := virtual.List[*fleetv1.VersionCatalog](f.Env)[0]
+			want := catalog.Spec
+			want.Versions = c.want
+			if err := f.Operator().Patch(t.Context(), catalog, client.RawPatch(types.JSONPatchType, []byte(flags[len(flags)-1]))); err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(want, catalog.Spec); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
 }
 
 func TestAWithdrawnReleaseIsListedOnce(t *testing.T) {

@@ -4,13 +4,15 @@
 package properties_test
 
 import (
-	"encoding/json"
+	"context"
 	"regexp"
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -144,13 +146,23 @@ func (f *randomFleet) replaceEntry(version string, with ...fleetv1.ListedVersion
 	})
 }
 
-var catalogCommand = regexp.MustCompile(`^echo '(.*"VersionCatalog".*)' \| kubectl apply -n ` + virtual.Namespace + ` --server-side `)
+var catalogCommand = regexp.MustCompile(`^kubectl patch versioncatalog ` + catalogName + ` -n ` + virtual.Namespace + ` --type=json -p '(.*)'$`)
 
-// applyToCatalog has the effect of a printed command that blocks or accepts a version.
-func (f *randomFleet) applyToCatalog(manifest string) {
-	var c fleetv1.VersionCatalog
-	if err := json.Unmarshal([]byte(manifest), &c); err != nil || c.Name != catalogName || c.Spec.WhyUnknown() != "" {
-		f.violates("dead end", "%s is not a valid manifest of the catalog: %v", manifest, err)
+// patchCatalog has the effect of a printed command that blocks or accepts a version.
+func (f *randomFleet) patchCatalog(text string) {
+	c := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: virtual.Namespace, Name: catalogName}}
+	err := f.Operator().Get(context.Background(), client.ObjectKeyFromObject(c), c)
+	before := slices.Clone(c.Spec.Versions)
+	if err == nil {
+		err = f.Operator().Patch(context.Background(), c, client.RawPatch(types.JSONPatchType, []byte(text)))
 	}
-	f.list(c.Spec.Versions[0])
+	if err != nil {
+		f.violates("dead end", "the patch %s of the catalog fails: %v", text, err)
+	}
+	for _, l := range c.Spec.Versions {
+		if !slices.ContainsFunc(before, func(old fleetv1.ListedVersion) bool { return equality.Semantic.DeepEqual(old, l) }) {
+			f.stops.catalog.record(before, c.Spec.Versions, f.Clock.Now())
+			f.list(l)
+		}
+	}
 }

@@ -168,7 +168,7 @@ func (f *randomFleet) ways() (commands []string) {
 	for _, item := range f.required() {
 		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return item.Name == ro.Name })
 		for _, step := range item.Steps {
-			if open && (isAction(step) || step.Input != "") {
+			if open && (isAction(step) || catalogCommand.MatchString(step.Command("", ""))) {
 				commands = append(commands, step.Command("", ""))
 			}
 		}
@@ -220,8 +220,8 @@ func (f *randomFleet) releaseHolds() {
 // runCommand runs a command that status has listed, which must be accepted.
 func (f *randomFleet) runCommand(command string) {
 	f.note("$ %s", command)
-	if apply := catalogCommand.FindStringSubmatch(command); apply != nil {
-		f.applyToCatalog(apply[1])
+	if patch := catalogCommand.FindStringSubmatch(command); patch != nil {
+		f.patchCatalog(patch[1])
 		return
 	}
 	if out, code := f.windlass(strings.Fields(command)[1:]...); code != 0 {
