@@ -18,29 +18,36 @@ type Infrastructure struct {
 	Checksum string
 	// Lookup means that the provider finds an image by the version if none is named.
 	Lookup bool
+	// PrivateLookup means that it searches only the user's own images. LookupOwner is a field that has the same effect.
+	PrivateLookup bool
+	LookupOwner   string
+	// PublicImages is the prefix of the images that a project publishes for each version.
+	PublicImages string
 	// ByClass means that the provider's ClusterClass derives the image from the version.
 	ByClass bool
 	// PlainImages means that the provider's own images have no Kubernetes.
 	PlainImages bool
 }
 
+const kindImages = "kindest/node:"
+
 var infrastructures = []Infrastructure{
-	{Name: "AWS", Kind: "AWSMachineTemplate", Images: []string{"ami.id"}, Lookup: true},
-	{Name: "AWS", Kind: "AWSMachinePool", Images: []string{"awsLaunchTemplate.ami.id"}, Lookup: true},
+	{Name: "AWS", Kind: "AWSMachineTemplate", Images: []string{"ami.id"}, Lookup: true, LookupOwner: "imageLookupOrg"},
+	{Name: "AWS", Kind: "AWSMachinePool", Images: []string{"awsLaunchTemplate.ami.id"}, Lookup: true, LookupOwner: "awsLaunchTemplate.imageLookupOrg"},
 	{Name: "AWS", Kind: "AWSManagedMachinePool", Lookup: true},
 	{Name: "Azure", Kind: "AzureMachineTemplate", Images: azureImages("image"), Lookup: true},
 	{Name: "Azure", Kind: "AzureMachinePool", Images: azureImages("template.image"), Lookup: true},
 	{Name: "Azure", Kind: "AzureManagedMachinePool", Lookup: true},
 	{Name: "Azure", Kind: "AzureASOManagedMachinePool", Lookup: true},
-	{Name: "Docker", Kind: "DevMachineTemplate", Images: []string{"backend.docker.customImage"}, Lookup: true, ByClass: true},
-	{Name: "Docker", Kind: "DockerMachineTemplate", Images: []string{"customImage"}, Lookup: true, ByClass: true},
-	{Name: "Docker", Kind: "DockerMachinePool", Images: []string{"template.customImage"}, Lookup: true, ByClass: true},
-	{Name: "GCP", Kind: "GCPMachineTemplate", Images: []string{"image", "imageFamily"}, Lookup: true},
+	{Name: "Docker", Kind: "DevMachineTemplate", Images: []string{"backend.docker.customImage"}, Lookup: true, ByClass: true, PublicImages: kindImages},
+	{Name: "Docker", Kind: "DockerMachineTemplate", Images: []string{"customImage"}, Lookup: true, ByClass: true, PublicImages: kindImages},
+	{Name: "Docker", Kind: "DockerMachinePool", Images: []string{"template.customImage"}, Lookup: true, ByClass: true, PublicImages: kindImages},
+	{Name: "GCP", Kind: "GCPMachineTemplate", Images: []string{"image", "imageFamily"}, Lookup: true, PrivateLookup: true},
 	{Name: "GCP", Kind: "GCPManagedMachinePool", Lookup: true},
 	{Name: "Hetzner", Kind: "HCloudMachineTemplate", Images: []string{"imageName"}, PlainImages: true},
 	{Name: "KubeVirt", Kind: "KubevirtMachineTemplate", Images: []string{"virtualMachineTemplate.spec.template.spec.volumes[].containerDisk.image"}},
 	{Name: "Metal3", Kind: "Metal3MachineTemplate", Images: []string{"image.url"}, Checksum: "image.checksum"},
-	{Name: "Nutanix", Kind: "NutanixMachineTemplate", Images: []string{"image.name", "image.uuid"}, Lookup: true},
+	{Name: "Nutanix", Kind: "NutanixMachineTemplate", Images: []string{"image.name", "image.uuid"}, Lookup: true, PrivateLookup: true},
 	{Name: "OpenStack", Kind: "OpenStackMachineTemplate", Images: []string{"image.filter.name", "image.id", "image.imageRef.name", "image"}},
 	{Name: "Proxmox", Kind: "ProxmoxMachineTemplate", Images: []string{"templateID", "templateSelector.matchTags[]"}},
 	{Name: "vSphere", Kind: "VSphereMachineTemplate", Images: []string{"template"}},

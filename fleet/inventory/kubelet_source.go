@@ -27,7 +27,11 @@ func addSourceLabels(labels map[string]string, s *fleetv1.WorkloadClusterStatus)
 	first, provider := len(labelOrder), ""
 	for _, o := range ownersOf(*s) {
 		if o.KubeletSource != nil {
-			first = min(first, max(0, slices.Index(labelOrder[:], o.KubeletSource.Type)))
+			labeled := o.KubeletSource.Type
+			if o.KubeletSource.Inferred { // Stored policies select these clusters as unknown.
+				labeled = fleetv1.KubeletUnknown
+			}
+			first = min(first, max(0, slices.Index(labelOrder[:], labeled)))
 			provider = cmp.Or(provider, strings.ToLower(capi.InfrastructureOf(o.KubeletSource.TemplateKind).Name))
 		}
 	}

@@ -28,7 +28,7 @@ func variables(w *member.World) (listed []fleetv1.ClusterVariable) {
 	for i, field := range slices.Concat(registered, otherImageFields(w, number)) {
 		all, unusable := w.Variable(field)
 		for j, v := range all {
-			if i >= len(registered) && !mayShow(field, v.Value, number) {
+			if i >= len(registered) && !mayShow(field, v.Value, number) && !isInTemplate(w, field, v.Value) {
 				all[j].Value = ""
 			}
 		}
@@ -46,12 +46,24 @@ func otherImageFields(w *member.World, number string) []string {
 	for _, v := range w.Cluster.Variables {
 		for path, value := range v.Strings {
 			field := fleetv1.VariableRef{Name: v.Name, Path: path}.Field()
-			if looksLikeImage(field, value, number) {
+			if looksLikeImage(field, value, number) || isInTemplate(w, field, value) {
 				fields[field] = true
 			}
 		}
 	}
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(fields)), func(field string) bool { return slices.Contains(w.RegisteredVariables, field) })
+}
+
+// isInTemplate reports whether a variable is the image of a machine template, or a value beside it such as the checksum. The inventory
+// shows those values anyway.
+func isInTemplate(w *member.World, field, value string) bool {
+	return slices.ContainsFunc(w.Owners, func(g member.Owner) bool {
+		if g.Source.Image() == "" {
+			return false
+		}
+		isImage := g.Source.Variable == field && g.Source.Image() == value
+		return isImage || slices.ContainsFunc(g.Source.Companions(), func(f fleetv1.ImageField) bool { return f.Value == value })
+	})
 }
 
 // unsettableFields returns the fields that look like a node image, and that no policy can set.

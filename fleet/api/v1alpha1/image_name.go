@@ -70,12 +70,12 @@ func spellings(version string) []string {
 
 // ImageVersion returns the first whole Kubernetes version in the name of an image, such as v1.33.4; empty if there is none.
 func ImageVersion(name string) string {
-	for _, v := range versionsIn(name) {
-		if hasPatch(v) {
-			return v
-		}
-	}
-	return ""
+	return append(ImageVersions(name), "")[0]
+}
+
+// ImageVersions returns all numbers in the name of an image that can be a whole Kubernetes version.
+func ImageVersions(name string) []string {
+	return slices.DeleteFunc(versionsIn(name), func(v string) bool { return !hasPatch(v) })
 }
 
 func hasPatch(version string) bool { return strings.Count(version, ".") > 1 }

@@ -28,7 +28,7 @@ const (
 	// +windlass:annotation=users;Cluster, node group
 	KubeletSourceAnnotation = "fleet.windlass.dev/kubelet-source"
 	// KubeletSourceLabel of a WorkloadCluster is the first of script, variable, template, unknown, lookup and download that one of its
-	// node groups has.
+	// node groups has. An inferred source counts as unknown.
 	KubeletSourceLabel = KubeletSourceAnnotation
 	// InfrastructureLabel of a WorkloadCluster is the provider of its first machine template in lower case, such as vsphere.
 	InfrastructureLabel = "fleet.windlass.dev/infrastructure"
@@ -42,6 +42,12 @@ type KubeletSource struct {
 	// type is Download, Lookup, Variable, Template, Script or Unknown.
 	// +required
 	Type KubeletSourceType `json:"type"`
+	// inferred is true if only the Kubernetes version in a value shows the type. The label of the cluster counts it as unknown.
+	// +optional
+	Inferred bool `json:"inferred,omitempty"`
+	// privateLookup is true if the version selects the node image, and no project publishes such images.
+	// +optional
+	PrivateLookup bool `json:"privateLookup,omitempty"`
 	// object has the image or the script, as <kind>/<name>.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -73,10 +79,14 @@ type KubeletSource struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	TemplateKind string `json:"templateKind,omitempty"`
+	// templateAPIVersion is the one with which the ClusterClass refers to that kind. It is set if the class fixes the image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	TemplateAPIVersion string `json:"templateAPIVersion,omitempty"`
 	// templateUnread is true if the machine template does not exist or could not be read.
 	// +optional
 	TemplateUnread bool `json:"templateUnread,omitempty"`
-	// images are the image fields of the machine template: those of its provider, and those that a policy names.
+	// images are the image fields of the machine template: those of its provider, the inferred ones, and those that a policy names.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -91,10 +101,15 @@ type KubeletSource struct {
 	Settings string `json:"settings,omitempty"`
 }
 
-// Image returns the value of the provider's image field; empty if there is none.
+// Image returns the value of the first inferred field, or else that of the provider's image field; empty if there is none.
 func (s *KubeletSource) Image() string {
 	if s == nil {
 		return ""
+	}
+	for _, f := range s.Images {
+		if f.Inferred {
+			return f.Value
+		}
 	}
 	for _, f := range s.Images {
 		if f.Role == ImageRoleImage {
@@ -102,6 +117,27 @@ func (s *KubeletSource) Image() string {
 		}
 	}
 	return ""
+}
+
+// Companions returns the fields that change together with Image: other inferred ones, the checksum, and the provider's only image field
+// if that is not Image, unless it is latest.
+func (s *KubeletSource) Companions() (all []ImageField) {
+	if s.Image() == "" {
+		return nil
+	}
+	images := 0
+	for _, f := range s.Images {
+		if f.Role == ImageRoleImage {
+			images++
+		}
+	}
+	for _, f := range s.Images {
+		completesImage := f.Role == ImageRoleImage && images == 1 && f.Value != "latest"
+		if f.Value != s.Image() && (f.Inferred || f.Role == ImageRoleChecksum || completesImage) {
+			all = append(all, f)
+		}
+	}
+	return all
 }
 
 // ImageRole is what a field of a machine template means to its provider.
@@ -132,6 +168,9 @@ type ImageField struct {
 	// role is Image or Checksum for the fields of a known provider.
 	// +optional
 	Role ImageRole `json:"role,omitempty"`
+	// inferred is true if the field selects the kubelet, as the Kubernetes version in its value shows. A policy has to name such a field.
+	// +optional
+	Inferred bool `json:"inferred,omitempty"`
 	// previous is the value in the template from which the hub has copied this one, if it was another one.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

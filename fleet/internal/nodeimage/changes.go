@@ -84,12 +84,21 @@ func (g Group) Uses(image fleetv1.TemplateImage) bool {
 	switch {
 	case !hasKind(image, s.TemplateKind) && s.TemplateKind != "":
 		return false
+	case g.lacksChecksum(image):
+		return false
 	case image.Pool != "":
 		return image.Pool == g.Pool || image.Pool == g.Name
 	case image.Field != "", s.TemplateUnread, s.Image() != "":
 		return true
 	}
 	return !capi.InfrastructureOf(s.TemplateKind).Lookup
+}
+
+// lacksChecksum reports whether an entry sets the checksum of an image that has none, such as one from an OCI registry.
+func (g Group) lacksChecksum(image fleetv1.TemplateImage) bool {
+	s := g.Source
+	setsChecksum := image.Field != "" && image.Field == capi.InfrastructureOf(s.TemplateKind).Checksum
+	return setsChecksum && s.Image() != "" && !slices.ContainsFunc(s.Images, func(f fleetv1.ImageField) bool { return f.Field == image.Field })
 }
 
 // Used returns the entries that apply to any of the node groups.
@@ -171,12 +180,16 @@ func (g Group) field(image fleetv1.TemplateImage) (fleetv1.ImageField, error) {
 		}
 		return !matches(image.Field, f.Field)
 	})
+	inferred := slices.IndexFunc(g.Source.Images, func(f fleetv1.ImageField) bool { return f.Inferred })
 	switch {
 	case g.Source.TemplateUnread:
 		return fleetv1.ImageField{}, fmt.Errorf("the machine template of %s does not exist or cannot be read, so %w: create it, or register "+
 			"the management cluster again", g.ID, ErrUnread)
 	case len(found) == 1:
 		return found[0], nil
+	case inferred >= 0 && (image.Field == "" || len(found) > 1):
+		return fleetv1.ImageField{}, fmt.Errorf("the %s of %s has the version in %s: set field: %[3]s in target.clusterAPI.images",
+			g.Source.TemplateKind, g.ID, g.Source.Images[inferred].Field)
 	case len(found) > 1:
 		return fleetv1.ImageField{}, fmt.Errorf("the machine template of %s has several images: name one in target.clusterAPI.images, such as field: %s",
 			g.ID, found[0].Field)

@@ -43,6 +43,8 @@ type record struct {
 	// Previous has the values that the copy has replaced, by field, and PreviousVersion the version that its node group had with them.
 	Previous        map[string]string `json:"previous,omitempty"`
 	PreviousVersion string            `json:"previousVersion,omitempty"`
+	// Inferred are the fields that had the version, so that they are found whatever their next value is.
+	Inferred []string `json:"inferred,omitempty"`
 }
 
 // recordOf returns a zero record unless the hub has created the template.
@@ -66,6 +68,7 @@ func Copy(source *unstructured.Unstructured, changes []Change, cluster metav1.Ow
 	o := capi.Named(source.GroupVersionKind(), source.GetNamespace(), "")
 	o.Object["spec"] = source.DeepCopy().Object["spec"]
 	r, path := record{Original: Original(source), Earlier: map[string][]string{}, Previous: map[string]string{}}, specPath(o.GetKind())
+	r.Inferred = recordOf(source).Inferred
 	for _, l := range capi.Leaves(o, path...) {
 		i := slices.IndexFunc(changes, func(c Change) bool { return c.Field == l.Path() })
 		if i < 0 {
@@ -82,6 +85,9 @@ func Copy(source *unstructured.Unstructured, changes []Change, cluster metav1.Ow
 		}
 		capi.SetLeaf(o, l, path...)
 		r.PreviousVersion = c.Group.Version
+		if c.Inferred && !slices.Contains(r.Inferred, c.Field) {
+			r.Inferred = append(r.Inferred, c.Field)
+		}
 		if c.shared {
 			r.Earlier[c.Field] = slices.Compact([]string{c.common, c.history()[len(c.Earlier)]})
 		}

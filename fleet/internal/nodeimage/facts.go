@@ -30,6 +30,12 @@ type Facts struct {
 	// previousVersion is KubeletSource.PreviousVersion.
 	previousVersion string
 
+	candidates []candidate
+	// hasLookupOwner means that a template limits the provider's lookup to the images of one account.
+	hasLookupOwner bool
+	// apiVersions are those with which a ClusterClass refers to each kind.
+	apiVersions map[string]string
+
 	settings string
 	script   script
 	// versioned are the kinds that a ClusterClass patches depending on the version, or anyKind.
@@ -46,7 +52,7 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	case o == nil:
 		return Facts{}
 	case o.GetKind() == "ClusterClass":
-		return Facts{Found: true, versioned: versionedKinds(o), inputs: patchInputs(o)}
+		return Facts{Found: true, versioned: versionedKinds(o), inputs: patchInputs(o), apiVersions: apiVersions(o)}
 	case o.GetKind() == capi.SnapConfigKind:
 		return Facts{Found: true, Snap: capi.ParseSnapConfig(o)}
 	case capi.HasFlags(o.GetKind()):
@@ -54,7 +60,26 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	}
 	leaves := capi.Leaves(o, specPath(o.GetKind())...)
 	images := imageFields(o, leaves, named)
-	return Facts{Found: true, Images: images, settings: settings(leaves, images), previousVersion: fleetv1.BoundTo(maxVersion, recordOf(o).PreviousVersion)}
+	owner := capi.InfrastructureOf(kindOf(o)).LookupOwner
+	return Facts{
+		Found: true, Images: images, candidates: candidates(o, leaves), settings: settings(leaves, images),
+		previousVersion: fleetv1.BoundTo(maxVersion, recordOf(o).PreviousVersion),
+		hasLookupOwner:  slices.ContainsFunc(leaves, func(l capi.Leaf) bool { return l.Path() == owner && l.Value != "" }),
+	}
+}
+
+func apiVersions(class *unstructured.Unstructured) map[string]string {
+	byKind := map[string]string{}
+	for _, field := range [...]string{"controlPlane", "workers"} {
+		values := map[string]string{}
+		for _, l := range capi.Leaves(class, "spec", field) { // They are sorted, so apiVersion comes before kind.
+			values[l.Path()] = l.Value
+			if reference, isKind := strings.CutSuffix(l.Path(), ".kind"); isKind {
+				byKind[l.Value] = values[reference+".apiVersion"]
+			}
+		}
+	}
+	return byKind
 }
 
 // DependsOnVersion reports whether a patch of a ClusterClass may change the templates of a kind for another version.

@@ -20,6 +20,8 @@ type script struct {
 	installs, mayInstall bool
 	// versions has a field that mentions each version number, such as 1.34.2.
 	versions map[string]string
+	// commands is like versions, but has only commands, and none that pins a client.
+	commands map[string]string
 }
 
 // scriptFields are the fields of a kubeadm configuration that can install software.
@@ -35,12 +37,13 @@ var (
 	installsKubelet = regexp.MustCompile(`(?i)` + installer + `[^\n;&|]*\bkubelet\b|\binstall[-_ ]?(kubernetes|k8s)\b|\bkubernetes-v?1\.\S*\.raw\b`)
 	runsInstaller   = regexp.MustCompile(`(?i)` + installer + `.*\b(kubernetes|kubeadm|k8s)\b|\b(curl|wget)\b.*\|.*\b(ba)?sh\b|\$\((curl|wget)\b.*\.sh\b|` +
 		`\b(ansible|puppet|salt-call|chef-client|sysext|sysupdate)\b`)
+	clientLine = regexp.MustCompile(`(?i).*(kubectl|crictl).*`)
 	// program matches a command that runs a script, or a program outside the directories of the operating system.
 	program = regexp.MustCompile(`(?m)(?:^|&&|;)\s*(?:sudo +)?(?:(?:/usr)?(?:/bin/)?(?:ba)?sh +(?:-\w+ +)?)?["']?([-\w./]+\.sh\b|/(?:opt|usr/local|root|home|tmp)/[-\w./]+)`)
 )
 
 func readScript(o *unstructured.Unstructured) script {
-	s, spec := script{versions: map[string]string{}}, capi.KubeadmSpec(o.GetKind())
+	s, spec := script{versions: map[string]string{}, commands: map[string]string{}}, capi.KubeadmSpec(o.GetKind())
 	inline := inlineFiles(capi.Leaves(o, append(spec, "files")...))
 	for _, field := range scriptFields {
 		path := append(slices.Clip(spec), field)
@@ -51,8 +54,14 @@ func readScript(o *unstructured.Unstructured) script {
 			if strings.HasSuffix(field, "Commands") && runsUnknownProgram(l.Value, inline) {
 				s.mayInstall = true
 			}
+			place := capi.Leaf{Keys: slices.Concat(path, l.Keys)}.Path()
 			for _, number := range VersionNumber.FindAllString(l.Value, -1) {
-				s.versions[number] = cmp.Or(s.versions[number], capi.Leaf{Keys: slices.Concat(path, l.Keys)}.Path())
+				s.versions[number] = cmp.Or(s.versions[number], place)
+			}
+			if strings.HasSuffix(field, "Commands") {
+				for _, number := range VersionNumber.FindAllString(clientLine.ReplaceAllString(text, ""), -1) {
+					s.commands[number] = cmp.Or(s.commands[number], place)
+				}
 			}
 		}
 	}

@@ -26,6 +26,8 @@ type NodeGroup struct {
 	// Distribution is the name of the control plane provider.
 	Distribution string
 	Version      string
+	// Kubelets are the versions of its machines.
+	Kubelets []string
 	// Stated is the value of fleetv1.KubeletSourceAnnotation.
 	Stated string
 
@@ -45,9 +47,6 @@ func Source(g NodeGroup) *fleetv1.KubeletSource {
 		s.TemplateKind = fleetv1.BoundTo(fleetv1.MaxText, capi.TemplateKind(g.Template.Ref))
 		s.TemplateUnread = !g.Template.Found
 	}
-	if len(s.Images) > 0 {
-		s.Field = strings.Join(append(specPath(g.Template.Kind), s.Images[0].Field), ".")
-	}
 	if g.Class.Name == "" {
 		s.Settings = g.Template.settings
 	}
@@ -55,16 +54,45 @@ func Source(g NodeGroup) *fleetv1.KubeletSource {
 	s.Type = cmp.Or(stated, g.sourceType(s))
 	if stated == "" {
 		s.InvalidAnnotation = fleetv1.BoundTo(fleetv1.MaxText, g.Stated)
+		g.infer(s)
 		s.Unless = g.doubt(s)
+	}
+	s.PrivateLookup = g.isPrivateLookup(s)
+	g.locate(s)
+	return s
+}
+
+// infer completes a source by the values that have the version. It changes no type but Unknown, since policies select by it.
+func (g NodeGroup) infer(s *fleetv1.KubeletSource) {
+	if s.Type == fleetv1.KubeletUnknown || s.Type == fleetv1.KubeletTemplate || s.Type == fleetv1.KubeletVariable {
+		s.Images = g.imagesByValue()
+	}
+	if s.Type == fleetv1.KubeletUnknown {
+		s.Type = g.inferredType(s)
+		s.Inferred = s.Type != fleetv1.KubeletUnknown
+	}
+}
+
+// locate sets the fields that tell a user where to change a source.
+func (g NodeGroup) locate(s *fleetv1.KubeletSource) {
+	if len(s.Images) > 0 {
+		first := max(0, slices.IndexFunc(s.Images, func(f fleetv1.ImageField) bool { return f.Inferred }))
+		s.Field = strings.Join(append(specPath(g.Template.Kind), s.Images[first].Field), ".")
 	}
 	if s.Type == fleetv1.KubeletScript && g.Kubeadm.Name != "" {
 		s.Object = g.Kubeadm.id()
-		s.Field = fleetv1.BoundTo(fleetv1.MaxText, g.scriptField())
+		s.Field = fleetv1.BoundTo(fleetv1.MaxText, cmp.Or(g.commandField(), g.scriptField()))
 	}
 	if s.Type == fleetv1.KubeletVariable {
 		s.Variable = g.imageVariable(s.Image())
 	}
-	return s
+	if s.Type != fleetv1.KubeletTemplate {
+		return
+	}
+	if slices.ContainsFunc(s.Images, func(f fleetv1.ImageField) bool { return f.Inferred }) {
+		s.Variable = g.imageVariable(s.Image())
+	}
+	s.TemplateAPIVersion = fleetv1.BoundTo(fleetv1.MaxText, g.Class.apiVersions[g.Template.Kind])
 }
 
 func statedType(annotation string) fleetv1.KubeletSourceType {

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -19,7 +20,11 @@ const stateSource = "annotate the Cluster or its node group with " + fleetv1.Kub
 // fixedKubelet finds an image or a script that stays while the version changes.
 func fixedKubelet(s subject) []match {
 	source := s.group.KubeletSource
-	if !nodeimage.IsFixed(source) || !s.needsNewKubelet() || s.changesSource() {
+	if !nodeimage.IsFixed(source) || source.PrivateLookup {
+		return nil
+	}
+	certain := s.keepsListedSource()
+	if !certain && !s.keepsInferredSource() {
 		return nil
 	}
 	m := match{object: cmp.Or(source.Object, s.id()), text: "has a fixed node image", unless: cmp.Or(s.mayFollowVersion(), source.Unless)}
@@ -32,6 +37,7 @@ func fixedKubelet(s subject) []match {
 		m.text += " in " + source.Field
 	}
 	m.fix = s.kubeletFix()
+	m.onRequest = !certain
 	return []match{m}
 }
 
@@ -147,10 +153,15 @@ func (s subject) kubeletFix() string {
 		return "let the hub commit it to Git with a marker (docs/gitops.md), or change it together with the version yourself"
 	case source.Variable != "":
 		return "give variable " + source.Variable + " a new value in target.clusterAPI.variables"
+	case s.Cluster.ClusterClass != "" && slices.ContainsFunc(s.Cluster.Variables, isInList):
+		return "the hub cannot set a variable inside a list, so take the image from one of its own, as windlass policy new --follow shows"
 	case s.Cluster.ClusterClass != "":
 		return "take the image from a variable, or name a ClusterClass with the new image in target.clusterAPI.clusterClass"
 	case s.group.Kind == capi.MachinePoolKind:
 		return "change it together with the version of " + s.id() + " yourself, or exclude that pool"
 	}
-	return "set an image for that version in target.clusterAPI.images"
+	return "set an image for that version in target.clusterAPI.images" + inferredFields(s.group.KubeletSource)
 }
+
+// isInList reports whether a list contains a variable that looks like a node image.
+func isInList(v fleetv1.ClusterVariable) bool { return strings.Contains(v.Path, "[") }

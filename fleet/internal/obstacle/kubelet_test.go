@@ -24,6 +24,19 @@ func hasSource(t fleetv1.KubeletSourceType) func(*Upgrade) {
 	return func(u *Upgrade) { u.Groups[0].KubeletSource.Type = t }
 }
 
+func hasInferredField(u *Upgrade) {
+	s := u.Groups[0].KubeletSource
+	s.Images = append(s.Images, fleetv1.ImageField{Field: "ami.name", Value: "node-v1.33.4", Inferred: true})
+}
+
+func asksToWait(u *Upgrade) { u.ImageCheck = fleetv1.ImageCheckWait }
+
+func isInferredSource(u *Upgrade) { u.Groups[0].KubeletSource.Inferred = true }
+
+func setsInferredField(u *Upgrade) {
+	u.ClusterAPI.Images = &[]fleetv1.TemplateImage{{Field: "ami.name", Value: "node-v1.33.9"}}
+}
+
 func hasClass(u *Upgrade) { u.Cluster.ClusterClass = "base" }
 
 func changesVariable(name string) func(*Upgrade) {
@@ -41,27 +54,34 @@ func TestAFixedKubeletStopsOnlyWhatCannotWork(t *testing.T) {
 		edits edits
 		want  string
 	}{
-		"a fixed image":              {nil, "certain"},
-		"no machines":                {edits{func(u *Upgrade) { u.Groups[0].ByKubelet = nil }}, "certain"},
-		"a new image":                {edits{getsImage("ami-2")}, ""},
-		"a value to be published":    {edits{getsImage("${values.image}")}, ""},
-		"the same image":             {edits{getsImage("ami-1")}, "certain"},
-		"a new template":             {edits{func(u *Upgrade) { u.ClusterAPI.Templates.ControlPlane = "${cluster}-new" }}, ""},
-		"the same template":          {edits{func(u *Upgrade) { u.ClusterAPI.Templates.ControlPlane = "${cluster}-cp" }}, "certain"},
-		"the same version":           {edits{func(u *Upgrade) { u.Target = "v1.33.4" }}, ""},
-		"the image has the target":   {edits{hasImage("node-v1.33.9")}, ""},
-		"the nodes are newer":        {edits{hasImage("node-v1.33.1")}, "warning"},
-		"a version has succeeded":    {edits{func(u *Upgrade) { u.Groups[0].KubeletSource.FollowedVersion = true }}, "warning"},
-		"commands may install it":    {edits{func(u *Upgrade) { u.Groups[0].KubeletSource.Unless = "they do" }}, "warning"},
-		"a commit":                   {edits{appliedBy("Kustomization/clusters")}, "warning"},
-		"a script despite an image":  {edits{hasSource(fleetv1.KubeletScript), getsImage("ami-2")}, "certain"},
-		"a lookup":                   {edits{hasSource(fleetv1.KubeletLookup)}, ""},
-		"an unknown source":          {edits{hasSource(fleetv1.KubeletUnknown)}, "warning"},
-		"a class ignores images":     {edits{hasClass, getsImage("ami-2")}, "certain"},
-		"another class":              {edits{hasClass, func(u *Upgrade) { u.ClusterAPI.ClusterClass = "next" }}, ""},
-		"its variable":               {edits{hasClass, changesVariable("image")}, ""},
-		"the variable of other pool": {edits{hasClass, changesVariable("gpuImage")}, "certain"},
-		"a derived image":            {edits{hasClass, hasImage("derived"), changesVariable("image")}, ""},
+		"a fixed image":                {nil, "certain"},
+		"no machines":                  {edits{func(u *Upgrade) { u.Groups[0].ByKubelet = nil }}, "certain"},
+		"a new image":                  {edits{getsImage("ami-2")}, ""},
+		"a value to be published":      {edits{getsImage("${values.image}")}, ""},
+		"the same image":               {edits{getsImage("ami-1")}, "certain"},
+		"a new template":               {edits{func(u *Upgrade) { u.ClusterAPI.Templates.ControlPlane = "${cluster}-new" }}, ""},
+		"the same template":            {edits{func(u *Upgrade) { u.ClusterAPI.Templates.ControlPlane = "${cluster}-cp" }}, "certain"},
+		"the same version":             {edits{func(u *Upgrade) { u.Target = "v1.33.4" }}, ""},
+		"the image has the target":     {edits{hasImage("node-v1.33.9")}, ""},
+		"the nodes are newer":          {edits{hasImage("node-v1.33.1")}, "warning"},
+		"a version has succeeded":      {edits{func(u *Upgrade) { u.Groups[0].KubeletSource.FollowedVersion = true }}, "warning"},
+		"commands may install it":      {edits{func(u *Upgrade) { u.Groups[0].KubeletSource.Unless = "they do" }}, "warning"},
+		"a commit":                     {edits{appliedBy("Kustomization/clusters")}, "warning"},
+		"a script despite an image":    {edits{hasSource(fleetv1.KubeletScript), getsImage("ami-2")}, "certain"},
+		"a lookup":                     {edits{hasSource(fleetv1.KubeletLookup)}, ""},
+		"an unknown source":            {edits{hasSource(fleetv1.KubeletUnknown)}, "warning"},
+		"a class ignores images":       {edits{hasClass, getsImage("ami-2")}, "certain"},
+		"another class":                {edits{hasClass, func(u *Upgrade) { u.ClusterAPI.ClusterClass = "next" }}, ""},
+		"its variable":                 {edits{hasClass, changesVariable("image")}, ""},
+		"the variable of other pool":   {edits{hasClass, changesVariable("gpuImage")}, "certain"},
+		"an inferred image":            {edits{hasInferredField, isInferredSource}, "warning"},
+		"an inferred script":           {edits{hasSource(fleetv1.KubeletScript), isInferredSource}, "warning"},
+		"an inferred image on request": {edits{hasInferredField, isInferredSource, asksToWait}, "certain"},
+		"an inferred field on request": {edits{hasInferredField, getsImage("ami-2"), asksToWait}, "certain"},
+		"both fields stay":             {edits{hasInferredField}, "certain"},
+		"an inferred field stays":      {edits{hasInferredField, getsImage("ami-2")}, "warning"},
+		"an inferred field changes":    {edits{hasInferredField, setsInferredField}, ""},
+		"a derived image":              {edits{hasClass, hasImage("derived"), changesVariable("image")}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			groups := []fleetv1.OwnerStatus{{

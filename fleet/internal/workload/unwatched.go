@@ -65,6 +65,9 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 			Kubeadm:  object(g.Namespace, g.Kubeadm),
 			Class:    class(),
 		}
+		for _, m := range w.MachinesOf(*g) {
+			in.Kubelets = append(in.Kubelets, m.KubeletVersion)
+		}
 		g.Source = nodeimage.Source(in)
 		if g.BootstrapRef.Kind == capi.SnapConfigKind {
 			g.SnapConfig = object(g.Namespace, g.BootstrapRef).Snap

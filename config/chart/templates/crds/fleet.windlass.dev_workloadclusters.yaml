@@ -323,7 +323,8 @@ spec:
                         type: boolean
                       images:
                         description: 'images are the image fields of the machine template:
-                          those of its provider, and those that a policy names.'
+                          those of its provider, the inferred ones, and those that
+                          a policy names.'
                         items:
                           description: ImageField is a string or an integer in a machine
                             template.
@@ -342,6 +343,11 @@ spec:
                                 such as ami.id or volumes[0].image.
                               maxLength: 128
                               type: string
+                            inferred:
+                              description: inferred is true if the field selects the
+                                kubelet, as the Kubernetes version in its value shows.
+                                A policy has to name such a field.
+                              type: boolean
                             integer:
                               description: integer is true if the field is an integer.
                               type: boolean
@@ -370,6 +376,11 @@ spec:
                         maxItems: 16
                         type: array
                         x-kubernetes-list-type: atomic
+                      inferred:
+                        description: inferred is true if only the Kubernetes version
+                          in a value shows the type. The label of the cluster counts
+                          it as unknown.
+                        type: boolean
                       invalidAnnotation:
                         description: invalidAnnotation is a value of the annotation
                           fleet.windlass.dev/kubelet-source that is ignored.
@@ -384,11 +395,21 @@ spec:
                           group had when the hub copied its machine template.
                         maxLength: 128
                         type: string
+                      privateLookup:
+                        description: privateLookup is true if the version selects
+                          the node image, and no project publishes such images.
+                        type: boolean
                       settings:
                         description: settings has FIELD=HASH for the other fields
                           of the machine template, separated by commas. It is absent
                           with a ClusterClass.
                         maxLength: 1024
+                        type: string
+                      templateAPIVersion:
+                        description: templateAPIVersion is the one with which the
+                          ClusterClass refers to that kind. It is set if the class
+                          fixes the image.
+                        maxLength: 512
                         type: string
                       templateKind:
                         description: templateKind is the kind of the machine template,
@@ -939,8 +960,8 @@ spec:
                           type: boolean
                         images:
                           description: 'images are the image fields of the machine
-                            template: those of its provider, and those that a policy
-                            names.'
+                            template: those of its provider, the inferred ones, and
+                            those that a policy names.'
                           items:
                             description: ImageField is a string or an integer in a
                               machine template.
@@ -960,6 +981,11 @@ spec:
                                   such as ami.id or volumes[0].image.
                                 maxLength: 128
                                 type: string
+                              inferred:
+                                description: inferred is true if the field selects
+                                  the kubelet, as the Kubernetes version in its value
+                                  shows. A policy has to name such a field.
+                                type: boolean
                               integer:
                                 description: integer is true if the field is an integer.
                                 type: boolean
@@ -988,6 +1014,11 @@ spec:
                           maxItems: 16
                           type: array
                           x-kubernetes-list-type: atomic
+                        inferred:
+                          description: inferred is true if only the Kubernetes version
+                            in a value shows the type. The label of the cluster counts
+                            it as unknown.
+                          type: boolean
                         invalidAnnotation:
                           description: invalidAnnotation is a value of the annotation
                             fleet.windlass.dev/kubelet-source that is ignored.
@@ -1002,11 +1033,21 @@ spec:
                             group had when the hub copied its machine template.
                           maxLength: 128
                           type: string
+                        privateLookup:
+                          description: privateLookup is true if the version selects
+                            the node image, and no project publishes such images.
+                          type: boolean
                         settings:
                           description: settings has FIELD=HASH for the other fields
                             of the machine template, separated by commas. It is absent
                             with a ClusterClass.
                           maxLength: 1024
+                          type: string
+                        templateAPIVersion:
+                          description: templateAPIVersion is the one with which the
+                            ClusterClass refers to that kind. It is set if the class
+                            fixes the image.
+                          maxLength: 512
                           type: string
                         templateKind:
                           description: templateKind is the kind of the machine template,

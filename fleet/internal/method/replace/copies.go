@@ -36,7 +36,7 @@ func imageGroup(u method.Upgrade, g workload.NodeGroup) []nodeimage.Group {
 		return nil
 	}
 	template := nodeimage.Object{Ref: g.Template.Ref, Facts: nodeimage.Read(u.Templates.Read[g.Template.Ref], images)}
-	group := nodeimage.NewGroup(u.State.Cluster.Name, g.GVK.Kind, g.Name, nodeimage.Source(nodeimage.NodeGroup{Template: template}))
+	group := nodeimage.NewGroup(u.State.Cluster.Name, g.GVK.Kind, g.Name, nodeimage.Source(nodeimage.NodeGroup{Template: template, Version: g.Version}))
 	group.Version = g.Version
 	for i := range group.Source.Images {
 		f := &group.Source.Images[i]
