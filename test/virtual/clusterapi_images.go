@@ -53,7 +53,11 @@ func (e *Env) topologyImage(server string, cluster *unstructured.Unstructured, g
 	if field == "" {
 		return class, false
 	}
-	return cmp.Or(variablesOf(cluster)[effectiveVariable(cluster, topologyName(cluster.GetName(), groupName), field)], InitialImage), true
+	pool := topologyName(cluster.GetName(), groupName)
+	if in := e.infrastructures[cluster.GetName()]; in != nil && pool != controlPlanePool {
+		field = cmp.Or(in.WorkerVariable, field)
+	}
+	return cmp.Or(variablesOf(cluster)[effectiveVariable(cluster, pool, field)], InitialImage), true
 }
 
 // imageOf returns the node image of a machine template; empty if its provider finds one for the version.
@@ -71,7 +75,7 @@ func (e *Env) imageOf(server, template string) string {
 func (g *group) topologyTemplate(cluster *unstructured.Unstructured) string {
 	if image, patched := g.env.topologyImage(g.cluster.server, cluster, g.object.GetName()); !patched {
 		return g.fixedTemplate(cluster, image)
-	} else if !g.isHosted() && image != g.env.imageOf(g.cluster.server, g.template()) {
+	} else if !g.isHosted() && image != "" && image != g.env.imageOf(g.cluster.server, g.template()) {
 		return g.rotateTemplate(g.object.GetName(), image)
 	}
 	return g.template()

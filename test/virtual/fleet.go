@@ -224,6 +224,7 @@ func (e *Env) AddCluster(managementCluster string, c Cluster) {
 	} else if c.Class && c.Infrastructure != nil {
 		e.addInfrastructureClass(managementCluster, c, cluster)
 	}
+	e.addInfrastructureVariables(c, cluster)
 	cluster.Object["status"] = fields{"conditions": []any{connected()}}
 	e.declare(managementCluster, c, cluster)
 	e.create(managementCluster, cluster)

@@ -31,6 +31,10 @@ type Infrastructure struct {
 	Installs Installation
 	// ClassImage is how a patch of the ClusterClass derives the image from ${version}. Default: the class has a fixed image.
 	ClassImage string
+	// Variables is the YAML of further entries in spec.topology.variables.
+	Variables string
+	// With an ImageVariable, ChecksumVariable is the variable for "${checksum}", and WorkerVariable has the image of the workers.
+	ChecksumVariable, WorkerVariable string
 }
 
 // layout is where the templates of a kind have their image and its checksum. Either may be empty.
@@ -103,7 +107,11 @@ func (o Owner) addTemplate(name, groupName, image string) {
 	if _, err := strconv.Atoi(image); err == nil {
 		scalar = image
 	}
-	spec := strings.NewReplacer(`"${image}"`, scalar, "${image}", image, "${checksum}", ChecksumOf(image), "${group}", groupName).Replace(in.Spec)
+	sum := ChecksumOf(image)
+	if in.ChecksumVariable != "" && o.object() != nil {
+		sum = o.Variable("", in.ChecksumVariable)
+	}
+	spec := strings.NewReplacer(`"${image}"`, scalar, "${image}", image, "${checksum}", sum, "${group}", groupName).Replace(in.Spec)
 	o.env.create(o.cluster.server, object(templateKind.GroupVersion().WithKind(in.Kind), name, nil, fields{"template": fields{"spec": o.env.parse(spec)}}))
 }
 
@@ -126,7 +134,8 @@ func (t machineTemplate) value(field string) string {
 // machineTemplate finds a template of any Infrastructure. Its object is nil if there is none.
 func (e *Env) machineTemplate(server, name string) (t machineTemplate) {
 	for _, l := range e.layouts {
-		if o := e.Object(server, l.kind, name); o != nil && t.value(t.image) == "" {
+		lacksChecksum := t.checksum != "" && t.value(t.checksum) == "" // Another cluster may have such templates.
+		if o := e.Object(server, l.kind, name); o != nil && (t.value(t.image) == "" || lacksChecksum) {
 			spec, _, _ := unstructured.NestedFieldNoCopy(o.Object, "spec", "template", "spec")
 			t = machineTemplate{l, o, leaves("", spec)}
 		}
@@ -158,6 +167,25 @@ func (g *group) startWithInfrastructure(controlPlane, image string) {
 	path[len(path)-1] = "kind"
 	e.must(unstructured.SetNestedField(g.object.Object, in.Kind, path...))
 	g.startWithBootstrap(controlPlane, in.Commands)
+}
+
+// addInfrastructureVariables gives a new Cluster the variables of its Infrastructure.
+func (e *Env) addInfrastructureVariables(c Cluster, cluster *unstructured.Unstructured) {
+	in := c.Infrastructure
+	if in == nil {
+		return
+	}
+	if in.Variables != "" {
+		list, _, _ := unstructured.NestedSlice(cluster.Object, "spec", "topology", "variables")
+		further, _, _ := unstructured.NestedSlice(e.parse("list: "+in.Variables), "list")
+		e.must(unstructured.SetNestedSlice(cluster.Object, append(list, further...), "spec", "topology", "variables"))
+	}
+	if in.ChecksumVariable != "" {
+		e.setVariable(cluster, "", in.ChecksumVariable, ChecksumOf(c.Image))
+	}
+	if in.WorkerVariable != "" {
+		e.setVariable(cluster, "", in.WorkerVariable, c.Image)
+	}
 }
 
 // addInfrastructureClass gives a new Cluster a ClusterClass of its own, which has a fixed image or derives it from the version.

@@ -45,7 +45,11 @@ func imageCatalogs(objects *files.Objects) (all []*fleetv1.VersionCatalog) {
 // sharesValues reports whether any of the distributions that share the catalog of a source uses values.
 func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
 	return source != "" && slices.ContainsFunc(f.groups, func(g group) bool {
-		return g.suffix == "" && sourceOf(g.provider, false) == source && len(imagesFor(g.clusters).Values) > 0
+		if g.suffix != "" || sourceOf(g.provider, false) != source {
+			return false
+		}
+		n := imagesFor(g.clusters)
+		return len(n.Values) > 0 && len(n.Images) == 0
 	})
 }
 
@@ -57,11 +61,12 @@ func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provid
 		otherDates := slices.Contains(f.drafted, c) && c.Spec.EndOfLifeURL != spec.EndOfLifeURL
 		return c.Spec.Source == spec.Source && !otherDates && !slices.Contains(f.withValues, c)
 	}
-	if i := slices.IndexFunc(all, fits); i >= 0 && spec.Source != "" && d.suffix == "" {
+	forImages := len(d.Images.Images) > 0 || d.OwnImages
+	if i := slices.IndexFunc(all, fits); i >= 0 && spec.Source != "" && d.suffix == "" && !forImages {
 		return all[i], true
 	}
 	name := strings.ToLower(cmp.Or(string(spec.Source), provider.Name)) + d.suffix
-	if len(d.Images.Images) > 0 {
+	if forImages {
 		name = "images"
 		if len(f.groups) > 1 {
 			name += d.suffix

@@ -25,6 +25,8 @@ type group struct {
 	// suffix tells the groups of one provider apart. It is empty if the group has the whole distribution.
 	suffix    string
 	selection selection
+	// extra means that byNeed has split it from another group.
+	extra bool
 }
 
 func (g group) distribution() string { return strings.ToLower(g.provider.Name) }
@@ -65,11 +67,12 @@ func (r Request) split(distribution group) []group {
 	}
 	groups := distribution.bySource()
 	// An entry of images would also apply to a future cluster of another provider, so it always needs a selector.
-	if len(groups) == 1 && len(imagesFor(distribution.clusters).Images) == 0 {
-		return distribution.withinLimit()
+	needsSelector := kubeletSource(distribution.clusters[0]) == fromTemplate && len(imagesFor(distribution.clusters).Images) > 0
+	if len(groups) == 1 && !needsSelector {
+		groups = []group{distribution}
 	}
 	var all []group
-	for _, g := range groups {
+	for _, g := range byNeed(groups) {
 		all = append(all, g.withinLimit()...)
 	}
 	return all

@@ -52,6 +52,8 @@ type draft struct {
 	// Images are set together with the version, and TargetComment explains them.
 	Images        nodeImages
 	TargetComment string
+	// OwnImages means that the version selects an image which the user builds, so the catalog lists each release.
+	OwnImages bool
 	// Catalog has the releases or their values.
 	Catalog string
 	// Some selects some of the clusters, as an example. Canaries selects the one that goes first.
@@ -114,6 +116,8 @@ type Result struct {
 	Warnings []string
 	// Risks are paragraphs about the clusters that it upgrades in place.
 	Risks []string
+	// ClassChanges are comments with what each ClusterClass needs before a policy can change its node image.
+	ClassChanges []string
 	// Steps are needed besides applying it.
 	Steps []Step
 	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.
@@ -138,6 +142,7 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	if err != nil {
 		return Result{}, err
 	}
+	result.ClassChanges = classChanges(objects.Clusters)
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
 	register, err := r.registrations(objects, result.YAML)
 	if err != nil {

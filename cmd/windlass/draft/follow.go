@@ -59,7 +59,9 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 		why := cmp.Or(managedScope[provider.Name], "the "+provider.Name+" provider ignores the patch number of a version")
 		return "", fmt.Errorf("%s; omit --follow to draft a minor upgrade", why)
 	}
-	base.Source = sourceOf(provider, base.InPlace)
+	if !d.OwnImages {
+		base.Source = sourceOf(provider, base.InPlace)
+	}
 	base.EndOfLifeURL = observe.EndOfLifeURL(provider)
 	catalog, exists := f.catalog(fleetv1.VersionCatalogSpec{Source: base.Source, EndOfLifeURL: base.EndOfLifeURL}, provider, d)
 	d.Catalog = catalog.Name

@@ -101,6 +101,9 @@ func (r Request) qualifiers(objects *files.Objects, groups []group, now time.Tim
 		qualifiers[i] = g.distribution() + g.suffix
 	}
 	if r.Follow && r.Name == "" {
+		if !slices.ContainsFunc(groups[1:], func(g group) bool { return !g.extra }) { // The first has the name that the whole would have.
+			qualifiers[0] = ""
+		}
 		return qualifiers
 	}
 	ranks := make([]rank, len(groups))
@@ -154,6 +157,7 @@ func (r Request) draftFor(g group, qualifier string) *draft {
 	d := &draft{Request: r, Selection: g.selection, suffix: g.suffix}
 	if r.setsImages(g.clusters) {
 		d.Images = imagesFor(g.clusters)
+		d.OwnImages = slices.ContainsFunc(g.clusters, awaitsOwnImage)
 	}
 	if qualifier == "" {
 		return d

@@ -52,6 +52,8 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
 	case slices.ContainsFunc(clusters, hasFixedKubelet):
 		text += "This policy cannot change the image or the script that has their kubelet (docs/guides/node-images.md#troubleshooting)."
+	case slices.ContainsFunc(clusters, awaitsOwnImage):
+		text += "The version selects one of your own node images. If that does not exist yet, the first cluster fails."
 	case source == fromDownload:
 		text += "They download Kubernetes, and keep their operating system image."
 	case source == fromLookup:
@@ -81,6 +83,8 @@ func (r *Result) addNotes(d *draft, g group) {
 	switch {
 	case len(d.Images.Values) > 0:
 		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
+	case d.Follow && d.OwnImages:
+		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
 	case manual:
 		r.Steps = append(r.Steps, Step{
 			"The hub cannot read the releases of " + g.provider.Name + ". To patch " + paths(g.clusters) + ", add each one", d.CatalogAdd(d.HubFlags),
@@ -113,8 +117,11 @@ func whyFixed(wc *fleetv1.WorkloadCluster) string {
 		case s.Type == fleetv1.KubeletScript:
 			problem = "the Kubernetes version is fixed in " + place
 			fix = "let the hub commit it to Git with a marker, or change it together with the version yourself"
-		case s.Type != fleetv1.KubeletTemplate, kubeletSource(wc) == fromScript:
+		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", kubeletSource(wc) == fromScript:
 			continue
+		case listedVariable(wc) != "":
+			problem = "the node image seems to be in variable " + listedVariable(wc) + ", and the hub cannot set a value inside a list"
+			fix = "give it a variable of its own in ClusterClass " + wc.Status.ClusterClass + ", and draft again"
 		case wc.Status.ClusterClass != "":
 			problem = "ClusterClass " + wc.Status.ClusterClass + " fixes the node image in " + place
 			fix = "take it from a variable and draft again, or name a new class in target.clusterAPI.clusterClass"
@@ -129,6 +136,16 @@ func whyFixed(wc *fleetv1.WorkloadCluster) string {
 			problem += ", unless " + s.Unless
 		}
 		return problem + "; " + fix
+	}
+	return ""
+}
+
+// listedVariable returns a variable inside a list that looks like a node image; empty if there is none.
+func listedVariable(wc *fleetv1.WorkloadCluster) string {
+	for _, v := range wc.Status.Variables {
+		if strings.Contains(v.Path, "[") {
+			return strings.ReplaceAll(v.Field(), ".[", "[")
+		}
 	}
 	return ""
 }

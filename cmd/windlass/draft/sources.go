@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -63,19 +64,27 @@ func (g group) byInfrastructure() (all []group) {
 		return wc.Labels[fleetv1.InfrastructureLabel]
 	})
 	for _, name := range slices.Sorted(maps.Keys(groups)) {
-		s := g.selection.with(fleetv1.ClusterClassLabel, "DoesNotExist", nil)
-		switch name {
-		case inClass:
-			s = g.selection.with(fleetv1.ClusterClassLabel, "Exists", nil)
-		case "":
-			s = s.with(fleetv1.InfrastructureLabel, "DoesNotExist", nil)
-		default:
-			s = s.withLabel(fleetv1.InfrastructureLabel, name)
+		part := g
+		part.clusters = groups[name]
+		part.suffix = "-" + cmp.Or(alphanumeric.FindString(name), fromTemplate)
+		part.selection = g.withoutClass(g.selection, name)
+		if name == inClass {
+			part.selection = g.selection.with(fleetv1.ClusterClassLabel, "Exists", nil)
+			part.selection.distribution = g.distribution()
 		}
-		s.distribution = g.distribution() // The image of another one has other binaries.
-		all = append(all, group{g.provider, groups[name], "-" + cmp.Or(alphanumeric.FindString(name), fromTemplate), s})
+		all = append(all, part)
 	}
 	return all
+}
+
+// withoutClass narrows a selection to the clusters whose machine templates can get the same image.
+func (g group) withoutClass(s selection, infrastructure string) selection {
+	s = s.with(fleetv1.ClusterClassLabel, "DoesNotExist", nil)
+	s.distribution = g.distribution() // The image of another one has other binaries.
+	if infrastructure == "" {
+		return s.with(fleetv1.InfrastructureLabel, "DoesNotExist", nil)
+	}
+	return s.withLabel(fleetv1.InfrastructureLabel, infrastructure)
 }
 
 // byVariables splits the clusters by their image variables, because a policy refuses a cluster that lacks one of its variables.
@@ -84,7 +93,7 @@ func (g group) byVariables() (all []group) {
 	groups := groupBy(g.clusters, imageFields)
 	for _, fields := range slices.Sorted(maps.Keys(groups)) {
 		suffix := "-" + cmp.Or(firstWord.FindString(strings.ToLower(fields)), "other")
-		all = append(all, group{g.provider, groups[fields], suffix, g.selection})
+		all = append(all, group{provider: g.provider, clusters: groups[fields], suffix: suffix, selection: g.selection})
 	}
 	if len(groups[""]) == 0 {
 		slices.SortStableFunc(all, largestFirst)
@@ -97,10 +106,14 @@ func (g group) byVariables() (all []group) {
 
 var firstWord = regexp.MustCompile(`[a-z]{1,15}`)
 
-// imageFields lists the image variables of a cluster with its provider, since no two providers share an image.
+// imageFields lists the variables that look like an image, with the provider of the cluster, since no two providers share an image.
 func imageFields(wc *fleetv1.WorkloadCluster) string {
+	return fieldsOf(wc, changingVariables(wc, images.Candidates(wc)))
+}
+
+func fieldsOf(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) string {
 	fields := map[string]bool{}
-	for _, v := range imageVariables(wc) {
+	for _, v := range variables {
 		fields[v.Field()+" "+wc.Labels[fleetv1.InfrastructureLabel]] = true
 	}
 	return strings.Join(slices.Sorted(maps.Keys(fields)), ",")

@@ -4,6 +4,7 @@
 package draft
 
 import (
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -22,16 +23,58 @@ type copiedGroup struct {
 	name, shortName string
 	kind            string
 	image           currentImage
+	// field has the image, and is empty if it is the provider's default. companions change with it.
+	field      string
+	companions []fleetv1.ImageField
 	// ownImage means that its image differs from that of the cluster's first such group.
 	ownImage bool
 }
 
 // isCopied reports whether a node group needs a copy of its template, and the hub knows the image field.
 func isCopied(wc *fleetv1.WorkloadCluster, o fleetv1.OwnerStatus) bool {
-	if kubeletSource(wc) != fromTemplate || wc.Status.ClusterClass != "" || o.Kind == capi.MachinePoolKind || o.KubeletSource == nil {
+	s := o.KubeletSource
+	if s == nil || s.Type != fleetv1.KubeletTemplate || wc.Status.ClusterClass != "" || o.Kind == capi.MachinePoolKind {
 		return false
 	}
-	return o.KubeletSource.Type == fleetv1.KubeletTemplate && len(capi.InfrastructureOf(o.KubeletSource.TemplateKind).Images) > 0
+	hasLabel := kubeletSource(wc) == fromTemplate || kubeletSource(wc) == fromUnknown
+	return hasLabel && (inferredField(s) != "" || len(capi.InfrastructureOf(s.TemplateKind).Images) > 0)
+}
+
+// inferredField returns the field that has the image of a source, unless that is the provider's default.
+func inferredField(s *fleetv1.KubeletSource) string {
+	if i := slices.IndexFunc(s.Images, func(f fleetv1.ImageField) bool { return f.Inferred }); i >= 0 {
+		return s.Images[i].Field
+	}
+	return ""
+}
+
+// inferredFields is empty unless the entries for a cluster have to name the field of an image. They fit the clusters with the same result.
+func inferredFields(wc *fleetv1.WorkloadCluster) string {
+	groups := copiedGroups(wc)
+	if !differInFields(groups) && len(groups) > 0 {
+		return groups[0].fields()
+	}
+	var text string
+	for _, g := range groups {
+		text += fmt.Sprintln(g.shortName, g.fields())
+	}
+	return text
+}
+
+// fields is empty for a node group with the provider's default field.
+func (g copiedGroup) fields() string {
+	if g.field == "" {
+		return ""
+	}
+	all := []string{g.kind, g.field}
+	for _, f := range g.companions {
+		all = append(all, f.Field)
+	}
+	return strings.Join(all, " ")
+}
+
+func differInFields(groups []copiedGroup) bool {
+	return slices.ContainsFunc(groups, func(g copiedGroup) bool { return g.fields() != groups[0].fields() })
 }
 
 func copiedGroups(wc *fleetv1.WorkloadCluster) (all []copiedGroup) {
@@ -43,6 +86,11 @@ func copiedGroups(wc *fleetv1.WorkloadCluster) (all []copiedGroup) {
 		g := copiedGroup{
 			name: o.Name, shortName: strings.TrimPrefix(o.Name, wc.Spec.Cluster.Name+"-"),
 			kind: o.KubeletSource.TemplateKind, image: currentImage{o.KubeletSource.Image(), o.Version},
+			field: inferredField(o.KubeletSource), companions: o.KubeletSource.Companions(),
+		}
+		if o.Kind != "MachineDeployment" {
+			g.name = fleetv1.ControlPlanePool
+			g.shortName = fleetv1.ControlPlanePool
 		}
 		if len(all) == 0 {
 			for _, f := range o.KubeletSource.Images {
@@ -67,9 +115,11 @@ func byPool(groups []copiedGroup) map[string][]copiedGroup {
 		}
 	}
 	pools := map[string][]copiedGroup{}
+	ownFields := differInFields(groups) // An entry without a pool would write its field in all of them.
 	for _, g := range groups {
 		pool := g.shortName
 		switch {
+		case ownFields:
 		case !g.ownImage:
 			pool = ""
 		case ambiguous[pool]:
@@ -88,20 +138,35 @@ func (n *nodeImages) addTemplates(clusters []*fleetv1.WorkloadCluster) {
 	}
 	pools := byPool(groups)
 	for _, pool := range slices.Sorted(maps.Keys(pools)) {
-		if len(n.Images)+2 > maxEntries { // The plan names the remaining pools.
-			return
-		}
 		var current []currentImage
+		var companions []fleetv1.ImageField
 		for _, g := range pools[pool] {
 			current = append(current, g.image)
+			if len(g.companions) > len(companions) { // Some images have no checksum.
+				companions = g.companions
+			}
 		}
+		if len(n.Images)+1+len(companions) > maxEntries { // The plan names the remaining pools.
+			return
+		}
+		first := pools[pool][0]
 		image := n.addValue(images.DefaultValue+valueSuffix(pool), current)
-		n.Images = append(n.Images, entry([][2]string{{"pool", pool}, {"value", image}}))
-		if provider := capi.InfrastructureOf(pools[pool][0].kind); provider.Checksum != "" {
-			checksum := n.addValue("checksum"+valueSuffix(pool), nil)
-			n.Images = append(n.Images, entry([][2]string{{"kind", provider.Kind}, {"field", provider.Checksum}, {"pool", pool}, {"value", checksum}}))
+		n.Images = append(n.Images, entry([][2]string{{"field", first.field}, {"pool", pool}, {"value", image}}))
+		for _, f := range companions {
+			value := n.addValue(companionValue(f)+valueSuffix(pool), nil)
+			n.Images = append(n.Images, entry([][2]string{{"kind", first.kind}, {"field", f.Field}, {"pool", pool}, {"value", value}}))
 		}
 	}
+}
+
+// companionValue names the value for a field that changes with an image, such as imageVersion for computeGallery.version.
+func companionValue(f fleetv1.ImageField) string {
+	const longest = 12 // A pool may follow.
+	if f.Role == fleetv1.ImageRoleChecksum {
+		return "checksum"
+	}
+	name := images.DefaultValue + valueSuffix(strings.ToLower(f.Field[strings.LastIndex(f.Field, ".")+1:]))
+	return name[:min(len(name), longest)]
 }
 
 var alphanumeric = regexp.MustCompile(`[a-z0-9]+`)

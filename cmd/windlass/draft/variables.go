@@ -23,12 +23,27 @@ var (
 )
 
 // imageVariables returns the variables of a cluster that must change with its version.
-func imageVariables(wc *fleetv1.WorkloadCluster) (all []fleetv1.ClusterVariable) {
+func imageVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
+	all := changingVariables(wc, images.Variables(wc))
+	if len(all) == 0 || kubeletSource(wc) == fromDownload {
+		return all
+	}
+	companions := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
+		_, found := companionWith(wc, v.Value)
+		return !found || images.Has(all, v.Field()) || !settable.MatchString(v.Field())
+	})
+	return append(all, companions...)
+}
+
+// changingVariables returns those among some variables, and those of the kubelet sources, that a draft can set.
+func changingVariables(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) (all []fleetv1.ClusterVariable) {
 	source := kubeletSource(wc)
-	if source == fromScript || source == fromTemplate {
+	hasVariable := anySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Variable != "" })
+	fixedInTemplate := anySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Type == fleetv1.KubeletTemplate }) && !hasVariable
+	if source == fromScript || fixedInTemplate {
 		return nil
 	}
-	for _, v := range withSourceVariables(images.Variables(wc), wc) {
+	for _, v := range withSourceVariables(variables, wc) {
 		changes := source != fromDownload || images.HasVersion(wc, v.Value)
 		if changes && settable.MatchString(v.Field()) {
 			all = append(all, v)
@@ -37,11 +52,23 @@ func imageVariables(wc *fleetv1.WorkloadCluster) (all []fleetv1.ClusterVariable)
 	return all
 }
 
+// companionWith returns the field that has a value beside the image of a node group, such as its checksum.
+func companionWith(wc *fleetv1.WorkloadCluster, value string) (fleetv1.ImageField, bool) {
+	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		for _, f := range o.KubeletSource.Companions() {
+			if f.Value == value {
+				return f, true
+			}
+		}
+	}
+	return fleetv1.ImageField{}, false
+}
+
 // withSourceVariables adds the variables that the hub has recognized only by finding their value in a machine template.
 func withSourceVariables(all []fleetv1.ClusterVariable, wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
 		s := o.KubeletSource
-		if s == nil || s.Variable == "" || images.Has(all, s.Variable) {
+		if s == nil || s.Variable == "" || s.PrivateLookup || images.Has(all, s.Variable) {
 			continue
 		}
 		listed := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool { return v.Field() != s.Variable })
@@ -62,8 +89,12 @@ func hasVersionInVariable(wc *fleetv1.WorkloadCluster) bool {
 func (n *nodeImages) addVariables(clusters []*fleetv1.WorkloadCluster) {
 	var refs []fleetv1.VariableRef
 	current := map[fleetv1.VariableRef][]currentImage{}
+	companions := map[fleetv1.VariableRef]string{} // the names of their values
 	for _, wc := range clusters {
 		for _, v := range imageVariables(wc) {
+			if f, found := companionWith(wc, v.Value); found {
+				companions[v.VariableRef] = companionValue(f)
+			}
 			current[v.VariableRef] = append(current[v.VariableRef], currentImage{v.Value, images.Version(wc)})
 			general := v
 			general.Pool = ""
@@ -72,11 +103,17 @@ func (n *nodeImages) addVariables(clusters []*fleetv1.WorkloadCluster) {
 			}
 		}
 	}
-	slices.SortFunc(refs, func(a, b fleetv1.VariableRef) int { return cmp.Compare(a.Label(), b.Label()) })
+	slices.SortFunc(refs, func(a, b fleetv1.VariableRef) int {
+		return cmp.Or(cmp.Compare(companions[a], companions[b]), cmp.Compare(a.Label(), b.Label()))
+	})
 	refs = slices.Compact(refs)
 	for _, ref := range refs[:min(len(refs), maxEntries)] {
 		value := versionPlaceholder(ref, current[ref])
-		if value == "" {
+		switch {
+		case value != "":
+		case companions[ref] != "":
+			value = n.addValue(companions[ref], nil)
+		default:
 			value = n.addValue(images.DefaultValue, current[ref])
 		}
 		n.Variables = append(n.Variables, entry([][2]string{{"name", ref.Name}, {"path", ref.Path}, {"pool", ref.Pool}, {"value", value}}))

@@ -67,6 +67,7 @@ func policyCommand(o *options) *cobra.Command {
 			for _, warning := range result.Warnings {
 				c.PrintErrln("# Warning:", format.Line(warning))
 			}
+			c.PrintErr(strings.Join(result.ClassChanges, ""))
 			for _, risk := range result.Risks {
 				c.PrintErr(format.Wrap(format.Width, "# ", "#   ", "Warning: "+risk+"."))
 			}

@@ -94,3 +94,37 @@ func providerDefaults() []providerDefault {
 		{provider: "vSphere", cluster: vSphereCluster(""), newImage: "ubuntu-2404-kube-v1.33.9-20260901"},
 	}
 }
+
+// inOwnClass returns the cluster in the shape of the ClusterClass among the provider's templates, and false if it has none.
+func (p providerDefault) inOwnClass() (providerDefault, bool) {
+	c, in := &p.cluster, *p.cluster.Infrastructure
+	c.Class = true
+	c.Infrastructure = &in
+	switch p.provider {
+	case "KubeVirt", "Talos":
+		return p, false
+	case "GCP", "vSphere":
+		p.wantMessage = "needs a variable for its node image"
+		p.wantStatus = "has the fixed node image"
+	case "Hetzner":
+		c.ImageVariable = "hcloudControlPlaneMachineImageName"
+		in.WorkerVariable = "hcloudWorkerMachineImageName"
+	case "Metal3":
+		c.ImageVariable = "image.url"
+		in.ChecksumVariable = "image.checksum"
+		in.Variables = `[{name: controlPlaneDataTemplate, value: metal3-cp}, {name: workerDataTemplate, value: metal3-md}]`
+	case "Nutanix":
+		c.ImageVariable = "controlPlaneMachineDetails.imageName"
+		in.WorkerVariable = "workerMachineDetails.imageName"
+		in.Shared = ""
+	case "OpenStack":
+		in.ClassImage = "noble-${version}"
+		in.Variables = `[{name: imageName, value: noble}, {name: imageRef, value: node}]`
+		p.newImage = "noble-" + quickStartPatch
+	case "Proxmox":
+		in.Variables = `[{name: cloneSpec, value: {machineSpec: [{machineType: controlPlane, templateID: 9004}, {machineType: worker, templateID: 9004}]}}]`
+		p.wantMessage = "variable cloneSpec.machineSpec[0].templateID, and the hub cannot set a value inside a list"
+		p.wantStatus = "inside a list"
+	}
+	return p, true
+}

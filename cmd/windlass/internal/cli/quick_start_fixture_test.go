@@ -37,6 +37,8 @@ type quickStart struct {
 
 	// patch is the version that the catalogs offer.
 	patch string
+	// built describes the images that publish builds.
+	built virtual.Image
 	// draft has both streams of policy new.
 	draft    string
 	catalogs []*fleetv1.VersionCatalog
@@ -101,6 +103,9 @@ func (q *quickStart) apply() {
 	if kinds := q.copiedKinds(); kinds != "" {
 		q.env.RegisterTemplates(mgmt, strings.Split(kinds, ",")...)
 	}
+	if variables := q.printed(`windlass register .*--variables[= ](\S+)`); variables != "" {
+		q.env.RegisterVariables(mgmt, strings.Split(variables, ",")...)
+	}
 	if q.printed(`windlass register .*(--rollback-patches)`) != "" {
 		q.env.RegisterRollbackPatches(mgmt, true)
 	}
@@ -160,7 +165,8 @@ func (q *quickStart) publish(cluster string, images ...string) string {
 		return ""
 	}
 	for _, image := range images {
-		q.env.PublishImage(image, virtual.Image{Kubelet: q.patch})
+		q.built.Kubelet = q.patch
+		q.env.PublishImage(image, q.built)
 		line = strings.Replace(line, "…", image, 1)
 		if strings.Contains(line, "checksum") {
 			line = strings.Replace(line, "…", virtual.ChecksumOf(image), 1)

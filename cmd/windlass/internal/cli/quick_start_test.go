@@ -33,7 +33,6 @@ func (p providerDefault) check(q *quickStart) {
 
 // row describes what the hub has found in the only cluster, what the user had to do, and the result.
 func (p providerDefault) row(q *quickStart) string {
-	code := func(text string) string { return strings.TrimSuffix("`"+text+"`", "``") }
 	source := virtual.List[*fleetv1.WorkloadCluster](q.env)[0].Status.Pools[0].KubeletSource
 	var fields []string
 	for _, f := range source.Images {
@@ -41,34 +40,54 @@ func (p providerDefault) row(q *quickStart) string {
 			fields = append(fields, code(f.Field))
 		}
 	}
-	result := "Nothing"
-	if _, values, needed := strings.Cut(q.catalogAdd(p.named().Name), " -n fleet"); needed {
-		result = code("catalog add" + values)
+	return fmt.Sprintf("| %s | %s | %s | %s | %s |", p.provider, source.Type, p.eachPatch(q), code(q.copiedKinds()), strings.Join(fields, ", "))
+}
+
+func code(text string) string { return strings.TrimSuffix("`"+text+"`", "``") }
+
+// eachPatch describes what the user had to do.
+func (p providerDefault) eachPatch(q *quickStart) string {
+	_, values, needed := strings.Cut(q.catalogAdd(p.named().Name), " -n fleet")
+	switch {
+	case strings.Contains(q.draft, "needs a variable for its node image"):
+		return "[A change of the class](#a-class-without-an-image-variable) first"
+	case len(q.env.Created) == 0:
+		return "**Not patched**"
+	case needed:
+		return code("catalog add" + values)
 	}
-	if len(q.env.Created) == 0 {
-		result = "**Not patched**"
+	return "Nothing"
+}
+
+// run does what policy new prints for the cluster, and checks the result.
+func (p providerDefault) run(t *testing.T) *quickStart {
+	t.Helper()
+	q := newQuickStart(t, "--follow", p.named())
+	if p.cluster.Kind != virtual.EKS { // It gets no draft.
+		q.apply()
 	}
-	return fmt.Sprintf("| %s | %s | %s | %s | %s |\n", p.provider, source.Type, result, code(q.copiedKinds()), strings.Join(fields, ", "))
+	q.publish(p.named().Name, slices.Repeat([]string{p.newImage}, max(1, strings.Count(q.catalogAdd(p.named().Name), "--value image")))...)
+	q.applyAgain()
+	q.awaitRollout()
+	p.check(q)
+	q.wantText(q.windlass("status"), cmp.Or(p.wantStatus, "No action required"))
+	return q
 }
 
 func TestTheQuickStartPatchesTheDefaultClusterOfEachProvider(t *testing.T) {
 	var rows []string
 	for _, p := range providerDefaults() {
 		t.Run(p.provider, func(t *testing.T) {
-			q := newQuickStart(t, "--follow", p.named())
-			if p.cluster.Kind != virtual.EKS { // It gets no draft.
-				q.apply()
+			row, withClass := p.row(p.run(t)), "It has none"
+			if inClass, found := p.inOwnClass(); found {
+				withClass = inClass.eachPatch(inClass.run(t))
 			}
-			q.publish(p.named().Name, p.newImage)
-			q.applyAgain()
-			q.awaitRollout()
-			p.check(q)
-			q.wantText(q.windlass("status"), cmp.Or(p.wantStatus, "No action required"))
-			rows = append(rows, p.row(q))
+			rows = append(rows, row+" "+withClass+" |\n")
 		})
 	}
 	if len(rows) == len(providerDefaults()) { // -run may select some.
-		const header = "| Provider | Kubelet source | Each patch needs | `--copy-templates` | Changed in the copy |\n|---|---|---|---|---|\n"
+		const header = "| Provider | Kubelet source | Each patch needs | `--copy-templates` | Changed in the copy | With its ClusterClass |\n" +
+			"|---|---|---|---|---|---|\n"
 		generatedInGuide(t, "providers", header+strings.Join(rows, ""))
 	}
 }

@@ -40,7 +40,7 @@ func Sources(clusters ...*fleetv1.WorkloadCluster) string {
 func describeSource(wc *fleetv1.WorkloadCluster, s *fleetv1.KubeletSource) string {
 	image := cmp.Or(s.Image(), "unknown")
 	switch {
-	case s.Type == fleetv1.KubeletVariable && s.Variable != "":
+	case s.Variable != "":
 		named := filter(wc.Status.Variables, func(v fleetv1.ClusterVariable) bool { return v.Field() == s.Variable })
 		return cmp.Or(s.Image(), join(valuesOf(named)), image) + " (variable " + s.Variable + ")"
 	case s.Type == fleetv1.KubeletScript && s.Field != "":

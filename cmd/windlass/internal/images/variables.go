@@ -15,13 +15,44 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// Variables returns the variables of a cluster that contain its version or are named like an image.
+// Variables returns the variables of a cluster that have its node images. Their names count only if the machine templates do not show that.
 func Variables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
+	candidates, inTemplates := Candidates(wc), explainedImages(wc)
+	if len(inTemplates) == 0 {
+		return candidates
+	}
+	found := filter(candidates, func(v fleetv1.ClusterVariable) bool {
+		return slices.Contains(inTemplates, v.Value) || HasVersion(wc, v.Value)
+	})
+	return filter(candidates, func(v fleetv1.ClusterVariable) bool { return Has(found, v.Field()) })
+}
+
+// explainedImages returns the image of each node group. It returns none unless each is the value of a variable, or follows the version.
+func explainedImages(wc *fleetv1.WorkloadCluster) (all []string) {
+	values := valuesOf(Candidates(wc))
+	for _, group := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
+		switch s := group.KubeletSource; {
+		case s == nil:
+		case s.PrivateLookup, slices.Contains(values, s.Image()):
+			all = append(all, s.Image())
+		default:
+			return nil
+		}
+	}
+	return all
+}
+
+// Candidates returns the variables of a cluster that contain its version, are named like an image, or are that of a node group.
+func Candidates(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	return slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
-		named := capi.NamesImage(v.Field())
+		isSource := func(o fleetv1.OwnerStatus) bool {
+			return o.KubeletSource != nil && o.KubeletSource.Variable == v.Field()
+		}
+		named := capi.NamesImage(v.Field()) || slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isSource)
 		return !fleetv1.IsPlainName(v.Value) || !named && !HasVersion(wc, v.Value)
 	})
 }
@@ -29,7 +60,11 @@ func Variables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 // Hidden returns the variables that the inventory lists as a possible node image without showing any of their values.
 func Hidden(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	shown := slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool { return v.Value == "" })
-	return slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool { return Has(shown, v.Field()) })
+	explained := len(explainedImages(wc)) > 0
+	return slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
+		onlyNamed := explained && capi.NamesImage(v.Field())
+		return onlyNamed || Has(shown, v.Field())
+	})
 }
 
 // Version returns the version that the control plane of a cluster specifies, or else that of its oldest kubelet.
