@@ -51,7 +51,7 @@ func otherImageFamily(s subject) (all []match) {
 		all = append(all, match{
 			object: "the cluster", onRequest: true,
 			text: fmt.Sprintf("has the image %s, unlike %s in other clusters of the policy, and would get %s", c.From, usual[0], c.To),
-			fix: "publish its own image with windlass catalog add -l and a label of the cluster, or accept the change with the annotation " +
+			fix: "publish its own image with a selector for the cluster, or accept the change with the annotation " +
 				fleetv1.ReplaceImageAnnotation + "=" + c.From + " on the Cluster",
 		})
 	}

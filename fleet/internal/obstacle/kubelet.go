@@ -154,7 +154,7 @@ func (s subject) kubeletFix() string {
 	case source.Variable != "":
 		return "give variable " + source.Variable + " a new value in target.clusterAPI.variables"
 	case s.Cluster.ClusterClass != "" && slices.ContainsFunc(s.Cluster.Variables, isInList):
-		return "the hub cannot set a variable inside a list, so take the image from one of its own, as windlass policy new --follow shows"
+		return "the hub cannot set a variable inside a list, so take the image from one of its own, as a new draft shows"
 	case s.Cluster.ClusterClass != "":
 		return "take the image from a variable, or name a ClusterClass with the new image in target.clusterAPI.clusterClass"
 	case s.group.Kind == capi.MachinePoolKind:

@@ -124,6 +124,9 @@ func TestAMissingImageDelaysNoOtherProvider(t *testing.T) {
 	}
 }
 
+// newImage names its version, as the image of vSphereCluster does.
+const newImage = "base-" + quickStartPatch
+
 func TestADraftKeepsTheImagesOfPoolsApart(t *testing.T) {
 	for name, newCluster := range map[string]func(string) virtual.Cluster{"one field": vSphereCluster, "two fields": metal3Cluster} {
 		t.Run(name, func(t *testing.T) {
@@ -134,10 +137,10 @@ func TestADraftKeepsTheImagesOfPoolsApart(t *testing.T) {
 			q := newQuickStart(t, "--follow", special, plain)
 			q.wantText(q.draft, `{pool: "md3", value: "${values.imageMd3}"}`)
 			q.apply()
-			q.publish("special", "base-2", "arm-2", "gpu-2")
+			q.publish("special", newImage, "arm-2", "gpu-2")
 			q.awaitRollout()
 			for prefix, image := range map[string]string{
-				"plain": "base-2", "special-cp": "base-2", "special-md": "base-2", "special-md2": "gpu-2", "special-md3": "arm-2",
+				"plain": newImage, "special-cp": newImage, "special-md": newImage, "special-md2": "gpu-2", "special-md3": "arm-2",
 			} {
 				q.wantNodes(prefix, quickStartPatch, image)
 			}
@@ -148,7 +151,7 @@ func TestADraftKeepsTheImagesOfPoolsApart(t *testing.T) {
 func TestADraftGivesItsImageOnlyToLaterClustersOfTheSameKind(t *testing.T) {
 	q := newQuickStart(t, "--follow", vSphereCluster("first"))
 	q.apply()
-	q.publish("first", "node-2")
+	q.publish("first", newImage)
 	q.awaitRollout()
 	q.env.Run(4 * time.Hour) // The soak ends.
 	talos, metal := vSphereCluster("talos"), metal3Cluster("metal")
@@ -159,7 +162,7 @@ func TestADraftGivesItsImageOnlyToLaterClustersOfTheSameKind(t *testing.T) {
 		q.env.SetWorkloads(mgmt, c.Name, virtual.WorkloadsAvailable)
 	}
 	q.env.Run(3 * time.Hour)
-	q.wantNodes("later", quickStartPatch, "node-2")
+	q.wantNodes("later", quickStartPatch, newImage)
 	q.wantUnchanged(talos)
 	q.wantUnchanged(metal)
 	if again := q.windlass("policy new --follow"); strings.Contains(again, "catalog: images,") {

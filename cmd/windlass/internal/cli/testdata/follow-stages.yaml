@@ -45,6 +45,10 @@ spec:
     # To require approval: approval: {count: 1}, and change.requestedBy.
   # Only nodes are checked. To stop a release that breaks workloads, register
   # with --workload-access Read, and draft again (docs/guides/checks.md).
+  upgrade:
+    # A cluster waits if its new node image names another version, or if it has
+    # another kind of image than the others; Warn upgrades it anyway.
+    imageCheck: Wait
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
@@ -96,6 +100,10 @@ spec:
     # To require approval: approval: {count: 1}, and change.requestedBy.
   # Only nodes are checked. To stop a release that breaks workloads, register
   # with --workload-access Read, and draft again (docs/guides/checks.md).
+  upgrade:
+    # A cluster waits if its new node image names another version, or if it has
+    # another kind of image than the others; Warn upgrades it anyway.
+    imageCheck: Wait
   # Also upgrade clusters that are created after a rollout; Report lists them.
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
