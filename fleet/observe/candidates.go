@@ -61,7 +61,10 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		wc := c.cluster(w)
 		mc := members[wc.Spec.ManagementCluster]
 		selected[w.Path] = true
-		next, own := candidateFor(w, c.series.WithPublishedImages(wc, target), mc, target)
+		next, own := candidateFor(w, wc, mc, target)
+		if next.Refusal.Reason == policy.ReasonVariableRefused {
+			next, own = candidateFor(w, c.series.WithPublishedImages(wc, target), mc, target)
+		}
 		next.CanaryMatch = match.canary(wc, w.Path)
 		next.WaveMatches = match.waves(wc, w.Path)
 		next.Manages = len(hosts.Manages(wc))

@@ -208,3 +208,17 @@ func (f imageFleet) givePool(image string) {
 	f.SetField(mgmt, machineDeployment, "eu-md", "larger", "spec", "template", "spec", "infrastructureRef", "name")
 	f.Run(time.Hour)
 }
+
+func TestTheImageCheckIgnoresTheNameOfAnImageWithoutAKubelet(t *testing.T) {
+	t.Parallel()
+	for _, image := range []string{"base-v1.28.3", "base-" + virtual.InitialVersion} {
+		f := copyFixture(t, func(c *virtual.Cluster) {
+			c.Kind = virtual.RKE2
+			c.Image = image
+			c.Pools = []int{1}
+		})
+		f.apply(f.built(newVersion, "base-20260901"), checksImages)
+		f.wantSuccess()
+		f.wantNodeImages("base-20260901")
+	}
+}

@@ -4,7 +4,6 @@
 package draft
 
 import (
-	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -54,11 +53,11 @@ func inferredFields(wc *fleetv1.WorkloadCluster) string {
 	if !differInFields(groups) && len(groups) > 0 {
 		return groups[0].fields()
 	}
-	var text string
+	var text strings.Builder
 	for _, g := range groups {
-		text += fmt.Sprintln(g.shortName, g.fields())
+		text.WriteString(g.shortName + " " + g.fields() + "\n")
 	}
-	return text
+	return text.String()
 }
 
 // fields is empty for a node group with the provider's default field.

@@ -50,6 +50,10 @@ func TestTheVersionShowsTheImage(t *testing.T) {
 		"a comparison":           {spec: "{image: noble}", config: `preKubeadmCommands: ["test 1.33.4 = $V"]`, want: "Unknown"},
 		"a pinned client":        {spec: "{image: noble}", config: `preKubeadmCommands: ["curl -O https://a/k8s/v1.33.4/kubectl"]`, want: "Unknown"},
 		"a version in a file":    {spec: "{image: noble}", config: `files: [{path: /a, content: "curl https://a/k8s/v1.33.4/tool"}]`, want: "Unknown"},
+		"a pinned client in a file": {
+			kind: "VSphereMachine", spec: "{template: node-v1.33.4}", want: "Template",
+			config: `files: [{path: /a.sh, content: "curl -O https://a/k8s/v1.33.4/kubectl"}], preKubeadmCommands: [/a.sh]`,
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			kind := "OtherMachine"

@@ -42,13 +42,16 @@ func (c Change) isAhead(peers []Change) bool {
 
 // FamiliesDiffer reports whether the names of two images show that they do not belong together. An opaque ID shows nothing.
 func FamiliesDiffer(a, b string) bool {
-	return fleetv1.ImageFamily(a) != "" && fleetv1.ImageFamily(b) != "" && !fleetv1.SameImageFamily(a, b)
+	return a != b && fleetv1.ImageFamily(a) != "" && fleetv1.ImageFamily(b) != "" && !fleetv1.SameImageFamily(a, b)
 }
 
 // unconnected returns the changes to which no chain of current or earlier images of one family leads from the first.
 func unconnected(first Change, all []Change) []Change {
 	rest, values := slices.Clone(all), first.history()
 	for i := 0; i < len(values) && len(rest) > 0; i++ {
+		if slices.Index(values, values[i]) < i {
+			continue
+		}
 		related := func(value string) bool { return fleetv1.SameImageFamily(value, values[i]) }
 		var next []Change
 		for _, c := range rest {

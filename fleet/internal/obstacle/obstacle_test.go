@@ -154,10 +154,10 @@ var upgrades = map[string]struct {
 	"a removed plugin":           {"v1.30.8", "v1.31.4", edits{sets("kube-apiserver", "plugin:PersistentVolumeLabel")}, "certain"},
 
 	"a removed gate of kubeadm": {"v1.32.8", "v1.33.4", edits{kubeadmSets("EtcdLearnerMode", "PublicKeysECDSA")}, "warning"},
-	"two of them":               {"v1.36.2", "v1.37.1", edits{kubeadmSets("NodeLocalCRISocket", "PublicKeysECDSA")}, "warning warning"},
+	"two of them":               {"v1.36.2", "v1.37.1", edits{kubeadmSets("NodeLocalCRISocket", "PublicKeysECDSA")}, twoWarnings},
 	"one that is only locked":   {"v1.31.8", "v1.32.4", edits{kubeadmSets("EtcdLearnerMode")}, ""},
 	"a patch with that gate":    {"v1.32.4", "v1.32.8", edits{kubeadmSets("EtcdLearnerMode")}, ""},
-	"a release that sets one":   {"v1.35.5", "v1.36.2", edits{release("v1.12.1")}, "warning warning"},
+	"a release that sets one":   {"v1.35.5", "v1.36.2", edits{release("v1.12.1")}, twoWarnings},
 	"one that is only untested": {"v1.35.5", "v1.36.2", edits{release("v1.12.2")}, "warning"},
 	"that release with RKE2":    {"v1.35.5", "v1.36.2", edits{release("v1.12.1"), func(u *Upgrade) { u.Groups[0].Kind = "RKE2ControlPlane" }}, "warning"},
 
@@ -249,3 +249,5 @@ func TestTheRemovedFlagsEndWithTheNewestKnownVersion(t *testing.T) {
 		t.Errorf("the last line is %q: go run ./cmd/tools/removedflags", last)
 	}
 }
+
+const twoWarnings = "warning warning" //nolint:dupword // one word for each finding

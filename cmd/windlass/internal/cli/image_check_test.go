@@ -68,3 +68,18 @@ func TestCommandsNameAnImageThatDoesNotFit(t *testing.T) {
 	s.expect(75*time.Hour, "KnownObstacle: catalog add describe skip upgrade-now cancel")
 	golden.Equal(t, "testdata/image-check.txt", s.transcript.String())
 }
+
+func TestTheCorrectionOfAnImageOfAnEarlierMinorVersionAppliesToItsCluster(t *testing.T) {
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.env.RegisterTemplates(mgmt, vSphere)
+	s.env.PublishImage("stale", virtual.Image{Kubelet: "v1.32.9"})
+	s.addPolicy("prod", strings.Replace(followsImages, ", minAge: 72h", "", 1), "clusters: {all: true}", oneWave)
+	s.windlass("catalog add images v1.33.9 --value image=stale")
+	s.env.Run(2 * time.Hour)
+	if out := s.windlass("versions"); !mentions(out, "v1.32.9") {
+		t.Fatalf("no machine has the wrong kubelet:\n%s", out)
+	}
+	if out := s.windlass("catalog add images v1.33.9 --value image=right"); !mentions(out, "image=right applies to 1 cluster") {
+		t.Error(out)
+	}
+}
