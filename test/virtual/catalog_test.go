@@ -228,7 +228,7 @@ func TestAReleaseThatIsWithdrawnDuringMinAgeIsNotStarted(t *testing.T) {
 	f.offer(oldRelease) // long before the hourly read
 	f.wantMachines(0)
 	f.wantSteps(policyName, "> v1.33.5 VersionWithdrawn")
-	f.wantAdvice("does not start v1.33.5", `"blocked":true}]}}' | kubectl apply -n fleet`, `"accepted":true}]}}' | kubectl apply -n fleet`)
+	f.wantAdvice("does not start v1.33.5", `{"version":"v1.33.5","blocked":true}`, `{"version":"v1.33.5","accepted":true}`)
 	f.list(fleetv1.ListedVersion{Version: newRelease})
 	f.wantMachines(0)
 	f.list(fleetv1.ListedVersion{Version: newRelease, Blocked: true})

@@ -214,10 +214,11 @@ func TestTheImageCheckIgnoresTheNameOfAnImageWithoutAKubelet(t *testing.T) {
 	for _, image := range []string{"base-v1.28.3", "base-" + virtual.InitialVersion} {
 		f := copyFixture(t, func(c *virtual.Cluster) {
 			c.Kind = virtual.RKE2
+			c.Version = virtual.InitialVersion + "+rke2r1"
 			c.Image = image
 			c.Pools = []int{1}
 		})
-		f.apply(f.built(newVersion, "base-20260901"), checksImages)
+		f.apply(f.built(newVersion+"+rke2r1", "base-20260901"), checksImages)
 		f.wantSuccess()
 		f.wantNodeImages("base-20260901")
 	}

@@ -40,7 +40,7 @@ var exemptFields = map[string][]string{
 		"clusters", "canaries.names", "canaries.none", "canaries.selector", "waves[].names", "waves[].percent", "waves[].rest", "waves[].selector",
 	},
 	"is copied at planning, so an edit does not reach the Rollout": {
-		"upgrade.drain", "upgrade.hostedTimeout", "upgrade.machine", "upgrade.progressDeadline", "upgrade.workersWithin",
+		"upgrade.drain", "upgrade.hostedTimeout", "upgrade.imageCheck", "upgrade.machine", "upgrade.progressDeadline", "upgrade.workersWithin",
 	},
 	"does only what an editor may do without an approval": {"paused", "recovery"},
 	"creates Rollouts with digests of their own":          {"rollback"},

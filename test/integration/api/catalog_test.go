@@ -18,22 +18,28 @@ import (
 )
 
 var _ = It("blocks and accepts withdrawn releases with the printed commands, and keeps the rest of the catalog", func(ctx SpecContext) {
-	own := fleetv1.ListedVersion{Version: "v1.32.1", Blocked: true}
+	const first, second = "v1.33.5+rke2r1", "v1.34.2+rke2r1"
 	c := &fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "withdrawn"},
-		Spec:       fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2, Versions: []fleetv1.ListedVersion{own}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "withdrawn"}, Spec: fleetv1.VersionCatalogSpec{Source: fleetv1.SourceRKE2},
 	}
 	Expect(hub.Create(ctx, c)).To(Succeed())
 	p := &fleetv1.RolloutPolicy{ObjectMeta: c.ObjectMeta}
-	p.Spec.Target.Follow, p.Status.Steps = &fleetv1.Follow{Catalog: c.Name}, []fleetv1.PolicyStep{{Withdrawn: "v1.33.5+rke2r1"}, {Withdrawn: "v1.34.2+rke2r1"}}
-	needs := advice.Required(&hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{c}}}, c.CreationTimestamp.Time)
-	command := regexp.MustCompile(`^echo '(.*)' \| kubectl apply -n default --server-side --force-conflicts --field-manager=(\S+) -f -$`)
-	for _, way := range append(needs[0].Steps, needs[1].Steps[0]) {
-		parts := command.FindStringSubmatch(way.Command("", ""))
-		Expect(parts).NotTo(BeEmpty(), way.Command("", ""))
-		Expect(strict.Patch(ctx, c.DeepCopy(), client.RawPatch(types.ApplyPatchType, []byte(parts[1])), client.FieldOwner(parts[2]), client.ForceOwnership)).To(Succeed())
+	p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
+	command := regexp.MustCompile(`^kubectl patch versioncatalog withdrawn -n default --type=json -p '(.*)'$`)
+	const block, accept = 0, 1
+	printed := func(version string, step int) client.Patch {
+		p.Status.Steps = []fleetv1.PolicyStep{{Withdrawn: version}}
+		state := &hubstate.State{Objects: hubstate.Objects{Policies: []*fleetv1.RolloutPolicy{p}, Catalogs: []*fleetv1.VersionCatalog{c}}}
+		line := advice.Required(state, c.CreationTimestamp.Time)[0].Steps[step].Command("", "")
+		Expect(line).To(MatchRegexp(command.String()))
+		return client.RawPatch(types.JSONPatchType, []byte(command.FindStringSubmatch(line)[1]))
 	}
-	Expect(hub.Get(ctx, client.ObjectKeyFromObject(c), c)).To(Succeed())
+	outdated := printed(second, block)
+	Expect(strict.Patch(ctx, c, printed(first, accept))).To(Succeed())
+	Expect(strict.Patch(ctx, c.DeepCopy(), outdated)).NotTo(Succeed(), "it would replace the list")
+	Expect(strict.Patch(ctx, c, printed(second, block))).To(Succeed())
+	Expect(strict.Patch(ctx, c, printed(first, block))).To(Succeed())
 	Expect(c.Spec.Source).To(Equal(fleetv1.SourceRKE2))
-	Expect(c.Spec.Versions).To(ConsistOf(own, fleetv1.ListedVersion{Version: "v1.33.5+rke2r1", Accepted: true}, fleetv1.ListedVersion{Version: "v1.34.2+rke2r1", Blocked: true}))
+	Expect(c.Spec.Versions).To(ConsistOf(
+		fleetv1.ListedVersion{Version: first, Accepted: true, Blocked: true}, fleetv1.ListedVersion{Version: second, Blocked: true}))
 })
