@@ -21,8 +21,8 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// nextRead returns when to read an object again that the hub does not watch. That is sooner after an error, and while a user has to
-// change a setting.
+// nextRead returns when to read an object again that the hub does not watch. That is sooner after an error, while it is missing,
+// and while a user has to change a setting.
 func nextRead(now time.Time, soon bool) time.Time {
 	if soon {
 		return now.Add(time.Minute)
@@ -82,7 +82,8 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 			if err == nil || !config.facts.Found {
 				config.facts = facts
 			}
-			config.next = nextRead(now, err != nil || hasRemovedFlags(w, ref, facts.Flags))
+			isMissing := !facts.Found && !facts.Unread // A GitOps tool may apply a node group before its template.
+			config.next = nextRead(now, err != nil || isMissing || hasRemovedFlags(w, ref, facts.Flags))
 		}
 		is.configs[ref] = config
 		is.next = policy.Earlier(is.next, config.next)

@@ -135,3 +135,19 @@ func TestTheCurrentImageIsNoImageForANewVersion(t *testing.T) {
 	f.wantObstacle("VSphereMachineTemplate/eu-cp")
 	f.wantUntouched()
 }
+
+func TestTheInventoryFindsATemplateThatIsCreatedAfterItsNodeGroup(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, func(c *virtual.Cluster) { c.Pools = []int{0} })
+	imageOfPool := func() string {
+		return virtual.List[*fleetv1.WorkloadCluster](f.Env)[0].Status.Pools[0].KubeletSource.Image()
+	}
+	f.SetField(mgmt, machineDeployment, "eu-md", "late", "spec", "template", "spec", "infrastructureRef", "name")
+	if f.Run(30 * time.Second); imageOfPool() != "" {
+		t.Fatalf("a missing template has the image %s", imageOfPool())
+	}
+	f.Owner(mgmt, "eu").AddTemplate("late", "next")
+	if f.Run(2 * time.Minute); imageOfPool() != "next" {
+		t.Errorf("the image is %q, want next", imageOfPool())
+	}
+}
