@@ -75,7 +75,7 @@ func (o Owner) failSync(c GitCommit) {
 	switch tool := o.tool(); {
 	case tool == nil, hasFailed(tool):
 	case tool.GetKind() == applicationKind.Kind:
-		o.setToolStatus(fields{"operationState": fields{"phase": "Running", "syncResult": fields{"revision": c.Hash}}})
+		o.setToolStatus(fields{"operationState": fields{"phase": "Running", "retryCount": int64(1), "syncResult": fields{"revision": c.Hash}}})
 	case tool.GetKind() == helmReleaseKind.Kind:
 		values, controlPlane := valuesIn(c.files[FileOf(o.cluster.name)]), o.env.groupsOf(o.cluster)[0]
 		controlPlane.setSpec(values["version"], controlPlane.chartTemplate(values["image"]))

@@ -144,6 +144,15 @@ func TestHoldsOutlastAnOperationThatRetriesARevertedCommit(t *testing.T) {
 	f.wantOnlyControlPlane()
 }
 
+func TestAPushWaitsForTheRetriesOfAnEarlierSyncButNotForItsError(t *testing.T) {
+	f := withTool(t, virtual.Application, true)
+	f.planFrozen(func() { f.eu().Configure("Application", "status: {operationState: {phase: Running, retryCount: 3}}") })
+	f.wantAfter(time.Hour, "SyncBlocked .*Application shop/eu has a sync operation in progress that it retries")
+	f.wantCommits(0)
+	f.eu().Configure("Application", "status: {operationState: {phase: Failed}, conditions: [{type: SyncError}]}")
+	f.wantDone(1)
+}
+
 func TestADoubtAboutTheToolOnlyWarns(t *testing.T) {
 	for want, tc := range map[string]struct {
 		tool          virtual.Tool

@@ -87,7 +87,9 @@ type object struct {
 			Revisions []string `json:"revisions"`
 		} `json:"sync"`
 		OperationState struct {
-			Phase string `json:"phase"`
+			Phase      string `json:"phase"`
+			Message    string `json:"message"`
+			RetryCount int    `json:"retryCount"`
 		} `json:"operationState"`
 	} `json:"status"`
 

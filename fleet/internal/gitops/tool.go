@@ -63,10 +63,13 @@ func (t Tool) Suspension() string {
 	})
 }
 
-// attemptResults are the reasons with which Flux reports the outcome of a change that it has attempted. It still attempts the next
+// syncError is the condition that Argo CD sets after the last retry of a sync. It stays until the next commit.
+const syncError = "SyncError"
+
+// attemptResults are the reasons with which a tool reports the outcome of a change that it has attempted. It still attempts the next
 // one, which may be the repair.
 var attemptResults = []string{
-	"HealthCheckFailed", "HealthCheckCanceled", "InstallFailed", "UpgradeFailed", "TestFailed", "RollbackSucceeded", "RollbackFailed",
+	"HealthCheckFailed", "HealthCheckCanceled", "InstallFailed", "UpgradeFailed", "TestFailed", "RollbackSucceeded", "RollbackFailed", syncError,
 }
 
 // Blocker explains why the tool would not apply a commit now.
@@ -74,6 +77,9 @@ func (t Tool) Blocker() string {
 	return cmp.Or(t.Suspension(), t.first(func(o object) string {
 		if c := o.condition(); c.Status == metav1.ConditionFalse && !slices.Contains(attemptResults, c.Reason) {
 			return o.describe()
+		}
+		if op := o.Status.OperationState; op.Phase == "Running" && op.RetryCount > 0 { // No other sync starts meanwhile.
+			return fmt.Sprintf("has a sync operation in progress that it retries (%.300q); fix its cause, or terminate it", op.Message)
 		}
 		checking := meta.IsStatusConditionPresentAndEqual(o.Status.Conditions, "Healthy", metav1.ConditionUnknown)
 		if late := t.exceedsTimeout(o.healthTimeout()); checking && late != "" {
@@ -122,12 +128,16 @@ func (t Tool) State() string {
 	return strings.Join(append([]string{state}, delays...), ". ")
 }
 
-// condition returns Ready, or its equivalent for Argo CD.
+// condition returns Ready, or its equivalent for Argo CD, where any other error takes precedence over syncError.
 func (o object) condition() metav1.Condition {
+	var failure metav1.Condition
 	for _, c := range o.Status.Conditions {
-		if strings.HasSuffix(c.Type, "Error") {
-			return metav1.Condition{Status: metav1.ConditionFalse, Reason: c.Type, Message: c.Message}
+		if strings.HasSuffix(c.Type, "Error") && cmp.Or(failure.Reason, syncError) == syncError {
+			failure = metav1.Condition{Status: metav1.ConditionFalse, Reason: c.Type, Message: c.Message}
 		}
+	}
+	if failure.Reason != "" {
+		return failure
 	}
 	return ptr.Deref(meta.FindStatusCondition(o.Status.Conditions, "Ready"), metav1.Condition{Reason: o.Status.Sync.Status, Message: o.Status.Sync.Revision})
 }

@@ -94,7 +94,15 @@ func TestWhatTheObjectsOfAToolMeanForACommit(t *testing.T) {
 		"another commit":        {flux, objects{ks: "status: {lastAppliedRevision: 'main@sha1:0abc'}"}, ""},
 		"a synced Application":  {argo, objects{app: synced + "status: {sync: {status: Synced, revision: abc}}"}, "applied"},
 		"a manual sync":         {argo, objects{app: "status: {sync: {status: OutOfSync, revision: abc}}"}, "warned"},
-		"a failed sync":         {argo, objects{app: synced + "status: {conditions: [{type: SyncError, message: x}]}"}, app + ` reports SyncError: "x"`},
+		"a failed sync":         {argo, objects{app: synced + "status: {conditions: [{type: SyncError, message: x}]}"}, ""},
+		"another error too": {
+			argo, objects{app: synced + "status: {conditions: [{type: SyncError}, {type: ComparisonError, message: x}]}"}, app + ` reports ComparisonError: "x"`,
+		},
+		"an earlier sync that is retried": {
+			argo, objects{app: synced + "status: {operationState: {phase: Running, retryCount: 7, message: x}}"},
+			app + ` has a sync operation in progress that it retries ("x"); fix its cause, or terminate it`,
+		},
+		"retries that have ended": {argo, objects{app: synced + "status: {operationState: {phase: Failed, retryCount: 5}}"}, ""},
 		"a disabled sync": {
 			strings.Replace(argo, "'eu", "'team_eu", 1), objects{"Application team/eu": "spec: {syncPolicy: {automated: {enabled: false}}}"}, "Application team/eu is suspended",
 		},
