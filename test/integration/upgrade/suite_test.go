@@ -124,8 +124,11 @@ func (in installation) runKubelet() {
 
 // windlass runs the CLI as an administrator of the hub.
 func (in installation) windlass(ctx context.Context, args ...string) (string, error) {
-	out, err := exec.CommandContext(ctx, in.programs["windlass"], append(args, "--kubeconfig="+in.kubeconfig, "-n", config.FleetNamespace)...).
-		CombinedOutput()
+	out, err := in.command(ctx, args...).CombinedOutput()
 	GinkgoWriter.Printf("$ windlass %q\n%s", args, out)
 	return string(out), err
+}
+
+func (in installation) command(ctx context.Context, args ...string) *exec.Cmd {
+	return exec.CommandContext(ctx, in.programs["windlass"], append(args, "--kubeconfig="+in.kubeconfig, "-n", config.FleetNamespace)...)
 }

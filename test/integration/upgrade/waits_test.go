@@ -42,7 +42,10 @@ func (in installation) expectPlanToShowTheStarts(ctx context.Context, release st
 
 func (in installation) plansARolloutNow(ctx context.Context, policy string) bool {
 	GinkgoHelper()
-	out, err := in.windlass(ctx, "plan", policy, "-o", "json")
+	plan := in.command(ctx, "plan", policy, "-o", "json")
+	plan.Stderr = GinkgoWriter // It warns of an image that no staging cluster gets.
+	out, err := plan.Output()
+	GinkgoWriter.Printf("the plan of %s: %s", policy, out)
 	Expect(err).NotTo(HaveOccurred())
 	var forecast struct {
 		Steps []struct {
@@ -51,7 +54,7 @@ func (in installation) plansARolloutNow(ctx context.Context, policy string) bool
 			Plan      struct{ Continues string }
 		}
 	}
-	Expect(json.Unmarshal([]byte(out), &forecast)).To(Succeed())
+	Expect(json.Unmarshal(out, &forecast)).To(Succeed())
 	for _, step := range forecast.Steps {
 		if step.Policy == policy && step.Plan.Continues == "" && time.Until(step.StartedAt) < time.Minute {
 			return true
