@@ -39,6 +39,15 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 	return items
 }
 
+// hasLeftAnIncident reports whether a rollout is a cancelled rollback whose cluster is still broken. The item of that has the ways to repair it.
+func (a advisor) hasLeftAnIncident(ro *fleetv1.Rollout) bool {
+	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
+	if p == nil || ro.Status.Phase != fleetv1.RolloutCancelled {
+		return false
+	}
+	return slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool { return x.RequiresAction && x.Rollback == ro.Name })
+}
+
 // upgradesBy returns the upgrades of a cluster in the rollouts of a policy, the oldest first.
 func (a advisor) upgradesBy(p *fleetv1.RolloutPolicy, path string) []*fleetv1.ClusterUpgrade {
 	return slices.DeleteFunc(slices.Clone(a.UpgradesOf(p.Namespace, path)), func(cu *fleetv1.ClusterUpgrade) bool {

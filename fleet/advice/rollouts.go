@@ -221,7 +221,7 @@ func awaitsApproval(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, reason stri
 
 // leftBehind returns the item of a rollout that has ended. After a cancellation, only half-upgraded clusters require action.
 func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
-	if !a.IsCurrent(ro) {
+	if !a.IsCurrent(ro) || a.hasLeftAnIncident(ro) {
 		return nil
 	}
 	s, reason, what := a.rolloutSubject(ro), leftBehind, "rollout %s has ended without %s"

@@ -320,3 +320,20 @@ func TestAnAbortSurvivesACrash(t *testing.T) {
 		}
 	}
 }
+
+func TestACancelledRollbackDoesNotHideThatItsClusterIsBroken(t *testing.T) {
+	t.Parallel()
+	f := patchFleet(t, func(_ *virtual.ManagementCluster, c *virtual.Cluster) { c.Pools = nil })
+	f.release(virtual.InitialVersion, "next")
+	f.RunUntil(time.Hour, func() bool { return len(f.Created) == 2 })
+	for _, image := range []string{"next", firstImage} { // The fault is not one of the image.
+		f.PublishImage(image, virtual.Image{Kubelet: virtual.InitialVersion, NeverBoots: true})
+	}
+	f.awaitRollback(fleetv1.RolloutHalted)
+	f.Run(3 * time.Hour)
+	f.actOnRollback(fleetv1.VerbCancel)
+	f.Run(time.Hour)
+	if items := f.wantAdvice("^ClusterBroken"); len(items) != 1 {
+		t.Errorf("the required actions are %+v", items)
+	}
+}
