@@ -114,7 +114,7 @@ var failedJobScenarios = map[string]func(*applications){
 		a.awaitRollback(fleetv1.RolloutSuperseded)
 		a.wantFleet(time.Hour, 2, "a", initial)
 		a.wantIncident("Suspended/")
-		a.wantAdvice("^ClusterBroken; [^;]*; kubectl [^;]*; kubectl annotate[^;]*$")
+		a.wantAdvice("^ClusterBroken; [^;]*; kubectl [^;]*; windlass rollback [^;]*; windlass catalog add [^;]*; kubectl annotate[^;]*$")
 	},
 	"catch-up ends": func(a *applications) {
 		a.edit(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp.Until = minutes(30) })
