@@ -57,10 +57,16 @@ func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
 	tried := func(r *Record) bool {
 		return r.isCorrection() && r.Undoes.Upgrade == u.Name && r.Undoes.To == c.artifact
 	}
-	if !found || slices.ContainsFunc(s.Rollouts, tried) {
+	if !found || slices.ContainsFunc(s.Rollouts, tried) || c.mayHaveBroken(x, w) {
 		return nil
 	}
 	return &Rollback{Of: s.rollout(u.Rollout), Upgrade: u, Dropped: x.dropped(), Correction: &c.target, Artifact: c.artifact, Reason: x.whyRepaired()}
+}
+
+// mayHaveBroken reports whether a machine of a cluster that broke after its upgrade already runs the correction. A new machine installs
+// the revision that its channel has by then.
+func (c correction) mayHaveBroken(x Incident, w *Workload) bool {
+	return x.Cause.IsObserved() && c.target.Revisions.compare(c.target.Version, w.Groups).current > 0
 }
 
 // staysBroken reports whether a cluster still suffers from an upgrade. Its owner may have repaired it.
