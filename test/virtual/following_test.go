@@ -41,7 +41,7 @@ var stagingScenarios = map[string]func(*fixture){
 		f.Run(2 * time.Hour)
 		f.SetWorkloads(mgmt, "eu2", virtual.WorkloadsBroken)
 		f.wantFleet(6*time.Hour, 1, initial, "a", initial, "a")
-		f.wantAdvice("^ClusterBroken; check workloads fails[^;]*; [^;]*; kubectl annotate rolloutpolicy staging[^;]*$")
+		f.wantAdvice("^ClusterBroken; check workloads fails[^;]*; [^;]*; windlass rollback [^;]*; windlass catalog add [^;]*; kubectl annotate rolloutpolicy staging[^;]*$")
 		if got := f.policy(policyName).Status.Steps[0].Message; !strings.HasPrefix(got, "mgmt/shop/eu2 of policy staging got v1.33.4 with image=a, and check") {
 			f.t.Errorf("production waits with the message %q", got)
 		}
