@@ -99,7 +99,8 @@ func TestWhatTheObjectsOfAToolMeanForACommit(t *testing.T) {
 			argo, objects{app: synced + "status: {conditions: [{type: SyncError}, {type: ComparisonError, message: x}]}"}, app + ` reports ComparisonError: "x"`,
 		},
 		"an earlier sync that is retried": {
-			argo, objects{app: synced + "status: {operationState: {phase: Running, retryCount: 7, message: x}}"},
+			argo,
+			objects{app: synced + "status: {operationState: {phase: Running, retryCount: 7, message: x}}"},
 			app + ` has a sync operation in progress that it retries ("x"); fix its cause, or terminate it`,
 		},
 		"retries that have ended": {argo, objects{app: synced + "status: {operationState: {phase: Failed, retryCount: 5}}"}, ""},
