@@ -64,13 +64,7 @@ func policyCommand(o *options) *cobra.Command {
 			if err := cmp.Or(err, c.Context().Err()); err != nil {
 				return err
 			}
-			for _, warning := range result.Warnings {
-				c.PrintErrln("# Warning:", format.Line(warning))
-			}
-			c.PrintErr(strings.Join(result.ClassChanges, ""))
-			for _, risk := range result.Risks {
-				c.PrintErr(format.Wrap(format.Width, "# ", "#   ", "Warning: "+risk+"."))
-			}
+			printWarnings(c, result)
 			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
 				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
 			}
@@ -84,6 +78,17 @@ func policyCommand(o *options) *cobra.Command {
 	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
 	command.AddCommand(generate)
 	return command
+}
+
+// printWarnings prints those of a draft as comments.
+func printWarnings(c *cobra.Command, result draft.Result) {
+	for _, warning := range result.Warnings {
+		c.PrintErrln("# Warning:", format.Line(warning))
+	}
+	c.PrintErr(strings.Join(result.ClassChanges, ""))
+	for _, risk := range result.Risks {
+		c.PrintErr(format.Wrap(format.Width, "# ", "#   ", "Warning: "+risk+"."))
+	}
 }
 
 // printSteps prints the commands of a draft as comments. Consecutive ones share a reason.
