@@ -695,9 +695,10 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      access, clusterAPI, completeK8sdUpgrades, copyTemplates, engine, grant, kubeconfigSecretRef,
-      maxConcurrentClusters, minApprovals, namespaces, policiesFrom, refresh, renewToken,
-      rollbackPatches, setWorkerRelease, variables, webhookFields, workloadAccess"'
+      access, clusterAPI, completeK8sdUpgrades, copyTemplates, engine, grant, guardVersions,
+      kubeconfigSecretRef, maxConcurrentClusters, minApprovals, namespaces, policiesFrom,
+      refresh, renewToken, rollbackPatches, setWorkerRelease, variables, webhookFields,
+      workloadAccess"'
   - expression: variables.spec_kubeconfigSecretRef == ""
     messageExpression: '"spec.kubeconfigSecretRef: unknown field " + variables.spec_kubeconfigSecretRef
       + "; known fields: name"'
@@ -706,10 +707,10 @@ spec:
       + "; known fields: from"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["access", "clusterAPI", "completeK8sdUpgrades",
-      "copyTemplates", "engine", "grant", "kubeconfigSecretRef", "maxConcurrentClusters",
-      "minApprovals", "namespaces", "policiesFrom", "refresh", "renewToken", "rollbackPatches",
-      "setWorkerRelease", "variables", "webhookFields", "workloadAccess"]), "\"" +
-      k + "\"").join(", ")
+      "copyTemplates", "engine", "grant", "guardVersions", "kubeconfigSecretRef",
+      "maxConcurrentClusters", "minApprovals", "namespaces", "policiesFrom", "refresh",
+      "renewToken", "rollbackPatches", "setWorkerRelease", "variables", "webhookFields",
+      "workloadAccess"]), "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.kubeconfigSecretRef) ? dyn(object.spec.kubeconfigSecretRef).map(k,
       !(k in ["name"]), "\"" + k + "\"").join(", ") : ""'
@@ -798,7 +799,8 @@ spec:
       + "; known fields: at, name, waves"'
   - expression: variables.spec_clusters == ""
     messageExpression: '"spec.clusters: unknown field " + variables.spec_clusters
-      + "; known fields: all, managementClusterSelector, names, selector"'
+      + "; known fields: all, continuouslyApplied, managementClusterSelector, names,
+      selector"'
   - expression: variables.spec_clusters_managementClusterSelector == ""
     messageExpression: '"spec.clusters.managementClusterSelector: unknown field "
       + variables.spec_clusters_managementClusterSelector + "; known fields: matchExpressions,
@@ -914,8 +916,8 @@ spec:
       "").join(", ") : ""'
     name: spec_checks_each
   - expression: 'has(object.spec.clusters) ? dyn(object.spec.clusters).map(k, !(k
-      in ["all", "managementClusterSelector", "names", "selector"]), "\"" + k + "\"").join(",
-      ") : ""'
+      in ["all", "continuouslyApplied", "managementClusterSelector", "names", "selector"]),
+      "\"" + k + "\"").join(", ") : ""'
     name: spec_clusters
   - expression: 'has(object.spec.clusters) && has(object.spec.clusters.managementClusterSelector)
       ? dyn(object.spec.clusters.managementClusterSelector).map(k, !(k in ["matchExpressions",

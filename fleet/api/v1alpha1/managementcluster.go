@@ -196,6 +196,10 @@ type ManagementClusterSpec struct {
 	// rollback. windlass register --rollback-patches also allows that in the admission policy there. Default: false.
 	// +optional
 	RollbackPatches bool `json:"rollbackPatches,omitempty"`
+	// guardVersions records that windlass register --guard-versions has added an admission policy, which keeps other clients from
+	// returning a node group to the version or machine template that the hub has replaced. Default: false.
+	// +optional
+	GuardVersions bool `json:"guardVersions,omitempty"`
 	// workloadAccess is the hub's level of access to workload clusters, for checks and verification: None (default), Read or
 	// RunJobs.
 	// +optional

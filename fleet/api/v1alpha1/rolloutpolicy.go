@@ -315,6 +315,10 @@ type ClusterSelection struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="clusters.all: can only be true; otherwise omit it"
 	All *bool `json:"all,omitempty"`
+	// continuouslyApplied selects whether to Include (default) or Omit the clusters whose version Flux, Argo CD or an operator keeps
+	// applying, unless a ClusterRepository declares them. It has no effect on upgrades in place.
+	// +optional
+	ContinuouslyApplied ContinuouslyApplied `json:"continuouslyApplied,omitempty"`
 }
 
 // Canaries selects the clusters that are upgraded first. Exactly one of names, selector and none must be set.

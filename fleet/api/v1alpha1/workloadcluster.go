@@ -139,6 +139,12 @@ type WorkloadClusterStatus struct {
 	// gitOps describes the tool that applies the Cluster, if its labels or annotations name one.
 	// +optional
 	GitOps *GitOpsStatus `json:"gitOps,omitempty"`
+	// declaredBy is the client whose files declare the version of the cluster, according to field managers and owner references.
+	// +optional
+	DeclaredBy *Declarer `json:"declaredBy,omitempty"`
+	// verified is the result of the last verified upgrade by replacement, and whether another client has undone it.
+	// +optional
+	Verified *VerifiedUpgrade `json:"verified,omitempty"`
 	// fingerprints are hashes of its endpoint and of the provider IDs of some machines. A ManagementCluster with one of them is this cluster.
 	// +optional
 	// +listType=atomic

@@ -124,6 +124,11 @@ spec:
                 - Owner
                 - Machine
                 type: string
+              guardVersions:
+                description: |-
+                  guardVersions records that windlass register --guard-versions has added an admission policy, which keeps other clients from
+                  returning a node group to the version or machine template that the hub has replaced. Default: false.
+                type: boolean
               kubeconfigSecretRef:
                 description: |-
                   kubeconfigSecretRef names the Secret, of the same namespace, whose key "value" or "kubeconfig" holds the kubeconfig.

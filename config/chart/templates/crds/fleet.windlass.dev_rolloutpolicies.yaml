@@ -348,6 +348,14 @@ spec:
                     x-kubernetes-validations:
                     - message: 'clusters.all: can only be true; otherwise omit it'
                       rule: self
+                  continuouslyApplied:
+                    description: |-
+                      continuouslyApplied selects whether to Include (default) or Omit the clusters whose version Flux, Argo CD or an operator keeps
+                      applying, unless a ClusterRepository declares them. It has no effect on upgrades in place.
+                    enum:
+                    - Include
+                    - Omit
+                    type: string
                   managementClusterSelector:
                     description: managementClusterSelector matches labels of ManagementClusters.
                     properties:

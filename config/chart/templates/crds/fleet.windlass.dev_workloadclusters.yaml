@@ -625,6 +625,33 @@ spec:
                 - kind
                 - name
                 type: object
+              declaredBy:
+                description: declaredBy is the client whose files declare the version
+                  of the cluster, according to field managers and owner references.
+                properties:
+                  continuous:
+                    description: continuous is true if it applies the cluster again
+                      by itself, as Flux, Argo CD and operators do.
+                    type: boolean
+                  ignoresVersion:
+                    description: ignoresVersion is true if it is configured to leave
+                      the versions and node images as they are.
+                    type: boolean
+                  name:
+                    description: name is its field manager, or the object that controls
+                      the cluster as KIND/NAME.
+                    maxLength: 320
+                    minLength: 1
+                    type: string
+                  tool:
+                    description: tool is the product that has this name, such as kubectl,
+                      Helm, Terraform, Flux or Argo CD. It is absent if that is not
+                      known.
+                    maxLength: 64
+                    type: string
+                required:
+                - name
+                type: object
               deferReason:
                 description: deferReason is the cluster owner's reason.
                 maxLength: 512
@@ -1423,6 +1450,76 @@ spec:
                 maxItems: 200
                 type: array
                 x-kubernetes-list-type: atomic
+              verified:
+                description: verified is the result of the last verified upgrade by
+                  replacement, and whether another client has undone it.
+                properties:
+                  nodeGroups:
+                    description: nodeGroups are the control plane and the pools that
+                      the upgrade has changed.
+                    items:
+                      description: VerifiedNodeGroup is the spec of a node group after
+                        a verified upgrade.
+                      properties:
+                        kind:
+                          description: kind of the node group.
+                          maxLength: 63
+                          type: string
+                        machineTemplate:
+                          description: machineTemplate is the name of its infrastructure
+                            template.
+                          maxLength: 512
+                          type: string
+                        name:
+                          description: name of the node group.
+                          maxLength: 253
+                          type: string
+                        version:
+                          description: version of its new machines.
+                          maxLength: 128
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    maxItems: 101
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  revert:
+                    description: revert is set after another client has undone the
+                      upgrade.
+                    properties:
+                      count:
+                        description: count is how often this release has been undone
+                          in the cluster.
+                        format: int32
+                        minimum: 1
+                        type: integer
+                      message:
+                        description: message names the node groups and their earlier
+                          values.
+                        maxLength: 1024
+                        type: string
+                      time:
+                        description: time when the hub last saw the cluster go back.
+                        format: date-time
+                        type: string
+                      writer:
+                        description: writer is the field manager that has written
+                          the earlier values. It is absent if that is not known.
+                        maxLength: 128
+                        type: string
+                    required:
+                    - count
+                    - time
+                    type: object
+                  time:
+                    description: time of the verification.
+                    format: date-time
+                    type: string
+                required:
+                - time
+                type: object
             type: object
             x-kubernetes-map-type: atomic
         required:
