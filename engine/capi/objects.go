@@ -71,6 +71,7 @@ type Cluster struct {
 	Topology TopologyStatus
 	// GitOpsManager is the field manager of a GitOps tool that owns spec.topology.version; empty if none does.
 	GitOpsManager string
+	Clients       Clients
 	// Available is the condition Available, Connected is RemoteConnectionProbe. They are Unknown if not reported.
 	Available, Connected Status
 }
@@ -269,7 +270,7 @@ func ParseCluster(u *unstructured.Unstructured) Cluster {
 		ClassNamespace: cmp.Or(o.text("spec", "topology", "classRef", "namespace"), o.text("spec", "topology", "classNamespace")),
 		Class:          class, TopologyVersion: o.text("spec", "topology", "version"),
 		Pools:    append(o.topologyPools(poolsOfTopology, false), machinePools...),
-		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u), PoolsCoOwned: len(coOwned) > 0,
+		Topology: o.topologyStatus(u.GetGeneration()), GitOpsManager: gitOpsManager(u), Clients: ClientsOf(u), PoolsCoOwned: len(coOwned) > 0,
 		DesiredWorkers: orZero(cmp.Or(o.count("status", "workers", "desiredReplicas"), o.count("status", "v1beta2", "workers", "desiredReplicas"))),
 		Available:      o.condition("Available"), Connected: o.condition("RemoteConnectionProbe"),
 	}

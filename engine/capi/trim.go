@@ -85,7 +85,11 @@ func Trim(obj any) (any, error) {
 	if !ok {
 		return obj, nil
 	}
+	clients := ClientsOf(u) // before trimMetadata removes annotations and owners
 	trimmed := map[string]any{"apiVersion": u.Object["apiVersion"], "kind": u.Object["kind"], "metadata": trimMetadata(u)}
+	if clients != (Clients{}) {
+		trimmed[clientsField] = clients.encode()
+	}
 	o := object{u.Object}
 	keepSummaries(trimmed, u)
 	o.keepVariables(object{trimmed}, clusterVariables, o.versionNumber())

@@ -110,6 +110,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 		s.ControlPlane.Outdated = max(s.ControlPlane.Outdated, 1) // the class in its spec may not be that of its machines
 	}
 	s.Holds, s.GitOpsManager = holds(w), fleetv1.BoundTo(maxManager, w.GitOpsManager())
+	s.DeclaredBy = workload.DeclaredBy(&w)
 	s.GitOps = gitops.Tool{}.Status(w.Cluster.Meta)
 	s.Conditions = []metav1.Condition{healthy(w), paused(w)}
 	s.SingleControlPlaneAllowed = w.Cluster.Annotations[fleetv1.AllowSingleControlPlaneAnnotation] == "true"

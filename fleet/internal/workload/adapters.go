@@ -34,6 +34,7 @@ func Read(ctx context.Context, r client.Reader, kinds capi.Kinds, cluster capi.C
 			cp = capi.ParseControlPlane(o)
 			w.addControlPlane(gvk, cp, inPlace)
 			w.Owners[0].TemplateRelease = capi.TemplateRelease(o)
+			w.Owners[0].Clients = capi.ClientsOf(o)
 			w.Owners[0].SnapConfig = capi.ParseSnapConfig(o)
 		} else if client.IgnoreNotFound(err) != nil {
 			return ClusterState{}, fmt.Errorf("reading %s %s: %w", gvk.Kind, key, err)
@@ -141,7 +142,7 @@ func (w *ClusterState) addMachineDeployment(o *unstructured.Unstructured) {
 		ReadyReplicas: md.ReadyReplicas, Health: capi.Verdict{Status: capi.True}, SpecPaused: md.SpecPaused, Template: md.Template,
 		SpecNotObserved: md.SpecNotObserved, OnDelete: md.OnDelete, GitOpsManager: md.GitOpsManager, DeletesFirst: md.DeletesFirst,
 		Pending: pendingMachineDeployment(md), Configs: pinnable(md.Bootstrap), Bootstrap: md.Bootstrap.Name, BootstrapRef: md.Bootstrap,
-		Kubeadm: kubeadmOnly(md.Bootstrap), TemplateRelease: capi.TemplateRelease(o),
+		Kubeadm: kubeadmOnly(md.Bootstrap), TemplateRelease: capi.TemplateRelease(o), Clients: capi.ClientsOf(o),
 	})
 }
 

@@ -90,6 +90,8 @@ type NodeGroup struct {
 	// OnDelete and GitOpsManager have the same meaning as in capi.MachineDeployment.
 	OnDelete      bool
 	GitOpsManager string
+	// Clients names who declares its version and its machine template, and who has written them last.
+	Clients capi.Clients
 	// Etcd is the health of a control plane's etcd cluster.
 	Etcd capi.Verdict
 	// Unavailable means that the condition Available of a control plane is False.

@@ -71,7 +71,7 @@ func (w *ClusterState) addMachinePool(o *unstructured.Unstructured) {
 		Meta: pool.Meta, GVK: o.GroupVersionKind(), Version: pool.Version, Replicas: pool.Replicas, ReadyReplicas: pool.ReadyNodes,
 		SpecNotObserved: pool.SpecNotObserved, GitOpsManager: pool.GitOpsManager, Summary: &Summary{Versions: pool.Kubelets, Nodes: pool.Nodes},
 		Configs: pinnable(pool.Bootstrap, pool.Infrastructure), Kubeadm: kubeadmOnly(pool.Bootstrap), InfrastructurePool: pool.Infrastructure,
-		PoolBootstrapKind: pool.Bootstrap.Kind,
+		PoolBootstrapKind: pool.Bootstrap.Kind, Clients: capi.ClientsOf(o),
 	}
 	if pool.Autoscaled {
 		g.Replicas, pool.Running = &pool.StatusReplicas, pool.ReadyNodes == pool.StatusReplicas
