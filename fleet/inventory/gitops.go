@@ -5,6 +5,7 @@ package inventory
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -14,36 +15,70 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/gitops"
+	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// The hub watches no objects of GitOps tools. It reads them for the clusters that a ClusterRepository declares, so that plan and doctor
-// can report a setting before a rollout meets it.
+// The hub watches no objects of GitOps tools. It reads them periodically, so that plan and doctor can report a setting before a rollout
+// meets it, and so that a policy selects a cluster whose tool ignores its version.
 
 // toolReading is the last read of the tool of a cluster.
 type toolReading struct {
-	ref    gitops.Ref
-	status *fleetv1.GitOpsStatus
-	next   time.Time
+	ref gitops.Ref
+	// declared means that it was read for a ClusterRepository.
+	declared bool
+	status   *fleetv1.GitOpsStatus
+	next     time.Time
 }
 
 // readTool returns the tool of a cluster. An error must not stop the inventory, so the tool then counts as unread.
-func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Member, mc *fleetv1.ManagementCluster, c capi.Cluster) toolReading {
-	ref, now := gitops.RefOf(c.Labels, c.Annotations), r.Clock.Now()
+func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Member, mc *fleetv1.ManagementCluster, w *member.World) toolReading {
+	c, now := w.Cluster, r.Clock.Now()
+	ref := gitops.RefOf(c.Labels, c.Annotations)
 	if ref == (gitops.Ref{}) {
 		return toolReading{}
 	}
 	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, r.Hub, mc.Namespace)
 	repo := observe.RepositoryOf(repositories, newWorkloadCluster(mc, c))
-	if err != nil || !mc.Spec.ClusterAPI || repo == nil {
+	switch {
+	case err != nil, !mc.Spec.ClusterAPI:
 		return toolReading{status: gitops.Tool{}.Status(c.Meta)}
-	}
-	if last.ref == ref && now.Before(last.next) {
+	case last.ref == ref && last.declared == (repo != nil) && now.Before(last.next):
 		return last
+	case repo != nil:
+		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
+		status := tool.Status(c.Meta)
+		return toolReading{ref, true, status, nextRead(now, err != nil || status.Refusal != "" || status.ForbiddenKind != "")}
 	}
-	tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
-	return toolReading{ref, tool.Status(c.Meta), nextRead(now, err != nil || tool.Refusal() != "")}
+	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
+	failed := err != nil || status.ForbiddenKind != ""
+	if stored := r.stored(ctx, mc, c).GitOps; failed && stored != nil && stored.Object == status.Object {
+		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
+	}
+	return toolReading{ref, false, status, nextRead(now, failed)}
+}
+
+// writtenFields returns the versions and the template references that a direct upgrade changes.
+func writtenFields(w *member.World) (fields []gitops.Field) {
+	if c := w.Cluster; c.Class != "" {
+		return []gitops.Field{{Ref: capi.Ref{Group: capi.Group, Kind: "Cluster", Name: c.Name}, Path: capi.VersionField("Cluster")}}
+	}
+	for _, g := range w.Owners {
+		ref := capi.Ref{Group: g.GVK.Group, Kind: g.GVK.Kind, Name: g.Name}
+		fields = append(fields, gitops.Field{Ref: ref, Path: capi.VersionField(ref.Kind)})
+		if g.Template.Name != "" {
+			fields = append(fields, gitops.Field{Ref: ref, Path: append(slices.Clip(g.Template.Field), "name")})
+		}
+	}
+	return fields
+}
+
+// stored returns the last recorded status of a cluster, which is empty for a new one.
+func (r *Reconciler) stored(ctx context.Context, mc *fleetv1.ManagementCluster, c capi.Cluster) fleetv1.WorkloadClusterStatus {
+	wc := &fleetv1.WorkloadCluster{}
+	_ = r.Hub.Get(ctx, client.ObjectKeyFromObject(newWorkloadCluster(mc, c)), wc) // Otherwise a cached read fails only when the hub stops.
+	return wc.Status
 }
 
 // clustersOfRepository returns the clusters of a ClusterRepository whose tool has not been read.

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -61,6 +62,29 @@ func keepSources(next, previous *fleetv1.WorkloadClusterStatus, topologyApplied 
 		case o.KubeletSource.TemplateUnread && !before.TemplateUnread, before.Type == fleetv1.KubeletVariable && !topologyApplied:
 			before.DeepCopyInto(o.KubeletSource)
 		}
+	}
+}
+
+// keepSourceTypes keeps the labels of a cluster while node groups refer to templates that do not exist yet. Such a group gets the type
+// that it had before, or a new one that of another group. Its image stays unknown.
+func keepSourceTypes(w *member.World, missing map[capi.Ref]bool, previous fleetv1.WorkloadClusterStatus) {
+	for _, g := range w.Owners {
+		lacksTemplate := missing[cmp.Or(g.Template.Ref, g.InfrastructurePool)] || missing[g.Kubeadm]
+		isStated := cmp.Or(g.Annotations[fleetv1.KubeletSourceAnnotation], w.Cluster.Annotations[fleetv1.KubeletSourceAnnotation]) != ""
+		if g.Source == nil || !lacksTemplate || isStated {
+			continue
+		}
+		alike := slices.DeleteFunc(slices.Clone(ownersOf(previous)), func(o fleetv1.OwnerStatus) bool {
+			return o.KubeletSource == nil || o.KubeletSource.TemplateKind != g.Source.TemplateKind
+		})
+		if len(alike) == 0 {
+			continue
+		}
+		same := slices.IndexFunc(alike, func(o fleetv1.OwnerStatus) bool { return o.Kind == g.GVK.Kind && o.Name == g.Name })
+		before := alike[max(same, 0)].KubeletSource
+		g.Source.Type = before.Type
+		g.Source.Inferred = before.Inferred
+		g.Source.Variable = before.Variable
 	}
 }
 

@@ -68,9 +68,11 @@ func (t *readings) swap(req mcreconcile.Request, is reading) reading {
 func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster, w *member.World) (*fleetv1.GitOpsStatus, time.Duration) {
 	last, d, now := r.unwatched.swap(req, reading{}), drive.Member{Client: m.Cluster.GetClient(), Live: m.Cluster.GetAPIReader()}, r.Clock.Now()
 	is := reading{
-		tool: r.readTool(ctx, last.tool, d, mc, w.Cluster), configs: map[capi.Ref]configReading{}, named: r.namedImages(ctx, mc), generation: mc.Generation,
+		tool: r.readTool(ctx, last.tool, d, mc, w), configs: map[capi.Ref]configReading{}, named: r.namedImages(ctx, mc), generation: mc.Generation,
 	}
 	is.next = is.tool.next
+	w.ToolIgnoresVersion = is.tool.status != nil && is.tool.status.IgnoresVersion
+	missing := map[capi.Ref]bool{}
 	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
 	w.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 		if !mc.Spec.ClusterAPI && ref.Kind != capi.SnapConfigKind {
@@ -82,16 +84,24 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 			if err == nil || !config.facts.Found {
 				config.facts = facts
 			}
-			isMissing := !facts.Found && !facts.Unread // A GitOps tool may apply a node group before its template.
-			config.next = nextRead(now, err != nil || isMissing || hasRemovedFlags(w, ref, facts.Flags))
+			config.next = nextRead(now, err != nil || isMissing(facts) || hasRemovedFlags(w, ref, facts.Flags))
 		}
 		is.configs[ref] = config
+		if isMissing(config.facts) {
+			missing[ref] = true
+		}
 		is.next = policy.Earlier(is.next, config.next)
 		return config.facts
 	})
+	if len(missing) > 0 {
+		keepSourceTypes(w, missing, r.stored(ctx, mc, w.Cluster))
+	}
 	r.unwatched.swap(req, is)
 	return is.tool.status.DeepCopy(), max(0, is.next.Sub(now))
 }
+
+// isMissing reports whether an object does not exist. A GitOps tool may apply a node group before its templates.
+func isMissing(facts nodeimage.Facts) bool { return !facts.Found && !facts.Unread }
 
 // hasRemovedFlags reports whether a user has to change the bootstrap config of workers.
 func hasRemovedFlags(w *member.World, config capi.Ref, flags []capi.Flag) bool {

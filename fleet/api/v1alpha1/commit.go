@@ -106,7 +106,31 @@ type GitOpsStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Warning string `json:"warning,omitempty"`
-	// read is true if the hub has read the object.
+	// read is true if the hub has checked the object for a ClusterRepository.
 	// +optional
 	Read bool `json:"read,omitempty"`
+	// forbiddenKind is the kind of that object, or of one that it gets commits from, if the hub may not read it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	ForbiddenKind string `json:"forbiddenKind,omitempty"`
+	// forbiddenNamespace is the namespace in which the hub lacks that permission.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	ForbiddenNamespace string `json:"forbiddenNamespace,omitempty"`
+	// ignoresVersion is true if the Application ignores the versions and machine templates of the cluster, also during a sync.
+	// +optional
+	IgnoresVersion bool `json:"ignoresVersion,omitempty"`
+	// url of the Git repository that the tool applies, without credentials. It is recorded only until a ClusterRepository declares
+	// the cluster.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	URL string `json:"url,omitempty"`
+	// branch that the tool follows in that repository.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Branch string `json:"branch,omitempty"`
+	// path that the tool applies from that repository.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Path string `json:"path,omitempty"`
 }

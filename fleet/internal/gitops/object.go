@@ -115,6 +115,7 @@ type helmReleaseSpec struct {
 
 type kustomizationSpec struct {
 	SourceRef Ref       `json:"sourceRef"`
+	Path      string    `json:"path"`
 	Wait      bool      `json:"wait"`
 	PostBuild *present  `json:"postBuild"`
 	Patches   []present `json:"patches"`
@@ -135,9 +136,10 @@ type gitRepositorySpec struct {
 }
 
 type applicationSpec struct {
-	Source     *applicationSource  `json:"source"`
-	Sources    []applicationSource `json:"sources"`
-	SyncPolicy struct {
+	Source            *applicationSource  `json:"source"`
+	Sources           []applicationSource `json:"sources"`
+	IgnoreDifferences []ignoreRule        `json:"ignoreDifferences"`
+	SyncPolicy        struct {
 		SyncOptions []string `json:"syncOptions"`
 		Automated   *struct {
 			Enabled *bool `json:"enabled"`
@@ -148,6 +150,8 @@ type applicationSpec struct {
 type applicationSource struct {
 	RepoURL        string   `json:"repoURL"`
 	TargetRevision string   `json:"targetRevision"`
+	Path           string   `json:"path"`
+	Chart          string   `json:"chart"`
 	Helm           *present `json:"helm"`
 	Kustomize      *present `json:"kustomize"`
 	Plugin         *present `json:"plugin"`

@@ -28,14 +28,14 @@ const maxObjects = 8
 type Getter func(ctx context.Context, namespace string, ref capi.Ref) (*unstructured.Unstructured, error)
 
 // object also returns nil if the hub may not read it.
-func (get Getter) object(ctx context.Context, ref Ref) (u *unstructured.Unstructured, err error) {
+func (get Getter) object(ctx context.Context, ref Ref) (u *unstructured.Unstructured, forbidden bool, err error) {
 	if ref.isReadable() {
 		u, err = get(ctx, ref.Namespace, capi.Ref{Group: groups[ref.Kind], Kind: ref.Kind, Name: ref.Name})
 	}
 	if apierrors.IsForbidden(err) {
-		err = nil
+		return nil, true, nil
 	}
-	return u, err
+	return u, false, err
 }
 
 // Read follows the way of a commit backward, from a Cluster to the branch of a ClusterRepository. It ends early at an object that is
@@ -68,9 +68,12 @@ func Read(ctx context.Context, get Getter, cluster capi.Cluster, hub client.Read
 func (t *Tool) follow(ctx context.Context, get Getter, ref Ref) error {
 	var parent Ref
 	for ref != (Ref{}) && len(t.chain) < maxObjects && !slices.ContainsFunc(t.chain, func(o object) bool { return o.ref == ref }) {
-		u, err := get.object(ctx, ref)
+		u, forbidden, err := get.object(ctx, ref)
 		if err != nil {
 			return err
+		}
+		if forbidden {
+			t.forbidden = ref
 		}
 		if u == nil {
 			t.unread = ref
@@ -137,7 +140,7 @@ func readValues(ctx context.Context, get Getter, release object) (all []valuesSo
 	refs := slices.DeleteFunc(slices.Clone(release.Spec.ValuesFrom), func(r Ref) bool { return r.Kind != configMap || generatedName.MatchString(r.Name) })
 	for _, ref := range refs[:min(len(refs), maxObjects)] {
 		ref.Namespace = release.ref.Namespace
-		u, err := get.object(ctx, ref)
+		u, _, err := get.object(ctx, ref)
 		if err != nil {
 			return nil, err
 		}

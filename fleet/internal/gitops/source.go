@@ -48,10 +48,7 @@ func (o object) sources(branch string) (all []source) {
 // repositoryPath identifies a repository regardless of the protocol. It omits the host, because a server often has another name for SSH
 // or inside a cluster, and the segments that Azure DevOps and Bitbucket add for one protocol.
 func repositoryPath(address string) string {
-	if !strings.Contains(address, "://") { // git@host:path
-		address = "ssh://" + strings.Replace(address, ":", "/", 1)
-	}
-	u, err := url.Parse(address)
+	u, err := parseAddress(address)
 	if err != nil {
 		return ""
 	}
@@ -59,6 +56,14 @@ func repositoryPath(address string) string {
 		return slices.Contains([]string{"", "v3", "_git", "scm"}, s)
 	})
 	return strings.TrimSuffix(strings.Join(segments, "/"), ".git")
+}
+
+// parseAddress also accepts the form git@host:path.
+func parseAddress(address string) (*url.URL, error) {
+	if !strings.Contains(address, "://") {
+		address = "ssh://" + strings.Replace(address, ":", "/", 1)
+	}
+	return url.Parse(address)
 }
 
 // ownSources returns the sources of an object that are the repository of the hub.

@@ -21,8 +21,10 @@ import (
 // Tool is the way of a commit from a branch to a cluster. It is zero if the hub has not read it.
 type Tool struct {
 	// chain starts with the object that applies the cluster. unread would be the next one.
-	chain      []object
-	unread     Ref
+	chain  []object
+	unread Ref
+	// forbidden is unread, if the hub may not read that.
+	forbidden  Ref
 	repository fleetv1.ClusterRepositorySpec
 	// unsigned means that the hub has no signing key, and clientSide that the tool can remove the deferrals in a Cluster.
 	unsigned, clientSide bool
@@ -171,6 +173,8 @@ func (t Tool) Status(cluster capi.Meta) *fleetv1.GitOpsStatus {
 		return nil
 	}
 	s := &fleetv1.GitOpsStatus{Object: fleetv1.Bound(ref.String()), Refusal: fleetv1.Bound(t.Refusal()), Read: len(t.chain) > 0}
+	s.ForbiddenKind = t.forbidden.Kind
+	s.ForbiddenNamespace = t.forbidden.Namespace
 	if blocker := t.Blocker(); blocker != "" {
 		s.Warning = fleetv1.Bound(blocker + "; the hub pushes nothing meanwhile")
 	} else if s.Refusal == "" {

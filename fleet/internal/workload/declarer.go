@@ -28,7 +28,7 @@ func DeclaredBy(w *ClusterState) *fleetv1.Declarer {
 	}
 	return &fleetv1.Declarer{
 		Name: fleetv1.BoundTo(maxDeclarer, d.Name), Tool: d.Tool, Continuous: d.Continuous,
-		IgnoresVersion: w.Cluster.Annotations[fleetv1.VersionIgnoredAnnotation] == "true",
+		IgnoresVersion: w.ToolIgnoresVersion || w.Cluster.Annotations[fleetv1.VersionIgnoredAnnotation] == "true",
 	}
 }
 

@@ -34,6 +34,8 @@ type ClusterState struct {
 	WorkloadAccess bool
 	// RegisteredVariables are the fields of variables that the hub may change.
 	RegisteredVariables []string
+	// ToolIgnoresVersion means that the Application which applies the cluster is known to ignore its versions.
+	ToolIgnoresVersion bool
 }
 
 // NodeGroup is a control plane, a MachineDeployment or a MachinePool.

@@ -742,19 +742,49 @@ spec:
                 description: gitOps describes the tool that applies the Cluster, if
                   its labels or annotations name one.
                 properties:
+                  branch:
+                    description: branch that the tool follows in that repository.
+                    maxLength: 1024
+                    type: string
+                  forbiddenKind:
+                    description: forbiddenKind is the kind of that object, or of one
+                      that it gets commits from, if the hub may not read it.
+                    maxLength: 63
+                    type: string
+                  forbiddenNamespace:
+                    description: forbiddenNamespace is the namespace in which the
+                      hub lacks that permission.
+                    maxLength: 63
+                    type: string
+                  ignoresVersion:
+                    description: ignoresVersion is true if the Application ignores
+                      the versions and machine templates of the cluster, also during
+                      a sync.
+                    type: boolean
                   object:
                     description: object is the Kustomization, HelmRelease, Application
                       or plain Helm release that the Cluster's labels and annotations
                       name.
                     maxLength: 1024
                     type: string
+                  path:
+                    description: path that the tool applies from that repository.
+                    maxLength: 1024
+                    type: string
                   read:
-                    description: read is true if the hub has read the object.
+                    description: read is true if the hub has checked the object for
+                      a ClusterRepository.
                     type: boolean
                   refusal:
                     description: refusal is a setting of that object with which a
                       commit is not safe. The hub reads it only if a ClusterRepository
                       declares the cluster.
+                    maxLength: 1024
+                    type: string
+                  url:
+                    description: |-
+                      url of the Git repository that the tool applies, without credentials. It is recorded only until a ClusterRepository declares
+                      the cluster.
                     maxLength: 1024
                     type: string
                   warning:
