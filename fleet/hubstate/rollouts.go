@@ -87,7 +87,7 @@ func (s *State) Fleet(ro *fleetv1.Rollout) policy.Fleet {
 		Rollout: ro, Members: members, WorkloadClusters: in(s.WorkloadClusters, ns), Policies: in(s.Policies, ns), Rollouts: in(s.Rollouts, ns),
 		Upgrades: in(s.ClusterUpgrades, ns), Catalogs: s.Catalogs, Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns),
 		Calendars: in(s.Calendars, ns), Freezes: in(s.Freezes, ns, s.hubNamespace), Approvals: in(s.Approvals, ns),
-		AuthorsVerified: verified, Compiled: &observe.Calendars{},
+		Repositories: in(s.Repositories, ns), AuthorsVerified: verified, Compiled: &observe.Calendars{},
 	}
 	h.Relate()
 	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {
@@ -118,6 +118,9 @@ func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) b
 		return false
 	}
 	inv := observe.Inventory{Members: map[string]*fleetv1.ManagementCluster{mc.Name: mc}, Clusters: []*fleetv1.WorkloadCluster{wc}}
+	if wc.Status.DeclaredBy.UndoesWrites() { // The selection of no other cluster depends on them.
+		inv.Repositories = in(s.Repositories, wc.Namespace)
+	}
 	selection, err := observe.PlanInput(&p.Spec, p.Spec.Target, inv)
 	return err == nil && len(selection.Candidates) > 0
 }

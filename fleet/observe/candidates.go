@@ -30,6 +30,9 @@ type Inventory struct {
 	Repositories []*fleetv1.ClusterRepository
 	// Upgrades show where the inventory may lag behind a change. They may be nil.
 	Upgrades []*fleetv1.ClusterUpgrade
+
+	// selectingRepositories decide only which clusters a policy omits. A planned rollout has the repository of each cluster in its upgrade.
+	selectingRepositories []*fleetv1.ClusterRepository
 }
 
 // planInput implements release.Resolver.Input. The error names the invalid field.
@@ -76,7 +79,10 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		in.Candidates = append(in.Candidates, next)
 	}
 	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
-	in.AbsentNames = absentNames(spec, selected)
+	for _, wc := range c.series.Omitted() {
+		in.Omitted = append(in.Omitted, wc.Path())
+	}
+	in.AbsentNames = missing(absentNames(spec, selected), set(in.Omitted))
 	if spec.Recovery == fleetv1.RecoveryAutomatic { // Clusters come and go without an edit of the policy.
 		if len(in.AbsentCanaries) > 0 && !hasCanary(in.Candidates) {
 			in.NoCanaries = true // policy.Decide lets another cluster go first.

@@ -16,7 +16,7 @@ import (
 // matcher decides which clusters a policy selects. Names are looked up in maps, so that a long list of names stays
 // fast.
 type matcher struct {
-	all               bool
+	all, omitsApplied bool
 	names             map[string]bool
 	clusters, members labels.Selector
 	canaryNames       map[string]bool
@@ -32,6 +32,7 @@ func newMatcher(spec *fleetv1.RolloutPolicySpec) (*matcher, error) {
 		all: spec.Clusters.All != nil && *spec.Clusters.All, names: set(spec.Clusters.Names),
 		canaryNames: set(spec.Canaries.Names), namedWaves: map[string][]int{},
 	}
+	m.omitsApplied = spec.Clusters.ContinuouslyApplied == fleetv1.ContinuouslyAppliedOmit && Method(spec.Target.ClusterAPI).Traits().WritesVersion
 	var err error
 	if m.clusters, err = selectorOf("spec.clusters.selector", spec.Clusters.Selector, m.all); err != nil {
 		return nil, err
@@ -72,8 +73,8 @@ func selectorOf(field string, s *metav1.LabelSelector, all bool) (labels.Selecto
 	return selector, nil
 }
 
-// selected returns the clusters that the policy selects.
-func (m *matcher) selected(inv Inventory) (clusters []*fleetv1.WorkloadCluster) {
+// matching returns the clusters that the names or selectors of the policy match.
+func (m *matcher) matching(inv Inventory) (clusters []*fleetv1.WorkloadCluster) {
 	for _, wc := range inv.Clusters {
 		if mc := inv.Members[wc.Spec.ManagementCluster]; mc != nil && m.selects(wc, mc) {
 			clusters = append(clusters, wc)

@@ -165,7 +165,7 @@ func imageText(wc *fleetv1.WorkloadCluster) string {
 func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 	a, b := &before.Status, &after.Status
 	return !maps.Equal(before.Labels, after.Labels) || a.TimeZone != b.TimeZone || a.Unsupported != b.Unsupported ||
-		a.ClusterClass != b.ClusterClass || !slices.Equal(a.Variables, b.Variables) ||
+		a.DeclaredBy.UndoesWrites() != b.DeclaredBy.UndoesWrites() || a.ClusterClass != b.ClusterClass || !slices.Equal(a.Variables, b.Variables) ||
 		!isSameHost(a, b) || (a.ObservedTime == nil) != (b.ObservedTime == nil) ||
 		before.Annotations[fleetv1.CommittedValuesAnnotation] != after.Annotations[fleetv1.CommittedValuesAnnotation] ||
 		healthOf(before) != healthOf(after) || a.ClaimedBy != "" && b.ClaimedBy == "" ||

@@ -40,8 +40,9 @@ type Hub struct {
 	// PlanReason and PlanMessage explain why planning is blocked.
 	PlanReason, PlanMessage string
 
-	// WorkloadClusters, Calendars and Approvals are those of the namespace.
+	// WorkloadClusters, Repositories, Calendars and Approvals are those of the namespace.
 	WorkloadClusters []*fleetv1.WorkloadCluster
+	Repositories     []*fleetv1.ClusterRepository
 	Calendars        []*fleetv1.MaintenanceCalendar
 	Approvals        []*fleetv1.Approval
 	// Checks and CheckRuns are those of the namespace, if the rollout has checks.

@@ -19,23 +19,32 @@ func Method(clusterAPI *fleetv1.ClusterAPITarget) method.Name { return method.Of
 // Traits returns the traits of the method of a ClusterUpgrade.
 func Traits(cu *fleetv1.ClusterUpgrade) method.Traits { return Method(cu.Spec.ClusterAPI).Traits() }
 
-// GitOpsWarning returns the warning that a GitOps tool owns the version of a cluster.
+// GitOpsWarning returns the warning that a GitOps tool or an operator owns the version of a cluster.
 func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
 	effect := "reverts an upgrade"
 	if wc.Status.ClusterClass != "" { // Cluster API rejects the older version, also in the dry run that comes before Flux's spec.ignore.
 		effect = "fails after an upgrade until Git has the new one"
 	}
-	return fmt.Sprintf("%s: field manager %q owns its version, and %s: declare the cluster in a ClusterRepository (docs/gitops.md)",
-		wc.Path(), wc.Status.GitOpsManager, effect)
+	owner := fmt.Sprintf("field manager %q owns", wc.Status.GitOpsManager)
+	if wc.Status.GitOpsManager == "" {
+		owner = value(wc.Status.DeclaredBy).Name + " keeps applying"
+	}
+	return fmt.Sprintf("%s: %s its version, and %s: declare the cluster in a ClusterRepository (docs/gitops.md)", wc.Path(), owner, effect)
 }
 
 // ToolFindings returns why the GitOps tool of a cluster rules out a commit, and a warning about it. Both may be empty.
 func ToolFindings(wc *fleetv1.WorkloadCluster) (refusal, warning string) {
 	s := value(wc.Status.GitOps)
 	byHelm := strings.HasPrefix(s.Object, "Helm") || wc.Status.GitOpsManager == "helm-controller" || wc.Labels["app.kubernetes.io/managed-by"] == "Helm"
-	byArgo := strings.HasPrefix(s.Object, "Application") || strings.HasPrefix(wc.Status.GitOpsManager, "argocd")
+	byArgo := strings.HasPrefix(s.Object, "Application") || strings.HasPrefix(wc.Status.GitOpsManager, "argocd") ||
+		value(wc.Status.DeclaredBy).Tool == "Argo CD"
 	switch {
 	case s.Read:
+	case byArgo && s.ForbiddenKind != "":
+		return "", "Argo CD applies it, but the hub is forbidden to read its Application; check that it syncs the branch automatically " +
+			"(docs/gitops.md#argo-cd)"
+	case byArgo && s.URL != "":
+		return "", "the hub checks its Application only after you have applied the ClusterRepository; run windlass doctor then"
 	case byArgo: // It only renders charts.
 		return "", "Argo CD applies it, but the hub has not found its Application; check that it syncs the branch automatically " +
 			"(docs/gitops.md#argo-cd)"

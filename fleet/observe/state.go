@@ -117,9 +117,9 @@ func (h Hub) series(inv Inventory) Series {
 	return s
 }
 
-// inventory returns the clusters of the namespace, without their repositories.
+// inventory returns the clusters of the namespace, of which none counts as declared in Git.
 func (h Hub) inventory() Inventory {
-	return Inventory{Members: h.Members, Clusters: h.WorkloadClusters}
+	return Inventory{Members: h.Members, Clusters: h.WorkloadClusters, selectingRepositories: h.Repositories}
 }
 
 // release returns the State of the Rollout's policy, and the Rollout.

@@ -37,6 +37,7 @@ const (
 func Committed(h Hub, inv Inventory, p plan.Plan, status fleetv1.RolloutStatus) Hub {
 	h.Rollout = h.Rollout.DeepCopy()
 	h.Rollout.Status = status
+	h.Repositories = inv.Repositories
 	if h.Rollout.IsRollback() {
 		h.Rollout.Status.Plan.KeepsJobs = true
 	}

@@ -134,6 +134,8 @@ type Input struct {
 	Waves []WaveSpec
 	// AbsentNames are the cluster names in spec.waves or spec.clusters that match no cluster, as written.
 	AbsentNames []string
+	// Omitted are the paths of the clusters that are no candidates because a tool keeps applying them.
+	Omitted []string
 }
 
 // check validates the target, the waves and the cluster selection.
@@ -151,6 +153,9 @@ func (in Input) check() error {
 	case len(in.AbsentNames) > 0:
 		return planError(policy.ReasonClusterNotFound, "no cluster is named %s: correct the name",
 			policy.JoinNames(in.AbsentNames))
+	case len(in.Candidates) == 0 && len(in.Omitted) > 0:
+		return planError(policy.ReasonNoClusters, "the policy selects no cluster, since it omits those whose version a tool keeps applying: "+
+			"declare %s in a ClusterRepository", policy.JoinNames(in.Omitted))
 	case len(in.Candidates) == 0:
 		return planError(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
 	}

@@ -52,7 +52,7 @@ func Record(s observe.Series) *fleetv1.ClusterNames {
 		return record
 	}
 	stored := ptr.Deref(status.ClusterNames, fleetv1.ClusterNames{})
-	matched, unknown := paths(s.Selected()).Insert(stored.Matched...), sets.New(stored.Unknown...)
+	matched, unknown := paths(append(s.Selected(), s.Omitted()...)).Insert(stored.Matched...), sets.New(stored.Unknown...)
 	if status.ClusterNames == nil && status.ObservedGeneration > 0 {
 		unknown = named
 	}

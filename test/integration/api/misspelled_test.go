@@ -39,6 +39,7 @@ minApprovals: 1
 clusterAPI: true
 variables: [amiID, node.image.name]
 copyTemplates: [AWSMachineTemplate]
+guardVersions: true
 policiesFrom: {from: Same}`},
 		"RolloutPolicy": {`
 target: {channel: 1.33-classic/stable, version: v1.33.9, minorUpgrade: Allow, onMoved: Halt, refreshedAfter: "2026-12-01T00:00:00Z"}
@@ -87,7 +88,7 @@ target:
     values: [chart]
     variables: [{name: node, path: image.name, pool: gpu, value: "${values.image}"}]
     images: [{kind: AWSMachineTemplate, field: ami.id, pool: gpu, value: "${values.image}"}]
-clusters: {all: true}
+clusters: {all: true, continuouslyApplied: Omit}
 canaries: {none: true}
 waves: [{name: rest, rest: true}]
 anyTime: true`},
@@ -216,7 +217,7 @@ var _ = Describe("a misspelled field", func() {
 		expectRejected(ctx, object("RolloutPolicy", minimalPolicy, change), words)
 	},
 		Entry(nil, `clusters: {managmentClusterSelector: {matchLabels: {region: eu}}}`,
-			`spec.clusters: unknown field "managmentClusterSelector"; known fields: all, managementClusterSelector, names, selector`),
+			`spec.clusters: unknown field "managmentClusterSelector"; known fields: all, continuouslyApplied, managementClusterSelector, names, selector`),
 		Entry(nil, `clusters: {selector: {matchExpresions: []}}`,
 			`spec.clusters.selector: unknown field "matchExpresions"; known fields: matchExpressions, matchLabels`),
 		Entry(nil, `waves: [{name: a, percent: 10}, {name: b, percent: 20, maxConcurency: 1}]`,
