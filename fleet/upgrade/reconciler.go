@@ -291,6 +291,9 @@ func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleet
 	if err != nil {
 		return nil, err
 	}
+	if s, err = s.refuseAdopted(ctx, r.Hub, ro, r.Clock.Now()); err != nil {
+		return nil, err
+	}
 	if s, err = r.withNodes(ctx, s); err != nil {
 		return nil, err
 	}
