@@ -48,7 +48,7 @@ type Finding struct {
 
 // Clusters groups clusters that are not upgraded for the same reason.
 type Clusters struct {
-	// Reason is a reason from docs/status.md, or NoPolicy.
+	// Reason is a reason from docs/status.md, NoPolicy or Omitted.
 	Reason string `json:"reason"`
 	// Message is the message of the first cluster.
 	Message string `json:"message"`

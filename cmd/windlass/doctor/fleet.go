@@ -16,7 +16,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -58,14 +57,13 @@ func (d *Diagnosis) clusters(in *hubstate.State, hubFlags string) {
 	if len(in.WorkloadClusters) == 0 {
 		return
 	}
-	missing := findMissingAccess(in)
+	missing, omitted := findMissingAccess(in), d.declarers(in)
 	for _, wc := range in.WorkloadClusters {
 		policies := slices.DeleteFunc(slices.Clone(in.Policies), func(p *fleetv1.RolloutPolicy) bool { return !in.Selects(p, wc) })
-		writesVersion := func(p *fleetv1.RolloutPolicy) bool { return observe.Target(p.Spec.Target).Traits().WritesVersion }
-		if wc.Status.GitOpsManager != "" && slices.ContainsFunc(policies, writesVersion) && in.RepositoryOf(wc) == nil {
-			d.Warnings = append(d.Warnings, observe.GitOpsWarning(wc))
-		}
 		why := missing.reason(in, wc, policies, hubFlags)
+		if omitted[wc] && len(policies) == 0 {
+			why = omittedReason
+		}
 		if why.Reason == "" {
 			why = notUpgradedReason(in, wc, policies, hubFlags)
 		}

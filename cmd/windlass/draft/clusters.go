@@ -22,9 +22,12 @@ import (
 
 // canary returns the YAML that selects one planned cluster as the canary. It prefers a label that marks exactly one cluster as
 // non-production, and otherwise names a cluster.
-func canary(planned []*fleetv1.WorkloadCluster, hosts observe.Hosts, labels []valueCount) string {
-	if planned = withoutHosts(planned, hosts); len(planned) == 0 {
+func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *files.Objects, labels []valueCount) string {
+	if planned = withoutHosts(planned, observe.NewHosts(observe.ByName(objects.Members))); len(planned) == 0 {
 		return onlyHosts
+	}
+	if planned = d.withoutOmitted(planned, objects); len(planned) == 0 {
+		return onlyOmitted
 	}
 	for _, label := range labels {
 		_, value, _ := strings.Cut(label.name, ": ")

@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -118,6 +119,8 @@ type Result struct {
 	Risks []string
 	// ClassChanges are comments with what each ClusterClass needs before a policy can change its node image.
 	ClassChanges []string
+	// OtherClients is a comment about the tools that declare its clusters, and what those clusters need.
+	OtherClients string
 	// Steps are needed besides applying it.
 	Steps []Step
 	// WithoutWorkloadAccess names the management clusters because of which a policy lacks the Workloads check.
@@ -144,11 +147,13 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	}
 	result.ClassChanges = classChanges(objects.Clusters)
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
-	register, err := r.registrations(objects, result.YAML)
+	drafted, err := files.Read(strings.NewReader(result.YAML), files.Stdin)
 	if err != nil {
 		return result, err
 	}
-	result.Steps = slices.Concat(register, result.Steps)
+	selection := declarers.Select(registeredInventory(objects), drafted.Policies...)
+	result.OtherClients = r.otherClients(selection)
+	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), slices.Concat(objects.Checks, drafted.Checks)), result.Steps)
 	return r.withPipelineAccounts(result)
 }
 
@@ -282,6 +287,7 @@ func (d draft) plan(objects *files.Objects, now time.Time) ([]*fleetv1.WorkloadC
 	if err != nil {
 		return nil, err
 	}
+	p.Spec.Clusters.ContinuouslyApplied = "" // The target and the waves also suit the clusters that are declared in Git later.
 	alone := *objects
 	alone.Policies = []*fleetv1.RolloutPolicy{p}
 	r, err := forecast.New(&alone, p.Name, d.Namespace, now)

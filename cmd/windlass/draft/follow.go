@@ -47,10 +47,10 @@ type follower struct {
 }
 
 // ChecksSoak reports whether the check also runs throughout the soak of the canaries.
-func (d draft) ChecksSoak() bool { return d.Following != nil && d.Canaries != onlyHosts }
+func (d draft) ChecksSoak() bool { return d.Following != nil && d.hasCanaries() }
 
 // TimesOut reports whether the policy follows another one, and has canaries that can try a release in its place.
-func (d draft) TimesOut() bool { return d.Following.After != "" && d.Canaries != onlyHosts }
+func (d draft) TimesOut() bool { return d.Following.After != "" && d.hasCanaries() }
 
 // policies drafts one policy for a distribution, or one for each of its stages, and a catalog unless there is one.
 func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *draft, now time.Time, probe Probe) (string, error) {
@@ -119,6 +119,7 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, current version.Version, _ []valueCount, now time.Time) error {
 	var canaries []*fleetv1.WorkloadCluster
 	var rejected error
+	none := onlyHosts
 	eligible, hosts := false, observe.NewHosts(observe.ByName(objects.Members))
 	for _, minor := range count(objects.Clusters, minorOf) {
 		trial := draft{Request: Request{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First}}
@@ -127,11 +128,14 @@ func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, c
 		planned, err := trial.plan(objects, now)
 		eligible, rejected = eligible || len(planned) > 0, cmp.Or(rejected, err)
 		if planned = withoutHosts(planned, hosts); len(planned) > 0 {
+			none = onlyOmitted
+		}
+		if planned = d.withoutOmitted(planned, objects); len(planned) > 0 {
 			canaries = append(canaries, leastCritical(planned))
 		}
 	}
 	if d.Canaries = byName(canaries...); len(canaries) == 0 {
-		d.Canaries = onlyHosts
+		d.Canaries = none
 	}
 	d.Provider = provider
 	d.Following.Current = current.String()

@@ -34,7 +34,7 @@ func (d *draft) chooseTarget(objects *files.Objects, provider capi.Provider, cur
 		d.Minor = version.LaterMinor(target, current.String())
 		planned, err := d.plan(objects, now)
 		if len(planned) > 0 {
-			d.Canaries = canary(planned, observe.NewHosts(observe.ByName(objects.Members)), labels)
+			d.Canaries = d.canary(planned, objects, labels)
 			return nil
 		}
 		rejected = cmp.Or(rejected, err)

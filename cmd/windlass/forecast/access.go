@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	offline "github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -21,6 +22,8 @@ type registrations struct {
 	assumed []string
 	// optional are those that allow its upgrades, but not all of its rollbacks.
 	optional []Missing
+	// declarers are about the other clients that declare the clusters.
+	declarers []declarers.Note
 }
 
 // registrations also covers releases that are not published yet. A command includes the needs of the Siblings, because its flags
@@ -54,6 +57,8 @@ func (s *Series) registrations() (r registrations) {
 			}
 		}
 	}
+	selection := declarers.Select(s.inv, s.chosen())
+	r.declarers = slices.Concat(selection.Files(), selection.Omission(), selection.Roles())
 	return r
 }
 
@@ -77,6 +82,9 @@ func (s *Series) mayUpgradeIn(member string) bool {
 
 // registrations prints the unmet prerequisites of a forecast, and the registrations that it assumes.
 func (p *printer) registrations(r registrations) {
+	for _, note := range r.declarers {
+		p.b.WriteString("\n" + declarers.Text("", []declarers.Note{note}))
+	}
 	p.missing("The hub is not yet allowed to upgrade %s of this plan:", r.missing)
 	p.missing("Warning: rollbacks are limited in %s of this plan:", r.optional)
 	p.b.WriteString(RegisterText(r.assumed))

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -71,6 +72,8 @@ type Overview struct {
 	Missing []Missing `json:"missing,omitempty"`
 	// Register has the commands that grant a hub the access, if the inventory is not that of a hub.
 	Register []string `json:"register,omitempty"`
+	// Declarers name the other clients that declare versions, the clusters that are omitted for that, and the Roles that the hub lacks.
+	Declarers []declarers.Note `json:"declarers,omitempty"`
 }
 
 // Terms are the rules of a wave.

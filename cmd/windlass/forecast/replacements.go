@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -134,8 +135,8 @@ func (r *Rollout) warnings() []string {
 	var direct []*fleetv1.WorkloadCluster
 	for _, one := range r.writtenDirectly() {
 		direct = append(direct, one.cluster)
-		if wc := one.cluster; wc.Status.GitOpsManager != "" {
-			all = append(all, observe.GitOpsWarning(wc))
+		if warning := declarers.Undone(one.cluster); warning != "" {
+			all = append(all, warning)
 		}
 	}
 	all = append(all, observe.TemplateMerges(r.Hub.Rollout.Spec.Target, direct)...)

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -43,6 +44,8 @@ type SeriesSummary struct {
 	Missing  []Missing `json:"missing,omitempty"`
 	Optional []Missing `json:"optional,omitempty"`
 	Register []string  `json:"register,omitempty"`
+	// Declarers is as in Overview.
+	Declarers []declarers.Note `json:"declarers,omitempty"`
 
 	// blocked is why the policy does not start the rollout of its next version.
 	blocked string
@@ -80,6 +83,7 @@ func (s *Series) summary() SeriesSummary {
 	o.Missing = needed.missing
 	o.Optional = needed.optional
 	o.Register = needed.assumed
+	o.Declarers = needed.declarers
 	for _, step := range s.steps {
 		if !step.finished {
 			s.updateInventory(step)
@@ -137,6 +141,7 @@ func (s StepSummary) with(r registrations) StepSummary {
 	overview.Missing = r.missing
 	overview.Optional = r.optional
 	overview.Register = r.assumed
+	overview.Declarers = r.declarers
 	return s
 }
 
@@ -253,7 +258,7 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	}
 	p.line("")
 	p.wrapped("", "  ", "Clusters by version at the end: "+strings.Join(versions, ", ")+".")
-	p.registrations(registrations{missing: o.Missing, optional: o.Optional, assumed: o.Register})
+	p.registrations(registrations{missing: o.Missing, optional: o.Optional, assumed: o.Register, declarers: o.Declarers})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

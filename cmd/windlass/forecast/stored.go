@@ -101,6 +101,7 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 // restoreRollback continues a rollback that has not ended, unless another upgrade has taken over its cluster, or the hub drops it.
 func (s *Series) restoreRollback(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, own stored) {
 	hub := observe.Hub{Rollout: ro, Policy: p, Policies: s.policies, Rollouts: own.rollouts, Members: s.inv.Members, WorkloadClusters: s.inv.Clusters}
+	hub.Repositories = s.inv.Repositories
 	hub.Catalog = s.seriesOf(p).Catalog
 	for _, other := range own.rollouts {
 		hub.Upgrades = append(hub.Upgrades, own.upgrades[other.Name]...)

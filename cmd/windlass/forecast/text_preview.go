@@ -40,7 +40,7 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 		p.endList(len(v.AtTarget))
 	}
 	p.previewEnd(v)
-	p.registrations(registrations{missing: v.Missing, optional: v.Optional, assumed: v.Register})
+	p.registrations(registrations{missing: v.Missing, optional: v.Optional, assumed: v.Register, declarers: v.Declarers})
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }

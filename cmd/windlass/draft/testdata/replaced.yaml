@@ -18,6 +18,9 @@ spec:
   clusters:
     # Every cluster; or names: [mgmt-eu/shop/eu-1]
     all: true
+    # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
+    # a ClusterRepository (docs/gitops.md). Include upgrades them without one.
+    continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-eu/shop/eu-1]

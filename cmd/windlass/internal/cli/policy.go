@@ -86,6 +86,7 @@ func printWarnings(c *cobra.Command, result draft.Result) {
 		c.PrintErrln("# Warning:", format.Line(warning))
 	}
 	c.PrintErr(strings.Join(result.ClassChanges, ""))
+	c.PrintErr(result.OtherClients)
 	for _, risk := range result.Risks {
 		c.PrintErr(format.Wrap(format.Width, "# ", "#   ", "Warning: "+risk+"."))
 	}

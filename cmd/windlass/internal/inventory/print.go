@@ -61,7 +61,7 @@ func table(objects *files.Objects) string {
 			details.WriteString("    " + format.Line(r.Object) + " has " + r.Release + "\n")
 		}
 	}
-	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows) + images.Sources(objects.Clusters...)
+	page := format.Table("", "CLUSTER DISTRIBUTION VERSION HEALTH UPGRADE", rows) + images.Sources(objects.Clusters...) + declarerTable(objects.Clusters)
 	if details.Len() > 0 {
 		page += "\nDETAILS\n" + details.String()
 	}
@@ -108,4 +108,29 @@ func distribution(wc *fleetv1.WorkloadCluster) string {
 		return "unknown"
 	}
 	return format.Line(capi.ProviderOf(wc.Status.ControlPlane.Kind).Name)
+}
+
+// declarerTable lists the clusters that have a declarer. It is empty if there is none.
+func declarerTable(clusters []*fleetv1.WorkloadCluster) string {
+	var rows []format.Row
+	for _, wc := range clusters {
+		d := wc.Status.DeclaredBy
+		if d == nil {
+			continue
+		}
+		applies := "on command"
+		switch {
+		case d.IgnoresVersion:
+			applies = "ignores the version"
+		case d.Continuous:
+			applies = "continuously"
+		case d.Tool == "":
+			applies = "unknown"
+		}
+		rows = append(rows, format.Row{Cells: []string{wc.Path(), format.Line(cmp.Or(d.Tool, "unknown")), format.Line(d.Name), applies}})
+	}
+	if len(rows) == 0 {
+		return ""
+	}
+	return "\nVERSION DECLARED BY\n" + format.Table("  ", "CLUSTER TOOL CLIENT APPLIES", rows)
 }

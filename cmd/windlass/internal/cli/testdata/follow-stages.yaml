@@ -28,6 +28,9 @@ spec:
     selector:
       matchExpressions:
       - {key: "env", operator: In, values: [staging]}
+    # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
+    # a ClusterRepository (docs/gitops.md). Include upgrades them without one.
+    continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-us/shop/us-3]
@@ -83,6 +86,9 @@ spec:
     selector:
       matchExpressions:
       - {key: "env", operator: NotIn, values: [staging]}
+    # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
+    # a ClusterRepository (docs/gitops.md). Include upgrades them without one.
+    continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
     names: [mgmt-eu/shop/eu-1]
