@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
@@ -35,6 +36,8 @@ type clusterView struct {
 	Commands  []advice.Step
 	// Repository and Commit are empty unless Git declares the cluster.
 	Repository, Commit string
+	// Declarer is the client that declares its version, if there is one.
+	Declarer string
 	// Problem is nil unless it has failed or requires action.
 	Problem   *problem
 	Predicted *fleetv1.Prediction
@@ -86,6 +89,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Unread.add(err)
 	if c.Object != nil {
 		page.Repository = repositories.Locate(s.State, c.Object)
+		page.Declarer = declarers.Describe(c.Object)
 	}
 	current := s.upgradeOf(c)
 	if current != nil {
@@ -214,8 +218,8 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 		add(s.Unsupported != "", fleetv1.Finding{Problem: "it cannot be upgraded: " + s.Unsupported})
 		add(c.Report.Paused, fleetv1.Finding{Problem: "it is paused", Fix: "set spec.paused to false"})
 		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
-		add(s.GitOpsManager != "" && !inGit, fleetv1.Finding{
-			Problem: "the field manager " + s.GitOpsManager + " owns its version, and may revert an upgrade",
+		add(declarers.Undone(c.Object) != "" && !inGit, fleetv1.Finding{
+			Problem: "a tool keeps applying its version, and may revert an upgrade",
 			Fix:     "create a ClusterRepository for it (docs/gitops.md)", Warning: true,
 		})
 		for _, o := range observe.OwnersOf(c.Object, policy.ControlPlaneFirst) {

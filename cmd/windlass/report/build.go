@@ -65,6 +65,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	})
 	r.Fleet = sum(r, clusters)
 	r.Fleet.Unselected = x.unselected()
+	r.Fleet.Omitted = x.omitted()
 	if f := &r.Fleet; r.Hub.Problem() != "" {
 		f.Healthy, f.Unhealthy, f.Unknown = 0, 0, f.WorkloadClusters
 		f.Broken = 0

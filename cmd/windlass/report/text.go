@@ -103,9 +103,7 @@ func (p *page) head() {
 	}
 	at := p.Time.UTC().Format("2006-01-02 15:04Z")
 	p.wrap("", "", fmt.Sprintf("%s, %s: %s, %s", at, where, format.Plural(f.WorkloadClusters, "cluster"), health))
-	if f.Unselected > 0 && len(p.Policies) > 0 {
-		p.wrap("", "", "Not selected by any policy: "+format.Plural(f.Unselected, "cluster")+".")
-	}
+	p.unselected()
 }
 
 func (p *page) requiredActions() {

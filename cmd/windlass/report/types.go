@@ -87,6 +87,8 @@ type Fleet struct {
 	Suspected int `json:"suspected,omitempty"`
 	// Unselected counts the clusters that no policy selects. It is absent in the report of a policy.
 	Unselected int `json:"unselected,omitempty"`
+	// Omitted counts the clusters that are not selected because a tool keeps applying their version. Unselected includes them.
+	Omitted int `json:"omitted,omitempty"`
 	// Upgrades counts clusters of the current rollouts as their status does.
 	Upgrades Upgrades `json:"upgrades"`
 	// Machines counts all machines. The next fields count them by release and kubelet version in descending order, with

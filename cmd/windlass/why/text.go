@@ -53,7 +53,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		runs := cmp.Or(strings.Join(c.Kubelets, ", "), "an unknown version")
 		p.printf("%s is in no rollout. It runs %s.", c.Path, runs)
 	}
-	if len(c.Rollouts)+len(c.Behind)+len(c.policies) == 0 {
+	if len(c.Rollouts)+len(c.Behind)+len(c.policies) == 0 && c.declaration.omittedBy == "" {
 		p.printf("No policy selects it.")
 	}
 	for _, name := range c.Behind {
@@ -66,6 +66,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		p.printf("")
 		p.printf("It is declared by ClusterRepository %s.", c.repository)
 	}
+	p.declaration(c)
 	p.b.WriteString(c.sources)
 	p.items("Action required", c.required, program, c.HubFlags)
 	p.items("Warning", c.suspected, program, c.HubFlags)

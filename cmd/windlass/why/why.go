@@ -46,6 +46,8 @@ type Cluster struct {
 
 	// repository locates the cluster in Git. It is empty unless a ClusterRepository declares it.
 	repository string
+	// declaration names the client that declares its version.
+	declaration declaration
 	// sources is the table of its node groups.
 	sources string
 	// policies describes the next steps of the policies that select the cluster.
@@ -112,6 +114,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p, image)...)
 		}
 	}
+	c.declaration = declarationOf(s, wc, len(selecting) > 0)
 	status, err := report.Of(s, "", now)
 	if err != nil {
 		return Cluster{}, err

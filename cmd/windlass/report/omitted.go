@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// omitted counts the clusters that a policy of the report omits, and that no other one of them selects.
+func (x *index) omitted() int {
+	omitted := map[*fleetv1.WorkloadCluster]bool{}
+	for _, p := range x.Policies {
+		if x.chosen(p.Name) {
+			for _, wc := range x.Series(p).Omitted() {
+				omitted[wc] = true
+			}
+		}
+	}
+	for _, p := range x.Policies {
+		if x.chosen(p.Name) && len(omitted) > 0 {
+			for _, wc := range x.Series(p).Selected() {
+				delete(omitted, wc)
+			}
+		}
+	}
+	return len(omitted)
+}
+
+// unselected counts the clusters that are not upgraded, by their cause.
+func (p *page) unselected() {
+	if others := p.Fleet.Unselected - p.Fleet.Omitted; others > 0 && len(p.Policies) > 0 {
+		p.wrap("", "", "Not selected by any policy: "+format.Plural(others, "cluster")+".")
+	}
+	if p.Fleet.Omitted > 0 {
+		p.wrap("", "", "Omitted for lack of a ClusterRepository: "+format.Plural(p.Fleet.Omitted, "cluster")+"; see windlass doctor.")
+	}
+}
