@@ -163,7 +163,11 @@ func (m Member) unconfirmed(ctx context.Context, r Registration, given Settings)
 		return nil, err
 	}
 	copyFlags, err := m.missingCopyFlags(ctx, r, given, granted)
-	flags := append(granted.missingFlags(r, given), copyFlags...)
+	if err != nil {
+		return nil, err
+	}
+	guardFlags, err := m.missingGuardFlag(ctx, r, given)
+	flags := slices.Concat(granted.missingFlags(r, given), copyFlags, guardFlags)
 	if err != nil || !r.hasAgent() {
 		return flags, err
 	}

@@ -138,7 +138,7 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 	}
 	objects = slices.Concat(objects, bindings, agent)
 	for _, o := range objects {
-		if err := errors.Join(r.allowKinds(o), r.personalize(o), r.allowVariables(o), r.allowCopies(o)); err != nil {
+		if err := errors.Join(r.allowKinds(o), r.personalize(o), r.allowVariables(o), r.allowCopies(o), r.limitGuard(o)); err != nil {
 			return nil, err
 		}
 	}
@@ -147,8 +147,11 @@ func (r Registration) MemberObjects() ([]*unstructured.Unstructured, error) {
 
 // needs reports whether the registration includes an object of config/member.
 func (r Registration) needs(o *unstructured.Unstructured) bool {
-	if o.GetName() == copiesRole {
+	switch o.GetName() {
+	case copiesRole:
 		return r.copiesTemplates()
+	case guardPolicy:
+		return r.guardsVersions()
 	}
 	switch o.GetKind() {
 	case "ClusterRole":

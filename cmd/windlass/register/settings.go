@@ -32,6 +32,8 @@ type Settings struct {
 	CopyTemplates []string
 	// RollbackPatches lets the hub return a KubeadmControlPlane or a MachineDeployment to an earlier patch.
 	RollbackPatches *bool
+	// GuardVersions keeps other clients from undoing the versions and machine templates that the hub writes.
+	GuardVersions *bool
 	// SetWorkerRelease lets the hub select the snap of new workers.
 	SetWorkerRelease *bool
 	// CompleteK8sdUpgrades lets the hub complete and delete k8sd's Upgrades.
@@ -81,13 +83,14 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 	r.Spec.CopyTemplates = givenOr(s.CopyTemplates, old.Spec.CopyTemplates)
 	r.Spec.WorkloadAccess = fleetv1.WorkloadAccess(cmp.Or(s.WorkloadAccess, string(old.Spec.WorkloadAccess)))
 	r.Spec.RollbackPatches = ptr.Deref(s.RollbackPatches, r.rollsBackPatches()) // It is revoked with the access that it needs.
+	r.Spec.GuardVersions = ptr.Deref(s.GuardVersions, r.guardsVersions())
 	r.Spec = s.withSnapWrites(r.Spec)
 	r.Drain = ptr.Deref(s.Drain, drains && keepsSecrets(old.Spec, r.Spec))
 	if s.ClusterAPI != nil && r.Spec.ClusterAPI && r.Spec.Access != fleetv1.AccessUpgrade {
 		return r, errors.New("--cluster-api requires --access Upgrade")
 	}
 	return r, cmp.Or(s.checkCompatible(r, drains || old.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)), s.checkAgent(r), s.checkVariables(r),
-		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkRollbackPatches(r), checkSnapWrites(r.Spec))
+		s.checkWebhookFields(r), s.checkCopyTemplates(r), checkRollbackPatches(r), checkGuardVersions(r), checkSnapWrites(r.Spec))
 }
 
 func checkRollbackPatches(r Registration) error {

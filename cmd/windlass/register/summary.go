@@ -43,6 +43,9 @@ func summarize(r Registration, mc *fleetv1.ManagementCluster, clusters []fleetv1
 	if r.rollsBackPatches() {
 		lines = append(lines, "In a rollback, the hub may return a KubeadmControlPlane or a MachineDeployment to an earlier patch.")
 	}
+	if r.guardsVersions() {
+		lines = append(lines, describeGuard(s.ServerVersion))
+	}
 	lines = append(lines, describeSnapWrites(r.Spec)...)
 	if r.hasAgent() && len(r.Agent.ControlPlaneKinds)+len(r.Agent.SnapFolders) > 0 {
 		lines = append(lines, "The hub's own --control-plane-kinds and --snap-folders must include those of the agent; set them in the chart value args.")

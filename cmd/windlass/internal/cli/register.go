@@ -24,7 +24,7 @@ import (
 func registerCommand(o *options) *cobra.Command {
 	var given register.Options
 	var there memberFlags
-	var drain, clusterAPI, rollbackPatches, renewToken, skipVerify, workerRelease, k8sdUpgrades bool
+	var drain, clusterAPI, rollbackPatches, guardVersions, renewToken, skipVerify, workerRelease, k8sdUpgrades bool
 	var engineImage string
 	command := &cobra.Command{
 		Use:   "register <name> --member-context <context>",
@@ -46,6 +46,7 @@ func registerCommand(o *options) *cobra.Command {
 			given.Drain, given.ClusterAPI = ifSet(c, "drain", &drain), ifSet(c, "cluster-api", &clusterAPI)
 			given.RenewToken, given.EngineImage = ifSet(c, "renew-token", &renewToken), ifSet(c, "engine-image", &engineImage)
 			given.RollbackPatches = ifSet(c, "rollback-patches", &rollbackPatches)
+			given.GuardVersions = ifSet(c, "guard-versions", &guardVersions)
 			given.SetWorkerRelease = ifSet(c, "set-worker-release", &workerRelease)
 			given.CompleteK8sdUpgrades = ifSet(c, "complete-k8sd-upgrades", &k8sdUpgrades)
 			if there.context == "" && there.kubeconfig == "" && given.MemberOut == "" {
@@ -75,6 +76,7 @@ func registerCommand(o *options) *cobra.Command {
 	flags.BoolVar(&drain, "drain", false, "Let the hub read the Secrets that it needs to drain nodes")
 	flags.BoolVar(&clusterAPI, "cluster-api", false, "Let policies with target.clusterAPI have Cluster API replace machines")
 	flags.BoolVar(&rollbackPatches, "rollback-patches", false, "Let rollbacks return a node group to an earlier patch of its minor version; requires --cluster-api")
+	flags.BoolVar(&guardVersions, "guard-versions", false, "Keep other clients, such as kubectl and Helm, from undoing the hub's upgrades; requires --cluster-api")
 	flags.BoolVar(&workerRelease, "set-worker-release", false, "Let the hub set the snap of new workers in their MachineDeployment after an in-place upgrade")
 	flags.BoolVar(&k8sdUpgrades, "complete-k8sd-upgrades", false, "Let the hub complete and delete k8sd's Upgrade objects in workload clusters; requires --workload-access")
 	registrationFlags(flags, &given)

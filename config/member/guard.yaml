@@ -1,0 +1,111 @@
+# SPDX-FileCopyrightText: The Windlass Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# access: Upgrade, clusterAPI: true, guardVersions: true. The manifest, chart or code that created a cluster keeps its old version and
+# machine template. This policy keeps other clients from writing them to a node group that the hub has upgraded.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: windlass-member-guard
+spec:
+  failurePolicy: Ignore # It applies to Cluster API's controllers, too, so an error must not block a write.
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [cluster.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [machinedeployments, machinepools]
+    - apiGroups: [controlplane.cluster.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: ["*"]
+    - apiGroups: [infrastructure.cluster.x-k8s.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [azuremanagedcontrolplanes, azureasomanagedcontrolplanes, gcpmanagedcontrolplanes]
+  matchConditions:
+  - name: by-another-client # The parentheses keep windlass register from adding its suffix, so every registration is exempt.
+    expression: '!request.userInfo.username.matches("^system:serviceaccount:windlass-system:windlass-(member)(-.+)?$")'
+  - name: without-topology
+    expression: '!oldObject.?metadata.?labels[?"topology.cluster.x-k8s.io/owned"].hasValue()'
+  - name: not-deleted
+    expression: '!oldObject.?metadata.?deletionTimestamp.hasValue()'
+  variables:
+  # Each of these lists has the old and the new value. An absent one is empty.
+  - name: specs # of the control plane, or of the pool's machines
+    expression: '[oldObject, object].map(o, dyn((request.resource.group == "cluster.x-k8s.io" ? o.?spec.?template.?spec : o.?spec).orValue({})))'
+  - name: versions
+    expression: 'variables.specs.map(s, string(s.?version.orValue("")))'
+  - name: templates # providers refer to a machine template in different places
+    expression: >-
+      variables.specs.map(s, string(s.?machineTemplate.?spec.?infrastructureRef.or(s.?machineTemplate.?infrastructureRef).or(
+      s.?machineTemplate.?infrastructureTemplate).or(s.?infrastructureTemplate).or(s.?infrastructureRef).orValue({}).?name.orValue("")))
+  # The name of a copy has only the first 49 characters of its original. A longer one is not recognized, since a new template may differ
+  # only in the rest.
+  - name: originals # empty for a template that is no copy
+    expression: 'variables.templates.map(t, t.matches("-wl-[0-9a-f]{10}$") ? t.substring(0, t.size() - 14) : "")'
+  # Versions are ordered as in writes.yaml.
+  - name: comparable
+    expression: 'variables.versions.all(v, v.matches("^v?[0-9]+[.][0-9]+([.][0-9]+)?([-+].*)?$") && !v.matches("[0-9]{21}"))'
+  - name: releases
+    expression: 'variables.versions.map(v, v.find("^v?[0-9.]+"))'
+  - name: preReleases
+    expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size()).find("^-(alpha|beta|rc)[0-9A-Za-z.-]*"))'
+  - name: builds
+    expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size() + variables.preReleases[i].size()))'
+  - name: distributions
+    expression: 'variables.builds.map(b, b.findAll("[A-Za-z]+"))'
+  - name: ranks
+    expression: >-
+      [0, 1].map(i, [variables.releases[i].replace("v", "") + (variables.releases[i].split(".").size() == 2 ? ".0" : ""),
+      variables.preReleases[i] == "" ? "stable" : variables.preReleases[i], variables.builds[i]].map(part,
+      part.findAll("[0-9]+|[A-Za-z]+").map(t, t.matches("^[0-9]") ? ("00000000000000000000" + t).substring(t.size()) : t).join(".")))
+  - name: downgrades
+    expression: >-
+      variables.ranks[0][0] != variables.ranks[1][0] ? variables.ranks[1][0] < variables.ranks[0][0] :
+      variables.ranks[0][1] != variables.ranks[1][1] ? variables.ranks[1][1] < variables.ranks[0][1] :
+      variables.ranks[1][2] < variables.ranks[0][2] &&
+      (variables.builds[1] == "" || variables.distributions[0] == variables.distributions[1])
+  - name: versionGoesBack # kubectl apply removes a version that was deleted from the manifest
+    expression: 'variables.versions[0] != variables.versions[1] && (variables.versions[1] == "" || variables.comparable && variables.downgrades)'
+  - name: templateGoesBack
+    expression: >-
+      variables.originals[0] != "" && variables.templates[0] != variables.templates[1] &&
+      (variables.templates[1] == variables.originals[0] || variables.originals[1] != "")
+  # The hub owns a field until another client changes its value. Each entry has the paths of the API version in which the hub wrote.
+  - name: hubFields
+    expression: >-
+      oldObject.?metadata.?managedFields.orValue([]).map(m, m.?manager.orValue("") == "windlass-hub", dyn(m.?fieldsV1[?"f:spec"].orValue({}))).map(f,
+      dyn(request.resource.group == "cluster.x-k8s.io" ? f[?"f:template"][?"f:spec"].orValue({}) : f))
+  - name: upgraded # The name of a copy also survives a restore without managedFields.
+    expression: >-
+      variables.originals[0] != "" ||
+      variables.hubFields.exists(f, ["f:version", "f:infrastructureRef", "f:infrastructureTemplate", "f:machineTemplate"].exists(k, k in f))
+  - name: overruled # The annotations can be null after a server-side apply has removed the last one.
+    expression: >-
+      "annotations" in object.metadata && object.metadata.annotations != null && "fleet.windlass.dev/allow-version" in object.metadata.annotations &&
+      object.metadata.annotations["fleet.windlass.dev/allow-version"] == variables.versions[1]
+  - name: values # for the message
+    expression: >-
+      [0, 1].map(i, (variables.versions[i] == "" ? "no version" : "version " + variables.versions[i]) +
+      (variables.templates[i] == "" ? "" : " and machine template " + variables.templates[i]))
+  - name: cluster
+    expression: >-
+      string(oldObject.?spec.?clusterName.or(oldObject.?metadata.?labels[?"cluster.x-k8s.io/cluster-name"]).orValue("<cluster>"))
+  validations:
+  - expression: '!(variables.versionGoesBack || variables.templateGoesBack) || !variables.upgraded || variables.overruled'
+    reason: Forbidden # After Invalid, kubectl apply --force and Flux's force delete the object to create it again.
+    message: Windlass has upgraded this node group, and this change would undo that. To overrule this, set the annotation fleet.windlass.dev/allow-version
+    messageExpression: >-
+      "Windlass has upgraded this " + request.kind.kind + ", and this change would undo that: it has " + variables.values[0] + ", and would get " +
+      variables.values[1] + ". Update the manifest, chart values or code that you apply; 'windlass explain " + variables.cluster +
+      "' prints the lines. To go back on purpose, which replaces machines, first run: kubectl annotate " + request.kind.kind.lowerAscii() + " " +
+      request.name + " -n " + request.namespace + " --overwrite fleet.windlass.dev/allow-version=" + variables.versions[1]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: windlass-member-guard
+spec: # windlass register --namespaces adds a namespaceSelector
+  policyName: windlass-member-guard
+  validationActions: [Deny]
