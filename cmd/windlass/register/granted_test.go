@@ -39,6 +39,9 @@ func TestARenewalGrantsNothingThatWasAddedOnTheHub(t *testing.T) {
 		"--rollback-patches": {
 			register.Settings{Access: "Upgrade", ClusterAPI: new(true)}, `"spec":{"rollbackPatches":true}`, &register.Settings{RollbackPatches: new(true)},
 		},
+		"--guard-versions": {
+			register.Settings{Access: "Upgrade", ClusterAPI: new(true)}, `"spec":{"guardVersions":true}`, &register.Settings{GuardVersions: new(true)},
+		},
 		"--refresh=K8sd": {upgrade, `"spec":{"refresh":"K8sd"}`, &register.Settings{Refresh: "K8sd"}},
 		"--engine=Agent": {upgrade, `"spec":{"engine":"Agent"}`, &register.Settings{Engine: "Agent"}},
 

@@ -195,6 +195,7 @@ var _ = Describe("the admission policy of a management cluster", Ordered, Contin
 	Describe("with the last key of a map", lastKeySpecs)
 	Describe("with the release of new workers", workerReleaseSpecs)
 	Describe("with --rollback-patches", rollbackPatchesSpecs)
+	Describe("with --guard-versions", guardSpecs)
 
 	It("makes the hub report both versions, and no missing permission", func(ctx SpecContext) {
 		o := createVersioned(ctx, poolKind, "v1.34.2")

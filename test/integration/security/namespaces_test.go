@@ -57,7 +57,7 @@ var _ = It("connects with 100 namespaces and the optional permissions, and finds
 	Expect(p.Register(ctx, current(), register.Options{
 		Settings: register.Settings{
 			Namespaces: namespaces, Access: "Upgrade", Refresh: "K8sd", WorkloadAccess: "RunJobs",
-			ClusterAPI: new(true), RollbackPatches: new(true), SetWorkerRelease: new(true), RenewToken: new(true),
+			ClusterAPI: new(true), RollbackPatches: new(true), GuardVersions: new(true), SetWorkerRelease: new(true), RenewToken: new(true),
 		},
 		TokenDuration: time.Hour, Timeout: 3 * time.Minute,
 	})).To(Succeed())

@@ -74,6 +74,8 @@ var _ = It("registers a management cluster, revokes permissions, and leaves noth
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(MatchError(HaveSuffix("with --rollback-patches")))
 	Expect(again("t", register.Settings{RollbackPatches: new(true)})).To(And(ContainSubstring("to an earlier patch"), Not(ContainSubstring("Warning"))))
 	Eventually(tryEarlierPatch).WithArguments(ctx, member).Should(Succeed())
+	Expect(again("u", register.Settings{GuardVersions: new(true)})).To(And(ContainSubstring("keeps other clients"), Not(ContainSubstring("Warning"))))
+	Expect(again("v", register.Settings{})).To(ContainSubstring("keeps other clients"))
 	_, registered := rita("")
 	Expect(meta.IsStatusConditionTrue(registered.Status.Conditions, fleetv1.WriteConfinedCondition)).To(BeTrue(), "%+v", registered.Status.Conditions)
 
