@@ -28,6 +28,7 @@ func managementCluster(name, namespace string, now time.Time) *fleetv1.Managemen
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, Labels: map[string]string{offlineLabel: offlineValue}},
 		Spec: fleetv1.ManagementClusterSpec{
 			KubeconfigSecretRef: fleetv1.SecretRef{Name: name}, Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true,
+			GuardVersions: true,
 		},
 	}
 	mc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("ManagementCluster"))
