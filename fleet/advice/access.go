@@ -22,6 +22,9 @@ func MissingAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, che
 			if needed[name].lacksRollbacks(mc) {
 				lacking = append(lacking, rollbackPatchesFlag)
 			}
+			if needed[name].lacksGuard(mc) {
+				lacking = append(lacking, guardVersionsFlag)
+			}
 			steps = append(steps, Step{
 				When: "its registration lacks " + strings.Join(lacking, ", "),
 				Verb: "register", Args: []string{name}, Namespace: mc.Namespace,
@@ -39,6 +42,8 @@ type access struct {
 	workloads        []fleetv1.WorkloadAccess
 	// abortable are the clusters whose rollbacks can use --rollback-patches. Their upgrades work without it.
 	abortable []string
+	// hasPlainCluster is true if a selected cluster has neither a ClusterClass nor a ClusterRepository.
+	hasPlainCluster bool
 }
 
 // neededAccess has an entry for each management cluster in which a policy selects a cluster.
@@ -51,6 +56,7 @@ func neededAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, chec
 			a.workloads = union(a.workloads, workloads...)
 			if declarations[wc.Name].Repository == nil {
 				a.kinds = union(a.kinds, observe.CopiedKinds(target, wc)...)
+				a.hasPlainCluster = a.hasPlainCluster || wc.Status.ClusterClass == ""
 				if mayAbort(p, wc) {
 					a.abortable = append(a.abortable, wc.Path())
 				}
@@ -80,6 +86,13 @@ func (a access) with(t *fleetv1.ClusterAPITarget) access {
 	return a
 }
 
+const guardVersionsFlag = "--guard-versions"
+
+// lacksGuard is true only until a registration has --cluster-api, so that no later command adds a guard that its user has omitted.
+func (a access) lacksGuard(mc *fleetv1.ManagementCluster) bool {
+	return a.clusterAPI && a.hasPlainCluster && !mc.Spec.ClusterAPI
+}
+
 // lacking returns the names of the flags that a registration lacks for upgrades.
 func (a access) lacking(mc *fleetv1.ManagementCluster) (names []string) {
 	if mc.Spec.Access != fleetv1.AccessUpgrade {
@@ -103,6 +116,9 @@ func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.Workloa
 	}
 	if a.lacksRollbacks(mc) {
 		flags = append(flags, rollbackPatchesFlag)
+	}
+	if a.lacksGuard(mc) {
+		flags = append(flags, guardVersionsFlag)
 	}
 	flags = append(flags, a.extensions(mc)...)
 	getsSecrets := a.missingLevel(mc) != "" && !mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)

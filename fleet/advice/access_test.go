@@ -39,12 +39,12 @@ func TestOneCommandGrantsAllMissingAccess(t *testing.T) {
 	)
 	checks := []*fleetv1.Check{{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}}}
 	for name, tc := range map[string]struct{ registration, want string }{
-		"read-only":           {"", start + " --variables=amiID --copy-templates=VSphereMachineTemplate --workload-access=Read --namespaces=shop"},
+		"read-only":           {"", start + " --guard-versions --variables=amiID --copy-templates=VSphereMachineTemplate --workload-access=Read --namespaces=shop"},
 		"complete":            {granted + ", workloadAccess: RunJobs", ""},
 		"namespaces are kept": {granted + ", namespaces: [shop, lab]", start + " --workload-access=Read"},
 		"lists are extended": {
 			"workloadAccess: Read, variables: [image], copyTemplates: [GCPMachineTemplate]",
-			start + " --variables=amiID,image --copy-templates=GCPMachineTemplate,VSphereMachineTemplate",
+			start + " --guard-versions --variables=amiID,image --copy-templates=GCPMachineTemplate,VSphereMachineTemplate",
 		},
 	} {
 		s := expiringState(t, demandingFleet)
@@ -92,7 +92,7 @@ cluster:
 	}{
 		"only this flag is missing": {func(objects) {}, warning},
 		"another one is missing too": {
-			func(o objects) { o.registration.ClusterAPI = false }, "required: --member-context=… --access=Upgrade --cluster-api --rollback-patches",
+			func(o objects) { o.registration.ClusterAPI = false }, "required: --member-context=… --access=Upgrade --cluster-api --rollback-patches --guard-versions",
 		},
 		"it is granted":            {func(o objects) { o.registration.RollbackPatches = true }, ""},
 		"rollback: Images":         {func(o objects) { o.policy.Rollback = fleetv1.RollbackImages }, ""},
