@@ -4,78 +4,42 @@
 package gitea_test
 
 import (
-	"crypto/sha256"
-	"encoding/json"
-	"fmt"
 	"net/http"
-	"net/url"
 	"strings"
 	"time"
 
-	"github.com/hiddeco/sshsig"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"golang.org/x/crypto/ssh"
 
 	"github.com/windlass-dev/windlass/fleet/upgrade"
+	"github.com/windlass-dev/windlass/test/gitea"
 	"github.com/windlass-dev/windlass/test/gitserver"
 )
-
-// addKey registers a new key for the account, or as a deploy key.
-func (g *gitea) addKey(route string, readOnly bool) ([]byte, ssh.Signer) {
-	key, signer := newKey()
-	g.api(http.MethodPost, route, fmt.Sprintf(`{"title":"%.8x","key":%q,"read_only":%t}`,
-		sha256.Sum256(key), ssh.MarshalAuthorizedKey(signer.PublicKey()), readOnly))
-	return key, signer
-}
-
-// addSigningKey also verifies the key, for which there is no API.
-func (g *gitea) addSigningKey() string {
-	key, signer := g.addKey("/user/keys", false)
-	proof := must(sshsig.Sign(strings.NewReader(g.api(http.MethodGet, "/user/gpg_key_token", "")), signer, sshsig.HashSHA512, "gitea"))
-	Expect(g.submit("/user/settings/keys", url.Values{
-		"type": {"verify_ssh"}, "title": {"none"}, "content": {"none"}, "fingerprint": {ssh.FingerprintSHA256(signer.PublicKey())}, "signature": {string(sshsig.Armor(proof))},
-	})).To(Succeed())
-	return string(key)
-}
-
-// endpoint returns a credential for the repository that is named after a scheme. access is read or write.
-func (g *gitea) endpoint(scheme, access string) gitserver.Endpoint {
-	repository := "/" + account + "/" + scheme
-	if scheme == "ssh" {
-		key, _ := g.addKey("/repos"+repository+"/keys", access == "read")
-		return gitserver.Endpoint{URL: "ssh://git@" + g.sshAddress + repository + ".git", Secret: map[string][]byte{"identity": key, "known_hosts": g.knownHosts}}
-	}
-	var token struct {
-		SHA1 string `json:"sha1"`
-	}
-	created := g.api(http.MethodPost, "/users/"+account+"/tokens", fmt.Sprintf(`{"name":%q,"scopes":["%[1]s:repository"]}`, access))
-	Expect(json.Unmarshal([]byte(created), &token)).To(Succeed())
-	return gitserver.Endpoint{
-		URL: strings.Replace(g.url, "//", "//"+account+"@", 1) + repository + ".git", Secret: map[string][]byte{"password": []byte(token.SHA1), "ca.crt": g.ca},
-	}
-}
 
 func beRefused(pattern string) OmegaMatcher {
 	return And(BeAssignableToTypeOf(&upgrade.RefusedError{}), MatchError(MatchRegexp(pattern)))
 }
 
 var _ = Describe("Gitea", Ordered, func() {
-	var g *gitea
-	BeforeAll(func(ctx SpecContext) { g = startGitea(ctx) })
+	var g *gitea.Server
+	BeforeAll(func(ctx SpecContext) { g = gitea.Start(ctx, GinkgoTB()) })
 
 	DescribeTable("accepts only a signed commit of an exempt credential, and explains each refusal", func(ctx SpecContext, scheme string) {
-		repository := "/repos/" + account + "/" + scheme
-		g.api(http.MethodPost, "/user/repos", `{"name":"`+scheme+`","private":true,"auto_init":true,"readme":"Default","default_branch":"main"}`)
-		g.api(http.MethodPost, repository+"/branch_protections", `{"rule_name":"main","require_signed_commits":true}`)
-		reader, writer := g.endpoint(scheme, "read"), g.endpoint(scheme, "write")
-		signer := writer.With("signingKey", g.addSigningKey())
+		repository := "/repos/" + gitea.Account + "/" + scheme
+		g.API(http.MethodPost, "/user/repos", `{"name":"`+scheme+`","private":true,"auto_init":true,"readme":"Default","default_branch":"main"}`)
+		g.API(http.MethodPost, repository+"/branch_protections", `{"rule_name":"main","require_signed_commits":true}`)
+		endpoint := g.HTTPS
+		if scheme == "ssh" {
+			endpoint = g.SSH
+		}
+		reader, writer := endpoint(scheme, gitea.Read), endpoint(scheme, gitea.Write)
+		signer := writer.With("signingKey", g.AddSigningKey())
 		branch := upgrade.OpenBranch(writer.URL, "main", gitserver.Rules())
 		push := func(as gitserver.Endpoint) (string, error) {
 			Expect(branch.Fetch(ctx, as.Secret)).NotTo(BeEmpty())
 			Expect(upgrade.CheckPush(ctx, branch)).To(Succeed())
 			return branch.Push(ctx, upgrade.Commit{
-				Files: []upgrade.File{{Path: "README.md", Data: []byte("new")}}, Message: "Upgrade\n\nWindlass-Upgrade: 1", Name: account, Email: email, Time: time.Now(),
+				Files: []upgrade.File{{Path: "README.md", Data: []byte("new")}}, Message: "Upgrade\n\nWindlass-Upgrade: 1", Name: gitea.Account, Email: gitea.Email, Time: time.Now(),
 			})
 		}
 
@@ -89,12 +53,12 @@ var _ = Describe("Gitea", Ordered, func() {
 
 		By("pushing to the protected branch")
 		Expect(push(signer)).Error().To(beRefused("Not allowed to push to protected branch"))
-		g.api(http.MethodPatch, repository+"/branch_protections/main",
-			`{"enable_push":true,"enable_push_whitelist":true,"push_whitelist_deploy_keys":true,"push_whitelist_usernames":["`+account+`"]}`)
+		g.API(http.MethodPatch, repository+"/branch_protections/main",
+			`{"enable_push":true,"enable_push_whitelist":true,"push_whitelist_deploy_keys":true,"push_whitelist_usernames":["`+gitea.Account+`"]}`)
 		Expect(push(writer)).Error().To(beRefused("unverified commit"))
 		hash := must(push(signer))
-		Expect(g.api(http.MethodGet, repository+"/git/commits/"+hash, "")).To(And(ContainSubstring(`"verified":true`), ContainSubstring(`author `+account+` `)))
-		Expect(g.api(http.MethodGet, repository+"/raw/README.md", "")).To(Equal("new"))
+		Expect(g.API(http.MethodGet, repository+"/git/commits/"+hash, "")).To(And(ContainSubstring(`"verified":true`), ContainSubstring(`author `+gitea.Account+` `)))
+		Expect(g.API(http.MethodGet, repository+"/raw/README.md", "")).To(Equal("new"))
 
 		By("finding the signed commit after a restart")
 		branch = upgrade.OpenBranch(writer.URL, "main", gitserver.Rules())
