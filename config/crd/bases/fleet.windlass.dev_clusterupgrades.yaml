@@ -737,6 +737,12 @@ spec:
                     maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
+                  sinceRetry:
+                    description: sinceRetry is the retry that has added it to an upgrade
+                      which was planned as a direct write.
+                    format: int32
+                    minimum: 0
+                    type: integer
                   syncTimeout:
                     description: syncTimeout of the ClusterRepository at planning.
                     maxLength: 32
@@ -1098,20 +1104,21 @@ spec:
             - message: a ClusterUpgrade's spec is immutable except for intent, notAfter,
                 notAfterFor, notAfterPool, windowEnd, hold, predicted, retries, skip,
                 urgent and action
-              rule: self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster
+              rule: 'self.rollout == oldSelf.rollout && self.workloadCluster == oldSelf.workloadCluster
                 && self.managementCluster == oldSelf.managementCluster && self.cluster
                 == oldSelf.cluster && self.wave == oldSelf.wave && self.canary ==
                 oldSelf.canary && self.position == oldSelf.position && self.upgrade
-                == oldSelf.upgrade && has(self.repository) == has(oldSelf.repository)
-                && (!has(self.repository) || self.repository == oldSelf.repository)
-                && has(self.laterSteps) == has(oldSelf.laterSteps) && has(self.ineligible)
-                == has(oldSelf.ineligible) && (!has(self.ineligible) || self.ineligible
-                == oldSelf.ineligible) && has(self.owners) == has(oldSelf.owners)
-                && (!has(self.owners) || self.owners == oldSelf.owners) && has(self.timeZone)
-                == has(oldSelf.timeZone) && (!has(self.timeZone) || self.timeZone
-                == oldSelf.timeZone) && has(self.from) == has(oldSelf.from) && (!has(self.from)
-                || self.from == oldSelf.from) && has(self.clusterAPI) == has(oldSelf.clusterAPI)
+                == oldSelf.upgrade && has(self.ineligible) == has(oldSelf.ineligible)
+                && (!has(self.ineligible) || self.ineligible == oldSelf.ineligible)
+                && has(self.timeZone) == has(oldSelf.timeZone) && (!has(self.timeZone)
+                || self.timeZone == oldSelf.timeZone) && has(self.from) == has(oldSelf.from)
+                && (!has(self.from) || self.from == oldSelf.from) && (has(self.repository)
+                == has(oldSelf.repository) && (!has(self.repository) || self.repository
+                == oldSelf.repository) ? has(self.laterSteps) == has(oldSelf.laterSteps)
+                && has(self.owners) == has(oldSelf.owners) && (!has(self.owners) ||
+                self.owners == oldSelf.owners) && has(self.clusterAPI) == has(oldSelf.clusterAPI)
                 && (!has(self.clusterAPI) || self.clusterAPI == oldSelf.clusterAPI)
+                : has(self.retries) && (!has(oldSelf.retries) || self.retries > oldSelf.retries))'
           status:
             description: status reports the progress of the upgrade.
             properties:

@@ -761,6 +761,10 @@ spec:
                       declares the cluster.
                     maxLength: 1024
                     type: string
+                  versionRejected:
+                    description: versionRejected is true if the object reports that
+                      Cluster API rejects the spec.topology.version that it applies.
+                    type: boolean
                   warning:
                     description: warning is another risk of a commit, or why the tool
                       would not apply one now.
@@ -1367,6 +1371,72 @@ spec:
                   cluster is, according to the annotation of its Cluster.
                 maxLength: 512
                 type: string
+              shortPools:
+                description: shortPools are the held MachineDeployments that have
+                  fewer machines than replicas, also during an upgrade.
+                items:
+                  description: ShortPool is a MachineDeployment that lacks machines
+                    while Windlass holds it.
+                  properties:
+                    holds:
+                      description: holds are its pause, its deferral, or both.
+                      items:
+                        description: Hold is a MachineDeployment that Windlass has
+                          paused, or a Cluster in whose topology it has deferred the
+                          upgrade of pools.
+                        properties:
+                          apiVersion:
+                            description: apiVersion of the object.
+                            enum:
+                            - cluster.x-k8s.io/v1beta1
+                            - cluster.x-k8s.io/v1beta2
+                            type: string
+                          kind:
+                            description: kind of the object.
+                            enum:
+                            - Cluster
+                            - MachineDeployment
+                            type: string
+                          name:
+                            description: name of the object, in the namespace of the
+                              cluster.
+                            maxLength: 253
+                            pattern: ^[a-z0-9][-a-z0-9.]*$
+                            type: string
+                          pendingCommit:
+                            description: pendingCommit is true if the hold waits for
+                              a commit that a GitOps tool has not applied.
+                            type: boolean
+                        required:
+                        - apiVersion
+                        - kind
+                        - name
+                        type: object
+                      maxItems: 2
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    missing:
+                      description: missing counts the replicas without a Machine.
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    name:
+                      description: name of the MachineDeployment.
+                      maxLength: 253
+                      type: string
+                    since:
+                      description: since is when it was first seen both held and short.
+                      format: date-time
+                      type: string
+                  required:
+                  - holds
+                  - missing
+                  - name
+                  - since
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               singleControlPlaneAllowed:
                 description: singleControlPlaneAllowed is true if the cluster owner
                   accepts API downtime during an upgrade.

@@ -39,6 +39,10 @@ type UpgradeRepository struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	Restore []MarkerChange `json:"restore,omitempty"`
+	// sinceRetry is the retry that has added it to an upgrade which was planned as a direct write.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	SinceRetry int32 `json:"sinceRetry,omitempty"`
 }
 
 // ValuesText returns the values in the format of CommittedValuesAnnotation.
@@ -109,4 +113,7 @@ type GitOpsStatus struct {
 	// read is true if the hub has read the object.
 	// +optional
 	Read bool `json:"read,omitempty"`
+	// versionRejected is true if the object reports that Cluster API rejects the spec.topology.version that it applies.
+	// +optional
+	VersionRejected bool `json:"versionRejected,omitempty"`
 }

@@ -132,6 +132,11 @@ type WorkloadClusterStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=101
 	Holds []Hold `json:"holds,omitempty"`
+	// shortPools are the held MachineDeployments that have fewer machines than replicas, also during an upgrade.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	ShortPools []ShortPool `json:"shortPools,omitempty"`
 	// gitOpsManager is the field manager of a GitOps tool that owns a version field of the cluster, and may revert an upgrade.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
@@ -237,6 +242,26 @@ type Hold struct {
 	// pendingCommit is true if the hold waits for a commit that a GitOps tool has not applied.
 	// +optional
 	PendingCommit bool `json:"pendingCommit,omitempty"`
+}
+
+// ShortPool is a MachineDeployment that lacks machines while Windlass holds it.
+type ShortPool struct {
+	// name of the MachineDeployment.
+	// +required
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name"`
+	// missing counts the replicas without a Machine.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Missing int32 `json:"missing"`
+	// since is when it was first seen both held and short.
+	// +required
+	Since metav1.Time `json:"since"`
+	// holds are its pause, its deferral, or both.
+	// +required
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	Holds []Hold `json:"holds"`
 }
 
 // HoldFieldManager owns the fields of holds and nothing else, so an empty server-side apply by it releases them.
