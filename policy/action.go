@@ -162,7 +162,7 @@ func (a *action) retry() Outcome {
 			return ""
 		case c.deferredLocally() && !c.Settled:
 			return "has not failed: the hub is still repeating a write"
-		case c.Reason != ReasonPushRejected && !c.deferredLocally():
+		case c.Reason != ReasonPushRejected && !c.deferredLocally() && !c.deferredForRepository():
 		case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
 			return "has not failed, and the rollout is halted: resume it first"
 		case c.deferredLocally(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
@@ -179,6 +179,11 @@ func (a *action) retry() Outcome {
 		Clusters: ids, Retrying: a.status.phase == PhaseHalted,
 		Message: "retrying with new attempts: " + JoinNames(a.affected) + a.continuationText(),
 	}
+}
+
+// deferredForRepository reports whether a cluster waits for its repository. A retry lets it use the one that declares it now.
+func (c *Cluster) deferredForRepository() bool {
+	return c.Phase == Deferred && c.settled() && ReasonIs(c.Reason, ForRepository)
 }
 
 func (a *action) skip() Outcome {

@@ -47,14 +47,34 @@ func applyCredentials(s subject) []Step {
 	return nil
 }
 
+// hasChangedRepository reports whether the subject's first cluster has moved into, out of or between repositories since the plan.
+func (s subject) hasChangedRepository() bool {
+	name, planned := s.repository()
+	wc := s.ClusterOf(s.clusters[0])
+	return name == "" || wc != nil && s.Unread["ClusterRepository"] == nil && (planned == nil || s.RepositoryOf(wc) != planned)
+}
+
+// retryWithRepository offers the retry with which a cluster uses the repository that declares it now, or none.
+func retryWithRepository(s subject) []Step {
+	if len(s.clusters) == 0 || !s.hasChangedRepository() {
+		return nil
+	}
+	switch wc := s.ClusterOf(s.clusters[0]); {
+	case wc == nil, s.Unread["ClusterRepository"] != nil, s.ownRollout().IsRollback():
+	case s.RepositoryOf(wc) != nil:
+		return onClusters(math.MaxInt, "retry, which commits the target to ClusterRepository "+s.RepositoryOf(wc).Name, "retry")(s)
+	case s.clusters[0].Status.Commit == nil && !wc.Status.DeclaredBy.UndoesWrites():
+		return onClusters(1, "if Git no longer declares the cluster, retry, which writes the target directly", "retry")(s)
+	}
+	return nil
+}
+
 // fixDeclaration leads to the files of a cluster, or to a new plan if the cluster has moved into, out of or between repositories.
 func fixDeclaration(s subject) []Step {
 	if len(s.clusters) == 0 {
 		return nil
 	}
-	name, planned := s.repository()
-	wc := s.ClusterOf(s.clusters[0])
-	if name == "" || wc != nil && s.Unread["ClusterRepository"] == nil && (planned == nil || s.RepositoryOf(wc) != planned) {
+	if s.hasChangedRepository() {
 		return act("cancel the rollout, then restart it with the current repositories", "cancel")(s)
 	}
 	check := Step{When: "fix the cause in Git, and it continues within a minute. Check its markers", Verb: "doctor", ReadOnly: true}

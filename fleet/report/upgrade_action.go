@@ -22,6 +22,8 @@ func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 	case IsReverted(&was): // The operator has seen that change, and wants it overwritten.
 		write.Record(&was, write.Reset, now)
 		was.Commit = nil
+	case cu.Spec.Repository != nil && cu.Spec.Repository.SinceRetry > was.Retries: // Its direct writes have not reached Git.
+		write.Record(&was, write.Reset, now)
 	case was.Commit == nil:
 		write.Record(&was, write.Abandon, now)
 	}

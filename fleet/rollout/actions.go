@@ -100,7 +100,7 @@ func (r actionRunner) applyOrRefuse(ctx context.Context, h observe.Hub, a *fleet
 		"reason", a.Spec.Reason, "message", o.Message)
 	if a.Spec.Verb == fleetv1.VerbRestart {
 		o.Message, err = r.restart(ctx, h, a)
-	} else if err = r.actOnClusters(ctx, h, a, o.Clusters); err == nil && h.Rollout.Status.EndedAt == nil {
+	} else if err = r.actOnClusters(ctx, h, a, o.Clusters, true); err == nil && h.Rollout.Status.EndedAt == nil {
 		failures, remark := overrideChecks(h, f, a, o, now)
 		o.Message += remark
 		status := report.Acted(h.Rollout, a, o, now)
@@ -192,7 +192,7 @@ func urgentUntil(a *fleetv1.RolloutAction) time.Time {
 }
 
 // actOnClusters applies an action to one batch of ClusterUpgrades, and returns errMoreBatches if more remain.
-func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction, ids []string) error {
+func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleetv1.RolloutAction, ids []string, byUser bool) error {
 	var wants []desiredSpec
 	for _, cu := range h.Upgrades {
 		if cu.Spec.Rollout.UID != h.Rollout.UID || !slices.Contains(ids, cu.Name) {
@@ -211,6 +211,13 @@ func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleet
 		case fleetv1.VerbResume, fleetv1.VerbCancel, fleetv1.VerbPromote, fleetv1.VerbRestart, fleetv1.VerbRollback:
 		}
 		wants = append(wants, desiredSpec{cu, spec})
+	}
+	if a.Spec.Verb == fleetv1.VerbRetry {
+		inv, err := inventory(ctx, r.hub, h.Rollout.Namespace)
+		if err != nil {
+			return err
+		}
+		withCurrentRepositories(h, inv, firstBatch(wants), byUser)
 	}
 	if err := r.writer.writeSpecs(ctx, firstBatch(wants)); err != nil || len(wants) <= batchSize {
 		return err

@@ -25,7 +25,7 @@ func (r *Reconciler) recoverOrDecide(ctx context.Context, h observe.Hub) (reconc
 	if o.Refused {
 		return r.decide(ctx, h)
 	}
-	if err := r.actionRunner().actOnClusters(ctx, h, a, o.Clusters); err != nil {
+	if err := r.actionRunner().actOnClusters(ctx, h, a, o.Clusters, false); err != nil {
 		_, stopErr := r.decide(ctx, h) // A retry that cannot be written must not delay a stop.
 		return reconcile.Result{}, errors.Join(err, stopErr)
 	}

@@ -103,7 +103,8 @@ func (s *clusterSnapshot) refuseDirectWrite(hub client.Reader, repository *fleet
 	if repository == nil || !method.Unfinished(owners) || cluster.Started(owners) {
 		return s
 	}
-	why := errors.New("it did not declare the cluster when the rollout was planned; cancel and restart the rollout to commit the target")
+	why := errors.New("it did not declare the cluster when the rollout was planned; to commit the target, retry the cluster once it is deferred, " +
+		"or cancel and restart the rollout")
 	s.Repository = &method.Repository{Name: repository.Name, Hub: hub}
 	s.Repository.Reading = commit.Reading{At: now, Problem: commit.Refusal(repository.Name, why)}
 	return s.observeAgain(s.State)

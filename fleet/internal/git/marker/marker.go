@@ -99,8 +99,11 @@ func Compare(markers []Marker, specs []string, target string) error {
 			if hasOwnLine && m.key() != "" && !m.UsesValues() { // It may be the version of a tool, as in KUBECTL=v1.33.0.
 				continue
 			}
-			return m.locate(fmt.Errorf("the version in Git is %s, but the cluster has %s; sync the cluster or correct the file",
-				m.Version(), text.List(specs)))
+			fix := "sync the cluster or correct the file"
+			if len(specs) == 1 && version.Newer(specs[0], m.Version()) { // A sync would be a downgrade.
+				fix = "commit " + specs[0] + " and the node image that the cluster has"
+			}
+			return m.locate(fmt.Errorf("the version in Git is %s, but the cluster has %s; %s", m.Version(), text.List(specs), fix))
 		}
 		if version.Downgrades(m.Version(), target) {
 			return m.locate(fmt.Errorf("the target %s would downgrade %s; select a later target or remove the marker", target, m.Version()))
