@@ -118,8 +118,8 @@ var table = byReason(
 		policy.ReasonEngineWaits, policy.ReasonEngineError, policy.ReasonEngineSilent).offer(inspectCluster, skip),
 
 	// Clusters that Git declares.
-	on(policy.ReasonCommitRefused).offer(fixDeclaration, editRepository, skip),
-	on(policy.ReasonRepositoryRefused).offer(applyCredentials, editRepository, skip),
+	on(policy.ReasonCommitRefused).offer(retryWithRepository, fixDeclaration, editRepository, skip),
+	on(policy.ReasonRepositoryRefused).offer(applyCredentials, editRepository, retryWithRepository, skip),
 	on(policy.ReasonRepositoryUnreachable).offer(hubLog, editRepository, skip),
 	on(policy.ReasonSyncBlocked).offer(inManagementCluster("resume or repair Flux or Argo CD, and it continues. See which of them manages the cluster", "describe"), skip),
 	on(policy.ReasonPushRejected).offer(allowPush, applyCredentials, editRepository, skip),
