@@ -174,6 +174,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	addDurations(&status, upgrades)
 	AddSourceHistory(&status, &wc.Status, upgrades)
 	now := r.Clock.Now()
+	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
 	expires := addStability(&status, &wc.Status, w, now)
 	wrote, later, err = r.writeStatus(ctx, wc, status)
 	if !expires.IsZero() {

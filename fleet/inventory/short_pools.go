@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inventory
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/member"
+)
+
+// shortPools returns the held MachineDeployments that lack a machine. It counts their Machines, because Cluster API does not update
+// the status of a paused one. It omits those that another client has paused too, which a release would not help.
+func shortPools(w *member.World, last []fleetv1.ShortPool, now time.Time) (all []fleetv1.ShortPool) {
+	if w.Cluster.IsPaused() || w.Cluster.Deleting {
+		return nil
+	}
+	for _, g := range w.Owners {
+		hold := w.HoldOn(g)
+		if !hold.Paused && !hold.Deferred || hold.Foreign != "" || g.Summary != nil || g.Deleting {
+			continue
+		}
+		missing := int(ptr.Deref(g.Replicas, 0)) - len(w.MachinesOf(g))
+		if missing <= 0 || len(all) == fleetv1.MaxPools {
+			continue
+		}
+		pool := fleetv1.ShortPool{Name: g.Name, Missing: int32(missing), Since: *fleetv1.WholeSeconds(now)}
+		if i := slices.IndexFunc(last, func(p fleetv1.ShortPool) bool { return p.Name == g.Name }); i >= 0 {
+			pool.Since = last[i].Since
+		}
+		_, pending := w.PendingCommit()
+		if hold.Deferred {
+			pool.Holds = append(pool.Holds, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: "Cluster", Name: w.Cluster.Name, PendingCommit: pending})
+		}
+		if hold.Paused {
+			pool.Holds = append(pool.Holds, fleetv1.Hold{APIVersion: g.GVK.GroupVersion().String(), Kind: g.GVK.Kind, Name: g.Name, PendingCommit: pending})
+		}
+		all = append(all, pool)
+	}
+	return all
+}
