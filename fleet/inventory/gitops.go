@@ -26,6 +26,8 @@ type toolReading struct {
 	ref    gitops.Ref
 	status *fleetv1.GitOpsStatus
 	next   time.Time
+	// declared means that the cluster had a ClusterRepository.
+	declared bool
 }
 
 // readTool returns the tool of a cluster. An error must not stop the inventory, so the tool then counts as unread.
@@ -36,21 +38,27 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	}
 	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, r.Hub, mc.Namespace)
 	repo := observe.RepositoryOf(repositories, newWorkloadCluster(mc, c))
-	if err != nil || !mc.Spec.ClusterAPI || repo == nil {
+	if err != nil || !mc.Spec.ClusterAPI || repo == nil && c.Class == "" {
 		return toolReading{status: gitops.Tool{}.Status(c.Meta)}
 	}
-	if last.ref == ref && now.Before(last.next) {
+	if last.ref == ref && last.declared == (repo != nil) && now.Before(last.next) {
 		return last
 	}
+	if repo == nil { // With a ClusterClass, its syncs fail after a direct write.
+		status, err := gitops.ReadRejection(ctx, d.Config, c.Meta)
+		return toolReading{ref: ref, status: status, next: nextRead(now, err != nil || status.VersionRejected)}
+	}
 	tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
-	return toolReading{ref, tool.Status(c.Meta), nextRead(now, err != nil || tool.Refusal() != "")}
+	status := tool.Status(c.Meta)
+	return toolReading{ref: ref, status: status, next: nextRead(now, err != nil || status.Refusal != "" || status.VersionRejected), declared: true}
 }
 
-// clustersOfRepository returns the clusters of a ClusterRepository whose tool has not been read.
+// clustersOfRepository returns the clusters of a ClusterRepository whose tool may not have been read for it.
 func (r *Reconciler) clustersOfRepository(ctx context.Context, repo *fleetv1.ClusterRepository) (requests []mcreconcile.Request) {
 	all, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, repo.Namespace) // A cached read fails only when the hub stops.
 	for _, wc := range all {
-		if wc.Status.GitOps != nil && !wc.Status.GitOps.Read && observe.RepositoryOf([]*fleetv1.ClusterRepository{repo}, wc) != nil {
+		unread := wc.Status.GitOps != nil && (!wc.Status.GitOps.Read || wc.Status.ClusterClass != "")
+		if unread && observe.RepositoryOf([]*fleetv1.ClusterRepository{repo}, wc) != nil {
 			requests = append(requests, clusterOfRecord(ctx, wc)...)
 		}
 	}

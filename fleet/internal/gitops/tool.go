@@ -171,6 +171,7 @@ func (t Tool) Status(cluster capi.Meta) *fleetv1.GitOpsStatus {
 		return nil
 	}
 	s := &fleetv1.GitOpsStatus{Object: fleetv1.Bound(ref.String()), Refusal: fleetv1.Bound(t.Refusal()), Read: len(t.chain) > 0}
+	s.VersionRejected = t.rejectsVersion(cluster.Name)
 	if blocker := t.Blocker(); blocker != "" {
 		s.Warning = fleetv1.Bound(blocker + "; the hub pushes nothing meanwhile")
 	} else if s.Refusal == "" {
