@@ -60,19 +60,23 @@ func (h Hold) Effect() string {
 // HoldsOf returns the holds on a cluster that no upgrade is working on.
 func HoldsOf(wc *fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) (all []Hold) {
 	for _, h := range wc.Status.Holds {
-		hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, PendingCommit: h.PendingCommit, Command: releaseStep(wc, h).Command("", "")}
-		if !h.PendingCommit {
-			hold.Version = heldVersion(wc.Status, h)
-			hold.Variables = heldImages(wc.Status, h)
-		}
-		if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool {
-			return c.Namespace == wc.Namespace && observe.ReleasesOf(c).Block(hold.Version) != ""
-		}); i >= 0 {
-			hold.BlockedBy = catalogs[i].Name
-		}
-		all = append(all, hold)
+		all = append(all, holdOf(wc, h, catalogs))
 	}
 	return all
+}
+
+func holdOf(wc *fleetv1.WorkloadCluster, h fleetv1.Hold, catalogs []*fleetv1.VersionCatalog) Hold {
+	hold := Hold{Namespace: wc.Namespace, Cluster: wc.Path(), Kind: h.Kind, Name: h.Name, PendingCommit: h.PendingCommit, Command: releaseStep(wc, h).Command("", "")}
+	if !h.PendingCommit {
+		hold.Version = heldVersion(wc.Status, h)
+		hold.Variables = heldImages(wc.Status, h)
+	}
+	if i := slices.IndexFunc(catalogs, func(c *fleetv1.VersionCatalog) bool {
+		return c.Namespace == wc.Namespace && observe.ReleasesOf(c).Block(hold.Version) != ""
+	}); i >= 0 {
+		hold.BlockedBy = catalogs[i].Name
+	}
+	return hold
 }
 
 // releaseStep returns the step that removes a hold by its value, which also works after a restore without managedFields.
@@ -178,7 +182,7 @@ func (a advisor) holds(wc *fleetv1.WorkloadCluster) (items []Item) {
 			s.release.When = "release the hold. "
 		}
 		s.release.When += h.Effect()
-		item := s.item(poolHeld, "cluster "+s.label()+" is held by an upgrade that has stopped: "+h.Describe())
+		item := s.item(poolHeld, "cluster "+s.label()+" is held by an upgrade that has stopped: "+h.Describe()+a.shortageUnder(wc, wc.Status.Holds[i]))
 		if i == 0 {
 			item.Causes = s.causeOfHolds(wc)
 		}
