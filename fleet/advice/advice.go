@@ -88,7 +88,7 @@ func (a advisor) problems() []Item {
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
 		a.withSuspendedSoaks(each(s.ManagementClusters, a.managementCluster), open), a.withoutAwaitedValues(each(s.Policies, a.policy)))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
-	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.unexplainedHolds(wc, open) })
+	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.heldPools(wc, open) })
 	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds)
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.incidents(p, listed) })...)
 	listed = append(listed, a.lastingFaults(listed)...)
@@ -96,6 +96,7 @@ func (a advisor) problems() []Item {
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.leftBroken(p, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
+	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)
 	return slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
 }
 
