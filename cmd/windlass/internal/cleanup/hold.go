@@ -9,10 +9,13 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/fleet/drive"
 )
 
 // ReleaseHold removes only the holds on one object, which is named as <kind>/<namespace>/<name>. A hub may be running.
@@ -33,7 +36,13 @@ func (c Cleaner) ReleaseHold(ctx context.Context, name string) error {
 	if c.DryRun {
 		c.Client, result = client.NewDryRunClient(c.Client), "Would release the hold on %s. Nothing was changed.\n"
 	}
-	removed, err := c.remove(ctx, o, holdsOf)
+	find := holdsOf
+	if claimed, err := c.isInClaimedCluster(ctx, o); err != nil {
+		return fmt.Errorf("reading the Cluster of %s: %w", name, err)
+	} else if claimed {
+		find = pausesOf
+	}
+	removed, err := c.remove(ctx, o, find)
 	if err != nil {
 		return fmt.Errorf("releasing the hold on %s: %w", name, err)
 	}
@@ -42,4 +51,23 @@ func (c Cleaner) ReleaseHold(ctx context.Context, name string) error {
 	}
 	_, err = fmt.Fprintf(c.Out, result, name)
 	return err
+}
+
+// isInClaimedCluster reports whether an object is a MachineDeployment of a cluster whose upgrade is in progress.
+func (c Cleaner) isInClaimedCluster(ctx context.Context, o *unstructured.Unstructured) (bool, error) {
+	name := o.GetLabels()[capi.ClusterNameLabel]
+	if o.GetKind() == "Cluster" || name == "" {
+		return false, nil
+	}
+	cluster := capi.Named(o.GroupVersionKind().GroupVersion().WithKind("Cluster"), o.GetNamespace(), name)
+	err := c.Client.Get(ctx, client.ObjectKeyFromObject(cluster), cluster)
+	return cluster.GetAnnotations()[drive.ClaimKey] != "", client.IgnoreNotFound(err)
+}
+
+// pausesOf is holdsOf without the annotation that names the holder. That tells its upgrade not to pause the pool again, and is removed
+// when it ends.
+func pausesOf(o *unstructured.Unstructured) leftovers {
+	l := holdsOf(o)
+	l.paths = slices.DeleteFunc(l.paths, func(path string) bool { return path == drive.AnnotationPath(protocol.OwnPrefix+"held") })
+	return l
 }
