@@ -124,6 +124,7 @@ func (g *group) scale(controlPlane *group) {
 	case len(ready) > g.replicas():
 		g.env.delete(g.cluster.server, append(g.sickFirst(old), current...)[0])
 	case !g.isControlPlane() && controlPlane.upgrading():
+	case !g.isControlPlane() && g.env.SkewBlocksScaling && !g.mayJoin(controlPlane):
 	case g.maxUnavailable() > 0:
 		g.scaleWithoutSurge(old, len(ready), now)
 	case len(alive) < g.replicas(), len(old) > 0 && len(g.machines) == g.replicas():

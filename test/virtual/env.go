@@ -55,6 +55,8 @@ type Settings struct {
 	NoScaling bool
 	// UpdatesInPlace is an extension of Cluster API that gives existing machines a new image of the same version.
 	UpdatesInPlace bool
+	// SkewBlocksScaling applies the preflight checks on versions to the scaling of a pool too, and not only to its remediation.
+	SkewBlocksScaling bool
 	// TemplateShape is how generated machine templates contain their image.
 	TemplateShape TemplateShape
 	// Releases are the versions that targets install.

@@ -115,9 +115,10 @@ func (o Owner) SetToolWait(wait bool) {
 func (o Owner) reportSync(artifact GitCommit) {
 	o.editTool(func(u *unstructured.Unstructured) error {
 		if u.GetKind() == applicationKind.Kind {
+			o.reportRejection(u, artifact)
 			return unstructured.SetNestedField(u.Object, o.comparison(), "status", "sync")
 		}
-		ready := fields{"type": "Ready", "status": "False", "reason": "ReconciliationFailed", "message": "dry-run failed"}
+		ready := fields{"type": "Ready", "status": "False", "reason": "ReconciliationFailed", "message": "dry-run failed" + o.rejection(artifact)}
 		status := fields{"conditions": []any{ready}}
 		if file := artifact.files[FileOf(o.cluster.name)]; file == "" || file == o.env.Git.applied[o.cluster] {
 			ready["status"], ready["reason"], ready["message"] = "True", "ReconciliationSucceeded", "Applied"
