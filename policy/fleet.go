@@ -273,8 +273,9 @@ type Cluster struct {
 	// Health is the current health, and HealthSince is when it last changed.
 	Health      Health
 	HealthSince time.Time
-	// Removed means that the cluster has left the inventory, so its health stays unknown.
-	Removed bool
+	// Removed means that the cluster has left the inventory, so its health stays unknown. That also holds if it is Reverted: another
+	// client has undone its successful upgrade.
+	Removed, Reverted bool
 	// PausedSince is set while the Cluster is paused. Otherwise UnpausedAt is when its last pause ended, if that is known.
 	PausedSince, UnpausedAt time.Time
 	// Checks are its runs during the soak, once it has succeeded, and its Finally runs, once it has started.

@@ -5,7 +5,7 @@ package policy
 
 import "time"
 
-// A witness is a canary or a trial of a policy with automatic recovery. One that is deleted before its soak has ended, or that its
+// A witness is a canary or a trial of a policy with automatic recovery. One that is deleted or reverted before its soak has ended, or that its
 // owner pauses for a day, is lost: it neither passes nor fails its artifact, and one further cluster may try.
 
 // pausePatience is how long a rollout waits for a witness that has got its artifact, and is paused.
@@ -15,6 +15,14 @@ func (f *Fleet) isWitness(c *Cluster) bool { return f.Recovers && (c.Trial || f.
 
 // isDeleted reports whether a cluster has left the inventory during its upgrade or after its success.
 func (c *Cluster) isDeleted() bool { return c.Phase == Removed || c.Phase == Succeeded && c.Removed }
+
+// removal describes a cluster for which isDeleted is true.
+func (c *Cluster) removal() string {
+	if c.Reverted {
+		return "was reverted by another client"
+	}
+	return "was deleted, moved or unregistered"
+}
 
 // isLost reports whether the rollout no longer expects a result from a witness.
 func (s *rolloutSnapshot) isLost(c *Cluster) bool {
@@ -120,7 +128,7 @@ func (s *rolloutSnapshot) untestedText() string {
 	}
 	cause := "was paused for a day"
 	if c.isDeleted() {
-		cause = "was deleted, moved or unregistered"
+		cause = c.removal()
 	}
 	return "; " + s.artifacts.of(c).label() + " is untested: " + c.Path + " " + cause + ", and no other cluster has tried it"
 }

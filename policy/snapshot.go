@@ -148,6 +148,9 @@ func (s *rolloutSnapshot) waveOf(c *Cluster) int {
 
 // addHealth adds a cluster to the soak of its planned wave.
 func (s *rolloutSnapshot) addHealth(c *Cluster) {
+	if c.Reverted && !c.Trial && !s.isCanary(c) { // The others soak without it.
+		return
+	}
 	if own := &s.waves[c.Wave]; (own.Soak > 0 || len(c.Checks) > 0) && !s.isLost(c) {
 		s.addToSoak(&own.health, c)
 	}

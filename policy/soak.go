@@ -253,8 +253,8 @@ func (s *soak) waiting(subject, clusters string, length time.Duration, check Che
 		why = wait(ReasonSoakStopped, "%s is not healthy: the soak of %s restarts when it recovers, and lasts %s",
 			s.stoppedBy.Path, subject, text.Duration(length))
 	case s.stoppedBy.Removed:
-		why = wait(ReasonSoakStopped, "%s was deleted, moved or unregistered after its upgrade, so the soak of %s cannot finish",
-			s.stoppedBy.Path, subject)
+		why = wait(ReasonSoakStopped, "%s %s after its upgrade, so the soak of %s cannot finish",
+			s.stoppedBy.Path, s.stoppedBy.removal(), subject)
 		why.NeedsPerson = true
 		return why
 	default:

@@ -89,7 +89,7 @@ func (a advisor) problems() []Item {
 		a.withSuspendedSoaks(each(s.ManagementClusters, a.managementCluster), open), a.withoutAwaitedValues(each(s.Policies, a.policy)))
 	catalogs := each(s.Catalogs, func(c *fleetv1.VersionCatalog) []Item { return a.catalog(c, stops) })
 	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.unexplainedHolds(wc, open) })
-	listed := slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds)
+	listed := a.withReverts(slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.incidents(p, listed) })...)
 	listed = append(listed, a.lastingFaults(listed)...)
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)

@@ -219,12 +219,15 @@ func awaitsApproval(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, reason stri
 		})
 }
 
+// endedWithout is the problem of the reason LeftBehind.
+const endedWithout = "rollout %s has ended without %s"
+
 // leftBehind returns the item of a rollout that has ended. After a cancellation, only half-upgraded clusters require action.
 func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	if !a.IsCurrent(ro) || a.hasLeftAnIncident(ro) {
 		return nil
 	}
-	s, reason, what := a.rolloutSubject(ro), leftBehind, "rollout %s has ended without %s"
+	s, reason, what := a.rolloutSubject(ro), leftBehind, endedWithout
 	left, more := causes(a.unsettled(ro, isFailed)), 0
 	if ro.Status.Phase == fleetv1.RolloutCancelled || ro.Status.Phase == fleetv1.RolloutSuperseded {
 		reason, what, left = partiallyUpgraded, "rollout %s has left %s partially upgraded", nil

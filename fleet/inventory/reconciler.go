@@ -106,7 +106,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if err := r.deleteReplaced(ctx, mc, req.NamespacedName, w.Cluster.UID); err != nil || !w.Present {
 		return reconcile.Result{}, err
 	}
-	wrote, later, err := r.record(ctx, mc, w, tool, snaps)
+	wrote, later, err := r.record(ctx, mc, w, tool, snaps, newLiveReader(ctx, m, &w))
 	if wrote {
 		r.RateLimit.Wrote(req)
 	}
@@ -132,9 +132,9 @@ func (r *Reconciler) isOverLimit(
 }
 
 // record creates the WorkloadCluster or updates it if it has changed.
-func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory) (
-	wrote bool, later time.Duration, err error,
-) {
+func (r *Reconciler) record(
+	ctx context.Context, mc *fleetv1.ManagementCluster, w member.World, tool *fleetv1.GitOpsStatus, snaps *snapHistory, read liveReader,
+) (wrote bool, later time.Duration, err error) {
 	want, status := newWorkloadCluster(mc, w.Cluster), Status(mc.Name, w)
 	addSourceLabels(want.Labels, &status)
 	ref, key, labels := want.Spec.Cluster, client.ObjectKeyFromObject(want), want.Labels
@@ -173,6 +173,7 @@ func (r *Reconciler) record(ctx context.Context, mc *fleetv1.ManagementCluster, 
 	status.RunsHub = r.isHub(ctx, status.Fingerprints) || status.RunsHub
 	addDurations(&status, upgrades)
 	AddSourceHistory(&status, &wc.Status, upgrades)
+	r.addVerified(&status, &wc.Status, &w, upgrades, read)
 	now := r.Clock.Now()
 	expires := addStability(&status, &wc.Status, w, now)
 	wrote, later, err = r.writeStatus(ctx, wc, status)

@@ -22,6 +22,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // pathField indexes WorkloadClusters by their clusterPath.
@@ -102,12 +103,12 @@ func clusterOfRecord(_ context.Context, wc *fleetv1.WorkloadCluster) []mcreconci
 	}
 }
 
-// clusterOfUpgrade returns the cluster of a ClusterUpgrade that has the duration of a machine.
+// clusterOfUpgrade returns the cluster of a ClusterUpgrade that has succeeded, or has the duration of a machine.
 func clusterOfUpgrade(_ context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Request {
 	ended := slices.ContainsFunc(cu.Status.Machines, func(m fleetv1.MachineProgress) bool {
 		return m.StartedAt != nil && m.EndedAt != nil
 	})
-	if !ended {
+	if !ended && cu.Status.Reason != policy.ReasonProven {
 		return nil
 	}
 	return []mcreconcile.Request{member.RequestFor(cu)}

@@ -61,6 +61,8 @@ func clusterCause(reason string) string {
 	case reason == advice.K8sdStopped:
 	case policy.LookupReason(reason).Name == "", reason == policy.ReasonFailedBefore, reason == policy.ReasonWithdrawn:
 		return anyCause
+	case reason == policy.ReasonChangedByOther:
+		return policy.ReasonWriteReverted
 	case policy.ReasonIs(reason, policy.ForHealth):
 		return policy.ReasonClusterUnhealthy
 	}

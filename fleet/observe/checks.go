@@ -317,6 +317,9 @@ func (b *builder) addChecks(f *policy.Fleet) {
 	paths := map[string]string{}
 	for i, cu := range b.ownUpgrades {
 		paths[cu.Name] = f.Clusters[i].Path
+		if f.Clusters[i].Reverted { // Its checks no longer test the artifact.
+			continue
+		}
 		for _, run := range c.afterEnd(cu) {
 			f.Clusters[i].Checks = append(f.Clusters[i].Checks, c.State(run, paths[cu.Name]))
 		}

@@ -17,6 +17,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/internal/revert"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -42,6 +43,12 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	w.Health, w.HealthSince = health(wc, c.series.Inventory.Members[wc.Spec.ManagementCluster])
 	w.Claimed = wc.Status.ClaimedBy != ""
 	w.Held = len(wc.Status.Holds) > 0
+	if v := wc.Status.Verified; v.WentBack() {
+		w.RevertedAt = v.Revert.Time.Time
+	}
+	if revert.LeftAlone(&wc.Status, w.Declared) {
+		w.LeftAlone = wc.Status.Verified.Artifact
+	}
 	w.Unchecked = unchecked(wc, c.series.Policy.Spec.Checks)
 	w.Failures = failuresOf(wc, wc.Status.FailedArtifacts)
 	w.Interrupted = isInterrupted(wc)

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/revert"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -316,6 +317,11 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
 		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
+		if artifact := b.hub.Rollout.Status.Artifact(cu.Spec.Artifact); artifact.Evidence != fleetv1.ArtifactFailed && revert.Since(wc, cu) {
+			c.Reverted = true
+			c.Removed = true
+			c.Health = policy.HealthUnknown
+		}
 		list = append(list, c)
 	}
 	return list, calendars.all

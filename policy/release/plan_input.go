@@ -191,6 +191,7 @@ func (s *State) omitStopped(in *plan.Input, r *Record) {
 	automatic, hasTrials := r.isAutomatic(), s.Settings.HasCanaries
 	if automatic {
 		s.omitRolledBack(in, r.Target)
+		s.omitReverted(in, r.Target)
 	}
 	s.omitInherited(in, r)
 	id := r.Target.Resolver.ID()

@@ -182,7 +182,8 @@ func (w *Workload) lacksOneMachine() bool {
 
 // look is observe together with what the rollout has found. x is the incident of the attempt, or the zero value.
 func (o *observer) look(u *Upgrade, x Incident) sighting {
-	if u.Skip || u.TriedAgain {
+	hasNoFault := x.State == "" || x.State == IncidentEnded
+	if u.Skip || u.TriedAgain || hasNoFault && o.workloadOf(u).wasRevertedAfter(u) {
 		return sighting{}
 	}
 	failure := o.failureOf(u, x)

@@ -37,6 +37,10 @@ type Workload struct {
 	Claimed, Unchecked bool
 	// Held means that an upgrade has left a hold on one of its pools.
 	Held bool
+	// RevertedAt is set while another client has undone its last verified upgrade. LeftAlone is the artifact of that upgrade, if no
+	// automatic rollout may repeat it.
+	RevertedAt time.Time
+	LeftAlone  string
 	// Failures are those that its Cluster records. Interrupted means that it has a hold, or machines from before a copy of a
 	// template or a change of variables.
 	Failures    []Failure

@@ -67,6 +67,9 @@ func (c Cluster) Text(w io.Writer, program string) error {
 		p.printf("It is declared by ClusterRepository %s.", c.repository)
 	}
 	p.b.WriteString(c.sources)
+	if c.repository == "" {
+		p.originalFile(c.summary.DeclaredBy, c.summary.File)
+	}
 	p.items("Action required", c.required, program, c.HubFlags)
 	p.items("Warning", c.suspected, program, c.HubFlags)
 	_, err := io.WriteString(w, p.b.String())
@@ -77,7 +80,8 @@ func (p *page) items(title string, items []advice.Item, program, hubFlags string
 	for _, item := range items {
 		p.printf("")
 		p.printf("%s: %s.", title, item.What)
-		if item.Reason == advice.K8sdStopped && len(item.Causes) > 0 { // No rollout above shows it.
+		isRevert := item.Reason == policy.ReasonWriteReverted && item.Kind != "Rollout"
+		if (isRevert || item.Reason == advice.K8sdStopped) && len(item.Causes) > 0 { // No rollout above shows it.
 			p.row("why", item.Reason+": "+format.Line(item.Causes[0].Why.Message))
 		}
 		p.b.WriteString(hint.Steps("", program, item.Steps, hubFlags))
@@ -113,6 +117,8 @@ func (p *page) inRollout(path string, in InRollout) {
 	case cu.Spec.Ineligible != nil:
 		no := cu.Spec.Ineligible
 		p.printf("%s is not upgraded by rollout %s. %s: %s", path, in.Rollout.Name, no.Reason, no.Message)
+	case in.reverted:
+		p.printf("%s was upgraded in %s, and another client has set it back since.", path, where)
 	case in.recovered && cu.Status.Phase == fleetv1.UpgradeFailed:
 		p.printf("%s has recovered: it is healthy at the target, after %s in %s.", path, cu.Status.Reason, where)
 	case fleetreport.Ended(in.Rollout.Status.Phase) && cu.Status.StartedAt == nil && cu.Status.EndedAt == nil:

@@ -56,6 +56,7 @@ type Cluster struct {
 	suspected []advice.Item
 	// incidents are its faults since an upgrade.
 	incidents []report.Incident
+	summary   Summary
 }
 
 // InRollout is a cluster in one rollout.
@@ -69,6 +70,8 @@ type InRollout struct {
 	steps     []advice.Step
 	// unfinished means that this upgrade or an earlier one has changed the cluster, and that none has succeeded since.
 	unfinished bool
+	// reverted means that the upgrade has succeeded, and that another client has undone it.
+	reverted bool
 	// rollback is the Rollout that undoes the upgrade, or nil.
 	rollback *fleetv1.Rollout
 }
@@ -103,7 +106,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	var selecting []string
 	for _, p := range s.Policies {
 		explained := func(in InRollout) bool {
-			return in.Rollout.Spec.Policy.UID == p.UID && (in.recovered || len(in.steps) > 0 || in.Rollout.IsRollback())
+			return in.Rollout.Spec.Policy.UID == p.UID && (in.recovered || in.reverted || len(in.steps) > 0 || in.Rollout.IsRollback())
 		}
 		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) && !slices.ContainsFunc(c.Rollouts, explained) {
 			c.Behind = append(c.Behind, p.Name)
@@ -118,6 +121,14 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	}
 	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
 	c.suspected = advice.Suspected(s, []*fleetv1.WorkloadCluster{wc})
+	c.summary = Summary{Cluster: path, Namespace: in.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc)}
+	if wc.Status.Verified != nil {
+		c.summary.Revert = wc.Status.Verified.Revert
+	}
+	c.summary.Required = slices.DeleteFunc(slices.Clone(status.Required), func(item advice.Item) bool {
+		names := func(cause advice.Cause) bool { return cause.Cluster == path }
+		return !c.concerns(item, wc, selecting) && !slices.ContainsFunc(item.Causes, names)
+	})
 	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
 }
@@ -170,6 +181,9 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 		}
 		in := InRollout{Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now)}
 		in.rollback = s.Rollout(cu.Namespace, cu.Spec.RolledBackBy)
+		if wc := s.ClusterOf(cu); wc != nil && cu.Status.Phase == fleetv1.UpgradeSucceeded {
+			in.reverted = wc.Status.Verified.WentBack()
+		}
 		if in.recovered || cu.Status.Phase == fleetv1.UpgradeSucceeded {
 			unfinished = false
 		} else if hasChanged(cu) {

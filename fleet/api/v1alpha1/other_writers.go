@@ -3,7 +3,10 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
 
 const (
 	// VersionIgnoredAnnotation holds `true` if the tool that keeps applying the cluster ignores its versions and node images.
@@ -49,56 +52,109 @@ type Declarer struct {
 // UndoesWrites reports whether the client would undo a version that the hub writes, without a user's command. d may be nil.
 func (d *Declarer) UndoesWrites() bool { return d != nil && d.Continuous && !d.IgnoresVersion }
 
-// VerifiedUpgrade is what the node groups of a cluster had when the hub last verified an upgrade by replacement.
+// VerifiedUpgrade is the result of the verified upgrades of a cluster by replacement. It outlives their ClusterUpgrades.
 type VerifiedUpgrade struct {
-	// time of the verification.
+	// time when the last one ended.
 	// +required
 	Time metav1.Time `json:"time"`
-	// nodeGroups are the control plane and the pools that the upgrade has changed.
+	// artifact is the version with the values that it has installed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Artifact string `json:"artifact,omitempty"`
+	// committed is true if the hub has committed it to Git, instead of writing it to the management cluster.
+	// +optional
+	Committed bool `json:"committed,omitempty"`
+	// objects are the upgraded node groups, or the Cluster if it has a ClusterClass.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=101
-	NodeGroups []VerifiedNodeGroup `json:"nodeGroups,omitempty"`
-	// revert is set after another client has undone the upgrade.
+	Objects []VerifiedObject `json:"objects,omitempty"`
+	// reverts counts how often another client has undone this artifact.
+	// +optional
+	Reverts int32 `json:"reverts,omitempty"`
+	// revert is the last of them, until the hub sees that its cause is gone.
 	// +optional
 	Revert *Revert `json:"revert,omitempty"`
 }
 
-// VerifiedNodeGroup is the spec of a node group after a verified upgrade.
-type VerifiedNodeGroup struct {
-	// kind of the node group.
+// VerifiedObject is a node group or a Cluster, with the values to which it must not return.
+type VerifiedObject struct {
+	// kind of the object.
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind"`
-	// name of the node group.
+	// name of the object.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// version of its new machines.
+	// uid of the object. Another one with the same name is new.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	// +kubebuilder:validation:Type=string
+	UID types.UID `json:"uid,omitempty"`
+	// version that was verified.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`
-	// machineTemplate is the name of its infrastructure template.
+	// earlier are the first and the latest images, machine templates and variables that upgrades have replaced.
 	// +optional
-	// +kubebuilder:validation:MaxLength=512
-	MachineTemplate string `json:"machineTemplate,omitempty"`
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Earlier []EarlierValue `json:"earlier,omitempty"`
+	// returnedWith is the version that the object has, while it has gone back.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	ReturnedWith string `json:"returnedWith,omitempty"`
+	// intended is true if the annotation fleet.windlass.dev/allow-version has named that version.
+	// +optional
+	Intended bool `json:"intended,omitempty"`
 }
+
+// EarlierValue is a value that an upgrade has replaced.
+type EarlierValue struct {
+	// field is "machine template", an image field of that template, or a variable.
+	// +required
+	// +kubebuilder:validation:MaxLength=512
+	Field string `json:"field"`
+	// value that the field had.
+	// +required
+	// +kubebuilder:validation:MaxLength=1024
+	Value string `json:"value"`
+}
+
+// RevertState says what has become of a revert.
+// +kubebuilder:validation:Enum=Reverted;Intended;Restored
+type RevertState string
+
+// The values of RevertState.
+const (
+	// RevertReverted means that the cluster has the earlier values.
+	RevertReverted RevertState = "Reverted"
+	// RevertIntended means that it has them, and that AllowVersionAnnotation has allowed that.
+	RevertIntended RevertState = "Intended"
+	// RevertRestored means that the hub has upgraded it again, and that the writer may still have the earlier values.
+	RevertRestored RevertState = "Restored"
+)
 
 // Revert is a return to an earlier version or node image after a verified upgrade.
 type Revert struct {
-	// writer is the field manager that has written the earlier values. It is absent if that is not known.
-	// +optional
-	// +kubebuilder:validation:MaxLength=128
-	Writer string `json:"writer,omitempty"`
-	// time when the hub last saw the cluster go back.
+	// state is Reverted, Intended (the annotation fleet.windlass.dev/allow-version has allowed it) or Restored (the hub has upgraded the
+	// cluster again, and the writer may still have the earlier values).
+	// +required
+	State RevertState `json:"state"`
+	// time when the hub saw the cluster go back.
 	// +required
 	Time metav1.Time `json:"time"`
-	// message names the node groups and their earlier values.
+	// writer is the client that has written the earlier values. It is absent if that is not known.
+	// +optional
+	Writer *Declarer `json:"writer,omitempty"`
+	// message names the objects and their earlier values.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
-	// count is how often this release has been undone in the cluster.
-	// +required
-	// +kubebuilder:validation:Minimum=1
-	Count int32 `json:"count"`
+}
+
+// WentBack reports whether the cluster has earlier values than the verified ones, on purpose or not. v may be nil.
+func (v *VerifiedUpgrade) WentBack() bool {
+	return v != nil && v.Revert != nil && v.Revert.State != RevertRestored
 }

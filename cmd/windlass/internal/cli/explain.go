@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/spf13/cobra"
 
@@ -18,17 +19,22 @@ import (
 )
 
 func explainCommand(o *options) *cobra.Command {
-	hubNamespace := ""
+	var hubNamespace, output string
 	var paths []string
 	command := &cobra.Command{
 		Use: "explain <cluster>", Short: "Explain why a cluster is waiting",
 		Long: "explain repeats the decision of the hub and prints each start condition with yes, no, or until when it is\n" +
 			"not met. For a cluster that has started, it prints the progress or the result.\n" +
 			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by a unique suffix.\n" +
+			"After an upgrade, it prints the values that the manifest, chart or code of the cluster needs.\n" +
+			"JSON and YAML have those values and the required actions.\n" +
 			"It also shows where each node group gets its kubelet. With -f, it shows only that, and needs no hub.",
 		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1\n  windlass explain eu-1 -f fleet.yaml",
 		Args:    oneCluster, ValidArgsFunction: o.completeClusters,
 		RunE: func(c *cobra.Command, args []string) error {
+			if len(paths) > 0 && output != "text" {
+				return errors.New("--output " + output + " needs a hub; omit it, or omit --filename")
+			}
 			if len(paths) > 0 {
 				return explainOffline(c, paths, args[0])
 			}
@@ -42,9 +48,10 @@ func explainCommand(o *options) *cobra.Command {
 				return withAdvice(err)
 			}
 			found.HubFlags = hubFlags(c)
-			return found.Text(c.OutOrStdout(), c.Root().CommandPath())
+			return format.Print(c.OutOrStdout(), output, found.Summary(), func(w io.Writer) error { return found.Text(w, c.Root().CommandPath()) })
 		},
 	}
+	outputFlag(command, &output, "text")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	command.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File or directory with an inventory, or - for standard input; can be repeated")
 	return command

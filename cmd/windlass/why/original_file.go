@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package why
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+
+	"sigs.k8s.io/yaml"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// originalFile prints who declares the cluster, and the lines that its file needs.
+func (p *page) originalFile(d *fleetv1.Declarer, edits []advice.FileEdit) {
+	if d == nil {
+		return
+	}
+	name := d.Name
+	if d.Tool != "" {
+		name = d.Tool + " (" + d.Name + ")"
+	}
+	p.printf("")
+	if len(edits) == 0 {
+		p.printf("Its version is declared by %s.", name)
+		return
+	}
+	p.printf("Its version is declared by %s. That file needs these values, which replace no machine:", name)
+	renames := false
+	for _, edit := range edits {
+		fmt.Fprintf(&p.b, "  # %s %s\n", edit.Kind, format.Line(edit.Name))
+		for _, f := range edit.Fields {
+			fmt.Fprintf(&p.b, "  %s: %s\n", f.Field, yamlValue(f))
+			renames = renames || f.Field == "metadata.name"
+		}
+	}
+	if renames {
+		p.printf("Keep the renamed templates in the file, since the hub deletes its old copies. If other clusters use one, rename a duplicate.%s",
+			adoption[d.Tool])
+	}
+}
+
+// adoption says how a tool takes over a machine template that exists already.
+var adoption = map[string]string{
+	"Helm":      " Run helm upgrade with --take-ownership.",
+	"Terraform": " Import them into the state before you apply.",
+}
+
+// yamlValue quotes a string that YAML would read as something else.
+func yamlValue(f advice.FileField) string {
+	var parsed string
+	switch data, err := yaml.YAMLToJSON([]byte(f.Value)); {
+	case f.Value == "":
+		return "…  # It may be a credential. Copy it from the management cluster."
+	case f.Integer, err == nil && json.Unmarshal(data, &parsed) == nil && parsed == f.Value:
+		return f.Value
+	}
+	return strconv.Quote(f.Value)
+}
+
+// Summary is the output of explain as JSON or YAML.
+type Summary struct {
+	// Cluster is <management cluster>/<namespace>/<name>, and Namespace that of its WorkloadCluster on the hub.
+	Cluster    string            `json:"cluster"`
+	Namespace  string            `json:"namespace"`
+	DeclaredBy *fleetv1.Declarer `json:"declaredBy,omitempty"`
+	// File has the values that the manifest, chart or code of that client needs.
+	File     []advice.FileEdit `json:"file,omitempty"`
+	Revert   *fleetv1.Revert   `json:"revert,omitempty"`
+	Required []advice.Item     `json:"required,omitempty"`
+}
+
+// Summary returns who declares the cluster, what its file needs, and all its required actions.
+func (c Cluster) Summary() Summary { return c.summary }

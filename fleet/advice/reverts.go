@@ -1,0 +1,228 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"fmt"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/revert"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// A client that undoes an upgrade is one cause, whether it does so during the upgrade or after it. It has one item for each cluster:
+// that of a rollout which it has stopped, or else its own. Held pools and the lag of the cluster are its effects.
+
+// withReverts adds the reverted clusters to the listed items.
+func (a advisor) withReverts(listed []Item) []Item {
+	var own []Item
+	for _, wc := range a.WorkloadClusters {
+		r := a.revertOf(wc)
+		if r.stopped == nil && r.record == nil {
+			continue
+		}
+		var holds []Step
+		listed, holds = r.withoutEffects(listed)
+		switch i := slices.IndexFunc(listed, r.isCauseOf); {
+		case i >= 0:
+			r.addTo(&listed[i], holds)
+		case r.requiresAction() || len(holds) > 0:
+			own = append(own, r.item(holds))
+		}
+	}
+	return append(listed, own...)
+}
+
+// reverted is a cluster in which another client may have undone the writes of the hub.
+type reverted struct {
+	subject
+
+	cluster *fleetv1.WorkloadCluster
+	// record is set for a revert after a verified upgrade, and stopped is an upgrade that a revert has interrupted.
+	record  *fleetv1.Revert
+	stopped *fleetv1.ClusterUpgrade
+	// declared means that a ClusterRepository declares the cluster.
+	declared bool
+}
+
+func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
+	r := reverted{cluster: wc}
+	if v := wc.Status.Verified; v != nil && !a.wasRepairedByOwner(wc) {
+		r.record = v.Revert
+	}
+	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
+	for _, cu := range upgrades {
+		switch {
+		case report.IsReverted(&cu.Status) && cu.Spec.ClusterAPI != nil && !cu.Spec.Skip && !cu.TriedAgain() && a.ClusterOf(cu) != nil:
+			r.stopped = cu
+		case cu.Status.StartedAt != nil:
+			r.stopped = nil
+		}
+	}
+	if r.record == nil && r.stopped == nil {
+		return r
+	}
+	r.subject = a.subjectOf(wc)
+	r.name = wc.Path()
+	r.member = wc.Spec.ManagementCluster
+	r.declared = a.RepositoryOf(wc) != nil
+	if len(upgrades) > 0 {
+		r.policyName = upgrades[len(upgrades)-1].Labels[observe.PolicyLabel]
+		r.rollout = a.currentRollout(upgrades[len(upgrades)-1])
+	}
+	return r
+}
+
+// currentRollout returns the name of the last rollout that has the policy and the version of an upgrade. A catch-up for other clusters
+// may have followed its own.
+func (a advisor) currentRollout(cu *fleetv1.ClusterUpgrade) string {
+	own := a.rolloutOf(cu)
+	for _, ro := range a.Rollouts {
+		if own != nil && ro.Spec.Policy == own.Spec.Policy && ro.Spec.Target.Version == own.Spec.Target.Version && !ro.IsRollback() && a.IsCurrent(ro) {
+			return ro.Name
+		}
+	}
+	return cu.Spec.Rollout.Name
+}
+
+// wasRepairedByOwner reports whether the artifact had broken the cluster before it went back. Its policy reports that incident.
+func (a advisor) wasRepairedByOwner(wc *fleetv1.WorkloadCluster) bool {
+	v := wc.Status.Verified
+	return v.Revert != nil && slices.ContainsFunc(a.Policies, func(p *fleetv1.RolloutPolicy) bool {
+		return p.Namespace == wc.Namespace && slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool {
+			return x.Cluster == wc.Path() && x.Artifact == v.Artifact && string(x.State) != string(release.IncidentEnded)
+		})
+	})
+}
+
+// requiresAction is false once the cluster is upgraded again and the same write can no longer undo that.
+func (r reverted) requiresAction() bool {
+	switch {
+	case r.record == nil, r.record.State == fleetv1.RevertIntended:
+		return false
+	case r.record.State == fleetv1.RevertRestored:
+		return !r.declared && !r.isGuarded()
+	}
+	return true
+}
+
+// mayBeGuarded is false with a ClusterClass, whose variables the guard does not cover.
+func (r reverted) mayBeGuarded() bool { return !r.declared && r.cluster.Status.ClusterClass == "" }
+
+func (r reverted) isGuarded() bool {
+	mc := r.ManagementCluster(r.namespace, r.member)
+	return r.mayBeGuarded() && mc != nil && mc.Spec.GuardVersions
+}
+
+// withoutEffects removes the cluster from the items that only list it as behind, and returns the steps that release its holds.
+func (r reverted) withoutEffects(listed []Item) (kept []Item, holds []Step) {
+	wentBack := r.record != nil && r.record.State != fleetv1.RevertRestored
+	for _, item := range listed {
+		switch {
+		case !item.concerns(r.cluster):
+		case item.Reason == poolHeld && r.stopped != nil:
+			holds = append(holds, item.Steps[len(item.Steps)-1])
+			continue
+		case item.Reason == leftBehind && wentBack:
+			if item = r.withoutCluster(item); len(item.Causes)+item.More == 0 {
+				continue
+			}
+		}
+		kept = append(kept, item)
+	}
+	return kept, holds
+}
+
+func (r reverted) withoutCluster(item Item) Item {
+	item.Causes = slices.DeleteFunc(slices.Clone(item.Causes), func(c Cause) bool { return c.Cluster == r.name && (c.Why == nil || r.stopped != nil) })
+	item.What = fmt.Sprintf(endedWithout, r.Qualify(item.Namespace, item.Name), text.Count(len(item.Causes)+item.More, "cluster"))
+	return item
+}
+
+// isCauseOf reports whether an item is that of a rollout which the revert has stopped, in the upgrade of the cluster or in its soak.
+func (r reverted) isCauseOf(item Item) bool {
+	if item.Kind != "Rollout" || item.Namespace != r.namespace {
+		return false
+	}
+	if r.stopped != nil {
+		return item.concerns(r.cluster) || item.Name == r.stopped.Spec.Rollout.Name && policy.ReasonIs(item.Reason, policy.NamesFailure)
+	}
+	cu := r.upgradeIn(item.Name, r.cluster)
+	return item.Reason == policy.ReasonSoakStopped && cu != nil && cu.Spec.Canary && revert.Since(r.cluster, cu)
+}
+
+// addTo names the writer in the item of a rollout, and adds the steps that keep it from repeating the revert.
+func (r reverted) addTo(item *Item, holds []Step) {
+	if r.stopped == nil {
+		item.Causes = append(item.Causes, r.cause())
+	}
+	cures := slices.DeleteFunc(r.offer(nil, r.cures), func(step Step) bool {
+		return slices.ContainsFunc(item.Steps, func(other Step) bool { return other.When == step.When })
+	})
+	item.Steps = slices.Concat(cures, item.Steps, holds)
+}
+
+func (r reverted) item(holds []Step) Item {
+	what := "cluster " + r.label() + " was reverted"
+	if r.record != nil {
+		what += " by " + clientText(r.record.Writer)
+	}
+	item := Item{
+		Kind: r.kind, Namespace: r.namespace, Name: r.name, Policy: r.policyName, Reason: policy.ReasonWriteReverted, What: what,
+		Causes: []Cause{r.cause()}, Steps: r.offer(nil, r.cures),
+	}
+	// These are no alternatives to the cures.
+	next := r.offer(r.offer(nil, r.upgradeAgain), r.acceptRevert)
+	item.Steps = slices.Concat(item.Steps, next, holds)
+	return item
+}
+
+func (r reverted) cause() Cause {
+	if r.record == nil {
+		return Cause{r.name, action(policy.ReasonWriteReverted, r.stopped.Status.Message, r.stopped.Status.Since)}
+	}
+	v := r.cluster.Status.Verified
+	message := fmt.Sprintf("%s has undone the upgrade to %s", clientText(r.record.Writer), v.Artifact)
+	if v.Reverts > 1 {
+		message += " " + text.Times(int(v.Reverts))
+	}
+	if r.record.State == fleetv1.RevertRestored {
+		message += ". The hub has upgraded the cluster again, but the next apply of the same file would undo that too"
+	} else {
+		message += ": " + r.record.Message + ". " + r.outlook()
+	}
+	return Cause{r.name, action(policy.ReasonWriteReverted, message, &r.record.Time)}
+}
+
+// catchesUp reports whether the hub is going to upgrade the cluster again by itself.
+func (r reverted) catchesUp() bool {
+	catchUp := r.ownPolicy().Spec.CatchUp
+	return catchUp != nil && catchUp.Behind == fleetv1.BehindUpgrade && r.stopped == nil && !revert.LeftAlone(&r.cluster.Status, r.declared)
+}
+
+func (r reverted) outlook() string {
+	switch {
+	case r.stopped == nil && r.planned(r.namespace, r.name):
+		return "Rollout " + r.rollout + " upgrades it again"
+	case r.catchesUp():
+		return "The hub upgrades it again once, in a catch-up"
+	}
+	return "The hub leaves it as it is until a restart or the next release"
+}
+
+// clientText names a field manager with its tool. d may be nil.
+func clientText(d *fleetv1.Declarer) string {
+	switch {
+	case d == nil:
+		return "another client"
+	case d.Tool == "":
+		return fmt.Sprintf("field manager %q", d.Name)
+	}
+	return fmt.Sprintf("%s (field manager %q)", d.Tool, d.Name)
+}

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package inventory
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/internal/revert"
+	"github.com/windlass-dev/windlass/fleet/member"
+)
+
+// liveReader returns an object of a cluster with its managed fields, which the cache drops. It returns an empty one after an error.
+type liveReader func(revert.Object) *unstructured.Unstructured
+
+func newLiveReader(ctx context.Context, m member.Member, w *member.World) liveReader {
+	return func(of revert.Object) *unstructured.Unstructured {
+		o := capi.Object(m.Kinds.Cluster)
+		if g, found := w.Group(of.Kind + "/" + of.Name); found {
+			o = capi.Object(g.GVK)
+		}
+		if err := m.Cluster.GetAPIReader().Get(ctx, of.Key(), o); client.IgnoreNotFound(err) != nil {
+			log.FromContext(ctx).Error(fmt.Errorf("reading %s %s: %w", of.Kind, of.Key(), err), "cannot tell who has written a reverted cluster")
+		}
+		return o
+	}
+}
+
+// addVerified sets status.verified.
+func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *member.World, upgrades []*fleetv1.ClusterUpgrade, read liveReader) {
+	if last.Verified == nil && len(upgrades) == 0 {
+		return
+	}
+	objects := revertibleObjects(w, next)
+	// The claim is released before the last status of an upgrade is written.
+	claimed := next.ClaimedBy != "" || slices.ContainsFunc(upgrades, isEnding)
+	verified, returned := revert.Next(revert.Cluster{Last: last.Verified, Objects: objects, Upgrades: upgrades, Claimed: claimed}, r.Clock.Now())
+	switch {
+	case returned != nil:
+		verified.Revert.Writer = writerOf(read(returned.Object), returned.Field, next.DeclaredBy)
+	case claimed, verified == nil, verified.Revert == nil, verified.WentBack():
+	case slices.ContainsFunc(objects, func(o revert.Object) bool { return hasAppliedAgain(read(o), verified) }), !hasFile(verified.Revert.Writer, next):
+		verified.Revert = nil
+	}
+	next.Verified = verified
+}
+
+// revertibleObjects returns the objects to which an upgrade writes.
+func revertibleObjects(w *member.World, s *fleetv1.WorkloadClusterStatus) (all []revert.Object) {
+	if c := w.Cluster; c.Class != "" {
+		o := revert.Object{Meta: c.Meta, Version: c.TopologyVersion}
+		o.Kind = revert.ClusterKind
+		for _, v := range s.Variables {
+			o.Values = append(o.Values, revert.Value{Field: v.Label(), Value: v.Value})
+		}
+		return []revert.Object{o}
+	}
+	for _, status := range ownersOf(*s) {
+		g, _ := w.Group(status.Kind + "/" + status.Name)
+		o := revert.Object{Meta: g.Meta, Version: g.Version, Pool: nodeimage.PoolOf(w.Cluster.Name, status.Kind, status.Name)}
+		o.Kind = status.Kind
+		o.Values = []revert.Value{{Field: revert.TemplateField, Value: status.MachineTemplate}}
+		for _, f := range ptr.Deref(status.KubeletSource, fleetv1.KubeletSource{}).Images {
+			o.Values = append(o.Values, revert.Value{Field: f.Field, Value: f.Value})
+		}
+		all = append(all, o)
+	}
+	return all
+}
+
+// writerOf returns the client that has written a field of a revert.Object, or nil.
+func writerOf(o *unstructured.Unstructured, field string, declarer *fleetv1.Declarer) *fleetv1.Declarer {
+	clients := capi.ClientsOf(o)
+	name := clients.TemplateWriter
+	if field == revert.VersionField {
+		name = clients.VersionWriter
+	} else if o.GetKind() == revert.ClusterKind {
+		name = lastOf(o, capi.FieldManagers(o, []string{"spec", "topology", "variables"}))
+	}
+	switch {
+	case name == "", isHub(name):
+		return nil
+	case declarer != nil && declarer.Name == name:
+		return declarer.DeepCopy()
+	}
+	return &fleetv1.Declarer{Name: fleetv1.BoundTo(maxManager, name)}
+}
+
+func isHub(manager string) bool { return strings.HasPrefix(manager, "windlass-") }
+
+// lastOf returns the one among some field managers, other than the hub, that has written an object last.
+func lastOf(o *unstructured.Unstructured, managers []string) string {
+	var last metav1.ManagedFieldsEntry
+	for _, e := range o.GetManagedFields() {
+		if slices.Contains(managers, e.Manager) && !isHub(e.Manager) && !e.Time.Before(last.Time) {
+			last = e
+		}
+	}
+	return last.Manager
+}
+
+// hasAppliedAgain reports whether the writer of a revert has changed an object since the hub has restored it.
+func hasAppliedAgain(o *unstructured.Unstructured, v *fleetv1.VerifiedUpgrade) bool {
+	return v.Revert.Writer != nil && slices.ContainsFunc(o.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool {
+		return e.Manager == v.Revert.Writer.Name && e.Subresource == "" && v.Revert.Time.Before(e.Time) && v.Time.Before(e.Time)
+	})
+}
+
+// hasFile reports whether the writer of a revert is known to have a manifest, unlike a user of kubectl edit.
+func hasFile(writer *fleetv1.Declarer, s *fleetv1.WorkloadClusterStatus) bool {
+	if s.DeclaredBy == nil || s.DeclaredBy.IgnoresVersion {
+		return false
+	}
+	return writer == nil || writer.Name != "kubectl-edit" && writer.Name != "kubectl-patch"
+}
