@@ -75,7 +75,7 @@ BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || tru
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SHORT_SUITES) ./engine ./policy/simulate
-LONG := $(addprefix ./test/integration/,provider hub clusterapi capi upgrade install scale security host engine ...) ./test/env
+LONG := $(addprefix ./test/integration/,provider hub clusterapi capi argocd upgrade install scale security host engine ...) ./test/env
 .PHONY: test test-long test-sweeps
 test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-long test-sweeps test-oldest test-ui: export GOGC := 400
@@ -239,7 +239,7 @@ release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.
 	@cat dist/checksums.txt
 
 .PHONY: clean
-clean: ## Remove what was built, but for bin/k8s, bin/capi and bin/prometheus, which take long.
+clean: ## Remove what was built, but for the programs that tests run beside ours, which take long.
 	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine .demo .tour dist
 
 # What the tests run beside our programs: found, downloaded, or built once.
@@ -250,6 +250,11 @@ binaries: controller-manager clusterapi
 .PHONY: clusterapi
 clusterapi:
 	@go run ./test/capistack/cmd/binaries > /dev/null
+
+# The suite installs these too, but is skipped where it cannot. This target then fails.
+.PHONY: argocd
+argocd:
+	@go run ./test/argocd/cmd/programs > /dev/null
 
 .PHONY: controller-manager
 controller-manager:

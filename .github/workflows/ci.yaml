@@ -19,5 +19,9 @@ jobs:
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
         go-version-file: go.mod
+    - name: Install micromamba, with which the tests get Argo CD and Gitea
+      run: |
+        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
+        sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
     # As root it can install Chromium, and start the hub as a container does. Hosted runners lack the cgroup v1 that real nodes need.
     - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run --without-e2e

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package argocd_test
+
+import (
+	"context"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/env"
+)
+
+// keepsADirectUpgrade has an Application that ignores the version.
+func (c *cluster) keepsADirectUpgrade(ctx context.Context) {
+	patched := c.patch(ctx)
+	c.commitLabel()
+	c.awaitSync(ctx)
+	Consistently(ctx, c.kubelets).Should(Equal(patched))
+	Expect(c.required(ctx)).To(BeEmpty())
+}
+
+// failsItsSyncs has a ClusterClass, so Cluster API rejects the version in Git after a direct upgrade.
+func (c *cluster) failsItsSyncs(ctx context.Context) {
+	const next = "v1.33.6"
+	c.follow(ctx, fleetv1.ListedVersion{Version: after})
+	Eventually(ctx, c.upgrades).Should(ConsistOf(HavePrefix("Succeeded")))
+	c.commitLabel()
+	Eventually(ctx, c.application).Should(HaveField("Operation.Message", ContainSubstring("version cannot be decreased")))
+	c.awaitAction(ctx, And(ContainSubstring("rejects every sync"), ContainSubstring("version "+after), ContainSubstring("add a ClusterRepository")))
+
+	c.git.Commit("Update the version", map[string]string{file: strings.ReplaceAll(c.git.Read(file), before, after)})
+	c.awaitSync(ctx)
+	Eventually(ctx, c.required).Should(BeEmpty())
+
+	// The next patch is direct too, and fails in its last drain.
+	_, unblock := c.blockDrain(ctx, "md")
+	manual := `{"spec":{"recovery":"Manual","upgrade":{"machine":{"timeout":"1m"}}}}`
+	rolloutPolicy := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: c.Name}}
+	Expect(hub.Hub.Patch(ctx, rolloutPolicy, client.RawPatch(types.MergePatchType, []byte(manual)))).To(Succeed())
+	windlass(ctx, "catalog", "add", c.Name, next)
+	Eventually(ctx, c.upgrades).Should(ContainElement(HavePrefix("Failed")))
+	unblock()
+	c.retryWithARepository(ctx, next)
+}
+
+// healsADirectUpgrade has selfHeal and no ClusterClass, and requires that there is no guard.
+func (c *cluster) healsADirectUpgrade(ctx context.Context) {
+	c.follow(ctx, fleetv1.ListedVersion{Version: after})
+	Eventually(ctx, c.upgrades).Should(ConsistOf(HavePrefix("Deferred " + policy.ReasonWriteReverted)))
+	c.awaitAction(ctx, And(ContainSubstring("argocd-controller"), ContainSubstring("ClusterRepository")))
+	c.retryWithARepository(ctx, after)
+}
+
+func (c *cluster) retryWithARepository(ctx context.Context, version string) {
+	GinkgoHelper()
+	c.addRepository(ctx)
+	windlass(ctx, "status", c.Name)
+	windlass(ctx, "retry", c.Name, c.Name, "--reason=test", "--timeout=5m")
+	c.awaitSuccess(ctx, version)
+	Expect(c.git.Read(file)).To(ContainSubstring("version: " + version))
+	c.awaitSync(ctx)
+}
