@@ -4,6 +4,7 @@
 package advice
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // shortPoolPatience is how long a held pool may lack a machine. It covers the usual wait for a control plane.
@@ -66,7 +68,7 @@ func (a advisor) shortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) 
 	return Item{
 		Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: poolHeld,
 		What:  "MachineDeployment " + pool.Name + " of cluster " + s.label() + " lacks " + text.Count(int(pool.Missing), "machine") + ": " + why,
-		Steps: s.offer(s.offer(nil, continueHeldUpgrade), releaseShortPool(wc, pool)),
+		Steps: s.offer(s.offer(nil, continueHeldUpgrade), refillPool(wc, pool)),
 		Hold:  new(holdOf(wc, pool.Holds[0], a.Catalogs)),
 	}
 }
@@ -96,21 +98,31 @@ func continueHeldUpgrade(s subject) []Step {
 	return nil
 }
 
-// releaseShortPool has a step for each hold of a pool, since it needs to lose both.
-func releaseShortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) remedy {
+// refillPool returns the steps with which a pool gets its machines while its upgrade waits.
+func refillPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) remedy {
 	return func(s subject) (steps []Step) {
-		for i, h := range pool.Holds {
+		first := pool.Holds[0]
+		switch own := patchBehind(wc.Status, pool.Name); {
+		case first.Kind != "Cluster":
+			step := releaseStep(wc, first)
+			step.When = "let Cluster API replace the machines of this pool now, and add the missing ones. " +
+				holdOf(wc, first, s.Catalogs).Effect() + controlPlaneCaveat(wc.Status)
+			return []Step{step}
+		case len(pool.Holds) == 1 && own != "":
+			return []Step{{
+				When: "let Cluster API add the missing machines with " + own + ", and replace none. Remove the annotation after the upgrade" +
+					controlPlaneCaveat(wc.Status),
+				Tool: MemberKubectl, Verb: "annotate", Namespace: wc.Spec.Cluster.Namespace,
+				Args: []string{"machinedeployments.cluster.x-k8s.io/" + pool.Name, skipVersionSkew},
+			}}
+		case len(wc.Status.Holds) == 0: // Cluster API would continue with another pool, which the upgrade then pauses.
+			return []Step{{When: "let the upgrade continue. See what it waits for", Verb: "explain", Args: []string{wc.Path()}, ReadOnly: true}}
+		}
+		for _, h := range wc.Status.Holds { // A deferred pool gets the version only after those that have it are done.
 			step := releaseStep(wc, h)
-			switch {
-			case i > 0:
-				step.When = "Then release its pause too"
-			case h.Kind == "Cluster":
-				step.When = "let Cluster API replace the machines of all deferred pools now, and add the missing ones. "
-			default:
-				step.When = "let Cluster API replace the machines of this pool now, and add the missing ones. "
-			}
-			if i == 0 {
-				step.When += holdOf(wc, h, s.Catalogs).Effect() + controlPlaneCaveat(wc)
+			step.When = "Then release this hold too"
+			if len(steps) == 0 {
+				step.When = "let Cluster API replace the machines of all pools now, and add the missing ones. " + holdOf(wc, h, s.Catalogs).Effect()
 			}
 			steps = append(steps, step)
 		}
@@ -118,8 +130,23 @@ func releaseShortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) remed
 	}
 }
 
-func controlPlaneCaveat(wc *fleetv1.WorkloadCluster) string {
-	if cp := wc.Status.ControlPlane; cp != nil && cp.Outdated > 0 {
+// skipVersionSkew turns off the preflight check with which a ClusterClass adds no machine to a pool that is behind its control plane.
+const skipVersionSkew = "machineset.cluster.x-k8s.io/skip-preflight-checks=ControlPlaneVersionSkew"
+
+// patchBehind returns the version of a pool if its control plane has a later patch of the same minor version; otherwise it is empty.
+func patchBehind(s fleetv1.WorkloadClusterStatus, name string) string {
+	for _, pool := range s.Pools {
+		if cp := s.ControlPlane; pool.Name == name && cp != nil && version.Newer(cp.Version, pool.Version) && !version.LaterMinor(cp.Version, pool.Version) {
+			return pool.Version
+		}
+	}
+	return ""
+}
+
+// controlPlaneCaveat does not rely on the outdated machines of a ClusterClass, which has one for as long as a pool is deferred.
+func controlPlaneCaveat(s fleetv1.WorkloadClusterStatus) string {
+	cp := cmp.Or(s.ControlPlane, &fleetv1.OwnerStatus{})
+	if len(cp.ByKubelet) > 1 || s.ClusterClass == "" && cp.Outdated > 0 {
 		return ". Cluster API may add no worker until the control plane is upgraded"
 	}
 	return ""

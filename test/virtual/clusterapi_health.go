@@ -79,7 +79,8 @@ func (g *group) mayRemediate(m *unstructured.Unstructured, controlPlane *group) 
 // mayJoin applies the preflight checks of a MachineSet on versions. Only a ClusterClass requires the patch of the control plane.
 func (g *group) mayJoin(controlPlane *group) bool {
 	if specVersion(g.env.Object(g.cluster.server, "Cluster", g.cluster.name)) != "" {
-		return g.version() == controlPlane.version()
+		skipped := g.object.GetAnnotations()["machineset.cluster.x-k8s.io/skip-preflight-checks"] == "ControlPlaneVersionSkew"
+		return g.version() == controlPlane.version() || skipped && MinorsAhead(controlPlane.version(), g.version()) == 0
 	}
 	behind := MinorsAhead(controlPlane.version(), g.version())
 	if text(g.object, "spec", "template", "spec", "bootstrap", "configRef", "kind") == kubeadmTemplate {

@@ -69,27 +69,47 @@ func TestARejectedSyncNamesItsCure(t *testing.T) {
 	}
 }
 
+func TestASyncThatCannotBeReadNamesTheCureToo(t *testing.T) {
+	f, sync := newDirectFixture(t, virtual.Application, true)
+	f.wantSuccess()
+	sync()
+	f.eu().HideTool()
+	f.Run(20 * time.Minute)
+	if got := f.wantAdvice("^SyncBlocked")[0].What; !regexp.MustCompile("every sync of Argo CD .* cannot read").MatchString(got) {
+		t.Errorf("got %q", got)
+	}
+	f.commitCurrentValues()
+	f.AddRepository()
+	f.Run(3 * time.Minute)
+	f.wantAdvice("^$")
+}
+
 func TestARetryFinishesOnceARepositoryIsAdded(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		tool virtual.Tool
 		// cured means that a user has committed the current values before the retry.
-		class, cured bool
-		commits      int
+		class, cured, automatic bool
+		commits                 int
 	}{
-		"a ClusterClass and Argo CD":   {virtual.Application, true, false, 1},
-		"a ClusterClass and Flux":      {virtual.Kustomization, true, false, 1},
-		"a ClusterClass, after a cure": {virtual.Application, true, true, 0},
-		"plain manifests":              {virtual.Application, false, false, 1},
+		"a ClusterClass and Argo CD":   {virtual.Application, true, false, false, 1},
+		"a ClusterClass and Flux":      {virtual.Kustomization, true, false, false, 1},
+		"a ClusterClass, after a cure": {virtual.Application, true, true, false, 0},
+		"a deferred ClusterClass":      {virtual.Application, true, false, true, 1},
+		"deferred plain manifests":     {virtual.Application, false, false, true, 1},
+		"plain manifests":              {virtual.Application, false, false, false, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f, sync := newDirectFixture(t, c.tool, c.class)
 			if c.class {
 				f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
 			}
+			if c.automatic {
+				f.edit(automatic)
+			}
 			f.awaitStart("-cp")
 			sync()
-			f.await(3*time.Hour, "eu", "^Failed")
+			f.await(3*time.Hour, "eu", "^(Failed|Deferred)")
 			f.Run(time.Hour)
 			if c.class {
 				f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "" })

@@ -35,6 +35,9 @@ func (o Owner) StopSyncing() {
 	delete(o.env.Git.applied, o.cluster)
 }
 
+// HideTool deletes the object of the tool, which then applies the cluster from elsewhere.
+func (o Owner) HideTool() { o.env.delete(o.cluster.server, o.tool()) }
+
 // rejection returns the error of Cluster API for an artifact that lowers the version of a topology; empty for any other.
 func (o Owner) rejection(artifact GitCommit) string {
 	version := valuesIn(artifact.files[FileOf(o.cluster.name)])["version"]

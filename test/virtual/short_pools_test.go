@@ -50,6 +50,18 @@ func (f gitFixture) scaleHeldPool(why string, verbs ...string) []advice.Step {
 	return items[0].Steps
 }
 
+// defersPools reports whether pools wait in the topology, without a pause.
+func (f gitFixture) defersPools() bool {
+	return f.version == newVersion && f.eu().Variable("", "amiID") != ""
+}
+
+func (f gitFixture) refillVerb() string {
+	if f.defersPools() {
+		return "annotate"
+	}
+	return "cleanup"
+}
+
 func (f gitFixture) wantRefilled() {
 	f.t.Helper()
 	f.Run(30 * time.Minute)
@@ -65,7 +77,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 			f.awaitStart("-cp")
 			f.freeze()
 			f.Run(30 * time.Minute)
-			f.scaleHeldPool("Holding (Frozen)", "upgrade-now", "cleanup")
+			f.scaleHeldPool("Holding (Frozen)", "upgrade-now", f.refillVerb())
 			a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{
 				Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, Clusters: []string{path("eu")}, Bypass: []fleetv1.Bypass{fleetv1.BypassFreeze}, By: f.User, Reason: "test",
 			}}
@@ -77,7 +89,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 			f.edit(automatic)
 			f.EditNode("eu-md-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
 			f.await(3*time.Hour, "eu", "^Deferred DrainBlocked")
-			f.scaleHeldPool("Deferred (DrainBlocked)", "cleanup")
+			f.scaleHeldPool("Deferred (DrainBlocked)", f.refillVerb())
 			f.eu().ScalePool("MachineDeployment", "eu-md2", 1)
 			if f.Run(time.Minute); len(f.shortages()) > 0 {
 				f.t.Errorf("got %+v for a complete pool", f.shortages())
@@ -85,7 +97,7 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 		},
 		"a pending commit": func(f gitFixture) {
 			f.pushUnapplied()
-			if f.version == newVersion && f.eu().Variable("", "amiID") != "" { // A deferred pool scales until the control plane has the version.
+			if f.defersPools() { // A deferred pool scales until the control plane has the version.
 				f.eu().ScalePool("MachineDeployment", "eu-md2", 2)
 				f.wantRefilled()
 				return
