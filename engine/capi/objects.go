@@ -121,6 +121,8 @@ type TopologyPool struct {
 	MachinePool bool
 	// Held means that Windlass has deferred the upgrade of the pool.
 	Held bool
+	// HeldReplicas are those in the entry of a held pool. Cluster API does not pass them on during the deferral.
+	HeldReplicas int32
 	// DeferredBy is the annotation with which another client has deferred the upgrade, if any.
 	DeferredBy string
 }

@@ -69,6 +69,9 @@ func (o object) topologyPools(path []string, machinePools bool) []TopologyPool {
 			Name: entry.text("name"), MachinePool: machinePools, DeferredBy: sequence,
 			Held: entry.text("metadata", "annotations", DeferAnnotation) == DeferredByWindlass,
 		}
+		if pool.Held {
+			pool.HeldReplicas = orZero(entry.count("replicas"))
+		}
 		if entry.has("metadata", "annotations", DeferAnnotation) && !pool.Held {
 			pool.DeferredBy = DeferAnnotation
 		}

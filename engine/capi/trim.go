@@ -240,6 +240,9 @@ func trimPools(pools []any, version string) []any {
 			}
 		}
 		kept := map[string]any{"name": o.text("name"), "metadata": map[string]any{"annotations": annotations}}
+		if replicas := o.count("replicas"); replicas != nil && annotations[DeferAnnotation] == DeferredByWindlass {
+			kept["replicas"] = int64(*replicas)
+		}
 		o.keepVariables(object{kept}, poolOverrides, version)
 		trimmed = append(trimmed, kept)
 	}
