@@ -89,10 +89,10 @@ func continueHeldUpgrade(s subject) []Step {
 		return nil
 	}
 	when := "continue the upgrade to " + s.ownRollout().Spec.Target.Version + " in all pools of this cluster, "
-	switch s.clusters[0].Status.Reason {
-	case policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze:
+	switch reason := s.clusters[0].Status.Reason; {
+	case reason == policy.ReasonFrozen:
 		return bypass("freeze", when+"in spite of the freeze")(s)
-	case policy.ReasonWindowClosed, policy.ReasonWindowEnded, policy.ReasonNotEnoughTimeLeft:
+	case policy.ReasonIs(reason, policy.ForWindow):
 		return bypass("calendar", when+"outside its maintenance windows")(s)
 	}
 	return nil
@@ -108,7 +108,7 @@ func refillPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) remedy {
 			step.When = "let Cluster API replace the machines of this pool now, and add the missing ones. " +
 				holdOf(wc, first, s.Catalogs).Effect() + controlPlaneCaveat(wc.Status)
 			return []Step{step}
-		case len(pool.Holds) == 1 && own != "":
+		case len(pool.Holds) == 1 && own != "" && !scaledInTopology(wc.Status, pool):
 			return []Step{{
 				When: "let Cluster API add the missing machines with " + own + ", and replace none. Remove the annotation after the upgrade" +
 					controlPlaneCaveat(wc.Status),
@@ -141,6 +141,17 @@ func patchBehind(s fleetv1.WorkloadClusterStatus, name string) string {
 		}
 	}
 	return ""
+}
+
+// scaledInTopology reports whether a deferred pool lacks more machines than its own replicas explain.
+func scaledInTopology(s fleetv1.WorkloadClusterStatus, short fleetv1.ShortPool) bool {
+	return slices.ContainsFunc(s.Pools, func(pool fleetv1.OwnerStatus) bool {
+		wanted := short.Missing
+		for _, machines := range pool.ByKubelet {
+			wanted += machines.Count
+		}
+		return pool.Name == short.Name && wanted > pool.Replicas
+	})
 }
 
 // controlPlaneCaveat does not rely on the outdated machines of a ClusterClass, which has one for as long as a pool is deferred.

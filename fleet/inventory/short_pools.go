@@ -24,7 +24,7 @@ func shortPools(w *member.World, last []fleetv1.ShortPool, now time.Time) (all [
 		if !hold.Paused && !hold.Deferred || hold.Foreign != "" || g.Summary != nil || g.Deleting {
 			continue
 		}
-		missing := int(ptr.Deref(g.Replicas, 0)) - len(w.MachinesOf(g))
+		missing := int(max(ptr.Deref(g.Replicas, 0), w.Cluster.Pool(g.Meta).HeldReplicas)) - len(w.MachinesOf(g))
 		if missing <= 0 || len(all) == fleetv1.MaxPools {
 			continue
 		}

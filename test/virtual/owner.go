@@ -113,6 +113,14 @@ func (o Owner) ScalePool(kind, name string, replicas int) {
 	o.env.SetField(o.cluster.server, kind, name, int64(replicas), "spec", "replicas")
 }
 
+// ScaleEntry sets the replicas of a deferred pool in the topology, which Cluster API does not pass on.
+func (o Owner) ScaleEntry(pool string, replicas int) {
+	const kind = "MachineDeployment"
+	entries := o.entries(kind)
+	entries[slices.IndexFunc(entries, o.isEntryOf(pool))]["replicas"] = int64(replicas)
+	o.setEntries(kind, entries)
+}
+
 // DeletePool deletes a MachineDeployment or a MachinePool. It has a deletionTimestamp until its machines are drained, which does not
 // start while it or the Cluster is paused.
 func (o Owner) DeletePool(kind, name string) {

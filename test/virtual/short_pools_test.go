@@ -116,3 +116,17 @@ func TestAHeldPoolThatLacksAMachineRequiresAction(t *testing.T) {
 		},
 	})
 }
+
+func TestADeferredPoolThatIsScaledInTheTopologyRequiresAction(t *testing.T) {
+	t.Parallel()
+	f := newGitShape(t, "class version")
+	f.SkewBlocksScaling = true
+	f.awaitStart("-cp")
+	f.freeze()
+	f.Run(30 * time.Minute)
+	f.eu().ScaleEntry("eu-md2", 3)
+	f.Run(31 * time.Minute)
+	if got := f.wantAdvice("^Frozen; .*; PoolHeld; windlass upgrade-now [^;]*; windlass explain [^;]*$")[1].What; !strings.Contains(got, "eu-md2 of cluster mgmt/shop/eu lacks 2 machines") {
+		t.Errorf("got %q", got)
+	}
+}
