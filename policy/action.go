@@ -181,9 +181,9 @@ func (a *action) retry() Outcome {
 	}
 }
 
-// deferredForRepository reports whether a cluster waits for its repository. A retry lets it use the one that declares it now.
+// deferredForRepository reports whether a cluster is refused by its repository. A retry lets it use the one that declares it now.
 func (c *Cluster) deferredForRepository() bool {
-	return c.Phase == Deferred && c.settled() && ReasonIs(c.Reason, ForRepository)
+	return c.Phase == Deferred && c.settled() && ReasonIs(c.Reason, ForRepository) && RequiresAction(c.Reason)
 }
 
 func (a *action) skip() Outcome {

@@ -47,8 +47,8 @@ func TestStepsForClustersThatGitDeclares(t *testing.T) {
 		want   string
 	}{
 		"no marker":      {policy.ReasonCommitRefused, func(hub) {}, "doctor, edit rolloutpolicy p, edit clusterrepository git, skip ro"},
-		"declared later": {policy.ReasonCommitRefused, func(s hub) { s.ClusterUpgrades[0].Spec.Repository = nil }, "cancel ro, skip ro"},
-		"deleted":        {policy.ReasonCommitRefused, func(s hub) { s.Repositories = nil }, "cancel ro, apply, skip ro"},
+		"declared later": {policy.ReasonCommitRefused, func(s hub) { s.ClusterUpgrades[0].Spec.Repository = nil }, "retry ro, cancel ro, skip ro"},
+		"deleted":        {policy.ReasonCommitRefused, func(s hub) { s.Repositories = nil }, "retry ro, cancel ro, apply, skip ro"},
 		"a wrong key":    {policy.ReasonRepositoryRefused, func(hub) {}, "apply, edit clusterrepository git, skip ro"},
 		"the hourly wait": {
 			policy.ReasonPushRejected, func(s hub) { s.ClusterUpgrades[0].Status.Until = "2027-01-01T00:00:00Z" }, "retry ro, apply, edit clusterrepository git, skip ro",
