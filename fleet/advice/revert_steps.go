@@ -19,13 +19,13 @@ func (r reverted) cures(s subject) (steps []Step) {
 		return []Step{{
 			When: declarerText(d) + " keeps applying the cluster, so declare it in a ClusterRepository. A draft prints one", Verb: "policy new", ReadOnly: true,
 		}}
-	case r.record != nil && r.record.State == fleetv1.RevertRestored && r.stopped == nil:
+	case r.record != nil && r.record.State == fleetv1.RevertRestored:
 		steps = append(steps, Step{
 			When: "put the lines that explain prints into that file, and apply it with " + declarerText(d), Verb: "explain", Args: []string{r.name}, ReadOnly: true,
 		})
 	}
 	if r.mayBeGuarded() && !r.isGuarded() {
-		steps = append(steps, register("make the management cluster refuse such writes. Repeat the other flags of its registration", "--guard-versions")(s)...)
+		steps = append(steps, register("make the management cluster refuse such writes", "--guard-versions")(s)...)
 	}
 	return steps
 }

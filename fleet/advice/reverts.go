@@ -68,6 +68,9 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 	if r.record == nil && r.stopped == nil {
 		return r
 	}
+	if r.stopped != nil && !wc.Status.Verified.WentBack() { // The later revert counts.
+		r.record = nil
+	}
 	r.subject = a.subjectOf(wc)
 	r.name = wc.Path()
 	r.member = wc.Spec.ManagementCluster
@@ -154,13 +157,14 @@ func (r reverted) isCauseOf(item Item) bool {
 		return item.concerns(r.cluster) || item.Name == r.stopped.Spec.Rollout.Name && policy.ReasonIs(item.Reason, policy.NamesFailure)
 	}
 	cu := r.upgradeIn(item.Name, r.cluster)
-	return item.Reason == policy.ReasonSoakStopped && cu != nil && cu.Spec.Canary && revert.Since(r.cluster, cu)
+	goesFirst := cu != nil && (cu.Spec.Canary || cu.Spec.Trial)
+	return item.Reason == policy.ReasonSoakStopped && goesFirst && revert.Since(r.cluster, cu)
 }
 
 // addTo names the writer in the item of a rollout, and adds the steps that keep it from repeating the revert.
 func (r reverted) addTo(item *Item, holds []Step) {
 	if r.stopped == nil {
-		item.Causes = append(item.Causes, r.cause())
+		item.Causes = append(item.Causes, r.cause(clientText(r.record.Writer)))
 	}
 	cures := slices.DeleteFunc(r.offer(nil, r.cures), func(step Step) bool {
 		return slices.ContainsFunc(item.Steps, func(other Step) bool { return other.When == step.When })
@@ -169,13 +173,13 @@ func (r reverted) addTo(item *Item, holds []Step) {
 }
 
 func (r reverted) item(holds []Step) Item {
-	what := "cluster " + r.label() + " was reverted"
+	what := "cluster " + r.label() + " was reverted during its upgrade"
 	if r.record != nil {
-		what += " by " + clientText(r.record.Writer)
+		what = "cluster " + r.label() + " was reverted by " + clientText(r.record.Writer)
 	}
 	item := Item{
 		Kind: r.kind, Namespace: r.namespace, Name: r.name, Policy: r.policyName, Reason: policy.ReasonWriteReverted, What: what,
-		Causes: []Cause{r.cause()}, Steps: r.offer(nil, r.cures),
+		Causes: []Cause{r.cause("that client")}, Steps: r.offer(nil, r.cures),
 	}
 	// These are no alternatives to the cures.
 	next := r.offer(r.offer(nil, r.upgradeAgain), r.acceptRevert)
@@ -183,12 +187,12 @@ func (r reverted) item(holds []Step) Item {
 	return item
 }
 
-func (r reverted) cause() Cause {
+func (r reverted) cause(writer string) Cause {
 	if r.record == nil {
 		return Cause{r.name, action(policy.ReasonWriteReverted, r.stopped.Status.Message, r.stopped.Status.Since)}
 	}
 	v := r.cluster.Status.Verified
-	message := fmt.Sprintf("%s has undone the upgrade to %s", clientText(r.record.Writer), v.Artifact)
+	message := fmt.Sprintf("%s has undone the upgrade to %s", writer, v.Artifact)
 	if v.Reverts > 1 {
 		message += " " + text.Times(int(v.Reverts))
 	}

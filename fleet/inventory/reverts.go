@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -47,11 +46,12 @@ func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *m
 	// The claim is released before the last status of an upgrade is written.
 	claimed := next.ClaimedBy != "" || slices.ContainsFunc(upgrades, isEnding)
 	verified, returned := revert.Next(revert.Cluster{Last: last.Verified, Objects: objects, Upgrades: upgrades, Claimed: claimed}, r.Clock.Now())
+	isMissingInFile := func(o revert.Object) bool { return !o.IsInFile(read(o), verified) }
 	switch {
 	case returned != nil:
 		verified.Revert.Writer = writerOf(read(returned.Object), returned.Field, next.DeclaredBy)
 	case claimed, verified == nil, verified.Revert == nil, verified.WentBack():
-	case slices.ContainsFunc(objects, func(o revert.Object) bool { return hasAppliedAgain(read(o), verified) }), !hasFile(verified.Revert.Writer, next):
+	case !hasFile(verified.Revert.Writer, next), !slices.ContainsFunc(objects, isMissingInFile):
 		verified.Revert = nil
 	}
 	next.Verified = verified
@@ -90,7 +90,7 @@ func writerOf(o *unstructured.Unstructured, field string, declarer *fleetv1.Decl
 		name = lastOf(o, capi.FieldManagers(o, []string{"spec", "topology", "variables"}))
 	}
 	switch {
-	case name == "", isHub(name):
+	case name == "", revert.IsHub(name):
 		return nil
 	case declarer != nil && declarer.Name == name:
 		return declarer.DeepCopy()
@@ -98,24 +98,15 @@ func writerOf(o *unstructured.Unstructured, field string, declarer *fleetv1.Decl
 	return &fleetv1.Declarer{Name: fleetv1.BoundTo(maxManager, name)}
 }
 
-func isHub(manager string) bool { return strings.HasPrefix(manager, "windlass-") }
-
 // lastOf returns the one among some field managers, other than the hub, that has written an object last.
 func lastOf(o *unstructured.Unstructured, managers []string) string {
 	var last metav1.ManagedFieldsEntry
 	for _, e := range o.GetManagedFields() {
-		if slices.Contains(managers, e.Manager) && !isHub(e.Manager) && !e.Time.Before(last.Time) {
+		if slices.Contains(managers, e.Manager) && !revert.IsHub(e.Manager) && !e.Time.Before(last.Time) {
 			last = e
 		}
 	}
 	return last.Manager
-}
-
-// hasAppliedAgain reports whether the writer of a revert has changed an object since the hub has restored it.
-func hasAppliedAgain(o *unstructured.Unstructured, v *fleetv1.VerifiedUpgrade) bool {
-	return v.Revert.Writer != nil && slices.ContainsFunc(o.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool {
-		return e.Manager == v.Revert.Writer.Name && e.Subresource == "" && v.Revert.Time.Before(e.Time) && v.Time.Before(e.Time)
-	})
 }
 
 // hasFile reports whether the writer of a revert is known to have a manifest, unlike a user of kubectl edit.

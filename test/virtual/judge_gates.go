@@ -280,7 +280,8 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 	if u.succeededAt.IsZero() {
 		return u.cluster + " has not succeeded"
 	}
-	if h.requestedSince(u, fleetv1.VerbPromote, u.succeededAt) {
+	leftItsWave := !u.revertedAt.IsZero() && !u.isCanary() && !u.trial
+	if leftItsWave || h.requestedSince(u, fleetv1.VerbPromote, u.succeededAt) {
 		return ""
 	}
 	var duration time.Duration

@@ -68,6 +68,9 @@ type seenUpgrade struct {
 	hadTarget bool
 	// before has the nodeSpecs of each node group at its start.
 	before map[string][]nodeSpec
+	// specsAfter are those of its node groups after its success, and revertedAt is when another client set one back.
+	specsAfter map[string]nodeSpec
+	revertedAt time.Time
 	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it has started.
 	imagesBefore  []string
 	versionBefore string
@@ -159,6 +162,7 @@ func (h *history) observe(before, after client.Object) {
 	if h == nil {
 		return
 	}
+	defer h.observeRevert(after)
 	previous, _ := before.(*fleetv1.ClusterUpgrade)
 	switch o := after.(type) {
 	case nil:

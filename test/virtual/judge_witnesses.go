@@ -44,20 +44,22 @@ func (h *history) isWitness(u *seenUpgrade) bool {
 	return h.policyOf(u).Recovery == fleetv1.RecoveryAutomatic && (u.isCanary() || u.trial)
 }
 
-// isLostWitness reports whether a canary or a trial has got its artifact without failing, and was deleted or paused for a day.
+// isLostWitness reports whether a canary or a trial has got its artifact without failing, and was deleted, reverted or paused for a day.
 func (h *history) isLostWitness(u *seenUpgrade) bool {
 	if !h.isWitness(u) || !u.changed || h.hasFailed(u) {
 		return false
 	}
 	pausedTooLong := !u.pausedAt.IsZero() && h.env.Clock.Now().Sub(u.pausedAt) >= pausePatience-timeTolerance
-	return u.wasLost || pausedTooLong || !u.deletedAt.IsZero()
+	return u.wasLost || pausedTooLong || !u.deletedAt.IsZero() || !u.revertedAt.IsZero()
 }
 
-// leftSoakAt returns when a witness was deleted or paused, which stops its soak. It is zero if it is neither.
+// leftSoakAt returns when a witness was deleted, reverted or paused, which stops its soak. Otherwise it is zero.
 func (h *history) leftSoakAt(u *seenUpgrade) time.Time {
 	switch {
 	case !h.isWitness(u):
 		return time.Time{}
+	case !u.revertedAt.IsZero():
+		return u.revertedAt
 	case u.pausedAt.IsZero():
 		return u.deletedAt
 	}

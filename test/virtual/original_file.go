@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 // SaveFile writes the current versions and machine templates of a cluster without a ClusterClass into a file, and applies that as a field
@@ -39,4 +41,10 @@ func (o Owner) SaveFile(manager string) (apply func()) {
 	}
 	apply()
 	return apply
+}
+
+// RegisterGuard sets spec.guardVersions of a ManagementCluster. It adds no admission policy.
+func (e *Env) RegisterGuard(managementCluster string) {
+	Edit(e, managementCluster, func(mc *fleetv1.ManagementCluster) { mc.Spec.GuardVersions = true })
+	e.probe(managementCluster)
 }

@@ -4,12 +4,15 @@
 package virtual_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -48,6 +51,16 @@ func (f *fixture) wantActions(want string) {
 	}
 }
 
+// wantWriter checks that there is one required action, and that it names a client.
+func (f *fixture) wantWriter(name string) {
+	f.t.Helper()
+	items := f.wantAdvice("")
+	names := func(c advice.Cause) bool { return c.Why != nil && strings.Contains(c.Why.Message, name) }
+	if len(items) != 1 || !strings.Contains(items[0].What, name) && !slices.ContainsFunc(items[0].Causes, names) {
+		f.t.Fatalf("got %+v, want one action that names %s", items, name)
+	}
+}
+
 func (f *fixture) allowVersion(version string) {
 	annotation := map[string]string{fleetv1.AllowVersionAnnotation: version}
 	f.Annotate(mgmt, virtual.Kubeadm, "eu-cp", annotation)
@@ -60,7 +73,8 @@ var revertScenarios = map[string]func(f *fixture, applyOriginal func()){
 		applyOriginal()
 		f.Run(time.Minute)
 		f.wantActions("WriteReverted: register annotate")
-		f.wantAdvice(`kubectl \(field manager "kubectl"\) has undone .*KubeadmControlPlane/eu-cp has .*template ` + firstImage)
+		f.wantAdvice(`has undone .*KubeadmControlPlane/eu-cp has .*template=` + firstImage)
+		f.wantWriter(`kubectl (field manager "kubectl")`)
 		f.wantFleet(3*time.Hour, 2, "new")
 		f.wantActions("WriteReverted: explain register")
 		nodes := f.Nodes()
@@ -73,7 +87,7 @@ var revertScenarios = map[string]func(f *fixture, applyOriginal func()){
 	},
 	"the action ends with the guard": func(f *fixture, applyOriginal func()) {
 		applyOriginal()
-		virtual.Edit(f.Env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Spec.GuardVersions = true })
+		f.RegisterGuard(mgmt)
 		f.Run(time.Minute)
 		f.wantActions("WriteReverted: annotate")
 		f.wantFleet(3*time.Hour, 2, "new")
@@ -106,9 +120,7 @@ var revertScenarios = map[string]func(f *fixture, applyOriginal func()){
 		f.Run(10 * time.Second)
 		applyOriginal()
 		f.Run(6 * time.Hour)
-		if items := f.wantAdvice(`"kubectl"`); len(items) != 1 {
-			f.t.Errorf("got %+v, want one action", items)
-		}
+		f.wantWriter(`"kubectl"`)
 	},
 	"an overruled write is no revert, and is not undone": func(f *fixture, applyOriginal func()) {
 		f.allowVersion(virtual.InitialVersion)
@@ -170,7 +182,7 @@ func TestARevertOfOnlyTheImageReplacesTheActionOfAClusterThatIsBehind(t *testing
 	applyOriginal()
 	f.wantFleet(3*time.Hour, 1, firstImage)
 	f.wantActions("WriteReverted: register restart annotate")
-	f.wantAdvice(`Helm \(field manager "helm"\)`)
+	f.wantWriter(`Helm (field manager "helm")`)
 }
 
 func TestCatchUpDoesNotFightAToolThatKeepsApplying(t *testing.T) {
@@ -226,10 +238,64 @@ func TestARevertedCanaryStopsItsSoakWithoutAutomaticRecovery(t *testing.T) {
 	f.Run(10 * time.Minute)
 	applyOriginal()
 	f.Run(2 * time.Hour)
-	f.wantActions("SoakStopped: register promote cancel")
+	f.wantActions("SoakStopped: register describe promote cancel")
 	f.wantAdvice(`was reverted by another client after its upgrade.*"kubectl"`)
 	f.request("without", fleetv1.VerbPromote)
 	f.await(time.Hour, "us", "^Succeeded")
 	f.Run(10 * time.Minute)
 	f.wantActions("WriteReverted: register restart annotate")
+}
+
+func TestARollbackIsNoRevert(t *testing.T) {
+	t.Parallel()
+	f, _ := upgradedFromFile(t, "kubectl", virtual.InitialVersion, automatic)
+	f.request("back", fleetv1.VerbRollback, "eu")
+	f.wantFleet(2*time.Hour, 2, firstImage)
+	if v := virtual.List[*fleetv1.WorkloadCluster](f.Env)[0].Status.Verified; v.Revert != nil {
+		t.Errorf("got the revert %+v", v.Revert)
+	}
+}
+
+func TestCopiesAreStillMadeAndDeletedAfterHelmHasAdoptedOne(t *testing.T) {
+	t.Parallel()
+	f, _ := upgradedFromFile(t, "helm", newVersion)
+	for _, name := range f.Copies(mgmt) {
+		f.Annotate(mgmt, vsphereKind, name, map[string]string{"meta.helm.sh/release-name": "eu"})
+	}
+	f.RemoveObject(mgmt, vsphereKind, "eu-cp")
+	f.RemoveObject(mgmt, vsphereKind, "eu-md")
+	adopted := f.Copies(mgmt)
+	for i, image := range []string{"second", "third"} {
+		f.retarget(f.built(newVersion, image))
+		f.wantFleet(time.Hour, i+2, image)
+	}
+	f.wantCopies("eu-cp", "eu-cp", "eu-md", "eu-md")
+	for _, name := range adopted {
+		if f.Object(mgmt, vsphereKind, name) != nil {
+			t.Errorf("%s is left", name)
+		}
+	}
+}
+
+func TestAHoldAfterARevertIsNoSecondAction(t *testing.T) {
+	t.Parallel()
+	for name, edits := range map[string][]func(*fleetv1.RolloutPolicySpec){"by default": nil, "with automatic recovery": {automatic}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := copyFixture(t, func(c *virtual.Cluster) { c.Pools = []int{3} })
+			sync := f.Owner(mgmt, "eu").SaveFile("argocd-controller")
+			f.apply(f.built(newVersion, "new"), append(edits, noCanaries, func(s *fleetv1.RolloutPolicySpec) {
+				s.Waves[0].MaxFailures = new(intstr.FromInt32(1))
+			})...)
+			f.awaitDrain("eu-md-2")
+			f.Run(time.Minute)
+			sync()
+			f.Run(12 * time.Hour)
+			f.wantWriter(`"argocd-controller"`)
+			f.request("stop", fleetv1.VerbCancel)
+			f.Run(time.Hour)
+			f.wantWriter(`"argocd-controller"`)
+			f.wantAdvice("policy new.*--hold=MachineDeployment/shop/eu-md")
+		})
+	}
 }

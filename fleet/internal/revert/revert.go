@@ -90,7 +90,7 @@ func (f *findings) add(o Object, values []Value, intended bool) {
 	}
 	var texts []string
 	for _, v := range values {
-		texts = append(texts, v.Field+" "+v.Value)
+		texts = append(texts, v.Field+"="+v.Value)
 	}
 	f.messages = append(f.messages, o.Kind+"/"+o.Name+" has "+strings.Join(texts, " and "))
 }

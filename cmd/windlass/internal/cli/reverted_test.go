@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"testing"
+	"time"
+
+	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+func TestCommandsNameTheClientThatHasRevertedACluster(t *testing.T) {
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.env.RegisterTemplates(mgmt, vSphere)
+	s.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.9"})
+	owner := s.env.Owner(mgmt, "eu-1")
+	applyOriginal := owner.SaveFile("helm")
+	s.addPolicy("prod", "target: {version: v1.33.9, clusterAPI: {images: [{value: node-b}]}}", "clusters: {all: true}", oneWave)
+	s.env.Run(time.Hour)
+	s.windlass("explain eu-1")
+	s.windlass("explain eu-1 -o json")
+
+	applyOriginal()
+	steps := s.expect(time.Hour, "WriteReverted: register restart annotate")
+	s.windlass("explain eu-1")
+	s.take(steps["restart"])
+	s.take(s.expect(time.Hour, "WriteReverted: explain register")["explain"])
+	owner.SaveFile("helm")
+	s.expect(time.Minute)
+	golden.Equal(t, "testdata/reverted.txt", s.transcript.String())
+}
