@@ -45,7 +45,8 @@ func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item
 // syncProblem is empty unless the hub has upgraded a cluster, and its tool reports the rejection or cannot be read.
 func (a advisor) syncProblem(wc *fleetv1.WorkloadCluster) string {
 	tool := cmp.Or(wc.Status.GitOps, &fleetv1.GitOpsStatus{})
-	if !tool.VersionRejected && (tool.Read || !wc.Status.DeclaredBy.UndoesWrites()) {
+	wasRead := tool.Read || tool.URL != "" || tool.Path != ""
+	if !tool.VersionRejected && (wasRead || !wc.Status.DeclaredBy.UndoesWrites()) {
 		return ""
 	}
 	last := lastChange(a.UpgradesOf(wc.Namespace, wc.Path()))

@@ -4,28 +4,10 @@
 package gitops
 
 import (
-	"context"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/windlass-dev/windlass/engine/capi"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
-
-// ReadRejection returns status.gitOps of a cluster that no ClusterRepository declares. It reads only the object that applies it, and
-// judges none of its settings.
-func ReadRejection(ctx context.Context, get Getter, cluster capi.Meta) (*fleetv1.GitOpsStatus, error) {
-	ref, s := RefOf(cluster.Labels, cluster.Annotations), Tool{}.Status(cluster)
-	u, err := get.object(ctx, ref)
-	if u == nil || err != nil {
-		return s, err
-	}
-	o, err := decode(ref, u)
-	s.Read = err == nil
-	s.VersionRejected = Tool{chain: []object{o}}.rejectsVersion(cluster.Name)
-	return s, err
-}
 
 // rejectsVersion reports whether the object that applies a Cluster fails because the webhook of Cluster API rejects a downgrade of its
 // topology. Only the text shows that, and it may be about another cluster of the same object.
