@@ -49,14 +49,14 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	case repo != nil:
 		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 		status := tool.Status(c.Meta)
-		return toolReading{ref, true, status, nextRead(now, err != nil || status.Refusal != "" || status.ForbiddenKind != "")}
+		return toolReading{ref, true, status, nextRead(now, err != nil || status.Refusal != "" || status.ForbiddenKind != "" || status.VersionRejected)}
 	}
 	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
 	failed := err != nil || status.ForbiddenKind != ""
 	if stored := r.stored(ctx, mc, c).GitOps; failed && stored != nil && stored.Object == status.Object {
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
-	return toolReading{ref, false, status, nextRead(now, failed)}
+	return toolReading{ref, false, status, nextRead(now, failed || status.VersionRejected)}
 }
 
 // writtenFields returns the versions and the template references that a direct upgrade changes.

@@ -27,6 +27,7 @@ func ReadUndeclared(ctx context.Context, get Getter, cluster capi.Meta, written 
 		return Tool{}.Status(cluster), err
 	}
 	s := Tool{forbidden: t.forbidden}.Status(cluster)
+	s.VersionRejected = t.rejectsVersion(cluster.Name)
 	for _, o := range t.chain {
 		o.locate(s)
 	}
