@@ -20,9 +20,11 @@ func (r reverted) cures(s subject) (steps []Step) {
 			When: declarerText(d) + " keeps applying the cluster, so declare it in a ClusterRepository. A draft prints one", Verb: "policy new", ReadOnly: true,
 		}}
 	case r.record != nil && r.record.State == fleetv1.RevertRestored:
-		steps = append(steps, Step{
-			When: "put the lines that explain prints into that file, and apply it with " + declarerText(d), Verb: "explain", Args: []string{r.name}, ReadOnly: true,
-		})
+		when := "put the lines that explain prints into that file, and apply it with " + declarerText(d)
+		if d.Tool != "kubectl" { // A client-side apply of the present values leaves no trace.
+			when += ". The hub sees only a server-side apply"
+		}
+		steps = append(steps, Step{When: when, Verb: "explain", Args: []string{r.name}, ReadOnly: true})
 	}
 	if r.mayBeGuarded() && !r.isGuarded() {
 		steps = append(steps, register("make the management cluster refuse such writes", "--guard-versions")(s)...)
@@ -46,7 +48,7 @@ func (r reverted) upgradeAgain(s subject) []Step {
 
 // acceptRevert annotates the objects that have gone back, with one step for each version.
 func (r reverted) acceptRevert(subject) (steps []Step) {
-	if r.record == nil || r.record.State != fleetv1.RevertReverted {
+	if r.record == nil || r.record.State != fleetv1.RevertReverted || r.cluster.Status.ClaimedBy != "" {
 		return nil
 	}
 	index := map[string]int{}

@@ -59,7 +59,7 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
 	for _, cu := range upgrades {
 		switch {
-		case report.IsReverted(&cu.Status) && cu.Spec.ClusterAPI != nil && !cu.Spec.Skip && !cu.TriedAgain() && a.ClusterOf(cu) != nil:
+		case report.IsReverted(&cu.Status) && observe.Traits(cu).WritesVersion && !cu.Spec.Skip && !cu.TriedAgain() && a.ClusterOf(cu) != nil:
 			r.stopped = cu
 		case cu.Status.StartedAt != nil:
 			r.stopped = nil
@@ -143,7 +143,10 @@ func (r reverted) withoutEffects(listed []Item) (kept []Item, holds []Step) {
 }
 
 func (r reverted) withoutCluster(item Item) Item {
-	item.Causes = slices.DeleteFunc(slices.Clone(item.Causes), func(c Cause) bool { return c.Cluster == r.name && (c.Why == nil || r.stopped != nil) })
+	item.Causes = slices.DeleteFunc(slices.Clone(item.Causes), func(c Cause) bool {
+		hasOwnFault := c.Why != nil && c.Why.Reason != policy.ReasonFailedBefore && r.stopped == nil
+		return c.Cluster == r.name && !hasOwnFault
+	})
 	item.What = fmt.Sprintf(endedWithout, r.Qualify(item.Namespace, item.Name), text.Count(len(item.Causes)+item.More, "cluster"))
 	return item
 }
@@ -207,7 +210,13 @@ func (r reverted) cause(writer string) Cause {
 // catchesUp reports whether the hub is going to upgrade the cluster again by itself.
 func (r reverted) catchesUp() bool {
 	catchUp := r.ownPolicy().Spec.CatchUp
-	return catchUp != nil && catchUp.Behind == fleetv1.BehindUpgrade && r.stopped == nil && !revert.LeftAlone(&r.cluster.Status, r.declared)
+	if catchUp == nil || catchUp.Behind != fleetv1.BehindUpgrade || r.stopped != nil {
+		return false
+	}
+	if cu := r.upgradeIn(r.rollout, r.cluster); cu != nil && (cu.Spec.Ineligible != nil || cu.Spec.Skip || isFailed(cu)) {
+		return false // Each further catch-up omits it too.
+	}
+	return !revert.LeftAlone(&r.cluster.Status, r.declared)
 }
 
 func (r reverted) outlook() string {

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/internal/revert"
 	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // liveReader returns an object of a cluster with its managed fields, which the cache drops. It returns an empty one after an error.
@@ -39,6 +40,7 @@ func newLiveReader(ctx context.Context, m member.Member, w *member.World) liveRe
 
 // addVerified sets status.verified.
 func (r *Reconciler) addVerified(next, last *fleetv1.WorkloadClusterStatus, w *member.World, upgrades []*fleetv1.ClusterUpgrade, read liveReader) {
+	upgrades = slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool { return !observe.Traits(cu).WritesVersion })
 	if last.Verified == nil && len(upgrades) == 0 {
 		return
 	}

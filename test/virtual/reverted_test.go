@@ -196,6 +196,17 @@ func TestCatchUpDoesNotFightAToolThatKeepsApplying(t *testing.T) {
 	f.wantActions("")
 }
 
+func TestTheCatchUpOfAnotherClusterOmitsARevertedOne(t *testing.T) {
+	t.Parallel()
+	f, sync := upgradedFromFile(t, "argocd-controller", newVersion, catchesUp)
+	sync()
+	f.AddCluster(mgmt, onVSphere("us"))
+	f.wantFleet(4*time.Hour, 2, firstImage, "new")
+	f.wantActions("WriteReverted: policy new restart annotate")
+	f.request("again", fleetv1.VerbRestart)
+	f.wantFleet(time.Hour, 3, "new", "new")
+}
+
 func TestARevertedCommitIsRepeatedOnce(t *testing.T) {
 	t.Parallel()
 	f := newGitFixture(t, newVersion, inGit("eu", false))

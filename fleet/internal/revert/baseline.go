@@ -28,11 +28,11 @@ func isVerified(cu *fleetv1.ClusterUpgrade) bool {
 // isRepair reports whether an upgrade is a rollback or an abort.
 func isRepair(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Restores || cu.Spec.Partial }
 
-// newUpgrades returns the upgrades by replacement that may have changed the cluster since a record, the oldest first.
+// newUpgrades returns the upgrades that may have changed the cluster since a record, the oldest first.
 func newUpgrades(upgrades []*fleetv1.ClusterUpgrade, record *fleetv1.VerifiedUpgrade) []*fleetv1.ClusterUpgrade {
 	upgrades = slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool {
 		changed := isVerified(cu) || write.First(&cu.Status).Started()
-		return cu.Spec.ClusterAPI == nil || !changed || !record.Time.Before(cmp.Or(cu.Status.EndedAt, cu.Status.StartedAt, &cu.CreationTimestamp))
+		return !changed || !record.Time.Before(cmp.Or(cu.Status.EndedAt, cu.Status.StartedAt, &cu.CreationTimestamp))
 	})
 	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Or(fleetv1.Instant(a.Status.StartedAt).Compare(fleetv1.Instant(b.Status.StartedAt)), cmp.Compare(a.Name, b.Name))

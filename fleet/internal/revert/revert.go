@@ -17,8 +17,9 @@ import (
 // Cluster is the input of Next.
 type Cluster struct {
 	// Last is its stored status.verified, which may be nil.
-	Last     *fleetv1.VerifiedUpgrade
-	Objects  []Object
+	Last    *fleetv1.VerifiedUpgrade
+	Objects []Object
+	// Upgrades are those by replacement.
 	Upgrades []*fleetv1.ClusterUpgrade
 	// Claimed means that an upgrade is in progress, which reports a revert of its own writes.
 	Claimed bool
