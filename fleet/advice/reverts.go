@@ -129,7 +129,7 @@ func (r reverted) withoutEffects(listed []Item) (kept []Item, holds []Step) {
 	for _, item := range listed {
 		switch {
 		case !item.concerns(r.cluster):
-		case item.Reason == poolHeld && r.stopped != nil:
+		case item.Reason == poolHeld && r.stopped != nil && r.stopped.Status.Commit == nil: // A GitOps tool may still apply a reverted commit.
 			holds = append(holds, item.Steps[len(item.Steps)-1])
 			continue
 		case item.Reason == leftBehind && wentBack:

@@ -294,19 +294,22 @@ func TestAHoldAfterARevertIsNoSecondAction(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := copyFixture(t, func(c *virtual.Cluster) { c.Pools = []int{3} })
-			sync := f.Owner(mgmt, "eu").SaveFile("argocd-controller")
+			f.Owner(mgmt, "eu").SaveFile("argocd-controller")
 			f.apply(f.built(newVersion, "new"), append(edits, noCanaries, func(s *fleetv1.RolloutPolicySpec) {
 				s.Waves[0].MaxFailures = new(intstr.FromInt32(1))
 			})...)
 			f.awaitDrain("eu-md-2")
-			f.Run(time.Minute)
-			sync()
+			f.SetField(mgmt, virtual.Kubeadm, "eu-cp", virtual.InitialVersion, "spec", "version")
 			f.Run(12 * time.Hour)
-			f.wantWriter(`"argocd-controller"`)
+			if holds := virtual.List[*fleetv1.WorkloadCluster](f.Env)[0].Status.Holds; len(holds) != 1 {
+				t.Fatalf("got the holds %+v, want one", holds)
+			}
+			f.wantWriter("after the hub wrote the target")
 			f.request("stop", fleetv1.VerbCancel)
 			f.Run(time.Hour)
-			f.wantWriter(`"argocd-controller"`)
-			f.wantAdvice("policy new.*--hold=MachineDeployment/shop/eu-md")
+			if items := f.wantAdvice("policy new.*--hold=MachineDeployment/shop/eu-md"); len(items) != 1 {
+				t.Errorf("got %+v, want one action", items)
+			}
 		})
 	}
 }
