@@ -791,6 +791,10 @@ spec:
                       the cluster.
                     maxLength: 1024
                     type: string
+                  versionRejected:
+                    description: versionRejected is true if the object reports that
+                      Cluster API rejects the spec.topology.version that it applies.
+                    type: boolean
                   warning:
                     description: warning is another risk of a commit, or why the tool
                       would not apply one now.
@@ -1397,6 +1401,72 @@ spec:
                   cluster is, according to the annotation of its Cluster.
                 maxLength: 512
                 type: string
+              shortPools:
+                description: shortPools are the held MachineDeployments that have
+                  fewer machines than replicas, also during an upgrade.
+                items:
+                  description: ShortPool is a MachineDeployment that lacks machines
+                    while Windlass holds it.
+                  properties:
+                    holds:
+                      description: holds are its pause, its deferral, or both.
+                      items:
+                        description: Hold is a MachineDeployment that Windlass has
+                          paused, or a Cluster in whose topology it has deferred the
+                          upgrade of pools.
+                        properties:
+                          apiVersion:
+                            description: apiVersion of the object.
+                            enum:
+                            - cluster.x-k8s.io/v1beta1
+                            - cluster.x-k8s.io/v1beta2
+                            type: string
+                          kind:
+                            description: kind of the object.
+                            enum:
+                            - Cluster
+                            - MachineDeployment
+                            type: string
+                          name:
+                            description: name of the object, in the namespace of the
+                              cluster.
+                            maxLength: 253
+                            pattern: ^[a-z0-9][-a-z0-9.]*$
+                            type: string
+                          pendingCommit:
+                            description: pendingCommit is true if the hold waits for
+                              a commit that a GitOps tool has not applied.
+                            type: boolean
+                        required:
+                        - apiVersion
+                        - kind
+                        - name
+                        type: object
+                      maxItems: 2
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    missing:
+                      description: missing counts the replicas without a Machine.
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    name:
+                      description: name of the MachineDeployment.
+                      maxLength: 253
+                      type: string
+                    since:
+                      description: since is when it was first seen both held and short.
+                      format: date-time
+                      type: string
+                  required:
+                  - holds
+                  - missing
+                  - name
+                  - since
+                  type: object
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               singleControlPlaneAllowed:
                 description: singleControlPlaneAllowed is true if the cluster owner
                   accepts API downtime during an upgrade.
@@ -1488,28 +1558,69 @@ spec:
                 description: verified is the result of the last verified upgrade by
                   replacement, and whether another client has undone it.
                 properties:
-                  nodeGroups:
-                    description: nodeGroups are the control plane and the pools that
-                      the upgrade has changed.
+                  artifact:
+                    description: artifact is the version with the values that it has
+                      installed.
+                    maxLength: 512
+                    type: string
+                  committed:
+                    description: committed is true if the hub has committed it to
+                      Git, instead of writing it to the management cluster.
+                    type: boolean
+                  objects:
+                    description: objects are the upgraded node groups, or the Cluster
+                      if it has a ClusterClass.
                     items:
-                      description: VerifiedNodeGroup is the spec of a node group after
-                        a verified upgrade.
+                      description: VerifiedObject is a node group or a Cluster, with
+                        the values to which it must not return.
                       properties:
+                        earlier:
+                          description: earlier are the first and the latest images,
+                            machine templates and variables that upgrades have replaced.
+                          items:
+                            description: EarlierValue is a value that an upgrade has
+                              replaced.
+                            properties:
+                              field:
+                                description: field is "machine template", an image
+                                  field of that template, or a variable.
+                                maxLength: 512
+                                type: string
+                              value:
+                                description: value that the field had.
+                                maxLength: 1024
+                                type: string
+                            required:
+                            - field
+                            - value
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        intended:
+                          description: intended is true if the annotation fleet.windlass.dev/allow-version
+                            has named that version.
+                          type: boolean
                         kind:
-                          description: kind of the node group.
+                          description: kind of the object.
                           maxLength: 63
                           type: string
-                        machineTemplate:
-                          description: machineTemplate is the name of its infrastructure
-                            template.
-                          maxLength: 512
-                          type: string
                         name:
-                          description: name of the node group.
+                          description: name of the object.
                           maxLength: 253
                           type: string
+                        returnedWith:
+                          description: returnedWith is the version that the object
+                            has, while it has gone back.
+                          maxLength: 128
+                          type: string
+                        uid:
+                          description: uid of the object. Another one with the same
+                            name is new.
+                          maxLength: 128
+                          type: string
                         version:
-                          description: version of its new machines.
+                          description: version that was verified.
                           maxLength: 128
                           type: string
                       required:
@@ -1520,35 +1631,64 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   revert:
-                    description: revert is set after another client has undone the
-                      upgrade.
+                    description: revert is the last of them, until the hub sees that
+                      its cause is gone.
                     properties:
-                      count:
-                        description: count is how often this release has been undone
-                          in the cluster.
-                        format: int32
-                        minimum: 1
-                        type: integer
                       message:
-                        description: message names the node groups and their earlier
-                          values.
+                        description: message names the objects and their earlier values.
                         maxLength: 1024
                         type: string
+                      state:
+                        description: |-
+                          state is Reverted, Intended (the annotation fleet.windlass.dev/allow-version has allowed it) or Restored (the hub has upgraded the
+                          cluster again, and the writer may still have the earlier values).
+                        enum:
+                        - Reverted
+                        - Intended
+                        - Restored
+                        type: string
                       time:
-                        description: time when the hub last saw the cluster go back.
+                        description: time when the hub saw the cluster go back.
                         format: date-time
                         type: string
                       writer:
-                        description: writer is the field manager that has written
-                          the earlier values. It is absent if that is not known.
-                        maxLength: 128
-                        type: string
+                        description: writer is the client that has written the earlier
+                          values. It is absent if that is not known.
+                        properties:
+                          continuous:
+                            description: continuous is true if it applies the cluster
+                              again by itself, as Flux, Argo CD and operators do.
+                            type: boolean
+                          ignoresVersion:
+                            description: ignoresVersion is true if it is configured
+                              to leave the versions and node images as they are.
+                            type: boolean
+                          name:
+                            description: name is its field manager, or the object
+                              that controls the cluster as KIND/NAME.
+                            maxLength: 320
+                            minLength: 1
+                            type: string
+                          tool:
+                            description: tool is the product that has this name, such
+                              as kubectl, Helm, Terraform, Flux or Argo CD. It is
+                              absent if that is not known.
+                            maxLength: 64
+                            type: string
+                        required:
+                        - name
+                        type: object
                     required:
-                    - count
+                    - state
                     - time
                     type: object
+                  reverts:
+                    description: reverts counts how often another client has undone
+                      this artifact.
+                    format: int32
+                    type: integer
                   time:
-                    description: time of the verification.
+                    description: time when the last one ended.
                     format: date-time
                     type: string
                 required:

@@ -143,6 +143,7 @@ spec:
                     or early'
                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .rollout
               message: 'spec.rollout: is required, for example k8s-1-33-7c2f1'

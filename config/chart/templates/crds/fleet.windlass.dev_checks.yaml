@@ -102,6 +102,7 @@ spec:
                 required:
                 - cronJob
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               objects:
                 description: objects requires an expression to hold for Kubernetes
                   objects.
@@ -171,6 +172,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -183,11 +185,13 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                 required:
                 - apiVersion
                 - expression
                 - kind
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - fieldPath: .kind
                   message: 'objects.kind: must not be Secret, since the results would
@@ -233,10 +237,12 @@ spec:
                     required:
                     - name
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                 required:
                 - query
                 - secretRef
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'prometheus: min or max is required, for example max: ''0.01'''
                   rule: has(self.min) || has(self.max)
@@ -265,10 +271,13 @@ spec:
                     required:
                     - name
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                 required:
                 - secretRef
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: 'spec: exactly one of builtin, objects, prometheus, job and
                 webhook is required, for example builtin: Workloads'

@@ -129,6 +129,7 @@ spec:
                       - key
                       - operator
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     type: array
                     x-kubernetes-list-type: atomic
                   matchLabels:
@@ -141,6 +142,7 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-map-type: atomic
+                x-kubernetes-preserve-unknown-fields: true
               path:
                 description: |-
                   path is the file or directory of each cluster, relative to the root of the repository. It can contain ${cluster.name},
@@ -168,6 +170,7 @@ spec:
                 required:
                 - name
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               signOff:
                 description: signOff adds a Signed-off-by line with the author to
                   each commit message.
@@ -209,6 +212,7 @@ spec:
             - secretRef
             - url
             type: object
+            x-kubernetes-preserve-unknown-fields: true
           status:
             description: status is the observed state.
             properties:

@@ -107,6 +107,7 @@ spec:
                       - key
                       - operator
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     type: array
                     x-kubernetes-list-type: atomic
                   matchLabels:
@@ -119,6 +120,7 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-map-type: atomic
+                x-kubernetes-preserve-unknown-fields: true
               exclusions:
                 description: exclusions are periods in which the calendar is closed,
                   even during a window.
@@ -233,6 +235,7 @@ spec:
                           an RFC 3339 time, for example 2026-12-24 or 2026-12-24T18:00:00+01:00'
                         rule: self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)(T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9]))?$')
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'exclusions[]: exactly one of schedule, rrule, and from
                       with to is required, for example {from: 2026-12-24, to: 2026-12-26}'
@@ -376,6 +379,7 @@ spec:
                           mon tue wed thu fri sat jan feb mar apr may jun jul aug
                           sep oct nov dec'.indexOf(r.substring(4)))
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'windows[]: exactly one of schedule and rrule is required,
                       for example {schedule: 0 2 * * 6, duration: 4h}'
@@ -388,6 +392,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .timeZone
               message: 'spec.timeZone: cannot be combined with timeZoneFrom; omit

@@ -142,6 +142,7 @@ spec:
                 required:
                 - name
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               maxConcurrentClusters:
                 description: 'maxConcurrentClusters limits the concurrent upgrades
                   in this management cluster, over all policies. Default: no limit.'
@@ -185,6 +186,7 @@ spec:
                 required:
                 - from
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               refresh:
                 default: Provider
                 description: |-
@@ -249,6 +251,7 @@ spec:
             required:
             - kubeconfigSecretRef
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .engine
               message: 'spec.engine: Provider is deprecated and cannot be combined

@@ -168,6 +168,7 @@ spec:
                 - Rollback
                 type: string
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .rollout
               message: 'spec.rollout: is required, for example k8s-1-33-7c2f1'

@@ -120,6 +120,7 @@ spec:
                     required:
                     - count
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   deadline:
                     description: 'deadline halts the rollout if the canaries take
                       longer. Only time in which work is allowed counts. Default:
@@ -188,6 +189,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -200,6 +202,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                   soakDuration:
                     description: 'soakDuration is how long the canaries must stay
                       healthy before the first wave starts. Default: none.'
@@ -211,6 +214,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('720h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'canaries: exactly one of names, selector and none is required,
                     for example names: [mgmt-a/shop/eu-1], or none: true'
@@ -265,6 +269,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               change:
                 description: change identifies the change request of the rollout,
                   and is copied into records.
@@ -287,6 +292,7 @@ spec:
                         jane@example.com'
                       rule: self.trim() != ''
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               checks:
                 description: checks names the Checks to run, and when.
                 items:
@@ -326,6 +332,7 @@ spec:
                   - at
                   - name
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 10
                 type: array
                 x-kubernetes-list-map-keys:
@@ -383,6 +390,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -395,6 +403,7 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                   names:
                     description: names of clusters, as <management cluster>/<namespace>/<name>.
                     items:
@@ -445,6 +454,7 @@ spec:
                           - key
                           - operator
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                         type: array
                         x-kubernetes-list-type: atomic
                       matchLabels:
@@ -457,7 +467,9 @@ spec:
                         type: object
                     type: object
                     x-kubernetes-map-type: atomic
+                    x-kubernetes-preserve-unknown-fields: true
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'clusters: one of selector, managementClusterSelector,
                     names and all is required, for example all: true'
@@ -508,6 +520,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('0s') && duration(self) <= duration('8760h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               failureBudget:
                 description: 'failureBudget is Observed (default: only failures count
                   against maxFailures) or Reserved (clusters in progress also count).'
@@ -553,6 +566,7 @@ spec:
                           example example.com/site'
                         rule: self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'limits[]: exactly one of per and perLabel is required,
                       for example {per: ManagementCluster, max: 3}, or {perLabel:
@@ -677,6 +691,7 @@ spec:
                           required:
                           - value
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.images[].value: must be a
                               name of letters, digits, single spaces and -._:/@+()[]%~,
@@ -729,6 +744,7 @@ spec:
                                 '1').replace('${minor}', '1').replace('${cluster}',
                                 'c').replace('${pool}', 'p').matches('^([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}])([-.]*([a-z0-9]|[$][{]values[.][A-Za-z][A-Za-z0-9]*[}]))*$')
                         type: object
+                        x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
                         - message: 'target.clusterAPI.templates: must name a template
                             for controlPlane, workers or both, for example {workers:
@@ -781,6 +797,7 @@ spec:
                           - name
                           - value
                           type: object
+                          x-kubernetes-preserve-unknown-fields: true
                           x-kubernetes-validations:
                           - message: 'target.clusterAPI.variables[].value: must be
                               a plain name, for example ami-0a1b2c3d'
@@ -806,6 +823,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - message: 'target.clusterAPI: images and templates are mutually
                         exclusive; use images to let the hub copy the current templates,
@@ -885,6 +903,7 @@ spec:
                     required:
                     - catalog
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - fieldPath: .afterTimeout
                       message: 'target.follow.afterTimeout: requires after, for example
@@ -980,6 +999,7 @@ spec:
                                 - key
                                 - operator
                                 type: object
+                                x-kubernetes-preserve-unknown-fields: true
                               type: array
                               x-kubernetes-list-type: atomic
                             matchLabels:
@@ -992,6 +1012,7 @@ spec:
                               type: object
                           type: object
                           x-kubernetes-map-type: atomic
+                          x-kubernetes-preserve-unknown-fields: true
                         name:
                           description: name consists of letters and digits, such as
                             image, and is used in a policy as ${values.NAME}.
@@ -1010,6 +1031,7 @@ spec:
                       - name
                       - value
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
@@ -1053,6 +1075,7 @@ spec:
                       rule: self.all(a, self.exists_one(b, b.find('^v1[.][0-9]+')
                         == a.find('^v1[.][0-9]+')))
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
                 - message: 'target: exactly one of channel, revision, localPath and
                     clusterAPI is required, for example channel: 1.33-classic/stable'
@@ -1175,6 +1198,7 @@ spec:
                         3'
                       rule: self >= 0 && self <= 10000
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               upgrade:
                 description: upgrade configures the upgrade of each cluster.
                 properties:
@@ -1195,6 +1219,7 @@ spec:
                             && duration(self) >= duration('1s') && duration(self)
                             <= duration('24h')
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   hostedTimeout:
                     description: hostedTimeout is how long the upgrade of a control
                       plane without Nodes may take, such as that of Kamaji or EKS.
@@ -1260,6 +1285,7 @@ spec:
                           rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                             && duration(self) > duration('0s')
                     type: object
+                    x-kubernetes-preserve-unknown-fields: true
                     x-kubernetes-validations:
                     - fieldPath: .expected
                       message: 'upgrade.machine.expected: must not be longer than
@@ -1328,6 +1354,7 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
                         && duration(self) >= duration('1s') && duration(self) <= duration('8760h')
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               waves:
                 description: waves are upgraded in order. Each selected cluster that
                   is not a canary belongs to the first wave that matches it.
@@ -1352,6 +1379,7 @@ spec:
                       required:
                       - count
                       type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     deadline:
                       description: 'deadline limits the duration of the wave. Only
                         time in which work is allowed counts. Default: none.'
@@ -1504,6 +1532,7 @@ spec:
                             - key
                             - operator
                             type: object
+                            x-kubernetes-preserve-unknown-fields: true
                           type: array
                           x-kubernetes-list-type: atomic
                         matchLabels:
@@ -1516,6 +1545,7 @@ spec:
                           type: object
                       type: object
                       x-kubernetes-map-type: atomic
+                      x-kubernetes-preserve-unknown-fields: true
                     soakDuration:
                       description: 'soakDuration is how long the wave must stay healthy
                         before the next one starts. Default: none.'
@@ -1530,6 +1560,7 @@ spec:
                   required:
                   - name
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
                   - message: 'waves[]: exactly one of names, selector, percent and
                       rest is required, for example percent: 10, or rest: true in
@@ -1563,6 +1594,7 @@ spec:
                   rule: 'self.map(wave, has(wave.percent) ? wave.percent : 0).sum()
                     <= 100'
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - fieldPath: .target
               message: 'spec.target: is required, for example {channel: 1.33-classic/stable}'

@@ -108,6 +108,7 @@ spec:
                   - endOfLife
                   - minor
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 100
                 type: array
                 x-kubernetes-list-map-keys:
@@ -126,6 +127,7 @@ spec:
                 required:
                 - name
                 type: object
+                x-kubernetes-preserve-unknown-fields: true
               source:
                 description: 'source is read hourly: Kubernetes, RKE2, K3s or Snap.
                   Without it only versions counts.'
@@ -211,6 +213,7 @@ spec:
                                   - key
                                   - operator
                                   type: object
+                                  x-kubernetes-preserve-unknown-fields: true
                                 type: array
                                 x-kubernetes-list-type: atomic
                               matchLabels:
@@ -223,6 +226,7 @@ spec:
                                 type: object
                             type: object
                             x-kubernetes-map-type: atomic
+                            x-kubernetes-preserve-unknown-fields: true
                           name:
                             description: name consists of letters and digits, such
                               as image, and is used in a policy as ${values.NAME}.
@@ -241,6 +245,7 @@ spec:
                         - name
                         - value
                         type: object
+                        x-kubernetes-preserve-unknown-fields: true
                       maxItems: 64
                       type: array
                       x-kubernetes-list-type: atomic
@@ -255,12 +260,14 @@ spec:
                   required:
                   - version
                   type: object
+                  x-kubernetes-preserve-unknown-fields: true
                 maxItems: 200
                 type: array
                 x-kubernetes-list-map-keys:
                 - version
                 x-kubernetes-list-type: map
             type: object
+            x-kubernetes-preserve-unknown-fields: true
             x-kubernetes-validations:
             - message: 'spec: source or versions is required, for example source:
                 Kubernetes'
