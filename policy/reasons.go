@@ -275,6 +275,14 @@ var (
 		event("next read"), NormalProgress)
 	ReasonCommitting = declare(OfUpgrade, "Committing", ByEvent,
 		"the hub is pushing the commit, or checking whether a push without a response succeeded", event("pushed"), Covered)
+	ReasonWaitingForMerge = declare(OfUpgrade, "WaitingForMerge", AtInstant,
+		"the commit is proposed on a branch of its own, and awaits its merge; UNTIL is the end of `reviewTimeout`")
+	ReasonReviewTimedOut = declare(OfUpgrade, "ReviewTimedOut", ByPerson,
+		"the proposal was not merged within `reviewTimeout`, or it repairs a broken cluster: merge it, or delete its branch")
+	ReasonProposalDeleted = declare(OfUpgrade, "ProposalDeleted", ByPerson,
+		"Deferred: the branch of the proposal was deleted without a merge; `windlass retry` proposes it again", ReleasesSlot)
+	ReasonUnexpectedMerge = declare(OfUpgrade, "UnexpectedMerge", ByPerson,
+		"the proposal was merged although the cluster was not allowed to start, so its control plane is upgraded; the pools are held")
 	ReasonWaitingForSync = declare(OfUpgrade, "WaitingForSync", AtInstant,
 		"the commit is pushed, and Flux or Argo CD has not applied it yet. The cluster keeps its slot and its holds, also after a cancel")
 	ReasonSyncTimedOut = declare(OfUpgrade, "SyncTimedOut", ByPerson,

@@ -1208,6 +1208,30 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  proposal:
+                    description: proposal is set if the commit is pushed to a branch
+                      of its own. hash is then absent until the merge, and since is
+                      the time of that.
+                    properties:
+                      branch:
+                        description: branch is its full name, below pushBranch of
+                          the ClusterRepository.
+                        maxLength: 255
+                        minLength: 1
+                        type: string
+                      hash:
+                        description: hash of the hub's commit. It is absent until
+                          the push is known to have succeeded.
+                        maxLength: 64
+                        type: string
+                      since:
+                        description: since is when the review started.
+                        format: date-time
+                        type: string
+                    required:
+                    - branch
+                    - since
+                    type: object
                   revertedAt:
                     description: revertedAt is when the hub saw that the branch had
                       lost the change of the commit. The GitOps tool may still have

@@ -60,18 +60,43 @@ type ClusterRepositoryList struct {
 	Items []ClusterRepository `json:"items"`
 }
 
+// OnSyncTimeout selects what happens to a commit that the GitOps tool has not applied within syncTimeout.
+// +kubebuilder:validation:Enum=Wait;Revert
+type OnSyncTimeout string
+
+// Values of onSyncTimeout.
+const (
+	// OnSyncTimeoutWait leaves the commit on the branch, and requires action. It is the default.
+	OnSyncTimeoutWait OnSyncTimeout = "Wait"
+	// OnSyncTimeoutRevert reverts the commit and defers the cluster.
+	OnSyncTimeoutRevert OnSyncTimeout = "Revert"
+)
+
 // ClusterRepositorySpec locates the manifests or Helm values of clusters.
+//
+// +kubebuilder:validation:XValidation:rule=`!has(self.pushBranch) || !has(self.branch) || !((self.branch + '/').startsWith(self.pushBranch + '/') || self.pushBranch.startsWith(self.branch + '/'))`,message="spec.pushBranch: must neither contain spec.branch nor be below it, for example windlass",fieldPath=".pushBranch"
 type ClusterRepositorySpec struct {
 	// url of the repository, with the scheme ssh or https.
 	// +required
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^(https|ssh)://([^:@/?# ]+@)?[^@/?# ]+/[^?# ]+$') && !self.matches('^https://(gh[pousr]_|github_pat_|glpat-|[A-Za-z0-9]{40})[^/]*@')`,message="spec.url: must be an ssh or https URL without a password, a token or a query, for example ssh://git@git.example.com/platform/clusters.git"
 	URL string `json:"url"`
-	// branch to which the hub pushes, and which the GitOps tool applies.
+	// branch that the GitOps tool applies. Without pushBranch, the hub pushes to it.
 	// +required
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_]([./]?[-A-Za-z0-9_+])*$') && !self.startsWith('refs/')`,message="spec.branch: must be the name of a branch, for example main",messageExpression=`'spec.branch: "' + self + '" must be the name of a branch, for example main'`
 	Branch string `json:"branch"`
+	// pushBranch makes the hub propose each upgrade on a branch of its own below this prefix, for people to merge into branch.
+	// +optional
+	// +kubebuilder:validation:MaxLength=100
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[A-Za-z0-9_]([./]?[-A-Za-z0-9_+])*$') && !self.startsWith('refs/')`,message="spec.pushBranch: must be the prefix of branch names without a final slash, for example windlass",messageExpression=`'spec.pushBranch: "' + self + '" must be the prefix of branch names without a final slash, for example windlass'`
+	PushBranch string `json:"pushBranch,omitempty"`
+	// reviewTimeout is how long a proposal may await its merge before action is required. Default 72h.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('720h')`,message="spec.reviewTimeout: must be a duration from 1s to 720h, for example 72h"
+	ReviewTimeout *metav1.Duration `json:"reviewTimeout,omitempty"`
 	// secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
 	// HTTPS they are username and password, bearerToken or those of a GitHub App, and optionally ca.crt. With signingKey, commits
 	// are signed. It needs the label fleet.windlass.dev/credential=true.
@@ -93,6 +118,10 @@ type ClusterRepositorySpec struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message="spec.syncTimeout: must be a duration from 1s to 24h, for example 15m"
 	SyncTimeout *metav1.Duration `json:"syncTimeout,omitempty"`
+	// onSyncTimeout selects whether to Wait (default) for a commit that is not applied within syncTimeout, or to Revert it, so that it
+	// cannot start an upgrade later. It has no effect with pushBranch.
+	// +optional
+	OnSyncTimeout OnSyncTimeout `json:"onSyncTimeout,omitempty"`
 	// authorEmail is the address in commits, for servers that verify it. Default: hub@windlass.invalid.
 	// +optional
 	// +kubebuilder:validation:MaxLength=254
@@ -120,6 +149,11 @@ type ClusterRepositorySpec struct {
 // TimeoutOfSync returns syncTimeout or its default.
 func (s *ClusterRepositorySpec) TimeoutOfSync() time.Duration {
 	return cmp.Or(s.SyncTimeout, &metav1.Duration{Duration: 15 * time.Minute}).Duration
+}
+
+// TimeoutOfReview returns reviewTimeout or its default.
+func (s *ClusterRepositorySpec) TimeoutOfReview() time.Duration {
+	return cmp.Or(s.ReviewTimeout, &metav1.Duration{Duration: 72 * time.Hour}).Duration
 }
 
 // Author returns authorEmail or its default.

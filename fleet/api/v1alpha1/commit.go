@@ -58,6 +58,9 @@ type CommitStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Hash string `json:"hash,omitempty"`
+	// proposal is set if the commit is pushed to a branch of its own. hash is then absent until the merge, and since is the time of that.
+	// +optional
+	Proposal *Proposal `json:"proposal,omitempty"`
 	// adopted is true if another author pushed the same change first. hash is then a commit that contains it.
 	// +optional
 	Adopted bool `json:"adopted,omitempty"`
@@ -94,6 +97,30 @@ type CommitStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	Markers []MarkerChange `json:"markers,omitempty"`
+}
+
+// Proposal is a commit on a branch of its own, which people merge.
+type Proposal struct {
+	// branch is its full name, below pushBranch of the ClusterRepository.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=255
+	Branch string `json:"branch"`
+	// hash of the hub's commit. It is absent until the push is known to have succeeded.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Hash string `json:"hash,omitempty"`
+	// since is when the review started.
+	// +required
+	Since metav1.Time `json:"since"`
+}
+
+// AwaitedProposal returns the proposal of an upgrade if it is known to be pushed, and people may still merge it. Otherwise it returns nil.
+func (s *ClusterUpgradeStatus) AwaitedProposal() *Proposal {
+	if c := s.Commit; c != nil && c.Proposal != nil && c.Proposal.Hash != "" && c.Hash == "" && !s.Settled {
+		return c.Proposal
+	}
+	return nil
 }
 
 // GitOpsStatus describes the tool that applies a cluster.

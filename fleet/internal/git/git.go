@@ -27,6 +27,19 @@ type Branch interface {
 	Push(ctx context.Context, c Commit) (hash string, err error)
 }
 
+// Proposer is a Branch that also manages other branches of its repository, for proposals. The released interface cannot get more methods.
+type Proposer interface {
+	Branch
+	// Tips returns the head of each branch whose name starts with prefix and a slash, by its full name without refs/heads/. It makes no
+	// request: the list is no newer than the head of the last Fetch, and has the changes of Propose and Delete since.
+	Tips(prefix string) map[string]string
+	// Propose points a branch at a new child of the head, which stays as it is. tip is what the branch must have now, and is empty if it
+	// must not exist; otherwise the error is ErrMoved. Other errors are as for Push.
+	Propose(ctx context.Context, branch, tip string, c Commit) (hash string, err error)
+	// Delete removes a branch that has this tip, and otherwise returns ErrMoved. It succeeds if the branch does not exist.
+	Delete(ctx context.Context, branch, tip string) error
+}
+
 // CheckPush finds credentials of a fetched branch that may only read, without a push. Servers apply branch protection only to a real push.
 func CheckPush(ctx context.Context, b Branch) error {
 	if checker, can := b.(interface{ CheckPush(context.Context) error }); can { // The released interface cannot get another method.

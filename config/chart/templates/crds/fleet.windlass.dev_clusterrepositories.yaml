@@ -84,8 +84,8 @@ spec:
                     example platform-bot'
                   rule: self.matches('^[^<> [:cntrl:]][^<>[:cntrl:]]*$')
               branch:
-                description: branch to which the hub pushes, and which the GitOps
-                  tool applies.
+                description: branch that the GitOps tool applies. Without pushBranch,
+                  the hub pushes to it.
                 maxLength: 200
                 type: string
                 x-kubernetes-validations:
@@ -143,6 +143,14 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
                 x-kubernetes-preserve-unknown-fields: true
+              onSyncTimeout:
+                description: |-
+                  onSyncTimeout selects whether to Wait (default) for a commit that is not applied within syncTimeout, or to Revert it, so that it
+                  cannot start an upgrade later. It has no effect with pushBranch.
+                enum:
+                - Wait
+                - Revert
+                type: string
               path:
                 description: |-
                   path is the file or directory of each cluster, relative to the root of the repository. It can contain ${cluster.name},
@@ -156,6 +164,28 @@ spec:
                     inside the repository, for example clusters/${cluster.namespace}/${cluster.name}'''
                   rule: self.matches('^([^$]|[$][{](cluster[.](name|namespace|labels[.][-A-Za-z0-9_./]+)|managementCluster)[}])+$')
                     && !self.matches('^/|(^|/)[.][.](/|$)')
+              pushBranch:
+                description: pushBranch makes the hub propose each upgrade on a branch
+                  of its own below this prefix, for people to merge into branch.
+                maxLength: 100
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.pushBranch: must be the prefix of branch names without
+                    a final slash, for example windlass'
+                  messageExpression: '''spec.pushBranch: "'' + self + ''" must be
+                    the prefix of branch names without a final slash, for example
+                    windlass'''
+                  rule: self.matches('^[A-Za-z0-9_]([./]?[-A-Za-z0-9_+])*$') && !self.startsWith('refs/')
+              reviewTimeout:
+                description: reviewTimeout is how long a proposal may await its merge
+                  before action is required. Default 72h.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.reviewTimeout: must be a duration from 1s to 720h,
+                    for example 72h'
+                  rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                    && duration(self) >= duration('1s') && duration(self) <= duration('720h')
               secretRef:
                 description: |-
                   secretRef names a Secret with the keys of Flux. For SSH they are identity, known_hosts, and password if the key is encrypted. For
@@ -213,6 +243,13 @@ spec:
             - url
             type: object
             x-kubernetes-preserve-unknown-fields: true
+            x-kubernetes-validations:
+            - fieldPath: .pushBranch
+              message: 'spec.pushBranch: must neither contain spec.branch nor be below
+                it, for example windlass'
+              rule: '!has(self.pushBranch) || !has(self.branch) || !((self.branch
+                + ''/'').startsWith(self.pushBranch + ''/'') || self.pushBranch.startsWith(self.branch
+                + ''/''))'
           status:
             description: status is the observed state.
             properties:
