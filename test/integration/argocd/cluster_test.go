@@ -102,8 +102,7 @@ func (c *cluster) application(ctx context.Context) (argocd.Status, error) {
 // awaitSync waits until the cluster is as the last commit declares it.
 func (c *cluster) awaitSync(ctx context.Context) {
 	GinkgoHelper()
-	Eventually(ctx, c.application).Should(And(
-		HaveField("Sync.Status", "Synced"), HaveField("Sync.Revision", c.git.Head()), HaveField("Operation.Phase", "Succeeded")), c.Name)
+	Eventually(ctx, c.application).Should(And(HaveField("Sync.Status", "Synced"), HaveField("Sync.Revision", c.git.Head())), c.Name)
 }
 
 // follow creates a policy with automatic recovery and catch-up, as in a draft, and a catalog with one release.

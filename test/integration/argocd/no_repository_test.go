@@ -9,7 +9,6 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -33,7 +32,10 @@ func (c *cluster) failsItsSyncs(ctx context.Context) {
 	c.follow(ctx, fleetv1.ListedVersion{Version: after})
 	Eventually(ctx, c.upgrades).Should(ConsistOf(HavePrefix("Succeeded")))
 	c.commitLabel()
-	Eventually(ctx, c.application).Should(HaveField("Operation.Message", ContainSubstring("version cannot be decreased")))
+	Eventually(ctx, c.application).Should(HaveField("Operation", And(
+		HaveField("Phase", "Failed"), HaveField("Message", ContainSubstring("version cannot be decreased")))))
+	hub.KillHub() // Otherwise it reads the Application again after 15 minutes.
+	Expect(hub.StartHub()).To(Succeed())
 	c.awaitAction(ctx, And(ContainSubstring("rejects every sync"), ContainSubstring("version "+after), ContainSubstring("add a ClusterRepository")))
 
 	c.git.Commit("Update the version", map[string]string{file: strings.ReplaceAll(c.git.Read(file), before, after)})
@@ -42,13 +44,14 @@ func (c *cluster) failsItsSyncs(ctx context.Context) {
 
 	// The next patch is direct too, and fails in its last drain.
 	_, unblock := c.blockDrain(ctx, "md")
-	manual := `{"spec":{"recovery":"Manual","upgrade":{"machine":{"timeout":"1m"}}}}`
-	rolloutPolicy := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: c.Name}}
-	Expect(hub.Hub.Patch(ctx, rolloutPolicy, client.RawPatch(types.MergePatchType, []byte(manual)))).To(Succeed())
+	c.edit(ctx, &fleetv1.RolloutPolicy{}, `{"recovery":"Manual","upgrade":{"machine":{"timeout":"1m"}}}`)
 	windlass(ctx, "catalog", "add", c.Name, next)
 	Eventually(ctx, c.upgrades).Should(ContainElement(HavePrefix("Failed")))
 	unblock()
-	c.retryWithARepository(ctx, next)
+	c.addRepository(ctx)
+	// The commit changes nothing in the cluster, so the hub counts it as applied only after this time.
+	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"syncTimeout":"1m"}`)
+	c.retryByCommit(ctx, next)
 }
 
 // healsADirectUpgrade has selfHeal and no ClusterClass, and requires that there is no guard.
@@ -56,15 +59,23 @@ func (c *cluster) healsADirectUpgrade(ctx context.Context) {
 	c.follow(ctx, fleetv1.ListedVersion{Version: after})
 	Eventually(ctx, c.upgrades).Should(ConsistOf(HavePrefix("Deferred " + policy.ReasonWriteReverted)))
 	c.awaitAction(ctx, And(ContainSubstring("argocd-controller"), ContainSubstring("ClusterRepository")))
-	c.retryWithARepository(ctx, after)
+	c.addRepository(ctx)
+	c.retryByCommit(ctx, after)
 }
 
-func (c *cluster) retryWithARepository(ctx context.Context, version string) {
+func (c *cluster) retryByCommit(ctx context.Context, version string) {
 	GinkgoHelper()
-	c.addRepository(ctx)
 	windlass(ctx, "status", c.Name)
 	windlass(ctx, "retry", c.Name, c.Name, "--reason=test", "--timeout=5m")
 	c.awaitSuccess(ctx, version)
 	Expect(c.git.Read(file)).To(ContainSubstring("version: " + version))
 	c.awaitSync(ctx)
+}
+
+// edit merges JSON into the spec of the cluster's object of some kind on the hub.
+func (c *cluster) edit(ctx context.Context, kind client.Object, spec string) {
+	GinkgoHelper()
+	kind.SetNamespace(env.HubNamespace)
+	kind.SetName(c.Name)
+	Expect(hub.Hub.Patch(ctx, kind, client.RawPatch(types.MergePatchType, []byte(`{"spec":`+spec+`}`)))).To(Succeed())
 }
