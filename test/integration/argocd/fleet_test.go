@@ -69,8 +69,6 @@ var _ = Describe("A fleet with other writers", Ordered, ContinueOnFailure, func(
 	It("gets a draft without the clusters whose upgrades Argo CD would undo", func(ctx SpecContext) {
 		Eventually(ctx, plannedByADraft).WithPolling(5 * time.Second).WithTimeout(3 * time.Minute).Should(
 			ConsistOf(frozen.path(), imaged.path(), ignoring.path(), manual.path(), charted.path()))
-		doctor, _ := tryWindlass(ctx, "doctor")
-		Expect(doctor).To(And(ContainSubstring("PASSED"), Not(MatchRegexp(ignoring.path()+`[^.]*([Aa]rgo|ClusterRepository)`))))
 	}, SpecTimeout(10*time.Minute))
 
 	It("is upgraded by commits and directly, and gets no downgrade past the guard but an action without it", func(ctx SpecContext) {

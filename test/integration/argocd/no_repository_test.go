@@ -24,6 +24,8 @@ func (c *cluster) keepsADirectUpgrade(ctx context.Context) {
 	c.awaitSync(ctx)
 	Consistently(ctx, c.kubelets).Should(Equal(patched))
 	Expect(c.required(ctx)).To(BeEmpty())
+	doctor, _ := tryWindlass(ctx, "doctor") // It fails while another cluster requires action.
+	Expect(doctor).To(And(ContainSubstring("PASSED"), Not(ContainSubstring(c.path()))))
 }
 
 // failsItsSyncs has a ClusterClass, so Cluster API rejects the version in Git after a direct upgrade.
