@@ -44,7 +44,7 @@ func ToolFindings(wc *fleetv1.WorkloadCluster) (refusal, warning string) {
 		return "", "Argo CD applies it, but the hub is forbidden to read its Application; check that it syncs the branch automatically " +
 			"(docs/gitops.md#argo-cd)"
 	case byArgo && s.URL != "":
-		return "", "the hub checks its Application only after you have applied the ClusterRepository; run windlass doctor then"
+		return "", "the hub checks its Application only after you have applied the ClusterRepository; check again then"
 	case byArgo: // It only renders charts.
 		return "", "Argo CD applies it, but the hub has not found its Application; check that it syncs the branch automatically " +
 			"(docs/gitops.md#argo-cd)"

@@ -5,6 +5,7 @@ package report
 
 import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -34,6 +35,10 @@ func (p *page) unselected() {
 		p.wrap("", "", "Not selected by any policy: "+format.Plural(others, "cluster")+".")
 	}
 	if p.Fleet.Omitted > 0 {
-		p.wrap("", "", "Omitted for lack of a ClusterRepository: "+format.Plural(p.Fleet.Omitted, "cluster")+"; see windlass doctor.")
+		doctor := hint.ForHub("windlass doctor", p.HubFlags) + " -n " + p.Namespace
+		if p.Namespace == "" {
+			doctor = hint.ForHub("windlass doctor", p.HubFlags) + " -A"
+		}
+		p.text.WriteString(hint.Line("Omitted for lack of a ClusterRepository: "+format.Plural(p.Fleet.Omitted, "cluster")+"; see", doctor))
 	}
 }

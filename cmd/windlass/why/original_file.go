@@ -15,21 +15,13 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// originalFile prints who declares the cluster, and the lines that its file needs.
+// originalFile prints the lines that the file of the declarer needs.
 func (p *page) originalFile(d *fleetv1.Declarer, edits []advice.FileEdit) {
-	if d == nil {
+	if d == nil || len(edits) == 0 {
 		return
-	}
-	name := d.Name
-	if d.Tool != "" {
-		name = d.Tool + " (" + d.Name + ")"
 	}
 	p.printf("")
-	if len(edits) == 0 {
-		p.printf("Its version is declared by %s.", name)
-		return
-	}
-	p.printf("Its version is declared by %s. That file needs these values, which replace no machine:", name)
+	p.printf("The file that created it needs these values, which replace no machine:")
 	renames := false
 	for _, edit := range edits {
 		fmt.Fprintf(&p.b, "  # %s %s\n", edit.Kind, format.Line(edit.Name))

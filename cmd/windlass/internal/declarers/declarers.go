@@ -142,21 +142,22 @@ func (s Selection) guard(clusters []*fleetv1.WorkloadCluster) string {
 	plain := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ClusterClass != "" })
 	unguarded, offline := map[string]bool{}, false
 	for _, wc := range plain {
-		if mc := s.Inventory.Members[wc.Spec.ManagementCluster]; !mc.Spec.GuardVersions {
+		mc := s.Inventory.Members[wc.Spec.ManagementCluster]
+		offline = offline || inventory.IsOffline(mc) // Its registration is assumed.
+		if !mc.Spec.GuardVersions {
 			unguarded[mc.Name] = true
-			offline = offline || inventory.IsOffline(mc)
 		}
 	}
 	switch {
 	case len(plain) == 0:
 		return "Cluster API rejects an outdated version"
-	case len(unguarded) == 0:
-		return "The guard is registered, and rejects an outdated version"
 	case offline:
 		return "An outdated file downgrades the machines, unless you register with --guard-versions"
+	case len(unguarded) == 0:
+		return "The guard is registered, and rejects an outdated version"
 	}
 	return "An outdated file downgrades the machines, because the guard is not registered in " + policy.JoinNames(slices.Sorted(maps.Keys(unguarded))) +
-		". Add it with the flag --guard-versions of windlass register"
+		". To add it, register again with --guard-versions"
 }
 
 // byTool lists clusters, such as "a, b (Helm) and c (Terraform)".
