@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/internal/revert"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -238,4 +239,10 @@ func clientText(d *fleetv1.Declarer) string {
 		return fmt.Sprintf("field manager %q", d.Name)
 	}
 	return fmt.Sprintf("%s (field manager %q)", d.Tool, d.Name)
+}
+
+// isLeftAlone reports whether the cluster of an upgrade was reverted, and catch-up does not upgrade it again.
+func isLeftAlone(s *hubstate.State, cu *fleetv1.ClusterUpgrade) bool {
+	wc := s.ClusterOf(cu)
+	return wc != nil && revert.LeftAlone(&wc.Status, s.RepositoryOf(wc) != nil)
 }

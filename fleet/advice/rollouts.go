@@ -292,6 +292,7 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 		all := s.UpgradesOf(ro.Namespace, path)
 		switch i := slices.IndexFunc(all, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name }); {
 		case i >= 0 && (isFailed(all[i]) || advisor{State: s}.settled(ro, all[i])):
+		case i >= 0 && isLeftAlone(s, all[i]):
 		case i >= 0 && all[i].Status.Phase == fleetv1.UpgradeSkipped:
 			clusters = append(clusters, causes(all[i:i+1])...)
 		default:

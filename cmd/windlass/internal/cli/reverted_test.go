@@ -4,8 +4,11 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -30,4 +33,26 @@ func TestCommandsNameTheClientThatHasRevertedACluster(t *testing.T) {
 	owner.SaveFile("helm")
 	s.expect(time.Minute)
 	golden.Equal(t, "testdata/reverted.txt", s.transcript.String())
+}
+
+func TestStatusPromisesNoCatchUpAfterASecondRevert(t *testing.T) {
+	const promise = "the hub upgrades it in a separate rollout"
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.env.RegisterTemplates(mgmt, vSphere)
+	s.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.9"})
+	applyOriginal := s.env.Owner(mgmt, "eu-1").SaveFile("helm")
+	s.addPolicy("prod", "target: {version: v1.33.9, clusterAPI: {images: [{value: node-b}]}}", "clusters: {all: true}", oneWave,
+		"catchUp: {behind: Upgrade}")
+	var promised []bool
+	for _, untilUpgraded := range []time.Duration{30 * time.Minute, time.Hour} {
+		s.env.Run(untilUpgraded)
+		applyOriginal()
+		s.env.Run(20 * time.Minute)
+		s.transcript.Reset()
+		s.windlass("status")
+		promised = append(promised, strings.Contains(strings.Join(strings.Fields(s.transcript.String()), " "), promise))
+	}
+	if diff := cmp.Diff([]bool{true, false}, promised); diff != "" {
+		t.Errorf("%s\n%s", diff, s.transcript.String())
+	}
 }
