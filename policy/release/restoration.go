@@ -5,6 +5,7 @@ package release
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -22,13 +23,24 @@ type Restoration struct {
 	Groups []GroupRestoration
 }
 
+// markedImages returns the previous values of the markers, without the names of templates that are derived from another value.
+func (r Restoration) markedImages() (values []string) {
+	for _, m := range r.Markers {
+		isDerived := slices.ContainsFunc(r.Markers, func(other Change) bool {
+			return other.To != "" && other.To != m.To && strings.Contains(m.To, other.To)
+		})
+		if !isDerived {
+			values = append(values, m.To)
+		}
+	}
+	return values
+}
+
 // String names the previous images, or the previous patch with them.
 func (r Restoration) String() string {
 	values := slices.Clone(r.Values)
 	if len(values) == 0 {
-		for _, m := range r.Markers {
-			values = append(values, m.To)
-		}
+		values = r.markedImages()
 	}
 	var versions, groups []string
 	for _, g := range r.Groups {

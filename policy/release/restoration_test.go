@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -80,4 +82,11 @@ func TestARollbackReversesEachChange(t *testing.T) {
 		}
 		return all
 	})
+}
+
+func TestARestorationInGitNamesOnlyImages(t *testing.T) {
+	r := release.Restoration{Markers: []release.Change{{To: "eu-1-ami-0a4"}, {To: "ami-0a4"}, {To: "ami-0a4"}, {To: "sha256:12"}}}
+	if diff := cmp.Diff("ami-0a4, sha256:12", r.String()); diff != "" {
+		t.Error(diff)
+	}
 }
