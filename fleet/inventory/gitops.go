@@ -28,8 +28,10 @@ type toolReading struct {
 	ref gitops.Ref
 	// declared means that it was read for a ClusterRepository.
 	declared bool
-	status   *fleetv1.GitOpsStatus
-	next     time.Time
+	// version is that of the topology at that time.
+	version string
+	status  *fleetv1.GitOpsStatus
+	next    time.Time
 }
 
 // readTool returns the tool of a cluster. An error must not stop the inventory, so the tool then counts as unread.
@@ -44,19 +46,25 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	switch {
 	case err != nil, !mc.Spec.ClusterAPI:
 		return toolReading{status: gitops.Tool{}.Status(c.Meta)}
-	case last.ref == ref && last.declared == (repo != nil) && now.Before(last.next):
+	case last.ref == ref && last.declared == (repo != nil) && last.version == c.TopologyVersion && now.Before(last.next):
 		return last
 	case repo != nil:
 		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 		status := tool.Status(c.Meta)
-		return toolReading{ref, true, status, nextRead(now, err != nil || status.Refusal != "" || status.ForbiddenKind != "" || status.VersionRejected)}
+		soon := err != nil || status.Refusal != "" || status.ForbiddenKind != "" || status.VersionRejected
+		return toolReading{ref, true, c.TopologyVersion, status, nextRead(now, soon)}
 	}
 	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
 	failed := err != nil || status.ForbiddenKind != ""
 	if stored := r.stored(ctx, mc, c).GitOps; failed && stored != nil && stored.Object == status.Object {
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
-	return toolReading{ref, false, status, nextRead(now, failed || status.VersionRejected)}
+	return toolReading{ref, false, c.TopologyVersion, status, nextRead(now, failed || status.VersionRejected || awaitsRejection(c, status))}
+}
+
+// awaitsRejection reports whether the hub has changed the version of a topology, so that the next sync of the tool fails.
+func awaitsRejection(c capi.Cluster, tool *fleetv1.GitOpsStatus) bool {
+	return c.Class != "" && c.Clients.Declarer.Continuous && !tool.IgnoresVersion && c.GitOpsManager == ""
 }
 
 // writtenFields returns the versions and the template references that a direct upgrade changes.

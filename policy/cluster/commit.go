@@ -36,8 +36,8 @@ type Commit struct {
 	// Intervening is a version other than the target that the topology has, and a held pool lacks. Cluster API refuses the commit then.
 	Intervening string
 	// Restores means that the commit changes nothing in the cluster, since it overwrites one that was not applied. The tool may still
-	// apply that one first, so the commit counts as applied only after SyncTimeout.
-	Restores bool
+	// apply that one first, so the commit counts as applied only after SyncTimeout, or when the tool reports it as Synced.
+	Restores, Synced bool
 	// Reverted describes a marked value that was changed in Git after the commit.
 	Reverted string
 	// RevertedAt is when that was seen for a commit that is not applied, and Revert how far the GitOps tool has followed.
@@ -108,7 +108,10 @@ func (c *Commit) deadline() time.Time {
 }
 
 func (c *Commit) applied(now time.Time) bool {
-	return c.Missing == "" || c.Restores && !now.Before(c.deadline())
+	if c.Restores && (c.Synced || !now.Before(c.deadline())) {
+		return true
+	}
+	return c.Missing == ""
 }
 
 // commitPending reports whether a commit may still change the cluster. Meanwhile the upgrade keeps its claim, its slot and its holds.

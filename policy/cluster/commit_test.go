@@ -50,6 +50,8 @@ func TestStepsOfACommit(t *testing.T) {
 		outage    = commit(func(c *cluster.Commit) {
 			c.Problem = policy.Waiting{Reason: policy.ReasonRepositoryUnreachable, Message: "timeout"}
 		})
+		restores  = commit(func(c *cluster.Commit) { c.Restores = true })
+		synced    = commit(func(c *cluster.Commit) { c.Synced = true })
 		cancelled = intent(policy.Withdraw)
 	)
 	stored := func(reason string) edit {
@@ -71,6 +73,9 @@ func TestStepsOfACommit(t *testing.T) {
 		"the announcement precedes the push":          {[]edit{poolsHeld}, "Progressing Committing AnnounceCommit CK8sControlPlane/cp"},
 		"the push comes last":                         {[]edit{poolsHeld, announced}, "Progressing Committing PushCommit CK8sControlPlane/cp"},
 		"no push after the window":                    {[]edit{poolsHeld, announced, notAfter(noon)}, "Holding WindowEnded"},
+		"a commit without a change awaits the sync":   {[]edit{pushed, restores}, "Progressing WaitingForSync"},
+		"it is applied once the tool has synced it":   {[]edit{pushed, restores, synced}, "Progressing Upgrading"},
+		"a sync does not stand for a change":          {[]edit{pushed, synced}, "Progressing WaitingForSync"},
 		"no push while one is in doubt":               {[]edit{pushed, announced, inDoubt}, "Progressing Committing"},
 		"a cancel waits for a push in doubt":          {[]edit{pushed, inDoubt, outage, overdue, cancelled}, "Holding Committing"},
 		"a new pool is held during the wait":          {[]edit{pushed, change("pool-a", func(o *cluster.Owner) { o.Held = false })}, "Progressing WaitingForSync WithdrawOwner MachineDeployment/pool-a"},

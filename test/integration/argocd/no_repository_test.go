@@ -36,8 +36,6 @@ func (c *cluster) failsItsSyncs(ctx context.Context) {
 	c.commitLabel()
 	Eventually(ctx, c.application).Should(HaveField("Operation", And(
 		HaveField("Phase", "Failed"), HaveField("Message", ContainSubstring("version cannot be decreased")))))
-	hub.KillHub() // Otherwise it reads the Application again after 15 minutes.
-	Expect(hub.StartHub()).To(Succeed())
 	c.awaitAction(ctx, And(ContainSubstring("rejects every sync"), ContainSubstring("version "+after), ContainSubstring("add a ClusterRepository")))
 
 	c.git.Commit("Update the version", map[string]string{file: strings.ReplaceAll(c.git.Read(file), before, after)})
@@ -51,8 +49,6 @@ func (c *cluster) failsItsSyncs(ctx context.Context) {
 	Eventually(ctx, c.upgrades).Should(ContainElement(HavePrefix("Failed")))
 	unblock()
 	c.addRepository(ctx)
-	// The commit changes nothing in the cluster, so the hub counts it as applied only after this time.
-	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"syncTimeout":"1m"}`)
 	c.retryByCommit(ctx, next)
 }
 

@@ -44,6 +44,7 @@ func (Method) ObserveTool(u method.Upgrade, tool gitops.Tool) {
 	}
 	if c.Phase == cluster.CommitPushed {
 		c.Rollback = tool.Rollback(c.Since)
+		c.Synced = c.Reverted == "" && u.Repository.Head != "" && tool.HasApplied(u.Repository.Head)
 	}
 	switch c.Tool = tool.State(); {
 	case c.Phase == cluster.CommitDue && c.Problem.Reason == "":
