@@ -39,6 +39,8 @@ type Item struct {
 	Steps []Step `json:"steps"`
 	// Hold is set for the reason PoolHeld.
 	Hold *Hold `json:"hold,omitempty"`
+	// CausedHolds are those that the problem has left behind, and that have no item of their own. The last steps release them.
+	CausedHolds []Hold `json:"-"`
 }
 
 // Cause is the reason of a cluster, or of the item's own object if Cluster is empty. Why is nil for a cluster that is only behind.

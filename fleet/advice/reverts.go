@@ -28,7 +28,7 @@ func (a advisor) withReverts(listed []Item) []Item {
 		if r.stopped == nil && r.record == nil {
 			continue
 		}
-		var holds []Step
+		var holds []Item
 		listed, holds = r.withoutEffects(listed)
 		switch i := slices.IndexFunc(listed, r.isCauseOf); {
 		case i >= 0:
@@ -60,6 +60,8 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
 	for _, cu := range upgrades {
 		switch {
+		case cu.Status.Reason == policy.ReasonDowngrade: // Its owner has upgraded the cluster past the target since.
+			r.stopped = nil
 		case report.IsReverted(&cu.Status) && observe.Traits(cu).WritesVersion && !cu.Spec.Skip && !cu.TriedAgain() && a.ClusterOf(cu) != nil:
 			r.stopped = cu
 		case cu.Status.StartedAt != nil:
@@ -124,14 +126,14 @@ func (r reverted) isGuarded() bool {
 	return r.mayBeGuarded() && mc != nil && mc.Spec.GuardVersions
 }
 
-// withoutEffects removes the cluster from the items that only list it as behind, and returns the steps that release its holds.
-func (r reverted) withoutEffects(listed []Item) (kept []Item, holds []Step) {
+// withoutEffects removes the cluster from the items that only list it as behind, and returns the items of its holds.
+func (r reverted) withoutEffects(listed []Item) (kept, holds []Item) {
 	wentBack := r.record != nil && r.record.State != fleetv1.RevertRestored
 	for _, item := range listed {
 		switch {
 		case !item.concerns(r.cluster):
-		case item.Reason == poolHeld && r.stopped != nil && r.stopped.Status.Commit == nil: // A GitOps tool may still apply a reverted commit.
-			holds = append(holds, item.Steps[len(item.Steps)-1])
+		case item.Hold != nil && r.stopped != nil && r.stopped.Status.Commit == nil: // A GitOps tool may still apply a reverted commit.
+			holds = append(holds, item)
 			continue
 		case item.Reason == leftBehind && wentBack:
 			if item = r.withoutCluster(item); len(item.Causes)+item.More == 0 {
@@ -166,17 +168,26 @@ func (r reverted) isCauseOf(item Item) bool {
 }
 
 // addTo names the writer in the item of a rollout, and adds the steps that keep it from repeating the revert.
-func (r reverted) addTo(item *Item, holds []Step) {
+func (r reverted) addTo(item *Item, holds []Item) {
 	if r.stopped == nil {
 		item.Causes = append(item.Causes, r.cause(clientText(r.record.Writer)))
 	}
 	cures := slices.DeleteFunc(r.offer(nil, r.cures), func(step Step) bool {
 		return slices.ContainsFunc(item.Steps, func(other Step) bool { return other.When == step.When })
 	})
-	item.Steps = slices.Concat(cures, item.Steps, holds)
+	item.Steps = slices.Concat(cures, item.Steps)
+	item.addHolds(holds)
 }
 
-func (r reverted) item(holds []Step) Item {
+// addHolds takes over the items of holds, each with the step that releases it.
+func (item *Item) addHolds(holds []Item) {
+	for _, held := range holds {
+		item.Steps = append(item.Steps, held.Steps[len(held.Steps)-1])
+		item.CausedHolds = append(item.CausedHolds, *held.Hold)
+	}
+}
+
+func (r reverted) item(holds []Item) Item {
 	what := "cluster " + r.label() + " was reverted during its upgrade"
 	if r.record != nil {
 		what = "cluster " + r.label() + " was reverted by " + clientText(r.record.Writer)
@@ -187,7 +198,8 @@ func (r reverted) item(holds []Step) Item {
 	}
 	// These are no alternatives to the cures.
 	next := r.offer(r.offer(nil, r.upgradeAgain), r.acceptRevert)
-	item.Steps = slices.Concat(item.Steps, next, holds)
+	item.Steps = slices.Concat(item.Steps, next)
+	item.addHolds(holds)
 	return item
 }
 

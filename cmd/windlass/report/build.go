@@ -54,6 +54,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 		if item.Hold != nil {
 			r.Holds = append(r.Holds, *item.Hold)
 		}
+		r.Holds = append(r.Holds, item.CausedHolds...)
 	}
 	for _, mc := range s.ManagementClusters {
 		if policyName == "" || members[key{mc.Namespace, mc.Name}] {

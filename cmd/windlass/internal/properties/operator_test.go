@@ -214,6 +214,9 @@ func (f *randomFleet) releaseHolds() {
 		if item.Hold != nil {
 			f.runCommand(item.Steps[len(item.Steps)-1].Command("", ""))
 		}
+		for _, step := range item.Steps[len(item.Steps)-len(item.CausedHolds):] {
+			f.runCommand(step.Command("", ""))
+		}
 	}
 }
 
