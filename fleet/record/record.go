@@ -109,7 +109,11 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	}
 	c.Variables = boundVariables(cu.Spec.Variables)
 	if repo := cu.Spec.Repository; repo != nil {
-		c.Repository, c.Commit = repo.Name, cmp.Or(s.Commit, &fleetv1.CommitStatus{}).Hash
+		commit := cmp.Or(s.Commit, &fleetv1.CommitStatus{})
+		c.Repository, c.Commit = repo.Name, commit.Hash
+		if p := commit.Proposal; p != nil && p.Hash != "" {
+			c.Branch = p.Branch
+		}
 	}
 	if s.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
 		var kubelets []string

@@ -19,13 +19,17 @@ const (
 	commitSize = 64 + len(`"repository":"","commit":"",`)
 )
 
-// clustersPerPart leaves room for variables and commits. It depends only on the plan, so that a repeated write produces the same parts.
+// clustersPerPart leaves room for variables and commits. It depends only on the plan and on the names of branches, so that a repeated
+// write produces the same parts.
 func clustersPerPart(clusters []fleetv1.RecordedCluster) int {
 	largest := 0
 	for _, c := range clusters {
 		size := 0
 		if c.Repository != "" {
 			size = len(c.Repository) + commitSize
+		}
+		if c.Branch != "" {
+			size += len(c.Branch) + len(`"branch":"",`)
 		}
 		if text, err := json.Marshal(c.Variables); err == nil && len(c.Variables) > 0 {
 			size += len(text)

@@ -20,7 +20,7 @@ import (
 )
 
 // CSV writes a row for each cluster, under a header with the names of the fields. A rollout with values or variables has two more columns,
-// and so has one with clusters in Git.
+// and so has one with clusters in Git. One with proposals also has their branches.
 func (r Report) CSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	rows := [][]string{{
@@ -36,6 +36,10 @@ func (r Report) CSV(w io.Writer) error {
 	if inGit {
 		rows[0] = append(rows[0], "repository", "commit")
 	}
+	proposed := slices.ContainsFunc(r.Clusters, func(c fleetv1.RecordedCluster) bool { return c.Branch != "" })
+	if proposed {
+		rows[0] = append(rows[0], "branch")
+	}
 	for _, c := range r.Clusters {
 		row := []string{
 			r.Rollout.Name, c.Name, string(c.UID), c.Wave, string(c.Result), c.Reason, text.List(c.From), text.List(c.To),
@@ -47,6 +51,9 @@ func (r Report) CSV(w io.Writer) error {
 		}
 		if inGit {
 			row = append(row, c.Repository, c.Commit)
+		}
+		if proposed {
+			row = append(row, c.Branch)
 		}
 		for i := range row {
 			row[i] = cell(row[i])

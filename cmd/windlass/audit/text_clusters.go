@@ -54,7 +54,12 @@ func (p *page) cluster(c fleetv1.RecordedCluster) {
 	if v := versions(c); v != p.usual {
 		notes = append(notes, v)
 	}
-	if c.Commit != "" {
+	switch {
+	case c.Commit != "" && c.Branch != "":
+		notes = append(notes, "commit "+c.Commit+" in ClusterRepository "+c.Repository+", proposed on branch "+c.Branch)
+	case c.Branch != "":
+		notes = append(notes, "proposed on branch "+c.Branch+" of ClusterRepository "+c.Repository+", not merged")
+	case c.Commit != "":
 		notes = append(notes, "commit "+c.Commit+" in ClusterRepository "+c.Repository)
 	}
 	if c.Attempts > 1 {

@@ -209,6 +209,7 @@ func (p *page) started(path, where string, in InRollout) {
 	} else {
 		p.row("until", until(in))
 	}
+	p.row("branch", repositories.Proposal(in.Upgrade))
 	p.row("commit", repositories.Commit(in.Upgrade))
 	p.row("machine", s.CurrentMachine)
 	p.row("last error", text.Unrepeated(s.Message, s.LastError))

@@ -369,7 +369,8 @@ spec:
                 type: string
               notHolding:
                 description: notHolding lists up to 20 clusters in which machines
-                  may still start although the Freeze is in force.
+                  may still start although the Freeze is in force, as with an open
+                  proposal.
                 items:
                   description: FailingCluster is a cluster that failed, and its last
                     error.

@@ -344,6 +344,11 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    branch:
+                      description: branch on which the hub has proposed that change,
+                        if the ClusterRepository has pushBranch.
+                      maxLength: 255
+                      type: string
                     bypass:
                       description: bypass lists the restrictions that an UpgradeNow
                         action lifted.

@@ -173,6 +173,9 @@ const (
 	// StoppingReason means that machines may still start in the clusters in `status.notHolding`.
 	// +windlass:reason=controls;event
 	StoppingReason = "Stopping"
+	// ProposalsOpenReason means that machines start only if someone merges a proposal in `status.notHolding`.
+	// +windlass:reason=controls;event
+	ProposalsOpenReason = "ProposalsOpen"
 	// InForceReason means that the Freeze is active until its end or `windlass thaw`.
 	// +windlass:reason=controls;act
 	InForceReason = "InForce"

@@ -174,7 +174,7 @@ type FreezeStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Clusters *int32 `json:"clusters,omitempty"`
-	// notHolding lists up to 20 clusters in which machines may still start although the Freeze is in force.
+	// notHolding lists up to 20 clusters in which machines may still start although the Freeze is in force, as with an open proposal.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20

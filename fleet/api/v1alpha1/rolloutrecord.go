@@ -320,6 +320,10 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
+	// branch on which the hub has proposed that change, if the ClusterRepository has pushBranch.
+	// +optional
+	// +kubebuilder:validation:MaxLength=255
+	Branch string `json:"branch,omitempty"`
 	// to lists the kubelet versions at the end. It is absent if the cluster did not start.
 	// +optional
 	// +listType=atomic

@@ -46,7 +46,7 @@ func Commit(cu *fleetv1.ClusterUpgrade) string {
 	if text == "" {
 		return ""
 	}
-	if cu.Status.Commit.Adopted {
+	if cu.Status.Commit.Adopted && cu.Status.Commit.Proposal == nil {
 		text += " by another author"
 	}
 	switch {
@@ -54,8 +54,36 @@ func Commit(cu *fleetv1.ClusterUpgrade) string {
 		text += ", applied"
 	case cu.Status.Commit.RevertedAt != nil:
 		text += ", reverted"
+	case cu.Status.Commit.Proposal != nil:
+		text += ", merged"
 	default:
 		text += ", pushed"
 	}
-	return strings.Join(append([]string{text}, cu.Status.Commit.Warnings...), ". Warning: ")
+	return withWarnings(text, cu.Status.Commit)
+}
+
+// Branch returns the branch of the proposal of an upgrade. It is empty until the push is confirmed.
+func Branch(cu *fleetv1.ClusterUpgrade) string {
+	if c := cu.Status.Commit; c != nil && c.Proposal != nil && c.Proposal.Hash != "" {
+		return c.Proposal.Branch
+	}
+	return ""
+}
+
+// Proposal returns Branch with its state.
+func Proposal(cu *fleetv1.ClusterUpgrade) string {
+	c := cu.Status.Commit
+	switch {
+	case Branch(cu) == "":
+		return ""
+	case c.Hash != "":
+		return c.Proposal.Branch
+	case cu.Status.AwaitedProposal() != nil:
+		return withWarnings(c.Proposal.Branch+", awaits its merge", c)
+	}
+	return c.Proposal.Branch + ", not merged"
+}
+
+func withWarnings(text string, c *fleetv1.CommitStatus) string {
+	return strings.Join(append([]string{text}, c.Warnings...), ". Warning: ")
 }
