@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // +kubebuilder:rbac:groups=fleet.windlass.dev,resources=freezes;rollouts;clusterupgrades;workloadclusters,verbs=get;list;watch
@@ -62,8 +63,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		}
 	}
 	status, next := report.Freeze(fz, o, now)
-	if len(o.NotHolding) > 0 || o.Undecided {
+	switch {
+	case o.Undecided, slices.ContainsFunc(o.NotHolding, isStopping):
 		next = now.Add(ratelimit.Interval)
+	case len(o.NotHolding) > 0:
+		next = policy.Earlier(next, now.Add(gitInterval))
 	}
 	wrote, err := objects.WriteStatus(ctx, r.Hub, fz, &fz.Status, status)
 	if err != nil {
@@ -82,10 +86,11 @@ func (r *Reconciler) notHolding(ctx context.Context, fz *fleetv1.Freeze) (upgrad
 	}
 	var h observe.Hub
 	namespace := r.namespaceOf(fz)
-	if h.Rollouts, err = objects.Shared[fleetv1.Rollout](ctx, r.Hub, namespace); err != nil {
+	rollouts, err := objects.Shared[fleetv1.Rollout](ctx, r.Hub, namespace)
+	if err != nil {
 		return nil, false, err
 	}
-	h.Rollouts = slices.DeleteFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil || ro.Status.EndedAt != nil })
+	h.Rollouts = slices.DeleteFunc(slices.Clone(rollouts), func(ro *fleetv1.Rollout) bool { return ro.Status.Plan == nil || ro.Status.EndedAt != nil })
 	// Check this before reading the upgrades, so that they include every start that was decided without the Freeze.
 	confirmed := meta.FindStatusCondition(fz.Status.Conditions, fleetv1.HoldingCondition)
 	if r.Current != nil && (confirmed == nil || confirmed.Status != metav1.ConditionTrue || confirmed.ObservedGeneration != fz.Generation) {
@@ -95,7 +100,7 @@ func (r *Reconciler) notHolding(ctx context.Context, fz *fleetv1.Freeze) (upgrad
 		return nil, false, err
 	}
 	h.WorkloadClusters, err = objects.Shared[fleetv1.WorkloadCluster](ctx, r.Hub, namespace)
-	return observe.NotHolding(&fz.Spec, h), undecided, err
+	return withOpenInGit(observe.NotHolding(&fz.Spec, h), &fz.Spec, rollouts, h), undecided, err
 }
 
 // namespaceOf returns the namespace whose clusters a Freeze may cover; empty for all.
@@ -140,14 +145,14 @@ func (r *Reconciler) clustersByPolicy(ctx context.Context, namespace string) (ma
 	}
 	clusters := map[string]map[types.UID]bool{}
 	for _, cu := range upgrades {
-		policy, found := policies[cu.Spec.Rollout.UID]
+		name, found := policies[cu.Spec.Rollout.UID]
 		if !found || cu.Spec.Ineligible != nil {
 			continue
 		}
-		if clusters[policy] == nil {
-			clusters[policy] = map[types.UID]bool{}
+		if clusters[name] == nil {
+			clusters[name] = map[types.UID]bool{}
 		}
-		clusters[policy][cu.Spec.WorkloadCluster.UID] = true
+		clusters[name][cu.Spec.WorkloadCluster.UID] = true
 	}
 	return clusters, nil
 }

@@ -47,14 +47,17 @@ func (r *Reconciler) freezesFor(ctx context.Context, o client.Object) []reconcil
 	return requests
 }
 
-// stoppedChanged passes updates of upgrades that are no longer known to be stopped.
+// stoppedChanged passes updates of upgrades that are no longer known to be stopped, or whose state in Git has changed.
 func stoppedChanged() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false }, DeleteFunc: func(event.DeleteEvent) bool { return false },
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			before, is := e.ObjectOld.(*fleetv1.ClusterUpgrade)
 			after, too := e.ObjectNew.(*fleetv1.ClusterUpgrade)
-			return is && too && before.Status.Stopped && !after.Status.Stopped
+			if !is || !too {
+				return false
+			}
+			return before.Status.Stopped && !after.Status.Stopped || report.OpenInGit(before) != report.OpenInGit(after)
 		},
 	}
 }

@@ -6,6 +6,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // ObservedFreeze is the observed state of a Freeze.
@@ -73,6 +75,9 @@ func setHolding(s *fleetv1.FreezeStatus, active metav1.Condition, o ObservedFree
 	c := active
 	c.Type, c.Status, c.Reason = fleetv1.HoldingCondition, metav1.ConditionFalse, fleetv1.StoppingReason
 	switch {
+	case len(o.NotHolding) > 0 && !o.Undecided && !slices.ContainsFunc(o.NotHolding, lacksProposal):
+		c.Reason = fleetv1.ProposalsOpenReason
+		c.Message = text.Count(len(o.NotHolding), "proposal") + " can still be merged"
 	case len(o.NotHolding) > 0:
 		c.Message = fmt.Sprintf("machines may still start in %d of %d clusters", len(o.NotHolding), o.Clusters)
 	case o.Undecided:
@@ -86,8 +91,12 @@ func setHolding(s *fleetv1.FreezeStatus, active metav1.Condition, o ObservedFree
 	}
 }
 
+func lacksProposal(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.AwaitedProposal() == nil }
+
 func whyNotHolding(cu *fleetv1.ClusterUpgrade) string {
-	switch {
+	switch open := OpenInGit(cu); {
+	case open != "":
+		return fleetv1.Bound(open)
 	case cu.Spec.Intent == fleetv1.IntentRun:
 		return "its rollout has not stopped it yet"
 	case cu.Status.ObservedGeneration != cu.Generation:
@@ -110,22 +119,22 @@ func inForceText(fz *fleetv1.Freeze, effect fleetv1.FreezeEffect, until time.Tim
 // scopeText returns the text of the SCOPE column.
 func scopeText(s *fleetv1.FreezeScope, unreadable bool) string {
 	const longest = 128
-	var text string
+	var summary string
 	switch {
 	case unreadable:
-		text = "all, since it cannot be read"
+		summary = "all, since it cannot be read"
 	case s.All != nil && *s.All:
-		text = "all"
+		summary = "all"
 	case s.Selector != nil:
-		text = metav1.FormatLabelSelector(s.Selector)
+		summary = metav1.FormatLabelSelector(s.Selector)
 	case len(s.Policies) > 0:
-		text = "policies " + strings.Join(s.Policies, ", ")
+		summary = "policies " + strings.Join(s.Policies, ", ")
 	case len(s.Clusters) > 0:
-		text = "clusters " + strings.Join(s.Clusters, ", ")
+		summary = "clusters " + strings.Join(s.Clusters, ", ")
 	default:
-		text = "management clusters " + strings.Join(s.ManagementClusters, ", ")
+		summary = "management clusters " + strings.Join(s.ManagementClusters, ", ")
 	}
-	return fleetv1.BoundTo(longest, text)
+	return fleetv1.BoundTo(longest, summary)
 }
 
 func formatTime(at time.Time) string { return at.UTC().Format(time.RFC3339) }

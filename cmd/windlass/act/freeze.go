@@ -49,13 +49,31 @@ func (p *Commands) Freeze(ctx context.Context, s Scope, from, until time.Time) e
 		kind: "Freeze", object: o, list: &fleetv1.FreezeList{}, role: editor,
 		result: func() (string, error) { return freezeResult(o), nil },
 	})
-	if held := meta.FindStatusCondition(o.Status.Conditions, fleetv1.HoldingCondition); !done && held != nil {
+	held := meta.FindStatusCondition(o.Status.Conditions, fleetv1.HoldingCondition)
+	if !done && held != nil {
 		return p.notHolding(o, held)
+	}
+	if done && hasOpenProposals(o) {
+		err = p.openProposals(o, held)
 	}
 	if done {
 		p.suggest("End it with:", fmt.Sprintf("%s thaw %s -n %s --reason …", p.Program, o.Name, p.Namespace))
 	}
 	return err
+}
+
+func hasOpenProposals(o *fleetv1.Freeze) bool {
+	held := meta.FindStatusCondition(o.Status.Conditions, fleetv1.HoldingCondition)
+	return held != nil && held.Reason == fleetv1.ProposalsOpenReason
+}
+
+// openProposals lists the proposals that a Freeze cannot stop. Waiting would not help, so it returns the error at once.
+func (p *Commands) openProposals(o *fleetv1.Freeze, held *metav1.Condition) error {
+	p.printf("It does not hold these clusters. Tell their reviewers not to merge, or delete the branches:")
+	for _, c := range o.Status.NotHolding {
+		p.item("%s: %s", c.Name, c.Message)
+	}
+	return fmt.Errorf("the Freeze is active, but %s", held.Message)
 }
 
 // notHolding lists the clusters that a Freeze has not stopped in time, and returns the error for that.
@@ -68,10 +86,11 @@ func (p *Commands) notHolding(o *fleetv1.Freeze, held *metav1.Condition) error {
 	return fmt.Errorf("not all clusters have stopped within %s (--timeout)", text.Setting(p.Timeout))
 }
 
-// freezeResult returns the outcome from the status of a Freeze once its clusters are holding.
+// freezeResult returns the outcome from the status of a Freeze once the hub has stopped all that it can.
 func freezeResult(o *fleetv1.Freeze) string {
 	active := meta.FindStatusCondition(o.Status.Conditions, fleetv1.ActiveCondition)
-	if active == nil || o.Status.Clusters == nil || meta.IsStatusConditionFalse(o.Status.Conditions, fleetv1.HoldingCondition) {
+	stopping := meta.IsStatusConditionFalse(o.Status.Conditions, fleetv1.HoldingCondition) && !hasOpenProposals(o)
+	if active == nil || o.Status.Clusters == nil || stopping {
 		return ""
 	}
 	count := format.Plural(int(*o.Status.Clusters), "cluster")
