@@ -19,22 +19,34 @@ import (
 
 // Message returns the commit message of an upgrade. The approvers are those of its wave and of the waves before it. change may be nil.
 func Message(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, waves []fleetv1.WaveStatus, change *fleetv1.Change) string {
-	version, reference := cu.Spec.Owners[0].Version, ptr.Deref(change, fleetv1.Change{}).Reference
-	subject := strings.NewReplacer("${cluster.name}", cu.Spec.Cluster.Name, "${cluster.namespace}", cu.Spec.Cluster.Namespace,
+	reference := ptr.Deref(change, fleetv1.Change{}).Reference
+	return oneLine(subject(repo, cu, reference)) + "\n\n" + trailers(repo, cu, waves, reference, oneLine)
+}
+
+func subject(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, reference string) string {
+	version := cu.Spec.Owners[0].Version
+	custom := strings.NewReplacer("${cluster.name}", cu.Spec.Cluster.Name, "${cluster.namespace}", cu.Spec.Cluster.Namespace,
 		"${managementCluster}", cu.Spec.ManagementCluster, "${version}", version, "${change}", reference).Replace(repo.Subject)
-	standard := fmt.Sprintf("Upgrade %s to %s", cu.Path(), version)
-	if len(cu.Spec.Repository.Restore) > 0 {
-		standard = "Roll back the node image of " + cu.Path()
+	switch {
+	case oneLine(custom) != "":
+		return custom
+	case len(cu.Spec.Repository.Restore) > 0:
+		return "Roll back the node image of " + cu.Path()
 	}
-	lines := []string{cmp.Or(oneLine(subject), standard), ""}
+	return fmt.Sprintf("Upgrade %s to %s", cu.Path(), version)
+}
+
+// trailers returns the last paragraph of a message. escape makes a user's text safe.
+func trailers(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, waves []fleetv1.WaveStatus, reference string, escape func(string) string) string {
+	var lines []string
 	add := func(key, value string) {
-		if line := key + ": " + oneLine(value); oneLine(value) != "" && !slices.Contains(lines, line) {
+		if line := key + ": " + escape(value); oneLine(value) != "" && !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 	}
 	add("Rollout", cu.Namespace+"/"+cu.Spec.Rollout.Name)
 	add("From", strings.Join(cu.Spec.From, ", "))
-	add("To", version)
+	add("To", cu.Spec.Owners[0].Version)
 	for _, name := range slices.Sorted(maps.Keys(cu.Spec.Repository.Values)) {
 		add("Value", name+"="+cu.Spec.Repository.Values[name])
 	}
@@ -51,8 +63,9 @@ func Message(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, wa
 			break
 		}
 	}
-	if add("Change", reference); repo.SignOff {
-		add("Signed-off-by", cmp.Or(repo.AuthorName, git.DefaultAuthor)+" <"+repo.Author()+">")
+	add("Change", reference)
+	if repo.SignOff { // Servers compare it with the author, so it is not escaped.
+		lines = append(lines, "Signed-off-by: "+oneLine(cmp.Or(repo.AuthorName, git.DefaultAuthor)+" <"+repo.Author()+">"))
 	}
 	return strings.Join(append(lines, trailer(cu), ""), "\n")
 }
