@@ -33,7 +33,10 @@ func editRepository(s subject) []Step {
 
 // allowPush offers a retry only where the hub accepts one. Until a cluster is deferred, the hub repeats the push every minute.
 func allowPush(s subject) []Step {
-	const fix = "allow the hub to push to the branch on the Git server"
+	fix := "allow the hub to push to the branch on the Git server"
+	if _, repo := s.repository(); repo != nil && repo.Spec.PushBranch != "" {
+		fix = "allow the hub to create and delete branches below " + repo.Spec.PushBranch + "/ on the Git server"
+	}
 	if again := onClusters(math.MaxInt, fix+", then retry", "retry"); len(s.clusters) == 0 || len(s.offer(nil, again)) > 0 {
 		return again(s)
 	}

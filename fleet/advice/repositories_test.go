@@ -51,10 +51,10 @@ func TestStepsForClustersThatGitDeclares(t *testing.T) {
 		"deleted":        {policy.ReasonCommitRefused, func(s hub) { s.Repositories = nil }, "retry ro, cancel ro, apply, skip ro"},
 		"a wrong key":    {policy.ReasonRepositoryRefused, func(hub) {}, "apply, edit clusterrepository git, skip ro"},
 		"the hourly wait": {
-			policy.ReasonPushRejected, func(s hub) { s.ClusterUpgrades[0].Status.Until = "2027-01-01T00:00:00Z" }, "retry ro, apply, edit clusterrepository git, skip ro",
+			policy.ReasonPushRejected, func(s hub) { s.ClusterUpgrades[0].Status.Until = "2027-01-01T00:00:00Z" }, "retry ro, patch clusterrepository git, apply, edit clusterrepository git, skip ro",
 		},
 		"a push that is still repeated": {
-			policy.ReasonPushRejected, func(s hub) { s.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeHolding }, "explain a/b/c, apply, edit clusterrepository git, skip ro",
+			policy.ReasonPushRejected, func(s hub) { s.ClusterUpgrades[0].Status.Phase = fleetv1.UpgradeHolding }, "explain a/b/c, patch clusterrepository git, apply, edit clusterrepository git, skip ro",
 		},
 		"superseded":        {policy.ReasonSyncTimedOut, superseded, "describe clusters.cluster.x-k8s.io/c, skip ro"},
 		"an uncertain push": {policy.ReasonCommitting, superseded, "logs deployment/windlass-hub, edit clusterrepository git, skip ro"},

@@ -122,7 +122,7 @@ func (s subject) waitingItems(clusters []*fleetv1.ClusterUpgrade) (items []Item)
 	}
 	for _, reason := range slices.Sorted(maps.Keys(waiting)) {
 		all := waiting[reason]
-		items = append(items, s.with(all...).item(reason, s.clustersText(all)+" cannot continue", causes(all)...))
+		items = append(items, s.with(all...).item(reason, s.waitingText(reason, all), causes(all)...))
 	}
 	return items
 }

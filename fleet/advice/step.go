@@ -31,6 +31,8 @@ const (
 	Shell Tool = "shell"
 	// WorkloadShell is like Shell for a command on a node of a workload cluster, or for kubectl, whose context the user fills in.
 	WorkloadShell Tool = "workload-shell"
+	// Git runs in any clone, with the user's own credentials.
+	Git Tool = "git"
 )
 
 // Step is one command.
@@ -87,6 +89,8 @@ func (s Step) Command(program, hubFlags string) string {
 		return s.Verb
 	case Shell:
 		return strings.TrimSpace(s.Verb + " " + hubFlags)
+	case Git:
+		line = "git " + s.Verb
 	case MemberKubectl:
 		line = "kubectl --context=… " + s.Verb
 	}
@@ -147,7 +151,7 @@ func (s subject) steps(reason string) (steps []Step) {
 // offer appends the accepted steps of a remedy. An introduction in lower case is an alternative to the earlier steps.
 func (s subject) offer(steps []Step, r remedy) []Step {
 	for _, step := range r(s) {
-		if step.Tool != MemberKubectl && step.Tool != WorkloadShell && step.Verb != "cleanup" {
+		if !slices.Contains([]Tool{MemberKubectl, WorkloadShell, Git}, step.Tool) && step.Verb != "cleanup" {
 			step.Namespace = cmp.Or(step.Namespace, s.namespace)
 		}
 		if len(steps) > 0 && unicode.IsLower(rune(step.When[0])) {

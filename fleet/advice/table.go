@@ -122,8 +122,11 @@ var table = byReason(
 	on(policy.ReasonRepositoryRefused).offer(applyCredentials, editRepository, retryWithRepository, skip),
 	on(policy.ReasonRepositoryUnreachable).offer(hubLog, editRepository, skip),
 	on(policy.ReasonSyncBlocked).offer(inManagementCluster("resume or repair Flux or Argo CD, and it continues. See which of them manages the cluster", "describe"), skip),
-	on(policy.ReasonPushRejected).offer(allowPush, applyCredentials, editRepository, skip),
+	on(policy.ReasonPushRejected).offer(allowPush, proposeInstead, applyCredentials, editRepository, skip),
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
+	on(policy.ReasonReviewTimedOut).offer(mergeProposal, declineProposal, skipProposal),
+	on(policy.ReasonProposalDeleted).offer(proposeAgain, skip),
+	on(policy.ReasonUnexpectedMerge).offer(continueAfterMerge, inspectMerged),
 	on(policy.ReasonSyncTimedOut).offer(
 		inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
 )
