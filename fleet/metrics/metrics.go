@@ -224,6 +224,10 @@ func (s *series) rollout(f *hubstate.State, r *run) {
 	for _, ro := range r.current {
 		s.add(phase, 1, ro.Namespace, of, ro.Name, string(ro.Status.Phase))
 		for _, cu := range f.UpgradesIn(ro) {
+			if cu.Status.AwaitedProposal() != nil {
+				counts[[2]string{cu.Spec.Wave, stateOfProposal(cu)}]--
+				counts[[2]string{cu.Spec.Wave, "proposed"}]++
+			}
 			if cu.Status.Phase == fleetv1.UpgradeFailed && f.Recovered(ro, cu) {
 				counts[[2]string{cu.Spec.Wave, "failed"}]--
 				counts[[2]string{cu.Spec.Wave, "succeeded"}]++
@@ -245,6 +249,14 @@ func (s *series) rollout(f *hubstate.State, r *run) {
 		s.add(clusters, float64(max(0, n)), r.Namespace, of, labels[0], labels[1])
 	}
 	s.upgrades(r, of)
+}
+
+// stateOfProposal returns the count of its wave that has a cluster which awaits a merge.
+func stateOfProposal(cu *fleetv1.ClusterUpgrade) string {
+	if cu.Status.Phase == fleetv1.UpgradeDeferred {
+		return "deferred"
+	}
+	return "active"
 }
 
 func (s *series) checks(r *run, all []*fleetv1.CheckRun) {

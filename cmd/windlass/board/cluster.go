@@ -34,8 +34,8 @@ type clusterView struct {
 	Condition *metav1.Condition
 	Labels    map[string]string
 	Commands  []advice.Step
-	// Repository and Commit are empty unless Git declares the cluster.
-	Repository, Commit string
+	// Repository, Branch and Commit are empty unless Git declares the cluster.
+	Repository, Branch, Commit string
 	// Declarer is the client that declares its version, if there is one.
 	Declarer string
 	// Problem is nil unless it has failed or requires action.
@@ -93,6 +93,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	current := s.upgradeOf(c)
 	if current != nil {
+		page.Branch = repositories.Proposal(current)
 		page.Commit = repositories.Commit(current)
 		b.addStart(s, &page, current, runs)
 	}
@@ -255,7 +256,7 @@ func (s *hubView) historyOf(c *cluster, records []*fleetv1.RolloutRecord) (histo
 		}
 		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{
 			Result: status.Phase, Reason: status.Reason, Message: status.Message, From: cu.Spec.From, StartedAt: status.StartedAt, EndedAt: status.EndedAt,
-			Commit: repositories.Hash(cu),
+			Commit: repositories.Hash(cu), Branch: repositories.Branch(cu),
 		}, Image: images.Changes(cu.Spec.Variables), Repair: cmp.Or(s.Rollout(c.Namespace, name), &fleetv1.Rollout{}).Spec.Rollback.Summary()})
 	}
 	slices.SortFunc(history, func(a, b pastUpgrade) int {

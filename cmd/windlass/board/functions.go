@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -79,7 +80,7 @@ func (b *board) ends(why *report.Why) *moment {
 
 // ending is the verb for the time that ends returns.
 func ending(why *report.Why) string {
-	if awaitsSync(why) {
+	if awaitsSync(why) || why != nil && why.Reason == policy.ReasonWaitingForMerge {
 		return "times out"
 	}
 	return "ends"

@@ -26,6 +26,7 @@ type overview struct {
 	// Rollouts have not ended.
 	Rollouts, Ended truncatedList[rolloutSummary]
 	Next            truncatedList[nextVersion]
+	Proposals       truncatedList[proposal]
 	Map             tileMap
 	Fields          []field
 	ByVersion       bool
@@ -57,7 +58,8 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 	page := overview{
 		Figures: figuresOf(s), Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
 		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
-		Next: first(slices.DeleteFunc(s.nextVersions(), nextVersion.isNone), overviewEntries),
+		Next:      first(slices.DeleteFunc(s.nextVersions(), nextVersion.isNone), overviewEntries),
+		Proposals: s.proposals(nil, 2*overviewEntries),
 		Fields: []field{
 			f.groupField(q.Get("group"), true),
 			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),

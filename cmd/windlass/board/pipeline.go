@@ -102,11 +102,11 @@ func stagesOf(ro *fleetv1.Rollout, reported *report.Rollout, clusters []*cluster
 		}
 		s.Shares = progressBar(slices.DeleteFunc(slices.Clone(clusters), func(c *cluster) bool { return c.Report.Wave != w.Name }))
 		if len(s.Shares) == 0 {
-			s.Total = s.Succeeded + s.Failed + s.Active + s.Pending + s.Deferred + s.Skipped
+			s.Total = s.Succeeded + s.Failed + s.Active + s.Proposed + s.Pending + s.Deferred + s.Skipped
 			for _, part := range []struct {
 				state state
 				count int
-			}{{stateUpgraded, s.Succeeded}, {stateFailed, s.Failed}, {stateUpgrading, s.Active}, {stateWaiting, s.Pending + s.Deferred}, {stateSkipped, s.Skipped}} {
+			}{{stateUpgraded, s.Succeeded}, {stateFailed, s.Failed}, {stateUpgrading, s.Active}, {stateWaiting, s.Proposed + s.Pending + s.Deferred}, {stateSkipped, s.Skipped}} {
 				s.Shares = append(s.Shares, share{category: stateCategory("", part.state), Count: part.count})
 			}
 		}

@@ -27,12 +27,13 @@ type rollout struct {
 	ETA    *metav1.Time
 	Shares []share
 	// Commands are the steps that apply in the current phase.
-	Commands []advice.Step
-	Problems truncatedList[problem]
-	Stages   []stage
-	Map      tileMap
-	Chart    chart
-	Timeline timeline
+	Commands  []advice.Step
+	Problems  truncatedList[problem]
+	Proposals truncatedList[proposal]
+	Stages    []stage
+	Map       tileMap
+	Chart     chart
+	Timeline  timeline
 	// Unfinished are the clusters that are in progress or next. All leads to the table of all.
 	Unfinished clusterTable
 	All        string
@@ -59,6 +60,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	f := s.Fleet(ro)
 	results, err := checkResults(r.Context(), s, ro)
 	page.Unread.add(err)
+	page.Proposals = s.proposals(reported, pageSize)
 	page.Stages = stagesOf(ro, reported, clusters)
 	addGates(page.Stages, ro, f.Waves, results, b.Now())
 	page.Timeline, page.Chart = b.timelineAndChart(ro, f, s.UpgradesIn(ro))

@@ -85,6 +85,8 @@ func (f *fleet) progressOf(ro *report.Rollout, c *report.Cluster) state {
 		return stateAction
 	case ro.EndedAt != nil:
 		return stateNotFinished
+	case c.Branch != "":
+		return stateWaiting
 	case isUpgrading(c):
 		return stateUpgrading
 	case phase == policy.Holding:

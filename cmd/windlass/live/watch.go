@@ -137,7 +137,7 @@ func done(r report.Report) bool {
 	}
 	for _, ro := range r.Rollouts {
 		retrying := ro.Why != nil && ro.Why.Reason == policy.ReasonRetrying && ro.Why.Until != fleetv1.UntilAct
-		if ro.Current && (!report.Over(ro.Phase) || ro.Upgrades.Active > 0 || retrying) {
+		if ro.Current && (!report.Over(ro.Phase) || ro.Upgrades.Active+ro.Upgrades.Proposed > 0 || retrying) {
 			return false
 		}
 	}

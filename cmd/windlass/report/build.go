@@ -44,6 +44,9 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
 	r.Warnings = append(r.Warnings, advice.DoubtfulNames(s, policyName)...)
+	proposals, unheld := x.openInGit(r.Rollouts, now)
+	r.Proposals = proposals
+	r.Warnings = append(r.Warnings, unheld...)
 	selected := x.selected()
 	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(selected)...)
 	r.Suspected = advice.Suspected(s, selected)

@@ -119,7 +119,7 @@ func readyWord(status string) string {
 }
 
 func (w Wave) upgrades() Upgrades {
-	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred}
+	return Upgrades{Done: w.Succeeded, Total: w.Planned, Active: w.Active, Failed: w.Failed, Deferred: w.Deferred, Proposed: w.Proposed}
 }
 
 // own returns the reason, or nil if it is inherited from the wave or rollout.

@@ -36,6 +36,9 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	c.setRepair(x.Rollout(cu.Namespace, cu.Spec.RolledBackBy))
 	c.Attempts, c.MaxAttempts = int(s.Attempts), int(cu.Spec.Upgrade.Machine.MaxAttempts)
 	c.Machine, c.LastError = s.CurrentMachine, s.LastError
+	if p := s.AwaitedProposal(); p != nil {
+		c.Branch = p.Branch
+	}
 	c.StartedAt, c.EndedAt = s.StartedAt, s.EndedAt
 	c.Owners = owners(cu, c.Owners)
 	c.Machines = machines(cu, c.Owners)

@@ -109,6 +109,7 @@ func sum(r Report, clusters []*Cluster) Fleet {
 func (u *Upgrades) add(more Upgrades) {
 	u.Done, u.Total, u.Active = u.Done+more.Done, u.Total+more.Total, u.Active+more.Active
 	u.Failed, u.Deferred, u.Skipped = u.Failed+more.Failed, u.Deferred+more.Deferred, u.Skipped+more.Skipped
+	u.Proposed += more.Proposed
 }
 
 func add(to map[string]int, counts []Count) int {

@@ -65,9 +65,12 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 	return r
 }
 
-// recount counts failed clusters that are now at the target as done, and excludes deleted clusters.
+// recount counts failed clusters that are now at the target as done, and proposals by themselves. It excludes deleted clusters.
 func (w *Wave) recount(u *Upgrades) {
 	for _, c := range w.Clusters {
+		if c.Branch != "" {
+			w.countProposal(c, u)
+		}
 		if c.skipped() {
 			u.Skipped++
 		}

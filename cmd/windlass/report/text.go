@@ -37,6 +37,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 	p.requiredActions()
 	p.incidents(all)
 	p.recoveries()
+	p.proposals()
 	switch {
 	case len(r.Policies)+len(r.Rollouts) == 0:
 		p.wrap("\n", "", "There is no RolloutPolicy here: apply one, or choose another namespace with --namespace or --all-namespaces.")
@@ -230,7 +231,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 	var reasons []string
 	left := map[string]int{}
 	for c := range ro.Clusters {
-		if !is(*c) {
+		if !is(*c) || c.Branch != "" { // Proposals have a list of their own.
 			continue
 		}
 		why := c.whyWithError()
@@ -297,11 +298,13 @@ func (p *page) detailHints(waiting bool) {
 func (ro Rollout) ended() bool { return report.Ended(fleetv1.RolloutPhase(ro.Phase)) }
 
 // stopping reports whether a cancelled or superseded rollout still waits for a machine or a commit.
-func (ro Rollout) stopping() bool { return ro.ended() && ro.EndedAt == nil && ro.Upgrades.Active > 0 }
+func (ro Rollout) stopping() bool {
+	return ro.ended() && ro.EndedAt == nil && ro.Upgrades.Active+ro.Upgrades.Proposed > 0
+}
 
 // running reports whether machines of a cluster are being upgraded.
 func (c Cluster) running() bool {
-	return c.Phase == string(fleetv1.UpgradeProgressing) || c.Phase == string(fleetv1.UpgradeVerifying)
+	return c.Branch == "" && (c.Phase == string(fleetv1.UpgradeProgressing) || c.Phase == string(fleetv1.UpgradeVerifying))
 }
 
 // isHolding reports whether an upgrade has started but is not starting further machines.

@@ -72,7 +72,8 @@ func (ro Rollout) count(is func(*Cluster) bool) (n int) {
 
 // String formats the progress of the upgrades as one line.
 func (u Upgrades) String() string {
-	more := counted(Count{"in progress", u.Active}, Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
+	more := counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed},
+		Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
 	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, "cluster")), more)
 }
 

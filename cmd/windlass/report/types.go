@@ -43,6 +43,8 @@ type Report struct {
 	Suspected []advice.Item `json:"suspected,omitempty"`
 	// Incidents lists the clusters that are broken, or whose fault still delays a release, sorted by name.
 	Incidents []Incident `json:"incidents,omitempty"`
+	// Proposals lists the upgrades that await a merge, in the order of Rollouts.
+	Proposals []Proposal `json:"proposals,omitempty"`
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string `json:"-"`
 	// Holds lists the holds that upgrades have deliberately left in place.
@@ -109,6 +111,8 @@ type Upgrades struct {
 	Deferred int `json:"deferred"`
 	// Skipped counts the skipped clusters that are not at the target. They are included in Total.
 	Skipped int `json:"skipped"`
+	// Proposed counts the clusters that await a merge. They are included in Total, but not in Active or Deferred.
+	Proposed int `json:"proposed,omitempty"`
 }
 
 // Count is the number of machines with the same release or version.
@@ -269,6 +273,7 @@ type Wave struct {
 	Pending   int `json:"pending"`
 	Skipped   int `json:"skipped"`
 	Deferred  int `json:"deferred"`
+	Proposed  int `json:"proposed,omitempty"`
 	// MaxConcurrency and MaxFailures are numbers of clusters.
 	MaxConcurrency int `json:"maxConcurrency"`
 	MaxFailures    int `json:"maxFailures"`
@@ -324,6 +329,8 @@ type Cluster struct {
 	MaxAttempts int `json:"maxAttempts"`
 	// Why explains the phase or the wait.
 	Why *Why `json:"why,omitempty"`
+	// Branch is that of its proposal, while that awaits a merge.
+	Branch string `json:"branch,omitempty"`
 	// Machine is the machine that is in progress or has failed. LastError is the last error from k8sd.
 	Machine   string `json:"machine,omitempty"`
 	LastError string `json:"lastError,omitempty"`
