@@ -36,6 +36,8 @@ spec:
   path: %[5]s
   secretRef: {name: %[1]s-git}
   clusters: {matchLabels: {` + label + `: %[1]s}}
+  onSyncTimeout: Revert
+  # pushBranch: windlass   # to upgrade by pull requests (docs/guides/pull-requests.md)
 `
 
 // place is where a ClusterRepository has its clusters. Unknown parts are empty.
