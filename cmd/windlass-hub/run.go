@@ -112,7 +112,7 @@ func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Pro
 	messages.Outbound = &o.outbound
 	upgrades := &upgrade.Reconciler{
 		Hub: hub, Secrets: live, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite, Outbound: o.outbound,
-		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
+		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now}, Events: messages,
 	}
 	rollouts := &rollout.Reconciler{
 		Hub: hub, Live: live, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},

@@ -17,6 +17,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -62,6 +63,8 @@ type Reconciler struct {
 	Current func(context.Context, types.NamespacedName) bool
 	// OpenBranch replaces the connections to Git servers in simulations, which are then used within Reconcile. It is nil in the hub.
 	OpenBranch func(url, branch string) Branch
+	// Events may be nil.
+	Events events.EventRecorder
 
 	uncachedStore uncachedStore
 	workloads     workloadReader
@@ -200,9 +203,11 @@ func (r *Reconciler) report(
 	if err := s.recordValues(ctx, r.Hub, step); err != nil {
 		return err
 	}
+	before := stored.Status.Commit.DeepCopy()
 	if err := r.statusWriter(known).write(ctx, stored, status); err != nil {
 		return err
 	}
+	r.announceProposal(ctx, before, stored)
 	return r.requestChecks(ctx, s, stored, step, r.Clock.Now())
 }
 

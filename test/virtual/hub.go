@@ -65,6 +65,7 @@ func (e *Env) StartHub() *Hub {
 	}
 	h.upgrades = &upgrade.Reconciler{Hub: c, Members: h, Clock: clock, HubID: HubID, MayWrite: func() error { return nil }, RateLimit: limit()}
 	h.upgrades.Connect, h.upgrades.OpenBranch, h.upgrades.Current = h.connectVersions, h.OpenBranch, h.rollouts.Current
+	h.upgrades.Events = recorder{h.Process}
 	h.local = map[string]reconcile.Reconciler{
 		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
 		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock, HubNamespace: own, Events: recorder{h.Process}},

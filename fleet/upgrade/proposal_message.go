@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upgrade
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/commit"
+	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+// proposalMessage reads what the reviewer of a proposal needs to know, and returns its commit message.
+func (c *committer) proposalMessage(ctx context.Context, cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout, edits []marker.Edit) (string, error) {
+	h, repo := hubobserve.Hub{Rollout: ro, Upgrades: []*fleetv1.ClusterUpgrade{cu}}, &fleetv1.ClusterRepository{}
+	wc := &fleetv1.WorkloadCluster{}
+	var policiesErr, calendarsErr error
+	h.Policies, policiesErr = objects.Shared[fleetv1.RolloutPolicy](ctx, c.Hub, cu.Namespace)
+	h.Calendars, calendarsErr = objects.Shared[fleetv1.MaintenanceCalendar](ctx, c.Hub, cu.Namespace)
+	err := errors.Join(policiesErr, calendarsErr,
+		c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc),
+		c.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}, repo))
+	if err != nil {
+		return "", err
+	}
+	h.WorkloadClusters = []*fleetv1.WorkloadCluster{wc}
+	h.Relate()
+	review := commit.Review{Rollout: ro, Edits: edits, Windows: nextWindows(h, c.Clock.Now())}
+	if h.Policy != nil {
+		review.Change = h.Policy.Spec.Change
+		if follow := h.Policy.Spec.Target.Follow; follow != nil {
+			review.Staging = hubobserve.ByName(h.Policies)[follow.After]
+		}
+	}
+	return commit.ProposalMessage(&repo.Spec, cu, review), nil
+}
+
+// nextWindows describes the windows of the only cluster of h. There are several, because a review can take days.
+func nextWindows(h hubobserve.Hub, now time.Time) (texts []string) {
+	const count = 3
+	f := hubobserve.Fleet(h)
+	if len(f.Clusters) == 0 || len(f.Clusters[0].Calendars) == 0 {
+		return nil
+	}
+	names := f.Clusters[0].Calendars
+	var calendars []*window.Calendar
+	for _, name := range names {
+		if f.Calendars[name].Hours == nil { // It counts as closed.
+			return nil
+		}
+		calendars = append(calendars, f.Calendars[name].Hours)
+	}
+	for _, span := range window.NewSet(calendars...).Openings(now, count) {
+		if text := hubobserve.WindowText(span, hubobserve.FirstZone(&f, names)); text != "" {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
+// announceProposal records the event for a new proposal. It follows from two stored statuses, so a restart does not repeat it.
+func (r *Reconciler) announceProposal(ctx context.Context, before *fleetv1.CommitStatus, cu *fleetv1.ClusterUpgrade) {
+	e, found := report.MergeWanted(before, cu)
+	if !found || r.Events == nil {
+		return
+	}
+	ro := &fleetv1.Rollout{}
+	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro); err == nil {
+		r.Events.Eventf(ro, cu, e.Type, e.What, e.Action, "%s", e.Message)
+	}
+}
