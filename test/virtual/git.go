@@ -22,13 +22,15 @@ const (
 	RepositoryName = "clusters"
 )
 
-// Git is a server with one branch, and the GitOps tool that applies it.
+// Git is a server with a main branch and those of proposals, and the GitOps tool that applies the main branch.
 type Git struct {
-	// Unreachable is the error of all requests, and Protected the message with which pushes of Windlass are rejected.
+	// Unreachable is the error of all requests, and Protected the message with which pushes of Windlass to the main branch are rejected.
 	Unreachable, Protected string
+	// RejectsProposals and RejectsDeletions are the messages with which Windlass is refused these changes to other branches.
+	RejectsProposals, RejectsDeletions string
 	// ReadOnly means that the credentials may not push.
 	ReadOnly bool
-	// Timeouts apply to the next pushes of Windlass, one to each. Their field Matches is ignored.
+	// Timeouts apply to the next pushes of Windlass to any branch, including deletions, one to each. Their field Matches is ignored.
 	Timeouts []WriteTimeout
 	// BeforePush is called when a push of Windlass arrives, if it is set. A fork does not have it.
 	BeforePush func()
@@ -37,7 +39,10 @@ type Git struct {
 	// SyncDelay is how long the GitOps tool takes to apply each later commit.
 	SyncDelay time.Duration
 
-	log       []GitCommit
+	log []GitCommit
+	// branches are the others by name, and deleted has the last state of those that are gone.
+	branches, deleted map[string]GitBranch
+
 	suspended bool
 	// rejects means that a webhook rejects the writes of the GitOps tool to pools.
 	rejects bool
@@ -50,15 +55,35 @@ type GitCommit struct {
 	// Email is empty unless Windlass is the author.
 	Hash, Message, Email string
 	At                   time.Time
+	// Merges is the name of the proposal whose change a reviewer has brought to the main branch with this commit.
+	Merges string
 
 	files  map[string]string
 	syncAt time.Time
+	// secondParent is the commit of Windlass that a merge commit has made part of the history.
+	secondParent *GitCommit
 }
 
 func (g *Git) fork() Git {
 	c := *g
 	c.log, c.Timeouts, c.applied, c.BeforePush = slices.Clip(g.log), slices.Clip(g.Timeouts), maps.Clone(g.applied), nil
+	c.branches, c.deleted = maps.Clone(g.branches), maps.Clone(g.deleted)
 	return c
+}
+
+// isFromWindlass reports whether Windlass has pushed or proposed the change.
+func (c GitCommit) isFromWindlass() bool { return c.Email != "" || c.Merges != "" }
+
+// child returns the commit that makes a change.
+func (c GitCommit) child(change upgrade.Commit, now time.Time) GitCommit {
+	files := maps.Clone(c.files)
+	for _, f := range change.Files {
+		if files[f.Path] = string(f.Data); len(f.Data) == 0 {
+			delete(files, f.Path)
+		}
+	}
+	hash := fmt.Sprintf("%.20x", sha256.Sum256([]byte(c.Hash+change.Message)))
+	return GitCommit{Hash: hash, Message: change.Message, Email: change.Email, At: now, files: files}
 }
 
 func (g *Git) head() GitCommit {
@@ -82,7 +107,7 @@ func (g *Git) History(path string) (all []GitCommit) {
 	return all
 }
 
-// Pushed returns the commits of Windlass, oldest first.
+// Pushed returns the commits that Windlass has pushed to the main branch, oldest first.
 func (g *Git) Pushed() []GitCommit {
 	return slices.DeleteFunc(slices.Clone(g.log), func(c GitCommit) bool { return c.Email == "" })
 }
@@ -92,15 +117,11 @@ func (e *Env) CommitFile(path, content string) {
 	e.commit(upgrade.Commit{Files: []upgrade.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path})
 }
 
-func (e *Env) commit(c upgrade.Commit) {
-	files, now := maps.Clone(e.Git.head().files), e.Clock.Now()
-	for _, f := range c.Files {
-		if files[f.Path] = string(f.Data); len(f.Data) == 0 {
-			delete(files, f.Path)
-		}
-	}
-	hash := fmt.Sprintf("%.20x", sha256.Sum256([]byte(e.Git.head().Hash+c.Message)))
-	e.Git.log = append(e.Git.log, GitCommit{hash, c.Message, c.Email, now, files, now.Add(e.Git.SyncDelay)})
+func (e *Env) commit(c upgrade.Commit) { e.advanceMain(e.Git.head().child(c, e.Clock.Now())) }
+
+func (e *Env) advanceMain(c GitCommit) {
+	c.syncAt = e.Clock.Now().Add(e.Git.SyncDelay)
+	e.Git.log = append(e.Git.log, c)
 	e.version++
 	e.triggerGitOps()
 }
@@ -143,6 +164,7 @@ func (b *branch) Fetch(_ context.Context, secret map[string][]byte) (string, err
 		return "", err
 	}
 	b.fetched.log = b.process.env.Git.log
+	b.fetched.branches = maps.Clone(b.process.env.Git.branches)
 	return b.fetched.head().Hash, nil
 }
 
@@ -172,6 +194,9 @@ func (b *branch) Find(_ context.Context, base, line string) (string, error) {
 	for _, c := range slices.Backward(b.fetched.log) {
 		if c.Hash == base {
 			break
+		}
+		if c.secondParent != nil {
+			c = *c.secondParent
 		}
 		if slices.Contains(strings.Split(c.Message, "\n"), line) {
 			return c.Hash, nil
@@ -205,12 +230,16 @@ func (e *Env) receive(parent string, c upgrade.Commit) error {
 		return &upgrade.RefusedError{Message: e.Git.Protected}
 	}
 	landed := e.judgePush(c)
-	land := func() {
+	return e.respond(func() {
 		if e.Git.head().Hash == parent {
 			landed()
 			e.commit(c)
 		}
-	}
+	})
+}
+
+// respond carries out a push that the server has accepted, and applies the next timeout to it.
+func (e *Env) respond(land func()) error {
 	if len(e.Git.Timeouts) == 0 {
 		land()
 		return nil

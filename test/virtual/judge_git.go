@@ -66,7 +66,7 @@ func (g *group) imageIn(values map[string]string) string {
 func (c clusterView) lastCommitIsOwn() bool {
 	path := FileOf(c.name)
 	changes := slices.CompactFunc(c.env.Git.History(path), func(a, b GitCommit) bool { return maps.Equal(valuesIn(a.files[path]), valuesIn(b.files[path])) })
-	return len(changes) > 0 && changes[len(changes)-1].Email != ""
+	return len(changes) > 0 && changes[len(changes)-1].isFromWindlass()
 }
 
 // HasUnappliedCommit reports whether the head has values from Windlass that the cluster lacks.
@@ -96,17 +96,11 @@ func (c clusterView) gitObstacle() string {
 
 // judgePush shows the judges a push that reaches the server. The result must be called when the commit is added, which may be later.
 func (e *Env) judgePush(c upgrade.Commit) (landed func()) {
-	for k := range e.Git.applied {
-		if len(c.Files) != 1 || c.Files[0].Path != FileOf(k.name) {
-			continue
-		}
-		if j := e.members[k.server].judge; j != nil && j.env == e {
-			return j.push(j.view(k.name), e.Git.File(FileOf(k.name)), string(c.Files[0].Data))
-		}
-		return func() {}
+	name := e.clusterOf(c).name
+	if j := e.judgeOf(name); j != nil {
+		return j.push(j.view(name), e.Git.File(FileOf(name)), string(c.Files[0].Data))
 	}
-	e.t.Fatalf("a commit must change the file of one cluster, but it has %q", c.Files)
-	return nil
+	return func() {}
 }
 
 func (j *Judge) push(c clusterView, before, after string) (landed func()) {
@@ -190,7 +184,7 @@ func (o Owner) revertedArtifact() string {
 	}
 	artifact, _ := o.env.artifact()
 	history, timeout := o.env.Git.History(path), new(fleetv1.ClusterRepositorySpec).TimeoutOfSync()
-	if n := len(history); n > 1 && history[n-2].Email != "" && history[n-2].files[path] == artifact.files[path] && o.env.Clock.Since(history[n-1].At) < timeout-time.Second {
+	if n := len(history); n > 1 && history[n-2].isFromWindlass() && history[n-2].files[path] == artifact.files[path] && o.env.Clock.Since(history[n-1].At) < timeout-time.Second {
 		return artifact.files[path]
 	}
 	return ""

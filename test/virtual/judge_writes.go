@@ -57,6 +57,8 @@ type Start struct {
 	Cluster, Rollout, Version string
 	// Unheld means that Cluster API starts the next worker by itself, since Windlass has not held its MachineDeployment.
 	Unheld bool
+	// Proposal means that it is the push of a proposal, to which windows do not apply.
+	Proposal bool
 }
 
 type writtenVersion struct {
@@ -155,9 +157,13 @@ func (j *Judge) refresh(node, target string) {
 }
 
 func (j *Judge) start(effect string, c clusterView, version string) {
+	j.startAs(effect, c, Start{Cluster: c.name, Version: version})
+}
+
+func (j *Judge) startAs(effect string, c clusterView, s Start) {
 	holder, claimed := c.claim()
 	j.env.history.judgeChange(holder)
-	j.report(effect, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: version})}, finding{5, c.startsBesideHost()})
+	j.report(effect, finding{10, j.whyClosed(holder, s)}, finding{5, c.startsBesideHost()})
 	if c.paused() {
 		j.report(effect, finding{16, "a machine is released for its upgrade while the Cluster is paused"})
 	}
