@@ -17,7 +17,7 @@ type Verb string
 
 // These are the supported verbs.
 const (
-	// VerbRetry retries failed clusters, and those that were deferred after a rejected push or a local failure.
+	// VerbRetry retries failed clusters, and those that were deferred after a rejected push, a deleted proposal or a local failure.
 	VerbRetry Verb = "Retry"
 	// VerbSkip skips clusters.
 	VerbSkip Verb = "Skip"
@@ -162,7 +162,9 @@ func (a *action) retry() Outcome {
 			return ""
 		case c.deferredLocally() && !c.Settled:
 			return "has not failed: the hub is still repeating a write"
-		case c.Reason != ReasonPushRejected && !c.deferredLocally() && !c.deferredForRepository():
+		case c.Reason == ReasonWaitingForMerge, c.Reason == ReasonReviewTimedOut:
+			return "has not failed: merge its proposal, or delete the branch and retry the cluster once it is deferred for that"
+		case c.Reason != ReasonPushRejected && !c.deferredLocally() && !c.deferredForRepository() && !c.declined():
 		case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
 			return "has not failed, and the rollout is halted: resume it first"
 		case c.deferredLocally(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
@@ -197,6 +199,8 @@ func (a *action) skip() Outcome {
 	ids, refused := a.selectClusters(func(c *Cluster) string {
 		if c.PendingCommit {
 			suffix = commitStays
+		} else if c.Review == ReviewOpen {
+			suffix = cmp.Or(suffix, "; the hub deletes the branch of its proposal")
 		} else if c.InFlight() {
 			suffix = cmp.Or(suffix, "; a machine that is being upgraded finishes first")
 		}

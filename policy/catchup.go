@@ -42,7 +42,7 @@ func (s *rolloutSnapshot) caughtUp() bool {
 	if w.settled == w.clusters && w.deferred == 0 && s.awaitedRetry() == nil {
 		return true
 	}
-	return s.catchUpOver() != nil && s.slots.taken == 0
+	return s.catchUpOver() != nil && s.slots.taken == 0 && s.findCluster((*Cluster).mergedLate) == nil
 }
 
 // RetryPatience is how long a cluster that has timed out may take to become healthy, and so to get its automatic retry.

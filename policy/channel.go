@@ -25,6 +25,11 @@ func (sc *scheduleCache) channelWait(c *Cluster) *Waiting {
 
 // mayContinue is schedule.mayStart for the next machine of a cluster, which also needs its channel.
 func (sc *scheduleCache) mayContinue(c *Cluster) (why *Waiting, until time.Time) {
+	if c.precedesMerge() { // The time of the merge is unknown, so only a Freeze applies, and there is no start deadline.
+		h := sc.of(c)
+		h.recheckFreezes()
+		return h.noMachine, time.Time{}
+	}
 	why, until = sc.of(c).mayStart(nextUnit(c.Work))
 	if why == nil {
 		why = sc.channelWait(c)

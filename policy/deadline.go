@@ -28,19 +28,21 @@ func (w *wave) deadlineClock(sc *scheduleCache) deadlineClock {
 }
 
 // measureDeadline determines whether time counts toward the deadline. It counts from the first start in the wave, while work
-// is allowed on at least one unfinished cluster and no trial soaks. waveState also stops the clock if the whole rollout is stopped.
+// is allowed on at least one unfinished cluster and the wave does not only wait for the soak of a trial or for merges. waveState also
+// stops the clock if the whole rollout is stopped.
 func (w *wave) measureDeadline(sc *scheduleCache) deadlineClock {
 	if w.Deadline <= 0 || w.isCatchUp || !w.started() {
 		return deadlineClock{}
 	}
 	clock := w.measureWorkTime(sc)
-	if w.trialSoaksSince.IsZero() {
+	idleSince := Earlier(w.trialSoaksSince, w.reviewsSince())
+	if idleSince.IsZero() {
 		return clock
 	}
 	if w.DeadlineClock.Since.IsZero() {
 		return deadlineClock{}
 	}
-	return deadlineClock{stopped: Earlier(clock.stopped, Later(w.DeadlineClock.Since, w.trialSoaksSince))}
+	return deadlineClock{stopped: Earlier(clock.stopped, Later(w.DeadlineClock.Since, idleSince))}
 }
 
 func (w *wave) measureWorkTime(sc *scheduleCache) deadlineClock {

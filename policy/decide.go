@@ -41,7 +41,7 @@ func Decide(f Fleet, now time.Time) Decision {
 		d.Missed = s.missed(s.waitingSchedules(), (*wave).used)
 	}
 	checking := s.requestChecks(status.phase)
-	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking
+	d.Ended = status.phase.final() && s.slots.taken == s.slots.unreachable && !checking && !s.awaitsWithdrawal()
 	d.CheckRuns = s.runs
 	d.TrialChanges = s.trialChanges
 	d.Recheck = Earlier(s.recheck, s.poll)
@@ -96,6 +96,9 @@ func (s *rolloutSnapshot) intents(status state, starts map[int]bool, waits map[i
 func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
 	c := &s.Clusters[i]
 	if !starts && !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw) {
+		if hold := s.proposalHold(status, c); hold != nil && c.intent() == Wait {
+			*held = append(*held, ClusterWait{c.ID, c.Path, *hold})
+		}
 		return nil
 	}
 	want, until, why := s.schedules.nextIntent(status, c, starts)
@@ -105,7 +108,9 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 	if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
 		*changes = append(*changes, IntentChange{c.ID, want, until})
 	}
-	if want == Hold && !c.Phase.Ended() {
+	if hold := s.proposalHold(status, c); hold != nil && (want == Hold || want == Wait) {
+		*held = append(*held, ClusterWait{c.ID, c.Path, *hold})
+	} else if want == Hold && !c.Phase.Ended() {
 		*held = append(*held, ClusterWait{c.ID, c.Path, status.holdReason(why)})
 	}
 	return why

@@ -260,6 +260,8 @@ type Cluster struct {
 	Settled bool
 	// PendingCommit means that a GitOps tool may still apply a commit of this upgrade, which is therefore not settled.
 	PendingCommit bool
+	// Review is the state of its proposal, if people merge its commit.
+	Review Review
 	// NotAfter is the start deadline that was last written with the intent, if any.
 	NotAfter time.Time
 	// Calendars are keys of Fleet.Calendars. If empty, the cluster may be upgraded at any time.

@@ -18,8 +18,8 @@ func (c *Cluster) urgent(now time.Time) bool {
 func (u *Urgent) Covers(startedAt, now time.Time) bool { return cmp.Or(startedAt, now).Before(u.Until) }
 
 // startOutsideWave selects the clusters that start regardless of their wave: those named by an UpgradeNow action, unfinished trials,
-// clusters in a rare window, and retried clusters of a halted rollout. Limits, approvals, health and all other per-cluster
-// conditions still apply. If a cluster cannot start, the reason is added to waits under its index.
+// clusters in a rare window or with a late merge, and retried clusters of a halted rollout. Limits, approvals, health and all other
+// per-cluster conditions still apply. If a cluster cannot start, the reason is added to waits under its index.
 func (s *rolloutSnapshot) startOutsideWave(status state, starts map[int]bool, waits map[int]*Waiting) {
 	if s.wave() == nil {
 		return
@@ -42,7 +42,7 @@ func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
 	if status.reason == ReasonRetrying {
 		return c.Retries > 0
 	}
-	if s.usesRareWindow(c) {
+	if s.usesRareWindow(c) || c.mergedLate() {
 		return status.phase.continues()
 	}
 	if tries := c.Trial || s.isInterrupted(c); tries && s.resumesTrial(c) {

@@ -124,6 +124,9 @@ func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 // idleWait returns the wait of a wave in which no cluster starts, given that of its pending clusters. If those only wait for a
 // trial, the reason of the trial says more.
 func (s *rolloutSnapshot) idleWait(pending *Waiting, waits []ClusterWait) *Waiting {
+	if why := s.overdueReview(); why != nil && (pending == nil || pending.Reason == ReasonMaxConcurrency) {
+		return why
+	}
 	if pending != nil && pending.Reason != ReasonWaitingForTrial {
 		return pending
 	}

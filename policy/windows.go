@@ -86,7 +86,7 @@ const startMargin = time.Minute
 // of returns the schedule of a cluster.
 func (sc *scheduleCache) of(c *Cluster) *schedule {
 	key, calendars, freezes := sc.key[:0], c.Calendars, sc.fleet.Freezes
-	if c.urgent(sc.now) && c.Urgent.AnyTime {
+	if c.precedesMerge() || c.urgent(sc.now) && c.Urgent.AnyTime {
 		calendars = nil
 	}
 	if c.urgent(sc.now) && c.Urgent.Unfrozen {

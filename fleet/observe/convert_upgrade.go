@@ -73,7 +73,7 @@ func failureSummary(s *fleetv1.ClusterUpgradeStatus) string {
 }
 
 func detailsOf(cu *fleetv1.ClusterUpgrade) (d release.Details) {
-	if commit := cu.Status.Commit; commit != nil {
+	if commit := cu.Status.Commit; commit != nil && cu.Status.UnmergedProposal() == nil {
 		d.Ineffective = commit.AppliedAt == nil || commit.RevertedAt != nil
 		d.Previous = slices.Clone(commit.PreviousValues)
 		for _, m := range commit.Markers {

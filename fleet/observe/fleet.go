@@ -315,6 +315,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
+		c.Review = reviewOf(b.hub.Repositories, cu, func() bool { return len(c.Work) > 0 && c.Work[0].Whole && !c.Work[0].Pool })
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
 		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]

@@ -31,10 +31,10 @@ func releasingSlot(cu *fleetv1.ClusterUpgrade) bool {
 		(cu.Status.ObservedGeneration < cu.Generation || cu.Status.Claimed && cu.Status.Phase != fleetv1.UpgradeDeferred || PendingCommit(cu))
 }
 
-// PendingCommit reports whether an upgrade waits for a commit that a GitOps tool may still apply.
+// PendingCommit reports whether an upgrade waits for a commit that a GitOps tool may still apply. A proposal counts from its merge.
 func PendingCommit(cu *fleetv1.ClusterUpgrade) bool {
 	s := &cu.Status
-	return s.Commit != nil && s.Commit.AppliedAt == nil && !s.Settled && s.Phase != fleetv1.UpgradeRemoved
+	return s.Commit != nil && s.UnmergedProposal() == nil && s.Commit.AppliedAt == nil && !s.Settled && s.Phase != fleetv1.UpgradeRemoved
 }
 
 // PredictionAnnotation holds the last generation in which only the prediction or the reason for waiting changed.

@@ -329,6 +329,9 @@ func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {
 
 // deadlineFor returns the role, and the MachinePool if any, for which notAfter is computed: those that start next.
 func deadlineFor(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) (role fleetv1.OwnerRole, pool string) {
+	if spec.Intent == fleetv1.IntentRun && spec.NotAfter == nil && observe.PrecedesMerge(h, cu) {
+		return fleetv1.RoleControlPlane, ""
+	}
 	if spec.NotAfter == nil {
 		return "", ""
 	}

@@ -177,7 +177,7 @@ func (o *Orphans) isAlive(ctx context.Context, uid, cluster types.UID) (alive, c
 		return false, true, nil
 	}
 	ended, err := rolloutEnded(ctx, o.Upgrades.Hub, list[0])
-	return !ended, true, err
+	return !ended || settlesLateMerge(list[0]), true, err
 }
 
 // leftoverUpgrades returns the upgrades of a hub that are named on a cluster, starting with the holder of the

@@ -30,24 +30,30 @@ import (
 // confirmTimeout limits the reads before a push, for which the other clusters of the repository wait.
 const confirmTimeout = 10 * time.Second
 
-// queuePush carries out the action PushCommit.
-func (c *committer) queuePush(ctx context.Context, s clusterSnapshot) {
+// queuePush carries out the action PushCommit or ProposeCommit.
+func (c *committer) queuePush(ctx context.Context, s clusterSnapshot, action cluster.Action) {
 	s.Object = s.Object.DeepCopy()
 	logger := log.FromContext(ctx)
 	confirm := func(ctx context.Context, reading commit.Reading) ([]marker.Edit, string) {
-		edits, message, err := c.confirmPush(ctx, s, reading)
+		edits, message, err := c.confirmPush(ctx, s, action, reading)
 		if err != nil {
 			logger.Info("not pushing", "cause", err.Error())
 			return nil, ""
 		}
 		return edits, message
 	}
-	c.Add(ctx, commit.Job{Upgrade: s.Object, Specs: specsOf(s.State), Confirm: confirm})
+	job := commit.Job{Upgrade: s.Object, Specs: specsOf(s.State), Confirm: confirm}
+	if action == cluster.ProposeCommit {
+		job.Branch = s.branch()
+	}
+	c.Add(ctx, job)
 }
 
 // confirmPush repeats the decision to push with the head of the branch, the uncached cluster, its tool and the current intent. All may have
 // changed while the push was queued.
-func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading commit.Reading) (edits []marker.Edit, message string, err error) {
+func (c *committer) confirmPush(
+	ctx context.Context, s clusterSnapshot, action cluster.Action, reading commit.Reading,
+) (edits []marker.Edit, message string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
 	defer cancel()
 	state, err := s.readUncached(ctx)
@@ -78,14 +84,14 @@ func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading 
 		return nil, "", fmt.Errorf("the upgrade of %s has ended", cu.Path())
 	}
 	cu.Status = s.Object.Status // That of the first decision has no commit yet.
-	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Hub: c.Hub, State: commit.State{Reading: reading}}
+	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Spec: s.Repository.Spec, Hub: c.Hub, State: commit.State{Reading: reading}}
 	current := s.observeAgain(state)
 	if err := current.markAbandoned(ctx, c.Hub); err != nil {
 		return nil, "", err
 	}
 	current.Observation.Checks, current.Observation.Obstacle = s.Observation.Checks, fresh.Observation.Obstacle
 	registry.Committer().ObserveTool(current.Upgrade, tool)
-	if step := cluster.Next(current.Observation, c.Clock.Now()); step.Action != cluster.PushCommit {
+	if step := cluster.Next(current.Observation, c.Clock.Now()); step.Action != action {
 		return nil, "", fmt.Errorf("the next step is now %s: %s", step, step.Message)
 	}
 	if edits, err = registry.Committer().PlannedEdits(current.Upgrade); err != nil {
@@ -103,11 +109,11 @@ func (c *committer) message(ctx context.Context, cu *fleetv1.ClusterUpgrade, ro 
 	return commit.Message(&repo.Spec, cu, ro.Status.Waves, p.Spec.Change), err
 }
 
-// recordValues keeps fleetv1.CommittedValuesAnnotation true: it is removed before a push, and set before a success is stored.
+// recordValues keeps fleetv1.CommittedValuesAnnotation true: it is removed before a push or with a merge, and set before a success is stored.
 // For fleetv1.ReplacedValuesAnnotation it is the other way around.
-func (s *clusterSnapshot) recordValues(ctx context.Context, hub client.Client, step cluster.Step) error {
+func (s *clusterSnapshot) recordValues(ctx context.Context, hub client.Client, step cluster.Step, merged bool) error {
 	cu := s.Object
-	if cu.Spec.Repository == nil || !changesCommittedValues(step) {
+	if cu.Spec.Repository == nil || !merged && !changesCommittedValues(step) {
 		return nil
 	}
 	wc := &fleetv1.WorkloadCluster{}
@@ -122,7 +128,11 @@ func (s *clusterSnapshot) recordValues(ctx context.Context, hub client.Client, s
 		metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.CommittedValuesAnnotation, s.committedValues())
 		delete(next.Annotations, fleetv1.ReplacedValuesAnnotation)
 	default:
-		if values := registry.Committer().NewCommit(s.Upgrade).PreviousValues; len(values) > 0 {
+		pushed := cu.Status.Commit
+		if !merged {
+			pushed = registry.Committer().NewCommit(s.Upgrade)
+		}
+		if values := pushed.PreviousValues; len(values) > 0 {
 			list, _ := json.Marshal(values) //nolint:errchkjson // They are strings.
 			metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.ReplacedValuesAnnotation, string(list))
 		}

@@ -105,13 +105,18 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		return reconcile.Result{}, r.statusWriter(known).write(ctx, cu, report.Upgrade(cu, l, r.Clock.Now()))
 	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
 		return reconcile.Result{}, nil // The Rollout is paused and reports the reason.
+	case isTerminal(cu) && mayBeMergedLate(cu):
+		return reconcile.Result{}, r.findLateMerge(ctx, cu, known)
 	case isTerminal(cu), cu.TriedAgain() && cu.Status.Phase == fleetv1.UpgradeDeferred:
 		known.status, known.failures = nil, failures{}
 		r.commits().Forget(req.NamespacedName)
 		return reconcile.Result{}, applyRetryOrSkip(ctx, r.Hub, cu, r.Clock.Now())
 	}
-	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended {
+	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended && !settlesLateMerge(cu) {
 		known.status, known.failures = nil, failures{}
+		if err == nil && mayBeMergedLate(cu) {
+			err = r.findLateMerge(ctx, cu, known)
+		}
 		return reconcile.Result{}, err // Orphans removes any remaining annotations.
 	}
 	result, err := r.step(ctx, cu, known)
@@ -197,7 +202,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 func (r *Reconciler) report(
 	ctx context.Context, s *clusterSnapshot, stored *fleetv1.ClusterUpgrade, status fleetv1.ClusterUpgradeStatus, known *uncached, step cluster.Step,
 ) error {
-	if err := s.recordValues(ctx, r.Hub, step); err != nil {
+	if err := s.recordValues(ctx, r.Hub, step, isMerge(&stored.Status, &status)); err != nil {
 		return err
 	}
 	if err := r.statusWriter(known).write(ctx, stored, status); err != nil {
@@ -230,7 +235,7 @@ func applyRetryOrSkip(ctx context.Context, hub client.Client, cu *fleetv1.Cluste
 	}
 	status := report.AfterSkip(cu, now)
 	if cu.TriedAgain() {
-		status = report.AfterRetry(cu, now)
+		status = afterRetry(report.AfterRetry(cu, now))
 	}
 	_, err := objects.WriteStatus(ctx, hub, cu, &cu.Status, status, client.MergeFromWithOptimisticLock{})
 	if apierrors.IsConflict(err) {
@@ -287,7 +292,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 
 // complete adds everything to a snapshot that is not in the cache of its management cluster.
 func (r *Reconciler) complete(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout) (*clusterSnapshot, error) {
-	s, err := r.commits().withRepository(ctx, s)
+	s, err := r.commits().withRepository(ctx, s, ro)
 	if err != nil {
 		return nil, err
 	}
@@ -329,6 +334,9 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	if l.Step.Action == cluster.PushCommit {
 		l.Commit = registry.Committer().NewCommit(s.Upgrade)
 	}
+	if l.Step.Action == cluster.ProposeCommit {
+		l.Commit = s.newProposal(now)
+	}
 	for _, machine := range s.State.Machines {
 		l.States[machine.Name] = string(protocol.OnMachine.Read(machine.Annotations).State())
 	}
@@ -357,8 +365,8 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)
 	switch step.Action { //nolint:exhaustive // the others write to the management cluster
-	case cluster.PushCommit:
-		r.commits().queuePush(ctx, *s)
+	case cluster.PushCommit, cluster.ProposeCommit:
+		r.commits().queuePush(ctx, *s, step.Action)
 	case cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade:
 		err = r.dialer().writeK8sdUpgrade(ctx, s, step.Action)
 		r.workloads.forget(s.State.Cluster.UID)

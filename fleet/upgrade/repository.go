@@ -64,8 +64,9 @@ func (c *committer) watchCommits(ctx context.Context, requests workqueue.TypedRa
 }
 
 // withRepository observes a cluster again with the last read of its repository, if it has one. It requests the next read when that is due.
-func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot) (*clusterSnapshot, error) {
+func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot, ro *fleetv1.Rollout) (*clusterSnapshot, error) {
 	cu := s.Object
+	s.withdrawProposal(c.Clock.Now())
 	if !s.State.Present || !hubobserve.Traits(cu).WritesVersion {
 		return s, nil
 	}
@@ -83,7 +84,10 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot) (*cl
 	name := cu.Spec.Repository.Name
 	s.Repository = &method.Repository{
 		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc), ReplacedValues: replacedValues(wc),
-		Deleted: !slices.ContainsFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }), Hub: c.Hub,
+		Deleted: true, Hub: c.Hub, Rollback: ro.IsRollback(), DeletionError: c.Swept(client.ObjectKey{Namespace: cu.Namespace, Name: name}).Problem.Message,
+	}
+	if i := slices.IndexFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }); i >= 0 {
+		s.Repository.Spec, s.Repository.Deleted = all[i].Spec, false
 	}
 	updateCommit(&cu.Status, registry.Committer().ConfirmedCommit(s.Upgrade), c.Clock.Now())
 	return s.observeAgain(s.State), nil
@@ -94,7 +98,10 @@ func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStat
 	if s.Commit != nil && confirmed == nil {
 		write.Record(s, write.Reset, now)
 	}
-	s.Commit = confirmed
+	before := fleetv1.ClusterUpgradeStatus{Commit: s.Commit}
+	if s.Commit = confirmed; isMerge(&before, s) {
+		recordMerge(s, now)
+	}
 }
 
 // refuseDirectWrite keeps a cluster from starting that a repository has declared since the planning. One that has started is finished.
@@ -120,13 +127,16 @@ func (c *committer) readRepository(ctx context.Context, cu *fleetv1.ClusterUpgra
 		return state
 	}
 	if at, wanted := nextRepositoryRead(cu, &cu.Status, current()); wanted && !c.Clock.Now().Before(at) {
-		c.Add(ctx, commit.Job{Upgrade: cu.DeepCopy(), Specs: specs})
+		c.Add(ctx, readJob(cu, specs, current(), c.Clock.Now()))
 	}
 	return current()
 }
 
 // nextRepositoryRead returns when the files of a cluster are read again. One that only waits for its turn is read once.
 func nextRepositoryRead(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, last commit.State) (at time.Time, wanted bool) {
+	if s.UnmergedProposal() != nil {
+		return nextProposalRead(cu, s, last)
+	}
 	pending := s.Commit != nil && s.Commit.AppliedAt == nil && !s.Settled
 	ended := s.EndedAt != nil || cu.Spec.Intent == fleetv1.IntentWithdraw
 	confirmedAt := fleetv1.Instant(s.ProvenSince).Add(cluster.ConfirmAfter)
@@ -161,7 +171,7 @@ func (s *clusterSnapshot) untilRepositoryRead(status *fleetv1.ClusterUpgradeStat
 func specsOf(w member.World) string {
 	specs := []string{w.Cluster.Class, w.Cluster.TopologyVersion, fmt.Sprint(w.Cluster.Variables)}
 	for _, g := range w.Owners {
-		specs = append(specs, g.Version, g.Template.Name)
+		specs = append(specs, g.Version, g.Template.Name, g.Bootstrap)
 	}
 	return strings.Join(specs, " ")
 }

@@ -42,7 +42,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		rolloutField: rolloutToWatch,
 	} {
 		err := objects.Index(ctx, local.GetFieldIndexer(), field, func(cu *fleetv1.ClusterUpgrade) string {
-			if isTerminal(cu) {
+			if isTerminal(cu) && !mayBeMergedLate(cu) {
 				return ""
 			}
 			return of(cu)
@@ -60,6 +60,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	}
 	c.WatchMembers(r.Members, capi.Kinds.All, r.requestsForObject)
 	return objects.Join(
+		r.setupBranches(local),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, runs.Changed())),

@@ -63,7 +63,7 @@ func (s *clusterSnapshot) cleanUpAndDefer(reason, message string) Step {
 // isBlocked reports whether a cluster-specific reason prevents machines from starting although the rollout allows work.
 func (s *clusterSnapshot) isBlocked(step Step) bool {
 	switch {
-	case s.Intent != policy.Run, s.windowEnded(), !defers(step.Reason), s.commitPending():
+	case s.Intent != policy.Run, s.windowEnded(), !defers(step.Reason), s.commitPending(), s.proposalPending():
 		return false
 	case s.Claim.State == ClaimOther:
 		return true

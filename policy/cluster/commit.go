@@ -51,6 +51,10 @@ type Commit struct {
 	Abandoned bool
 	// WasAtTarget means that the cluster was planned only because its values were unknown.
 	WasAtTarget bool
+	// Proposal is set if people merge the commit.
+	Proposal Proposal
+	// OnlyProposal means that the rollout has computed no start deadline, because it expects a proposal.
+	OnlyProposal bool
 }
 
 // CommitPhase is the progress of a commit.
@@ -137,6 +141,8 @@ func (s *clusterSnapshot) awaitCommit(during Step) Step {
 	step.CommitApplied = c.Phase == CommitPushed && c.applied(s.now)
 	if pool, found := s.unheldPool(); found { // It was added since, or the tool has removed its deferral.
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
+	} else if c.announcesMerge() && !s.Paused {
+		step.Action = AnnounceCommit
 	}
 	return step
 }
@@ -191,12 +197,16 @@ func (s *clusterSnapshot) pushing() Step {
 	return step
 }
 
-// prepareCommit replaces the start of a node group with the next step toward the push. The pools are on hold by then.
+// prepareCommit replaces the start of a node group with the next step toward the push. The pools are on hold by then, unless it
+// is a proposal.
 func (s *clusterSnapshot) prepareCommit(start Step) Step {
 	step := s.pushing()
 	step.Phase, step.Action, step.Owner = cmp.Or(step.Phase, start.Phase), PushCommit, start.Owner
-	if !s.Replacement.Commit.Announced {
+	switch c := s.Replacement.Commit; {
+	case !c.Announced:
 		step.Action = AnnounceCommit
+	case c.Proposal.State == ProposalDue:
+		step.Action = ProposeCommit
 	}
 	return step
 }
@@ -256,6 +266,10 @@ func (c *Commit) toolText() string {
 func (s *clusterSnapshot) revertedCommit() (Step, bool) {
 	c, id := s.Replacement.Commit, s.Replacement.Reverted
 	step := Step{Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id}
+	if c.Reverted != "" && c.Proposal.State == ProposalMerged && c.Phase == CommitPushed {
+		step.Message = s.otherResult()
+		return step, true
+	}
 	if c.Reverted != "" {
 		step.Message = fmt.Sprintf("%s was changed in Git: %s. To keep that change, skip the cluster or update spec.target of the policy. "+
 			"To commit the target again, retry the cluster", c.name(), c.Reverted)

@@ -38,7 +38,7 @@ func (s *clusterSnapshot) notVerifiedInTime(group, why string) Step {
 func (s *clusterSnapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honored(s.now)
-	if s.awaitsChecksBefore() || s.commitPending() || s.commitBlocked() || s.awaitsDrain() {
+	if s.awaitsChecksBefore() || s.commitPending() || s.proposalPending() || s.commitBlocked() || s.awaitsDrain() {
 		return false // These waits have their own timeouts.
 	}
 	return s.Intent == policy.Run && s.started && !Final(s.Phase) && seen && !stopped

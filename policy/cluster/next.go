@@ -17,6 +17,7 @@
 //   - deletion.go: A node group is being deleted.
 //   - request.go: Another node group is upgraded first.
 //   - commit.go: The target is being committed to Git, or a GitOps tool has not applied it yet.
+//   - proposal.go: The commit awaits its merge, or its branch was deleted.
 //   - progress.go: Machines are in progress or not verified yet.
 //   - rewrite.go: Another client keeps reverting the hub's writes.
 //   - provider.go: The Canonical Kubernetes providers would revert machines to an old release.
@@ -49,7 +50,7 @@ func Next(o Observation, now time.Time) Step {
 	s := unusedSnapshot()
 	defer snapshots.Put(s)
 	s.load(&o, now)
-	step := s.withIdleWrite(s.deferBlocked(s.limitRewrites(s.next())))
+	step := s.withIdleWrite(s.reportUnexpectedMerge(s.deferBlocked(s.limitRewrites(s.next()))))
 	step.Action = cmp.Or(step.Action, None)
 	if !Final(step.Phase) {
 		step.WorkAllowed = s.workAllowed()
@@ -104,7 +105,7 @@ func (s *clusterSnapshot) load(o *Observation, now time.Time) {
 	s.Observation = *o
 	s.now, s.all, s.planned = now, o.Owners, s.rules().prioritize(nodeGroups(o.Owners).inOrder(o.Order))
 	s.started = !o.StartedAt.IsZero() && !s.lostClaimBeforeStart()
-	s.annotated = o.Claim.State == ClaimOurs || s.commitPending() || slices.ContainsFunc(o.Owners, func(o Owner) bool {
+	s.annotated = o.Claim.State == ClaimOurs || s.commitPending() || s.proposalPending() || slices.ContainsFunc(o.Owners, func(o Owner) bool {
 		return o.Ours || o.Replacement.Marked || s.hasLeftovers(o)
 	})
 	s.started = s.started || s.annotated
@@ -123,6 +124,9 @@ func (s *clusterSnapshot) next() Step {
 	if step, found := s.unavailable(); found {
 		return step
 	}
+	if s.proposalPending() {
+		return s.awaitProposal()
+	}
 	if ended {
 		return s.cleanUp(s.stored(false), s.stored(true))
 	}
@@ -130,6 +134,9 @@ func (s *clusterSnapshot) next() Step {
 		return s.cleanUp(step, step)
 	}
 	if step, failed := s.failOrDefer(); failed {
+		return step
+	}
+	if step, found := s.afterProposal(); found {
 		return step
 	}
 	return s.followIntent()

@@ -90,7 +90,8 @@ func (replacement) prepare(s *clusterSnapshot, step Step) Step {
 	if step.Action != GrantOwner || next.Role != ControlPlane || !s.Together {
 		return step
 	}
-	if pool, found := s.unheldPool(); found {
+	proposes := s.commitDue() && s.proposal().State == ProposalDue
+	if pool, found := s.unheldPool(); found && !proposes {
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
 		step.Message = fmt.Sprintf("holding %s until %s is upgraded", pool.ID(), next.ID())
 	} else if s.commitDue() {

@@ -60,6 +60,9 @@ func (s *clusterSnapshot) beforeGrant(step Step) Step {
 // deadlineCovers reports whether NotAfter was computed for the node group's next unit of work, and so leaves enough time for
 // it.
 func (s *clusterSnapshot) deadlineCovers(o Owner) bool {
+	if c := s.Replacement.Commit; c != nil && c.OnlyProposal {
+		return o.Role == ControlPlane && (c.Proposal.State == ProposalDue || !s.commitDue())
+	}
 	starts := o.needsRefresh() || o.hasReplicasToUpgrade()
 	if !starts || s.NotAfter.IsZero() || s.NotAfterFor == "" {
 		return true

@@ -49,6 +49,8 @@ const (
 	AnnounceCommit Action = "AnnounceCommit"
 	// PushCommit commits the target of all node groups to Git. The caller must store status.commit first.
 	PushCommit Action = "PushCommit"
+	// ProposeCommit is PushCommit to the branch of a proposal. It changes no node group until people merge it.
+	ProposeCommit Action = "ProposeCommit"
 	// CompleteK8sdUpgrade adds the verified Nodes to k8sd's open Upgrade in the workload cluster.
 	CompleteK8sdUpgrade Action = "CompleteK8sdUpgrade"
 	// DeleteK8sdUpgrade deletes a finished Upgrade that k8sd has to create again.

@@ -158,8 +158,8 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 	return in, nil
 }
 
-// failedBefore returns the clusters that failed or were skipped in the rollout before a catch-up, and those that it had already
-// excluded for this reason.
+// failedBefore returns the clusters that failed, were skipped or were declined in the rollout before a catch-up, and those that it had
+// already excluded for this reason.
 func (s *State) failedBefore(r *Record) map[string]bool {
 	var last *Record
 	for _, other := range s.Rollouts {
@@ -175,9 +175,14 @@ func (s *State) failedBefore(r *Record) map[string]bool {
 	}
 	failed := map[string]bool{}
 	for _, u := range s.upgradesOf(last) {
-		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped
+		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped || u.declined()
 	}
 	return failed
+}
+
+// declined reports whether a user has deleted the proposal of an upgrade, and has not retried it.
+func (u *Upgrade) declined() bool {
+	return u.Phase == policy.Deferred && (u.Reason == policy.ReasonProposalDeleted || u.Reason == policy.ReasonUnexpectedMerge)
 }
 
 // withVerifiedPools gives a version to the MachinePools that report none, if the last upgrade to that version has verified their

@@ -580,8 +580,9 @@ spec:
                 format: date-time
                 type: string
               notAfterFor:
-                description: notAfterFor is the role for which notAfter was computed.
-                  Machines of another role wait until it is recomputed for them.
+                description: |-
+                  notAfterFor is the role for which notAfter was computed. Machines of another role wait until it is recomputed for them.
+                  Without notAfter, it means that only a proposal may be pushed, since no maintenance window was considered.
                 enum:
                 - ControlPlane
                 - Workers
@@ -1219,6 +1220,17 @@ spec:
                         maxLength: 255
                         minLength: 1
                         type: string
+                      deletedAt:
+                        description: deletedAt is when the hub confirmed that the
+                          branch was deleted without a merge.
+                        format: date-time
+                        type: string
+                      edits:
+                        description: edits is a hash of the lines that the hub's commit
+                          changes, and of their neighbors. It is absent if the hub
+                          has only found the branch.
+                        maxLength: 64
+                        type: string
                       hash:
                         description: hash of the hub's commit. It is absent until
                           the push is known to have succeeded.
@@ -1226,6 +1238,25 @@ spec:
                         type: string
                       since:
                         description: since is when the review started.
+                        format: date-time
+                        type: string
+                      unexpected:
+                        description: unexpected is true if it was merged although
+                          the cluster was not allowed to start.
+                        type: boolean
+                      values:
+                        description: values has a hash of each marker with its value
+                          before the proposal. Another value shows that an edited
+                          proposal was merged.
+                        items:
+                          maxLength: 32
+                          type: string
+                        maxItems: 128
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      withdrawnAt:
+                        description: withdrawnAt is when the hub decided to delete
+                          the branch.
                         format: date-time
                         type: string
                     required:

@@ -238,6 +238,7 @@ type ClusterUpgradeSpec struct {
 	// +optional
 	NotAfter *metav1.Time `json:"notAfter,omitempty"`
 	// notAfterFor is the role for which notAfter was computed. Machines of another role wait until it is recomputed for them.
+	// Without notAfter, it means that only a proposal may be pushed, since no maintenance window was considered.
 	// +optional
 	NotAfterFor OwnerRole `json:"notAfterFor,omitempty"`
 	// notAfterPool is the MachinePool for which notAfter was computed, if any. Another one waits until it is recomputed.

@@ -113,12 +113,39 @@ type Proposal struct {
 	// since is when the review started.
 	// +required
 	Since metav1.Time `json:"since"`
+	// edits is a hash of the lines that the hub's commit changes, and of their neighbors. It is absent if the hub has only found the branch.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Edits string `json:"edits,omitempty"`
+	// values has a hash of each marker with its value before the proposal. Another value shows that an edited proposal was merged.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:items:MaxLength=32
+	Values []string `json:"values,omitempty"`
+	// withdrawnAt is when the hub decided to delete the branch.
+	// +optional
+	WithdrawnAt *metav1.Time `json:"withdrawnAt,omitempty"`
+	// deletedAt is when the hub confirmed that the branch was deleted without a merge.
+	// +optional
+	DeletedAt *metav1.Time `json:"deletedAt,omitempty"`
+	// unexpected is true if it was merged although the cluster was not allowed to start.
+	// +optional
+	Unexpected bool `json:"unexpected,omitempty"`
+}
+
+// UnmergedProposal returns the proposal of an upgrade unless it was merged, whether or not its branch exists. Otherwise it returns nil.
+func (s *ClusterUpgradeStatus) UnmergedProposal() *Proposal {
+	if c := s.Commit; c != nil && c.Hash == "" {
+		return c.Proposal
+	}
+	return nil
 }
 
 // AwaitedProposal returns the proposal of an upgrade if it is known to be pushed, and people may still merge it. Otherwise it returns nil.
 func (s *ClusterUpgradeStatus) AwaitedProposal() *Proposal {
-	if c := s.Commit; c != nil && c.Proposal != nil && c.Proposal.Hash != "" && c.Hash == "" && !s.Settled {
-		return c.Proposal
+	if p := s.UnmergedProposal(); p != nil && p.Hash != "" && p.WithdrawnAt == nil && p.DeletedAt == nil && !s.Settled {
+		return p
 	}
 	return nil
 }

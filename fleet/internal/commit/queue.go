@@ -36,6 +36,7 @@ type Queue struct {
 
 	mu           sync.Mutex
 	attempts     map[types.NamespacedName]*attempt
+	sweeps       map[types.NamespacedName]*attempt
 	repositories map[types.NamespacedName]*repository
 }
 
@@ -45,6 +46,10 @@ type Job struct {
 	Upgrade *fleetv1.ClusterUpgrade
 	// Specs identifies the state of the cluster with which the result can be compared.
 	Specs string
+	// Branch is set for a proposal. A push then goes there.
+	Branch string
+	// After lets the job use any fetch that has started after it. If it is zero, that fetch must start after the job was added.
+	After time.Time
 	// Confirm makes the job a push. It is called immediately before each attempt, and returns no edits if the push is no longer allowed.
 	Confirm func(context.Context, Reading) (edits []marker.Edit, message string)
 }
@@ -61,6 +66,8 @@ type queuedJob struct {
 	attempt *attempt
 	// fetches is how many fetches had started when it was added. It may share any later one.
 	fetches int64
+	// sweep is set instead of Upgrade.
+	sweep *Sweep
 }
 
 // State returns the results for an upgrade. A push that an earlier process has stored and not confirmed is in doubt.
@@ -75,15 +82,21 @@ func (q *Queue) attemptOf(cu *fleetv1.ClusterUpgrade) *attempt {
 	if a := q.attempts[key]; a != nil && a.uid == cu.UID && a.retries == cu.Status.Retries {
 		return a
 	}
-	if q.attempts == nil {
-		q.attempts, q.repositories = map[types.NamespacedName]*attempt{}, map[types.NamespacedName]*repository{}
-	}
+	q.initialize()
 	a := &attempt{uid: cu.UID, retries: cu.Status.Retries}
-	if c := cu.Status.Commit; c != nil && c.Hash == "" {
+	if c := cu.Status.Commit; c != nil && c.Hash == "" && (c.Proposal == nil || c.Proposal.Hash == "") {
 		a.DoubtUntil = q.Clock.Now().Add(doubtPeriod)
 	}
 	q.attempts[key] = a
 	return a
+}
+
+func (q *Queue) initialize() {
+	if q.attempts == nil {
+		q.attempts = map[types.NamespacedName]*attempt{}
+		q.sweeps = map[types.NamespacedName]*attempt{}
+		q.repositories = map[types.NamespacedName]*repository{}
+	}
 }
 
 // Forget drops the results for an upgrade that has ended or was deleted.
@@ -94,8 +107,11 @@ func (q *Queue) Forget(upgrade types.NamespacedName) {
 }
 
 // Add queues a job, unless the upgrade already has one. Only a push can follow a read.
-func (q *Queue) Add(ctx context.Context, job Job) {
-	switch r := q.enqueue(job); {
+func (q *Queue) Add(ctx context.Context, job Job) { q.start(ctx, q.enqueue(job)) }
+
+// start drains a repository, which may be nil.
+func (q *Queue) start(ctx context.Context, r *repository) {
+	switch {
 	case r == nil:
 	case q.Go == nil:
 		q.drain(ctx, r)
@@ -113,12 +129,18 @@ func (q *Queue) enqueue(job Job) *repository {
 		return nil
 	}
 	a.Busy, a.Pushing = true, job.Confirm != nil
+	return q.append(key, queuedJob{Job: job, attempt: a})
+}
+
+// append returns the repository if it had no job. The caller holds the lock.
+func (q *Queue) append(key types.NamespacedName, job queuedJob) *repository {
 	r := q.repositories[key]
 	if r == nil {
 		r = &repository{queue: q, key: key}
 		q.repositories[key] = r
 	}
-	if r.jobs = append(r.jobs, queuedJob{job, a, r.fetches.Load()}); len(r.jobs) > 1 {
+	job.fetches = r.fetches.Load()
+	if r.jobs = append(r.jobs, job); len(r.jobs) > 1 {
 		return nil
 	}
 	return r
@@ -133,7 +155,7 @@ func (q *Queue) drain(ctx context.Context, r *repository) {
 		if r.run(ctx, job, &state); q.Report != nil && r.object != nil {
 			q.Report(ctx, r.object, r.problem(state))
 		}
-		if more = q.finish(r, state); q.Go != nil {
+		if more = q.finish(r, state); q.Go != nil && job.sweep == nil {
 			q.Done(job.Upgrade)
 		}
 	}

@@ -54,18 +54,24 @@ type repository struct {
 
 // run reads the files of a cluster, and then searches for its commit or pushes it.
 func (r *repository) run(ctx context.Context, job queuedJob, s *State) {
-	s.Rejected = false
+	if job.sweep != nil {
+		r.sweep(ctx, job, s)
+		return
+	}
+	if s.Rejected = false; job.Confirm != nil {
+		s.Proposed = Proposed{}
+	}
 	for races := 1; ; races++ {
-		if r.fetches.Load() == job.fetches || r.fetched.At.IsZero() {
-			r.fetch(ctx)
-		}
+		r.refresh(ctx, job)
 		var files []git.File
 		s.Reading, files = r.read(job.Job)
-		if !s.DoubtUntil.IsZero() {
+		inDoubt := !s.DoubtUntil.IsZero()
+		if job.Branch != "" {
+			s.observeBranch(job.knownTip())
+		} else if inDoubt {
 			r.search(ctx, job.Upgrade, s)
-			return
 		}
-		if job.Confirm == nil || s.Problem.Reason != "" {
+		if inDoubt || job.Confirm == nil || s.Problem.Reason != "" {
 			return
 		}
 		err := r.push(ctx, job.Job, files, s)
@@ -77,6 +83,14 @@ func (r *repository) run(ctx context.Context, job queuedJob, s *State) {
 			s.pushFailed(r.key.Name, err, r.queue.Clock.Now())
 			return
 		}
+	}
+}
+
+// refresh fetches unless the copy is new enough for a job.
+func (r *repository) refresh(ctx context.Context, job queuedJob) {
+	shared := r.fetches.Load() != job.fetches || !job.After.IsZero() && r.fetched.At.After(job.After)
+	if !shared || r.fetched.At.IsZero() {
+		r.fetch(ctx)
 	}
 }
 
@@ -197,6 +211,9 @@ func (r *repository) read(job Job) (reading Reading, files []git.File) {
 	if err != nil {
 		reading.Markers, reading.Problem = nil, Refusal(r.key.Name, err)
 	}
+	if job.Branch != "" && reading.Head != "" {
+		reading.Tip, reading.surroundings = r.tip(job.Branch), surroundingsOf(reading.Markers, files)
+	}
 	return reading, files
 }
 
@@ -222,9 +239,11 @@ func (r *repository) push(ctx context.Context, job Job, files []git.File, s *Sta
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	hash, err := r.branch.Push(ctx, git.Commit{
-		Files: marker.Apply(files, edits), Message: message, Name: r.spec.AuthorName, Email: r.spec.Author(), Time: r.queue.Clock.Now(),
-	})
+	c := git.Commit{Files: marker.Apply(files, edits), Message: message, Name: r.spec.AuthorName, Email: r.spec.Author(), Time: r.queue.Clock.Now()}
+	if job.Branch != "" {
+		return r.propose(ctx, job, edits, c, s)
+	}
+	hash, err := r.branch.Push(ctx, c)
 	if err != nil {
 		return err
 	}

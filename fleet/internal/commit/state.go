@@ -36,6 +36,10 @@ type Reading struct {
 	ReadOnly policy.Waiting
 	// Specs is copied from the Job.
 	Specs string
+	// Tip is the head of Job.Branch; empty if that does not exist.
+	Tip string
+
+	surroundings map[line]string
 }
 
 // State is the knowledge of this process about one attempt of an upgrade.
@@ -46,6 +50,9 @@ type State struct {
 	// Hash is the commit of the upgrade, and PushedAt when it was pushed or found.
 	Hash     string
 	PushedAt time.Time
+	// Proposed is the result of a push to Job.Branch. MissingSince is the first of the reads in a row that have not found that branch.
+	Proposed     Proposed
+	MissingSince time.Time
 	// DoubtUntil is set while a push may have taken effect. It is reset by a read from that time on that finds no commit.
 	DoubtUntil time.Time
 	// PushError is the error of the last push. Rejected is true from a refusal until the next read.

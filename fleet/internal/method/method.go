@@ -98,6 +98,12 @@ type Repository struct {
 	// Name of the ClusterRepository. Deleted means that it no longer exists.
 	Name    string
 	Deleted bool
+	// Spec is the current one of the ClusterRepository; zero if it is deleted.
+	Spec fleetv1.ClusterRepositorySpec
+	// Rollback means that the upgrade is that of a rollback or a correction.
+	Rollback bool
+	// DeletionError is why the hub could not delete a branch of the repository.
+	DeletionError string
 	// VerifiedValues are those of fleetv1.CommittedValuesAnnotation.
 	VerifiedValues map[string]string
 	// ReplacedValues are those of fleetv1.ReplacedValuesAnnotation.

@@ -71,15 +71,25 @@ func hashOf(markers []marker.Marker, edits []marker.Edit) string {
 
 // announcement returns the annotations that the Cluster needs before a push.
 func announcement(u method.Upgrade, edits []marker.Edit) map[string]string {
+	annotations := map[string]string{workload.PreviousVariablesKey: ""}
+	if v := wantedVariables(u); v != nil {
+		annotations[workload.PreviousVariablesKey] = v.Record
+	}
+	if proposes(u) { // There is no hold to keep before the merge.
+		return annotations
+	}
 	c := workload.PendingCommit{Version: u.Groups[0].Version, Markers: hashOf(u.Repository.Markers, edits)}
 	if !u.State.Lacks(c.Version) {
 		c.Templates = u.State.TemplateNames()
 	}
-	annotations := map[string]string{workload.PendingCommitKey: c.String(), workload.PreviousVariablesKey: ""}
-	if v := wantedVariables(u); v != nil {
-		annotations[workload.PreviousVariablesKey] = v.Record
-	}
+	annotations[workload.PendingCommitKey] = c.String()
 	return annotations
+}
+
+// announcesCommit reports whether the Cluster announces the values that Git has. Before those are read, nothing can be announced.
+func announcesCommit(u method.Upgrade) bool {
+	c, _ := u.State.PendingCommit()
+	return !wasRead(u) || c.Markers == hashOf(u.Repository.Markers, nil)
 }
 
 func isAnnounced(u method.Upgrade, edits []marker.Edit) bool {
@@ -130,6 +140,11 @@ func (Method) ConfirmedCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	case c == nil, r.Pushing:
 	case c.Hash != "":
 		c.RevertedAt = revertedAt(u)
+		if p := c.Proposal; p != nil && u.Object.Spec.Intent == fleetv1.IntentRun && !wasDeclined(p) { // The rollout has continued.
+			p.Unexpected = false
+		}
+	case c.Proposal != nil:
+		return confirmedProposal(u, c)
 	case r.Hash != "":
 		c.Hash, c.Since = r.Hash, *fleetv1.WholeSeconds(r.PushedAt)
 	case !r.At.IsZero() && hasTarget(u):

@@ -26,6 +26,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 	c := &cluster.Commit{
 		Repository: r.Name, ReadAt: r.At, Problem: r.Problem, PushError: r.PushError, Rejected: r.Rejected, Abandoned: r.Deleted || u.Object.Spec.Skip,
 	}
+	defer observeProposal(u, c)
 	if stored == nil {
 		if started(u) { // It continues the rollout of an earlier commit.
 			observeRevert(u, c)
@@ -37,7 +38,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 	}
 	c.Hash, c.Since, c.SyncTimeout = stored.Hash, stored.Since.Time, u.Object.Spec.Repository.SyncTimeout.Duration
 	switch state := write.Next(cluster.WriteSent, seeCommit(stored, true)); {
-	case !state.Confirmed():
+	case !state.Confirmed(): // observeProposal corrects that for a proposal.
 		c.Phase = cluster.CommitUnconfirmed
 		return c
 	case state.Observed():

@@ -18,7 +18,7 @@ import (
 // inspectTool reads the objects of the GitOps tool before a push, until the commit is applied, and after a rollback.
 func inspectTool(ctx context.Context, u method.Upgrade) error {
 	c := u.Observation.Replacement.Commit
-	if c == nil {
+	if c == nil || u.Object.Status.UnmergedProposal() != nil {
 		return nil
 	}
 	rolledBack := c.Missing != "" || u.Observation.Replacement.Reverted != ""

@@ -54,7 +54,7 @@ func (Method) Inspect(ctx context.Context, u method.Upgrade) (o cluster.Observat
 // needsNoDryRun reports whether a commit was started, or is being prepared between the dry runs before the claim and before the push.
 func needsNoDryRun(o *cluster.Observation) bool {
 	c := o.Replacement.Commit
-	if c == nil || c.Phase != cluster.CommitDue {
+	if c == nil || c.Phase != cluster.CommitDue || c.Proposal.State > cluster.ProposalDue {
 		return c != nil && c.Phase != cluster.CommitNone
 	}
 	return !c.Announced && o.Claim.State == cluster.ClaimOurs && o.Phase == policy.Progressing

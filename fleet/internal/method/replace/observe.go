@@ -222,6 +222,9 @@ func (g group) templateSince() time.Time {
 		if commit.OnlyTemplates { // A machine from between the push and the sync has the right version, and the previous image.
 			return fleetv1.Instant(commit.AppliedAt)
 		}
+		if commit.Proposal != nil { // The hub may have seen the merge long after the first new machine.
+			return commit.Proposal.Since.Time
+		}
 		return g.observed.GrantedAt
 	case !g.ControlPlane || g.planned.PreviousTemplate == "" || g.changesTemplate():
 		return time.Time{}

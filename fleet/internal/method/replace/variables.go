@@ -36,7 +36,7 @@ func wantedVariables(u method.Upgrade) *drive.Variables {
 func (g group) interrupted() bool {
 	r := g.observed.Replacement
 	if g.upgrade.Repository != nil { // A revert in Git reaches all node groups at once.
-		return r.Marked && r.RollsOut && !(g.versionWritten() && g.imageWritten())
+		return r.Marked && r.RollsOut && g.upgrade.Object.Status.UnmergedProposal() == nil && !(g.versionWritten() && g.imageWritten())
 	}
 	return r.Marked && r.ChangesVariables && g.versionWritten() && !g.imageWritten()
 }

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// PrecedesMerge reports whether the intent of an upgrade is decided without its maintenance windows, because it has or needs a proposal.
+func PrecedesMerge(h Hub, cu *fleetv1.ClusterUpgrade) bool {
+	review := reviewOf(h.Repositories, cu, func() bool { return NextRole(h, cu) == fleetv1.RoleControlPlane })
+	return review == policy.ReviewDue || review == policy.ReviewOpen
+}
+
+// reviewOf goes by the ClusterRepository as it is now until the upgrade has stored a commit.
+func reviewOf(repos []*fleetv1.ClusterRepository, cu *fleetv1.ClusterUpgrade, startsControlPlane func() bool) policy.Review {
+	if cu.Spec.Repository == nil {
+		return policy.ReviewNone
+	}
+	switch c := cu.Status.Commit; {
+	case c == nil:
+	case c.Proposal == nil:
+		return policy.ReviewNone
+	case c.Hash != "":
+		return policy.ReviewMerged
+	case c.Proposal.DeletedAt == nil || c.Proposal.WithdrawnAt != nil:
+		return policy.ReviewOpen
+	}
+	proposes := slices.ContainsFunc(repos, func(r *fleetv1.ClusterRepository) bool {
+		return r.Name == cu.Spec.Repository.Name && r.Spec.PushBranch != ""
+	})
+	if proposes && startsControlPlane() && !write.First(&cu.Status).Started() {
+		return policy.ReviewDue
+	}
+	return policy.ReviewNone
+}
