@@ -97,7 +97,11 @@ func (c *committer) confirmPush(
 	if edits, err = registry.Committer().PlannedEdits(current.Upgrade); err != nil {
 		return nil, "", err
 	}
-	message, err = c.message(ctx, cu, ro)
+	if action == cluster.ProposeCommit {
+		message, err = c.proposalMessage(ctx, cu, ro, edits)
+	} else {
+		message, err = c.message(ctx, cu, ro)
+	}
 	return edits, message, cmp.Or(err, c.mayWrite())
 }
 
