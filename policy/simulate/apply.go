@@ -31,6 +31,10 @@ func effects() map[EventKind]effect {
 			"machines of {cluster} take {takes} from now on",
 			onCluster(func(c *sharedCluster, e Event) { c.machineDuration = e.Takes }),
 		},
+		ReviewTakes: {
+			"reviews for {cluster} take {takes} from now on",
+			onCluster(func(c *sharedCluster, e Event) { c.reviewTime = e.Takes }),
+		},
 		ClusterSick:   {"{cluster} is not healthy", setHealth(policy.Unhealthy)},
 		ClusterUnseen: {"the health of {cluster} is not known", setHealth(policy.HealthUnknown)},
 		ClusterWell:   {"{cluster} is healthy again", setHealth(policy.Healthy)},

@@ -42,6 +42,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.Health.Status = cluster.Status(rc.health)
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
 	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.upgradeChecks()
+	rc.observeReview(&o)
 	return o
 }
 
@@ -154,6 +155,9 @@ func (rc *rolloutCluster) applyStep(step cluster.Step) {
 		rc.startBefore = step.Until
 	case cluster.GrantOwner:
 		rc.granted, rc.upgrading, rc.held = rc.workIndex+1, true, false
+	case cluster.ProposeCommit:
+		rc.propose()
+		rc.followReview()
 	case cluster.WithdrawOwner:
 		rc.model().stop(rc)
 	case cluster.Settle:

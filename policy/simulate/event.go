@@ -27,7 +27,7 @@ type Event struct {
 	Until time.Time `json:"until,omitzero"`
 	// NewClustersOnly has the same meaning as in policy.Freeze.
 	NewClustersOnly bool `json:"newClustersOnly,omitempty"`
-	// Takes is the duration of each machine from now on.
+	// Takes is the duration of each machine or review from now on.
 	Takes time.Duration `json:"takes,omitempty"`
 	// Version is the version that clusters of this Architecture get from now on. The default architecture is amd64.
 	Version      string `json:"version,omitempty"`
@@ -45,6 +45,8 @@ const (
 	MachineFails EventKind = "MachineFails"
 	// ClusterSlow sets the duration of each later machine of Cluster to Takes. The hub's estimates do not change.
 	ClusterSlow EventKind = "ClusterSlow"
+	// ReviewTakes sets the time until a proposal for Cluster is merged to Takes, also for one that is open.
+	ReviewTakes EventKind = "ReviewTakes"
 	// ClusterSick, ClusterUnseen and ClusterWell set the health of Cluster to False, Unknown and True.
 	ClusterSick   EventKind = "ClusterSick"
 	ClusterUnseen EventKind = "ClusterUnseen"

@@ -40,6 +40,8 @@ type Input struct {
 	MaxDeferral time.Duration
 	// Approved gives every approval as soon as it is needed.
 	Approved bool
+	// ReviewTime is how long each proposal awaits its merge.
+	ReviewTime time.Duration
 	// BeforeStart determines how a cluster is handled if its management cluster is unreachable before the upgrade starts.
 	BeforeStart cluster.BeforeStart
 	// MachineTimeout is how long Cluster API may make no progress before a cluster fails. The default is 30 minutes.
@@ -76,6 +78,9 @@ type Details struct {
 	// Running counts the machines in progress. RunningSince is when the last of them started.
 	Running      int
 	RunningSince time.Time
+	// Repository and Proposal describe an upgrade that needs a merge. Proposal.Since is zero unless its review has started.
+	Repository string
+	Proposal   cluster.Proposal
 }
 
 // NodeGroup identifies a control plane or a pool.

@@ -47,6 +47,10 @@ type rolloutCluster struct {
 	// held is set while the hub keeps Cluster API from continuing with a pool.
 	held bool
 
+	// review is the state of its proposal, which was pushed at proposedAt. A reconcile is scheduled for mergeAt.
+	review              policy.Review
+	proposedAt, mergeAt time.Time
+
 	// status is the status that the controller reported last. reportNumber counts reports; lastReceived is the newest that the hub saw.
 	status       policy.Cluster
 	lastReceived int
@@ -106,6 +110,7 @@ func newRolloutCluster(r *rollout, index int, shared *sharedCluster) *rolloutClu
 	if c.Wave >= 0 && c.Wave < len(r.fleet.Waves) {
 		rc.result.Wave = r.fleet.Waves[c.Wave].Name
 	}
+	rc.restoreReview(c)
 	rc.restoreProgress(c)
 	return rc
 }
@@ -141,9 +146,11 @@ func (rc *rolloutCluster) reconcile() {
 	rc.finishMachines()
 	defer rc.startMachines()
 	if rc.hubDown() {
+		rc.followReview()
 		return
 	}
 	rc.read = rc.written
+	rc.followReview()
 	if b := rc.blocked; b != nil && rc.holder != rc {
 		rc.report(cluster.Step{
 			Phase: b.Phase, Reason: b.Reason, Message: b.Message, WaitUntil: b.Until, NeedsPerson: b.NeedsPerson,
@@ -188,6 +195,7 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	status.Until, status.NeedsPerson = step.WaitUntil, step.NeedsPerson
 	status.LastError, status.Settled = step.LastError, step.Settled
 	status.Changed = status.Changed || rc.granted > 0
+	status.Review = rc.review
 	status.Work, status.Health, status.HealthSince = rc.work, rc.health, rc.healthSince
 	status.PausedSince = rc.pausedSince
 	status.UnpausedAt = rc.unpausedAt
@@ -211,7 +219,8 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	rc.result.Phase, rc.result.Reason, rc.result.Message = status.Phase, status.Reason, status.Message
 	rc.reportNumber++
 	reportNumber, read := rc.reportNumber, rc.read
-	released := rc.holder != rc && (read.intent == policy.Wait || read.intent == "")
+	keepsClaim := rc.review == policy.ReviewOpen && status.Phase == policy.Deferred // It needs no slot for that.
+	released := (rc.holder != rc || keepsClaim) && (read.intent == policy.Wait || read.intent == "")
 	if rc.lag <= 0 { // The closure would move each status to the heap.
 		rc.receive(status, reportNumber, released && read == rc.written)
 		return
@@ -241,7 +250,7 @@ func affectsDecision(a, b policy.Cluster) bool {
 	waits := b.Phase != policy.Progressing && (a.Reason != b.Reason || a.Message != b.Message || !a.Until.Equal(b.Until))
 	ownerActed := a.Removed != b.Removed || !a.PausedSince.Equal(b.PausedSince)
 	return a.Phase != b.Phase || waits || ownerActed || a.Settled != b.Settled || a.ReleasingSlot != b.ReleasingSlot ||
-		a.Health != b.Health || nextMachineDuration(a) != nextMachineDuration(b) || len(a.Work) != len(b.Work)
+		a.Health != b.Health || a.Review != b.Review || nextMachineDuration(a) != nextMachineDuration(b) || len(a.Work) != len(b.Work)
 }
 
 func nextMachineDuration(c policy.Cluster) time.Duration {

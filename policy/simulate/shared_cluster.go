@@ -28,6 +28,8 @@ type sharedCluster struct {
 	blocked *policy.Cluster
 	// machineDuration is the real duration of each machine. Zero means as expected.
 	machineDuration time.Duration
+	// reviewTime replaces Input.ReviewTime unless it is zero.
+	reviewTime time.Duration
 	// failing is set if the next machine that ends will fail.
 	failing bool
 	// holder is the cluster in the rollout that claimed it.

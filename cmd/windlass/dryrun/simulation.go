@@ -29,6 +29,8 @@ type Simulation struct {
 	Until string
 	// Approve gives every approval as soon as it is needed.
 	Approve bool
+	// ReviewTime is how long each proposal awaits its merge.
+	ReviewTime time.Duration
 	// SVG is a file for a picture of the timeline; it may be empty.
 	SVG string
 	// Log also prints every change.
@@ -53,6 +55,9 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if len(s.Files) == 0 {
 		return errors.New("--filename is required, for example -f policy.yaml -f inventory.yaml")
 	}
+	if s.ReviewTime < 0 {
+		return fmt.Errorf("--review-time %s is negative; use a duration such as 4h, or 0 for immediate merges", s.ReviewTime)
+	}
 	from, zone, err := s.parse(now)
 	if err != nil {
 		return err
@@ -68,7 +73,7 @@ func (s Simulation) Run(out io.Writer, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	in := simulate.Input{From: from, Until: until, Approved: s.Approve, Brief: true, FullLog: s.Log}
+	in := simulate.Input{From: from, Until: until, Approved: s.Approve, ReviewTime: s.ReviewTime, Brief: true, FullLog: s.Log}
 	r := request{objects: objects, fromFiles: objects, in: in, zone: zone, events: s.Events, recording: s.recording}
 	o, err := s.forecast(r)
 	if err != nil {

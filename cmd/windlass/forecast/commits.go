@@ -19,6 +19,8 @@ type Repository struct {
 	Name   string `json:"name"`
 	URL    string `json:"url,omitempty"`
 	Branch string `json:"branch,omitempty"`
+	// PushBranch is set if the commits are proposed on branches below it.
+	PushBranch string `json:"pushBranch,omitempty"`
 	// Head is the commit that was read from the server, or Checkout the local directory. Unread explains why neither is set.
 	Head     string `json:"head,omitempty"`
 	Checkout string `json:"checkout,omitempty"`
@@ -36,6 +38,8 @@ type Commit struct {
 	// Started means that a running rollout is pushing the commit, or has pushed it as Hash.
 	Started bool   `json:"started,omitempty"`
 	Hash    string `json:"hash,omitempty"`
+	// Branch is that of its proposal, once that is pushed. Hash is then absent until the merge.
+	Branch string `json:"branch,omitempty"`
 	// Reason and Message are set if the hub would refuse the cluster.
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
@@ -108,6 +112,7 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 		}
 		repo = entryOf(plan, d.Repository.Name)
 		repo.URL, repo.Branch = d.Repository.Spec.URL, d.Repository.Spec.Branch
+		repo.PushBranch = d.Repository.Spec.PushBranch
 		repo.Head, repo.Checkout, repo.Unread = content.Head, content.Checkout, content.Unread
 	case cu.Spec.Repository != nil:
 		repo = entryOf(plan, cu.Spec.Repository.Name)
@@ -119,6 +124,7 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	switch {
 	case cu.Status.Commit != nil:
 		commit.Started, commit.Hash = true, cu.Status.Commit.Hash
+		commit.Branch = repositories.Branch(cu)
 	case d.Problem != "", refusal != "":
 		commit.Reason, commit.Message = policy.ReasonCommitRefused, cmp.Or(d.Problem, refusal)
 	case d.Repository == nil || cu.Spec.Repository == nil || cu.Spec.Repository.Name != d.Repository.Name:

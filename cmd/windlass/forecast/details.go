@@ -25,6 +25,7 @@ func (r *Rollout) details() map[string]simulate.Details {
 		if at := groupStartedAt(cu); d.Running == 0 && len(work) > 0 && work[0].Whole && !at.IsZero() { // it continues, with or without Machines
 			d.Running, d.RunningSince = 1, policy.Later(at, fleetv1.Instant(cu.Status.LastProgressAt))
 		}
+		r.addReview(&d, cu, &r.Fleet.Clusters[i])
 		for _, o := range cu.Spec.Owners {
 			for _, architecture := range nodeGroup(clusters[cu.Spec.WorkloadCluster.Name], o).ByArchitecture {
 				if architecture.Name != fleetinventory.Unknown && !slices.Contains(d.Architectures, architecture.Name) {

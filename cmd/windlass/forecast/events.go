@@ -158,6 +158,7 @@ func requiredFields() map[simulate.EventKind][]string {
 		simulate.Thawed: {"name"}, simulate.PolicyPaused: nil, simulate.PolicyResumed: nil, simulate.TargetMoves: {"version"},
 		simulate.RolloutCancelled: nil, simulate.TargetChanges: nil, simulate.CheckFails: {cluster, "name"},
 		simulate.CheckPasses: {cluster, "name"}, simulate.ReleasePublished: {"version"}, simulate.ReleaseBlocked: {"version"},
+		simulate.ReviewTakes: {cluster, "takes"},
 	}
 }
 
@@ -237,6 +238,9 @@ func (r *Rollout) checkNames(h eventFields) error {
 	}
 	if h.Wave != "" && !slices.ContainsFunc(r.Fleet.Waves, func(w policy.Wave) bool { return w.Name == h.Wave }) {
 		return fmt.Errorf("wave: %q is not in the plan", h.Wave)
+	}
+	if h.Kind == simulate.ReviewTakes && !slices.ContainsFunc(r.Hub.Repositories, proposes) {
+		return errors.New("ReviewTakes needs a ClusterRepository with pushBranch in the files")
 	}
 	isNamed := func(c fleetv1.PolicyCheck) bool { return c.Name == h.Name }
 	if (h.Kind == simulate.CheckFails || h.Kind == simulate.CheckPasses) && !slices.ContainsFunc(r.Policy.Spec.Checks, isNamed) {

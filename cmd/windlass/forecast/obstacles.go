@@ -90,6 +90,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 	}
 	o := r.Overview()
 	o.Trials = r.trials(t)
+	o.Reviews = r.reviews(t)
 	o.Warnings = append(o.Warnings, found.Lines()...)
 	return o
 }

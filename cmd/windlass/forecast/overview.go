@@ -62,6 +62,8 @@ type Overview struct {
 	// Values are those of the release that the target uses, and Variables the changes of ClusterClass variables.
 	Values    []fleetv1.ReleaseValue `json:"values,omitempty"`
 	Variables []VariableChange       `json:"variables,omitempty"`
+	// Reviews is set if upgrades are proposed.
+	Reviews *Reviews `json:"reviews,omitempty"`
 	// Refreshes state which clusters are refreshed by snap revision, and why the others use the channel.
 	Refreshes []string `json:"refreshes,omitempty"`
 	// Optional lists the management clusters that allow the upgrades of the policy, but not all of its rollbacks.

@@ -192,13 +192,15 @@ type Simulation struct {
 	from  time.Time
 	zone  *time.Location
 	waits *waitLog
+	// reviewTime is that of the input.
+	reviewTime time.Duration
 	// rolledBack is the message of the wait RolledBack, without its reason.
 	rolledBack string
 	// recording is nil unless the simulation is replayed.
 	recording *replay.Recording
 }
 
-// Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, Brief, FullLog and Quiet of the input are used; the rollout
+// Simulate runs the rollout in virtual time. Only From, Until, Events, Approved, ReviewTime, Brief, FullLog and Quiet of the input are used; the rollout
 // gives the rest. Times in the texts of the result are in the time zone.
 func (r *Rollout) Simulate(in simulate.Input, zone *time.Location) *Simulation {
 	t, in := r.prepare(in, zone)
@@ -211,7 +213,7 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	if spec := r.Hub.Rollout.Spec; spec.Step {
 		in.Step = spec.Target.Version
 	}
-	t := &Simulation{from: in.From, zone: zone, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
+	t := &Simulation{from: in.From, zone: zone, reviewTime: in.ReviewTime, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
 	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
 	if r.Hub.Rollout.IsRollback() { // It is not superseded with the other rollouts of its policy, and takes none of their slots.
 		in.Name = r.Hub.Rollout.Name

@@ -172,7 +172,7 @@ func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
 	return series
 }
 
-// Simulate runs until nothing more happens. Only Until, Events, Approved, Brief, FullLog and Quiet of the input are used.
+// Simulate runs until nothing more happens. Only Until, Events, Approved, ReviewTime, Brief, FullLog and Quiet of the input are used.
 func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary, error) {
 	in.From, in.Until = s.now, cmp.Or(in.Until, s.now.AddDate(1, 0, 0))
 	s.in, s.zone = in, zone
@@ -341,6 +341,7 @@ func (s *Series) ReadEvents(path string) ([]simulate.Event, error) {
 		return first.ReadEvents(path)
 	}
 	all := &Rollout{zone: s.Zone, Policy: &fleetv1.RolloutPolicy{}, catalogs: s.catalogs, Fleet: policy.Fleet{Members: map[string]policy.Member{}}}
+	all.Hub.Repositories = s.inv.Repositories
 	for _, wc := range s.inv.Clusters {
 		all.Fleet.Clusters, all.Fleet.Members[wc.Spec.ManagementCluster] = append(all.Fleet.Clusters, policy.Cluster{Path: wc.Path()}), policy.Member{}
 	}

@@ -234,7 +234,11 @@ func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	for i, s := range o.Steps {
 		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
 		p.line("STEP %d: %s", i+1, s.release())
-		_ = s.with(registrations{}).Text(&p.b, zone) // They are printed once, below. A strings.Builder does not fail.
+		step := s.with(registrations{}) // They are printed once, below.
+		if step.Plan != nil && slices.ContainsFunc(o.Steps[:i], StepSummary.hasReviews) {
+			step.Plan.Reviews = nil
+		}
+		_ = step.Text(&p.b, zone) // A strings.Builder does not fail.
 		p.line("")
 	}
 	p.line("RolloutPolicy %s: %s from %s; all times are in %s.", o.Policy, format.Plural(len(o.Steps), "rollout"), p.formatTime(o.From), zone)

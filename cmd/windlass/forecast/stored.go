@@ -131,6 +131,7 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 	hub := s.hub(p, ro)
 	hub.Upgrades, hub.Members, hub.WorkloadClusters = upgrades, s.inv.Members, s.inv.Clusters
 	hub.Approvals, hub.AuthorsVerified = inNamespaces(s.objects.Approvals, p.Namespace), func(*fleetv1.Approval) bool { return true }
+	hub.Repositories = s.inv.Repositories
 	r := newRollout(hub, s.now)
 	r.continued, r.Plan = true, r.committedPlan(s.inv)
 	return r

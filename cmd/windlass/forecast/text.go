@@ -31,6 +31,7 @@ func (o Summary) Text(w io.Writer, zone *time.Location) error {
 	p := &printer{zone: zone}
 	p.overview(o.Overview)
 	p.line("Simulated from %s; all times are in %s.", p.formatTime(o.From), zone)
+	p.reviewTime(o.Reviews)
 	p.line("")
 	p.waves(o)
 	p.days(o.Days)

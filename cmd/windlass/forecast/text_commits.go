@@ -21,6 +21,9 @@ func (p *printer) repository(r Repository) {
 	} else if r.Checkout != "" {
 		title += ", read from " + r.Checkout
 	}
+	if r.PushBranch != "" {
+		title += ", proposed below " + r.PushBranch + "/"
+	}
 	p.wrapped("", "  ", title)
 	var unread, refused []string
 	var refusal string
@@ -58,6 +61,8 @@ func (p *printer) commit(c Commit) {
 		line += " " + c.Reason + ": " + c.Message
 	case c.Hash != "":
 		line += fmt.Sprintf(": already committed as %.12s", c.Hash)
+	case c.Branch != "":
+		line += ": already proposed on branch " + c.Branch
 	case c.Started:
 		line += ": the hub has started to push its commit"
 	case len(c.Edits) == 0:

@@ -33,6 +33,7 @@ func (v Preview) Text(w io.Writer, zone *time.Location) error {
 	for _, repo := range v.Repositories {
 		p.repository(repo)
 	}
+	p.reviewRules(v.Reviews)
 	p.ineligible(v.Overview)
 	if len(v.AtTarget) > 0 {
 		p.line("AT TARGET (%d): nothing to do", len(v.AtTarget))

@@ -122,6 +122,10 @@ func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, wave string) {
 		l.deferredAt[c.ID] = append(l.deferredAt[c.ID], at)
 		l.add(at, waitKey{reason: c.Reason, wave: wave, detail: c.Member}, c.Message, c.Path, false)
 	case policy.Holding:
+		if c.Review == policy.ReviewOpen {
+			l.add(at, waitKey{reason: c.Reason, wave: wave}, c.Message, c.Path, false)
+			return
+		}
 		l.holdingSince[c.ID] = at
 		l.add(at, waitKey{reason: c.Reason, wave: wave, detail: string(policy.Holding)}, "partially upgraded; no further machine starts "+
 			"for now", c.Path, false)
