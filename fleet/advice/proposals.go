@@ -14,20 +14,25 @@ import (
 // waitingText states the problem of some clusters that wait for the same reason.
 func (s subject) waitingText(reason string, clusters []*fleetv1.ClusterUpgrade) string {
 	switch {
-	case reason == policy.ReasonReviewTimedOut && s.ownRollout().IsRollback():
+	case s.awaitsRepair(reason, clusters):
 		return "the repair of " + clusters[0].Path() + " awaits its merge, in rollout " + s.label()
 	case reason == policy.ReasonUnexpectedMerge:
-		return s.clustersText(clusters) + " started by a merge that was not allowed"
+		return "a merge has started " + s.clustersText(clusters) + ", although that was not allowed"
 	}
 	return s.clustersText(clusters) + " cannot continue"
 }
 
-// proposal returns the one that the subject's first cluster awaits, or nil.
+// awaitsRepair reports whether a wait is for the merge of one repair.
+func (s subject) awaitsRepair(reason string, clusters []*fleetv1.ClusterUpgrade) bool {
+	return reason == policy.ReasonReviewTimedOut && len(clusters) == 1 && (s.ownRollout().IsRollback() || clusters[0].Spec.Repair)
+}
+
+// proposal returns that of the subject's first cluster unless it was merged, or else nil.
 func (s subject) proposal() *fleetv1.Proposal {
 	if len(s.clusters) == 0 {
 		return nil
 	}
-	return s.clusters[0].Status.AwaitedProposal()
+	return s.clusters[0].Status.UnmergedProposal()
 }
 
 func mergeProposal(s subject) []Step {
@@ -39,18 +44,21 @@ func mergeProposal(s subject) []Step {
 	return []Step{{When: when, Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
 }
 
-func declineProposal(s subject) []Step {
-	_, repo := s.repository()
-	if s.proposal() == nil || repo == nil {
-		return nil
+func deleteBranch(when string) remedy {
+	return func(s subject) []Step {
+		_, repo := s.repository()
+		if s.proposal() == nil || repo == nil {
+			return nil
+		}
+		return []Step{{When: when, Tool: Git, Verb: "push", Args: []string{repo.Spec.URL}, Flags: []string{"--delete", s.proposal().Branch}}}
 	}
-	when := "decline it, which defers the cluster until you retry it"
-	return []Step{{When: when, Tool: Git, Verb: "push", Args: []string{repo.Spec.URL}, Flags: []string{"--delete", s.proposal().Branch}}}
 }
 
 var (
-	skipProposal = onClusters(1, "skip the cluster, and the hub deletes the branch", "skip")
-	proposeAgain = onClusters(math.MaxInt, "check with the user who deleted the branch, then propose the upgrade again", "retry")
+	declineProposal = deleteBranch("decline it, which defers the cluster until you retry it")
+	deleteWithdrawn = deleteBranch("delete the branch with your own credentials")
+	skipProposal    = onClusters(1, "skip the cluster, and the hub deletes the branch", "skip")
+	proposeAgain    = onClusters(math.MaxInt, "check with the user who deleted the branch, then propose the upgrade again", "retry")
 )
 
 // proposeInstead is for a protected branch. The hub reads the ClusterRepository again before each push.
@@ -68,6 +76,19 @@ func proposeInstead(s subject) []Step {
 }
 
 var (
-	continueAfterMerge = onClusters(math.MaxInt, "accept the merge, and continue with its pools when that is allowed", "retry")
-	inspectMerged      = inManagementCluster("Its control plane cannot be stopped. See its state", "describe")
+	inspectMerged      = inManagementCluster("do not revert the merge, which would downgrade the control plane. See the state of the cluster", "describe")
+	continueAfterMerge = onClusters(math.MaxInt, "To upgrade its pools, retry it", "retry")
 )
+
+// liftStop ends what holds the pools after a merge. A halt has an item of its own.
+func liftStop(s subject) (steps []Step) {
+	switch {
+	case len(s.clusters) == 0 || s.clusters[0].Spec.Hold == nil:
+	case s.clusters[0].Spec.Hold.Reason == policy.ReasonFrozen:
+		steps = bypass("freeze", "Its pools continue after the Freeze. To upgrade them now")(s)
+	case s.ownPolicy().Spec.Paused:
+		steps = unpause(s)
+		steps[0].When = "To upgrade its pools, unpause the policy"
+	}
+	return steps
+}

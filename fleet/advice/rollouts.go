@@ -145,6 +145,9 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if len(deferred) == 0 && policy.ReasonIs(why.Reason, policy.ReleasesSlot) {
 		deferred = s.waitingFor(ro, why.Reason)
 	}
+	if s.awaitsRepair(reason, s.clusters) {
+		what = s.waitingText(reason, s.clusters)
+	}
 	item := s.item(reason, what, append(all, deferred...)...)
 	item.Reason = why.Reason
 	if len(item.Steps) == 0 && ro.Status.Wave == fleetv1.WaveCanaries {

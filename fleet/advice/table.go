@@ -126,7 +126,8 @@ var table = byReason(
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
 	on(policy.ReasonReviewTimedOut).offer(mergeProposal, declineProposal, skipProposal),
 	on(policy.ReasonProposalDeleted).offer(proposeAgain, skip),
-	on(policy.ReasonUnexpectedMerge).offer(continueAfterMerge, inspectMerged),
+	on(policy.ReasonUnexpectedMerge).offer(inspectMerged, continueAfterMerge, liftStop),
+	on(policy.ReasonProposalWithdrawn).offer(deleteWithdrawn, applyCredentials),
 	on(policy.ReasonSyncTimedOut).offer(
 		inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
 )

@@ -91,7 +91,7 @@ func setHolding(s *fleetv1.FreezeStatus, active metav1.Condition, o ObservedFree
 	}
 }
 
-func lacksProposal(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.AwaitedProposal() == nil }
+func lacksProposal(cu *fleetv1.ClusterUpgrade) bool { return !isMergeable(&cu.Status) }
 
 func whyNotHolding(cu *fleetv1.ClusterUpgrade) string {
 	switch open := OpenInGit(cu); {

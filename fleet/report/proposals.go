@@ -7,13 +7,14 @@ import (
 	"fmt"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // MergeWanted returns the event for an upgrade whose proposal is new since the previous status.commit. A repair has none, because it is posted
 // as a required action.
 func MergeWanted(before *fleetv1.CommitStatus, cu *fleetv1.ClusterUpgrade) (Event, bool) {
 	p := cu.Status.AwaitedProposal()
-	if p == nil || cu.Status.Until == fleetv1.UntilAct {
+	if p == nil || cu.Status.Reason == policy.ReasonReviewTimedOut {
 		return Event{}, false
 	}
 	if before != nil && before.Proposal != nil && before.Proposal.Hash != "" && before.Proposal.Branch == p.Branch {
@@ -24,13 +25,19 @@ func MergeWanted(before *fleetv1.CommitStatus, cu *fleetv1.ClusterUpgrade) (Even
 	return Event{Type: eventNormal, What: "MergeWanted", Action: "Proposing", Message: fleetv1.Bound(message)}, true
 }
 
+// isMergeable includes a proposal that the hub has withdrawn, until its branch is gone.
+func isMergeable(s *fleetv1.ClusterUpgradeStatus) bool {
+	p := s.UnmergedProposal()
+	return p != nil && p.Hash != "" && p.DeletedAt == nil && !s.Settled
+}
+
 // OpenInGit describes the proposal or the commit with which Git can start a cluster whatever the hub does. It is empty if there is none.
 func OpenInGit(cu *fleetv1.ClusterUpgrade) string {
 	c, repo := cu.Status.Commit, cu.Spec.Repository
 	switch {
 	case c == nil, repo == nil, c.AppliedAt != nil, cu.Status.Phase == fleetv1.UpgradeRemoved:
 		return ""
-	case cu.Status.AwaitedProposal() != nil:
+	case isMergeable(&cu.Status):
 		return fmt.Sprintf("branch %s of ClusterRepository %s can still be merged, which upgrades the control plane", c.Proposal.Branch, repo.Name)
 	case c.Hash == "":
 		return ""
