@@ -34,6 +34,8 @@ type Git struct {
 	Timeouts []WriteTimeout
 	// BeforePush is called when a push of Windlass arrives, if it is set. A fork does not have it.
 	BeforePush func()
+	// OnProposal is called when Windlass has created a branch, if it is set. A fork does not have it.
+	OnProposal func(GitBranch)
 	// Requests counts the fetches and pushes of Windlass.
 	Requests int
 	// SyncDelay is how long the GitOps tool takes to apply each later commit.
@@ -62,17 +64,22 @@ type GitCommit struct {
 	syncAt time.Time
 	// secondParent is the commit of Windlass that a merge commit has made part of the history.
 	secondParent *GitCommit
+	// holder is the claim under which Windlass has pushed it. takesBack means that it reverts a commit that was not applied.
+	holder    claim
+	takesBack bool
 }
 
 func (g *Git) fork() Git {
 	c := *g
 	c.log, c.Timeouts, c.applied, c.BeforePush = slices.Clip(g.log), slices.Clip(g.Timeouts), maps.Clone(g.applied), nil
-	c.branches, c.deleted = maps.Clone(g.branches), maps.Clone(g.deleted)
+	c.branches = maps.Clone(g.branches)
+	c.deleted = maps.Clone(g.deleted)
+	c.OnProposal = nil
 	return c
 }
 
-// isFromWindlass reports whether Windlass has pushed or proposed the change.
-func (c GitCommit) isFromWindlass() bool { return c.Email != "" || c.Merges != "" }
+// isFromWindlass reports whether Windlass has pushed or proposed the change, for an upgrade.
+func (c GitCommit) isFromWindlass() bool { return c.Email != "" && !c.takesBack || c.Merges != "" }
 
 // child returns the commit that makes a change.
 func (c GitCommit) child(change upgrade.Commit, now time.Time) GitCommit {
@@ -114,15 +121,21 @@ func (g *Git) Pushed() []GitCommit {
 
 // CommitFile pushes a commit of another author. Empty content deletes the file.
 func (e *Env) CommitFile(path, content string) {
-	e.commit(upgrade.Commit{Files: []upgrade.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path})
+	head := e.Git.head()
+	commit := head.child(upgrade.Commit{Files: []upgrade.File{{Path: path, Data: []byte(content)}}, Message: "Edit " + path}, e.Clock.Now())
+	for _, b := range e.Git.Branches() {
+		if b.isContainedIn(commit) && !b.isContainedIn(head) {
+			commit.Merges = b.Name
+		}
+	}
+	e.advanceMain(commit)
 }
-
-func (e *Env) commit(c upgrade.Commit) { e.advanceMain(e.Git.head().child(c, e.Clock.Now())) }
 
 func (e *Env) advanceMain(c GitCommit) {
 	c.syncAt = e.Clock.Now().Add(e.Git.SyncDelay)
 	e.Git.log = append(e.Git.log, c)
 	e.version++
+	e.judgeCommit(c)
 	e.triggerGitOps()
 }
 
@@ -229,11 +242,17 @@ func (e *Env) receive(parent string, c upgrade.Commit) error {
 	case e.Git.Protected != "":
 		return &upgrade.RefusedError{Message: e.Git.Protected}
 	}
+	commit := e.Git.head().child(c, e.Clock.Now())
+	cluster := e.clusterOf(c)
+	view := e.view(cluster.server, cluster.name)
+	commit.holder, _ = view.claim()
+	_, _, commit.takesBack = view.takenBack(commit.files[FileOf(cluster.name)])
 	landed := e.judgePush(c)
 	return e.respond(func() {
 		if e.Git.head().Hash == parent {
 			landed()
-			e.commit(c)
+			commit.At = e.Clock.Now()
+			e.advanceMain(commit)
 		}
 	})
 }

@@ -19,9 +19,10 @@ type GitBranch struct {
 	Name, Cluster string
 	Tip           GitCommit
 	CreatedAt     time.Time
-	// Rewrites counts how often Windlass has replaced its commit. Edited means that a reviewer has added one.
-	Rewrites int
-	Edited   bool
+	// Rewrites counts how often Windlass has replaced its commit. Edited means that a reviewer has added one, and Restored that
+	// one has created the branch again.
+	Rewrites         int
+	Edited, Restored bool
 
 	// base is the commit of the main branch from which it starts, and proposed that of Windlass.
 	base, proposed GitCommit
@@ -29,6 +30,24 @@ type GitBranch struct {
 
 // File returns the content of a file at the tip.
 func (b GitBranch) File(path string) string { return b.Tip.files[path] }
+
+// isLeftToWindlass reports whether no reviewer has made the branch their own.
+func (b GitBranch) isLeftToWindlass() bool { return !b.Edited && !b.Restored }
+
+// isOvertaken reports whether the values of the cluster in a commit differ from those from which the branch starts.
+func (b GitBranch) isOvertaken(c GitCommit) bool {
+	return !maps.Equal(valuesIn(b.base.files[FileOf(b.Cluster)]), valuesIn(c.files[FileOf(b.Cluster)]))
+}
+
+// isContainedIn reports whether a commit has the values that Windlass has proposed.
+func (b GitBranch) isContainedIn(c GitCommit) bool {
+	return maps.Equal(valuesIn(b.proposed.files[FileOf(b.Cluster)]), valuesIn(c.files[FileOf(b.Cluster)]))
+}
+
+// accepts reports whether Windlass can change its branches.
+func (g *Git) accepts() bool {
+	return g.Unreachable == "" && g.RejectsProposals == "" && g.RejectsDeletions == "" && len(g.Timeouts) == 0
+}
 
 // Branches returns all but the main branch, by name.
 func (g *Git) Branches() []GitBranch { return byName(g.branches) }
@@ -97,9 +116,13 @@ func (e *Env) receiveProposal(next GitBranch, tip string) error {
 	}
 	landed := e.judgeProposal(next)
 	return e.respond(func() {
-		if e.Git.branches[next.Name].Tip.Hash == tip {
-			landed()
-			e.setBranch(next)
+		if e.Git.branches[next.Name].Tip.Hash != tip {
+			return
+		}
+		e.setBranch(next)
+		landed()
+		if !exists && e.Git.OnProposal != nil {
+			e.Git.OnProposal(next)
 		}
 	})
 }
@@ -128,6 +151,7 @@ func (e *Env) receiveDeletion(name, tip string) error {
 	case e.Git.RejectsDeletions != "":
 		return &upgrade.RefusedError{Message: e.Git.RejectsDeletions}
 	}
+	e.judgeDeletion(e.Git.branches[name])
 	return e.respond(func() {
 		if e.Git.branches[name].Tip.Hash == tip {
 			e.removeBranch(name)

@@ -72,7 +72,6 @@ func (e *Env) Merge(name string, method MergeMethod) error {
 	if method == MergeCommit {
 		commit.secondParent = &b.proposed
 	}
-	e.judgeMerge(b, commit)
 	e.advanceMain(commit)
 	return nil
 }
@@ -98,7 +97,12 @@ func (e *Env) EditBranch(name, path, content string) {
 }
 
 // DeleteBranch deletes a branch as a reviewer, if it exists.
-func (e *Env) DeleteBranch(name string) { e.removeBranch(name) }
+func (e *Env) DeleteBranch(name string) {
+	if _, exists := e.Git.branches[name]; exists {
+		e.history.observeDismissal(name)
+		e.removeBranch(name)
+	}
+}
 
 // RestoreBranch brings back a branch that anyone has deleted, so that it can be merged.
 func (e *Env) RestoreBranch(name string) {
@@ -106,5 +110,6 @@ func (e *Env) RestoreBranch(name string) {
 	if !found {
 		e.t.Fatalf("no branch %q was deleted", name)
 	}
+	b.Restored = true
 	e.setBranch(b)
 }

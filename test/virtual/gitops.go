@@ -188,6 +188,7 @@ func (o Owner) sync() time.Duration {
 		o.clearFailure()
 		o.awaitRelease(e.Git.applied[o.cluster])
 		e.Git.applied[o.cluster] = file
+		o.judgeSync(artifact)
 	default: // It retries when the cluster changes.
 		e.tasks.read(o.cluster)
 	}

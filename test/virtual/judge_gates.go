@@ -150,17 +150,28 @@ func (h *history) judgeChange(holder claim) {
 	}
 	u.changed = true
 	u.changedAt = h.env.Clock.Now()
+	h.judgeFirstChange(u, "is changed")
+}
+
+// judgeReview is called for a proposal, which has the gates of a first change. The cluster changes only with the merge.
+func (h *history) judgeReview(holder claim) {
+	if u := h.upgrade(holder.UID); u != nil {
+		h.judgeFirstChange(u, "is proposed")
+	}
+}
+
+func (h *history) judgeFirstChange(u *seenUpgrade, event string) {
 	if u.admittedWith == nil {
-		h.report(u, "is changed", finding{4, "the hub has not recorded its start"})
+		h.report(u, event, finding{4, "the hub has not recorded its start"})
 	}
 	if u.hadTarget {
-		h.report(u, "is changed", finding{12, "a correction has already installed its target"})
+		h.report(u, event, finding{12, "a correction has already installed its target"})
 	}
-	h.report(u, "is changed", finding{24, h.lacksCheck(u, fleetv1.BeforeCluster, h.gatingWaves(u))})
+	h.report(u, event, finding{24, h.lacksCheck(u, fleetv1.BeforeCluster, h.gatingWaves(u))})
 }
 
 func (h *history) judgeSuccess(u *seenUpgrade) {
-	h.report(u, "succeeds", finding{12, h.endsOnOtherImage(u)})
+	h.report(u, "succeeds", finding{12, h.endsOnOtherImage(u)}, finding{3, h.lacksMergedTarget(u)})
 	if u.hasArtifact() {
 		h.report(u, "succeeds", finding{24, h.lacksCheck(u, fleetv1.AfterCluster, h.gatingWaves(u))})
 	}

@@ -104,6 +104,10 @@ func (e *Env) judgePush(c upgrade.Commit) (landed func()) {
 }
 
 func (j *Judge) push(c clusterView, before, after string) (landed func()) {
+	if own, original, found := c.takenBack(after); found {
+		j.takeBack(c, own, original, after)
+		return func() { delete(j.committed, own.holder.String()) } // The hub repeats the attempt by itself.
+	}
 	effect, values := "Windlass pushes "+FileOf(c.name), valuesIn(after)
 	if j.start(effect, c, values["version"]); c.object == nil {
 		return func() {}
@@ -111,6 +115,7 @@ func (j *Judge) push(c clusterView, before, after string) (landed func()) {
 	j.report(effect, finding{19, c.commitBreaksVersions(valuesIn(before)["version"], values["version"])},
 		finding{26, c.commitsUnknownValue(before, after)}, finding{26, c.unheldPool(values)})
 	holder, _ := c.claim()
+	j.report(effect, finding{26, j.env.history.bypassesReview(holder)})
 	return func() {
 		if last, found := j.committed[holder.String()]; found && !j.retriedSince(last) {
 			j.report(effect, finding{26, "it is the second commit of an upgrade without a retry"})

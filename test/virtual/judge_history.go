@@ -38,6 +38,9 @@ type history struct {
 	// newestNodes has the newest version that a Node of each node group has ever had.
 	newestNodes map[groupKey]string
 	catalogs    []seenCatalog
+	// proposals are by the name of their branch, and prefixes are earlier values of pushBranch.
+	proposals map[string]seenProposal
+	prefixes  []seenPrefix
 }
 
 // seenUpgrade is one cluster in one Rollout.
@@ -125,6 +128,7 @@ func newHistory(e *Env) *history {
 		copies:      map[types.UID]bool{},
 		replacedFor: map[string]fleetv1.Target{},
 		newestNodes: map[groupKey]string{},
+		proposals:   map[string]seenProposal{},
 	}
 	for _, c := range List[*fleetv1.VersionCatalog](e) {
 		h.observeCatalog(c)
@@ -150,6 +154,8 @@ func (h *history) fork(e *Env) *history {
 		replacedFor: maps.Clone(h.replacedFor),
 		newestNodes: maps.Clone(h.newestNodes),
 		catalogs:    slices.Clone(h.catalogs),
+		proposals:   maps.Clone(h.proposals),
+		prefixes:    slices.Clone(h.prefixes),
 	}
 	for _, u := range h.upgrades {
 		c.upgrades = append(c.upgrades, new(*u))
@@ -163,6 +169,7 @@ func (h *history) observe(before, after client.Object) {
 		return
 	}
 	defer h.observeRevert(after)
+	defer h.observeProposals(before, after)
 	previous, _ := before.(*fleetv1.ClusterUpgrade)
 	switch o := after.(type) {
 	case nil:

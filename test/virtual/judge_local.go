@@ -20,7 +20,7 @@ func (h *history) observeDeferral(u *seenUpgrade) {
 	cluster := key{u.server, "Cluster", ClusterNamespace, u.cluster}
 	switch {
 	case u.interrupted:
-	case h.env.denials[u.server].Code != 0, h.hasNode(u, untouched), h.isReverted(u):
+	case h.env.denials[u.server].Code != 0, h.hasNode(u, untouched), h.isReverted(u), h.env.hasTakenBack(u):
 		u.interrupted = true
 	case h.hasNode(u, budget), h.env.deletionFault(cluster) != "":
 		u.interrupted = h.isDrainLocal(u)

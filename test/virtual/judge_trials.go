@@ -225,7 +225,7 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 
 // excludes reports whether first is another cluster that has started to try its artifact.
 func (h *history) excludes(first, u *seenUpgrade) bool {
-	started := (first.hasArtifact() || first.inProgress) && !h.isCorrection(first)
+	started := (first.hasArtifact() || first.inProgress || h.awaitsMerge(first)) && !h.isCorrection(first)
 	return started && first.clusterUID != u.clusterUID && !h.isDismissed(first) && !h.yieldsTrial(first, u) && !h.standsIn(first, u)
 }
 

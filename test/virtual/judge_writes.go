@@ -136,7 +136,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
 	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
-	j.report(effect, finding{19, w.deletesBeforeAbort()}, finding{11, w.recordsFalseFailure()})
+	j.report(effect, finding{19, w.deletesBeforeAbort()}, finding{11, w.recordsFalseFailure()}, finding{26, w.holdsDuringReview()})
 	for _, version := range w.starts() {
 		j.start(effect, w.was, version)
 	}
@@ -162,7 +162,11 @@ func (j *Judge) start(effect string, c clusterView, version string) {
 
 func (j *Judge) startAs(effect string, c clusterView, s Start) {
 	holder, claimed := c.claim()
-	j.env.history.judgeChange(holder)
+	if s.Proposal {
+		j.env.history.judgeReview(holder)
+	} else {
+		j.env.history.judgeChange(holder)
+	}
 	j.report(effect, finding{10, j.whyClosed(holder, s)}, finding{5, c.startsBesideHost()})
 	if c.paused() {
 		j.report(effect, finding{16, "a machine is released for its upgrade while the Cluster is paused"})
@@ -195,7 +199,7 @@ func (e *Env) judgeCreation(k key, o client.Object) {
 	replicas, _, _ := unstructured.NestedInt64(pool.Object, "spec", "replicas")
 	last := cmp.Or(j.written[c.object.GetUID()], j.written[pool.GetUID()])
 	own := replaces && last.version == wanted.version && last.holder == holder.String() || j.replacing(c, pool.GetName())
-	if surge := len(c.nodesOf(pool.GetName())) > int(replicas); surge && own {
+	if surge := len(c.nodesOf(pool.GetName())) > int(replicas); surge && own && !j.startsWithMerge(holder) {
 		j.report("Cluster API creates "+k.name, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: wanted.version, Unheld: true})})
 	}
 }
