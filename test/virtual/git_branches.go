@@ -39,6 +39,9 @@ func (b GitBranch) isOvertaken(c GitCommit) bool {
 	return !maps.Equal(valuesIn(b.base.files[FileOf(b.Cluster)]), valuesIn(c.files[FileOf(b.Cluster)]))
 }
 
+// IsOvertaken reports whether the main branch has got other values for the cluster of a branch.
+func (g *Git) IsOvertaken(b GitBranch) bool { return b.isOvertaken(g.head()) }
+
 // isContainedIn reports whether a commit has the values that Windlass has proposed.
 func (b GitBranch) isContainedIn(c GitCommit) bool {
 	return maps.Equal(valuesIn(b.proposed.files[FileOf(b.Cluster)]), valuesIn(c.files[FileOf(b.Cluster)]))

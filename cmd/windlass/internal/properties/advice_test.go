@@ -161,7 +161,7 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 		if isCorrection(step) || strings.Contains(step.When, "so that the policy continues with") {
 			return f.hasRollback(item.Name) // Otherwise the image may be good.
 		}
-		return step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
+		return reviewCommand(step) != "" || step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
 	}
 	if item.Kind == "Rollout" && item.Reason != policy.ReasonPlanIncomplete && !slices.ContainsFunc(item.Steps, continues) && !f.lostCanary(item.Name) {
 		f.violates("dead end", "no step continues after: %s", item.What)

@@ -40,7 +40,7 @@ func (f *randomFleet) wait() {
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
 	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
-		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents()))
+		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents(), f.reviewEvents()))
 }
 
 // happen draws one of some events.

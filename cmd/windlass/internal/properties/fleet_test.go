@@ -34,6 +34,7 @@ type randomFleet struct {
 	judge    *virtual.Judge
 	stops    stops
 	pipeline imagePipeline
+	reviews  reviews
 	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
 	rollouts map[string]knownRollout
 	verified map[string]bool
@@ -111,7 +112,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
 		advisedAt: map[string]time.Time{},
 	}
-	f.replace = *onlyValues || *onlyCopies || *onlyGit || *onlyRepairs || !f.oneIn(3, "in place")
+	f.replace = *onlyValues || *onlyCopies || needsGit() || *onlyRepairs || !f.oneIn(3, "in place")
 	f.repairs = f.replace && (*onlyRepairs || f.oneIn(4, "a bad patch"))
 	f.builds = f.replace && !f.repairs && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
@@ -139,6 +140,7 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	if !f.replace && f.oneIn(2, "slow nodes") {
 		f.slowDown(f.Nodes()...)
 	}
+	f.configureRepository()
 	f.drawChecks()
 	f.drawStops()
 	if f.git && f.oneIn(2, "a fault before the first push") {

@@ -15,13 +15,36 @@ import (
 var onlyGit = flag.Bool("only-git", false, "draw only fleets with a ClusterRepository in the property test")
 
 func (f *randomFleet) drawGit() {
-	if f.git = f.replace && (*onlyGit || f.oneIn(4, "Git")); f.git {
-		f.drawSyncDelay()
+	if f.git = f.replace && (needsGit() || f.oneIn(4, "Git")); !f.git {
+		return
 	}
+	type setup struct {
+		delay time.Duration
+		mode  gitMode
+	}
+	var all []setup // One draw for both keeps the other draws of a seed.
+	for _, delay := range syncDelays {
+		all = append(all, setup{delay, pushes}, setup{delay, takesBack}, setup{delay, proposes}, setup{delay, proposes})
+	}
+	drawn := oneOf(f, "sync delay and mode", all...)
+	switch {
+	case *onlyProposals:
+		drawn.mode = proposes
+	case *onlyTakeBacks:
+		drawn.mode = takesBack
+	}
+	f.reviews.mode = drawn.mode
+	f.setSyncDelay(drawn.delay)
 }
 
-func (f *randomFleet) drawSyncDelay() {
-	f.Git.SyncDelay = oneOf(f, "sync delay", 0, 20*time.Second, time.Minute, 5*time.Minute, 5*time.Minute, 20*time.Minute)
+func needsGit() bool { return *onlyGit || *onlyProposals || *onlyTakeBacks }
+
+var syncDelays = []time.Duration{0, 20 * time.Second, time.Minute, 5 * time.Minute, 5 * time.Minute, 20 * time.Minute}
+
+func (f *randomFleet) drawSyncDelay() { f.setSyncDelay(oneOf(f, "sync delay", syncDelays...)) }
+
+func (f *randomFleet) setSyncDelay(d time.Duration) {
+	f.Git.SyncDelay = d
 	f.note("a sync takes %s", f.Git.SyncDelay)
 }
 
@@ -97,6 +120,7 @@ func (f *randomFleet) repairGit() {
 		return
 	}
 	f.Git.Unreachable, f.Git.Protected, f.Git.Timeouts, f.Git.SyncDelay = "", "", nil, min(f.Git.SyncDelay, time.Minute)
+	f.Git.RejectsProposals, f.Git.RejectsDeletions = "", ""
 	for _, name := range f.declaredClusters() {
 		f.Owner(mgmt, name).SetToolWait(false)
 		f.Owner(mgmt, name).SetNeighbor(false)

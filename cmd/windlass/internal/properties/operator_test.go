@@ -133,6 +133,8 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return false
 	case cu.Status.Reason == policy.ReasonRollbackRequested: // A user has stopped it.
 		return false
+	case f.isLeftToReviewers(ro, cu):
+		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime && f.failedAt[cu.Name].Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
 	case cu.Status.Reason == policy.ReasonWriteReverted: // Like a failure, it lasts until a retry.
@@ -170,6 +172,9 @@ func (f *randomFleet) ways() (commands []string) {
 		for _, step := range item.Steps {
 			if open && (isAction(step) || catalogCommand.MatchString(step.Command("", ""))) {
 				commands = append(commands, step.Command("", ""))
+			}
+			if command := reviewCommand(step); open && command != "" {
+				commands = append(commands, command)
 			}
 		}
 	}
@@ -220,6 +225,9 @@ func (f *randomFleet) releaseHolds() {
 // runCommand runs a command that status has listed, which must be accepted.
 func (f *randomFleet) runCommand(command string) {
 	f.note("$ %s", command)
+	if f.runReviewCommand(command) {
+		return
+	}
 	if patch := catalogCommand.FindStringSubmatch(command); patch != nil {
 		f.patchCatalog(patch[1])
 		return

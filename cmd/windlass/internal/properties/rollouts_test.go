@@ -186,4 +186,7 @@ func (f *randomFleet) checkLeftovers() {
 	if left := f.Leftovers(mgmt); len(left) > 0 {
 		f.violates("left behind", "status does not list:\n%s", strings.Join(left, "\n"))
 	}
+	if !f.RunUntil(time.Hour, func() bool { return len(f.LeftBranches()) == 0 }) {
+		f.violates("left behind", "the branches %q", f.LeftBranches())
+	}
 }

@@ -52,13 +52,14 @@ func (f *randomFleet) closed(s virtual.Start) string {
 func (f *randomFleet) stopOf(s virtual.Start) string {
 	now, ro := f.Clock.Now(), f.rollouts[s.Rollout]
 	seen := func(at time.Time) bool { return !at.IsZero() && now.Sub(at) >= noticeTime }
+	excludes := func(e exclusion) bool { return seen(e.createdAt) && !now.Before(e.from) && now.Before(e.to) }
 	switch {
 	case s.Unheld && (f.Hub == nil || f.stops.unreachable || now.Sub(f.stops.disturbedAt) < time.Minute):
 	case slices.ContainsFunc(virtual.List[*fleetv1.Freeze](f.Env), func(o *fleetv1.Freeze) bool { return seen(o.CreationTimestamp.Time) }):
 		return "a Freeze is in force"
-	case !now.Before(f.stops.closesAt) && now.Before(f.stops.closesAt.Add(closedTime)):
+	case !s.Proposal && !now.Before(f.stops.closesAt) && now.Before(f.stops.closesAt.Add(closedTime)):
 		return "the window is closed"
-	case slices.ContainsFunc(f.stops.exclusions, func(e exclusion) bool { return seen(e.createdAt) && !now.Before(e.from) && now.Before(e.to) }):
+	case !s.Proposal && slices.ContainsFunc(f.stops.exclusions, excludes):
 		return "the calendar excludes this time"
 	case seen(f.stops.pausedAt[ro.policy]):
 		return "policy " + ro.policy + " is paused"
