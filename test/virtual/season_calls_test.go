@@ -20,7 +20,7 @@ const (
 
 // selfHealing is how long each cause may last without a person. No person is ever needed for the other kinds.
 var selfHealing = map[faultKind]time.Duration{
-	oldManifest: 0, unpatched: 0,
+	oldManifest: 0, unpatched: 0, noReview: 0, deletedProposal: 0, mergeInStop: 0,
 	unreachable: 15 * time.Minute, noQuota: 30 * time.Minute,
 	applicationOutage: 2 * time.Hour, deadWorker: 2 * time.Hour, badImage: 3 * time.Hour, flappingOutage: 2 * flapPeriod,
 	blockedDrain: day, unreadyPod: day, attachedVolume: day, storeDown: day, snapConflict: day, failingDownloads: day,

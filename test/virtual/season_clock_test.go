@@ -34,7 +34,7 @@ func (s *season) pass(visit func()) {
 		}
 		visit()
 		switch {
-		case slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isAtWork):
+		case slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](s.Env), isBusy):
 			s.Jump(s.Clock.Now().Add(checkInterval))
 		case s.needsChecks(), s.timesIncident():
 			s.keepChecking()
@@ -136,4 +136,9 @@ func (s *season) keepRebuilding() {
 
 func isAtWork(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Spec.Intent == fleetv1.IntentRun && cu.Status.EndedAt == nil && cu.Status.Phase != fleetv1.UpgradeDeferred
+}
+
+// isBusy excludes an upgrade that awaits a merge, since that is an event.
+func isBusy(cu *fleetv1.ClusterUpgrade) bool {
+	return isAtWork(cu) && cu.Status.AwaitedProposal() == nil
 }

@@ -213,6 +213,9 @@ func (s *season) add(tier, region, version, image string) {
 	if c.monthly {
 		cluster.Labels["window"] = "monthly"
 	}
+	if s.inGit {
+		cluster.Git = virtual.MarkVersionAndImage
+	}
 	switch s.delivery {
 	case bySnap:
 		cluster.ImageVariable = ""

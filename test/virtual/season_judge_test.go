@@ -41,7 +41,7 @@ func (s *season) closed(start virtual.Start) string {
 	now := s.Clock.Now()
 	switch {
 	case start.Unheld && within(s.faults(s.cluster(start.Cluster)), now):
-	case !s.cluster(start.Cluster).hasWindow(now):
+	case !start.Proposal && !s.cluster(start.Cluster).hasWindow(now):
 		return "it has no window"
 	case within(s.frozen, now):
 		return "it is frozen"

@@ -285,6 +285,8 @@ func (s *season) recordStart(c *seasonCluster, build int) {
 	for _, cu := range s.openUpgrades(c) {
 		if isAtWork(cu) {
 			c.wentFirst[build] = cu.Spec.Canary || cu.Spec.Trial
+		}
+		if isAtWork(cu) && (cu.Status.Commit == nil || cu.Status.Commit.Proposal == nil) { // A reviewer decides when a proposal starts.
 			s.judgeStart(c, build)
 		}
 	}

@@ -40,6 +40,8 @@ type seasonSpec struct {
 	controlPlane int
 	// monthly gives the last production cluster one window a month.
 	monthly bool
+	// inGit declares all clusters in Git.
+	inGit bool
 	// lateImages lists each new version two days before its image.
 	lateImages bool
 	// badBuilds and incidents are by the number of their build. If they are nil, they are drawn.

@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// These are the causes that reviewers give.
+const (
+	noReview        faultKind = "no review"
+	deletedProposal faultKind = "a deleted branch"
+	mergeInStop     faultKind = "a merge during a stop"
+)
+
+const defaultReviewTimeout = 3 * day
+
+// reviewSeason has only clusters in Git, whose main branch is protected. Its operator follows the printed steps after two hours.
+type reviewSeason struct {
+	*season
+	chance    *rand.Rand
+	reviewers deck
+	// prompt means that all reviewers merge at once.
+	prompt bool
+	// seen counts what has happened.
+	seen map[string]int
+	// listedAt is when each problem first required action.
+	listedAt map[string]time.Time
+}
+
+func TestASeasonWithReviews(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	t.Parallel()
+	s := &reviewSeason{chance: rand.New(rand.NewPCG(1, 1)), seen: map[string]int{}, listedAt: map[string]time.Time{}}
+	s.season = newSeason(t, seasonSpec{
+		weeks: 6, staging: 2, production: 2, delivery: byVariable, cadence: week, inGit: true,
+		badBuilds: map[int]flaw{2: {damage: breaksApplication, delay: afterSoak}},
+	})
+	s.Git.Protected = "protected branch"
+	s.Git.SyncDelay = 20 * time.Second
+	s.Git.OnProposal = s.review
+	s.AtPoint = s.mayCrash
+	virtual.Edit(s.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
+	s.pass(s.visit)
+
+	s.prompt = true
+	s.lasts.until = s.lasts.until.Add(2 * week) // No build is published in these.
+	s.pass(s.visit)
+	s.wantPatchedFleet()
+	for _, event := range []string{"at once", "late", "by hand", "in a stop", "never", "deleted", "crash", "ReviewTimedOut", "ProposalDeleted", "UnexpectedMerge"} {
+		if s.seen[event] == 0 {
+			s.fail(fmt.Sprintf("the season has %v, but not %q", s.seen, event))
+		}
+	}
+	t.Logf("%d upgrades with %v", s.upgrades, s.seen)
+}
+
+func (s *reviewSeason) wantPatchedFleet() {
+	for _, c := range s.clusters {
+		if oldest, _ := s.buildsIn(c); oldest != len(s.builds)-1 || s.owner(c).DiffersFromGit() {
+			s.fail(fmt.Sprintf("%s runs build %d of %d, and Git has %s", c.name, oldest, len(s.builds)-1, s.owner(c).Committed("image")))
+		}
+	}
+	if left := slices.Concat(s.LeftBranches(), s.Leftovers("eu"), s.Leftovers("us")); len(left) > 0 {
+		s.fail(fmt.Sprintf("left behind: %q", left))
+	}
+}
+
+// mayCrash kills the hub at every fourth point around a change of a branch.
+func (s *reviewSeason) mayCrash(p virtual.Point) {
+	if strings.HasPrefix(p.Object, "windlass/") && s.chance.IntN(4) == 0 {
+		s.note("the hub crashes " + p.Text)
+		s.seen["crash"]++
+		p.Process.Kill()
+	}
+}
+
+// review deals a reviewer to a new branch. A repair is merged at once.
+func (s *reviewSeason) review(b virtual.GitBranch) {
+	c := s.cluster(b.Cluster)
+	s.note("  " + b.Name + " is proposed")
+	if c.brokenBy == nil {
+		s.judgeStart(c, buildOfImage(imageInFile.FindStringSubmatch(b.File(virtual.FileOf(c.name)))[1]))
+	}
+	mergeIn := func(d time.Duration, event string, method virtual.MergeMethod) func() {
+		return func() { s.After(d, func() { s.merge(b, event, method) }) }
+	}
+	reviewers := []func(){
+		mergeIn(time.Minute, "at once", virtual.Squash),
+		mergeIn(time.Minute, "at once", virtual.MergeCommit),
+		mergeIn(14*time.Hour, "late", virtual.Rebase),
+		mergeIn(time.Hour, "by hand", virtual.ByHand),
+		func() { s.mergeInStop(b) },
+		func() { s.ignore(b) },
+		func() { s.After(time.Hour, func() { s.dismiss(b) }) },
+	}
+	if s.prompt || c.brokenBy != nil {
+		reviewers[0]()
+		return
+	}
+	reviewers[s.reviewers.deal(s.chance, len(reviewers))]()
+}
+
+func (s *reviewSeason) exists(b virtual.GitBranch) bool {
+	return slices.ContainsFunc(s.Git.Branches(), func(other virtual.GitBranch) bool { return other.Name == b.Name })
+}
+
+func (s *reviewSeason) merge(b virtual.GitBranch, event string, method virtual.MergeMethod) {
+	if !s.exists(b) {
+		return
+	}
+	s.note(fmt.Sprintf("  %s is merged %s (%s)", b.Name, event, method))
+	s.seen[event]++
+	s.movedAt = s.Clock.Now()
+	if within(s.frozen, s.Clock.Now()) {
+		s.addCause(mergeInStop, s.cluster(b.Cluster))
+	}
+	if err := s.Merge(b.Name, method); err != nil {
+		s.fail(err.Error())
+	}
+	if method == virtual.Squash {
+		s.DeleteBranch(b.Name)
+	}
+}
+
+// mergeInStop merges an hour into a sudden Freeze.
+func (s *reviewSeason) mergeInStop(b virtual.GitBranch) {
+	s.After(time.Hour, func() { s.freeze(12 * time.Hour) })
+	s.After(2*time.Hour, func() { s.merge(b, "in a stop", virtual.Squash) })
+}
+
+func (s *reviewSeason) ignore(b virtual.GitBranch) {
+	s.After(defaultReviewTimeout-time.Minute, func() {
+		if s.exists(b) {
+			s.seen["never"]++
+			s.addCause(noReview, s.cluster(b.Cluster))
+		}
+	})
+}
+
+func (s *reviewSeason) dismiss(b virtual.GitBranch) {
+	if s.exists(b) {
+		s.note("  " + b.Name + " is deleted")
+		s.seen["deleted"]++
+		s.addCause(deletedProposal, s.cluster(b.Cluster))
+		s.DeleteBranch(b.Name)
+	}
+}
+
+// visit judges the season, and is its operator. Each cause that a reviewer has given must require action within a day.
+func (s *reviewSeason) visit() {
+	s.judge()
+	items, _ := s.requiredActions(s.readHub())
+	for _, item := range items {
+		s.seen[item.Reason] = 1
+		problem := item.Name + item.What
+		if s.listedAt[problem].IsZero() {
+			s.listedAt[problem] = s.Clock.Now()
+		}
+		if s.Clock.Since(s.listedAt[problem]) >= 2*time.Hour {
+			delete(s.listedAt, problem)
+			s.follow(item)
+		}
+	}
+	for _, c := range s.clusters {
+		for _, kind := range []faultKind{noReview, deletedProposal, mergeInStop} {
+			s.judgeReviewCause(c, s.faultOf(c, kind))
+		}
+	}
+}
+
+// judgeReviewCause ends a cause once no upgrade of its cluster requires action any more.
+func (s *reviewSeason) judgeReviewCause(c *seasonCluster, x *cause) {
+	requiresAction := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Until == fleetv1.UntilAct }
+	if x == nil || s.Clock.Since(x.from) < day && len(x.calls) == 0 || slices.ContainsFunc(s.openUpgrades(c), requiresAction) {
+		return
+	}
+	x.until = s.Clock.Now()
+	if len(x.calls) == 0 && c.brokenBy == nil && !s.builds[len(s.builds)-1].at.After(x.from) {
+		s.fail(fmt.Sprintf("no person was called for %s", x))
+	}
+}
+
+// follow takes the first step of a problem with a review.
+func (s *reviewSeason) follow(item advice.Item) {
+	if !slices.Contains([]string{"ReviewTimedOut", "ProposalDeleted", "UnexpectedMerge"}, item.Reason) {
+		return
+	}
+	step := item.Steps[0]
+	s.note("the operator follows: " + step.When)
+	for _, b := range s.Git.Branches() {
+		if strings.Contains(step.When, "merge the pull request of branch "+b.Name) {
+			s.merge(b, "on request", virtual.Squash)
+		}
+	}
+	if step.Verb == "retry" {
+		s.seen["retry"]++
+		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{Rollout: item.Name, Verb: fleetv1.VerbRetry, By: s.User, Reason: "test"}}
+		a.Name = fmt.Sprint("retry-", s.seen["retry"])
+		for _, cause := range item.Causes {
+			a.Spec.Clusters = append(a.Spec.Clusters, cause.Cluster)
+		}
+		s.Create(a)
+	}
+}
+
+var imageInFile = regexp.MustCompile(`image: "([^"]+)"`)
