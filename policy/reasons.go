@@ -354,6 +354,12 @@ var (
 		"Deferred: a node cannot download the snap; UNTIL is the next attempt", event("next try"), Local, ReleasesSlot)
 	ReasonWriteReverted = declare(OfUpgrade, "WriteReverted", ByPerson,
 		"Deferred: another client has reverted the version or the image; `windlass retry` writes it again", Local, ReleasesSlot)
+	ReasonCommitReverted = declare(OfUpgrade, "CommitReverted", AtInstant,
+		"Deferred: the commit was not applied within `syncTimeout`, and the hub has reverted it (`onSyncTimeout: Revert`); UNTIL is the next "+
+			"attempt. The third revert requires action", event("next try"), Local, ReleasesSlot)
+	ReasonRevertedTooLate = declare(OfUpgrade, "RevertedTooLate", ByPerson,
+		"Deferred: the GitOps tool has applied a commit that the hub has reverted, so Git may downgrade the control plane; commit the target "+
+			"again, or run `windlass retry`", Local, ReleasesSlot, ForRepository)
 	ReasonWriteDenied = declare(OfUpgrade, "WriteDenied", AtInstant,
 		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error",
 		event("next try"), Local, ReleasesSlot)

@@ -97,6 +97,40 @@ type CommitStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	Markers []MarkerChange `json:"markers,omitempty"`
+	// edits has each marked value before and after the commit, with its quotes. Without it, the hub does not revert the commit.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Edits []MarkerChange `json:"edits,omitempty"`
+	// missing names the versions, the ClusterClass and the variables of the target that the cluster lacked at the push.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:items:MaxLength=1024
+	Missing []string `json:"missing,omitempty"`
+	// revert is set once the hub has decided to revert the commit because of onSyncTimeout. It is stored before that push.
+	// +optional
+	Revert *CommitRevert `json:"revert,omitempty"`
+}
+
+// CommitRevert is the hub's own revert of a commit that was not applied within syncTimeout.
+type CommitRevert struct {
+	// hash of the revert. It is absent until its push is known to have succeeded.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Hash string `json:"hash,omitempty"`
+	// cause is the state of the GitOps tool at the timeout.
+	// +required
+	// +kubebuilder:validation:MaxLength=1024
+	Cause string `json:"cause"`
+}
+
+// RevertHash returns the hash of the commit with which the hub has reverted this one; empty if there is none. c may be nil.
+func (c *CommitStatus) RevertHash() string {
+	if c == nil || c.Revert == nil {
+		return ""
+	}
+	return c.Revert.Hash
 }
 
 // Proposal is a commit on a branch of its own, which people merge.

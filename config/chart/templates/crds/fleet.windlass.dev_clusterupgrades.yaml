@@ -1157,6 +1157,35 @@ spec:
                       own.
                     maxLength: 64
                     type: string
+                  edits:
+                    description: edits has each marked value before and after the
+                      commit, with its quotes. Without it, the hub does not revert
+                      the commit.
+                    items:
+                      description: MarkerChange is the change of a marked value in
+                        Git.
+                      properties:
+                        from:
+                          description: from is the previous value.
+                          maxLength: 512
+                          type: string
+                        id:
+                          description: id is a hash of the file, the marker's text
+                            and its position among equal markers.
+                          maxLength: 16
+                          type: string
+                        to:
+                          description: to is the new value.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - from
+                      - id
+                      - to
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
                   hash:
                     description: hash of the commit. It is absent until the push is
                       known to have succeeded.
@@ -1187,6 +1216,15 @@ spec:
                       - id
                       - to
                       type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  missing:
+                    description: missing names the versions, the ClusterClass and
+                      the variables of the target that the cluster lacked at the push.
+                    items:
+                      maxLength: 1024
+                      type: string
                     maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
@@ -1227,6 +1265,24 @@ spec:
                     required:
                     - branch
                     - since
+                    type: object
+                  revert:
+                    description: revert is set once the hub has decided to revert
+                      the commit because of onSyncTimeout. It is stored before that
+                      push.
+                    properties:
+                      cause:
+                        description: cause is the state of the GitOps tool at the
+                          timeout.
+                        maxLength: 1024
+                        type: string
+                      hash:
+                        description: hash of the revert. It is absent until its push
+                          is known to have succeeded.
+                        maxLength: 64
+                        type: string
+                    required:
+                    - cause
                     type: object
                   revertedAt:
                     description: revertedAt is when the hub saw that the branch had
