@@ -43,6 +43,8 @@ type Commit struct {
 	// RevertedAt is when that was seen for a commit that is not applied, and Revert how far the GitOps tool has followed.
 	RevertedAt time.Time
 	Revert     RevertState
+	// Own describes a revert by the hub.
+	Own OwnRevert
 	// Tool names the object of the GitOps tool and quotes its condition; empty if the hub cannot read it.
 	Tool string
 	// Rollback describes a HelmRelease that undoes the pushed commit, and the fix.

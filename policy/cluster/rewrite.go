@@ -44,7 +44,7 @@ func (s *clusterSnapshot) rewrites(step Step) bool {
 		o, found := find(s.all, func(o Owner) bool { return o.ID() == step.Owner })
 		return found && requested(o) && o.WriteState().Confirmed() && !o.showsRequest()
 	case None, ReleaseClaim, WithdrawOwner, ClearReleases, RetireOwner, ReturnRelease, Settle, RefillPool, DisownPools, DeleteMachine,
-		AnnounceCommit, PushCommit, RecordValues, CompleteK8sdUpgrade, DeleteK8sdUpgrade, SetTemplateRelease:
+		AnnounceCommit, PushCommit, RevertCommit, RecordValues, CompleteK8sdUpgrade, DeleteK8sdUpgrade, SetTemplateRelease:
 	}
 	return false
 }

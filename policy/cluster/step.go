@@ -49,6 +49,8 @@ const (
 	AnnounceCommit Action = "AnnounceCommit"
 	// PushCommit commits the target of all node groups to Git. The caller must store status.commit first.
 	PushCommit Action = "PushCommit"
+	// RevertCommit reverts that commit with another one. The caller must store status.commit.revert first.
+	RevertCommit Action = "RevertCommit"
 	// CompleteK8sdUpgrade adds the verified Nodes to k8sd's open Upgrade in the workload cluster.
 	CompleteK8sdUpgrade Action = "CompleteK8sdUpgrade"
 	// DeleteK8sdUpgrade deletes a finished Upgrade that k8sd has to create again.
@@ -104,6 +106,8 @@ type Step struct {
 	AllProven bool
 	// CommitApplied means that the management cluster now has the pushed commit. The caller stores the time.
 	CommitApplied bool
+	// CommitObsolete means that the next attempt after the hub's revert is due. The caller removes the stored commit.
+	CommitObsolete bool
 	// Starts means that the action is the first write to this cluster. The caller must store StartedAt before applying it
 	// (invariant "Intent before effect").
 	Starts bool

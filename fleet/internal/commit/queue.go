@@ -47,6 +47,8 @@ type Job struct {
 	Specs string
 	// Confirm makes the job a push. It is called immediately before each attempt, and returns no edits if the push is no longer allowed.
 	Confirm func(context.Context, Reading) (edits []marker.Edit, message string)
+	// Reverts means that the push reverts the commit of the upgrade.
+	Reverts bool
 }
 
 // attempt is an upgrade until it is retried.

@@ -51,6 +51,7 @@ type State struct {
 	// PushError is the error of the last push. Rejected is true from a refusal until the next read.
 	PushError string
 	Rejected  bool
+	Revert    Revert
 
 	failures     int
 	failingSince time.Time

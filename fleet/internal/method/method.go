@@ -53,6 +53,8 @@ type Committer interface {
 	Edits([]marker.Marker, *fleetv1.ClusterUpgrade, *fleetv1.WorkloadClusterStatus) ([]marker.Edit, error)
 	// PlannedEdits is Edits for the cluster as it is now.
 	PlannedEdits(Upgrade) ([]marker.Edit, error)
+	// RevertEdits returns the changes that undo the stored commit, or why it must not be reverted.
+	RevertEdits(Upgrade) ([]marker.Edit, error)
 	// ObserveTool adds the state of the GitOps tool to the observation of the commit.
 	ObserveTool(Upgrade, gitops.Tool)
 	// NewCommit returns the status to store before a push.
@@ -98,6 +100,8 @@ type Repository struct {
 	// Name of the ClusterRepository. Deleted means that it no longer exists.
 	Name    string
 	Deleted bool
+	// RevertsOnTimeout means that onSyncTimeout is Revert, and has an effect.
+	RevertsOnTimeout bool
 	// VerifiedValues are those of fleetv1.CommittedValuesAnnotation.
 	VerifiedValues map[string]string
 	// ReplacedValues are those of fleetv1.ReplacedValuesAnnotation.
