@@ -42,6 +42,8 @@ type Input struct {
 	Evidence map[string][]fleetv1.Evidence
 	// Commit is stored before the action PushCommit.
 	Commit *fleetv1.CommitStatus
+	// RevertCause is stored before the action RevertCommit.
+	RevertCause string
 	// Seen means that the management cluster was read. If not, node groups and machines keep their last status.
 	Seen bool
 }
@@ -163,6 +165,10 @@ func setCommit(s *fleetv1.ClusterUpgradeStatus, in Input, at metav1.Time) {
 		s.Commit.Since = at
 	case in.Step.CommitApplied:
 		s.Commit.AppliedAt = &at
+	case in.Step.Action == cluster.RevertCommit:
+		s.Commit.Revert = &fleetv1.CommitRevert{Cause: fleetv1.Bound(in.RevertCause)}
+	case in.Step.CommitObsolete:
+		s.Commit = nil
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
 	was := *cu.Status.DeepCopy()
 	switch {
-	case IsReverted(&was): // The operator has seen that change, and wants it overwritten.
+	case IsReverted(&was), was.Commit.RevertHash() != "": // The operator has seen that change, and wants it overwritten.
 		write.Record(&was, write.Reset, now)
 		was.Commit = nil
 	case cu.Spec.Repository != nil && cu.Spec.Repository.SinceRetry > was.Retries: // Its direct writes have not reached Git.

@@ -37,7 +37,7 @@ func (r *Reconciler) addRecovery(ctx context.Context, s *clusterSnapshot, ro *fl
 		return err
 	}
 	if !s.podsChecked {
-		if failure := inheritedFailure(cu, ro, upgrades); inheritsAny || failure.Reason == policy.ReasonWriteReverted {
+		if failure := inheritedFailure(cu, ro, upgrades); inheritsAny || isRevert(failure) {
 			o.Recovery.Last = failure
 		}
 		return nil
@@ -86,7 +86,7 @@ func inheritedFailure(cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout, upgrades 
 	previous := previousUpgrade(cu, upgrades)
 	failure := report.LocalFailure(previous.Status.LocalFailure)
 	repeats := previous.Spec.Artifact == cu.Spec.Artifact && ro.Spec.Action == ""
-	if failure.Reason == policy.ReasonWriteReverted && !repeats {
+	if isRevert(failure) && !repeats {
 		return cluster.LocalFailure{}
 	}
 	if failure.PodsUnread && slices.ContainsFunc(upgrades, func(other *fleetv1.ClusterUpgrade) bool {
@@ -96,6 +96,10 @@ func inheritedFailure(cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout, upgrades 
 	}
 	failure.PodsUnread = false
 	return failure
+}
+
+func isRevert(f cluster.LocalFailure) bool {
+	return f.Reason == policy.ReasonWriteReverted || f.Reason == policy.ReasonCommitReverted
 }
 
 // unlessDeferred drops the error of a read or a dry run once it defers the cluster, which would otherwise keep its slot.

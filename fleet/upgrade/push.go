@@ -77,6 +77,7 @@ func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading 
 	if cu.UID != s.Object.UID || state.Cluster.UID != cu.Spec.Cluster.UID || ro.Status.EndedAt != nil {
 		return nil, "", fmt.Errorf("the upgrade of %s has ended", cu.Path())
 	}
+	decided := s.Upgrade
 	cu.Status = s.Object.Status // That of the first decision has no commit yet.
 	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Hub: c.Hub, State: commit.State{Reading: reading}}
 	current := s.observeAgain(state)
@@ -92,7 +93,7 @@ func (c *committer) confirmPush(ctx context.Context, s clusterSnapshot, reading 
 		return nil, "", err
 	}
 	message, err = c.message(ctx, cu, ro)
-	return edits, message, cmp.Or(err, c.mayWrite())
+	return edits, message, cmp.Or(err, checkRecordedEdits(decided, current.Upgrade), c.mayWrite())
 }
 
 func (c *committer) message(ctx context.Context, cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout) (string, error) {

@@ -329,6 +329,9 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	if l.Step.Action == cluster.PushCommit {
 		l.Commit = registry.Committer().NewCommit(s.Upgrade)
 	}
+	if l.Step.Action == cluster.RevertCommit {
+		l.RevertCause = s.Observation.Replacement.Commit.RevertCause()
+	}
 	for _, machine := range s.State.Machines {
 		l.States[machine.Name] = string(protocol.OnMachine.Read(machine.Annotations).State())
 	}
@@ -359,6 +362,8 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	switch step.Action { //nolint:exhaustive // the others write to the management cluster
 	case cluster.PushCommit:
 		r.commits().queuePush(ctx, *s)
+	case cluster.RevertCommit:
+		r.commits().queueRevert(ctx, *s)
 	case cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade:
 		err = r.dialer().writeK8sdUpgrade(ctx, s, step.Action)
 		r.workloads.forget(s.State.Cluster.UID)

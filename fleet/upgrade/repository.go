@@ -84,6 +84,7 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot) (*cl
 	s.Repository = &method.Repository{
 		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc), ReplacedValues: replacedValues(wc),
 		Deleted: !slices.ContainsFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }), Hub: c.Hub,
+		RevertsOnTimeout: repositoryReverts(all, name),
 	}
 	updateCommit(&cu.Status, registry.Committer().ConfirmedCommit(s.Upgrade), c.Clock.Now())
 	return s.observeAgain(s.State), nil
@@ -95,6 +96,7 @@ func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStat
 		write.Record(s, write.Reset, now)
 	}
 	s.Commit = confirmed
+	resetRevertedWrites(s, now)
 }
 
 // refuseDirectWrite keeps a cluster from starting that a repository has declared since the planning. One that has started is finished.

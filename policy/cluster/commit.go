@@ -116,6 +116,9 @@ func (c *Commit) applied(now time.Time) bool {
 // commitPending reports whether a commit may still change the cluster. Meanwhile the upgrade keeps its claim, its slot and its holds.
 // Even a reverted commit may be applied, if the tool has fetched it.
 func (s *clusterSnapshot) commitPending() bool {
+	if pending, decided := s.ownRevertPending(); decided {
+		return pending
+	}
 	switch c := s.Replacement.Commit; {
 	case c == nil, c.Phase < CommitUnconfirmed, s.Deleting, c.Revert == RevertApplied && c.Missing != "":
 		return false
@@ -137,7 +140,7 @@ func (s *clusterSnapshot) awaitCommit(during Step) Step {
 		step.Recheck = c.deadline()
 	}
 	step.CommitApplied = c.Phase == CommitPushed && c.applied(s.now)
-	if pool, found := s.unheldPool(); found { // It was added since, or the tool has removed its deferral.
+	if pool, found := s.unheldPool(); found && step.Action != RevertCommit { // It was added since, or the tool has removed its deferral.
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
 	}
 	return step
@@ -162,6 +165,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 	case overdue:
 		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
 		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. %s", c.name(), text.Duration(c.SyncTimeout), c.Missing, c.remedy())
+		step = s.withOwnRevert(step)
 	default:
 		step.Message = "waiting for the GitOps tool to apply " + c.name()
 	}

@@ -54,6 +54,9 @@ func (s *clusterSnapshot) localFailureIn(phase policy.ClusterPhase) *LocalFailur
 }
 
 func (f LocalFailure) retryAt() time.Time {
+	if f.Reason == policy.ReasonCommitReverted {
+		return f.LastAt.Add(delayAfterReverts(f.Count))
+	}
 	delay := firstLocalRetry
 	for n := 1; n < f.Count && delay < lastLocalRetry; n++ {
 		delay *= 2
@@ -184,7 +187,7 @@ func (s *clusterSnapshot) deferLocally() Step {
 }
 
 func (s *clusterSnapshot) localFailureIsOverdue() bool {
-	return reached(s.Recovery.Last.Since.Add(localPatience), s.now)
+	return reached(s.Recovery.Last.Since.Add(localPatience), s.now) || s.Recovery.Last.keepsReverting()
 }
 
 // awaitLocalCause returns a wait while the cause of a local failure is seen, or else until the next attempt.
@@ -198,7 +201,7 @@ func (s *clusterSnapshot) awaitLocalCause() policy.Waiting {
 	switch {
 	case s.staysReverted():
 		w.Message = last.Message
-	case last.Reason == policy.ReasonWriteReverted:
+	case last.Reason == policy.ReasonWriteReverted, s.revertIsOver():
 		return policy.Waiting{}
 	case removes && s.rules().observesDrains():
 		return s.awaitRemoval(w)

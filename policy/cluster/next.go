@@ -17,6 +17,7 @@
 //   - deletion.go: A node group is being deleted.
 //   - request.go: Another node group is upgraded first.
 //   - commit.go: The target is being committed to Git, or a GitOps tool has not applied it yet.
+//   - own_revert.go: The hub reverts a commit that was not applied in time, and defers the cluster.
 //   - progress.go: Machines are in progress or not verified yet.
 //   - rewrite.go: Another client keeps reverting the hub's writes.
 //   - provider.go: The Canonical Kubernetes providers would revert machines to an old release.
@@ -125,6 +126,9 @@ func (s *clusterSnapshot) next() Step {
 	}
 	if ended {
 		return s.cleanUp(s.stored(false), s.stored(true))
+	}
+	if step, found := s.afterOwnRevert(); found {
+		return step
 	}
 	if step, found := s.wouldDowngrade(); found && s.Intent != policy.Withdraw {
 		return s.cleanUp(step, step)

@@ -74,7 +74,7 @@ func (q *Queue) State(cu *fleetv1.ClusterUpgrade) State {
 
 func (q *Queue) attemptOf(cu *fleetv1.ClusterUpgrade) *attempt {
 	key := client.ObjectKeyFromObject(cu)
-	if a := q.attempts[key]; a != nil && a.uid == cu.UID && a.retries == cu.Status.Retries {
+	if a := q.attempts[key]; a != nil && a.uid == cu.UID && a.retries == cu.Status.Retries && !a.endedWithRevert(cu) {
 		return a
 	}
 	if q.attempts == nil {

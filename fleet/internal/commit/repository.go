@@ -54,6 +54,10 @@ type repository struct {
 
 // run reads the files of a cluster, and then searches for its commit or pushes it.
 func (r *repository) run(ctx context.Context, job queuedJob, s *State) {
+	if job.concernsRevert() {
+		r.runRevert(ctx, job, s)
+		return
+	}
 	s.Rejected = false
 	for races := 1; ; races++ {
 		if r.fetches.Load() == job.fetches || r.fetched.At.IsZero() {

@@ -96,6 +96,7 @@ func (Method) NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	edits, _ := (Method{}).PlannedEdits(u) // The decision to push has seen no error.
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
 	c.Markers = markerChanges(u.Repository.Markers, edits)
+	recordForRevert(u, c, edits)
 	for _, warning := range u.Repository.Warnings(edits) {
 		if len(c.Warnings) < maxWarnings {
 			c.Warnings = append(c.Warnings, fleetv1.Bound(warning))
@@ -130,6 +131,7 @@ func (Method) ConfirmedCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	case c == nil, r.Pushing:
 	case c.Hash != "":
 		c.RevertedAt = revertedAt(u)
+		return withOwnRevert(u, c)
 	case r.Hash != "":
 		c.Hash, c.Since = r.Hash, *fleetv1.WholeSeconds(r.PushedAt)
 	case !r.At.IsZero() && hasTarget(u):

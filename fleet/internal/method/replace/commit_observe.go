@@ -51,6 +51,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 		c.Missing = cmp.Or(c.Missing, missingImage(u))
 	}
 	observeRevert(u, c)
+	observeOwnRevert(u, c)
 	return c
 }
 
