@@ -4,6 +4,8 @@
 package advice
 
 import (
+	"math"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -123,6 +125,11 @@ var table = byReason(
 	on(policy.ReasonRepositoryUnreachable).offer(hubLog, editRepository, skip),
 	on(policy.ReasonSyncBlocked).offer(inManagementCluster("resume or repair Flux or Argo CD, and it continues. See which of them manages the cluster", "describe"), skip),
 	on(policy.ReasonPushRejected).offer(allowPush, applyCredentials, editRepository, skip),
+	on(policy.ReasonCommitReverted).offer(
+		onClusters(math.MaxInt, "let Flux or Argo CD sync the cluster during its maintenance windows, then retry", "retry"), editRepository, skip),
+	on(policy.ReasonRevertedTooLate).offer(
+		onClusters(math.MaxInt, "retry, which commits the target again", "retry"),
+		inManagementCluster("check whether the control plane was downgraded. See the state of the cluster", "describe")),
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
 	on(policy.ReasonSyncTimedOut).offer(
 		inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
