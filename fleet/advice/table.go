@@ -124,13 +124,16 @@ var table = byReason(
 	on(policy.ReasonRepositoryRefused).offer(applyCredentials, editRepository, retryWithRepository, skip),
 	on(policy.ReasonRepositoryUnreachable).offer(hubLog, editRepository, skip),
 	on(policy.ReasonSyncBlocked).offer(inManagementCluster("resume or repair Flux or Argo CD, and it continues. See which of them manages the cluster", "describe"), skip),
-	on(policy.ReasonPushRejected).offer(allowPush, applyCredentials, editRepository, skip),
 	on(policy.ReasonCommitReverted).offer(
 		onClusters(math.MaxInt, "let Flux or Argo CD sync the cluster during its maintenance windows, then retry", "retry"), editRepository, skip),
 	on(policy.ReasonRevertedTooLate).offer(
 		onClusters(math.MaxInt, "retry, which commits the target again", "retry"),
 		inManagementCluster("check whether the control plane was downgraded. See the state of the cluster", "describe")),
+	on(policy.ReasonPushRejected).offer(allowPush, proposeInstead, applyCredentials, editRepository, skip),
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
+	on(policy.ReasonReviewTimedOut).offer(mergeProposal, declineProposal, skipProposal),
+	on(policy.ReasonProposalDeleted).offer(proposeAgain, skip),
+	on(policy.ReasonUnexpectedMerge).offer(continueAfterMerge, inspectMerged),
 	on(policy.ReasonSyncTimedOut).offer(
 		inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
 )
