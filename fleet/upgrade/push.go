@@ -83,6 +83,7 @@ func (c *committer) confirmPush(
 	if cu.UID != s.Object.UID || state.Cluster.UID != cu.Spec.Cluster.UID || ro.Status.EndedAt != nil {
 		return nil, "", fmt.Errorf("the upgrade of %s has ended", cu.Path())
 	}
+	decided := s.Upgrade
 	cu.Status = s.Object.Status // That of the first decision has no commit yet.
 	s.Object, s.Repository = cu, &method.Repository{Name: s.Repository.Name, Spec: s.Repository.Spec, Hub: c.Hub, State: commit.State{Reading: reading}}
 	current := s.observeAgain(state)
@@ -98,7 +99,7 @@ func (c *committer) confirmPush(
 		return nil, "", err
 	}
 	message, err = c.message(ctx, cu, ro)
-	return edits, message, cmp.Or(err, c.mayWrite())
+	return edits, message, cmp.Or(err, checkRecordedEdits(decided, current.Upgrade), c.mayWrite())
 }
 
 func (c *committer) message(ctx context.Context, cu *fleetv1.ClusterUpgrade, ro *fleetv1.Rollout) (string, error) {

@@ -17,6 +17,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -62,6 +63,8 @@ type Reconciler struct {
 	Current func(context.Context, types.NamespacedName) bool
 	// OpenBranch replaces the connections to Git servers in simulations, which are then used within Reconcile. It is nil in the hub.
 	OpenBranch func(url, branch string) Branch
+	// Events may be nil.
+	Events events.EventRecorder
 
 	uncachedStore uncachedStore
 	workloads     workloadReader
@@ -205,9 +208,11 @@ func (r *Reconciler) report(
 	if err := s.recordValues(ctx, r.Hub, step, isMerge(&stored.Status, &status)); err != nil {
 		return err
 	}
+	before := stored.Status.Commit.DeepCopy()
 	if err := r.statusWriter(known).write(ctx, stored, status); err != nil {
 		return err
 	}
+	r.announceProposal(ctx, before, stored)
 	return r.requestChecks(ctx, s, stored, step, r.Clock.Now())
 }
 
@@ -337,6 +342,9 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	if l.Step.Action == cluster.ProposeCommit {
 		l.Commit = s.newProposal(now)
 	}
+	if l.Step.Action == cluster.RevertCommit {
+		l.RevertCause = s.Observation.Replacement.Commit.RevertCause()
+	}
 	for _, machine := range s.State.Machines {
 		l.States[machine.Name] = string(protocol.OnMachine.Read(machine.Annotations).State())
 	}
@@ -367,6 +375,8 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	switch step.Action { //nolint:exhaustive // the others write to the management cluster
 	case cluster.PushCommit, cluster.ProposeCommit:
 		r.commits().queuePush(ctx, *s, step.Action)
+	case cluster.RevertCommit:
+		r.commits().queueRevert(ctx, *s)
 	case cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade:
 		err = r.dialer().writeK8sdUpgrade(ctx, s, step.Action)
 		r.workloads.forget(s.State.Cluster.UID)

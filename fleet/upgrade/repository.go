@@ -85,6 +85,7 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot, ro *
 	s.Repository = &method.Repository{
 		State: c.readRepository(ctx, cu, specsOf(s.State)), Name: name, VerifiedValues: verifiedValues(wc), ReplacedValues: replacedValues(wc),
 		Deleted: true, Hub: c.Hub, Rollback: ro.IsRollback(), DeletionError: c.Swept(client.ObjectKey{Namespace: cu.Namespace, Name: name}).Problem.Message,
+		RevertsOnTimeout: repositoryReverts(all, name),
 	}
 	if i := slices.IndexFunc(all, func(o *fleetv1.ClusterRepository) bool { return o.Name == name }); i >= 0 {
 		s.Repository.Spec, s.Repository.Deleted = all[i].Spec, false
@@ -102,6 +103,7 @@ func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStat
 	if s.Commit = confirmed; isMerge(&before, s) {
 		recordMerge(s, now)
 	}
+	resetRevertedWrites(s, now)
 }
 
 // refuseDirectWrite keeps a cluster from starting that a repository has declared since the planning. One that has started is finished.

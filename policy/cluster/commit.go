@@ -43,6 +43,8 @@ type Commit struct {
 	// RevertedAt is when that was seen for a commit that is not applied, and Revert how far the GitOps tool has followed.
 	RevertedAt time.Time
 	Revert     RevertState
+	// Own describes a revert by the hub.
+	Own OwnRevert
 	// Tool names the object of the GitOps tool and quotes its condition; empty if the hub cannot read it.
 	Tool string
 	// Rollback describes a HelmRelease that undoes the pushed commit, and the fix.
@@ -118,6 +120,9 @@ func (c *Commit) applied(now time.Time) bool {
 // commitPending reports whether a commit may still change the cluster. Meanwhile the upgrade keeps its claim, its slot and its holds.
 // Even a reverted commit may be applied, if the tool has fetched it.
 func (s *clusterSnapshot) commitPending() bool {
+	if pending, decided := s.ownRevertPending(); decided {
+		return pending
+	}
 	switch c := s.Replacement.Commit; {
 	case c == nil, c.Phase < CommitUnconfirmed, s.Deleting, c.Revert == RevertApplied && c.Missing != "":
 		return false
@@ -139,7 +144,7 @@ func (s *clusterSnapshot) awaitCommit(during Step) Step {
 		step.Recheck = c.deadline()
 	}
 	step.CommitApplied = c.Phase == CommitPushed && c.applied(s.now)
-	if pool, found := s.unheldPool(); found { // It was added since, or the tool has removed its deferral.
+	if pool, found := s.unheldPool(); found && step.Action != RevertCommit { // It was added since, or the tool has removed its deferral.
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
 	} else if c.announcesMerge() && !s.Paused {
 		step.Action = AnnounceCommit
@@ -166,6 +171,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 	case overdue:
 		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
 		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. %s", c.name(), text.Duration(c.SyncTimeout), c.Missing, c.remedy())
+		step = s.withOwnRevert(step)
 	default:
 		step.Message = "waiting for the GitOps tool to apply " + c.name()
 	}

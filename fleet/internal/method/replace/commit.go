@@ -106,6 +106,7 @@ func (Method) NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	edits, _ := (Method{}).PlannedEdits(u) // The decision to push has seen no error.
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
 	c.Markers = markerChanges(u.Repository.Markers, edits)
+	recordForRevert(u, c, edits)
 	for _, warning := range u.Repository.Warnings(edits) {
 		if len(c.Warnings) < maxWarnings {
 			c.Warnings = append(c.Warnings, fleetv1.Bound(warning))
@@ -143,6 +144,7 @@ func (Method) ConfirmedCommit(u method.Upgrade) *fleetv1.CommitStatus {
 		if p := c.Proposal; p != nil && u.Object.Spec.Intent == fleetv1.IntentRun && !wasDeclined(p) { // The rollout has continued.
 			p.Unexpected = false
 		}
+		return withOwnRevert(u, c)
 	case c.Proposal != nil:
 		return confirmedProposal(u, c)
 	case r.Hash != "":
