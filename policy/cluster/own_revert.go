@@ -57,13 +57,15 @@ func (s *clusterSnapshot) mayRevert() bool {
 func (c *Commit) revertError() string { return cmp.Or(c.Problem.Message, c.Own.Error) }
 
 // ownRevertPending overrides commitPending if decided is true. A skip waits for the revert unless that fails. Once the cluster is
-// deferred, only the arrival of the commit makes the hub claim it again.
+// deferred, only the arrival of the commit makes the hub claim it again, to hold its pools.
 func (s *clusterSnapshot) ownRevertPending() (pending, decided bool) {
 	switch c := s.Replacement.Commit; {
 	case c == nil, c.Phase != CommitPushed, s.Deleting:
 		return false, false
+	case c.Own.Hash != "" && c.Missing == "" && !c.ReadAt.IsZero() && !Final(s.Phase):
+		return true, true
 	case c.Own.Hash != "" && s.Settled:
-		return c.Missing == "" && !c.ReadAt.IsZero() && !Final(s.Phase), true
+		return false, true
 	case s.mayRevert() && (c.Own.Pushing || c.revertError() == ""):
 		return true, true
 	}

@@ -73,7 +73,7 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		f.wantAdvice("^$")
 		f.wantAfter(12*time.Hour, "^Deferred CommitReverted .*3 times in a row")
 		f.wantRestored(6)
-		f.wantAdvice("CommitReverted.*sync window.*windlass retry")
+		f.wantAdvice("3 times in a row.*sync window.*windlass retry")
 		f.Run(24 * time.Hour)
 		f.wantRestored(8)
 		f.wantUntouched()
@@ -164,7 +164,7 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		f.awaitDeferral()
 		f.eu().Revert()
 		f.setSyncWindow(true)
-		f.wantAfter(5*time.Minute, "^(Pending|Progressing|Verifying)")
+		f.wantAfter(5*time.Minute, "^(Pending|Progressing|Holding ForeignUpgrade)")
 		f.wantDone(2)
 	},
 	"a sync just after the revert": func(f gitFixture) {
@@ -198,8 +198,10 @@ func revertTimesOut(timeout virtual.WriteTimeout) func(gitFixture) {
 func (f gitFixture) wantLateArrivalReported() {
 	f.t.Helper()
 	f.await(time.Hour, "eu", "RevertedTooLate .*can downgrade")
-	f.wantAfter(6*time.Hour, "^Deferred RevertedTooLate")
-	f.wantAdvice("RevertedTooLate.*windlass retry")
+	f.Run(time.Second)
+	f.wantAdvice("can downgrade.*git revert")
+	f.wantAfter(4*time.Hour, "^Deferred RevertedTooLate")
+	f.wantAdvice("can downgrade.*windlass retry")
 	if n := f.started("-md"); n > 0 {
 		f.t.Errorf("%d workers were replaced", n)
 	}
@@ -263,6 +265,34 @@ func TestACommitThatArrivesAfterTheDeferralRequiresAction(t *testing.T) {
 	f.Git.SyncDelay = time.Minute
 	f.SuspendSync(false)
 	f.wantLateArrivalReported()
+}
+
+func TestARevertDefersOnlyItsCluster(t *testing.T) {
+	t.Parallel()
+	eu := inGit("eu", false)
+	eu.Tool = virtual.Application
+	f := newGitFixture(t, newVersion, eu, inGit("us", false))
+	f.edit(automatic)
+	f.editRepository(revertOnTimeout)
+	f.setSyncWindow(false)
+	f.awaitDeferral()
+	f.setSyncWindow(true)
+	f.await(150*time.Minute, "us", "WaitingForSync")
+	f.wantAdvice("^$")
+	f.Run(2 * time.Hour)
+	f.wantDone(4)
+}
+
+func TestARollbackThatDoesNotArriveStaysInGit(t *testing.T) {
+	t.Parallel()
+	f := newGitShape(t, "chart image")
+	f.editRepository(revertOnTimeout)
+	f.wantDone(1)
+	f.SuspendSync(true)
+	f.request("back", fleetv1.VerbRollback, "eu")
+	f.Run(time.Hour)
+	f.wantAdvice("SyncTimedOut.*because it rolls back or repairs the cluster")
+	f.wantCommits(2)
 }
 
 func TestACrashNeverCausesASecondRevert(t *testing.T) {

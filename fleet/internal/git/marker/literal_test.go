@@ -30,7 +30,7 @@ func TestRestoreUndoesAnEditByteForByte(t *testing.T) {
 		"a value that Set refuses": {`"Ubuntu (old)"`, "new"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			want := []git.File{{Path: "values.yaml", Data: []byte("image:  " + tc.before + "  # windlass: ${values.image}\r\nnext: 1\r\n")}}
+			want := []git.File{{Path: "values.yaml", Data: []byte("image:  " + tc.before + "  # windlass: ${values.image}\r\nversion: v1.33.4 # windlass: ${version}\r\n")}}
 			edit, err := first(t, want).Set(tc.value)
 			if err != nil {
 				t.Fatal(err)
