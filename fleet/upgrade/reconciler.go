@@ -342,6 +342,9 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 	if l.Step.Action == cluster.ProposeCommit {
 		l.Commit = s.newProposal(now)
 	}
+	if l.Step.Action == cluster.RevertCommit {
+		l.RevertCause = s.Observation.Replacement.Commit.RevertCause()
+	}
 	for _, machine := range s.State.Machines {
 		l.States[machine.Name] = string(protocol.OnMachine.Read(machine.Annotations).State())
 	}
@@ -372,6 +375,8 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	switch step.Action { //nolint:exhaustive // the others write to the management cluster
 	case cluster.PushCommit, cluster.ProposeCommit:
 		r.commits().queuePush(ctx, *s, step.Action)
+	case cluster.RevertCommit:
+		r.commits().queueRevert(ctx, *s)
 	case cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade:
 		err = r.dialer().writeK8sdUpgrade(ctx, s, step.Action)
 		r.workloads.forget(s.State.Cluster.UID)

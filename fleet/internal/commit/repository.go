@@ -58,7 +58,12 @@ func (r *repository) run(ctx context.Context, job queuedJob, s *State) {
 		r.sweep(ctx, job, s)
 		return
 	}
-	if s.Rejected = false; job.Confirm != nil {
+	if job.concernsRevert() {
+		r.runRevert(ctx, job, s)
+		return
+	}
+	s.Rejected = false
+	if job.Confirm != nil {
 		s.Proposed = Proposed{}
 	}
 	for races := 1; ; races++ {
