@@ -145,7 +145,7 @@ func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.
 			rule.At != fleetv1.BeforeWave && rule.At != fleetv1.BeforeCluster
 	})
 	if i >= 0 && granted.IsZero() { // A later baseline would include the damage done by the upgrade.
-		run := c.newRun(fleetv1.PolicyCheck{Name: c.Rules[i].Name, At: fleetv1.BeforeCluster}, cu.Spec.Wave, cu, "baseline "+attemptOf(cu))
+		run := c.newRun(fleetv1.PolicyCheck{Name: c.Rules[i].Name, At: fleetv1.BeforeCluster}, cu.Spec.Wave, cu, "baseline "+attemptOf(cu)+reviewPeriod(cu, now))
 		run.Spec.RecordsBaseline, runs = true, append(runs, run)
 	}
 	attempt := fmt.Sprintf("%s %d %d %s", attemptOf(cu), granted.Unix(), fleetv1.Instant(cu.Status.LastProgressAt).Unix(), c.Verified)

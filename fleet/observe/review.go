@@ -4,12 +4,26 @@
 package observe
 
 import (
+	"fmt"
 	"slices"
+	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 )
+
+// baselineInterval is how often the baseline of checks is recorded again during a review.
+const baselineInterval = 6 * time.Hour
+
+// reviewPeriod returns a suffix that gives the run for the baseline a new name as a review goes on. It is empty at first.
+func reviewPeriod(cu *fleetv1.ClusterUpgrade, now time.Time) string {
+	p := cu.Status.AwaitedProposal()
+	if p == nil || now.Sub(p.Since.Time) < baselineInterval {
+		return ""
+	}
+	return fmt.Sprintf(" %d", now.Sub(p.Since.Time)/baselineInterval)
+}
 
 // PrecedesMerge reports whether the intent of an upgrade is decided without its maintenance windows, because it has or needs a proposal.
 func PrecedesMerge(h Hub, cu *fleetv1.ClusterUpgrade) bool {

@@ -100,6 +100,9 @@ func verifiedMachines(owners []cluster.Owner) string {
 // status of cu.
 func (r *Reconciler) requestChecks(ctx context.Context, s *clusterSnapshot, cu *fleetv1.ClusterUpgrade, step cluster.Step, now time.Time) error {
 	wanted := slices.DeleteFunc(s.checks.OfUpgrade(cu, now), func(run *fleetv1.CheckRun) bool {
+		if run.Spec.RecordsBaseline && s.isUnchangedInReview(now) {
+			return false
+		}
 		unclaimed := step.Phase == policy.Deferred && s.checks.Runs[run.Name] == nil
 		return policy.CheckPoint(run.Spec.At) != step.Checks || unclaimed
 	})

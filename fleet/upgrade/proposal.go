@@ -55,6 +55,12 @@ func (s *clusterSnapshot) withdrawProposal(now time.Time) {
 	}
 }
 
+// isUnchangedInReview reports whether a recent read shows that the proposal of a cluster still awaits its merge.
+func (s *clusterSnapshot) isUnchangedInReview(now time.Time) bool {
+	c := s.Observation.Replacement.Commit
+	return c != nil && c.Proposal.State == cluster.ProposalOpen && c.Problem.Reason == "" && now.Sub(c.ReadAt) < 2*repositoryInterval
+}
+
 // isMerge reports whether a proposal was merged between two statuses.
 func isMerge(before, after *fleetv1.ClusterUpgradeStatus) bool {
 	return before.UnmergedProposal() != nil && after.Commit != nil && after.Commit.Hash != ""

@@ -53,7 +53,10 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 		return
 	}
 	c.Phase, c.Announced, c.Proposal.Arrived = cluster.CommitDue, isAnnounced(u, nil), hasArrived(u)
-	if edits, err := (Method{}).PlannedEdits(u); wasRead(u) && err == nil && len(edits) > 0 && !r.Changed(p.Values) {
+	if !wasRead(u) || r.Changed(p.Values) {
+		return
+	}
+	if edits, err := (Method{}).PlannedEdits(u); err == nil && len(edits) > 0 {
 		c.Proposal.Outdated = p.Edits != "" && p.Edits != r.EditsID(edits) && r.Tip != ""
 		c.Proposal.Rewritable = r.Tip == p.Hash && r.MayRewrite()
 	}
