@@ -172,6 +172,13 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		f.setSyncWindow(true)
 		f.wantLateArrivalReported()
 	},
+	"a cancel, and a sync just after the revert": func(f gitFixture) {
+		f.cancel()
+		f.await(time.Hour, "eu", "was reverted")
+		f.setSyncWindow(true)
+		f.wantAfter(time.Hour, "^Failed RevertedTooLate")
+		f.wantAdvice("can downgrade")
+	},
 	"a sync just after the revert, without a hub": func(f gitFixture) {
 		f.AtPoint = func(p virtual.Point) {
 			if strings.HasPrefix(p.Text, "after it pushes") {
@@ -231,6 +238,26 @@ func TestTheHubDoesNotRevertTheCommitOfAnotherAuthor(t *testing.T) {
 	f.beforePush(f.commitTarget)
 	f.wantAfter(time.Hour, "SyncTimedOut .*because another author has pushed it")
 	f.wantCommits(0)
+}
+
+func TestTheHubDoesNotRevertACommitOfWhichAPartHasArrived(t *testing.T) {
+	f := withTool(t, virtual.HelmRelease, false)
+	f.editRepository(revertOnTimeout)
+	f.RejectSync(true)
+	f.wantAfter(time.Hour, "SyncTimedOut .*does not revert it, because KubeadmControlPlane/eu-cp has")
+	f.RejectSync(false)
+	f.wantDone(1)
+}
+
+func TestTheHubDoesNotRevertWhileFluxReconciles(t *testing.T) {
+	f := withTool(t, virtual.Kustomization, false)
+	f.editRepository(revertOnTimeout)
+	f.Git.SyncDelay = 2 * time.Hour
+	f.wantAfter(syncTimeout-time.Minute, "WaitingForSync")
+	// The model keeps the status of an object with upgradeFailures.
+	f.eu().Configure("Kustomization", `status: {upgradeFailures: 1, conditions: [{type: Ready, status: Unknown, reason: Progressing}]}`)
+	f.wantAfter(time.Hour, "SyncTimedOut .*because Kustomization shop/eu is reconciling")
+	f.wantCommits(1)
 }
 
 func TestARevertRestoresTheValuesOfTheHeadThatWasPushedOn(t *testing.T) {
