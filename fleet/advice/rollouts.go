@@ -359,6 +359,9 @@ func waits(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Status.Phase == fleetv1.UpgradeFailed || requestFails { // These have items of their own.
 		return false
 	}
+	if cu.Status.Reason == policy.ReasonProposalWithdrawn { // Its rollout cannot end the wait for a branch that the hub fails to delete.
+		return cu.Status.Until == fleetv1.UntilAct
+	}
 	if hold := cu.Spec.Hold; hold != nil && hold.Reason == cu.Status.Reason && policy.LookupReason(hold.Reason).Ends == policy.ByEvent {
 		return false // Its rollout ends that hold, or requires action itself.
 	}
