@@ -8,6 +8,7 @@ import (
 	"errors"
 	"time"
 
+	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -68,13 +69,13 @@ func nextWindows(h hubobserve.Hub, now time.Time) (texts []string) {
 }
 
 // announceProposal records the event for a new proposal. It follows from two stored statuses, so a restart does not repeat it.
-func (r *Reconciler) announceProposal(ctx context.Context, before *fleetv1.CommitStatus, cu *fleetv1.ClusterUpgrade) {
+func announceProposal(ctx context.Context, hub client.Reader, recorder events.EventRecorder, before *fleetv1.CommitStatus, cu *fleetv1.ClusterUpgrade) {
 	e, found := report.MergeWanted(before, cu)
-	if !found || r.Events == nil {
+	if !found || recorder == nil {
 		return
 	}
 	ro := &fleetv1.Rollout{}
-	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro); err == nil {
-		r.Events.Eventf(ro, cu, e.Type, e.What, e.Action, "%s", e.Message)
+	if err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name}, ro); err == nil {
+		recorder.Eventf(ro, cu, e.Type, e.What, e.Action, "%s", e.Message)
 	}
 }

@@ -212,7 +212,7 @@ func (r *Reconciler) report(
 	if err := r.statusWriter(known).write(ctx, stored, status); err != nil {
 		return err
 	}
-	r.announceProposal(ctx, before, stored)
+	announceProposal(ctx, r.Hub, r.Events, before, stored)
 	return r.requestChecks(ctx, s, stored, step, r.Clock.Now())
 }
 
