@@ -42,7 +42,7 @@ func (s *rolloutSnapshot) caughtUp() bool {
 	if w.settled == w.clusters && w.deferred == 0 && s.awaitedRetry() == nil {
 		return true
 	}
-	return s.catchUpOver() != nil && s.slots.taken == 0
+	return s.catchUpOver() != nil && s.slots.taken == 0 && s.findCluster((*Cluster).mergedLate) == nil
 }
 
 // RetryPatience is how long a cluster that has timed out may take to become healthy, and so to get its automatic retry.
@@ -96,7 +96,7 @@ func (s *rolloutSnapshot) catchingUp() state {
 	if why := s.awaitedRetry(); why != nil && w.clusters == 0 {
 		return state{PhaseCatchingUp, why.Reason, why.Message}
 	}
-	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %d in progress, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.active, w.pending+w.deferred)
+	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %s, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.activeText(), w.pending+w.deferred)
 	switch ends := s.catchUpEnds(); {
 	case ends.IsZero():
 	case s.catchUpOver() != nil:

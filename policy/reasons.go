@@ -281,6 +281,9 @@ var (
 		"the proposal was not merged within `reviewTimeout`, or it repairs a broken cluster: merge it, or delete its branch")
 	ReasonProposalDeleted = declare(OfUpgrade, "ProposalDeleted", ByPerson,
 		"Deferred: the branch of the proposal was deleted without a merge; `windlass retry` proposes it again", ReleasesSlot)
+	ReasonProposalWithdrawn = declare(OfUpgrade, "ProposalWithdrawn", ByEvent,
+		"the hub deletes the branch of the proposal, since the rollout has stopped; it proposes the upgrade again if the rollout continues",
+		event("its turn"), Covered)
 	ReasonUnexpectedMerge = declare(OfUpgrade, "UnexpectedMerge", ByPerson,
 		"the proposal was merged although the cluster was not allowed to start, so its control plane is upgraded; the pools are held")
 	ReasonWaitingForSync = declare(OfUpgrade, "WaitingForSync", AtInstant,
@@ -354,6 +357,12 @@ var (
 		"Deferred: a node cannot download the snap; UNTIL is the next attempt", event("next try"), Local, ReleasesSlot)
 	ReasonWriteReverted = declare(OfUpgrade, "WriteReverted", ByPerson,
 		"Deferred: another client has reverted the version or the image; `windlass retry` writes it again", Local, ReleasesSlot)
+	ReasonCommitReverted = declare(OfUpgrade, "CommitReverted", AtInstant,
+		"Deferred: the commit was not applied within `syncTimeout`, and the hub has reverted it (`onSyncTimeout: Revert`); UNTIL is the next "+
+			"attempt. The third revert requires action", event("next try"), Local, ReleasesSlot)
+	ReasonRevertedTooLate = declare(OfUpgrade, "RevertedTooLate", ByPerson,
+		"Deferred: the GitOps tool has applied a commit that the hub has reverted, so Git may downgrade the control plane; commit the target "+
+			"again, or run `windlass retry`", Local, ReleasesSlot, ForRepository)
 	ReasonWriteDenied = declare(OfUpgrade, "WriteDenied", AtInstant,
 		"Deferred: the management cluster denies a write, or a request keeps failing; the message has the error",
 		event("next try"), Local, ReleasesSlot)

@@ -122,7 +122,7 @@ func (s subject) waitingItems(clusters []*fleetv1.ClusterUpgrade) (items []Item)
 	}
 	for _, reason := range slices.Sorted(maps.Keys(waiting)) {
 		all := waiting[reason]
-		items = append(items, s.with(all...).item(reason, s.clustersText(all)+" cannot continue", causes(all)...))
+		items = append(items, s.with(all...).item(reason, s.waitingText(reason, all), causes(all)...))
 	}
 	return items
 }
@@ -144,6 +144,9 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	deferred := s.deferredFor(ro, why.Reason)
 	if len(deferred) == 0 && policy.ReasonIs(why.Reason, policy.ReleasesSlot) {
 		deferred = s.waitingFor(ro, why.Reason)
+	}
+	if s.awaitsRepair(reason, s.clusters) {
+		what = s.waitingText(reason, s.clusters)
 	}
 	item := s.item(reason, what, append(all, deferred...)...)
 	item.Reason = why.Reason
@@ -356,6 +359,9 @@ func waits(cu *fleetv1.ClusterUpgrade) bool {
 	requestFails := cu.Status.FailedRequest != nil && !report.IsDeferredLocally(&cu.Status)
 	if cu.Status.Phase == fleetv1.UpgradeFailed || requestFails { // These have items of their own.
 		return false
+	}
+	if cu.Status.Reason == policy.ReasonProposalWithdrawn { // Its rollout cannot end the wait for a branch that the hub fails to delete.
+		return cu.Status.Until == fleetv1.UntilAct
 	}
 	if hold := cu.Spec.Hold; hold != nil && hold.Reason == cu.Status.Reason && policy.LookupReason(hold.Reason).Ends == policy.ByEvent {
 		return false // Its rollout ends that hold, or requires action itself.

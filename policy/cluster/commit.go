@@ -43,6 +43,8 @@ type Commit struct {
 	// RevertedAt is when that was seen for a commit that is not applied, and Revert how far the GitOps tool has followed.
 	RevertedAt time.Time
 	Revert     RevertState
+	// Own describes a revert by the hub.
+	Own OwnRevert
 	// Tool names the object of the GitOps tool and quotes its condition; empty if the hub cannot read it.
 	Tool string
 	// Rollback describes a HelmRelease that undoes the pushed commit, and the fix.
@@ -51,6 +53,10 @@ type Commit struct {
 	Abandoned bool
 	// WasAtTarget means that the cluster was planned only because its values were unknown.
 	WasAtTarget bool
+	// Proposal is set if people merge the commit.
+	Proposal Proposal
+	// OnlyProposal means that the rollout has computed no start deadline, because it expects a proposal.
+	OnlyProposal bool
 }
 
 // CommitPhase is the progress of a commit.
@@ -117,6 +123,9 @@ func (c *Commit) applied(now time.Time) bool {
 // commitPending reports whether a commit may still change the cluster. Meanwhile the upgrade keeps its claim, its slot and its holds.
 // Even a reverted commit may be applied, if the tool has fetched it.
 func (s *clusterSnapshot) commitPending() bool {
+	if pending, decided := s.ownRevertPending(); decided {
+		return pending
+	}
 	switch c := s.Replacement.Commit; {
 	case c == nil, c.Phase < CommitUnconfirmed, s.Deleting, c.Revert == RevertApplied && c.Missing != "":
 		return false
@@ -138,8 +147,10 @@ func (s *clusterSnapshot) awaitCommit(during Step) Step {
 		step.Recheck = c.deadline()
 	}
 	step.CommitApplied = c.Phase == CommitPushed && c.applied(s.now)
-	if pool, found := s.unheldPool(); found { // It was added since, or the tool has removed its deferral.
+	if pool, found := s.unheldPool(); found && step.Action != RevertCommit { // It was added since, or the tool has removed its deferral.
 		step.Action, step.Owner = WithdrawOwner, pool.ID()
+	} else if c.announcesMerge() && !s.Paused {
+		step.Action = AnnounceCommit
 	}
 	return step
 }
@@ -163,6 +174,7 @@ func (s *clusterSnapshot) describeCommit() Step {
 	case overdue:
 		step = Step{Phase: policy.Holding, Reason: policy.ReasonSyncTimedOut}
 		step.Message = fmt.Sprintf("%s was not applied within %s (syncTimeout): %s. %s", c.name(), text.Duration(c.SyncTimeout), c.Missing, c.remedy())
+		step = s.withOwnRevert(step)
 	default:
 		step.Message = "waiting for the GitOps tool to apply " + c.name()
 	}
@@ -194,12 +206,16 @@ func (s *clusterSnapshot) pushing() Step {
 	return step
 }
 
-// prepareCommit replaces the start of a node group with the next step toward the push. The pools are on hold by then.
+// prepareCommit replaces the start of a node group with the next step toward the push. The pools are on hold by then, unless it
+// is a proposal.
 func (s *clusterSnapshot) prepareCommit(start Step) Step {
 	step := s.pushing()
 	step.Phase, step.Action, step.Owner = cmp.Or(step.Phase, start.Phase), PushCommit, start.Owner
-	if !s.Replacement.Commit.Announced {
+	switch c := s.Replacement.Commit; {
+	case !c.Announced:
 		step.Action = AnnounceCommit
+	case c.Proposal.State == ProposalDue:
+		step.Action = ProposeCommit
 	}
 	return step
 }
@@ -259,6 +275,10 @@ func (c *Commit) toolText() string {
 func (s *clusterSnapshot) revertedCommit() (Step, bool) {
 	c, id := s.Replacement.Commit, s.Replacement.Reverted
 	step := Step{Phase: policy.Failed, Reason: policy.ReasonChangedByOther, CurrentMachine: id}
+	if c.Reverted != "" && c.Proposal.State == ProposalMerged && c.Phase == CommitPushed {
+		step.Message = s.otherResult()
+		return step, true
+	}
 	if c.Reverted != "" {
 		step.Message = fmt.Sprintf("%s was changed in Git: %s. To keep that change, skip the cluster or update spec.target of the policy. "+
 			"To commit the target again, retry the cluster", c.name(), c.Reverted)

@@ -65,6 +65,7 @@ func (e *Env) StartHub() *Hub {
 	}
 	h.upgrades = &upgrade.Reconciler{Hub: c, Members: h, Clock: clock, HubID: HubID, MayWrite: func() error { return nil }, RateLimit: limit()}
 	h.upgrades.Connect, h.upgrades.OpenBranch, h.upgrades.Current = h.connectVersions, h.OpenBranch, h.rollouts.Current
+	h.upgrades.Events = recorder{h.Process}
 	h.local = map[string]reconcile.Reconciler{
 		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
 		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock, HubNamespace: own, Events: recorder{h.Process}},
@@ -75,6 +76,7 @@ func (e *Env) StartHub() *Hub {
 		"CheckRun": &upgrade.Checks{
 			Hub: c, Live: c, Members: h, Clock: clock, Events: recorder{h.Process}, MayWrite: h.upgrades.MayWrite, Connect: h.connectWorkloads,
 		},
+		"ClusterRepository": reconcile.Func(h.upgrades.DeleteBranches),
 		"ClusterUpgrade": reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 			return h.upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
 		}),

@@ -580,8 +580,9 @@ spec:
                 format: date-time
                 type: string
               notAfterFor:
-                description: notAfterFor is the role for which notAfter was computed.
-                  Machines of another role wait until it is recomputed for them.
+                description: |-
+                  notAfterFor is the role for which notAfter was computed. Machines of another role wait until it is recomputed for them.
+                  Without notAfter, it means that only a proposal may be pushed, since no maintenance window was considered.
                 enum:
                 - ControlPlane
                 - Workers
@@ -1161,6 +1162,35 @@ spec:
                       own.
                     maxLength: 64
                     type: string
+                  edits:
+                    description: edits has each marked value before and after the
+                      commit, with its quotes. Without it, the hub does not revert
+                      the commit.
+                    items:
+                      description: MarkerChange is the change of a marked value in
+                        Git.
+                      properties:
+                        from:
+                          description: from is the previous value.
+                          maxLength: 512
+                          type: string
+                        id:
+                          description: id is a hash of the file, the marker's text
+                            and its position among equal markers.
+                          maxLength: 16
+                          type: string
+                        to:
+                          description: to is the new value.
+                          maxLength: 512
+                          type: string
+                      required:
+                      - from
+                      - id
+                      - to
+                      type: object
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
                   hash:
                     description: hash of the commit. It is absent until the push is
                       known to have succeeded.
@@ -1194,6 +1224,15 @@ spec:
                     maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
+                  missing:
+                    description: missing names the versions, the ClusterClass and
+                      the variables of the target that the cluster lacked at the push.
+                    items:
+                      maxLength: 1024
+                      type: string
+                    maxItems: 128
+                    type: array
+                    x-kubernetes-list-type: atomic
                   onlyTemplates:
                     description: onlyTemplates is true if only a new template shows
                       that the commit was applied, as with a new node image in Helm
@@ -1219,6 +1258,17 @@ spec:
                         maxLength: 255
                         minLength: 1
                         type: string
+                      deletedAt:
+                        description: deletedAt is when the hub confirmed that the
+                          branch was deleted without a merge.
+                        format: date-time
+                        type: string
+                      edits:
+                        description: edits is a hash of the lines that the hub's commit
+                          changes, and of their neighbors. It is absent if the hub
+                          has only found the branch.
+                        maxLength: 64
+                        type: string
                       hash:
                         description: hash of the hub's commit. It is absent until
                           the push is known to have succeeded.
@@ -1228,9 +1278,46 @@ spec:
                         description: since is when the review started.
                         format: date-time
                         type: string
+                      unexpected:
+                        description: unexpected is true if it was merged although
+                          the cluster was not allowed to start.
+                        type: boolean
+                      values:
+                        description: values has a hash of each marker with its value
+                          before the proposal. Another value shows that an edited
+                          proposal was merged.
+                        items:
+                          maxLength: 32
+                          type: string
+                        maxItems: 128
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      withdrawnAt:
+                        description: withdrawnAt is when the hub decided to delete
+                          the branch.
+                        format: date-time
+                        type: string
                     required:
                     - branch
                     - since
+                    type: object
+                  revert:
+                    description: revert is set once the hub has decided to revert
+                      the commit because of onSyncTimeout. It is stored before that
+                      push.
+                    properties:
+                      cause:
+                        description: cause is the state of the GitOps tool at the
+                          timeout.
+                        maxLength: 1024
+                        type: string
+                      hash:
+                        description: hash of the revert. It is absent until its push
+                          is known to have succeeded.
+                        maxLength: 64
+                        type: string
+                    required:
+                    - cause
                     type: object
                   revertedAt:
                     description: revertedAt is when the hub saw that the branch had

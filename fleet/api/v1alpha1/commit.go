@@ -97,6 +97,40 @@ type CommitStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
 	Markers []MarkerChange `json:"markers,omitempty"`
+	// edits has each marked value before and after the commit, with its quotes. Without it, the hub does not revert the commit.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	Edits []MarkerChange `json:"edits,omitempty"`
+	// missing names the versions, the ClusterClass and the variables of the target that the cluster lacked at the push.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:items:MaxLength=1024
+	Missing []string `json:"missing,omitempty"`
+	// revert is set once the hub has decided to revert the commit because of onSyncTimeout. It is stored before that push.
+	// +optional
+	Revert *CommitRevert `json:"revert,omitempty"`
+}
+
+// CommitRevert is the hub's own revert of a commit that was not applied within syncTimeout.
+type CommitRevert struct {
+	// hash of the revert. It is absent until its push is known to have succeeded.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Hash string `json:"hash,omitempty"`
+	// cause is the state of the GitOps tool at the timeout.
+	// +required
+	// +kubebuilder:validation:MaxLength=1024
+	Cause string `json:"cause"`
+}
+
+// RevertHash returns the hash of the commit with which the hub has reverted this one; empty if there is none. c may be nil.
+func (c *CommitStatus) RevertHash() string {
+	if c == nil || c.Revert == nil {
+		return ""
+	}
+	return c.Revert.Hash
 }
 
 // Proposal is a commit on a branch of its own, which people merge.
@@ -113,12 +147,39 @@ type Proposal struct {
 	// since is when the review started.
 	// +required
 	Since metav1.Time `json:"since"`
+	// edits is a hash of the lines that the hub's commit changes, and of their neighbors. It is absent if the hub has only found the branch.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Edits string `json:"edits,omitempty"`
+	// values has a hash of each marker with its value before the proposal. Another value shows that an edited proposal was merged.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=128
+	// +kubebuilder:validation:items:MaxLength=32
+	Values []string `json:"values,omitempty"`
+	// withdrawnAt is when the hub decided to delete the branch.
+	// +optional
+	WithdrawnAt *metav1.Time `json:"withdrawnAt,omitempty"`
+	// deletedAt is when the hub confirmed that the branch was deleted without a merge.
+	// +optional
+	DeletedAt *metav1.Time `json:"deletedAt,omitempty"`
+	// unexpected is true if it was merged although the cluster was not allowed to start.
+	// +optional
+	Unexpected bool `json:"unexpected,omitempty"`
+}
+
+// UnmergedProposal returns the proposal of an upgrade unless it was merged, whether or not its branch exists. Otherwise it returns nil.
+func (s *ClusterUpgradeStatus) UnmergedProposal() *Proposal {
+	if c := s.Commit; c != nil && c.Hash == "" {
+		return c.Proposal
+	}
+	return nil
 }
 
 // AwaitedProposal returns the proposal of an upgrade if it is known to be pushed, and people may still merge it. Otherwise it returns nil.
 func (s *ClusterUpgradeStatus) AwaitedProposal() *Proposal {
-	if c := s.Commit; c != nil && c.Proposal != nil && c.Proposal.Hash != "" && c.Hash == "" && !s.Settled {
-		return c.Proposal
+	if p := s.UnmergedProposal(); p != nil && p.Hash != "" && p.WithdrawnAt == nil && p.DeletedAt == nil && !s.Settled {
+		return p
 	}
 	return nil
 }

@@ -71,15 +71,25 @@ func hashOf(markers []marker.Marker, edits []marker.Edit) string {
 
 // announcement returns the annotations that the Cluster needs before a push.
 func announcement(u method.Upgrade, edits []marker.Edit) map[string]string {
+	annotations := map[string]string{workload.PreviousVariablesKey: ""}
+	if v := wantedVariables(u); v != nil {
+		annotations[workload.PreviousVariablesKey] = v.Record
+	}
+	if proposes(u) { // There is no hold to keep before the merge.
+		return annotations
+	}
 	c := workload.PendingCommit{Version: u.Groups[0].Version, Markers: hashOf(u.Repository.Markers, edits)}
 	if !u.State.Lacks(c.Version) {
 		c.Templates = u.State.TemplateNames()
 	}
-	annotations := map[string]string{workload.PendingCommitKey: c.String(), workload.PreviousVariablesKey: ""}
-	if v := wantedVariables(u); v != nil {
-		annotations[workload.PreviousVariablesKey] = v.Record
-	}
+	annotations[workload.PendingCommitKey] = c.String()
 	return annotations
+}
+
+// announcesCommit reports whether the Cluster announces the values that Git has. Before those are read, nothing can be announced.
+func announcesCommit(u method.Upgrade) bool {
+	c, _ := u.State.PendingCommit()
+	return !wasRead(u) || c.Markers == hashOf(u.Repository.Markers, nil)
 }
 
 func isAnnounced(u method.Upgrade, edits []marker.Edit) bool {
@@ -96,6 +106,7 @@ func (Method) NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	edits, _ := (Method{}).PlannedEdits(u) // The decision to push has seen no error.
 	c := &fleetv1.CommitStatus{Base: u.Repository.Head, Templates: u.State.TemplateNames(), OnlyTemplates: missingInSpecs(u) == ""}
 	c.Markers = markerChanges(u.Repository.Markers, edits)
+	recordForRevert(u, c, edits)
 	for _, warning := range u.Repository.Warnings(edits) {
 		if len(c.Warnings) < maxWarnings {
 			c.Warnings = append(c.Warnings, fleetv1.Bound(warning))
@@ -130,6 +141,12 @@ func (Method) ConfirmedCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	case c == nil, r.Pushing:
 	case c.Hash != "":
 		c.RevertedAt = revertedAt(u)
+		if p := c.Proposal; p != nil && u.Object.Spec.Intent == fleetv1.IntentRun && !wasDeclined(p) { // The rollout has continued.
+			p.Unexpected = false
+		}
+		return withOwnRevert(u, c)
+	case c.Proposal != nil:
+		return confirmedProposal(u, c)
 	case r.Hash != "":
 		c.Hash, c.Since = r.Hash, *fleetv1.WholeSeconds(r.PushedAt)
 	case !r.At.IsZero() && hasTarget(u):

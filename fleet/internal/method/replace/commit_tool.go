@@ -18,7 +18,7 @@ import (
 // inspectTool reads the objects of the GitOps tool before a push, until the commit is applied, and after a rollback.
 func inspectTool(ctx context.Context, u method.Upgrade) error {
 	c := u.Observation.Replacement.Commit
-	if c == nil {
+	if c == nil || u.Object.Status.UnmergedProposal() != nil {
 		return nil
 	}
 	rolledBack := c.Missing != "" || u.Observation.Replacement.Reverted != ""
@@ -29,6 +29,7 @@ func inspectTool(ctx context.Context, u method.Upgrade) error {
 	if c.Phase == cluster.CommitDue && u.Observation.Intent == policy.Run && err != nil {
 		return err
 	}
+	observeToolForRevert(c, tool, err)
 	// Otherwise an error must not delay a stop.
 	if (Method{}).ObserveTool(u, tool); err != nil && c.Phase == cluster.CommitPushed {
 		c.Revert = cluster.RevertBlocked
