@@ -226,7 +226,7 @@ func (a *action) skip() Outcome {
 }
 
 const (
-	pushedCommitStays = "a pushed commit stays in Git and upgrades the control plane whenever it is applied"
+	pushedCommitStays = "a pushed commit stays in Git and upgrades the control plane whenever it is applied, unless onSyncTimeout reverts it"
 	commitStays       = "; the hub stops waiting after syncTimeout, but " + pushedCommitStays
 )
 

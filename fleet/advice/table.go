@@ -128,7 +128,7 @@ var table = byReason(
 		onClusters(math.MaxInt, "let Flux or Argo CD sync the cluster during its maintenance windows, then retry", "retry"), editRepository, skip),
 	on(policy.ReasonRevertedTooLate).offer(
 		onClusters(math.MaxInt, "retry, which commits the target again", "retry"),
-		inManagementCluster("check whether the control plane was downgraded. See the state of the cluster", "describe")),
+		inManagementCluster("check whether the control plane was downgraded. See the state of the cluster", "describe"), skip),
 	on(policy.ReasonPushRejected).offer(allowPush, proposeInstead, applyCredentials, editRepository, skip),
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
 	on(policy.ReasonReviewTimedOut).offer(mergeProposal, declineProposal, skipProposal),

@@ -140,7 +140,8 @@ func nextRepositoryRead(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeSta
 		return nextProposalRead(cu, s, last)
 	}
 	pending := s.Commit != nil && s.Commit.AppliedAt == nil && !s.Settled
-	ended := s.EndedAt != nil || cu.Spec.Intent == fleetv1.IntentWithdraw
+	withdrawn := cu.Spec.Intent == fleetv1.IntentWithdraw && s.Reason != policy.ReasonRevertedTooLate
+	ended := s.EndedAt != nil || withdrawn
 	confirmedAt := fleetv1.Instant(s.ProvenSince).Add(cluster.ConfirmAfter)
 	if s.Reason == policy.ReasonReadingRepository { // Its checks may have passed since.
 		confirmedAt = policy.Later(confirmedAt, fleetv1.Instant(s.Since))

@@ -192,9 +192,13 @@ func (s *clusterSnapshot) reportLateRevert() Step {
 	end := Step{Phase: policy.Deferred, Reason: last.Reason, Message: last.Message}
 	during := end
 	during.Phase = policy.Holding
-	if s.Intent == policy.Withdraw { // A cancelled upgrade would end as Skipped, which requires no action.
+	switch givenUpAt := last.LastAt.Add(localPatience); {
+	case s.Intent != policy.Withdraw:
+	case s.now.Before(givenUpAt): // No action is required once its rollout has ended.
+		end = during
+		end.Recheck = givenUpAt
+	default:
 		end.Phase = policy.Failed
-		during = end
 	}
 	step := s.cleanUp(during, end)
 	if s.commitPending() {

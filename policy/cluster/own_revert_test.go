@@ -89,7 +89,7 @@ func TestStepsAfterTheHubsRevert(t *testing.T) {
 		"an attempt needs its turn":            {[]edit{after(1, 3*time.Hour), intent(policy.Wait)}, "Pending Waiting"},
 		"and a tool that works":                {[]edit{after(1, 3*time.Hour), blocked}, "Deferred SyncBlocked"},
 		"a late arrival":                       {[]edit{arrived}, "Holding RevertedTooLate"},
-		"a late arrival after a cancel":        {[]edit{arrived, intent(policy.Withdraw)}, "Failed RevertedTooLate"},
+		"a late arrival after a cancel":        {[]edit{arrived, intent(policy.Withdraw)}, "Holding RevertedTooLate"},
 		"a late arrival after the deferral":    {[]edit{after(1, time.Hour), arrived}, "Deferred RevertedTooLate"},
 		"which outlasts the downgrade":         {[]edit{deferred(policy.ReasonRevertedTooLate, 1, 48*time.Hour)}, "Deferred RevertedTooLate"},
 	} {

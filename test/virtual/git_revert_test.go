@@ -172,12 +172,16 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		f.setSyncWindow(true)
 		f.wantLateArrivalReported()
 	},
-	"a cancel, and a sync just after the revert": func(f gitFixture) {
-		f.cancel()
-		f.await(time.Hour, "eu", "was reverted")
-		f.setSyncWindow(true)
-		f.wantAfter(time.Hour, "^Failed RevertedTooLate")
-		f.wantAdvice("can downgrade")
+	"a cancel, a late sync and the target in Git": func(f gitFixture) {
+		f.cancelAndSyncLate()
+		f.eu().Revert()
+		f.wantAfter(time.Hour, "^Skipped")
+	},
+	"a cancel, a late sync and no action": func(f gitFixture) {
+		f.cancelAndSyncLate()
+		if f.wantAfter(24*time.Hour, "^Failed RevertedTooLate"); f.rollout().Status.EndedAt == nil {
+			f.t.Error("the rollout has not ended")
+		}
 	},
 	"a sync just after the revert, without a hub": func(f gitFixture) {
 		f.AtPoint = func(p virtual.Point) {
@@ -190,6 +194,15 @@ var afterUnappliedPush = map[string]func(gitFixture){
 		}
 		f.wantLateArrivalReported()
 	},
+}
+
+func (f gitFixture) cancelAndSyncLate() {
+	f.t.Helper()
+	f.cancel()
+	f.await(time.Hour, "eu", "was reverted")
+	f.setSyncWindow(true)
+	f.wantAfter(time.Hour, "^Holding RevertedTooLate")
+	f.wantAdvice("RevertedTooLate.*can downgrade.*git revert")
 }
 
 func revertTimesOut(timeout virtual.WriteTimeout) func(gitFixture) {

@@ -57,9 +57,7 @@ func (j Job) concernsRevert() bool {
 // runRevert is run for such a job.
 func (r *repository) runRevert(ctx context.Context, job queuedJob, s *State) {
 	for races := 1; ; races++ {
-		if r.fetches.Load() == job.fetches || r.fetched.At.IsZero() {
-			r.fetch(ctx)
-		}
+		r.refresh(ctx, job)
 		var files []git.File
 		s.Reading, files = r.read(job.Job)
 		r.searchRevert(ctx, job.Upgrade, s)
