@@ -113,6 +113,13 @@ func (s *Server) Protect(message string) {
 	s.Hook("pre-receive", "cat rejection >&2; exit 1")
 }
 
+// ProtectBranch is Protect for only the pushes to Branch.
+func (s *Server) ProtectBranch(message string) {
+	s.t.Helper()
+	s.write("rejection", message+"\n")
+	s.Hook("pre-receive", "if grep -q ' refs/heads/"+Branch+"$'; then cat rejection >&2; exit 1; fi")
+}
+
 // Unprotect accepts pushes again.
 func (s *Server) Unprotect() {
 	s.t.Helper()

@@ -24,7 +24,7 @@ import (
 // remoteBranch keeps the objects of one commit in memory.
 type remoteBranch struct {
 	url    string
-	ref    plumbing.ReferenceName
+	name   string
 	rules  outbound.Rules
 	limits limits
 	clock  clock.PassiveClock
@@ -35,6 +35,8 @@ type remoteBranch struct {
 
 	head    plumbing.Hash
 	objects objects
+	// branches is no newer than head, except for the changes of this copy.
+	branches branches
 	// refusal is the reason why refusedHead cannot be copied. It is kept so that retries do not download that commit again.
 	refusal     error
 	refusedHead plumbing.Hash
@@ -42,7 +44,7 @@ type remoteBranch struct {
 
 // Open returns an empty copy of a branch. It makes no request, and no connection outlasts a call.
 func Open(url, branch string, rules outbound.Rules) Branch {
-	return &remoteBranch{url: url, ref: plumbing.NewBranchReferenceName(branch), rules: rules, limits: defaultLimits(), clock: clock.RealClock{}}
+	return &remoteBranch{url: url, name: branch, rules: rules, limits: defaultLimits(), clock: clock.RealClock{}}
 }
 
 func (b *remoteBranch) Fetch(ctx context.Context, secret map[string][]byte) (string, error) {
@@ -50,14 +52,25 @@ func (b *remoteBranch) Fetch(ctx context.Context, secret map[string][]byte) (str
 		b.token, b.mayPush = appToken{}, false
 	}
 	b.secret = maps.Clone(secret)
-	err := b.fetch(ctx, b.head)
-	if errors.Is(err, errMissingObject) && !b.head.IsZero() { // The server may have assumed that the copy has older commits.
-		err = b.fetch(ctx, plumbing.ZeroHash)
+	listed, err := b.updateHead(ctx)
+	// A server does not list its branches atomically, so one that was merged and deleted may be missing beside the head before its merge.
+	if err == nil && listed.lacksAnyOf(b.branches) {
+		_, err = b.updateHead(ctx)
 	}
 	if err != nil {
 		return "", publicError(ctx, err, b.credentials())
 	}
+	b.branches = listed
 	return b.head.String(), nil
+}
+
+// updateHead copies the tip of the branch, and returns the branches that the server has listed with it.
+func (b *remoteBranch) updateHead(ctx context.Context) (branches, error) {
+	listed, err := b.fetch(ctx, b.head)
+	if errors.Is(err, errMissingObject) && !b.head.IsZero() { // The server may have assumed that the copy has older commits.
+		return b.fetch(ctx, plumbing.ZeroHash)
+	}
+	return listed, err
 }
 
 func (b *remoteBranch) Read(path string) ([]File, error) {
@@ -70,12 +83,16 @@ func (b *remoteBranch) Read(path string) ([]File, error) {
 
 func (b *remoteBranch) tree() plumbing.Hash { return b.objects[b.head].references("tree")[0] }
 
-func (b *remoteBranch) fetch(ctx context.Context, have plumbing.Hash) error {
+func (b *remoteBranch) fetch(ctx context.Context, have plumbing.Hash) (branches, error) {
 	s, err := b.connect(ctx, uploadPack)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer s.close()
+	return s.branches, b.download(ctx, s, have)
+}
+
+func (b *remoteBranch) download(ctx context.Context, s *session, have plumbing.Hash) error {
 	switch s.tip {
 	case b.head:
 		return nil

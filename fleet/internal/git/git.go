@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package git reads and commits files on one branch of a remote repository, without a working tree.
+// Package git reads and commits files on one branch of a remote repository, without a working tree, or proposes them on other branches.
 //
 // It uses the formats of go-git, but not its client. That client reads ~/.ssh, takes a custom dialer only through a global registration,
 // expands packs without a size limit, and keeps every object that it has fetched.
@@ -44,6 +44,14 @@ type Proposer interface {
 func CheckPush(ctx context.Context, b Branch) error {
 	if checker, can := b.(interface{ CheckPush(context.Context) error }); can { // The released interface cannot get another method.
 		return checker.CheckPush(ctx)
+	}
+	return nil
+}
+
+// CheckPrefix finds a branch in the last Fetch that prevents all proposals below a prefix.
+func CheckPrefix(b Branch, prefix string) error {
+	if checker, can := b.(interface{ CheckPrefix(string) error }); can {
+		return checker.CheckPrefix(prefix)
 	}
 	return nil
 }

@@ -22,27 +22,59 @@ import (
 
 const maxReportBytes = 4 << 20
 
+// update moves a remote branch. A zero hash means that the branch does not exist.
+type update struct {
+	branch   string
+	from, to plumbing.Hash
+	// pack has the objects that the server lacks.
+	pack objects
+}
+
 func (b *remoteBranch) Push(ctx context.Context, c Commit) (string, error) {
+	u := update{branch: b.name, from: b.head}
+	next, err := b.prepare(c, &u)
+	if err != nil {
+		return "", err
+	}
+	if err := b.apply(ctx, u); err != nil {
+		return "", err
+	}
+	b.head, b.objects = u.to, next
+	return u.to.String(), nil
+}
+
+// prepare makes a new child of the head the target of an update, and returns the snapshot of that child.
+func (b *remoteBranch) prepare(c Commit, u *update) (objects, error) {
 	if b.head.IsZero() {
-		return "", errNotFetched
+		return nil, errNotFetched
 	}
 	created := objects{}
 	commit, err := b.commit(c, created)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	next, err := created.snapshot(commit, b.objects, b.limits)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	// Each file has created a version of its parent trees, of which only the last is used.
 	maps.DeleteFunc(created, func(hash plumbing.Hash, _ object) bool { return next[hash].kind == plumbing.InvalidObject })
-	if err := b.push(ctx, commit, created); err != nil {
+	u.to, u.pack = commit, created
+	return next, nil
+}
+
+// apply pushes an update, and records its result in the copy.
+func (b *remoteBranch) apply(ctx context.Context, u update) error {
+	if err := b.push(ctx, u); err != nil {
 		b.mayPush = errors.Is(err, ErrMoved)
-		return "", publicError(ctx, err, b.credentials())
+		return publicError(ctx, err, b.credentials())
 	}
-	b.head, b.objects = commit, next
-	return commit.String(), nil
+	if u.to.IsZero() {
+		delete(b.branches, u.branch)
+	} else {
+		b.branches[u.branch] = u.to
+	}
+	return nil
 }
 
 // CheckPush starts the service for pushes, and sends nothing. After a success it makes no request until the secret changes or a push fails.
@@ -103,45 +135,59 @@ func (b *remoteBranch) replace(tree plumbing.Hash, path string, blob plumbing.Ha
 	return created.add(plumbing.TreeObject, edited.data), found
 }
 
-// push moves the remote branch from the head to its child. The server compares the old hash while it holds the lock of the branch.
-func (b *remoteBranch) push(ctx context.Context, commit plumbing.Hash, created objects) error {
+// push sends an update. The server compares the old hash while it holds the lock of the branch.
+func (b *remoteBranch) push(ctx context.Context, u update) error {
 	s, err := b.connect(ctx, receivePack)
 	if err != nil {
 		return beforeSending(err)
 	}
 	defer s.close()
-	if s.tip != b.head {
-		return movedTo(s.tip, commit)
+	if tip := s.branches[u.branch]; tip != u.from || tip == u.to {
+		return movedTo(tip, u.to)
 	}
-	update := fmt.Sprintf("%s %s %s\x00 %s", b.head, commit, b.ref, s.supported("report-status", "side-band-64k", "quiet"))
-	response, err := s.send(ctx, []string{update, pktline.FlushString}, created)
+	if err := s.checkUpdate(u); err != nil {
+		return err
+	}
+	command := fmt.Sprintf("%s %s %s\x00 %s", u.from, u.to, branchRefs+u.branch, s.supported("report-status", "side-band-64k", "quiet"))
+	response, err := s.send(ctx, []string{command, pktline.FlushString}, u.pack)
 	if err != nil {
 		return err
 	}
-	result := readReport(response, b.ref)
+	result := readReport(response, u)
 	if !isRefused(result) {
 		return result
 	}
 	// Each server has its own words for a lost race, so the branch is read again instead.
 	if again, err := b.connect(ctx, receivePack); err == nil {
 		defer again.close()
-		if again.tip != b.head {
-			return movedTo(again.tip, commit)
+		if tip := again.branches[u.branch]; tip != u.from {
+			return movedTo(tip, u.to)
 		}
 	}
 	return result
 }
 
-// movedTo accepts a tip that is the commit itself, from an attempt whose response was lost.
-func movedTo(tip, commit plumbing.Hash) error {
-	if tip == commit {
+// checkUpdate refuses an update that the server cannot make.
+func (s *session) checkUpdate(u update) error {
+	switch {
+	case u.from.IsZero():
+		return s.branches.checkNew(u.branch)
+	case u.to.IsZero() && s.supported("delete-refs") == "":
+		return refused("the server lacks the Git capability delete-refs; delete the branch " + u.branch + " on the server")
+	}
+	return nil
+}
+
+// movedTo accepts a tip that is the target itself, as after an attempt whose response was lost.
+func movedTo(tip, target plumbing.Hash) error {
+	if tip == target {
 		return nil
 	}
 	return ErrMoved
 }
 
 // readReport returns a RefusedError only if the server states that it has not updated the branch.
-func readReport(response io.Reader, ref plumbing.ReferenceName) error {
+func readReport(response io.Reader, u update) error {
 	var hooks output
 	var report packp.ReportStatus
 	bands := sideband.NewDemuxer(sideband.Sideband64k, io.LimitReader(response, maxReportBytes))
@@ -151,11 +197,15 @@ func readReport(response io.Reader, ref plumbing.ReferenceName) error {
 	if err != nil {
 		_, _ = fmt.Fprint(&hooks, " ", err)
 	}
-	if report.Decode(bytes.NewReader(data)) != nil || len(report.CommandStatuses) != 1 || report.CommandStatuses[0].ReferenceName != ref {
+	if report.Decode(bytes.NewReader(data)) != nil || len(report.CommandStatuses) != 1 || report.CommandStatuses[0].ReferenceName.String() != branchRefs+u.branch {
 		return errors.New("the server did not confirm the push" + hooks.suffix())
 	}
 	if report.Error() == nil {
 		return nil
 	}
-	return refused(fmt.Sprintf("the push to %s was rejected (%s)%s", ref.Short(), report.CommandStatuses[0].Status, hooks.suffix()))
+	request := "push to"
+	if u.to.IsZero() {
+		request = "deletion of"
+	}
+	return refused(fmt.Sprintf("the %s %s was rejected (%s)%s", request, u.branch, report.CommandStatuses[0].Status, hooks.suffix()))
 }

@@ -38,6 +38,7 @@ type session struct {
 
 	// tip is the head of the branch on the server.
 	tip          plumbing.Hash
+	branches     branches
 	capabilities []string
 }
 
@@ -49,7 +50,7 @@ func (b *remoteBranch) connect(ctx context.Context, service string) (*session, e
 	if err := b.rules.CheckHost(u.Hostname()); err != nil {
 		return nil, connectionError(err)
 	}
-	s := &session{}
+	s := &session{branches: branches{}}
 	if u.Scheme == "ssh" {
 		s.transport, err = dialSSH(ctx, u, service, b.secret, b.rules)
 	} else {
@@ -58,7 +59,7 @@ func (b *remoteBranch) connect(ctx context.Context, service string) (*session, e
 	if err != nil {
 		return nil, err
 	}
-	if err := s.start(ctx, b.ref, b.limits.download); err != nil {
+	if err := s.start(ctx, b.name, b.limits.download); err != nil {
 		if s.close(); isRefused(err) {
 			b.token.ExpiresAt = time.Time{} // It may have been revoked.
 		}
@@ -67,13 +68,14 @@ func (b *remoteBranch) connect(ctx context.Context, service string) (*session, e
 	return s, nil
 }
 
-func (s *session) start(ctx context.Context, ref plumbing.ReferenceName, limit int) error {
+func (s *session) start(ctx context.Context, branch string, limit int) error {
 	r, err := s.advertisement(ctx)
 	if err != nil {
 		return err
 	}
 	limited := &io.LimitedReader{R: r, N: int64(limit)}
-	err = s.readReferences(pktline.NewScanner(limited), ref)
+	err = s.readReferences(pktline.NewScanner(limited))
+	s.tip = s.branches[branch]
 	switch denial, denied := errors.AsType[*pktline.ErrorLine](err); {
 	case denied:
 		return refused("access to the repository was denied; the server reports: " + denial.Text)
@@ -84,15 +86,15 @@ func (s *session) start(ctx context.Context, ref plumbing.ReferenceName, limit i
 	case slices.Contains(s.capabilities, "object-format=sha256"):
 		return refused("the repository uses SHA-256 object names, which are not supported; use a SHA-1 repository")
 	case s.tip.IsZero():
-		return refused("the branch " + ref.Short() + " does not exist; create it, or correct spec.branch")
+		return refused("the branch " + branch + " does not exist; create it, or correct spec.branch")
 	case !slices.Contains(s.capabilities, "side-band-64k"):
 		return refused("the server lacks the Git capability side-band-64k; use another server")
 	}
 	return nil
 }
 
-// readReferences keeps only one reference, since a server may list one for each pull request.
-func (s *session) readReferences(lines *pktline.Scanner, ref plumbing.ReferenceName) error {
+// readReferences keeps only the branches, since a server may list several references for each pull request that it has ever had.
+func (s *session) readReferences(lines *pktline.Scanner) error {
 	for lines.Scan() {
 		line := strings.TrimSuffix(string(lines.Bytes()), "\n")
 		if line == "" {
@@ -106,8 +108,8 @@ func (s *session) readReferences(lines *pktline.Scanner, ref plumbing.ReferenceN
 		if found {
 			s.capabilities = strings.Fields(capabilities)
 		}
-		if hash, name, _ := strings.Cut(line, " "); name == ref.String() {
-			s.tip = plumbing.NewHash(hash)
+		if hash, name, isBranch := strings.Cut(line, " "+branchRefs); isBranch {
+			s.branches[strings.Clone(name)] = plumbing.NewHash(hash) // The copy does not retain the line.
 		}
 	}
 	return cmp.Or(lines.Err(), errProtocol)
