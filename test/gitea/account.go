@@ -32,19 +32,29 @@ const (
 // API makes a request as the account, and returns the response. The request must succeed.
 func (s *Server) API(method, route, body string) string {
 	s.t.Helper()
-	request, err := http.NewRequest(method, s.url+"/api/v1"+route, strings.NewReader(body))
+	text, err := s.request(Account, method, route, body)
 	s.must(err)
-	request.SetBasicAuth(Account, s.password)
+	return text
+}
+
+// request calls the API as any user.
+func (s *Server) request(user, method, route, body string) (string, error) {
+	request, err := http.NewRequest(method, s.url+"/api/v1"+route, strings.NewReader(body))
+	if err != nil {
+		return "", err
+	}
+	request.SetBasicAuth(user, s.password)
 	request.Header.Set("Content-Type", "application/json")
 	response, err := s.client.Do(request)
-	s.must(err)
+	if err != nil {
+		return "", err
+	}
 	defer func() { _ = response.Body.Close() }()
 	text, err := io.ReadAll(response.Body)
-	s.must(err)
 	if response.StatusCode >= http.StatusMultipleChoices {
-		s.t.Fatalf("%s %s: %s: %s", method, route, response.Status, text)
+		return "", fmt.Errorf("%s %s: %s: %s", method, route, response.Status, text)
 	}
-	return string(text)
+	return string(text), err
 }
 
 // HTTPS returns a repository of the account with a new token.

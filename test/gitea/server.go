@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package gitea runs a real Gitea on loopback, with HTTPS, SSH and one account.
+// Package gitea runs a real Gitea on loopback, with HTTPS, SSH and pull requests.
 package gitea
 
 import (
@@ -26,8 +26,11 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Account and Email belong to the only account.
+// Account and Email belong to the account of the hub, which has all repositories.
 const Account, Email = "platform-bot", "platform-bot@example.com"
+
+// These users open and review pull requests.
+const author, reviewer = "ci", "alex"
 
 // configuration offers only a key exchange that is not a default of the SSH library.
 const configuration = `
@@ -49,6 +52,7 @@ SSH_SERVER_KEY_EXCHANGES = diffie-hellman-group16-sha512
 DB_TYPE = sqlite3
 [security]
 INSTALL_LOCK = true
+PASSWORD_HASH_ALGO = pbkdf2_v1
 [cron.update_checker]
 ENABLED = false
 [log]
@@ -83,7 +87,9 @@ func Start(ctx context.Context, t testing.TB) *Server {
 	})
 	s.writeFiles(program)
 	s.must(s.command("migrate").Run())
-	s.must(s.command("admin", "user", "create", "--username", Account, "--email", Email, "--password", s.password, "--must-change-password=false").Run())
+	for _, user := range []string{Account, author, reviewer} {
+		s.must(s.command("admin", "user", "create", "--username", user, "--email", user+"@example.com", "--password", s.password, "--must-change-password=false").Run())
+	}
 	server := s.command("web")
 	s.must(server.Start())
 	t.Cleanup(func() {

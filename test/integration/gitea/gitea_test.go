@@ -4,6 +4,7 @@
 package gitea_test
 
 import (
+	"context"
 	"net/http"
 	"strings"
 	"time"
@@ -15,6 +16,14 @@ import (
 	"github.com/windlass-dev/windlass/test/gitea"
 	"github.com/windlass-dev/windlass/test/gitserver"
 )
+
+// proposer has the methods that the hub uses with pushBranch.
+type proposer interface {
+	upgrade.Branch
+	Tips(prefix string) map[string]string
+	Propose(ctx context.Context, branch, tip string, c upgrade.Commit) (string, error)
+	Delete(ctx context.Context, branch, tip string) error
+}
 
 func beRefused(pattern string) OmegaMatcher {
 	return And(BeAssignableToTypeOf(&upgrade.RefusedError{}), MatchError(MatchRegexp(pattern)))
@@ -64,5 +73,55 @@ var _ = Describe("Gitea", Ordered, func() {
 		branch = upgrade.OpenBranch(writer.URL, "main", gitserver.Rules())
 		Expect(branch.Fetch(ctx, reader.Secret)).To(Equal(hash))
 		Expect(branch.Find(ctx, base, "Windlass-Upgrade: 1")).To(Equal(hash))
+	}, Entry("over HTTPS", "https"), Entry("over SSH", "ssh"))
+
+	DescribeTable("accepts the proposals of a credential that may not push to the main branch", func(ctx SpecContext, scheme string) {
+		const name, other = "windlass/mgmt/shop/eu-1/v1.36.7-0a1b2c", "windlass/mgmt/shop/eu-2/v1.36.7-3d4e5f"
+		repository := g.AddReviewedRepository("reviewed-"+scheme, map[string]string{"values.yaml": "old"})
+		endpoint := g.HTTPS
+		if scheme == "ssh" {
+			endpoint = g.SSH
+		}
+		hub := endpoint("reviewed-"+scheme, gitea.Write).With("signingKey", g.AddSigningKey())
+		branch := upgrade.OpenBranch(hub.URL, "main", gitserver.Rules()).(proposer)
+		change := func(content string) upgrade.Commit {
+			return upgrade.Commit{Files: []upgrade.File{{Path: "values.yaml", Data: []byte(content)}}, Message: "Upgrade", Email: gitea.Email, Time: time.Now()}
+		}
+		base := must(branch.Fetch(ctx, hub.Secret))
+		Expect(upgrade.CheckPush(ctx, branch)).To(Succeed())
+		Expect(branch.Push(ctx, change("new"))).Error().To(beRefused("Not allowed to push to protected branch"))
+
+		By("proposing below an existing branch")
+		blocking := must(branch.Propose(ctx, "windlass", "", change("blocking")))
+		Expect(branch.Propose(ctx, name, "", change("new"))).Error().To(beRefused("the existing branch windlass prevents"))
+		Expect(branch.Delete(ctx, "windlass", blocking)).To(Succeed())
+
+		By("replacing a signed proposal, which dismisses its approval")
+		first := must(branch.Propose(ctx, name, "", change("first")))
+		Expect(g.API(http.MethodGet, "/repos/"+gitea.Account+"/reviewed-"+scheme+"/git/commits/"+first, "")).To(ContainSubstring(`"verified":true`))
+		request := repository.Open(name)
+		Eventually(ctx, request.TrySquash).Should(MatchError(ContainSubstring("approvals")))
+		request.Approve()
+		Expect(request.Status().Approved).To(BeTrue())
+		Expect(branch.Propose(ctx, name, base, change("new"))).Error().To(MatchError(upgrade.ErrMoved))
+		second := must(branch.Propose(ctx, name, first, change("new")))
+		Eventually(ctx, request.Status).Should(And(HaveField("State", "open"), HaveField("Approved", false)))
+
+		By("deleting a proposal, which closes its pull request")
+		withdrawn := must(branch.Propose(ctx, other, "", change("other")))
+		obsolete := repository.Open(other)
+		Expect(branch.Fetch(ctx, hub.Secret)).To(Equal(base))
+		Expect(branch.Tips("windlass")).To(Equal(map[string]string{name: second, other: withdrawn}))
+		Expect(branch.Delete(ctx, other, second)).To(MatchError(upgrade.ErrMoved))
+		Expect(branch.Delete(ctx, other, withdrawn)).To(Succeed())
+		Eventually(ctx, obsolete.Status).Should(And(HaveField("State", "closed"), HaveField("Merged", false)))
+
+		By("fetching a squashed merge")
+		request.Approve()
+		request.Squash()
+		Expect(branch.Fetch(ctx, hub.Secret)).To(Equal(repository.Tip("main").Hash))
+		Expect(branch.Read("values.yaml")).To(Equal(change("new").Files))
+		Expect(branch.Tips("windlass")).To(BeEmpty())
+		Expect(branch.Delete(ctx, name, second)).To(Succeed())
 	}, Entry("over HTTPS", "https"), Entry("over SSH", "ssh"))
 })
