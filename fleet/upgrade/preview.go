@@ -40,6 +40,9 @@ func ReadCheckout(dir, path string) ([]File, error) { return git.ReadCheckout(di
 // CheckPush finds credentials of a fetched Branch that may only read, without a push.
 func CheckPush(ctx context.Context, b Branch) error { return git.CheckPush(ctx, b) }
 
+// CheckPushBranch finds a branch in the repository of a fetched Branch that prevents all proposals below a pushBranch.
+func CheckPushBranch(b Branch, pushBranch string) error { return git.CheckPrefix(b, pushBranch) }
+
 // NewScanner takes all clusters and catalogs of a namespace.
 func NewScanner(clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog) Scanner {
 	return commit.NewScanner(clusters, catalogs)

@@ -61,6 +61,9 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 		if !repositories.MatchesAny(r.ClusterRepository, clusters) {
 			d.Warnings = append(d.Warnings, name+" declares no cluster: spec.clusters matches the labels of no WorkloadCluster in its namespace")
 		}
+		if r.Spec.PushBranch != "" && r.Spec.OnSyncTimeout == fleetv1.OnSyncTimeoutRevert {
+			d.Warnings = append(d.Warnings, name+" has onSyncTimeout: Revert, which has no effect with pushBranch: the hub never reverts a merge")
+		}
 		problems, total := r.problems(in, clusters, declared[r.Namespace])
 		switch {
 		case r.content.Refused != "":
@@ -78,10 +81,20 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 			d.ToDo = append(d.ToDo, r.finding(name+": "+problem, "that", hubFlags))
 		}
 	}
-	if len(all) > 0 {
-		d.NotLookedAt = append(d.NotLookedAt, "whether Git accepts the hub's commits: requests from this machine do not detect branch protection or a "+
-			"firewall in front of the hub")
+	d.NotLookedAt = append(d.NotLookedAt, uncheckedPushes(all)...)
+}
+
+// uncheckedPushes returns what only a real push can show.
+func uncheckedPushes(all []fetchedRepository) (lines []string) {
+	if slices.ContainsFunc(all, func(r fetchedRepository) bool { return r.Spec.PushBranch == "" }) {
+		lines = append(lines, "whether Git accepts the hub's commits: requests from this machine do not detect branch protection or a "+
+			"firewall in front of the hub. If the branch requires pull requests, set pushBranch (docs/guides/pull-requests.md)")
 	}
+	if slices.ContainsFunc(all, func(r fetchedRepository) bool { return r.Spec.PushBranch != "" }) {
+		lines = append(lines, "whether the hub can create and delete branches below pushBranch, and whether your CI opens their pull requests: "+
+			"requests from this machine do not detect rules for those branches, or a firewall in front of the hub")
+	}
+	return lines
 }
 
 func shorten(lines []string, rest string) []string {

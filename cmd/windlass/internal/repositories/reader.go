@@ -68,8 +68,8 @@ type Reader struct {
 }
 
 type source struct {
-	secret      client.ObjectKey
-	url, branch string
+	secret                  client.ObjectKey
+	url, branch, pushBranch string
 }
 
 // Fetch reads a repository from its server. The object may come from an untrusted file, so a Secret is sent only to a URL
@@ -84,7 +84,7 @@ func (r *Reader) Fetch(ctx context.Context, repo *fleetv1.ClusterRepository) Con
 	if i < 0 {
 		return Content{Unread: fmt.Sprintf("Secret %s is not sent to %s, because no ClusterRepository of the hub uses it for that URL", repo.Spec.SecretRef.Name, repo.Spec.URL)}
 	}
-	key := source{client.ObjectKey{Namespace: r.Stored[i].Namespace, Name: repo.Spec.SecretRef.Name}, repo.Spec.URL, repo.Spec.Branch}
+	key := source{client.ObjectKey{Namespace: r.Stored[i].Namespace, Name: repo.Spec.SecretRef.Name}, repo.Spec.URL, repo.Spec.Branch, repo.Spec.PushBranch}
 	if r.fetched == nil {
 		r.fetched, r.unreachable = map[source]Content{}, map[string]bool{}
 	}
@@ -117,6 +117,9 @@ func (r *Reader) fetch(ctx context.Context, from source) Content {
 	head, err := branch.Fetch(ctx, credentials)
 	if err == nil {
 		err = upgrade.CheckPush(ctx, branch)
+	}
+	if err == nil && from.pushBranch != "" {
+		err = upgrade.CheckPushBranch(branch, from.pushBranch)
 	}
 	if _, refused := errors.AsType[*upgrade.RefusedError](err); refused {
 		return Content{Refused: err.Error()}
