@@ -44,19 +44,34 @@ func (a *ArgoCD) AddRepository(ctx context.Context, git gitserver.Endpoint) erro
 	}))
 }
 
+const defaultProject = "default"
+
+// SetProject creates or changes an AppProject that allows all sources and destinations. settings are further fields of its spec in YAML.
+func (a *ArgoCD) SetProject(ctx context.Context, name, settings string) error {
+	o, err := object("AppProject", name, `sourceRepos: ["*"]
+destinations: [{server: "*", namespace: "*"}]
+`+settings)
+	if err != nil {
+		return err
+	}
+	return a.server.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test"))
+}
+
 // Application applies a directory of the branch gitserver.Branch.
 type Application struct {
 	Name, RepoURL, Path string
+	// Project is one that SetProject has created. Default: default.
+	Project string
 	// Settings are further fields of its spec in YAML, such as syncPolicy.
 	Settings string
 }
 
 // AddApplication creates an Application for a repository that AddRepository has added.
 func (a *ArgoCD) AddApplication(ctx context.Context, app Application) error {
-	o, err := object("Application", app.Name, fmt.Sprintf(`project: default
+	o, err := object("Application", app.Name, fmt.Sprintf(`project: %q
 source: {repoURL: %q, targetRevision: %q, path: %q}
 destination: {server: %q}
-%s`, app.RepoURL, gitserver.Branch, app.Path, a.server.Config.Host, app.Settings))
+%s`, cmp.Or(app.Project, defaultProject), app.RepoURL, gitserver.Branch, app.Path, a.server.Config.Host, app.Settings))
 	if err != nil {
 		return err
 	}

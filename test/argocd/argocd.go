@@ -68,10 +68,6 @@ func (a *ArgoCD) install(ctx context.Context) error {
 	if err := a.server.InstallSchemaless(ctx, groupVersion.WithKind("Application"), groupVersion.WithKind("AppProject")); err != nil {
 		return err
 	}
-	project, err := object("AppProject", "default", `{sourceRepos: ["*"], destinations: [{server: "*", namespace: "*"}]}`)
-	if err != nil {
-		return err
-	}
 	ca, err := json.Marshal(a.server.Config.CAData)
 	if err != nil {
 		return err
@@ -91,13 +87,12 @@ func (a *ArgoCD) install(ctx context.Context) error {
 			"name": a.server.Name, "server": a.server.Config.Host,
 			"config": fmt.Sprintf(`{"bearerToken": %q, "tlsClientConfig": {"caData": %s}}`, a.server.Config.BearerToken, ca),
 		}),
-		project,
 	} {
 		if err := a.server.Client.Create(ctx, o); err != nil {
 			return err
 		}
 	}
-	return nil
+	return a.SetProject(ctx, defaultProject, "")
 }
 
 // secret returns a Secret that declares a cluster or a repository.

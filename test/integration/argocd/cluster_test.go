@@ -37,6 +37,8 @@ type cluster struct {
 
 	// git is set if Argo CD applies the cluster. Each has its own, so that a commit for one starts no sync of another.
 	git *gitserver.Server
+	// project is the AppProject of its Application, unless that is the default one.
+	project string
 }
 
 const file = "cluster/cluster.yaml"
@@ -81,7 +83,9 @@ func (c *cluster) createWithArgoCD(ctx context.Context, settings string) {
 	createNamespace(ctx, c.Name)
 	c.git = gitserver.Start(GinkgoTB(), map[string]string{file: c.manifest()})
 	Expect(argo.AddRepository(ctx, c.git.HTTPS)).To(Succeed())
-	Expect(argo.AddApplication(ctx, argocd.Application{Name: c.Name, RepoURL: c.git.HTTPS.URL, Path: path.Dir(file), Settings: settings})).To(Succeed())
+	Expect(argo.AddApplication(ctx, argocd.Application{
+		Name: c.Name, Project: c.project, RepoURL: c.git.HTTPS.URL, Path: path.Dir(file), Settings: settings,
+	})).To(Succeed())
 }
 
 func (c *cluster) addRepository(ctx context.Context) {
@@ -105,8 +109,8 @@ func (c *cluster) awaitSync(ctx context.Context) {
 	Eventually(ctx, c.application).Should(And(HaveField("Sync.Status", "Synced"), HaveField("Sync.Revision", c.git.Head())), c.Name)
 }
 
-// follow creates a policy with automatic recovery and catch-up, as in a draft, and a catalog with one release.
-func (c *cluster) follow(ctx context.Context, release fleetv1.ListedVersion) {
+// follow creates a policy with automatic recovery and catch-up, as in a draft, and a catalog with one release. The cluster is its canary.
+func (c *cluster) follow(ctx context.Context, release fleetv1.ListedVersion, furtherPaths ...string) {
 	GinkgoHelper()
 	target := &fleetv1.ClusterAPITarget{}
 	if c.Image != "" {
@@ -116,7 +120,7 @@ func (c *cluster) follow(ctx context.Context, release fleetv1.ListedVersion) {
 	Expect(hub.Hub.Create(ctx, &fleetv1.VersionCatalog{ObjectMeta: meta, Spec: fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{release}}})).To(Succeed())
 	Expect(hub.Hub.Create(ctx, &fleetv1.RolloutPolicy{ObjectMeta: meta, Spec: fleetv1.RolloutPolicySpec{
 		Target:   fleetv1.Target{Follow: &fleetv1.Follow{Catalog: c.Name}, ClusterAPI: target},
-		Clusters: fleetv1.ClusterSelection{Names: []string{c.path()}}, Canaries: fleetv1.Canaries{Names: []string{c.path()}},
+		Clusters: fleetv1.ClusterSelection{Names: append(furtherPaths, c.path())}, Canaries: fleetv1.Canaries{Names: []string{c.path()}},
 		Waves: []fleetv1.Wave{{Name: "rest", Rest: new(true)}}, AnyTime: new(true), Recovery: fleetv1.RecoveryAutomatic,
 		CatchUp: &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade},
 	}})).To(Succeed())
@@ -132,9 +136,11 @@ func (c *cluster) patch(ctx context.Context) map[string]string {
 // upgrades returns the phase, the reason and the message of each ClusterUpgrade.
 func (c *cluster) upgrades(ctx context.Context) (all []string, err error) {
 	var list fleetv1.ClusterUpgradeList
-	err = hub.Hub.List(ctx, &list, client.MatchingLabels{"fleet.windlass.dev/policy": c.Name})
+	err = hub.Hub.List(ctx, &list)
 	for _, cu := range list.Items {
-		all = append(all, fmt.Sprintf("%s %s: %s", cu.Status.Phase, cu.Status.Reason, cu.Status.Message))
+		if cu.Spec.Cluster.Name == c.Name {
+			all = append(all, fmt.Sprintf("%s %s: %s", cu.Status.Phase, cu.Status.Reason, cu.Status.Message))
+		}
 	}
 	return all, err
 }

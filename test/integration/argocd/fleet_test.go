@@ -27,7 +27,13 @@ const (
 syncPolicy: {automated: {selfHeal: true}, syncOptions: [RespectIgnoreDifferences=true, ServerSideApply=true]}`
 )
 
-var _ = Describe("A fleet with other writers", Ordered, ContinueOnFailure, func() {
+// The order is fixed, because the draft of the first container would include the clusters of the second.
+var _ = Describe("A fleet", Ordered, ContinueOnFailure, func() {
+	Context("with other writers", withOtherWriters)
+	Context("with reviews and sync windows", withLateCommits)
+})
+
+func withOtherWriters() {
 	// These have a ClusterRepository.
 	frozen := newCluster(capistack.ClusterSpec{Name: "frozen", ClusterClass: true, Workers: 1, MoreWorkers: 1})
 	imaged := newCluster(capistack.ClusterSpec{Name: "imaged", Workers: 1, Image: "jan"})
@@ -79,7 +85,7 @@ var _ = Describe("A fleet with other writers", Ordered, ContinueOnFailure, func(
 		}
 		together(ctx, frozen.freezeBetweenTwoPools, imaged.rollBackAnImage, classy.failsItsSyncs, ignoring.keepsADirectUpgrade, originalFiles)
 	}, SpecTimeout(25*time.Minute))
-})
+}
 
 // plannedByADraft returns the clusters in the schedule that windlass plan prints for the output of windlass policy new.
 func plannedByADraft(ctx context.Context) (paths []string) {
