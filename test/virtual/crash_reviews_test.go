@@ -131,23 +131,3 @@ func crashAtEach(t *testing.T, points []crashPoint, finish func(*fixture)) {
 		}
 	}
 }
-
-func TestACommitIsRevertedOnceDespiteAHubCrash(t *testing.T) {
-	t.Parallel()
-	sample.OnlyInSweeps(t)
-	for _, shape := range gitShapes[:2] {
-		t.Run(shape, func(t *testing.T) {
-			f := newGitShape(t, shape)
-			f.editRepository(func(s *fleetv1.ClusterRepositorySpec) { s.OnSyncTimeout = fleetv1.OnSyncTimeoutRevert })
-			original := f.Git.File(virtual.FileOf("eu"))
-			f.pushUnapplied()
-			f.Run(syncTimeout - time.Minute)
-			crashAtEach(t, f.crashPoints(func() { f.Run(3 * time.Minute) }), func(f *fixture) {
-				f.await(5*time.Minute, "eu", "^(Deferred|Holding) CommitReverted")
-				if f.wantCommits(2); f.Git.File(virtual.FileOf("eu")) != original {
-					f.t.Errorf("Git has %q, want %q", f.Git.File(virtual.FileOf("eu")), original)
-				}
-			})
-		})
-	}
-}

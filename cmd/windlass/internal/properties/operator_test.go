@@ -124,6 +124,8 @@ func (f *randomFleet) asksOperator(cu *fleetv1.ClusterUpgrade) bool {
 	return strings.Contains(cu.Status.Message, "-added") && strings.Contains(cu.Status.Message, "have different machine templates")
 }
 
+var revertReasons = []string{policy.ReasonWriteReverted, policy.ReasonCommitReverted, policy.ReasonRevertedTooLate}
+
 // stopped reports whether an upgrade has stopped since the repair, for a reason of its own.
 func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	switch ended := ro.Status.EndedAt; {
@@ -137,7 +139,7 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
 		return f.failedAt[cu.Name].Sub(f.repairedAt) > settleTime && f.failedAt[cu.Name].Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
-	case cu.Status.Reason == policy.ReasonWriteReverted: // Like a failure, it lasts until a retry.
+	case slices.Contains(revertReasons, cu.Status.Reason): // Like a failure, it lasts until a retry.
 		at := cu.Status.LocalFailure.LastAt.Time
 		return at.Sub(f.repairedAt) > settleTime && at.Sub(f.advisedAt[cu.Spec.Cluster.Name]) > settleTime
 	case ended != nil:
