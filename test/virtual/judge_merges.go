@@ -71,27 +71,40 @@ func (j *Judge) merge(b GitBranch, commit GitCommit) {
 	}
 }
 
-// judgeSync is called when the GitOps tool has applied new values. Those of a merge start the cluster, if its upgrade still has the claim.
+// judgeSync is called when the GitOps tool has applied new values. Those of a merge start the cluster.
 func (o Owner) judgeSync(artifact GitCommit) {
 	j := o.env.judgeOf(o.cluster.name)
 	if j == nil {
 		return
 	}
 	c, values := j.view(o.cluster.name), valuesIn(artifact.files[FileOf(o.cluster.name)])
-	holder, claimed := c.claim()
 	for name, p := range o.env.history.proposals {
-		if !claimed || p.holder != holder || p.mergedAt.IsZero() || p.mergedAt.After(artifact.At) || !p.appliedAt.IsZero() {
+		isDue := !p.mergedAt.IsZero() && !p.mergedAt.After(artifact.At) && p.appliedAt.IsZero()
+		if p.cluster != c.name || !isDue || !j.mustFollow(p) {
 			continue
 		}
 		p.appliedAt = o.env.Clock.Now()
 		o.env.history.proposals[name] = p
 		for _, g := range c.groups {
-			j.started[g.object.GetName()] = startedGroup{holder.String(), g.imageIn(values)}
+			j.started[g.object.GetName()] = startedGroup{p.holder.String(), g.imageIn(values)}
 		}
 		able := func() bool { return j.reachesCluster(c.name) }
 		j.expect(name+" is applied", holdTime, able, func() finding { return finding{26, j.view(c.name).exposedPool(p.appliedAt)} })
 		j.expect(name+" is applied", holdTime, able, func() finding { return finding{22, j.hidesUnexpectedMerge(p)} })
 	}
+}
+
+// mustFollow reports whether the upgrade of a proposal has the claim, or has given it up within reviewTimeout and has no successor.
+func (j *Judge) mustFollow(p seenProposal) bool {
+	if holder, claimed := j.view(p.cluster).claim(); claimed {
+		return holder == p.holder
+	}
+	h, repository := j.env.history, j.env.repository()
+	cu := h.currentUpgrade(p.holder)
+	if cu == nil || j.retriedSince(p.proposedAt) || j.env.Clock.Since(p.proposedAt) > repository.TimeoutOfReview() {
+		return false
+	}
+	return !slices.ContainsFunc(h.upgrades, func(u *seenUpgrade) bool { return u.cluster == p.cluster && u.admittedAt.After(p.proposedAt) })
 }
 
 // exposedPool finds a pool that has not started since a merge was applied, and that is not held while the control plane is replaced.

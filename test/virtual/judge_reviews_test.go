@@ -18,6 +18,7 @@ var misledHubs = map[string]struct {
 }{
 	"a branch outlives its Rollout": {func(f gitFixture, _ *virtual.Judge) {
 		f.setPassword("wrong")
+		f.Run(2 * time.Minute)
 		f.request("stop", fleetv1.VerbCancel)
 		f.Run(15 * time.Minute)
 	}, []string{"can still be merged"}},

@@ -165,6 +165,11 @@ func (s *reviewSeason) visit() {
 	items, _ := s.requiredActions(s.readHub())
 	for _, item := range items {
 		s.seen[item.Reason] = 1
+		for _, cause := range item.Causes {
+			if cause.Why != nil {
+				s.seen[cause.Why.Reason] = 1
+			}
+		}
 		problem := item.Name + item.What
 		if s.listedAt[problem].IsZero() {
 			s.listedAt[problem] = s.Clock.Now()
@@ -178,6 +183,16 @@ func (s *reviewSeason) visit() {
 		for _, kind := range []faultKind{noReview, deletedProposal, mergeInStop} {
 			s.judgeReviewCause(c, s.faultOf(c, kind))
 		}
+		s.judgeUrgency(c)
+	}
+}
+
+// judgeUrgency requires that only the proposal for a broken cluster requires action before reviewTimeout.
+func (s *reviewSeason) judgeUrgency(c *seasonCluster) {
+	b, exists := s.Git.ProposalOf(c.name)
+	isOverdue := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == "ReviewTimedOut" }
+	if exists && c.brokenBy == nil && s.Clock.Since(b.CreatedAt) < defaultReviewTimeout-time.Hour && slices.ContainsFunc(s.openUpgrades(c), isOverdue) {
+		s.fail(b.Name + " requires action at once, although its cluster is well")
 	}
 }
 
@@ -193,25 +208,19 @@ func (s *reviewSeason) judgeReviewCause(c *seasonCluster, x *cause) {
 	}
 }
 
-// follow takes the first step of a problem with a review.
+// follow takes the first step of a problem with a review, if that is a merge or a retry.
 func (s *reviewSeason) follow(item advice.Item) {
-	if !slices.Contains([]string{"ReviewTimedOut", "ProposalDeleted", "UnexpectedMerge"}, item.Reason) {
-		return
-	}
 	step := item.Steps[0]
-	s.note("the operator follows: " + step.When)
 	for _, b := range s.Git.Branches() {
-		if strings.Contains(step.When, "merge the pull request of branch "+b.Name) {
+		if strings.HasPrefix(step.When, "Merge the pull request of branch "+b.Name) {
 			s.merge(b, "on request", virtual.Squash)
 		}
 	}
-	if step.Verb == "retry" {
+	if step.Verb == "retry" && strings.Contains(step.When, "propose the upgrade again") {
+		s.note("the operator runs " + step.Command("", ""))
 		s.seen["retry"]++
-		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{Rollout: item.Name, Verb: fleetv1.VerbRetry, By: s.User, Reason: "test"}}
+		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{Rollout: step.Args[0], Clusters: step.Args[1:], Verb: fleetv1.VerbRetry, By: s.User, Reason: "test"}}
 		a.Name = fmt.Sprint("retry-", s.seen["retry"])
-		for _, cause := range item.Causes {
-			a.Spec.Clusters = append(a.Spec.Clusters, cause.Cluster)
-		}
 		s.Create(a)
 	}
 }

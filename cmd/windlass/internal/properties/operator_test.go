@@ -162,7 +162,7 @@ func (f *randomFleet) progress() map[string]string {
 		}
 	}
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-		all[cu.Name] = fmt.Sprint(cu.Status.Phase, cu.Status.Retries)
+		all[cu.Name] = fmt.Sprint(cu.Status.Phase, cu.Status.Retries, cu.Status.AwaitedProposal() != nil)
 	}
 	return all
 }

@@ -237,7 +237,7 @@ func (f *randomFleet) isLeftToReviewers(ro *fleetv1.Rollout, cu *fleetv1.Cluster
 }
 
 var (
-	adviceToMerge  = regexp.MustCompile(`merge the pull request of branch ([^\s,]+)`)
+	adviceToMerge  = regexp.MustCompile(`[Mm]erge the pull request of branch ([^\s,]+)`)
 	deletesBranch  = regexp.MustCompile(`^git push ` + regexp.QuoteMeta(virtual.RepositoryURL) + ` --delete (\S+)$`)
 	mergesProposal = regexp.MustCompile(`^merge (\S+)$`)
 )
