@@ -96,7 +96,7 @@ func (s *rolloutSnapshot) catchingUp() state {
 	if why := s.awaitedRetry(); why != nil && w.clusters == 0 {
 		return state{PhaseCatchingUp, why.Reason, why.Message}
 	}
-	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %d in progress, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.active, w.pending+w.deferred)
+	message := fmt.Sprintf("every wave is complete; of %s: %d succeeded, %s, %d not started", text.Count(w.clusters, "deferred cluster"), w.succeeded, w.activeText(), w.pending+w.deferred)
 	switch ends := s.catchUpEnds(); {
 	case ends.IsZero():
 	case s.catchUpOver() != nil:

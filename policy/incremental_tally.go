@@ -13,22 +13,22 @@ import (
 type tally struct {
 	s *rolloutSnapshot
 	// shares has a bit for each of counts.fields that includes the cluster.
-	shares []uint16
+	shares []uint32
 	// slotted clusters are counted in the slots. Work is allowed on the working ones, so the deadline of the wave runs.
 	slotted, working indexSet
 	// accepted has a cluster for each kind of success that likeEarlierSuccess has found.
 	accepted []*Cluster
 }
 
-func (n *counts) fields() [16]*int {
+func (n *counts) fields() [17]*int {
 	return [...]*int{
-		&n.clusters, &n.succeeded, &n.failed, &n.active, &n.pending, &n.deferred, &n.settled, &n.atRisk, &n.held, &n.skipped, &n.gone,
+		&n.clusters, &n.succeeded, &n.failed, &n.active, &n.pending, &n.deferred, &n.settled, &n.atRisk, &n.proposed, &n.held, &n.skipped, &n.gone,
 		&n.newerThanTarget, &n.failedBefore, &n.goneBefore, &n.verified, &n.startedInWave,
 	}
 }
 
 // addShare adds (1) or subtracts (-1) the share of a cluster.
-func (n *counts) addShare(share uint16, sign int) {
+func (n *counts) addShare(share uint32, sign int) {
 	for bit, field := range n.fields() {
 		*field += sign * int(share>>bit&1)
 	}
@@ -36,7 +36,7 @@ func (n *counts) addShare(share uint16, sign int) {
 
 func newTally(s *rolloutSnapshot) *tally {
 	size := len(s.Clusters)
-	t := &tally{s: s, shares: make([]uint16, size), slotted: newIndexSet(size), working: newIndexSet(size)}
+	t := &tally{s: s, shares: make([]uint32, size), slotted: newIndexSet(size), working: newIndexSet(size)}
 	for i := range s.Clusters {
 		t.record(i)
 		t.slotted.set(i, s.Clusters[i].InFlight())
@@ -52,7 +52,7 @@ func (t *tally) record(i int) (own counts) {
 	for bit, field := range own.fields() {
 		share |= *field << bit
 	}
-	t.shares[i] = uint16(share)
+	t.shares[i] = uint32(share)
 	if s.wave().Deadline > 0 && s.assignment.wave[i] == s.current {
 		_, allowed := s.schedules.workTime(c)
 		t.working.set(i, allowed)

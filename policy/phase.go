@@ -182,6 +182,14 @@ func paused(s *rolloutSnapshot) *state {
 	return channelMoved(s)
 }
 
+// activeText does not count a cluster that awaits a merge as being upgraded.
+func (n *counts) activeText() string {
+	if n.proposed == 0 {
+		return fmt.Sprintf("%d in progress", n.active)
+	}
+	return fmt.Sprintf("%d in progress, %d awaiting a merge", n.active-n.proposed, n.proposed)
+}
+
 // progress returns the state of a rollout to which no other phase rule applies.
 func (s *rolloutSnapshot) progress() state {
 	w := s.wave()
@@ -203,6 +211,6 @@ func (s *rolloutSnapshot) progress() state {
 	}
 	return state{
 		PhaseProgressing, ReasonProgressing,
-		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %d in progress", w.Name, w.succeeded, w.Planned, w.active) + s.skippedText(),
+		fmt.Sprintf("wave %s: %d of %d clusters succeeded, %s", w.Name, w.succeeded, w.Planned, w.activeText()) + s.skippedText(),
 	}
 }

@@ -39,6 +39,8 @@ type counts struct {
 	clusters, succeeded, failed, active, pending, deferred, settled int
 	// atRisk counts the clusters in progress that can still fail.
 	atRisk int
+	// proposed is the part of active that awaits a merge.
+	proposed int
 	// held counts the clusters that occupy a slot but start no machine.
 	held int
 	// skipped counts skipped and withdrawn clusters. gone counts removed and ineligible ones.
@@ -102,6 +104,9 @@ func (c *Cluster) hasStarted(inFlight bool) bool {
 
 func (n *counts) addInFlight(c *Cluster) {
 	n.active++
+	if c.Review == ReviewOpen {
+		n.proposed++
+	}
 	if !c.Phase.Ended() {
 		n.atRisk++
 	}

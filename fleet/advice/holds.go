@@ -146,6 +146,9 @@ func (a advisor) unexplainedHolds(wc *fleetv1.WorkloadCluster, listed []Item) []
 	}
 	isExplained := func(cu *fleetv1.ClusterUpgrade) bool {
 		ro := a.rolloutOf(cu)
+		if cu.Status.Reason == policy.ReasonUnexpectedMerge && !report.Ended(ro.Status.Phase) { // Its own item names the holds.
+			return true
+		}
 		if cu.Status.Phase != fleetv1.UpgradeDeferred || report.Ended(ro.Status.Phase) || !a.rolloutSubject(ro).ownPolicy().RecoversAutomatically() {
 			return false
 		}

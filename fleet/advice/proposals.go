@@ -17,7 +17,7 @@ func (s subject) waitingText(reason string, clusters []*fleetv1.ClusterUpgrade) 
 	case s.awaitsRepair(reason, clusters):
 		return "the repair of " + clusters[0].Path() + " awaits its merge, in rollout " + s.label()
 	case reason == policy.ReasonUnexpectedMerge:
-		return "a merge has started " + s.clustersText(clusters) + ", although that was not allowed"
+		return s.clustersText(clusters) + " started by an unexpected merge"
 	}
 	return s.clustersText(clusters) + " cannot continue"
 }

@@ -41,7 +41,7 @@ func OpenInGit(cu *fleetv1.ClusterUpgrade) string {
 		return fmt.Sprintf("branch %s of ClusterRepository %s can still be merged, which upgrades the control plane", c.Proposal.Branch, repo.Name)
 	case c.Hash == "":
 		return ""
-	case c.RevertedAt == nil:
+	case c.RevertedAt == nil && c.RevertHash() == "":
 		return fmt.Sprintf("commit %.12s of ClusterRepository %s may still be applied, which upgrades the control plane; to prevent that, revert it", c.Hash, repo.Name)
 	case !cu.Status.Settled:
 		return fmt.Sprintf("commit %.12s of ClusterRepository %s was reverted, but the GitOps tool may have fetched it before", c.Hash, repo.Name)

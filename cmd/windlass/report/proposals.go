@@ -94,6 +94,8 @@ func (p *page) proposals() {
 	for _, proposal := range p.Proposals {
 		state := "for " + p.age(&proposal.Since)
 		switch why := proposal.Why; {
+		case proposal.Freeze != "", policy.ReasonIs(why.Reason, policy.UserStop):
+			state += ", do not merge now: " + why.Reason
 		case why.requiresAction():
 			state += ", action required"
 		case why.Reason != policy.ReasonWaitingForMerge:

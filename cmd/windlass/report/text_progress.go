@@ -35,22 +35,23 @@ func (p *page) progress() string {
 
 // repairProgress sums up the rollbacks and the corrections of the rollouts that progress counts.
 func (p *page) repairProgress() (text string) {
-	var rollbacks, rolledBack, corrections, corrected int
+	var rollbacks, corrections Upgrades
+	var rolledBack, corrected int
 	for _, ro := range p.Rollouts {
 		switch {
 		case ro.Correction:
-			corrections += ro.Upgrades.Active
+			corrections.add(ro.Upgrades)
 		case ro.RollbackOf != "":
-			rollbacks += ro.Upgrades.Active
+			rollbacks.add(ro.Upgrades)
 		case p.countsInProgress(ro):
 			rolledBack += ro.count(func(c *Cluster) bool { return c.RolledBack })
 			corrected += ro.count(func(c *Cluster) bool { return c.Corrected })
 		}
 	}
-	if counts := counted(Count{"in progress", rollbacks}, Count{"finished", rolledBack}); counts != "" {
+	if counts := counted(Count{"in progress", rollbacks.Active}, Count{"awaiting a merge", rollbacks.Proposed}, Count{"finished", rolledBack}); counts != "" {
 		text += " Rollbacks: " + counts + "."
 	}
-	if counts := counted(Count{"in progress", corrections}, Count{"finished", corrected}); counts != "" {
+	if counts := counted(Count{"in progress", corrections.Active}, Count{"awaiting a merge", corrections.Proposed}, Count{"finished", corrected}); counts != "" {
 		text += " Corrections: " + counts + "."
 	}
 	return text

@@ -211,7 +211,9 @@ func (p *page) started(path, where string, in InRollout) {
 	}
 	p.row("branch", repositories.Proposal(in.Upgrade))
 	p.row("commit", repositories.Commit(in.Upgrade))
-	p.row("machine", s.CurrentMachine)
+	if s.UnmergedProposal() == nil {
+		p.row("machine", s.CurrentMachine)
+	}
 	p.row("last error", text.Unrepeated(s.Message, s.LastError))
 	if sum := s.Summary; sum != nil {
 		p.row("machines", fmt.Sprintf("%s of the control plane done, %s of the workers", sum.CP, sum.Workers))

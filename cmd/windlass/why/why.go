@@ -194,7 +194,9 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 		}
 		in.unfinished = unfinished
 		if last = []InRollout{in}; ro.Status.EndedAt == nil {
-			in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
+			if !followsProposal(cu) {
+				in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
+			}
 			open = append(open, in)
 		}
 	}
@@ -207,4 +209,10 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 // hasChanged reports whether an upgrade has reached a node group.
 func hasChanged(cu *fleetv1.ClusterUpgrade) bool {
 	return slices.ContainsFunc(cu.Status.Owners, func(o fleetv1.OwnerProgress) bool { return o.GrantedAt != nil })
+}
+
+// followsProposal reports whether the proposal of an upgrade says more than its start conditions, although it may have no slot. The hub
+// proposes a withdrawn one again when those are met.
+func followsProposal(cu *fleetv1.ClusterUpgrade) bool {
+	return repositories.Branch(cu) != "" && (cu.Status.Commit.Hash != "" || cu.Status.Commit.Proposal.WithdrawnAt == nil)
 }
