@@ -37,7 +37,7 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
 		Written: write.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
 		LocalFailure: value(status.LocalFailure).Reason, FinalAt: finalAtOfUpgrade(cu), Settled: status.Settled,
-		Canary: spec.Canary, BypassesChecks: bypassesChecks(cu), NoInstance: status.NoInstance,
+		Canary: spec.Canary, BypassesChecks: bypassesChecks(cu), NoInstance: status.NoInstance, Declined: isDeclined(status),
 		FailedJob: func() bool { return c.hasFailedJob(cu) },
 
 		Details: func() release.Details { return detailsOf(cu) },

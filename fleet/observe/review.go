@@ -31,6 +31,12 @@ func PrecedesMerge(h Hub, cu *fleetv1.ClusterUpgrade) bool {
 	return review == policy.ReviewDue || review == policy.ReviewOpen
 }
 
+// isDeclined reports whether a user has deleted the branch of an upgrade since its last retry.
+func isDeclined(s *fleetv1.ClusterUpgradeStatus) bool {
+	p := value(value(s.Commit).Proposal)
+	return p.DeletedAt != nil && p.WithdrawnAt == nil
+}
+
 // reviewOf goes by the ClusterRepository as it is now until the upgrade has stored a commit.
 func reviewOf(repos []*fleetv1.ClusterRepository, cu *fleetv1.ClusterUpgrade, startsControlPlane func() bool) policy.Review {
 	if cu.Spec.Repository == nil {
@@ -42,7 +48,7 @@ func reviewOf(repos []*fleetv1.ClusterRepository, cu *fleetv1.ClusterUpgrade, st
 		return policy.ReviewNone
 	case c.Hash != "":
 		return policy.ReviewMerged
-	case c.Proposal.DeletedAt == nil || c.Proposal.WithdrawnAt != nil:
+	case !isDeclined(&cu.Status):
 		return policy.ReviewOpen
 	}
 	proposes := slices.ContainsFunc(repos, func(r *fleetv1.ClusterRepository) bool {

@@ -225,10 +225,8 @@ func (s *clusterSnapshot) afterProposal() (Step, bool) {
 		return Step{}, false
 	}
 	during := end
-	if end.Reason == policy.ReasonUnexpectedMerge {
+	if end.Reason == policy.ReasonUnexpectedMerge || s.Phase != policy.Deferred {
 		during.Phase = policy.Holding
-	} else {
-		during.Phase = s.unlessDeferred(policy.Holding)
 	}
 	return s.cleanUp(during, end), true
 }

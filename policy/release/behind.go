@@ -175,14 +175,9 @@ func (s *State) failedBefore(r *Record) map[string]bool {
 	}
 	failed := map[string]bool{}
 	for _, u := range s.upgradesOf(last) {
-		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped || u.declined()
+		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped || u.Declined
 	}
 	return failed
-}
-
-// declined reports whether a user has deleted the proposal of an upgrade, and has not retried it.
-func (u *Upgrade) declined() bool {
-	return u.Phase == policy.Deferred && (u.Reason == policy.ReasonProposalDeleted || u.Reason == policy.ReasonUnexpectedMerge)
 }
 
 // withVerifiedPools gives a version to the MachinePools that report none, if the last upgrade to that version has verified their

@@ -135,6 +135,8 @@ type Upgrade struct {
 	// Ineligible is the reason if the plan omits the cluster.
 	Ineligible                                       string
 	Canary, Trial, Repair, Skip, TriedAgain, LeftOut bool
+	// Declined means that a user has deleted the branch of its proposal, and has not retried it.
+	Declined bool
 	// BypassesChecks means that a user has let it succeed without its checks.
 	BypassesChecks bool
 	// Failures counts those of the cluster in earlier rollouts.

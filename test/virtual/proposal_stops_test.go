@@ -204,7 +204,7 @@ var laterReviews = map[string]func(gitFixture, virtual.GitBranch){
 		})
 		f.DeleteBranch(b.Name)
 		f.squashAndDelete(f.awaitProposal("za"))
-		f.Run(6 * time.Hour)
+		f.Run(4 * time.Hour)
 		f.wantRollouts(1)
 		f.wantBranches(0)
 	},

@@ -19,14 +19,20 @@ import (
 
 // observeCommit compares Git with the target and with the cluster. It returns nil for a cluster that is written directly.
 func observeCommit(u method.Upgrade) *cluster.Commit {
-	r, stored := u.Repository, u.Object.Status.Commit
-	if r == nil {
+	if u.Repository == nil {
 		return nil
 	}
+	c := observePush(u)
+	observeProposal(u, c)
+	return c
+}
+
+// observePush is observeCommit without regard to a proposal.
+func observePush(u method.Upgrade) *cluster.Commit {
+	r, stored := u.Repository, u.Object.Status.Commit
 	c := &cluster.Commit{
 		Repository: r.Name, ReadAt: r.At, Problem: r.Problem, PushError: r.PushError, Rejected: r.Rejected, Abandoned: r.Deleted || u.Object.Spec.Skip,
 	}
-	defer observeProposal(u, c)
 	if stored == nil {
 		if started(u) { // It continues the rollout of an earlier commit.
 			observeRevert(u, c)
@@ -38,7 +44,7 @@ func observeCommit(u method.Upgrade) *cluster.Commit {
 	}
 	c.Hash, c.Since, c.SyncTimeout = stored.Hash, stored.Since.Time, u.Object.Spec.Repository.SyncTimeout.Duration
 	switch state := write.Next(cluster.WriteSent, seeCommit(stored, true)); {
-	case !state.Confirmed(): // observeProposal corrects that for a proposal.
+	case !state.Confirmed():
 		c.Phase = cluster.CommitUnconfirmed
 		return c
 	case state.Observed():
