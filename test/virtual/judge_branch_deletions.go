@@ -89,6 +89,8 @@ func (h *history) whyStopped(u *seenUpgrade) string {
 	switch phase := ro.Status.Phase; {
 	case ro.Status.EndedAt != nil, phase == fleetv1.RolloutHalted, phase == fleetv1.RolloutCancelled, phase == fleetv1.RolloutSuperseded:
 		return "its Rollout is " + string(phase)
+	case phase == fleetv1.RolloutCompletedWithFailures: // Its catch-up is over, and it ends after its cleanup.
+		return "its Rollout is " + string(phase)
 	case ro.Status.Waiting != nil && suspends(ro.Status.Waiting.Reason):
 		return "its Rollout waits with " + ro.Status.Waiting.Reason
 	}
