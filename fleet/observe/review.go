@@ -4,17 +4,37 @@
 package observe
 
 import (
+	"fmt"
 	"slices"
+	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// baselineInterval is how often the baseline of checks is recorded again during a review.
+const baselineInterval = 6 * time.Hour
+
+// reviewPeriod returns a suffix that gives the run for the baseline a new name as a review goes on. It is empty at first.
+func reviewPeriod(cu *fleetv1.ClusterUpgrade, now time.Time) string {
+	p := cu.Status.AwaitedProposal()
+	if p == nil || now.Sub(p.Since.Time) < baselineInterval {
+		return ""
+	}
+	return fmt.Sprintf(" %d", now.Sub(p.Since.Time)/baselineInterval)
+}
+
 // PrecedesMerge reports whether the intent of an upgrade is decided without its maintenance windows, because it has or needs a proposal.
 func PrecedesMerge(h Hub, cu *fleetv1.ClusterUpgrade) bool {
 	review := reviewOf(h.Repositories, cu, func() bool { return NextRole(h, cu) == fleetv1.RoleControlPlane })
 	return review == policy.ReviewDue || review == policy.ReviewOpen
+}
+
+// isDeclined reports whether a user has deleted the branch of an upgrade since its last retry.
+func isDeclined(s *fleetv1.ClusterUpgradeStatus) bool {
+	p := value(value(s.Commit).Proposal)
+	return p.DeletedAt != nil && p.WithdrawnAt == nil
 }
 
 // reviewOf goes by the ClusterRepository as it is now until the upgrade has stored a commit.
@@ -28,7 +48,7 @@ func reviewOf(repos []*fleetv1.ClusterRepository, cu *fleetv1.ClusterUpgrade, st
 		return policy.ReviewNone
 	case c.Hash != "":
 		return policy.ReviewMerged
-	case c.Proposal.DeletedAt == nil || c.Proposal.WithdrawnAt != nil:
+	case !isDeclined(&cu.Status):
 		return policy.ReviewOpen
 	}
 	proposes := slices.ContainsFunc(repos, func(r *fleetv1.ClusterRepository) bool {
