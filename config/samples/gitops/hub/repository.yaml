@@ -12,3 +12,4 @@ spec:
   clusters: {matchLabels: {gitops: "true"}}
   path: clusters/${cluster.namespace}/${cluster.name}   # a directory or a file
   syncTimeout: 15m
+  onSyncTimeout: Revert

@@ -9,6 +9,10 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+func TestThePullRequestGuideShowsRealOutput(t *testing.T) {
+	wantExcerpts(t, "docs/guides/pull-requests.md", goldenOutput(t, "proposals.txt"))
+}
+
 func TestDoctorChecksARepositoryWithPushBranch(t *testing.T) {
 	const conflict = "the existing branch windlass prevents branches below windlass/"
 	s := newGitSession(t)
