@@ -29,8 +29,14 @@ import (
 // sweepInterval is how often the branches of a repository are listed although no proposal has changed.
 const sweepInterval = 24 * time.Hour
 
-// setupBranches adds the controller for DeleteBranches.
-func (r *Reconciler) setupBranches(mgr manager.Manager) error {
+// Branches deletes the branches of this hub that no upgrade needs, including those whose upgrade no longer exists. Its requests name a
+// ClusterRepository. Reconciler.Setup adds it to the manager.
+type Branches struct {
+	// Upgrades has the clients, and the queue of each repository.
+	Upgrades *Reconciler
+}
+
+func (b Branches) setup(mgr manager.Manager) error {
 	repositoryOf := func(_ context.Context, o client.Object) []reconcile.Request {
 		cu, is := o.(*fleetv1.ClusterUpgrade)
 		if !is || storedProposal(cu) == nil {
@@ -41,17 +47,16 @@ func (r *Reconciler) setupBranches(mgr manager.Manager) error {
 	return objects.NewController(mgr, "branch", "repository", 1).
 		For(&fleetv1.ClusterRepository{}).
 		Watches(&fleetv1.ClusterUpgrade{}, handler.EnqueueRequestsFromMapFunc(repositoryOf)).
-		Complete(watchdog.Track("branch", reconcile.Func(r.DeleteBranches)))
+		Complete(watchdog.Track("branch", b))
 }
 
-// DeleteBranches reconciles a ClusterRepository. It deletes the branches of this hub that no upgrade needs, including those whose
-// upgrade no longer exists.
-func (r *Reconciler) DeleteBranches(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
-	repo := &fleetv1.ClusterRepository{}
+// Reconcile requests a sweep of the repository if a proposal has changed, or if one is due.
+func (b Branches) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	r, repo := b.Upgrades, &fleetv1.ClusterRepository{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, repo); err != nil {
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	sweep, recheck, err := r.planSweep(ctx, repo)
+	sweep, recheck, err := b.planSweep(ctx, repo)
 	if err != nil || len(sweep.Prefixes) == 0 {
 		return reconcile.Result{}, err
 	}
@@ -81,12 +86,12 @@ func nextSweep(last commit.State) time.Time {
 
 // planSweep returns a job without prefixes if a repository has no proposals. While a branch is needed it also returns when to call it again,
 // since the end of a Rollout causes no event.
-func (r *Reconciler) planSweep(ctx context.Context, repo *fleetv1.ClusterRepository) (sweep commit.Sweep, recheck time.Duration, err error) {
+func (b Branches) planSweep(ctx context.Context, repo *fleetv1.ClusterRepository) (sweep commit.Sweep, recheck time.Duration, err error) {
 	sweep.Repository = client.ObjectKeyFromObject(repo)
 	if repo.Spec.PushBranch != "" {
 		sweep.Prefixes = []string{repo.Spec.PushBranch}
 	}
-	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, repo.Namespace)
+	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, b.Upgrades.Hub, repo.Namespace)
 	if err != nil {
 		return sweep, 0, err
 	}
@@ -96,7 +101,7 @@ func (r *Reconciler) planSweep(ctx context.Context, repo *fleetv1.ClusterReposit
 		if p == nil || cu.Spec.Repository.Name != repo.Name {
 			continue
 		}
-		needed, err := r.needsBranch(ctx, cu)
+		needed, err := b.isNeededBy(ctx, cu)
 		if err != nil {
 			return sweep, 0, err
 		}
@@ -110,24 +115,24 @@ func (r *Reconciler) planSweep(ctx context.Context, repo *fleetv1.ClusterReposit
 	slices.Sort(states)
 	sweep.ID = strings.Join(states, " ")
 	sweep.Obsolete = func(ctx context.Context, names []string) ([]string, error) {
-		return r.obsoleteBranches(ctx, repo.Namespace, names)
+		return b.obsolete(ctx, repo.Namespace, names)
 	}
 	return sweep, recheck, nil
 }
 
-// obsoleteBranches also keeps the branch that an upgrade would propose next, because the cache may not have that proposal yet. Several
+// obsolete also keeps the branch that an upgrade would propose next, because the cache may not have that proposal yet. Several
 // ClusterRepositories may have the same URL.
-func (r *Reconciler) obsoleteBranches(ctx context.Context, namespace string, names []string) ([]string, error) {
-	names = slices.DeleteFunc(names, func(name string) bool { return !commit.IsOwnBranch(r.HubID, namespace, name) })
+func (b Branches) obsolete(ctx context.Context, namespace string, names []string) ([]string, error) {
+	names = slices.DeleteFunc(names, func(name string) bool { return !commit.IsOwnBranch(b.Upgrades.HubID, namespace, name) })
 	if len(names) == 0 {
 		return nil, nil
 	}
-	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, namespace)
+	upgrades, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, b.Upgrades.Hub, namespace)
 	if err != nil {
 		return nil, err
 	}
 	for _, cu := range upgrades {
-		needed, err := r.needsBranch(ctx, cu)
+		needed, err := b.isNeededBy(ctx, cu)
 		if err != nil {
 			return nil, err
 		}
@@ -135,14 +140,14 @@ func (r *Reconciler) obsoleteBranches(ctx context.Context, namespace string, nam
 			names = slices.DeleteFunc(names, func(name string) bool { return commit.IsBranchOf(name, cu) })
 		}
 	}
-	if err := r.MayWrite(); err != nil {
+	if err := b.Upgrades.MayWrite(); err != nil {
 		return nil, err
 	}
 	return names, nil
 }
 
-// needsBranch reports whether an upgrade has a proposal that may be merged, or may push one.
-func (r *Reconciler) needsBranch(ctx context.Context, cu *fleetv1.ClusterUpgrade) (bool, error) {
+// isNeededBy reports whether an upgrade has a proposal that may be merged, or may push one.
+func (b Branches) isNeededBy(ctx context.Context, cu *fleetv1.ClusterUpgrade) (bool, error) {
 	switch p := cu.Status.UnmergedProposal(); {
 	case cu.Spec.Repository == nil, cluster.Final(policy.ClusterPhase(cu.Status.Phase)):
 		return false, nil
@@ -151,7 +156,7 @@ func (r *Reconciler) needsBranch(ctx context.Context, cu *fleetv1.ClusterUpgrade
 	case p != nil && p.WithdrawnAt != nil && (p.DeletedAt == nil || cu.Spec.Intent != fleetv1.IntentRun):
 		return false, nil
 	}
-	ended, err := rolloutEnded(ctx, r.Hub, cu)
+	ended, err := rolloutEnded(ctx, b.Upgrades.Hub, cu)
 	return !ended, err
 }
 

@@ -6,6 +6,7 @@ package upgrade
 import (
 	"context"
 	"slices"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -30,8 +31,8 @@ func settlesLateMerge(cu *fleetv1.ClusterUpgrade) bool {
 }
 
 // findLateMerge stores the merge of a proposal whose upgrade has ended.
-func (r *Reconciler) findLateMerge(ctx context.Context, stored *fleetv1.ClusterUpgrade, known *uncached) error {
-	if watches, err := r.watchesProposal(ctx, stored); err != nil || !watches {
+func findLateMerge(ctx context.Context, r *Reconciler, stored *fleetv1.ClusterUpgrade, known *uncached) error {
+	if watches, err := watchesProposal(ctx, r.Hub, stored, r.Clock.Now()); err != nil || !watches {
 		r.commits().Forget(client.ObjectKeyFromObject(stored))
 		return err
 	}
@@ -52,15 +53,15 @@ func (r *Reconciler) findLateMerge(ctx context.Context, stored *fleetv1.ClusterU
 }
 
 // watchesProposal is false once a later upgrade has started in the cluster, since any change may then be that one's.
-func (r *Reconciler) watchesProposal(ctx context.Context, cu *fleetv1.ClusterUpgrade) (bool, error) {
+func watchesProposal(ctx context.Context, hub client.Reader, cu *fleetv1.ClusterUpgrade, now time.Time) (bool, error) {
 	repo := &fleetv1.ClusterRepository{}
-	if err := r.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}, repo); err != nil {
+	if err := hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.Repository.Name}, repo); err != nil {
 		return false, client.IgnoreNotFound(err)
 	}
-	if r.Clock.Since(closedAt(cu.Status.UnmergedProposal())) > repo.Spec.TimeoutOfReview() {
+	if now.Sub(closedAt(cu.Status.UnmergedProposal())) > repo.Spec.TimeoutOfReview() {
 		return false, nil
 	}
-	all, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, r.Hub, cu.Namespace)
+	all, err := objects.Shared[fleetv1.ClusterUpgrade](ctx, hub, cu.Namespace)
 	return !slices.ContainsFunc(all, func(other *fleetv1.ClusterUpgrade) bool {
 		later := other.UID != cu.UID && other.Spec.WorkloadCluster == cu.Spec.WorkloadCluster && !other.CreationTimestamp.Before(&cu.CreationTimestamp)
 		return later && (other.Status.StartedAt != nil || other.Status.Commit != nil)

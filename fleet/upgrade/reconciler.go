@@ -109,7 +109,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	case cu.Spec.Unreadable != "" && cu.Spec.Intent == fleetv1.IntentWait:
 		return reconcile.Result{}, nil // The Rollout is paused and reports the reason.
 	case isTerminal(cu) && mayBeMergedLate(cu):
-		return reconcile.Result{}, r.findLateMerge(ctx, cu, known)
+		return reconcile.Result{}, findLateMerge(ctx, r, cu, known)
 	case isTerminal(cu), cu.TriedAgain() && cu.Status.Phase == fleetv1.UpgradeDeferred:
 		known.status, known.failures = nil, failures{}
 		r.commits().Forget(req.NamespacedName)
@@ -118,7 +118,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended && !settlesLateMerge(cu) {
 		known.status, known.failures = nil, failures{}
 		if err == nil && mayBeMergedLate(cu) {
-			err = r.findLateMerge(ctx, cu, known)
+			err = findLateMerge(ctx, r, cu, known)
 		}
 		return reconcile.Result{}, err // Orphans removes any remaining annotations.
 	}

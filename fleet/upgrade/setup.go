@@ -60,7 +60,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 	}
 	c.WatchMembers(r.Members, capi.Kinds.All, r.requestsForObject)
 	return objects.Join(
-		r.setupBranches(local),
+		Branches{Upgrades: r}.setup(local),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.ClusterUpgrade{}, requestFor)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.Rollout{}, r.upgradesOfRollout)),
 		c.Watch(member.Local(local.GetCache(), &fleetv1.CheckRun{}, r.upgradeOfRun, runs.Changed())),

@@ -76,7 +76,7 @@ func (e *Env) StartHub() *Hub {
 		"CheckRun": &upgrade.Checks{
 			Hub: c, Live: c, Members: h, Clock: clock, Events: recorder{h.Process}, MayWrite: h.upgrades.MayWrite, Connect: h.connectWorkloads,
 		},
-		"ClusterRepository": reconcile.Func(h.upgrades.DeleteBranches),
+		"ClusterRepository": upgrade.Branches{Upgrades: h.upgrades},
 		"ClusterUpgrade": reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
 			return h.upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
 		}),

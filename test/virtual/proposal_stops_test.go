@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/sample"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -197,6 +198,14 @@ var laterReviews = map[string]func(gitFixture, virtual.GitBranch){
 		f.await(time.Minute, "us", "^Skipped")
 		f.wantNoBranch()
 	},
+	"the deletion of the cluster deletes the branch": func(f gitFixture, b virtual.GitBranch) {
+		f.RemoveCluster(mgmt, "us")
+		f.await(time.Hour, "us", "^Removed")
+		f.Run(time.Minute)
+		if left, found := f.Git.ProposalOf("us"); found {
+			f.t.Errorf("%s is left of %s", left.Name, b.Name)
+		}
+	},
 	"catch-up does not repeat a deleted proposal": func(f gitFixture, b virtual.GitBranch) {
 		f.edit(automatic)
 		f.edit(func(s *fleetv1.RolloutPolicySpec) {
@@ -222,6 +231,7 @@ var laterReviews = map[string]func(gitFixture, virtual.GitBranch){
 }
 
 func TestReviewsInALaterWave(t *testing.T) {
+	sample.OnlyInSweeps(t)
 	runChartScenarios(t, afterTheCanary(laterReviews), inGit("us", false), inGit("za", false))
 }
 
@@ -272,6 +282,7 @@ func TestTheWaveOfAReview(t *testing.T) {
 
 func TestARepairIsProposedAndRequiresActionAtOnce(t *testing.T) {
 	t.Parallel()
+	sample.OnlyInSweeps(t)
 	f := newGitShape(t, "chart image")
 	f.requireReviews()
 	f.setImages("bad")
