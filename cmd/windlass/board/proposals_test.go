@@ -20,9 +20,9 @@ func TestPagesListAProposalWithItsBranch(t *testing.T) {
 	}
 	in, others = sample()
 	var proposed *fleetv1.ClusterUpgrade
-	for _, cu := range in.ClusterUpgrades {
+	for i, cu := range in.ClusterUpgrades {
 		if cu.Status.Phase == fleetv1.UpgradeProgressing {
-			proposed = cu
+			proposed = &in.ClusterUpgrades[i]
 		}
 	}
 	proposed.Spec.Repository = &fleetv1.UpgradeRepository{Name: "clusters"}
