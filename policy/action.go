@@ -167,7 +167,7 @@ func (a *action) retry() Outcome {
 		case c.Reason != ReasonPushRejected && !c.deferredLocally() && !c.deferredForRepository() && !c.declined():
 		case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
 			return "has not failed, and the rollout is halted: resume it first"
-		case c.deferredLocally(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
+		case c.deferredLocally(), c.declined(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
 			return ""
 		default:
 			return "has not failed: the hub is still repeating the push"

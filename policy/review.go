@@ -105,5 +105,5 @@ func (s *rolloutSnapshot) overdueReview() (why *Waiting) {
 
 // declined reports whether a cluster is deferred until a retry, because a user has deleted its proposal.
 func (c *Cluster) declined() bool {
-	return c.Phase == Deferred && c.settled() && (c.Reason == ReasonProposalDeleted || c.Reason == ReasonUnexpectedMerge)
+	return c.Phase == Deferred && c.Settled && (c.Reason == ReasonProposalDeleted || c.Reason == ReasonUnexpectedMerge)
 }

@@ -85,3 +85,10 @@ func TestAReviewThatHasTimedOutInAllSlotsRequiresAction(t *testing.T) {
 		}
 	}
 }
+
+func TestADeletedProposalCanBeRetriedBeforeItsSlotIsFreed(t *testing.T) {
+	f := build(fleet(1), is(0, "Run Deferred ProposalDeleted settled"))
+	if o := policy.Act(f, policy.Action{Name: "again", Verb: policy.VerbRetry, Clusters: []string{"a/ns/c0"}}, noon); o.Refused {
+		t.Errorf("refused: %s", o.Message)
+	}
+}
