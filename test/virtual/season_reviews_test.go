@@ -38,12 +38,14 @@ type reviewSeason struct {
 	seen map[string]int
 	// listedAt is when each problem first required action.
 	listedAt map[string]time.Time
+	// told has the causes that have required action.
+	told map[*cause]bool
 }
 
 func TestASeasonWithReviews(t *testing.T) {
 	sample.OnlyInSweeps(t)
 	t.Parallel()
-	s := &reviewSeason{chance: rand.New(rand.NewPCG(1, 1)), seen: map[string]int{}, listedAt: map[string]time.Time{}}
+	s := &reviewSeason{chance: rand.New(rand.NewPCG(1, 1)), seen: map[string]int{}, listedAt: map[string]time.Time{}, told: map[*cause]bool{}}
 	s.season = newSeason(t, seasonSpec{
 		weeks: 6, staging: 2, production: 2, delivery: byVariable, cadence: week, inGit: true,
 		badBuilds: map[int]flaw{2: {damage: breaksApplication, delay: afterSoak}},
@@ -162,7 +164,7 @@ func (s *reviewSeason) dismiss(b virtual.GitBranch) {
 // visit judges the season, and is its operator. Each cause that a reviewer has given must require action within a day.
 func (s *reviewSeason) visit() {
 	s.judge()
-	items, _ := s.requiredActions(s.readHub())
+	items, listed := s.requiredActions(s.readHub())
 	for _, item := range items {
 		s.seen[item.Reason] = 1
 		for _, cause := range item.Causes {
@@ -181,7 +183,7 @@ func (s *reviewSeason) visit() {
 	}
 	for _, c := range s.clusters {
 		for _, kind := range []faultKind{noReview, deletedProposal, mergeInStop} {
-			s.judgeReviewCause(c, s.faultOf(c, kind))
+			s.judgeReviewCause(c, s.faultOf(c, kind), c.isNamedIn(listed))
 		}
 		s.judgeUrgency(c)
 	}
@@ -196,15 +198,17 @@ func (s *reviewSeason) judgeUrgency(c *seasonCluster) {
 	}
 }
 
-// judgeReviewCause ends a cause once no upgrade of its cluster requires action any more.
-func (s *reviewSeason) judgeReviewCause(c *seasonCluster, x *cause) {
-	requiresAction := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Until == fleetv1.UntilAct }
-	if x == nil || s.Clock.Since(x.from) < day && len(x.calls) == 0 || slices.ContainsFunc(s.openUpgrades(c), requiresAction) {
-		return
-	}
-	x.until = s.Clock.Now()
-	if len(x.calls) == 0 && c.brokenBy == nil && !s.builds[len(s.builds)-1].at.After(x.from) {
-		s.fail(fmt.Sprintf("no person was called for %s", x))
+// judgeReviewCause ends a cause once its cluster is no longer listed.
+func (s *reviewSeason) judgeReviewCause(c *seasonCluster, x *cause, isListed bool) {
+	switch {
+	case x == nil:
+	case isListed:
+		s.told[x] = true
+	case s.told[x]:
+		x.until = s.Clock.Now()
+	case s.Clock.Since(x.from) > day:
+		x.until = s.Clock.Now()
+		s.fail(fmt.Sprintf("no action is required for %s", x))
 	}
 }
 
@@ -219,7 +223,7 @@ func (s *reviewSeason) follow(item advice.Item) {
 	if step.Verb == "retry" && strings.Contains(step.When, "propose the upgrade again") {
 		s.note("the operator runs " + step.Command("", ""))
 		s.seen["retry"]++
-		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{Rollout: step.Args[0], Clusters: step.Args[1:], Verb: fleetv1.VerbRetry, By: s.User, Reason: "test"}}
+		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{Rollout: step.Args[0], Clusters: step.Clusters, Verb: fleetv1.VerbRetry, By: s.User, Reason: "test"}}
 		a.Name = fmt.Sprint("retry-", s.seen["retry"])
 		s.Create(a)
 	}
