@@ -86,7 +86,6 @@ var reviewSteps = map[string]struct{ before, during, after func(*fixture) }{
 		func(f *fixture) { f.DeleteBranch(f.awaitBranch().Name); f.Run(10 * time.Minute) },
 		func(f *fixture) {
 			f.await(time.Hour, "eu", "^Deferred ProposalDeleted")
-			f.Run(time.Second) // The rollout frees its slot.
 			f.request("again", fleetv1.VerbRetry, "eu")
 			f.finishReview()
 		},
