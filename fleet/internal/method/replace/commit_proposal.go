@@ -39,7 +39,7 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 	p := cu.Status.Commit.Proposal
 	c.Proposal = cluster.Proposal{
 		State: proposalState(cu.Status.Commit), Branch: p.Branch, Into: r.Spec.Branch, Since: p.Since.Time, ReviewTimeout: r.Spec.TimeoutOfReview(),
-		Trial: cu.Spec.Trial || cu.Spec.Canary, Repair: cu.Spec.Repair || r.Rollback, DeletionError: r.DeletionError,
+		Trial: cu.Spec.Trial || cu.Spec.Canary, Repair: repairs(u), DeletionError: r.DeletionError,
 		Unexpected: p.Unexpected, Declined: wasDeclined(p),
 	}
 	if r.Deleted {
@@ -60,6 +60,11 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 		c.Proposal.Outdated = p.Edits != "" && p.Edits != r.EditsID(edits) && r.Tip != ""
 		c.Proposal.Rewritable = r.Tip == p.Hash && r.MayRewrite()
 	}
+}
+
+// repairs reports whether a cluster stays broken until its proposal is merged. spec.repair is also set for one that has recovered.
+func repairs(u method.Upgrade) bool {
+	return u.Repository.Rollback || u.Object.Spec.Repair && !u.State.StableHealth().Good()
 }
 
 func proposalState(c *fleetv1.CommitStatus) cluster.ProposalState {
