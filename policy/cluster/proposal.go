@@ -29,6 +29,8 @@ type Proposal struct {
 	Arrived bool
 	// Outdated means that Into has changed at or next to the marked lines. Rewritable means that the hub can replace its commit.
 	Outdated, Rewritable bool
+	// OtherResultPending means that it was merged with other values than the target, which the cluster has yet to get.
+	OtherResultPending bool
 	// DeletionError is why the hub could not delete the branch.
 	DeletionError string
 	// Unexpected means that it was merged although the cluster was not allowed to start, and Declined that a user had deleted it before.
@@ -263,7 +265,8 @@ func (s *clusterSnapshot) reportUnexpectedMerge(step Step) Step {
 
 // announcesMerge reports whether the Cluster has yet to get the annotation that keeps the holds until a merged proposal is applied.
 func (c *Commit) announcesMerge() bool {
-	return c.Proposal.State == ProposalMerged && c.Phase == CommitPushed && !c.Announced && c.Missing != "" && c.Reverted == ""
+	isPending := c.Proposal.OtherResultPending || c.Missing != "" && c.Reverted == ""
+	return c.Proposal.State == ProposalMerged && c.Phase == CommitPushed && !c.Announced && isPending
 }
 
 // otherResult is the message of a proposal after which Git does not have the target.

@@ -79,6 +79,9 @@ func announcement(u method.Upgrade, edits []marker.Edit) map[string]string {
 		return annotations
 	}
 	c := workload.PendingCommit{Version: u.Groups[0].Version, Markers: hashOf(u.Repository.Markers, edits)}
+	if observed := u.Observation.Replacement.Commit; observed != nil && observed.Proposal.OtherResultPending {
+		c = workload.PendingCommit{Version: versionInGit(u), Markers: hashOf(u.Repository.Markers, nil)}
+	}
 	if !u.State.Lacks(c.Version) {
 		c.Templates = u.State.TemplateNames()
 	}

@@ -50,6 +50,7 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 	}
 	if c.Proposal.State == cluster.ProposalMerged {
 		c.Announced = announcesCommit(u)
+		c.Proposal.OtherResultPending = c.Reverted != "" && awaitsOtherResult(u)
 		return
 	}
 	c.Phase, c.Announced, c.Proposal.Arrived = cluster.CommitDue, isAnnounced(u, nil), hasArrived(u)
@@ -65,6 +66,23 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 // repairs reports whether a cluster stays broken until its proposal is merged. spec.repair is also set for one that has recovered.
 func repairs(u method.Upgrade) bool {
 	return u.Repository.Rollback || u.Object.Spec.Repair && !u.State.StableHealth().Good()
+}
+
+// awaitsOtherResult reports whether a merge has left a version or an image in Git that the cluster has yet to get.
+func awaitsOtherResult(u method.Upgrade) bool {
+	c, others := u.Object.Status.Commit, u.Repository.Reading
+	others.Markers = slices.DeleteFunc(slices.Clone(others.Markers), func(m marker.Marker) bool { return m.Version() != "" })
+	return u.State.Lacks(versionInGit(u)) || others.Changed(c.Proposal.Values) && !u.State.TemplateChanged(c.Templates)
+}
+
+// versionInGit returns the first marked version, or without one that of the target.
+func versionInGit(u method.Upgrade) string {
+	for _, m := range u.Repository.Markers {
+		if m.Version() != "" {
+			return m.Version()
+		}
+	}
+	return u.Groups[0].Version
 }
 
 func proposalState(c *fleetv1.CommitStatus) cluster.ProposalState {
