@@ -97,10 +97,15 @@ func (a advisor) rollbackFor(cu *fleetv1.ClusterUpgrade) (undo *fleetv1.RolloutR
 // correctValues replaces the values with which a cluster has failed, for the version that it is left with.
 func correctValues(s subject) []Step {
 	changes := slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !s.isBroken && !observe.MayBlameArtifact(cu) })
-	if len(changes) == 0 || s.rolloutOf(changes[0]) == nil {
+	if len(changes) == 0 || s.rolloutOf(changes[0]) == nil || s.isRepairing(changes[0]) {
 		return nil
 	}
 	return s.publishCorrection(s.rolloutOf(changes[0]).Spec.Target)
+}
+
+// isRepairing reports whether an upgrade is a rollback or a correction in progress, whose values have not failed.
+func (a advisor) isRepairing(cu *fleetv1.ClusterUpgrade) bool {
+	return a.rolloutOf(cu).IsRollback() && cu.Status.Phase == fleetv1.UpgradeProgressing
 }
 
 func (s subject) publishCorrection(target fleetv1.Target) []Step {
