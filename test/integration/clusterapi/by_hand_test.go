@@ -137,7 +137,7 @@ func (c canary) deleteOutdatedWithoutNode(ctx context.Context) (kubelets []strin
 	return kubelets, nil
 }
 
-// patchAsInRunbook sends the patch that a section has for a kind, with the template and the image of this cluster.
+// patchAsInRunbook sends the patch that a section has for a kind, with the version, the template and the image of this cluster.
 func (c canary) patchAsInRunbook(ctx context.Context, section string, kind schema.GroupVersionKind, name string) {
 	GinkgoHelper()
 	page, err := os.ReadFile(filepath.Join(hub.World.Root(), "docs", "on-call.md"))
@@ -146,7 +146,7 @@ func (c canary) patchAsInRunbook(ctx context.Context, section string, kind schem
 	text, _, _ = strings.Cut(text, "\n##")
 	command := regexp.MustCompile(`kubectl patch ` + strings.ToLower(kind.Kind) + `[^']* --type (merge|json)[^']*'([^']+)'`).FindStringSubmatch(text)
 	Expect(command).NotTo(BeNil(), "%q has no patch of a %s", section, kind.Kind)
-	body := strings.NewReplacer("eu-1-jan", string(c), `"ami-jan"`, `{"image": "base", "size": "small"}`).Replace(command[2])
+	body := strings.NewReplacer("v1.36.4", "v1.33.4", "eu-1-jan", string(c), `"ami-jan"`, `{"image": "base", "size": "small"}`).Replace(command[2])
 	patchType := apitypes.PatchType("application/" + command[1] + "-patch+json")
 	Expect(stack.Client.Patch(ctx, capi.Named(kind, string(c), name), client.RawPatch(patchType, []byte(body)))).To(Succeed())
 }

@@ -109,7 +109,7 @@ func play(t *testing.T, name, section string) string {
 	s.rest = section
 	story(s)
 	if s.recorded.Len() > 0 {
-		golden.Equal(t, "testdata/runbook-"+strings.ToLower(strings.ReplaceAll(name, " ", "-"))+".txt", s.recorded.String())
+		s.wantRecorded("runbook", name)
 	}
 	if left := block.FindString(s.rest); left != "" {
 		t.Errorf("the situation ends before this:\n%s", left)
@@ -136,6 +136,12 @@ func (s *situation) record(line string) {
 	out := s.windlass(args...)
 	s.checkWidth(args[0], out)
 	s.recorded.WriteString("$ windlass " + line + "\n" + out + "\n")
+}
+
+// wantRecorded compares the recorded commands with the golden file of a situation.
+func (s *situation) wantRecorded(prefix, name string) {
+	s.t.Helper()
+	golden.Equal(s.t, "testdata/"+prefix+"-"+strings.ToLower(strings.ReplaceAll(name, " ", "-"))+".txt", s.recorded.String())
 }
 
 func splitWords(line string) []string {

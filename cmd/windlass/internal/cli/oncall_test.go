@@ -6,141 +6,107 @@ package cli
 import (
 	"slices"
 	"strings"
-	"testing"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// The runbook's fleet runs previousImage, and its pipeline publishes patchImage.
 const (
-	fleetSection = "The example fleet"
-
-	diskFull = `Download snap "k8s" (3621) from channel "1.33-classic/stable" (no space left on device)`
+	previousImage = "ubuntu-" + guideVersion
+	patchImage    = "ubuntu-" + guidePatch
 )
 
 // situations defines the events before and between the commands of each section.
 var situations = map[string]func(*situation){
-	"A canary failed": func(s *situation) {
-		s.fillDisk("eu-1-cp-2")
-		s.startRollout(45 * time.Minute)
+	"A cluster is broken": func(s *situation) {
+		q := s.useDraft()
+		s.awaitCanary()
+		s.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
+		s.Run(45 * time.Minute)
+		s.record("status")
+		s.Run(105 * time.Minute)
 		s.run("status")
-		s.repair("eu-1-cp-2")
-		s.run("retry")
-		s.Run(15 * time.Minute)
+		s.PublishImage(patchImage+"-2", virtual.Image{Kubelet: guidePatch})
+		s.run("catalog")
+		s.Run(5 * time.Minute)
 		s.record("status")
+		s.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+		s.Run(time.Hour)
+		s.record("status")
+		q.wantNodes("eu-1", guidePatch, patchImage+"-2")
+		q.wantNodes("eu-2", guideVersion, previousImage)
 	},
-	"Too many clusters of a wave failed": func(s *situation) {
-		s.fillDisk("eu-2-cp-1")
-		s.fillDisk("us-1-cp-1")
-		s.startRollout(115 * time.Minute)
-		s.record("status")
-		s.repair("us-1-cp-1")
-		s.record(`retry k8s-1-33-bd968 us-1 -n fleet --reason="disk replaced"`)
-		s.run("skip")
-		s.Run(10 * time.Minute)
-		s.record("status")
-	},
-	"Cluster API does not finish replacing machines": func(s *situation) {
-		s.useKubeadm()
-		s.addImages()
-		s.apply()
+	"A release is suspended": func(s *situation) {
+		q := s.useDraft()
+		s.Run(time.Hour)
+		s.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsBroken)
 		s.Run(40 * time.Minute)
 		s.run("status")
-		virtual.Edit(s.Env, "images", func(p *fleetv1.RolloutPolicy) { p.Spec.Target.ClusterAPI.Templates.ControlPlane = "ubuntu-v2" })
-		s.Run(5 * time.Minute)
+		s.Run(90 * time.Minute)
 		s.record("status")
+		q.wantNodes("eu-2", guideVersion, previousImage)
+		q.declareUnrelated(s.windlass("status"))
+		s.Run(30 * time.Minute)
+		s.record("status")
+		q.wantNodes("eu-2", guidePatch, patchImage)
 	},
-	"A pool is held": func(s *situation) {
-		s.holdPool()
+	"A cluster was reverted": func(s *situation) {
+		q := s.draftFleet()
+		applyOldManifest := s.Owner(mgmt, "eu-2").SaveFile("kubectl")
+		s.publishPatch(q)
+		s.Run(6 * time.Hour)
+		applyOldManifest()
+		s.Run(20 * time.Minute)
 		s.run("status")
-	},
-	"A management cluster is unreachable": func(s *situation) {
-		s.startRollout(95 * time.Minute)
-		s.SetUnreachable("mgmt-us", virtual.ProbeError("mgmt-us"))
-		s.Run(15 * time.Minute)
+		s.Run(90 * time.Minute)
+		q.wantNodes("eu-2", guidePatch, patchImage)
 		s.record("status")
-		s.record("explain us-1")
-		s.SetUnreachable("mgmt-us", "")
-		s.Run(10 * time.Minute)
-		s.record("status")
+		s.RegisterGuard(mgmt)
+		s.Run(time.Minute)
+		q.wantText(s.windlass("status"), "No action required")
 	},
 	"Stop everything now": func(s *situation) {
-		s.startRollout(95 * time.Minute)
+		s.useDraft()
+		s.Run(30 * time.Minute)
 		s.run("freeze")
 		s.Run(10 * time.Minute)
-		s.record("status")
 		s.run("thaw")
-		s.Run(5 * time.Minute)
-		s.record("status")
 	},
 	"Upgrade one cluster during a freeze": func(s *situation) {
-		s.startRollout(135 * time.Minute)
+		q := s.useDraft(shortenSoak)
+		s.Run(30 * time.Minute)
 		s.freeze()
+		s.Run(30 * time.Minute)
 		s.run("upgrade-now")
-		s.record("explain us-3")
-		s.record(`approve k8s-1-33 rest --reason="for us-3, CVE-2026-1234"`)
-		s.Run(10 * time.Minute)
-		s.record("status")
+		s.Run(30 * time.Minute)
+		q.wantNodes("eu-3", guidePatch, patchImage)
+		q.wantNodes("eu-2", guideVersion, previousImage)
 	},
 	"Upgrade one cluster outside its rollout": func(s *situation) {
-		s.fillDisk("eu-1-cp-2")
-		s.startRollout(45 * time.Minute)
-		s.freeze()
-		s.record(`upgrade-now k8s-1-33 us-3 --reason="CVE-2026-1234"`)
+		q := s.useDraft()
+		s.windlass("cancel", "patches", "--reason=test")
 		s.apply()
-		s.record(`upgrade-now urgent us-3 --bypass=freeze --reason="CVE-2026-1234"`)
-		s.Run(10 * time.Minute)
-		s.record("status")
+		s.Run(30 * time.Minute)
+		q.wantNodes("eu-3", guidePatch, patchImage)
 	},
 	"Approve a wave": func(s *situation) {
-		s.startRollout(150 * time.Minute)
-		s.record("status")
+		s.useDraft(shortenSoak, func(p *fleetv1.RolloutPolicy) {
+			approved := policyOf(s.t, "{spec: {waves: [{approval: {count: 1}}], change: {reference: CHG0042, requestedBy: rita@example.com}}}")
+			p.Spec.Waves[0].Approval = approved.Spec.Waves[0].Approval
+			p.Spec.Change = approved.Spec.Change
+		})
+		s.Run(time.Hour)
 		s.run("approve")
-		s.record(`approve k8s-1-33-bd968 -n fleet --reason="no alarms"`)
-		s.Run(10 * time.Minute)
-		s.record("status")
-	},
-	"Clusters are behind": func(s *situation) {
-		s.startRollout(150 * time.Minute)
-		s.approve()
-		s.Run(100 * time.Minute)
-		s.AddCluster("mgmt-us", exampleCluster("us-4"))
-		s.Run(10 * time.Minute)
-		s.run("status")
-		s.record(`restart k8s-1-33-bd968 -n fleet --reason="us-4 joined"`)
-		s.Run(10 * time.Minute)
-		s.record("status")
 	},
 	"Cancel and restart a rollout": func(s *situation) {
-		s.startRollout(95 * time.Minute)
+		s.useDraft()
+		s.Run(5 * time.Minute)
 		s.run("cancel")
-		s.Run(10 * time.Minute)
-		s.record("explain eu-2")
+		s.Run(20 * time.Minute)
 		s.run("restart")
-		s.Run(10 * time.Minute)
-		s.record("status")
 	},
-	"The hub has no leader": func(s *situation) {
-		s.startRollout(15 * time.Minute)
-		s.StopHub()
-		s.Run(10 * time.Minute)
-		s.record("status")
-	},
-	"Audit a rollout": func(s *situation) {
-		s.startRollout(135 * time.Minute)
-		s.freeze()
-		s.approve()
-		s.windlass("upgrade-now", "k8s-1-33", "us-3", "--bypass=freeze", "--reason=CVE-2026-1234", "--reference=INC4711")
-		s.Run(55 * time.Minute)
-		s.windlass("thaw", "holidays", "--reason=all are back")
-		s.Run(55 * time.Minute)
-		s.record("report k8s-1-33-bd968")
-		s.run("report")
-	},
-	fleetSection: func(s *situation) { s.apply() },
 	"Put a fleet on automatic patches": func(s *situation) {
 		s.useTutorialFleet(virtual.Kubeadm)
 		wantDraft(s.t, firstPage, s.windlass("policy", "new", "--follow"))
@@ -163,101 +129,49 @@ var situations = map[string]func(*situation){
 	},
 }
 
-// examples is a hub with two management clusters of three clusters each, at midnight.
-func examples(t *testing.T) *virtual.Env {
-	t.Helper()
-	return examplesOf(t, virtual.Canonical, virtual.InitialVersion)
-}
-
-// useKubeadm starts over with clusters whose patch upgrades Cluster API carries out.
-func (s *situation) useKubeadm() {
-	s.Env = examplesOf(s.t, virtual.Kubeadm, virtual.InitialVersion)
-	s.hub = s.Operator()
-}
-
-// useTutorialFleet starts over with the clusters of the first rollout.
-func (s *situation) useTutorialFleet(kind string) {
-	s.Env = examplesOf(s.t, kind, guideVersion)
-	s.Releases["channel="+virtual.StableChannel(guidePatch)] = guidePatch
-	s.hub = s.Operator()
-	s.patch = guidePatch
-}
-
-func examplesOf(t *testing.T, kind, version string) *virtual.Env {
-	t.Helper()
-	e := virtual.New(t, time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
-	e.RefreshTime = 9 * time.Minute
-	e.Releases["channel=1.33-classic/stable"], e.Releases["channel=1.34-classic/stable"] = "v1.33.9", "v1.34.9"
-	for _, region := range []string{"eu", "us"} {
-		e.AddManagementCluster("mgmt-"+region, virtual.ManagementCluster{})
-		for _, n := range []string{"-1", "-2", "-3"} {
-			c := exampleCluster(region + n)
-			c.Kind = kind
-			c.Version = version
-			e.AddCluster("mgmt-"+region, c)
-		}
+// draftFleet starts over with three vSphere clusters, and the policy that the quick start drafts for them.
+func (s *situation) draftFleet() *quickStart {
+	s.t.Helper()
+	clusters := []virtual.Cluster{vSphereCluster("eu-1"), vSphereCluster("eu-2"), vSphereCluster("eu-3")}
+	for i := range clusters {
+		clusters[i].Version = guideVersion
+		clusters[i].Image = previousImage
+		clusters[i].ControlPlane = 3
 	}
-	e.StartHub()
-	e.Settle()
-	return e
+	q := newQuickStartTo(s.t, guidePatch, "--follow", clusters...)
+	q.apply()
+	s.Env = q.env
+	s.hub = s.Operator()
+	return q
 }
 
-func exampleCluster(name string) virtual.Cluster {
-	return virtual.Cluster{Name: name, ControlPlane: 3, Pools: []int{2}}
-}
-
-// fillDisk makes each refresh of a node fail until it is repaired.
-func (s *situation) fillDisk(node string) {
-	s.EditNode(node, func(n *virtual.Node) { n.Outcomes, n.Error = []virtual.Outcome{virtual.Fails}, diskFull })
-}
-
-func (s *situation) repair(node string) { s.EditNode(node, func(n *virtual.Node) { n.Outcomes = nil }) }
-
-// startRollout creates the policy that the page shows, and runs its rollout for a duration.
-func (s *situation) startRollout(d time.Duration) {
+// publishPatch publishes the image, and skips its minAge.
+func (s *situation) publishPatch(q *quickStart) {
 	s.t.Helper()
-	_, section, _ := strings.Cut(page(s.t, onCallPage), "## "+fleetSection+"\n")
-	s.Create(policyOf(s.t, block.FindStringSubmatch(section)[2]))
-	s.Run(d)
+	q.publish("eu-1", patchImage)
+	jump(s.Env, 72*time.Hour)
 }
 
-// addImages adds the machine templates ubuntu-v1, whose machines get no Node, and ubuntu-v2.
-func (s *situation) addImages() {
-	s.AddImage("mgmt-eu", "ubuntu-v1", virtual.Image{NeverBoots: true})
-	s.AddImage("mgmt-eu", "ubuntu-v2", virtual.Image{})
-}
-
-// replacePolicy has Cluster API replace the machines of eu-1.
-const replacePolicy = `{metadata: {name: images}, spec: {target: {version: v1.33.9, clusterAPI: {}}, clusters: {names: [mgmt-eu/shop/eu-1]},
-  canaries: {none: true}, waves: [{name: all, rest: true}], anyTime: true}}`
-
-// holdPool cancels a replacement between two workers.
-func (s *situation) holdPool() {
+// useDraft edits the drafted policy, and runs until its release starts.
+func (s *situation) useDraft(edits ...func(*fleetv1.RolloutPolicy)) *quickStart {
 	s.t.Helper()
-	s.useKubeadm()
-	s.Create(policyOf(s.t, replacePolicy))
-	s.RunUntil(time.Hour, func() bool { return slices.Contains(s.Nodes(), "eu-1-md-3") })
-	s.windlass("cancel", "images", "--reason=test")
-	s.Run(10 * time.Minute)
+	q := s.draftFleet()
+	for _, edit := range edits {
+		virtual.Edit(s.Env, "patches", edit)
+	}
+	s.publishPatch(q)
+	s.Run(time.Minute)
+	return q
 }
 
-// freeze stops everything for the holidays.
-func (s *situation) freeze() {
-	s.t.Helper()
-	s.Create(&fleetv1.Freeze{
-		ObjectMeta: metav1.ObjectMeta{Name: "holidays"},
-		Spec: fleetv1.FreezeSpec{
-			Scope: fleetv1.FreezeScope{All: new(true)}, Until: new(metav1.NewTime(time.Date(2027, 1, 4, 8, 0, 0, 0, time.UTC))),
-			Reason: "Christmas holidays", By: "omar@example.com",
-		},
-	})
-	s.Settle()
-}
+// shortenSoak saves time in situations that start after the soak.
+func shortenSoak(p *fleetv1.RolloutPolicy) { p.Spec.Canaries.SoakDuration.Duration = 30 * time.Minute }
 
-// approve approves the waiting wave as a different user.
-func (s *situation) approve() {
+// awaitCanary runs until a worker of the canary has the patch.
+func (s *situation) awaitCanary() {
 	s.t.Helper()
-	s.User = "jane@example.com"
-	s.windlass("approve", "k8s-1-33", "rest", "--reason=no alarms", "--reference=CHG0042")
-	s.User = "oncall@example.com"
+	isNewWorker := func(node string) bool { return strings.HasPrefix(node, "eu-1-md") && s.Node(node).Image == patchImage }
+	if !s.RunUntil(2*time.Hour, func() bool { return slices.ContainsFunc(s.Nodes(), isNewWorker) }) {
+		s.t.Fatal("the canary has no new worker")
+	}
 }
