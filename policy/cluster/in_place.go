@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -66,12 +67,25 @@ func (inPlace) start(s *clusterSnapshot, o Owner) Step {
 		step.Recheck, step.WaitUntil = again, again
 		return step
 	}
-	step := o.requestUpgrade(o.Target)
+	step := o.requestUpgrade(o.refreshTargets())
 	if o.RefreshAgain && o.anyMachine(func(m Machine) bool { return m.Release == o.Target }) {
 		step.Action = ClearReleases // A machine that has the annotation afterward was refreshed.
 		step.Message = "the machines of " + o.ID() + " must be refreshed again: removing the record of their last refresh"
 	}
 	return step
+}
+
+// refreshTargets describes the targets of the machines. With several architectures, there is a revision for each.
+func (o Owner) refreshTargets() string {
+	if !o.anyMachine(func(m Machine) bool { return m.RevisionTarget != "" }) {
+		return o.Target
+	}
+	var targets []string
+	for _, m := range o.Machines {
+		targets = append(targets, cmp.Or(m.RevisionTarget, o.Target))
+	}
+	slices.Sort(targets)
+	return strings.Join(slices.Compact(targets), " and ")
 }
 
 // awaitRunningRefresh returns the wait for a refresh that must finish before its node group gets another target

@@ -121,6 +121,9 @@ func (o Owner) ID() string { return o.Kind + "/" + o.Name }
 // Machine is one machine of a node group.
 type Machine struct {
 	Name string
+	// RevisionTarget, such as revision=4002, is set if the machine gets that instead of the channel of its node group. It is only
+	// for messages.
+	RevisionTarget string
 	// Proven is the result of verifying the machine against this target (invariant "Unknown is never success").
 	Proven Verdict
 	// InFlight means that a refresh was sent and has not finished. Requested means that the machine has an upgrade request.

@@ -4,6 +4,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -52,5 +53,5 @@ func (s *clusterSnapshot) repairNotStarted() LocalFailure {
 	}
 	return LocalFailure{Reason: policy.ReasonRefreshNotStarted, Message: fmt.Sprintf(
 		"machine %s is not ready, and the engine does not refresh it (%s): run snap refresh k8s --%s on its node, or replace the machine",
-		m.Name, group.EngineWaits, group.Target)}
+		m.Name, group.EngineWaits, cmp.Or(m.RevisionTarget, group.Target))}
 }

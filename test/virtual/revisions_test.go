@@ -235,6 +235,27 @@ func TestAMovedChannelDoesNotDelayTheClustersThatGoByRevision(t *testing.T) {
 	f.wantRevisions(2*time.Hour, 3, "4006 4006 4006 4006 4006 4006")
 }
 
+func TestARequestNamesTheTargetOfItsMachines(t *testing.T) {
+	t.Parallel()
+	for cluster, want := range map[string]string{
+		"seen": "CK8sControlPlane/seen-cp to revision=4002",
+		"a":    "CK8sControlPlane/a-cp to channel=" + channel,
+	} {
+		f := newRevisionFleet(t, cluster)
+		f.followSnap(policyName, fleetv1.Follow{Revisions: true}, cluster)
+		var got string
+		f.RunUntil(time.Hour, func() bool {
+			for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+				_, got, _ = strings.Cut(cu.Status.Message, "requesting the upgrade of ")
+			}
+			return got != ""
+		})
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("request in %s (-want +got):\n%s", cluster, diff)
+		}
+	}
+}
+
 func TestARecalledRevisionIsNotInstalled(t *testing.T) {
 	t.Parallel()
 	for reason, recall := range map[string]func(revisionFleet, virtual.SnapRelease){

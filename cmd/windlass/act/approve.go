@@ -144,7 +144,7 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 		return err
 	}
 	upgrades = slices.DeleteFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Wave != wave.Name })
-	target := observe.Text(ro.Spec.Target)
+	target := images.DescribeTarget(observe.Text(ro.Spec.Target), ro.Spec.Target.Values)
 	if ro.IsRollback() {
 		target = "be " + ro.Spec.Rollback.Result()
 	} else if ro.Spec.Target.Version != "" {

@@ -20,7 +20,7 @@ func (p *printer) overview(h Overview) {
 	if h.Repair != "" {
 		p.line("RolloutPolicy %s: %s.", name, format.Line(h.Repair))
 	} else {
-		p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, h.Target, h.Version)
+		p.line("RolloutPolicy %s: upgrade to %s; the minimum kubelet version is %s.", name, images.DescribeTarget(h.Target, h.Values), h.Version)
 	}
 	p.wrapped("", "  ", fmt.Sprintf("It selects %s in %s: %d to upgrade (%d patch, %d minor), %d at the target, %d ineligible.",
 		format.Plural(h.Selected, "cluster"), format.Plural(h.Members, "management cluster"), h.Planned, h.Patch, h.Minor, h.AtTarget, h.Ineligible))

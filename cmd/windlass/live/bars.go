@@ -141,7 +141,7 @@ func headlines(r report.Report) []string {
 		list = strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", "The hub is not running: "+problem)), "\n")
 	}
 	for _, ro := range r.Rollouts {
-		line := fmt.Sprintf("rollout %s: %s%s, to %s", ro.Name, ro.Phase, reasonSuffix(ro.Phase, ro.Why), ro.Target)
+		line := fmt.Sprintf("rollout %s: %s%s, target %s", ro.Name, ro.Phase, reasonSuffix(ro.Phase, ro.Why), ro.Target)
 		list = append(list, strings.Split(strings.TrimSpace(format.Wrap(format.Width, "", "", line)), "\n")...)
 	}
 	return list

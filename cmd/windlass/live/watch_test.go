@@ -296,7 +296,7 @@ func TestOnATerminalWavesAndClustersAreBars(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"rollout k8s-1-33-7xk2p: Progressing, to channel=1.33-classic/stable", "100%", "wave canaries: 1/1 clusters, Succeeded",
+		"rollout k8s-1-33-7xk2p: Progressing, target channel=1.33-classic/stable", "100%", "wave canaries: 1/1 clusters, Succeeded",
 		"No action required. 1 of 1 cluster done.",
 	} {
 		if !strings.Contains(out.text.String(), want) {

@@ -5,11 +5,21 @@ package images
 
 import (
 	"slices"
+	"strings"
 
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
+
+// DescribeTarget returns the text of a target for a sentence about an upgrade. A release with snap revisions need not be the one that
+// its channel has now.
+func DescribeTarget(target string, values []fleetv1.ReleaseValue) string {
+	if strings.HasPrefix(target, "channel=") && len(values) > 0 {
+		return "a release of " + target
+	}
+	return target
+}
 
 // applyRevisions gives a node group the snap revisions of an upgrade that includes it.
 func applyRevisions(cu *fleetv1.ClusterUpgrade, o *fleetv1.OwnerStatus) {

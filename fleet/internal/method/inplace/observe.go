@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Observe reads the annotations of the in-place protocol.
@@ -67,6 +68,9 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 		m.Preparing = m.Preparing && !refused
 		m.JustEnded = !m.InFlight && !m.Requested && wasInProgress(&u.Object.Status, m.Name)
 		m.Unready = unreadiness(u, machine, m.Release == p.Target)
+		if plan.ByRevision && !version.LaterMinor(p.Version, machine.KubeletVersion) { // A new minor version comes from the channel.
+			m.RevisionTarget = v.goal.RevisionTarget(machine.Architecture)
+		}
 		o.Machines = append(o.Machines, m)
 	}
 	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
