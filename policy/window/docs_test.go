@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
-const page = "../../docs/guides/maintenance-windows.md"
+const page = "../../docs/reference/schedules.md"
 
 func TestInvalidExamplesInTheDocsAreRejected(t *testing.T) {
 	text, err := os.ReadFile(page)

@@ -136,7 +136,8 @@ func (c checkedCluster) guide(ctx context.Context) {
 	}).URL)
 	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "guides", "checks.md"))
 	c.Expect(err).NotTo(HaveOccurred())
-	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s").Replace(string(page)))
+	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s",
+		"1.36", "1.33").Replace(string(page)))
 	c.deploy(ctx, "guide", 2, 2)
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
 		for document := range strings.SplitSeq(block[1], "---\n") {
