@@ -94,7 +94,7 @@ func (o *observer) review(x Incident) Incident {
 	if x.IsOpen() && last != nil && last.Artifact == x.Artifact && !x.isOf(last) {
 		x = o.withAttempt(x, last)
 	}
-	if u := o.upgrades[x.Upgrade]; x.OwnFault && (u == nil || o.observe(u).well) {
+	if u := o.upgrades[x.Upgrade]; x.OwnFault && (u == nil || o.isRepaired(u)) {
 		x.OwnFault = false
 		x.RequiresAction = false
 		x.Number = o.number
@@ -113,6 +113,10 @@ func (o *observer) review(x Incident) Incident {
 	}
 	return o.advance(x, last)
 }
+
+// isRepaired reports whether a cluster is well and has no machine left to join. One that a failed attempt has left behind passes as
+// scaling for its first 30 minutes.
+func (o *observer) isRepaired(u *Upgrade) bool { return o.observe(u).well && o.workloadOf(u).Ready }
 
 // advance is review for a cluster that still has the artifact.
 func (o *observer) advance(x Incident, u *Upgrade) Incident {

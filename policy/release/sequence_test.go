@@ -176,6 +176,11 @@ func TestTheRollbackIsTheExperiment(t *testing.T) {
 			f.undoAt(f.canary(), 1, false)
 			f.canary().Checks = checkSince(policy.CheckPassed, 0)
 		}, "eu-1 Recovered NotHealed; VersionSuspended; repeat"},
+		"it does not heal, and a machine has yet to join": {func(f *fixture) {
+			f.undoAt(f.canary(), 1, false)
+			f.canary().Checks = checkSince(policy.CheckPassed, 0)
+			f.Workload("eu-1").Ready = false
+		}, inVain},
 		"it does not heal, and another witness is well": {func(f *fixture) {
 			secondWitness(f)
 			f.Rollouts[1].Phase = policy.PhaseProgressing
