@@ -112,3 +112,15 @@ func TestALongWaitOfHelmBlocksThePush(t *testing.T) {
 		}
 	}
 }
+
+func TestAForgeMaySignTheMergeOfAProposal(t *testing.T) {
+	all := objects{
+		"Kustomization flux-system/clusters": "spec: {sourceRef: {kind: GitRepository, name: fleet}}",
+		"GitRepository flux-system/fleet":    "spec: {url: 'https://example.com/team/fleet', ref: {branch: main}, verify: {}}",
+	}
+	const labels = "labels: {kustomize.toolkit.fluxcd.io/name: clusters, kustomize.toolkit.fluxcd.io/namespace: flux-system}"
+	tool, cluster := hub{pushBranch: "windlass"}.read(t, labels, all)
+	if s := tool.Status(cluster); s.Refusal != "" || !matches("signature that it trusts", s.Warning) {
+		t.Errorf("got the refusal %q and the warning %q, want only a warning about the signature", s.Refusal, s.Warning)
+	}
+}

@@ -110,6 +110,9 @@ func unsignedCommits(t Tool, o object) difference {
 	if !o.verifiesCommits() || !t.unsigned || !t.followsBranch(o) {
 		return difference{}
 	}
+	if t.repository.PushBranch != "" { // The forge may sign the merge.
+		return difference{text: "has spec.verify, and the hub's commits are unsigned; check that merging one gives a commit with a signature that it trusts"}
+	}
 	return difference{certain: true, text: "has spec.verify, so an unsigned commit would stop it for all its users; add a signingKey that it trusts " +
 		"to the hub's Secret " + t.repository.SecretRef.Name}
 }

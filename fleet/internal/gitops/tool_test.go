@@ -37,14 +37,23 @@ const (
 )
 
 // hub has a ClusterRepository, whose Secret has no signing key.
-type hub struct{ client.Reader }
+type hub struct {
+	client.Reader
 
-func (hub) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	pushBranch string
+}
+
+func (h hub) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	o.SetLabels(map[string]string{fleetv1.CredentialLabel: "true"})
-	return yaml.Unmarshal([]byte("spec: {url: 'ssh://git@example.com:2222/team/fleet.git', branch: main, secretRef: {name: git}}"), o)
+	return yaml.Unmarshal([]byte("spec: {url: 'ssh://git@example.com:2222/team/fleet.git', branch: main, secretRef: {name: git}, pushBranch: '"+h.pushBranch+"'}"), o)
 }
 
 func read(t *testing.T, manifest string, all objects) (gitops.Tool, capi.Meta) {
+	t.Helper()
+	return hub{}.read(t, manifest, all)
+}
+
+func (h hub) read(t *testing.T, manifest string, all objects) (gitops.Tool, capi.Meta) {
 	t.Helper()
 	var cluster capi.Cluster
 	errMeta := yaml.Unmarshal([]byte("namespace: shop\nname: eu\n"+manifest), &cluster)
@@ -54,7 +63,7 @@ func read(t *testing.T, manifest string, all objects) (gitops.Tool, capi.Meta) {
 			return u, yaml.Unmarshal([]byte(text), &u.Object)
 		}
 		return nil, apierrors.NewForbidden(schema.GroupResource{}, ref.Name, errors.New("no role allows it"))
-	}, cluster, hub{}, client.ObjectKey{})
+	}, cluster, h, client.ObjectKey{})
 	if err = errors.Join(errMeta, err); err != nil {
 		t.Fatal(err)
 	}
