@@ -41,6 +41,8 @@ func OpenInGit(cu *fleetv1.ClusterUpgrade) string {
 		return fmt.Sprintf("branch %s of ClusterRepository %s can still be merged, which upgrades the control plane", c.Proposal.Branch, repo.Name)
 	case c.Hash == "":
 		return ""
+	case c.RevertedAt == nil && c.Proposal != nil: // A revert needs a review too, so it would follow the sync and downgrade the cluster.
+		return fmt.Sprintf("branch %s of ClusterRepository %s was merged, so the control plane is upgraded", c.Proposal.Branch, repo.Name)
 	case c.RevertedAt == nil && c.RevertHash() == "":
 		return fmt.Sprintf("commit %.12s of ClusterRepository %s may still be applied, which upgrades the control plane; to prevent that, revert it", c.Hash, repo.Name)
 	case !cu.Status.Settled:
