@@ -154,26 +154,7 @@ func (a *action) retry() Outcome {
 	case a.status.phase.final():
 		return a.refuseEnded()
 	}
-	ids, refused := a.selectClusters(func(c *Cluster) string {
-		switch {
-		case c.RolledBack:
-			return rolledBackText
-		case c.Phase == Failed:
-			return ""
-		case c.deferredLocally() && !c.Settled:
-			return "has not failed: the hub is still repeating a write"
-		case c.Reason == ReasonWaitingForMerge, c.Reason == ReasonReviewTimedOut:
-			return "has not failed: merge its proposal, or delete the branch and retry the cluster once it is deferred for that"
-		case c.Reason != ReasonPushRejected && !c.deferredLocally() && !c.deferredForRepository() && !c.declined():
-		case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
-			return "has not failed, and the rollout is halted: resume it first"
-		case c.deferredLocally(), c.declined(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
-			return ""
-		default:
-			return "has not failed: the hub is still repeating the push"
-		}
-		return "has not failed: it is " + string(cmp.Or(c.Phase, Pending))
-	})
+	ids, refused := a.selectClusters(a.whyNotRetried)
 	if refused != nil {
 		return *refused
 	}
@@ -181,6 +162,28 @@ func (a *action) retry() Outcome {
 		Clusters: ids, Retrying: a.status.phase == PhaseHalted,
 		Message: "retrying with new attempts: " + JoinNames(a.affected) + a.continuationText(),
 	}
+}
+
+// whyNotRetried is empty for a cluster that may be retried.
+func (a *action) whyNotRetried(c *Cluster) string {
+	switch {
+	case c.RolledBack:
+		return rolledBackText
+	case c.Phase == Failed:
+		return ""
+	case c.deferredLocally() && !c.Settled:
+		return "has not failed: the hub is still repeating a write"
+	case c.Reason == ReasonWaitingForMerge, c.Reason == ReasonReviewTimedOut:
+		return "has not failed: merge its proposal, or delete the branch and retry the cluster once it is deferred for that"
+	case c.Reason != ReasonPushRejected && !c.deferredLocally() && !c.deferredForRepository() && !c.declined():
+	case a.status.phase == PhaseHalted: // A retry would let it run in spite of the halt.
+		return "has not failed, and the rollout is halted: resume it first"
+	case c.deferredLocally(), c.declined(), c.Phase == Deferred && c.settled(): // Its next attempt may be hours away.
+		return ""
+	default:
+		return "has not failed: the hub is still repeating the push"
+	}
+	return "has not failed: it is " + string(cmp.Or(c.Phase, Pending))
 }
 
 // deferredForRepository reports whether a cluster is refused by its repository. A retry lets it use the one that declares it now.
@@ -197,11 +200,12 @@ func (a *action) skip() Outcome {
 	}
 	suffix := ""
 	ids, refused := a.selectClusters(func(c *Cluster) string {
-		if c.PendingCommit {
+		switch {
+		case c.PendingCommit:
 			suffix = commitStays
-		} else if c.Review == ReviewOpen {
+		case c.Review == ReviewOpen:
 			suffix = cmp.Or(suffix, "; the hub deletes the branch of its proposal")
-		} else if c.InFlight() {
+		case c.InFlight():
 			suffix = cmp.Or(suffix, "; a machine that is being upgraded finishes first")
 		}
 		switch {

@@ -95,7 +95,7 @@ func (s *rolloutSnapshot) intents(status state, starts map[int]bool, waits map[i
 // if a calendar or Freeze causes the hold.
 func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
 	c := &s.Clusters[i]
-	if !starts && !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw) {
+	if !starts && c.keepsIntent() {
 		if hold := s.proposalHold(status, c); hold != nil && c.intent() == Wait {
 			*held = append(*held, ClusterWait{c.ID, c.Path, *hold})
 		}
@@ -165,4 +165,9 @@ func (sc *scheduleCache) runOrHold(c *Cluster) (want Intent, until time.Time, wh
 	default:
 		return Hold, c.NotAfter, why
 	}
+}
+
+// keepsIntent reports whether nothing but a start changes the intent of a cluster.
+func (c *Cluster) keepsIntent() bool {
+	return !c.toSkip() && (c.intent() == Wait || c.intent() == Withdraw)
 }

@@ -6,6 +6,7 @@ package advice
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
@@ -70,9 +71,9 @@ func hasWrittenVersion(cu *fleetv1.ClusterUpgrade) bool {
 
 // topologyValues lists what an upgrade may have changed in spec.topology.
 func topologyValues(s fleetv1.WorkloadClusterStatus) string {
-	values := "version " + s.ControlPlane.Version + ", ClusterClass " + s.ClusterClass
+	values := []string{"version " + s.ControlPlane.Version, "ClusterClass " + s.ClusterClass}
 	for _, v := range s.Variables {
-		values += ", " + v.Label() + "=" + v.Value
+		values = append(values, v.Label()+"="+v.Value)
 	}
-	return values
+	return strings.Join(values, ", ")
 }

@@ -58,16 +58,7 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 		r.record = v.Revert
 	}
 	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
-	for _, cu := range upgrades {
-		switch {
-		case cu.Status.Reason == policy.ReasonDowngrade: // Its owner has upgraded the cluster past the target since.
-			r.stopped = nil
-		case report.IsReverted(&cu.Status) && observe.Traits(cu).WritesVersion && !cu.Spec.Skip && !cu.TriedAgain() && a.ClusterOf(cu) != nil:
-			r.stopped = cu
-		case cu.Status.StartedAt != nil:
-			r.stopped = nil
-		}
-	}
+	r.stopped = a.stoppedByRevert(upgrades)
 	if r.record == nil && r.stopped == nil {
 		return r
 	}
@@ -83,6 +74,21 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 		r.rollout = a.currentRollout(upgrades[len(upgrades)-1])
 	}
 	return r
+}
+
+// stoppedByRevert returns the last upgrade that has started, if a revert has interrupted it.
+func (a advisor) stoppedByRevert(upgrades []*fleetv1.ClusterUpgrade) (stopped *fleetv1.ClusterUpgrade) {
+	for _, cu := range upgrades {
+		switch {
+		case cu.Status.Reason == policy.ReasonDowngrade: // Its owner has upgraded the cluster past the target since.
+			stopped = nil
+		case report.IsReverted(&cu.Status) && observe.Traits(cu).WritesVersion && !cu.Spec.Skip && !cu.TriedAgain() && a.ClusterOf(cu) != nil:
+			stopped = cu
+		case cu.Status.StartedAt != nil:
+			stopped = nil
+		}
+	}
+	return stopped
 }
 
 // currentRollout returns the name of the last rollout that has the policy and the version of an upgrade. A catch-up for other clusters

@@ -284,13 +284,7 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 	if p == nil || ro.IsRollback() || !s.IsCurrent(ro) {
 		return nil, 0, false
 	}
-	behind := p.Status.Behind
-	if i := slices.IndexFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool { return step.Rollout == ro.Name }); i >= 0 {
-		behind = p.Status.Steps[i].Behind
-	} else if len(p.Status.Steps) > 0 {
-		behind = nil
-	}
-	behind = cmp.Or(behind, &fleetv1.ClustersBehind{})
+	behind := storedBehind(p, ro)
 	for _, path := range behind.Clusters {
 		all := s.UpgradesOf(ro.Namespace, path)
 		switch i := slices.IndexFunc(all, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name }); {
@@ -303,6 +297,17 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 		}
 	}
 	return clusters, int(behind.Count) - len(behind.Clusters), p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+}
+
+// storedBehind returns the clusters that a policy lists as behind one of its rollouts.
+func storedBehind(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) *fleetv1.ClustersBehind {
+	behind := p.Status.Behind
+	if i := slices.IndexFunc(p.Status.Steps, func(step fleetv1.PolicyStep) bool { return step.Rollout == ro.Name }); i >= 0 {
+		behind = p.Status.Steps[i].Behind
+	} else if len(p.Status.Steps) > 0 {
+		behind = nil
+	}
+	return cmp.Or(behind, &fleetv1.ClustersBehind{})
 }
 
 func waitOf(ro *fleetv1.Rollout) *Why {

@@ -51,8 +51,7 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	case repo != nil:
 		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 		status := tool.Status(c.Meta)
-		soon := err != nil || status.Refusal != "" || status.ForbiddenKind != "" || status.VersionRejected
-		return toolReading{ref, true, c.TopologyVersion, status, nextRead(now, soon)}
+		return toolReading{ref, true, c.TopologyVersion, status, nextRead(now, err != nil || awaitsUser(status))}
 	}
 	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
 	failed := err != nil || status.ForbiddenKind != ""
@@ -60,6 +59,11 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
 	return toolReading{ref, false, c.TopologyVersion, status, nextRead(now, failed || status.VersionRejected || awaitsRejection(c, status))}
+}
+
+// awaitsUser reports whether a user has to change a setting, a permission or Git.
+func awaitsUser(tool *fleetv1.GitOpsStatus) bool {
+	return tool.Refusal != "" || tool.ForbiddenKind != "" || tool.VersionRejected
 }
 
 // awaitsRejection reports whether the hub has changed the version of a topology, so that the next sync of the tool fails.

@@ -176,9 +176,13 @@ func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 		!isSameHost(a, b) || (a.ObservedTime == nil) != (b.ObservedTime == nil) ||
 		before.Annotations[fleetv1.CommittedValuesAnnotation] != after.Annotations[fleetv1.CommittedValuesAnnotation] ||
 		healthOf(before) != healthOf(after) || a.ClaimedBy != "" && b.ClaimedBy == "" ||
-		!equality.Semantic.DeepEqual(a.ControlPlane, b.ControlPlane) ||
-		!equality.Semantic.DeepEqual(a.Pools, b.Pools) ||
-		!equality.Semantic.DeepEqual(a.Durations, b.Durations) || !equality.Semantic.DeepEqual(a.Replacements, b.Replacements)
+		!hasSameMachines(a, b)
+}
+
+// hasSameMachines compares the node groups and the measured times of their machines.
+func hasSameMachines(a, b *fleetv1.WorkloadClusterStatus) bool {
+	same := equality.Semantic.DeepEqual
+	return same(a.ControlPlane, b.ControlPlane) && same(a.Pools, b.Pools) && same(a.Durations, b.Durations) && same(a.Replacements, b.Replacements)
 }
 
 // healthOf returns the statuses of the conditions Healthy, Stable and Paused.

@@ -115,6 +115,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 		r.commits().Forget(req.NamespacedName)
 		return reconcile.Result{}, applyRetryOrSkip(ctx, r.Hub, cu, r.Clock.Now())
 	}
+	return reconcileOpen(ctx, r, cu, known)
+}
+
+// reconcileOpen takes the next step of an upgrade that is not terminal, unless its Rollout has ended.
+func reconcileOpen(ctx context.Context, r *Reconciler, cu *fleetv1.ClusterUpgrade, known *uncached) (reconcile.Result, error) {
 	if ended, err := rolloutEnded(ctx, r.Hub, cu); err != nil || ended && !settlesLateMerge(cu) {
 		known.status, known.failures = nil, failures{}
 		if err == nil && mayBeMergedLate(cu) {

@@ -38,7 +38,7 @@ func (s *clusterSnapshot) notVerifiedInTime(group, why string) Step {
 func (s *clusterSnapshot) workAllowed() bool {
 	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honored(s.now)
-	if s.awaitsChecksBefore() || s.commitPending() || s.proposalPending() || s.commitBlocked() || s.awaitsDrain() {
+	if s.awaitsChecksBefore() || s.awaitsGit() || s.awaitsDrain() {
 		return false // These waits have their own timeouts.
 	}
 	return s.Intent == policy.Run && s.started && !Final(s.Phase) && seen && !stopped
@@ -68,4 +68,9 @@ func (s *clusterSnapshot) recovered() Step {
 	step.Phase, step.Reason, step.Versions, step.AllProven = policy.Succeeded, policy.ReasonUpgradedElsewhere, s.planned.versions(), true
 	step.Message = s.verified() + "; the cluster reached the target after it had failed: " + s.Message
 	return step
+}
+
+// awaitsGit reports whether a commit cannot be pushed, or waits to be merged or applied.
+func (s *clusterSnapshot) awaitsGit() bool {
+	return s.commitPending() || s.proposalPending() || s.commitBlocked()
 }

@@ -131,6 +131,11 @@ func (s *clusterSnapshot) next() Step {
 	if ended {
 		return s.cleanUp(s.stored(false), s.stored(true))
 	}
+	return s.continueOrStop()
+}
+
+// continueOrStop returns the step of an upgrade that has not ended, in a cluster that can be read.
+func (s *clusterSnapshot) continueOrStop() Step {
 	if step, found := s.afterOwnRevert(); found {
 		return step
 	}

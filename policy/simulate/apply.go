@@ -35,17 +35,11 @@ func effects() map[EventKind]effect {
 			"reviews for {cluster} take {takes} from now on",
 			onCluster(func(c *sharedCluster, e Event) { c.reviewTime = e.Takes }),
 		},
-		ClusterSick:   {"{cluster} is not healthy", setHealth(policy.Unhealthy)},
-		ClusterUnseen: {"the health of {cluster} is not known", setHealth(policy.HealthUnknown)},
-		ClusterWell:   {"{cluster} is healthy again", setHealth(policy.Healthy)},
-		ClusterPaused: {
-			"the Cluster {cluster} is paused",
-			setPaused(true),
-		},
-		ClusterResumed: {
-			"the Cluster {cluster} is no longer paused",
-			setPaused(false),
-		},
+		ClusterSick:    {"{cluster} is not healthy", setHealth(policy.Unhealthy)},
+		ClusterUnseen:  {"the health of {cluster} is not known", setHealth(policy.HealthUnknown)},
+		ClusterWell:    {"{cluster} is healthy again", setHealth(policy.Healthy)},
+		ClusterPaused:  {"the Cluster {cluster} is paused", setPaused(true)},
+		ClusterResumed: {"the Cluster {cluster} is no longer paused", setPaused(false)},
 		ClusterClaimed: {
 			"another hub claims {cluster}",
 			onCluster(func(c *sharedCluster, _ Event) { c.claimedBy = "another hub" }),

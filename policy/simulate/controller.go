@@ -163,7 +163,7 @@ func (rc *rolloutCluster) applyStep(step cluster.Step) {
 	case cluster.Settle:
 		rc.granted, rc.startBefore = 0, time.Time{}
 	case cluster.None, cluster.ClearReleases, cluster.RetireOwner, cluster.ReturnRelease, cluster.DeleteMachine,
-		cluster.RefillPool, cluster.DisownPools, cluster.AnnounceCommit, cluster.PushCommit, cluster.RecordValues,
+		cluster.RefillPool, cluster.DisownPools, cluster.AnnounceCommit, cluster.PushCommit, cluster.RevertCommit, cluster.RecordValues,
 		cluster.CompleteK8sdUpgrade, cluster.DeleteK8sdUpgrade, cluster.SetTemplateRelease: // never needed here
 	}
 }

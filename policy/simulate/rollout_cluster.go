@@ -201,14 +201,7 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	status.UnpausedAt = rc.unpausedAt
 	status.Removed = status.Removed || rc.deleted && rc.fleet.Recovers
 	if cluster.Final(status.Phase) && !cluster.Final(was.Phase) {
-		status.EndedAt, rc.result.Ended = rc.now, rc.now
-		if rc.finalClusters++; rc.in.Progress != nil {
-			rc.in.Progress(rc.finalClusters, len(rc.clusters))
-		}
-		if status.Phase == policy.Succeeded {
-			status.Versions = rc.reachedVersions()
-			rc.result.Version = oldestVersion(status.Versions)
-		}
+		rc.recordEnd(&status)
 	}
 	if status.Phase != was.Phase || status.Reason != was.Reason {
 		status.Since = policy.Later(rc.now, rc.in.From) // A later step has not waited before it exists.
@@ -258,4 +251,16 @@ func nextMachineDuration(c policy.Cluster) time.Duration {
 		return 0
 	}
 	return c.Work[0].Each
+}
+
+// recordEnd completes the first final status of a cluster, and its result.
+func (rc *rolloutCluster) recordEnd(status *policy.Cluster) {
+	status.EndedAt, rc.result.Ended = rc.now, rc.now
+	if rc.finalClusters++; rc.in.Progress != nil {
+		rc.in.Progress(rc.finalClusters, len(rc.clusters))
+	}
+	if status.Phase == policy.Succeeded {
+		status.Versions = rc.reachedVersions()
+		rc.result.Version = oldestVersion(status.Versions)
+	}
 }

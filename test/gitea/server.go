@@ -26,8 +26,11 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 )
 
-// Account and Email belong to the account of the hub, which has all repositories.
-const Account, Email = "platform-bot", "platform-bot@example.com"
+// The account of the hub has all repositories.
+const (
+	Account = "platform-bot"
+	Email   = "platform-bot@example.com"
+)
 
 // These users open and review pull requests.
 const author, reviewer = "ci", "alex"
@@ -80,7 +83,7 @@ func Start(ctx context.Context, t testing.TB) *Server {
 		t.Skip("this test needs gitea, or micromamba to install it")
 	}
 	s.must(err)
-	s.dir, err = os.MkdirTemp("/tmp", "gitea") //nolint:usetesting // The parents of the repository and of TMPDIR may be closed to other users.
+	s.dir, err = os.MkdirTemp("/tmp", "gitea") // The parents of the repository and of TMPDIR may be closed to other users.
 	s.must(err)
 	t.Cleanup(func() { // Its last git commands may still write.
 		s.retry(time.Minute, func() error { return os.RemoveAll(s.dir) })

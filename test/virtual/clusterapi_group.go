@@ -123,8 +123,7 @@ func (g *group) scale(controlPlane *group) {
 		g.env.delete(g.cluster.server, broken[0])
 	case len(ready) > g.replicas():
 		g.env.delete(g.cluster.server, append(g.sickFirst(old), current...)[0])
-	case !g.isControlPlane() && controlPlane.upgrading():
-	case !g.isControlPlane() && g.env.SkewBlocksScaling && !g.mayJoin(controlPlane):
+	case g.awaits(controlPlane):
 	case g.maxUnavailable() > 0:
 		g.scaleWithoutSurge(old, len(ready), now)
 	case len(alive) < g.replicas(), len(old) > 0 && len(g.machines) == g.replicas():
@@ -290,4 +289,12 @@ func (g *group) reportReplicas() {
 		g.controlPlaneStatus(status)
 	}
 	g.env.setStatus(g.cluster.server, g.object, status)
+}
+
+// awaits reports whether the preflight checks keep a pool from creating machines.
+func (g *group) awaits(controlPlane *group) bool {
+	if g.isControlPlane() {
+		return false
+	}
+	return controlPlane.upgrading() || g.env.SkewBlocksScaling && !g.mayJoin(controlPlane)
 }

@@ -291,8 +291,7 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 	if u.succeededAt.IsZero() {
 		return u.cluster + " has not succeeded"
 	}
-	leftItsWave := !u.revertedAt.IsZero() && !u.isCanary() && !u.trial
-	if leftItsWave || h.requestedSince(u, fleetv1.VerbPromote, u.succeededAt) {
+	if u.hasLeftItsWave() || h.requestedSince(u, fleetv1.VerbPromote, u.succeededAt) {
 		return ""
 	}
 	var duration time.Duration
@@ -315,4 +314,9 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 		}
 	}
 	return ""
+}
+
+// hasLeftItsWave reports whether the others soak without a cluster, since it was reverted and did not go first.
+func (u *seenUpgrade) hasLeftItsWave() bool {
+	return !u.revertedAt.IsZero() && !u.isCanary() && !u.trial
 }

@@ -46,16 +46,7 @@ func (x *index) fromUpgrade(cu *fleetv1.ClusterUpgrade, ofWave *Why) Cluster {
 	if hasChanged || c.Repaired != "" {
 		c.Machines = []Machine{} // some machines have been replaced since, so the upgrade's list is stale
 	}
-	for _, o := range c.Owners {
-		if cu.Spec.Partial && o.Target == "" {
-			continue
-		}
-		of := &c.Workers
-		if o.Role == string(fleetv1.RoleControlPlane) {
-			of = &c.ControlPlane
-		}
-		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
-	}
+	c.countMachines(cu.Spec.Partial)
 	all := c.Done()
 	c.PartiallyUpgraded = observe.Traits(cu).InstallsSnap && c.ControlPlane.Done > 0 && all.Done < all.Total && !c.running()
 	c.MachinesLeftOff = max(0, all.Total-len(c.Machines))
@@ -262,4 +253,18 @@ func (w *Why) requiresAction() bool { return w != nil && w.Until == fleetv1.Unti
 // same reports whether other already conveys this reason.
 func (w *Why) same(other *Why) bool {
 	return w.own() == nil || other != nil && w.Reason == other.Reason
+}
+
+// countMachines adds up the node groups by role. A partial upgrade omits those that it does not change.
+func (c *Cluster) countMachines(partial bool) {
+	for _, o := range c.Owners {
+		if partial && o.Target == "" {
+			continue
+		}
+		of := &c.Workers
+		if o.Role == string(fleetv1.RoleControlPlane) {
+			of = &c.ControlPlane
+		}
+		of.Done, of.Total = of.Done+o.Done, of.Total+o.Total
+	}
 }

@@ -46,11 +46,13 @@ func TestReadUndeclared(t *testing.T) {
 		"without the sync option": {argo, objects{app: "spec: {ignoreDifferences: [{" + ofPools + both + "}]}"}, status{}},
 		"a forbidden Application": {argo, nil, status{ForbiddenKind: "Application", ForbiddenNamespace: "argocd"}},
 		"a URL with credentials": {
-			argo, objects{app: "spec: {source: {repoURL: 'https://bot:token@example.com/fleet.git?key=1', targetRevision: HEAD, path: eu}}"},
+			argo,
+			objects{app: "spec: {source: {repoURL: 'https://bot:token@example.com/fleet.git?key=1', targetRevision: HEAD, path: eu}}"},
 			status{URL: "https://example.com/fleet.git", Path: "eu"},
 		},
 		"a chart with values from Git": {
-			argo, objects{app: "spec: {sources: [{repoURL: 'https://charts.example.com', chart: a}, {repoURL: 'git@example.com:fleet.git', targetRevision: main}]}"},
+			argo,
+			objects{app: "spec: {sources: [{repoURL: 'https://charts.example.com', chart: a}, {repoURL: 'git@example.com:fleet.git', targetRevision: main}]}"},
 			status{URL: "ssh://git@example.com/fleet.git", Branch: "main"},
 		},
 		"Flux": {

@@ -16,8 +16,10 @@ import (
 const (
 	// ClusterKind is the kind of the only Object of a cluster with a ClusterClass.
 	ClusterKind = "Cluster"
-	// VersionField and TemplateField name the values of an Object that are no image field or variable.
-	VersionField, TemplateField = "version", "machine template"
+	// VersionField names the version among the values of an Object.
+	VersionField = "version"
+	// TemplateField names its machine template.
+	TemplateField = "machine template"
 )
 
 // Object is the present state of a node group, or of a Cluster with a ClusterClass.

@@ -54,6 +54,12 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 		return
 	}
 	c.Phase, c.Announced, c.Proposal.Arrived = cluster.CommitDue, isAnnounced(u, nil), hasArrived(u)
+	observeConflict(u, c)
+}
+
+// observeConflict finds out whether the main branch has changed so that an open proposal must be rewritten.
+func observeConflict(u method.Upgrade, c *cluster.Commit) {
+	p, r := u.Object.Status.Commit.Proposal, u.Repository
 	if !wasRead(u) || r.Changed(p.Values) {
 		return
 	}
@@ -128,12 +134,7 @@ func isMerged(u method.Upgrade, p *fleetv1.Proposal) bool {
 // confirmedProposal is ConfirmedCommit for a proposal that is not known to be merged. c is a copy of status.commit.
 func confirmedProposal(u method.Upgrade, c *fleetv1.CommitStatus) *fleetv1.CommitStatus {
 	p, r, spec := c.Proposal, u.Repository, &u.Object.Spec
-	switch pushed := r.Proposed; {
-	case pushed.Hash != "" && pushed.Hash != p.Hash:
-		p.Hash, p.Edits, p.Values = pushed.Hash, pushed.Edits, pushed.Values
-	case p.Hash == "":
-		p.Hash = r.Tip
-	}
+	confirmBranch(u, p)
 	switch {
 	case wasRead(u) && isMerged(u, p):
 		c.Hash, c.Since = r.Head, *fleetv1.WholeSeconds(r.At)
@@ -168,4 +169,14 @@ func withCurrentPrevious(u method.Upgrade, c *fleetv1.CommitStatus) *fleetv1.Com
 	current.Base, current.Since, current.Proposal = c.Base, c.Since, c.Proposal
 	current.Proposal.Values = u.Repository.Values()
 	return current
+}
+
+// confirmBranch stores the result of the last push of a proposal, or the commit that its branch was found to have.
+func confirmBranch(u method.Upgrade, p *fleetv1.Proposal) {
+	switch pushed := u.Repository.Proposed; {
+	case pushed.Hash != "" && pushed.Hash != p.Hash:
+		p.Hash, p.Edits, p.Values = pushed.Hash, pushed.Edits, pushed.Values
+	case p.Hash == "":
+		p.Hash = u.Repository.Tip
+	}
 }
