@@ -7,8 +7,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/url"
+	"strconv"
 	"strings"
 	"time"
+	"unicode"
 )
 
 // format is the format of a request body. Its value is the Secret key that lists the URLs for it.
@@ -50,7 +52,7 @@ const adaptiveCard = `{"type":"message","attachments":[{"contentType":"applicati
 	`"body":[{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":%s}]}]}}]}`
 
 func (f format) body(m message) string {
-	text := strings.Join(strings.Fields(m.text), " ") + " (" + m.at.UTC().Format(time.RFC3339) + ")"
+	text := strings.Join(strings.Fields(escapeInvisible(m.text)), " ") + " (" + m.at.UTC().Format(time.RFC3339) + ")"
 	switch f {
 	case teams: // In Teams, {{ starts a function and <at> a mention.
 		return fmt.Sprintf(adaptiveCard, quote(strings.NewReplacer("{{", "{\u200b{", "<", "<\u200b").Replace(text)))
@@ -59,6 +61,19 @@ func (f format) body(m message) string {
 	case generic:
 	}
 	return fmt.Sprintf(`{"text":%s}`, quote(escapeControls.Replace(escapeMarkdown.Replace(text))))
+}
+
+// escapeInvisible escapes control characters and invisible ones, so that a right-to-left override becomes \u202e.
+func escapeInvisible(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if unicode.In(r, unicode.Cc, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point) && !unicode.IsSpace(r) {
+			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
+		} else {
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
 }
 
 func quote(text string) []byte {

@@ -188,6 +188,17 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	}
 }
 
+func TestInvisibleCharactersAreEscapedForEachChat(t *testing.T) {
+	m := message{noon, "an\u202ena\u200b שרה"}
+	for chat, want := range map[format]string{
+		generic: `an\\u202ena\\u200b שרה`, slack: `an\u202ena\u200b שרה`, teams: `an\u202ena\u200b שרה`,
+	} {
+		if got := chat.body(m); !strings.Contains(got, string(quote(want+" (2026-12-01T12:00:00Z)"))) {
+			t.Errorf("%s: %q lacks the text %q", chat, got, want)
+		}
+	}
+}
+
 func TestAFullQueueDropsMessagesButNoEvents(t *testing.T) {
 	recorded := events.NewFakeRecorder(2 * maxWaiting)
 	r := New(recorded, nil, nil) // It is not started, so nothing is posted.

@@ -135,6 +135,7 @@ func TestNoCellIsAFormula(t *testing.T) {
 	r := load(t, ended(t))
 	for text, want := range map[string]string{
 		"=cmd|' /C calc'!A0": "'=cmd|' /C calc'!A0", "+1": "'+1", "-1": "'-1", "@SUM(A1)": "'@SUM(A1)", "\t\r\n=1": "'=1", "v1.33.4": "v1.33.4",
+		"\u202e=1": `\u202e=1`,
 	} {
 		r.Clusters[0].From, r.Clusters[0].Message = []string{text}, text
 		var csv strings.Builder

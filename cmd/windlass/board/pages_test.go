@@ -229,6 +229,19 @@ func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
 	}
 }
 
+func TestPagesEscapeInvisibleCharacters(t *testing.T) {
+	in, others := sample()
+	for i := range in.WorkloadClusters {
+		in.WorkloadClusters[i].Labels = map[string]string{"team": "an\u202ena"}
+	}
+	b, _ := newTest(t, in, others...)
+	for _, path := range []string{"/?group=label:team", clusterPath("done"), "/clusters?search=an%E2%80%AEna"} {
+		if page := sendRequest(b, http.MethodGet, path, nil).Body.String(); strings.Contains(page, "\u202e") || !strings.Contains(page, `an\u202ena`) {
+			t.Errorf("%s does not escape the override:\n%s", path, page)
+		}
+	}
+}
+
 func TestTheOverviewWarnsOfACatalogThatIsOutOfDate(t *testing.T) {
 	in, others := sample()
 	others[0].(*fleetv1.VersionCatalog).Status.Conditions = []metav1.Condition{{Type: fleetv1.ReadyCondition, Status: metav1.ConditionFalse}}

@@ -15,6 +15,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
 //go:embed assets
@@ -149,7 +151,7 @@ func (b *board) page(name string, body func(*http.Request, *hubView) (title stri
 		}
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.WriteHeader(status)
-		_, _ = text.WriteTo(w)
+		_, _ = text.WriteTo(visible.Writer{Writer: w})
 	}
 }
 

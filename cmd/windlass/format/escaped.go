@@ -34,5 +34,5 @@ var controls = func() *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }()
 
-// Line removes control characters and collapses whitespace, so that untrusted text stays on one line.
+// Line removes control characters, escapes invisible ones and collapses whitespace, so that untrusted text stays on one line.
 func Line(words string) string { return strings.Join(strings.Fields(printable(words)), " ") }

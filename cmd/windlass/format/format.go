@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
 // Check returns an error for an unknown format. plain is the name of the default format, and more lists the formats that are
@@ -34,7 +36,7 @@ func YAML(value any) ([]byte, error) {
 	return yaml.JSONToYAML([]byte(controls.Replace(string(text))))
 }
 
-// Print writes a value in a format that Check accepts. printText writes the default format.
+// Print writes a value in a format that Check accepts. printText writes the default format, in which invisible characters are escaped.
 func Print(out io.Writer, name string, value any, printText func(io.Writer) error) error {
 	switch name {
 	case "json":
@@ -49,5 +51,5 @@ func Print(out io.Writer, name string, value any, printText func(io.Writer) erro
 		_, err = out.Write(text)
 		return err
 	}
-	return printText(out)
+	return printText(visible.Writer{Writer: out})
 }

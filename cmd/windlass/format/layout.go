@@ -9,6 +9,8 @@ import (
 	"unicode"
 
 	"github.com/jedib0t/go-pretty/v6/text"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
 const (
@@ -87,6 +89,9 @@ type Row struct {
 func Table(indent, header string, rows []Row) string {
 	names := strings.Fields(header)
 	rows = slices.Insert(slices.Clone(rows), 0, Row{Cells: names})
+	for i := range rows {
+		rows[i].Cells = printableCells(rows[i].Cells)
+	}
 	widths := widthsOf(rows, len(names), Width-columns(indent))
 	last := len(names) - 1
 	var b strings.Builder
@@ -107,6 +112,13 @@ func Table(indent, header string, rows []Row) string {
 		b.WriteString(Wrap(Width, line, strings.Repeat(" ", columns(line)), row.Cells[last]))
 	}
 	return b.String()
+}
+
+func printableCells(cells []string) (all []string) {
+	for _, cell := range cells {
+		all = append(all, printable(cell))
+	}
+	return all
 }
 
 // widthsOf returns the widths of all columns but the last, which takes the remaining space. The first column fits the longest
@@ -142,14 +154,14 @@ func cut(word string, maxWidth int) (head, tail string) {
 	return word, ""
 }
 
-// printable removes control characters other than whitespace.
+// printable removes control characters other than whitespace, and escapes invisible ones.
 func printable(words string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) && !unicode.IsSpace(r) {
 			return -1
 		}
 		return r
-	}, words)
+	}, visible.Text(words))
 }
 
 func columns(s string) int { return text.StringWidthWithoutEscSequences(s) }

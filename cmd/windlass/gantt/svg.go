@@ -11,6 +11,7 @@ import (
 	"io"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -204,6 +205,6 @@ func (d *drawing) days(end float64) {
 // escapeXML escapes a text for XML.
 func escapeXML(s string) string {
 	var b bytes.Buffer
-	_ = xml.EscapeText(&b, []byte(s)) // writing to a bytes.Buffer does not fail
+	_ = xml.EscapeText(&b, []byte(visible.Text(s))) // writing to a bytes.Buffer does not fail
 	return b.String()
 }

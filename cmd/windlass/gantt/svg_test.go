@@ -85,6 +85,14 @@ func TestSVGOf500ClustersIsSmallAndHasABarPerCluster(t *testing.T) {
 	}
 }
 
+func TestInvisibleCharactersAreEscaped(t *testing.T) {
+	c := chart(4)
+	c.Freezes[0].Name = "sale\u202e"
+	if got := draw(t, c); strings.Contains(got, "\u202e") || !strings.Contains(got, `sale\u202e`) {
+		t.Errorf("the override is not escaped:\n%s", got)
+	}
+}
+
 func TestRowLabelsAreShownOnlyInSmallCharts(t *testing.T) {
 	const shown = `text-anchor="end"`
 	if got := strings.Count(draw(t, chart(20)), shown); got != 20 {

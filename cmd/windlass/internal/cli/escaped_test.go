@@ -25,8 +25,8 @@ import (
 	"github.com/windlass-dev/windlass/test/clitest"
 )
 
-// controlSequences clears the screen in two ways and forges a report.
-const controlSequences = "\x1b[2J\r\u009b2J\nForged: all clusters are done"
+// controlSequences clears the screen in two ways, forges a report, and reverses the rest of the line.
+const controlSequences = "\x1b[2J\r\u009b2J\nForged: all clusters are done\u202e"
 
 func TestCommandsEscapeControlSequencesInObjects(t *testing.T) {
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
@@ -76,6 +76,10 @@ func (s *situation) expectEscaped(command string) {
 			s.t.Errorf("%s prints %q:\n%q", command, r, out)
 			break
 		}
+	}
+	isData := strings.HasSuffix(command, "-o json") || strings.HasSuffix(command, "-o yaml")
+	if strings.Contains(out, "\u202e") != isData {
+		s.t.Errorf("%s must keep a right-to-left override only in JSON and YAML:\n%q", command, out)
 	}
 	if strings.Contains(out, "\nForged") {
 		s.t.Errorf("%s prints a line of an object:\n%s", command, out)

@@ -28,6 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 	"github.com/windlass-dev/windlass/cmd/windlass/live"
 	"github.com/windlass-dev/windlass/fleet/upgrade"
 )
@@ -90,7 +91,7 @@ func (w Dependencies) Run(ctx context.Context, args []string, out, errs io.Write
 		code = exitFinding
 	}
 	// If the error stream itself is closed, there is nothing left to do.
-	_, _ = io.WriteString(errs, text+flagsNote(executed, code == exitError && !inline, refused))
+	_, _ = io.WriteString(errs, visible.Text(text+flagsNote(executed, code == exitError && !inline, refused)))
 	return code
 }
 

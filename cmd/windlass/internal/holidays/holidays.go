@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	ics "github.com/arran4/golang-ical"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -70,7 +70,7 @@ func Import(data []byte, scope Scope) (Result, error) {
 		case err != nil:
 			result.Failed = append(result.Failed, name+" cannot be converted: "+err.Error())
 		default:
-			reason := fleetv1.BoundTo(maxReason, format.Line(value(e.ComponentBase, ics.ComponentPropertySummary)))
+			reason := fleetv1.BoundTo(maxReason, oneLine(value(e.ComponentBase, ics.ComponentPropertySummary)))
 			for _, c := range exclusions {
 				kept = append(kept, dated{c.withReason(reason), c.start})
 			}
@@ -103,4 +103,15 @@ func describe(e *ics.ComponentBase) string {
 		return cmp.Or(start, e.Id())
 	}
 	return strings.TrimSuffix(fmt.Sprintf("%q, %s", summary, start), ", ")
+}
+
+// oneLine removes control characters and collapses whitespace. Unlike format.Line it keeps invisible characters, since the result is stored.
+func oneLine(summary string) string {
+	summary = strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && !unicode.IsSpace(r) {
+			return -1
+		}
+		return r
+	}, summary)
+	return strings.Join(strings.Fields(summary), " ")
 }

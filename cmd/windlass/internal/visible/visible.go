@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package visible escapes the characters that a reader cannot see. A right-to-left override reverses the text after it, and a zero-width
+// space makes two names look the same.
+package visible
+
+import (
+	"io"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+// Text replaces each invisible character with its escape sequence, such as \u202e. Letters of right-to-left scripts stay as they are.
+func Text(text string) string {
+	if !strings.ContainsFunc(text, isInvisible) {
+		return text
+	}
+	var b strings.Builder
+	for _, r := range text {
+		if isInvisible(r) {
+			b.WriteString(strings.Trim(strconv.QuoteRuneToASCII(r), "'"))
+		} else {
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+func isInvisible(r rune) bool {
+	return r > unicode.MaxASCII && unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point)
+}
+
+// Writer applies Text to each write. It is not for YAML, in which that would change a value.
+type Writer struct{ io.Writer }
+
+func (w Writer) Write(p []byte) (int, error) {
+	if _, err := io.WriteString(w.Writer, Text(string(p))); err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
