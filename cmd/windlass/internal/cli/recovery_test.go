@@ -42,6 +42,27 @@ func TestTheCommandsShowEachRecovery(t *testing.T) {
 	golden.Equal(t, "testdata/recovery.txt", s.transcript.String())
 }
 
+func TestWatchRequiresActionOnlyWhenTheHubHasStoppedWaiting(t *testing.T) {
+	s := imageSession(t)
+	objects, err := files.Read(nil, filepath.Join(s.dir, "guide.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.env.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
+	s.env.Create(objects.Catalogs[0], objects.Policies[0])
+	s.windlass("catalog add images v1.36.7 --value image=bad")
+	for _, step := range []struct {
+		after time.Duration
+		want  bool
+	}{{40 * time.Minute, false}, {time.Hour, true}} {
+		s.env.Run(step.after)
+		out := strings.Join(strings.Fields(s.windlass("watch --until-done")), " ")
+		if !strings.Contains(out, "test-eu: Failed") || strings.Contains(out, "(action required)") != step.want {
+			t.Errorf("want a failed cluster, and action required: %t, in:\n%s", step.want, out)
+		}
+	}
+}
+
 // rolledBackSession has a staging policy that has installed a good image, and then undone one that does not boot.
 func rolledBackSession(t *testing.T, staging *fleetv1.RolloutPolicy) *session {
 	t.Helper()
