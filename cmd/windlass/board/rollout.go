@@ -54,7 +54,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: plainTable(unfinished(clusters)),
 		All: link("/clusters", q, "sort", "progress"), HasRecord: ro.Status.EndedAt != nil && s.simulated == nil,
 	}
-	if hasForecast(ro) {
+	if hasForecast(ro) && reported.Upgrades.Done < reported.Upgrades.Total { // The forecast does not include the last soak.
 		page.ETA = ro.Status.ETA
 	}
 	f := s.Fleet(ro)
