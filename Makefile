@@ -146,10 +146,10 @@ test-ui: build apiservers $(AXE) ## Test the dashboard in Chromium. Its screensh
 
 pictures: build $(AXE) ## Renew the pictures of the dashboard in docs/pictures/. They use the font Inter if it is installed.
 	go test -count=1 -tags browser ./test/integration/board -ginkgo.label-filter=pictures
-	for page in overview rollout; do cp $(BIN)/board/500-$$page-light-1280.png docs/pictures/board-$$page.png || exit; done
+	for page in overview rollout; do cp $(BIN)/board/releases-$$page-light-1280.png docs/pictures/board-$$page.png || exit; done
 
 .PHONY: tour
-tour: ## Play an upgrade of 500 clusters in virtual time and print its calendar: a minute, no cluster needed. BOARD=1: in a browser.
+tour: ## Take releases through staging to 500 clusters in virtual time; needs no cluster. BOARD=1: in a browser.
 	@go run ./test/tour
 
 .PHONY: bench

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command tour simulates the sample rollout of 500 clusters and prints its calendar. Then it answers some what-if
-// questions. With BOARD=1 it shows the rollout in the dashboard instead. It needs no cluster and no API server.
+// Command tour simulates 500 clusters that follow releases through staging. Then it prints the calendar of one rollout, and answers some
+// what-if questions. With BOARD=1 it shows the releases in the dashboard instead. It needs no cluster and no API server.
 package main
 
 import (
@@ -23,16 +23,18 @@ import (
 )
 
 const (
-	outputDir  = ".tour"
-	sampleDir  = "config/samples/fleet-500"
-	eventsFile = "config/samples/events/fleet-500.yaml"
-	from       = "2026-12-01"
-	maxWidth   = 110
+	outputDir    = ".tour"
+	sampleDir    = "config/samples/fleet-500"
+	eventsFile   = "config/samples/events/fleet-500.yaml"
+	policiesFile = "config/samples/patches-500/policies.yaml"
+	from         = "2026-12-01"
+	maxWidth     = 110
 )
 
 // The tour writes these files.
 var (
 	inventoryFile = filepath.Join(outputDir, "inventory.yaml")
+	stagedFile    = filepath.Join(outputDir, "staged.yaml")
 	svgFile       = filepath.Join(outputDir, "rollout.svg")
 )
 
@@ -50,15 +52,17 @@ func main() {
 func runTour(out io.Writer) error {
 	printf := func(format string, args ...any) { _, _ = fmt.Fprintf(out, format+"\n", args...) }
 	start := time.Now()
-	if err := inventory.Write(inventoryFile, inventory.Fleet()); err != nil {
+	if err := errors.Join(inventory.Write(stagedFile, inventory.Staged()), inventory.Write(inventoryFile, inventory.Fleet())); err != nil {
 		return err
 	}
-	printf("This tour upgrades 500 clusters in 12 management clusters on four continents from 1.36.4 to 1.36.9. The policy,")
-	printf("calendars and a Christmas freeze are in %s; simulated failures are in %s.", sampleDir, eventsFile)
+	if err := printReleases(printf); err != nil {
+		return err
+	}
+	printf("The rest of the tour looks at one rollout from 1.36.4 to 1.36.9, with approvals, calendars and a Christmas freeze.")
+	printf("Its files are in %s; simulated failures are in %s.", sampleDir, eventsFile)
 	if err := printFile(printf, filepath.Join(sampleDir, "policy.yaml")); err != nil {
 		return err
 	}
-	printf("windlass simulate runs the rollout in virtual time, with the same decision code as the hub.")
 	full := simulation(sampleDir)
 	full.SVG = svgFile
 	text, err := runSimulation(printf, full)
@@ -71,27 +75,37 @@ func runTour(out io.Writer) error {
 			return fmt.Errorf("%s: %w", w.question, err)
 		}
 	}
-	printf("\nTwo policies can follow releases for months without an edit. Here one of six releases is bad, and is blocked during its soak.")
-	if text, err = runSimulation(printf, following(inventoryFile)); err != nil {
-		return err
-	}
-	printf("%s", text)
 	printf("\nThe timeline is in %s. The input files are in %s and %s: edit them and run it again.",
 		svgFile, outputDir, sampleDir)
 	printf("  go run ./cmd/windlass simulate %s", arguments(full))
 	printf("  go run ./cmd/windlass plan -f %s -f %s --from %s", sampleDir, inventoryFile, from)
-	printf("The tour took %s. make tour BOARD=1 shows it in a browser. make demo upgrades six clusters on real API servers.", time.Since(start).Round(time.Second))
+	printf("The tour took %s. make tour BOARD=1 shows the releases in a browser, and make demo uses real API servers.", time.Since(start).Round(time.Second))
 	return nil
 }
 
-// serveBoard shows the sample simulation in the dashboard until Ctrl-C.
+// printReleases prints the policies that follow releases, and their simulation.
+func printReleases(printf func(string, ...any)) error {
+	printf("This tour patches 500 clusters in 12 management clusters on four continents. Two policies follow the releases:")
+	if err := printFile(printf, policiesFile); err != nil {
+		return err
+	}
+	printf("windlass simulate runs them in virtual time, with the same decision code as the hub. v1.36.9 goes through staging to")
+	printf("production. v1.36.10 is bad, and is blocked during its soak in staging.")
+	text, err := runSimulation(printf, following(stagedFile))
+	// Only the summary is shown.
+	_, summary, _ := strings.Cut(text, "\nRolloutPolicy production: ")
+	printf("RolloutPolicy production: %s", summary)
+	return err
+}
+
+// serveBoard shows the releases in the dashboard until Ctrl-C.
 func serveBoard(out io.Writer) error {
-	if err := inventory.Write(inventoryFile, inventory.Fleet()); err != nil {
+	if err := inventory.Write(stagedFile, inventory.Staged()); err != nil {
 		return err
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	s := simulation(sampleDir)
+	s := following(stagedFile)
 	if _, err := fmt.Fprintf(out, "$ windlass simulate %s --board\n", arguments(s)); err != nil {
 		return err
 	}
@@ -119,9 +133,13 @@ func simulation(policies ...string) dryrun.Simulation {
 
 // following returns the simulation of a staging and a production policy that follow releases.
 func following(inventory string) dryrun.Simulation {
+	files := []string{policiesFile, inventory}
+	for _, name := range []string{"catalog.yaml", "calendars.yaml", "holiday.yaml"} {
+		files = append(files, filepath.Join(sampleDir, name))
+	}
 	return dryrun.Simulation{
-		Common: dryrun.Common{Files: []string{"config/samples/follow", inventory}, Policy: "production", From: from, Zone: "UTC"},
-		Events: "config/samples/events/follow.yaml",
+		Common: dryrun.Common{Files: files, Policy: "production", From: from, Zone: "UTC"},
+		Events: "config/samples/events/patches-500.yaml", Until: "2027-02-01",
 	}
 }
 
@@ -132,6 +150,9 @@ func arguments(s dryrun.Simulation) string {
 		words = append(words, "-f "+file)
 	}
 	words = append(words, "--from "+s.From, "--events "+s.Events)
+	if s.Until != "" {
+		words = append(words, "--until "+s.Until)
+	}
 	if s.Policy != "" {
 		words = append(words, "--policy "+s.Policy)
 	}

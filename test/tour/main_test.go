@@ -46,12 +46,15 @@ func TestTheSampleShowsEachRuleThatTheTourIsAbout(t *testing.T) {
 			t.Errorf("%s: %q is missing in:\n%s", rule, want, out.String())
 		}
 	}
+	if err := inventory.Write(path, inventory.Staged()); err != nil {
+		t.Fatal(err)
+	}
 	if err := following(path).Run(&out, time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	text = strings.Join(strings.Fields(out.String()), " ")
-	if !strings.Contains(text, "staging v1.36.12 1 of 2") || strings.Contains(text, "production v1.36.12") || !strings.Contains(text, "production v1.36.15") {
-		t.Errorf("production must get the last release, and not the bad one:\n%s", out.String())
+	if !strings.Contains(text, "Clusters by version at the end: v1.36.9 (476), v1.36.10 (24).") {
+		t.Errorf("production must get the good release, and only staging the bad one:\n%s", out.String())
 	}
 	for line := range strings.Lines(out.String()) {
 		if len([]rune(line)) > 121 {

@@ -113,7 +113,7 @@ var _ = Describe("the samples", func() {
 	if err != nil {
 		panic(err)
 	}
-	fleet500, err := filepath.Glob("../../../config/samples/fleet-500/*.yaml")
+	fleet500, err := filepath.Glob("../../../config/samples/*-500/*.yaml")
 	if err != nil {
 		panic(err)
 	}

@@ -24,7 +24,7 @@ const (
 	failedCluster    = "/cluster/fleet/mgmt-eu-3/prod/eu-3-15-bank"
 )
 
-// simulate shows the rollout of the tour, with a multiple of its fleet.
+// simulate shows the single rollout of the tour, with a multiple of its fleet.
 func simulate(times int) *gexec.Session {
 	GinkgoHelper()
 	file := filepath.Join(GinkgoT().TempDir(), "inventory.yaml")
@@ -42,11 +42,35 @@ func setTime(at string) {
 	Eventually(virtualTime).Should(Equal(at))
 }
 
+var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures"), func() {
+	BeforeAll(func() {
+		file := filepath.Join(GinkgoT().TempDir(), "inventory.yaml")
+		Expect(inventory.Write(file, inventory.Staged())).To(Succeed())
+		start("simulate", "--board", "-f", samples+"patches-500", "-f", file, "-f", samples+"fleet-500/catalog.yaml",
+			"-f", samples+"fleet-500/calendars.yaml", "-f", samples+"fleet-500/holiday.yaml", "--events", samples+"events/patches-500.yaml",
+			"--policy", "production", "--from", "2026-12-01", "--until", "2027-02-01")
+	})
+
+	It("shows one release in production, and the next one in staging", func() {
+		inspect("releases-overview", "/?color=version", someScreens, "202 of 476", "Waiting: Soaking", "policy staging has not verified v1.36.10")
+		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
+		Expect(text(".summaries")()).NotTo(ContainSubstring(" ago"), "a rollout that only soaks is not overdue")
+		inspect("releases-rollout", "/rollout/fleet/production-1", someScreens, "202 of 476", "Freeze christmas")
+		inspect("releases-versions", "/versions", someScreens, "v1.36.10 production Untested 0 of 476", "v1.36.9 production Passed 203 of 476")
+	})
+
+	It("keeps a release that is blocked in staging out of production", func() {
+		open("/versions")
+		setTime("2027-01-06T06:00")
+		Eventually(text(".patches tbody tr")).Should(HavePrefix("v1.36.10 24 Blocked | v1.36.9 "))
+	})
+})
+
 var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 	var session *gexec.Session
 	BeforeAll(func() { session = simulate(1) })
 
-	It("opens in the middle of the rollout, and each page is accessible", Label("pictures"), func() {
+	It("opens in the middle of the rollout, and each page is accessible", func() {
 		Expect(get[string](`location.search`)).To(BeEmpty(), "the secret stays in the address bar")
 		inspect("500-overview", "/", allScreens, "Simulation read-only", "Up to date 238", "Upgrading 8", "mgmt-au-2 is not ready")
 		Expect(get[int](`document.querySelectorAll('.tiles a').length`)).To(Equal(500))

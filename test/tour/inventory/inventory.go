@@ -59,6 +59,41 @@ type Object interface {
 // Fleet returns all objects of the inventory: management clusters, then workload clusters.
 func Fleet() []Object { return Times(1) }
 
+// Staged returns the fleet as kubeadm clusters at one version, with the first two of each management cluster in staging.
+func Staged() []Object {
+	const perMember = 2
+	objects, seen := Fleet(), map[string]int{}
+	for _, object := range objects {
+		switch o := object.(type) {
+		case *fleetv1.ManagementCluster:
+			o.Spec.ClusterAPI = true
+		case *fleetv1.WorkloadCluster:
+			useKubeadm(&o.Status)
+			seen[o.Spec.ManagementCluster]++
+			if seen[o.Spec.ManagementCluster] <= perMember {
+				o.Labels["tier"] = "staging"
+				o.Spec.Cluster.Namespace = "staging"
+				o.Status.Path = o.Path()
+			}
+		}
+	}
+	return objects
+}
+
+func useKubeadm(s *fleetv1.WorkloadClusterStatus) {
+	const maxWorkers = 8 // Replacing more machines would not fit into one night.
+	p := profile{kubelet: "v1.36.4"}
+	s.Unsupported = ""
+	s.ControlPlane = new(owner("KubeadmControlPlane", s.ControlPlane.Name, s.ControlPlane.Replicas, p))
+	s.ControlPlane.ByRelease = nil
+	s.Machines = s.ControlPlane.Replicas
+	for i, pool := range s.Pools {
+		s.Pools[i] = owner(pool.Kind, pool.Name, min(pool.Replicas, maxWorkers), p)
+		s.Pools[i].ByRelease = nil
+		s.Machines += s.Pools[i].Replicas
+	}
+}
+
 // Times returns a multiple of the fleet. The additional clusters are in further management clusters of the same regions.
 func Times(n int) []Object {
 	var members, clusters []Object
