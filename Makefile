@@ -130,11 +130,11 @@ unit: ## Run the tests that need neither an API server nor a virtual fleet.
 
 .PHONY: demo
 demo demo-clusterapi: export KUBERNETES_VERSION ?= any
-demo: apiservers ## Upgrade six clusters in two management clusters before your eyes. BOARD=1: in a browser, too.
+demo: apiservers ## Publish a good patch, a bad one and its fix for five clusters that are upgraded in place. BOARD=1: in a browser, too.
 	@go run ./test/demo
 
 .PHONY: demo-clusterapi
-demo-clusterapi: apiservers ## Publish a good and a bad node image for four clusters of the real Cluster API.
+demo-clusterapi: apiservers ## Publish a good and a bad node image for four clusters of the real Cluster API. BOARD=1: in a browser, too.
 	@go run ./test/demo -clusterapi
 
 .PHONY: test-ui pictures

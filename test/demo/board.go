@@ -14,33 +14,28 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/windlass-dev/windlass/test/env"
-	"github.com/windlass-dev/windlass/test/fleet"
 )
 
 // withBoard reports whether the demo should serve the dashboard (make demo BOARD=1).
 func withBoard() bool { return os.Getenv("BOARD") != "" }
 
 // openBoard runs `windlass board` for the hub of a demo.
-func openBoard(ctx context.Context, out io.Writer, f *fleet.Fleet) error {
+func (d *demo) openBoard(ctx context.Context) error {
 	if !withBoard() {
 		return nil
 	}
-	program, err := f.World.Build(ctx, "windlass")
+	program, err := d.fleet.World.Build(ctx, "windlass")
 	if err != nil {
 		return err
 	}
-	kubeconfig := filepath.Join(f.World.Dir(), "person")
-	if err := os.WriteFile(kubeconfig, f.Server.Kubeconfig(), 0o600); err != nil {
-		return err
-	}
-	if _, err := f.World.Run("board", program, "board", "--kubeconfig="+kubeconfig, "--namespace="+env.HubNamespace); err != nil {
+	if _, err := d.fleet.World.Run("board", program, "board", "--kubeconfig="+d.kubeconfig(), "--namespace="+env.HubNamespace); err != nil {
 		return err
 	}
 	return wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
-		printed, err := os.ReadFile(filepath.Join(f.World.Dir(), "board.log"))
+		printed, err := os.ReadFile(filepath.Join(d.fleet.World.Dir(), "board.log"))
 		address := boardURL.Find(printed)
 		if address != nil {
-			printLine(out, "Open %s to follow it in a browser.\n", address)
+			printLine(d.out, "Open %s to follow it in a browser.", address)
 		}
 		return address != nil, err
 	})

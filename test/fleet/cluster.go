@@ -44,6 +44,15 @@ func (f *Fleet) Node(path, machine string) (string, error) {
 	return c.Node(machine), nil
 }
 
+// SetNodeReady sets the Ready condition of a machine's Node.
+func (f *Fleet) SetNodeReady(ctx context.Context, path, machine string, ready bool) error {
+	c, err := f.cluster(path)
+	if err != nil {
+		return err
+	}
+	return c.SetNodeReady(ctx, machine, ready)
+}
+
 // Workload returns the API server of a cluster.
 func (f *Fleet) Workload(path string) (*env.Server, error) {
 	c, err := f.cluster(path)

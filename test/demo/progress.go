@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/env"
+)
+
+const poll = 500 * time.Millisecond
+
+// status returns the report that windlass status shows.
+func (d *demo) status(ctx context.Context) (report.Report, error) {
+	in, err := hubstate.Read(ctx, d.fleet.Hub, hubstate.Scope{Namespace: env.HubNamespace, With: hubstate.Rollouts})
+	if err != nil {
+		return report.Report{}, err
+	}
+	return report.Of(in, "", time.Now())
+}
+
+// followUntil prints each new milestone until the rollout with a number has a phase, and then any actions that are required.
+func (d *demo) followUntil(ctx context.Context, number int64, phase fleetv1.RolloutPhase) error {
+	var r report.Report
+	err := wait.PollUntilContextTimeout(ctx, poll, 10*time.Minute, true, func(ctx context.Context) (done bool, err error) {
+		r, err = d.status(ctx)
+		for _, m := range milestones(r) {
+			if !d.printed[m.key] {
+				d.printed[m.key] = true
+				seconds := int(time.Since(d.begin).Seconds())
+				at := fmt.Sprintf("  %2d:%02d  ", seconds/60, seconds%60)
+				_, _ = io.WriteString(d.out, format.Wrap(width, at, strings.Repeat(" ", len(at)), m.text))
+			}
+		}
+		return slices.ContainsFunc(r.Rollouts, func(ro report.Rollout) bool { return ro.Number == number && ro.Phase == string(phase) }), err
+	})
+	if err != nil {
+		return fmt.Errorf("waiting for rollout %d to be %s: %w", number, phase, err)
+	}
+	for _, item := range r.Required {
+		d.printf("Action required: %s", item.What)
+	}
+	return nil
+}
+
+// milestone is a line of the demo. It is printed when its key first appears.
+type milestone struct{ key, text string }
+
+// milestones summarizes a report. The cause of a failure is only in the milestone of its cluster.
+func milestones(r report.Report) (all []milestone) {
+	for _, ro := range slices.SortedFunc(slices.Values(r.Rollouts), func(a, b report.Rollout) int { return cmp.Compare(a.Number, b.Number) }) {
+		all = append(all, rolloutMilestones(ro)...)
+	}
+	return all
+}
+
+func rolloutMilestones(ro report.Rollout) (all []milestone) {
+	add := func(text string) { all = append(all, milestone{ro.Name + text, text}) }
+	if ro.Plan == nil {
+		return nil
+	}
+	release := ro.Version
+	for _, value := range ro.Values {
+		release += " with " + value.Name + "=" + value.Value
+	}
+	add(fmt.Sprintf("Rollout %s starts: %s", ro.Name, cmp.Or(ro.Repair, release)))
+	for _, w := range ro.Waves {
+		for _, c := range w.Clusters {
+			name := c.Name
+			if w.Canary && ro.RollbackOf == "" {
+				name = "Canary " + name
+			}
+			switch fleetv1.UpgradePhase(c.Phase) {
+			case fleetv1.UpgradeSucceeded:
+				add(name + " succeeded")
+			case fleetv1.UpgradeFailed:
+				all = append(all, milestone{ro.Name + name, name + " failed: " + c.Why.Message})
+			default:
+			}
+		}
+		if w.Canary && ro.Why.Reason == policy.ReasonSoaking {
+			add("The other clusters wait while the canary soaks")
+		}
+	}
+	switch fleetv1.RolloutPhase(ro.Phase) {
+	case fleetv1.RolloutSucceeded:
+		add(fmt.Sprintf("Rollout %s succeeded in %s", ro.Name, format.Plural(ro.Upgrades.Done, "cluster")))
+	case fleetv1.RolloutHalted:
+		add(fmt.Sprintf("Rollout %s halted, so no other cluster gets this release", ro.Name))
+	default:
+	}
+	return all
+}
+
+// verifyOrder returns an error if an invariant was violated, or unless the canary started at these positions among all starts.
+func (d *demo) verifyOrder(starts int, canaryAt ...int) error {
+	var errs []error
+	for _, rule := range d.witness.Broken() {
+		errs = append(errs, errors.New(rule))
+	}
+	var positions []int
+	began := d.witness.Began()
+	for i, cluster := range began {
+		if cluster == d.canary {
+			positions = append(positions, i)
+		}
+	}
+	if len(began) != starts || !slices.Equal(positions, canaryAt) {
+		errs = append(errs, fmt.Errorf("clusters started in the order %v, expected %d starts with the canary at %v", began, starts, canaryAt))
+	}
+	for wave, limit := range limits() {
+		if most := d.witness.Most(wave); most != limit {
+			errs = append(errs, fmt.Errorf("wave %s had at most %d clusters in progress, expected %d", wave, most, limit))
+		}
+	}
+	return errors.Join(errs...)
+}
