@@ -215,7 +215,7 @@ func (s *clusterSnapshot) prepareCommit(start Step) Step {
 	case !c.Announced:
 		step.Action = AnnounceCommit
 	case c.Proposal.State == ProposalDue:
-		step.Action = ProposeCommit
+		step = s.propose(step)
 	}
 	return step
 }

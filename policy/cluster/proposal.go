@@ -6,6 +6,7 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -77,6 +78,21 @@ func (s *clusterSnapshot) proposalPending() bool {
 	}
 	ends := s.Intent == policy.Withdraw || Final(s.Phase)
 	return !ends || s.now.Before(p.Since.Add(WithdrawalTimeout))
+}
+
+// propose first releases the pools that were held for a direct push, before the repository had a pushBranch. A hold stays if
+// Cluster API would replace machines without it, which is known only once it has reconciled the topology.
+func (s *clusterSnapshot) propose(step Step) Step {
+	idle, found := find(s.all, func(o Owner) bool { return o.Held && o.Replacement.Idle && o.HasObsoleteHold() })
+	switch {
+	case found:
+		step.Action, step.Owner = Settle, idle.ID()
+	case s.Replacement.TopologyStale && slices.ContainsFunc(s.all, func(o Owner) bool { return o.Held }):
+		return s.Replacement.awaitTopology()
+	default:
+		step.Action = ProposeCommit
+	}
+	return step
 }
 
 // awaitProposal returns the step while a proposal is pending.

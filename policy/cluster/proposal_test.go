@@ -54,7 +54,12 @@ func TestStepsOfAProposal(t *testing.T) {
 		proposalIs(cluster.ProposalMerged)(o)
 	}
 	unheld := func(o *cluster.Observation) { find(o, "pool-b").Held = false }
+	idle := func(o *cluster.Observation) { find(o, "pool-b").Replacement.Idle = true }
+	staleTopology := func(o *cluster.Observation) { o.Replacement.TopologyStale = true }
 	for name, r := range map[string]row{
+		"an idle pool is released first":          {[]edit{due, poolsHeld, idle}, "Progressing Committing Settle MachineDeployment/pool-b"},
+		"an outdated pool stays on hold":          {[]edit{due, poolsHeld}, "Progressing Committing ProposeCommit CK8sControlPlane/cp"},
+		"a hold waits for the topology":           {[]edit{due, poolsHeld, staleTopology}, "Progressing Upgrading"},
 		"no pool is held before the push":         {[]edit{due, noDeadline}, "Progressing Committing ProposeCommit CK8sControlPlane/cp"},
 		"no direct push without a start deadline": {[]edit{proposalIs(cluster.ProposalNone), poolsHeld, noDeadline}, "Progressing WindowUnknown"},
 		"a push in doubt is not repeated":         {[]edit{proposalIs(cluster.ProposalSent)}, "Progressing Committing"},

@@ -35,7 +35,7 @@ const (
 	// ReturnRelease restores the release annotation that RetireOwner removed.
 	ReturnRelease Action = "ReturnRelease"
 	// Settle removes the hub's remaining annotations: the plan and holder of node groups, those on machines that are not in
-	// progress, and the permission.
+	// progress, and the permission. With Step.Owner, it removes only the hold of that pool.
 	Settle Action = "Settle"
 	// RefillPool removes the hold of a stopped pool, so that Cluster API replaces a machine that it has already deleted.
 	RefillPool Action = "RefillPool"

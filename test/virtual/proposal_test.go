@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -257,6 +258,57 @@ func TestThePushOfAProposal(t *testing.T) {
 			f.wantAdvice("^$")
 			f.Run(22 * time.Hour)
 			f.wantMergedAndDone()
+		},
+	})
+}
+
+// proposeAfterRejection adds pushBranch while the pools are held for a direct push. During the review, no machine is replaced,
+// and the status does not change.
+func (f gitFixture) proposeAfterRejection(holdsStay bool) virtual.GitBranch {
+	f.t.Helper()
+	f.Git.Protected = "protected branch"
+	f.await(time.Hour, "eu", "^Holding PushRejected")
+	f.wantHolds(true)
+	f.requireReviews()
+	b := f.awaitProposal("eu")
+	f.Run(5 * time.Minute)
+	machines, before := len(f.Created), f.upgrade("eu").ResourceVersion
+	f.wantAfter(time.Hour, "^Progressing WaitingForMerge")
+	if len(f.Created) != machines || f.upgrade("eu").ResourceVersion != before {
+		f.t.Errorf("new machines: %q; resourceVersion %s, was %s", f.Created[machines:], f.upgrade("eu").ResourceVersion, before)
+	}
+	f.wantHolds(holdsStay)
+	f.wantNoErrors()
+	return b
+}
+
+func (f gitFixture) wantHolds(want bool) {
+	f.t.Helper()
+	left := strings.Join(f.Leftovers(mgmt), "\n")
+	if got := strings.Contains(left, capi.PausedAnnotation) || strings.Contains(left, "defer-upgrade"); got != want {
+		f.t.Fatalf("pools are held: %t, want %t: %s\n%s", got, want, f.state("eu"), left)
+	}
+}
+
+func TestPushBranchIsAddedWhileThePoolsAreHeld(t *testing.T) {
+	runGitScenarios(t, map[string]func(gitFixture){
+		"the holds for the rejected push are released": func(f gitFixture) {
+			mergedBy(virtual.Squash)(f, f.proposeAfterRejection(false))
+		},
+		"the holds of an earlier upgrade stay": func(f gitFixture) {
+			f.pushUnapplied()
+			f.cancel()
+			f.Run(2 * syncTimeout)
+			f.request("give-up", fleetv1.VerbSkip, "eu")
+			f.Run(time.Minute)
+			f.wantOnlyControlPlane()
+			f.setValues(f.version, "newer")
+			b := f.proposeAfterRejection(true)
+			f.wantGroupOrder("cp")
+			f.squashAndDelete(b)
+			f.await(3*time.Hour, "eu", "^Succeeded Proven")
+			f.Run(time.Minute)
+			f.wantHolds(false)
 		},
 	})
 }

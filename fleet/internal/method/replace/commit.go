@@ -76,6 +76,10 @@ func announcement(u method.Upgrade, edits []marker.Edit) map[string]string {
 		annotations[workload.PreviousVariablesKey] = v.Record
 	}
 	if proposes(u) { // There is no hold to keep before the merge.
+		// The same edits may have been announced for a direct push. Any other announcement stays, with the holds of its commit.
+		if c, _ := u.State.PendingCommit(); len(edits) > 0 && c.Markers == hashOf(u.Repository.Markers, edits) {
+			annotations[workload.PendingCommitKey] = ""
+		}
 		return annotations
 	}
 	c := workload.PendingCommit{Version: u.Groups[0].Version, Markers: hashOf(u.Repository.Markers, edits)}

@@ -57,6 +57,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners))
 	o.Replacement.UndoWaits = undo.wait
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
+	o.Replacement.TopologyStale = c.Class != "" && c.Topology.Stale
 	o.Replacement.Blocker, o.Replacement.MissingNode = withMissingNode(findBlocker(&u.State, rolling), rolling, u.Object.Status.MissingNode)
 	if len(rolling) > 0 {
 		o.Replacement.Obstruction = rolling[0].obstruction()

@@ -78,7 +78,10 @@ func (Method) Stop(ctx context.Context, u method.Upgrade, g workload.NodeGroup) 
 }
 
 // Finish removes one obsolete hold, or one of the annotations that mark the upgrade's writes.
-func (Method) Finish(ctx context.Context, u method.Upgrade, _ cluster.Step) error {
+func (Method) Finish(ctx context.Context, u method.Upgrade, step cluster.Step) error {
+	if g, found := u.State.Group(step.Owner); found { // The upgrade continues, and needs its other annotations.
+		return release(ctx, u, g)
+	}
 	if u.Observation.Replacement.ObsoleteRecord { // first, because removing a deferral makes the topology stale
 		return u.Writer.ForgetVariables(ctx, u.State.Cluster)
 	}
