@@ -44,6 +44,8 @@ func withLateCommits() {
 
 	BeforeAll(func(ctx SpecContext) {
 		windowed.createWithAProject(ctx)
+		hasty.project = hasty.Name
+		Expect(argo.SetProject(ctx, hasty.project, "")).To(Succeed())
 		hubAccess := createInGitea(ctx, pioneer, settler, unwanted, hasty, rushed)
 		for _, c := range []*cluster{pioneer.cluster, settler.cluster, unwanted.cluster, hasty.cluster, rushed.cluster, windowed} {
 			Eventually(ctx, c.application).Should(HaveField("Sync.Status", "Synced"), c.Name)
@@ -80,7 +82,7 @@ func createInGitea(ctx context.Context, clusters ...*reviewed) gitserver.Endpoin
 	for _, c := range clusters {
 		c.repository = repository
 		createNamespace(ctx, c.Name)
-		app := argocd.Application{Name: c.Name, RepoURL: reader.URL, Path: path.Dir(c.file()), Settings: healsForEver}
+		app := argocd.Application{Name: c.Name, Project: c.project, RepoURL: reader.URL, Path: path.Dir(c.file()), Settings: healsForEver}
 		if c.ClusterClass {
 			app.Settings = healsServerSide
 		}
@@ -149,9 +151,10 @@ func (c *reviewed) isRejected(ctx context.Context) {
 	Eventually(ctx, c.upgrades).Should(ConsistOf(And(ContainSubstring(policy.ReasonPushRejected), ContainSubstring("protected branch"))))
 	c.awaitAction(ctx, ContainSubstring("pushBranch"))
 
-	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"pushBranch":"windlass","reviewTimeout":"45s"}`)
+	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"pushBranch":"windlass"}`)
 	branch, request := c.awaitProposal(ctx)
 	request.Close()
+	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"reviewTimeout":"1s"}`)
 	c.awaitReason(ctx, policy.ReasonReviewTimedOut)
 	c.awaitAction(ctx, ContainSubstring(branch))
 	Expect(c.branches()).To(ConsistOf(branch))
@@ -178,6 +181,7 @@ func (c *reviewed) isMergedDuringAFreeze(ctx context.Context) {
 	c.follow(ctx, fleetv1.ListedVersion{Version: after})
 	branch, request := c.awaitProposal(ctx)
 	request.Approve()
+	resumeSync := c.delaySync(ctx)
 	c.freeze(ctx)
 	Eventually(ctx, c.freezeStatus).Should(ContainSubstring(branch))
 	Consistently(ctx, c.branches).Should(ConsistOf(branch))
@@ -185,12 +189,28 @@ func (c *reviewed) isMergedDuringAFreeze(ctx context.Context) {
 	request.Squash()
 	c.awaitReason(ctx, policy.ReasonUnexpectedMerge)
 	c.awaitAction(ctx, ContainSubstring("merge"))
+	resumeSync()
 	held := And(HaveKeyWithValue(ContainSubstring("-md-"), before), ConsistOf(after, before))
 	Eventually(ctx, c.kubelets).Should(held)
 	Consistently(ctx, c.kubelets).WithTimeout(2 * quiet).Should(held)
 
 	windlass(ctx, "thaw", c.Name, "--reason=test", "--timeout=5m")
 	c.awaitMergedSuccess(ctx)
+}
+
+// delaySync lets the hub see a merge before Argo CD applies it. Otherwise a pool without a ClusterClass gets the version at once,
+// and one new machine despite its hold. With a ClusterClass, the pool waits for the control plane in either order.
+func (c *reviewed) delaySync(ctx context.Context) (resume func()) {
+	GinkgoHelper()
+	if c.ClusterClass {
+		return func() {}
+	}
+	Expect(argo.SetProject(ctx, c.project, closedWindow)).To(Succeed())
+	return func() {
+		GinkgoHelper()
+		Eventually(ctx, c.pausedPools).Should(HaveLen(int(c.Workers)))
+		Expect(argo.SetProject(ctx, c.project, "")).To(Succeed())
+	}
 }
 
 func (c *cluster) freezeStatus(ctx context.Context) (string, error) {
