@@ -28,7 +28,7 @@ var (
 	// reasonRow matches a row of a table of actions, unless the action is only a word or two.
 	reasonRow = regexp.MustCompile("^\\| ((?:`[A-Z]\\w+`(?:, )?)+) \\| .{20,} \\|$")
 	// reasonSentence starts a section that is about a few reasons as a whole.
-	reasonSentence = regexp.MustCompile("^Reasons?: ([^.]+)\\.")
+	reasonSentence = regexp.MustCompile(`^Reasons?: ([^.]+)\.`)
 	reasonName     = regexp.MustCompile("`(\\w+)`")
 	// statusRow matches the name and the column Until in the tables of reasons.
 	statusRow = regexp.MustCompile("(?m)^\\| `(\\w+)` \\|([^|]*)\\|")

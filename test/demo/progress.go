@@ -74,35 +74,33 @@ func rolloutMilestones(ro report.Rollout) (all []milestone) {
 	if ro.Plan == nil {
 		return nil
 	}
-	release := ro.Version
+	release := []string{ro.Version}
 	for _, value := range ro.Values {
-		release += " with " + value.Name + "=" + value.Value
+		release = append(release, value.Name+"="+value.Value)
 	}
-	add(fmt.Sprintf("Rollout %s starts: %s", ro.Name, cmp.Or(ro.Repair, release)))
+	add(fmt.Sprintf("Rollout %s starts: %s", ro.Name, cmp.Or(ro.Repair, strings.Join(release, " with "))))
 	for _, w := range ro.Waves {
 		for _, c := range w.Clusters {
 			name := c.Name
 			if w.Canary && ro.RollbackOf == "" {
 				name = "Canary " + name
 			}
-			switch fleetv1.UpgradePhase(c.Phase) {
-			case fleetv1.UpgradeSucceeded:
+			switch c.Phase {
+			case string(fleetv1.UpgradeSucceeded):
 				add(name + " succeeded")
-			case fleetv1.UpgradeFailed:
+			case string(fleetv1.UpgradeFailed):
 				all = append(all, milestone{ro.Name + name, name + " failed: " + c.Why.Message})
-			default:
 			}
 		}
 		if w.Canary && ro.Why.Reason == policy.ReasonSoaking {
 			add("The other clusters wait while the canary soaks")
 		}
 	}
-	switch fleetv1.RolloutPhase(ro.Phase) {
-	case fleetv1.RolloutSucceeded:
+	switch ro.Phase {
+	case string(fleetv1.RolloutSucceeded):
 		add(fmt.Sprintf("Rollout %s succeeded in %s", ro.Name, format.Plural(ro.Upgrades.Done, "cluster")))
-	case fleetv1.RolloutHalted:
+	case string(fleetv1.RolloutHalted):
 		add(fmt.Sprintf("Rollout %s halted, so no other cluster gets this release", ro.Name))
-	default:
 	}
 	return all
 }

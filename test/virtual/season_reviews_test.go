@@ -183,7 +183,7 @@ func (s *reviewSeason) visit() {
 	}
 	for _, c := range s.clusters {
 		for _, kind := range []faultKind{noReview, deletedProposal, mergeInStop} {
-			s.judgeReviewCause(c, s.faultOf(c, kind), c.isNamedIn(listed))
+			s.judgeReviewCause(s.faultOf(c, kind), c.isNamedIn(listed))
 		}
 		s.judgeUrgency(c)
 	}
@@ -199,7 +199,7 @@ func (s *reviewSeason) judgeUrgency(c *seasonCluster) {
 }
 
 // judgeReviewCause ends a cause once its cluster is no longer listed.
-func (s *reviewSeason) judgeReviewCause(c *seasonCluster, x *cause, isListed bool) {
+func (s *reviewSeason) judgeReviewCause(x *cause, isListed bool) {
 	switch {
 	case x == nil:
 	case isListed:

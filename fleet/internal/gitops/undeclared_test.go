@@ -64,7 +64,8 @@ func TestReadUndeclared(t *testing.T) {
 			status{URL: "ssh://git@example.com/fleet", Branch: "live", Path: "clusters/eu"},
 		},
 		"a forbidden source": {
-			flux, objects{ks: "spec: {sourceRef: {kind: GitRepository, namespace: sources, name: all}}"},
+			flux,
+			objects{ks: "spec: {sourceRef: {kind: GitRepository, namespace: sources, name: all}}"},
 			status{ForbiddenKind: "GitRepository", ForbiddenNamespace: "sources"},
 		},
 	} {

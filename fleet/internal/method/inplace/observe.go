@@ -57,11 +57,12 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	o.To, o.HasTo = marks.To, marks.HasTo
 	o.Finished = marks.Status == protocol.StatusDone && marks.Release == p.Target
 	o.Ours = g.Annotations[protocol.HolderKey] == u.Writer.Holder.String()
+	refused := false
 	if o.Ours {
 		o.EngineWaits, o.EngineError = parseWaiting(g.Annotations[protocol.WaitingKey])
 		o.EngineError = withAgentHint(o.EngineError, plan)
+		refused = refusesVersion(g.Annotations[protocol.WaitingKey])
 	}
-	refused := o.Ours && refusesVersion(g.Annotations[protocol.WaitingKey])
 	v := newVerifier(u, &o, goalFor(u, p))
 	for _, machine := range u.State.MachinesOf(g) {
 		m := newMachine(machine, v, u.State.Cluster.IsPaused() || g.Paused || machine.Paused)
