@@ -99,7 +99,11 @@ func (h *history) noteNodes(u *seenUpgrade) {
 }
 
 // oldestIncluded returns the oldest kubelet outside the pools that are excluded from upgrades, or the oldest version of the cluster.
+// It is empty for a cluster without node groups.
 func (c clusterView) oldestIncluded() string {
+	if len(c.groups) == 0 {
+		return ""
+	}
 	var nodes []string
 	for _, g := range c.groups {
 		if !g.excluded() {
