@@ -26,7 +26,8 @@ func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item
 		return nil
 	}
 	declared := a.RepositoryOf(wc) != nil
-	if declared && (a.planned(wc.Namespace, wc.Path()) || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) })) {
+	upgrading := wc.Status.ClaimedBy != "" || a.planned(wc.Namespace, wc.Path()) // The tool is read again when the claim ends.
+	if declared && (upgrading || slices.ContainsFunc(listed, func(item Item) bool { return item.concerns(wc) })) {
 		return nil // Its upgrade commits the version, or reports why it does not.
 	}
 	s := a.subjectOf(wc)

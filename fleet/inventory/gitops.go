@@ -25,13 +25,20 @@ import (
 
 // toolReading is the last read of the tool of a cluster.
 type toolReading struct {
-	ref gitops.Ref
-	// declared means that it was read for a ClusterRepository.
-	declared bool
-	// version is that of the topology at that time.
-	version string
+	context toolContext
 	status  *fleetv1.GitOpsStatus
 	next    time.Time
+}
+
+// toolContext is the state for which a tool was read. Any change makes that read obsolete.
+type toolContext struct {
+	ref gitops.Ref
+	// declared means that a ClusterRepository declares the cluster.
+	declared bool
+	// version is that of the topology.
+	version string
+	// claimed means that an upgrade is in progress, whose commit may change what the tool reports.
+	claimed bool
 }
 
 // readTool returns the tool of a cluster. An error must not stop the inventory, so the tool then counts as unread.
@@ -43,22 +50,24 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	}
 	repositories, err := objects.Shared[fleetv1.ClusterRepository](ctx, r.Hub, mc.Namespace)
 	repo := observe.RepositoryOf(repositories, newWorkloadCluster(mc, c))
+	_, claimed, _ := drive.ClaimOf(c)
+	current := toolContext{ref: ref, declared: repo != nil, version: c.TopologyVersion, claimed: claimed}
 	switch {
 	case err != nil, !mc.Spec.ClusterAPI:
 		return toolReading{status: gitops.Tool{}.Status(c.Meta)}
-	case last.ref == ref && last.declared == (repo != nil) && last.version == c.TopologyVersion && now.Before(last.next):
+	case last.context == current && now.Before(last.next):
 		return last
 	case repo != nil:
 		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 		status := tool.Status(c.Meta)
-		return toolReading{ref, true, c.TopologyVersion, status, nextRead(now, err != nil || awaitsUser(status))}
+		return toolReading{current, status, nextRead(now, err != nil || awaitsUser(status))}
 	}
 	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
 	failed := err != nil || status.ForbiddenKind != ""
 	if stored := r.stored(ctx, mc, c).GitOps; failed && stored != nil && stored.Object == status.Object {
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
-	return toolReading{ref, false, c.TopologyVersion, status, nextRead(now, failed || status.VersionRejected || awaitsRejection(c, status))}
+	return toolReading{current, status, nextRead(now, failed || status.VersionRejected || awaitsRejection(c, status))}
 }
 
 // awaitsUser reports whether a user has to change a setting, a permission or Git.

@@ -125,6 +125,31 @@ func TestARetryFinishesOnceARepositoryIsAdded(t *testing.T) {
 	}
 }
 
+// The hub reads the tool once a minute, so the time of the retry decides how old that read is at the success.
+func TestARejectedSyncEndsWithTheCommitThatCuresIt(t *testing.T) {
+	t.Parallel()
+	for _, delay := range []time.Duration{0, 20 * time.Second, 40 * time.Second} {
+		t.Run(delay.String(), func(t *testing.T) {
+			f, sync := newDirectFixture(t, virtual.Application, true)
+			f.Git.SyncDelay = 30 * time.Second
+			f.EditNode("eu-md2-1", func(n *virtual.Node) { n.DisruptionBudget = "web" })
+			f.awaitStart("-cp")
+			sync()
+			f.await(3*time.Hour, "eu", "^Failed")
+			f.AddRepository()
+			f.Run(delay)
+			f.retry()
+			f.EditNode("eu-md2-1", func(n *virtual.Node) { n.DisruptionBudget = "" })
+			f.await(5*time.Minute, "eu", "^Succeeded")
+			f.wantCommits(1)
+			for range 60 {
+				f.wantAdvice("^$")
+				f.Run(time.Second)
+			}
+		})
+	}
+}
+
 func TestARetryUsesTheRepositoryThatDeclaresTheClusterNow(t *testing.T) {
 	removeAll := func(f gitFixture) { deleteAll[*fleetv1.ClusterRepository](f.fixture) }
 	t.Parallel()
