@@ -42,14 +42,15 @@ func (c *cluster) failsItsSyncs(ctx context.Context) {
 	c.awaitSync(ctx)
 	Eventually(ctx, c.required).Should(BeEmpty())
 
-	// The next patch is direct too, and fails in its last drain.
+	// The next patch is direct too, and fails in its last drain. That stays blocked until the retry, or the cluster would finish by itself.
 	_, unblock := c.blockDrain(ctx, "md")
-	c.edit(ctx, &fleetv1.RolloutPolicy{}, `{"recovery":"Manual","upgrade":{"machine":{"timeout":"1m"}}}`)
+	c.edit(ctx, &fleetv1.RolloutPolicy{}, `{"recovery":"Manual","upgrade":{"machine":{"timeout":"2m"}}}`)
 	windlass(ctx, "catalog", "add", c.Name, next)
 	Eventually(ctx, c.upgrades).Should(ContainElement(HavePrefix("Failed")))
-	unblock()
 	c.addRepository(ctx)
-	c.retryByCommit(ctx, next)
+	c.retry(ctx)
+	unblock()
+	c.awaitCommittedSuccess(ctx, next)
 }
 
 // healsADirectUpgrade has selfHeal and no ClusterClass, and requires that there is no guard.
@@ -58,13 +59,24 @@ func (c *cluster) healsADirectUpgrade(ctx context.Context) {
 	Eventually(ctx, c.upgrades).Should(ConsistOf(HavePrefix("Deferred " + policy.ReasonWriteReverted)))
 	c.awaitAction(ctx, And(ContainSubstring("argocd-controller"), ContainSubstring("ClusterRepository")))
 	c.addRepository(ctx)
-	c.retryByCommit(ctx, after)
+	c.retry(ctx)
+	c.awaitCommittedSuccess(ctx, after)
 }
 
-func (c *cluster) retryByCommit(ctx context.Context, version string) {
+// retry first waits until the hub has seen the ClusterRepository.
+func (c *cluster) retry(ctx context.Context) {
 	GinkgoHelper()
+	Eventually(ctx, func() ([]fleetv1.WorkloadCluster, error) {
+		var list fleetv1.WorkloadClusterList
+		err := hub.Hub.List(ctx, &list)
+		return list.Items, err
+	}).Should(ContainElement(And(HaveField("Spec.Cluster.Name", c.Name), HaveField("Status.GitOps.Read", true))))
 	windlass(ctx, "status", c.Name)
 	windlass(ctx, "retry", c.Name, c.Name, "--reason=test", "--timeout=5m")
+}
+
+func (c *cluster) awaitCommittedSuccess(ctx context.Context, version string) {
+	GinkgoHelper()
 	c.awaitSuccess(ctx, version)
 	Expect(c.git.Read(file)).To(ContainSubstring("version: " + version))
 	c.awaitSync(ctx)

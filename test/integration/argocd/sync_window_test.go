@@ -47,5 +47,6 @@ func (c *cluster) missesItsSyncWindow(ctx context.Context) {
 
 	c.edit(ctx, &fleetv1.ClusterRepository{}, `{"syncTimeout":null}`)
 	windlass(ctx, "thaw", c.Name, "--reason=test", "--timeout=5m")
-	c.retryByCommit(ctx, after)
+	c.retry(ctx)
+	c.awaitCommittedSuccess(ctx, after)
 }
