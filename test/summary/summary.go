@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -44,6 +45,8 @@ type summary struct {
 	packages map[string]*result
 	all      counts
 	ended    int
+	// causes has the failure messages of specs, which the totals repeat. Otherwise the output of later packages hides them.
+	causes []string
 }
 
 type result struct {
@@ -143,7 +146,36 @@ func (s *summary) end(e event, r *result) {
 	if e.Action == "fail" || r.skipped > 0 {
 		_, _ = fmt.Fprint(s.out, strings.Join(r.output, ""))
 	}
+	s.causes = append(s.causes, specFailures(r.output)...)
 	r.output = nil
+}
+
+// maxCauseLines limits a failure message in the totals.
+const maxCauseLines = 12
+
+var (
+	color         = regexp.MustCompile("\x1b\\[[0-9;]*m")
+	failureStart  = regexp.MustCompile(`^\s*\[(FAILED|TIMEDOUT|PANICKED)\] `)
+	failureSource = regexp.MustCompile(`^\s*In \[.*\] at: `)
+)
+
+// specFailures returns the first lines of each failure message of Ginkgo, and its source line.
+func specFailures(output []string) (lines []string) {
+	var message []string
+	for _, line := range output {
+		line = color.ReplaceAllString(line, "")
+		switch {
+		case failureStart.MatchString(line):
+			message = []string{line}
+		case message == nil:
+		case failureSource.MatchString(line):
+			lines = slices.Concat(lines, message, []string{line})
+			message = nil
+		case len(message) < maxCauseLines:
+			message = append(message, line)
+		}
+	}
+	return lines
 }
 
 func verdict(action string) string {
@@ -171,8 +203,9 @@ func (c counts) String() string {
 	return strings.Join(words, ", ")
 }
 
-// totals prints the overall counts. A skipped test is an error.
+// totals prints why specs have failed, and the overall counts. A skipped test is an error.
 func (s *summary) totals() error {
+	_, _ = fmt.Fprint(s.out, strings.Join(s.causes, ""))
 	_, _ = fmt.Fprintf(s.out, "%d packages with tests: %s\n", s.ended, s.all)
 	if s.all.skipped > 0 {
 		return errors.New("tests were skipped")

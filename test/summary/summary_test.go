@@ -41,6 +41,16 @@ func TestSummary(t *testing.T) {
 			want: "FAILED policy                                   1.0s  1 tests, 1 failed\ngot 1\n" +
 				"1 packages with tests: 1 tests, 1 failed\n",
 		},
+		"the message of a failed spec is repeated at the end": {
+			events: []string{
+				`{"Action":"output",` + pkg + `,"Output":"  [FAILED] in [It] - a.go:9\n"}`, `{"Action":"output",` + pkg + `,"Output":"a log\n"}`,
+				`{"Action":"output",` + pkg + `,"Output":"  \u001b[1m[FAILED] Expected\n"}`, `{"Action":"output",` + pkg + `,"Output":"  true\n"}`,
+				`{"Action":"output",` + pkg + `,"Output":"  In [It] at: a.go:9\n"}`, `{"Action":"fail",` + pkg + `,"Elapsed":1}`,
+			},
+			want: "FAILED policy                                   1.0s  0 tests\n" +
+				"  [FAILED] in [It] - a.go:9\na log\n  \x1b[1m[FAILED] Expected\n  true\n  In [It] at: a.go:9\n" +
+				"  [FAILED] Expected\n  true\n  In [It] at: a.go:9\n1 packages with tests: 0 tests\n",
+		},
 		"a skipped test is an error": {
 			events: []string{
 				`{"Action":"skip",` + pkg + `,"Test":"TestA"}`, `{"Action":"pass",` + pkg + `,"Elapsed":1}`,
