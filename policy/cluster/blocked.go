@@ -25,9 +25,12 @@ func (s *clusterSnapshot) deferBlocked(step Step) Step {
 	switch {
 	case !driven, s.attemptFailedLocally(), step.Phase != policy.Holding && step.Phase != policy.Progressing:
 		return step
-	case s.deferring():
+	case s.deferring(s.Reason):
 		return s.cleanUpAndDefer(s.Reason, s.Message)
-	case !s.isBlocked(step):
+	case s.isBlocked(step):
+	case isFailedRequest(s.Reason) && s.deferring(step.Reason): // The failure has replaced the stored reason.
+		return s.cleanUpAndDefer(step.Reason, step.Message)
+	default:
 		return step
 	}
 	patience := deferBlockedAfter
@@ -76,10 +79,14 @@ func (s *clusterSnapshot) isBlocked(step Step) bool {
 	return s.all.inFlight() == "" || s.awaitsChecksBefore()
 }
 
-// deferring reports whether deferBlockedAfter expired in an earlier reconcile, so that the clock is stopped and cleanup is
-// in progress.
-func (s *clusterSnapshot) deferring() bool {
-	return s.Phase == policy.Holding && defers(s.Reason) && s.Blocked.Since.IsZero() && s.Blocked.Elapsed >= deferBlockedAfter
+// deferring reports whether deferBlockedAfter expired in an earlier reconcile, so that the clock is stopped and the cleanup for
+// a reason is in progress.
+func (s *clusterSnapshot) deferring(reason string) bool {
+	return s.Phase == policy.Holding && defers(reason) && s.Blocked.Since.IsZero() && s.Blocked.Elapsed >= deferBlockedAfter
+}
+
+func isFailedRequest(reason string) bool {
+	return reason == policy.ReasonRequestFailed || reason == policy.ReasonStopFailed
 }
 
 // defers reports whether a wait with this reason eventually defers the cluster. An unreachable cluster keeps its state

@@ -97,6 +97,24 @@ func TestBlockedUpgradeIsDeferredAfterTenMinutes(t *testing.T) {
 	}
 }
 
+// A failed request replaces the stored reason. If the cleanup ended with that, the status would alternate between the two.
+func TestTheCleanupOfABlockedUpgradeOutlastsAFailedRequest(t *testing.T) {
+	for _, failure := range []string{policy.ReasonRequestFailed, policy.ReasonStopFailed} {
+		w := partiallyUpgraded(t)
+		w.o.Paused = true
+		w.advanceMinutes(t, 9)
+		w.o.Intent = policy.Hold
+		w.settle(t)
+		w.o.Blocked = policy.Clock{Elapsed: 10 * time.Minute}
+		w.o.Reason = policy.ReasonClusterPaused
+		cleanup := cluster.Next(w.o, w.now)
+		w.o.Reason = failure
+		if diff := cmp.Diff(cleanup.String(), cluster.Next(w.o, w.now).String()); diff != "" || cleanup.Action == cluster.None {
+			t.Errorf("after %s, the cleanup is %v (-before +after):\n%s", failure, cleanup, diff)
+		}
+	}
+}
+
 // Only a new request can show whether the engine responds.
 func TestClusterWithUnresponsiveEngineIsRetriedAfterAnHour(t *testing.T) {
 	w := partiallyUpgraded(t)
