@@ -5,6 +5,7 @@ package release
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -26,7 +27,7 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	switch {
 	case w == nil, undone.Retries != r.Undoes.Retries, !s.isLastChange(undone), newest.follows(r):
 		return true
-	case undone.RolledBackBy == r.Name, r.isRequested(), s.changesOf(undone)[0].RolloutUID == r.UID:
+	case undone.RolledBackBy == r.Name && !s.isDeferredCorrection(r), r.isRequested(), s.changesOf(undone)[0].RolloutUID == r.UID:
 		return false
 	case r.isCorrection():
 		c, found := s.correctionFor(undone, w)
@@ -34,6 +35,11 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	}
 	_, whyNot := s.restoration(s.changesBesideRollbacks(undone), w, false)
 	return whyNot != ""
+}
+
+// isDeferredCorrection reports whether a correction has had its turn, and waits for another. The catalog may have changed by then.
+func (s *State) isDeferredCorrection(r *Record) bool {
+	return r.isCorrection() && slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Phase == policy.Deferred })
 }
 
 // RollbackIsCancelled reports whether a user has cancelled the rollout whose upgrade a rollback undoes, which stops that too.

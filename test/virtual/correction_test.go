@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"maps"
+	"net/http"
 	"slices"
 	"testing"
 	"time"
@@ -78,6 +79,16 @@ var correctionScenarios = map[string]func(*fixture){
 		f.Run(10 * time.Minute)
 		f.Delete(freeze)
 		f.wantFleet(time.Hour, 3, "better", initial, initial)
+	},
+	"it is deferred before its first write, and a newer one takes its place": func(f *fixture) {
+		f.breakWithNewPatch("bad")
+		f.Deny(mgmt, virtual.Denial{Kind: "Cluster", Code: http.StatusInternalServerError})
+		f.setValues(newVersion, "good")
+		f.wantFleet(time.Hour, 2, halfBad, initial, initial)
+		f.setValues(newVersion, "better")
+		f.Run(time.Minute)
+		f.Deny(mgmt, virtual.Denial{})
+		f.wantFleet(3*time.Hour, 3, "better", initial, initial)
 	},
 	"not with rollback: Images, unless a user requests it": func(f *fixture) {
 		f.edit(rollsBack)
