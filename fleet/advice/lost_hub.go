@@ -60,7 +60,7 @@ func (a advisor) leftBroken(p *fleetv1.RolloutPolicy, listed []Item) (items []It
 		s := a.subjectOf(wc)
 		s.name = l.Cluster
 		s.policyName = p.Name
-		s.version = wc.Status.ControlPlane.Version
+		s.version = releaseOf(wc.Status.ControlPlane.Version, observe.ReleasesOf(a.Series(p).Catalog).Seen)
 		s.failures = l.Failures
 		why := action(clusterBroken, "it still has a version or an image that has failed there", nil)
 		if c := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition); c != nil && c.Status == metav1.ConditionFalse {
@@ -71,6 +71,18 @@ func (a advisor) leftBroken(p *fleetv1.RolloutPolicy, listed []Item) (items []It
 		items = append(items, item)
 	}
 	return items
+}
+
+// releaseOf returns the name that a catalog has for the version in a spec. A provider may have added a build to it.
+func releaseOf(spec string, known []release.Seen) string {
+	withoutBuild, _, _ := strings.Cut(spec, "+")
+	has := func(v string) bool {
+		return slices.ContainsFunc(known, func(r release.Seen) bool { return r.Version == v })
+	}
+	if !has(spec) && has(withoutBuild) {
+		return withoutBuild
+	}
+	return spec
 }
 
 // keepsFailedArtifact reports whether a lost hub has left a cluster with one. Releasing its holds would spread that, and it has another item.
@@ -128,12 +140,14 @@ func startWaitingRelease(s subject) []Step {
 	return nil
 }
 
+// publishImage does not apply to a blocked version, which no rollout would install.
 func publishImage(s subject) []Step {
 	step := Step{When: "publish the previous image or a corrected one", Verb: "catalog add", Args: []string{s.catalogName(), s.version}}
 	for _, name := range s.ownPolicy().Spec.Target.ClusterAPI.ValueNames() {
 		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
-	return stepsIf(len(step.Flags) > 0, step)
+	isBlocked := observe.ReleasesOf(s.Series(s.ownPolicy()).Catalog).Block(s.version) != ""
+	return stepsIf(len(step.Flags) > 0 && !isBlocked, step)
 }
 
 // blockFailed blocks the values of the first failure, or the version if that has none.

@@ -163,6 +163,14 @@ var lostCopyScenarios = map[string]func(*fixture){
 		f.wantFleet(time.Hour, 1, firstImage, firstImage)
 		f.wantAdvice("^$")
 	},
+	"no image is advised for a blocked version": func(f *fixture) {
+		f.setImages("bad")
+		f.Run(5 * time.Minute)
+		f.block(virtual.InitialVersion)
+		f.restoreHub()
+		f.wantFleet(time.Hour, 0, halfBadCopy, firstImage)
+		f.wantAdvice("^ClusterBroken; [^;]*; kubectl [^;]* describe ")
+	},
 	"a rollback in progress is not reversed, and requires action": func(f *fixture) {
 		f.setImages("flaky")
 		f.breakSoak()
