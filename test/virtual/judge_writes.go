@@ -137,8 +137,13 @@ func (j *Judge) write(w judgedWrite, late bool) {
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
 	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
 	j.report(effect, finding{19, w.deletesBeforeAbort()}, finding{11, w.recordsFalseFailure()}, finding{26, w.holdsDuringReview()})
-	for _, version := range w.starts() {
+	starts := w.starts()
+	for _, version := range starts {
 		j.start(effect, w.was, version)
+	}
+	if len(starts) == 0 && len(changedVariables(variablesOf(w.before), variablesOf(w.after))) > 0 { // Its ClusterClass may ignore it.
+		holder, _ := w.was.claim()
+		j.env.history.judgeChange(holder)
 	}
 }
 
