@@ -88,10 +88,9 @@ func lines(r Report) []line {
 		for _, w := range ro.Waves {
 			put("wave/"+name+"/"+w.Name, Change{
 				Subject: "wave " + w.Name + " of " + name, Phase: w.Phase,
-				Why: join(w.upgrades().String(), ro.advised(w.Why).own().line()),
+				Why: join(w.upgrades().String(), w.Why.own().line()),
 			}, false)
 			for _, c := range w.Clusters {
-				c.Why = ro.advised(c.Why)
 				put("cluster/"+name+"/"+c.Name, Change{
 					Subject: r.name(c.Namespace, c.Name), Phase: c.Phase, Why: c.line(),
 				}, c.uneventful())
@@ -99,27 +98,6 @@ func lines(r Report) []line {
 		}
 	}
 	return list
-}
-
-// advised returns the reason of a wave or a cluster as windlass status judges it. A failure is stored as requiring action, but requires
-// none while the hub may still retry the cluster, or once it repairs it.
-func (r Rollout) advised(why *Why) *Why {
-	if !why.requiresAction() || len(r.Required) > 0 || !r.hasFailure() {
-		return why
-	}
-	automatic := *why
-	automatic.Until = ""
-	return &automatic
-}
-
-// hasFailure reads the clusters, because the status of the Rollout counts a failure a moment later.
-func (r Rollout) hasFailure() bool {
-	for c := range r.Clusters {
-		if c.Phase == string(fleetv1.UpgradeFailed) {
-			return true
-		}
-	}
-	return false
 }
 
 // name writes the name of an object on the hub, with its namespace where several are shown.

@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -159,26 +158,6 @@ func TestTheJSONFormIsStable(t *testing.T) {
 				t.Fatal(err)
 			}
 			golden.Equal(t, "testdata/"+name+".json", string(got)+"\n")
-		})
-	}
-}
-
-func TestAFailureRequiresActionOnlyIfTheStatusListsOne(t *testing.T) {
-	for name, c := range map[string]struct {
-		required []advice.Item
-		want     string
-	}{
-		"the hub may still retry": {nil, "0/0 machines, ProgressDeadlineExceeded"},
-		"it has stopped waiting":  {[]advice.Item{{Kind: "Rollout"}}, "0/0 machines, ProgressDeadlineExceeded (action required)"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			failed := report.Cluster{Name: "eu-1", Phase: "Failed", Why: &report.Why{Reason: "ProgressDeadlineExceeded", Until: "act"}}
-			changes := report.Changes(report.Report{}, report.Report{Rollouts: []report.Rollout{
-				{Phase: "Progressing", Required: c.required, Waves: []report.Wave{{Clusters: []report.Cluster{failed}}}},
-			}})
-			if got := changes[len(changes)-1].Why; got != c.want {
-				t.Errorf("got %q, want %q", got, c.want)
-			}
 		})
 	}
 }

@@ -65,6 +65,44 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 	return r
 }
 
+// advised lets waves and clusters require action only if some item does. A failure is stored as requiring action, but requires none
+// while the hub may still retry the cluster, or once it repairs it.
+func (ro Rollout) advised(required []advice.Item) Rollout {
+	if len(ro.Required) > 0 || !ro.hasFailure() {
+		return ro
+	}
+	for i := range ro.Waves {
+		ro.Waves[i].Why = ro.Waves[i].Why.withoutAction()
+	}
+	for c := range ro.Clusters {
+		isAbout := func(item advice.Item) bool { return item.Namespace == c.Namespace && item.Name == c.Name }
+		if !slices.ContainsFunc(required, isAbout) {
+			c.Why = c.Why.withoutAction()
+		}
+	}
+	return ro
+}
+
+// hasFailure reads the clusters, because the status of the Rollout counts a failure a moment later.
+func (ro Rollout) hasFailure() bool {
+	for c := range ro.Clusters {
+		if c.Phase == string(fleetv1.UpgradeFailed) {
+			return true
+		}
+	}
+	return false
+}
+
+// withoutAction returns a copy, since a queued cluster shares the reason of its wave.
+func (w *Why) withoutAction() *Why {
+	if !w.requiresAction() {
+		return w
+	}
+	automatic := *w
+	automatic.Until = ""
+	return &automatic
+}
+
 // recount counts failed clusters that are now at the target as done, and proposals by themselves. It excludes deleted clusters.
 func (w *Wave) recount(u *Upgrades) {
 	for _, c := range w.Clusters {

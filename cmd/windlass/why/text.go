@@ -223,6 +223,8 @@ func (p *page) started(path, where string, in InRollout) {
 // until describes the end of the wait of an upgrade.
 func until(in InRollout) string {
 	switch phase, value := in.Rollout.Status.Phase, in.Upgrade.Status.Until; {
+	case value == fleetv1.UntilAct && in.leftToHub:
+		return "the hub's recovery has ended; no action is required yet"
 	case value == fleetv1.UntilAct:
 		return "action is taken"
 	case value != fleetv1.UntilEvent:

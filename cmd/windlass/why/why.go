@@ -74,6 +74,8 @@ type InRollout struct {
 	unfinished bool
 	// reverted means that the upgrade has succeeded, and that another client has undone it.
 	reverted bool
+	// leftToHub means that its failure requires no action, since the hub may still retry or repair the cluster.
+	leftToHub bool
 	// rollback is the Rollout that undoes the upgrade, or nil.
 	rollback *fleetv1.Rollout
 }
@@ -122,6 +124,9 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
+	for i, in := range c.Rollouts {
+		c.Rollouts[i].leftToHub = in.isLeftToHub(status)
+	}
 	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
 	c.suspected = advice.Suspected(s, []*fleetv1.WorkloadCluster{wc})
 	c.summary = Summary{Cluster: path, Namespace: in.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc)}
@@ -134,6 +139,19 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	})
 	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
+}
+
+func (in InRollout) isLeftToHub(status report.Report) bool {
+	i := slices.IndexFunc(status.Rollouts, func(ro report.Rollout) bool { return ro.Name == in.Rollout.Name })
+	if i < 0 || in.Upgrade.Status.Phase != fleetv1.UpgradeFailed || in.Rollout.Status.EndedAt != nil {
+		return false
+	}
+	for c := range status.Rollouts[i].Clusters {
+		if c.Name == in.Upgrade.Path() {
+			return c.Why.Until != fleetv1.UntilAct
+		}
+	}
+	return false
 }
 
 // FreezesUnread returns a warning that the Freezes of the hub's own namespace could not be read.

@@ -42,7 +42,7 @@ func TestTheCommandsShowEachRecovery(t *testing.T) {
 	golden.Equal(t, "testdata/recovery.txt", s.transcript.String())
 }
 
-func TestWatchRequiresActionOnlyWhenTheHubHasStoppedWaiting(t *testing.T) {
+func TestAFailureRequiresActionOnlyWhenTheHubHasStoppedWaiting(t *testing.T) {
 	s := imageSession(t)
 	objects, err := files.Read(nil, filepath.Join(s.dir, "guide.yaml"))
 	if err != nil {
@@ -59,6 +59,11 @@ func TestWatchRequiresActionOnlyWhenTheHubHasStoppedWaiting(t *testing.T) {
 		out := strings.Join(strings.Fields(s.windlass("watch --until-done")), " ")
 		if !strings.Contains(out, "test-eu: Failed") || strings.Contains(out, "(action required)") != step.want {
 			t.Errorf("want a failed cluster, and action required: %t, in:\n%s", step.want, out)
+		}
+		for command, mark := range map[string]string{"status --all": "action required:", "status -o json": `"until": "act"`, "explain test-eu": "until action is taken"} {
+			if out := strings.Join(strings.Fields(s.windlass(command)), " "); strings.Contains(out, mark) != step.want {
+				t.Errorf("%s: want %q: %t, in:\n%s", command, mark, step.want, out)
+			}
 		}
 	}
 }
