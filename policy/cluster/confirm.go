@@ -24,9 +24,14 @@ var confirmRules = [...]func(*clusterSnapshot) (Step, bool){
 }
 
 // awaitTopology waits until Cluster API has applied the topology, and its lifecycle hooks have passed. Before that, node groups look done
-// with their old ClusterClass.
+// with their old ClusterClass. It releases a pool that has finished on hold, since Cluster API calls the last hooks when the status
+// of a pool changes, and does not update that of a paused one.
 func awaitTopology(s *clusterSnapshot) (Step, bool) {
-	return s.Replacement.awaitTopology(), s.Replacement.TopologyPending
+	step := s.Replacement.awaitTopology()
+	if pool, found := find(s.planned, Owner.HasObsoleteHold); found && s.Claim.State == ClaimOurs {
+		step.Action, step.Owner = Settle, pool.ID()
+	}
+	return step, s.Replacement.TopologyPending
 }
 
 func awaitSecondRead(s *clusterSnapshot) (Step, bool) {

@@ -315,6 +315,25 @@ func TestAHeldPoolContinuesWhileTheLastHooksArePending(t *testing.T) {
 	f.wantUpgradedOnce()
 }
 
+// Cluster API calls them when the status of a pool changes, and does not update that of a paused one.
+func TestAPoolThatFinishesOnHoldIsReleasedBeforeTheLastHooks(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, Class: true, ControlPlane: 1, Pools: []int{1}})
+	f.apply(to(newVersion))
+	f.awaitDrain("eu-md-1")
+	f.Annotate(mgmt, "Cluster", "eu", map[string]string{capi.PendingHooksAnnotation: "AfterClusterUpgrade,AfterWorkersUpgrade"})
+	f.distort("Cluster", "eu", withCondition("TopologyReconciled", "False", "ClusterUpgrading", "Cluster is upgrading"))
+	f.freeze()
+	if f.Run(5 * time.Second); !f.isPaused(mgmt, "eu-md") {
+		t.Fatalf("the pool is not held: %s", f.state("eu"))
+	}
+	if f.Run(10 * time.Minute); f.isPaused(mgmt, "eu-md") || strings.HasPrefix(f.state("eu"), "Succeeded") {
+		t.Fatalf("want a released pool and a wait for the hooks: %s", f.state("eu"))
+	}
+	f.Annotate(mgmt, "Cluster", "eu", nil, capi.PendingHooksAnnotation)
+	f.await(time.Minute, "eu", "^Succeeded Proven")
+}
+
 func TestAResultFromBeforeANodeGroupFinishedDoesNotContradictIt(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", ControlPlane: 1, Pools: []int{1}})
