@@ -243,11 +243,18 @@ func (in installation) upgrades(ctx context.Context) map[string]string {
 	return versions
 }
 
-// refreshes counts the refreshes of each node of a cluster.
+// refreshes counts the refreshes of each node of a cluster. The providers may repeat a request from a stale cache, which k8sd refuses
+// while the first one runs (docs/reference/canonical-controllers.md), so only those count that they have started.
 func (in installation) refreshes(member, cluster string) []int {
 	var counts []int
 	for _, node := range released.Nodes(member, cluster) {
-		counts = append(counts, in.World.Sim().Refreshes(node))
+		count := 0
+		for _, post := range in.World.Sim().Log() {
+			if post.Node == node && (post.ChangeID != "" || member != released.Provider) {
+				count++
+			}
+		}
+		counts = append(counts, count)
 	}
 	return counts
 }
