@@ -28,7 +28,7 @@ func (s *clusterSnapshot) deferBlocked(step Step) Step {
 	case s.deferring(s.Reason):
 		return s.cleanUpAndDefer(s.Reason, s.Message)
 	case s.isBlocked(step):
-	case isFailedRequest(s.Reason) && s.deferring(step.Reason): // The failure has replaced the stored reason.
+	case s.deferringHasFailed(step):
 		return s.cleanUpAndDefer(step.Reason, step.Message)
 	default:
 		return step
@@ -85,8 +85,10 @@ func (s *clusterSnapshot) deferring(reason string) bool {
 	return s.Phase == policy.Holding && defers(reason) && s.Blocked.Since.IsZero() && s.Blocked.Elapsed >= deferBlockedAfter
 }
 
-func isFailedRequest(reason string) bool {
-	return reason == policy.ReasonRequestFailed || reason == policy.ReasonStopFailed
+// deferringHasFailed is deferring after a failed request, which replaces the stored reason.
+func (s *clusterSnapshot) deferringHasFailed(step Step) bool {
+	hasFailed := s.Reason == policy.ReasonRequestFailed || s.Reason == policy.ReasonStopFailed
+	return hasFailed && s.deferring(step.Reason)
 }
 
 // defers reports whether a wait with this reason eventually defers the cluster. An unreachable cluster keeps its state

@@ -124,9 +124,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
-	for i, in := range c.Rollouts {
-		c.Rollouts[i].leftToHub = in.isLeftToHub(status)
-	}
+	markLeftToHub(c.Rollouts, status)
 	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
 	c.suspected = advice.Suspected(s, []*fleetv1.WorkloadCluster{wc})
 	c.summary = Summary{Cluster: path, Namespace: in.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc)}
@@ -139,6 +137,12 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	})
 	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
+}
+
+func markLeftToHub(all []InRollout, status report.Report) {
+	for i, in := range all {
+		all[i].leftToHub = in.isLeftToHub(status)
+	}
 }
 
 func (in InRollout) isLeftToHub(status report.Report) bool {
