@@ -28,7 +28,8 @@ var confirmRules = [...]func(*clusterSnapshot) (Step, bool){
 // of a pool changes, and does not update that of a paused one.
 func awaitTopology(s *clusterSnapshot) (Step, bool) {
 	step := s.Replacement.awaitTopology()
-	if pool, found := find(s.planned, Owner.HasObsoleteHold); found && s.Claim.State == ClaimOurs {
+	pool, held := find(s.planned, func(o Owner) bool { return o.Held })
+	if held && s.Replacement.LastHooksPending && s.Claim.State == ClaimOurs {
 		step.Action, step.Owner = Settle, pool.ID()
 	}
 	return step, s.Replacement.TopologyPending

@@ -12,6 +12,8 @@ type Replacement struct {
 	// TopologyPending means that Cluster API has not applied the current spec.topology to the node groups, or that a lifecycle hook
 	// has not passed.
 	TopologyPending bool
+	// LastHooksPending means that the topology is applied, and that Cluster API only has to call the hooks after the last machine.
+	LastHooksPending bool
 	// TopologyStale means that Cluster API has not seen the last change of spec.topology yet.
 	TopologyStale bool
 	// PoolsCoOwned means that DisownPools is due.

@@ -57,6 +57,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners))
 	o.Replacement.UndoWaits = undo.wait
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
+	o.Replacement.LastHooksPending = awaitsLastHooks(&u.State)
 	o.Replacement.TopologyStale = c.Class != "" && c.Topology.Stale
 	o.Replacement.Blocker, o.Replacement.MissingNode = withMissingNode(findBlocker(&u.State, rolling), rolling, u.Object.Status.MissingNode)
 	if len(rolling) > 0 {
@@ -83,6 +84,10 @@ func topologyPending(state *workload.ClusterState, o *cluster.Observation) bool 
 	}
 	// The last hooks are pending during the whole upgrade. Waiting for them before a held pool continues would never end.
 	return !method.Unfinished(o.Owners) && evidence.Hook(state) != ""
+}
+
+func awaitsLastHooks(state *workload.ClusterState) bool {
+	return state.Cluster.Topology.BlockingHook() == "" && evidence.Hook(state) != ""
 }
 
 // adjustLimits applies the settings that depend on the shape of a node group.
