@@ -160,11 +160,13 @@ func (c canary) whileFrozen(ctx context.Context, wait func()) {
 	Expect(hub.Hub.Delete(ctx, freeze)).To(Succeed())
 }
 
-// awaitStuckMachine returns a machine without a Node once it has an instance, unless its image gives it none.
+// awaitStuckMachine returns a machine without a Node once it has an instance. If its image gives it none, the machine must be old
+// enough for the hub to tell that, which takes half of machine.timeout.
 func (c canary) awaitStuckMachine(ctx context.Context, cu *fleetv1.ClusterUpgrade) string {
 	GinkgoHelper()
 	isStuck := func(m clusterv1.Machine) bool {
-		hasStarted := m.Spec.ProviderID != "" || strings.Contains(cu.Spec.Artifact, "no-instance")
+		isOverdue := time.Since(m.CreationTimestamp.Time) > cu.Spec.Upgrade.Machine.Timeout.Duration/2
+		hasStarted := m.Spec.ProviderID != "" || strings.Contains(cu.Spec.Artifact, "no-instance") && isOverdue
 		return hasStarted && !m.Status.NodeRef.IsDefined() && m.DeletionTimestamp.IsZero()
 	}
 	var stuck clusterv1.Machine
