@@ -117,9 +117,7 @@ func (c clusterView) exposedPool(appliedAt time.Time) string {
 		return deleting(m) || !m.GetCreationTimestamp().Time.Before(appliedAt.Truncate(time.Second))
 	}
 	for _, g := range c.groups {
-		// Only a topology can hold a MachinePool. Without one, the pool was added after the proposal, or that would have been refused.
-		canBeHeld := !g.isControlPlane() && !g.excluded() && !(g.isMachinePool() && c.isChart())
-		if _, moves := goals[g.object.GetName()]; moves && canBeHeld && !slices.ContainsFunc(g.machines, hasStarted) {
+		if _, moves := goals[g.object.GetName()]; moves && !g.isControlPlane() && !g.excluded() && !slices.ContainsFunc(g.machines, hasStarted) {
 			return g.object.GetName() + " is not held"
 		}
 	}
