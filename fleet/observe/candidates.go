@@ -78,9 +78,11 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		}
 		in.Candidates = append(in.Candidates, next)
 	}
-	in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	for _, wc := range c.series.Omitted() {
 		in.Omitted = append(in.Omitted, wc.Path())
+	}
+	if len(in.Candidates) > 0 || len(in.Omitted) == 0 { // Otherwise the clusters lack a ClusterRepository, and other canaries would not help.
+		in.AbsentCanaries = absentCanaries(spec.Canaries, selected, in.Candidates)
 	}
 	in.AbsentNames = missing(absentNames(spec, selected), set(in.Omitted))
 	if spec.Recovery == fleetv1.RecoveryAutomatic { // Clusters come and go without an edit of the policy.

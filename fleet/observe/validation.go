@@ -5,6 +5,7 @@ package observe
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,7 +44,10 @@ func (s Series) problem(in plan.Input, invalid error) policy.Waiting {
 	case len(in.AbsentCanaries)+len(in.AbsentNames) > 0:
 		return refusal(policy.ReasonClusterNotFound, "no selected cluster matches %s: correct the policy", policy.JoinNames(slices.Concat(in.AbsentCanaries, in.AbsentNames)))
 	case len(in.Candidates) == 0:
-		return refusal(policy.ReasonNoClusters, "the policy selects no cluster: change spec.clusters")
+		_, err := plan.Make(in) // The planner explains an empty selection, as it does for a fixed version.
+		if empty, ok := errors.AsType[*plan.Error](err); ok {
+			return policy.Waiting{Reason: empty.Reason, Message: empty.Message}
+		}
 	}
 	return s.revisionsProblem()
 }

@@ -23,12 +23,10 @@ import (
 // canary returns the YAML that selects one planned cluster as the canary. It prefers a label that marks exactly one cluster as
 // non-production, and otherwise names a cluster.
 func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *files.Objects, labels []valueCount) string {
-	if planned = withoutHosts(planned, observe.NewHosts(observe.ByName(objects.Members))); len(planned) == 0 {
-		return onlyHosts
+	if planned = withoutHosts(planned, objects); len(planned) == 0 {
+		return fallbackCanaries(objects)
 	}
-	if planned = d.withoutOmitted(planned, objects); len(planned) == 0 {
-		return onlyOmitted
-	}
+	planned = d.preferSelected(planned, objects)
 	for _, label := range labels {
 		_, value, _ := strings.Cut(label.name, ": ")
 		if label.count == 1 && slices.Contains([]string{"canary", "test", "staging", "dev"}, value) &&
@@ -42,9 +40,24 @@ func (d draft) canary(planned []*fleetv1.WorkloadCluster, objects *files.Objects
 const (
 	noCanaries = "none: true"
 	onlyHosts  = noCanaries + " # each cluster runs Cluster API or the hub"
+	// futureCanaries need not match a cluster: with automatic recovery, the first one to start has the checks and the soak of a canary.
+	futureCanaries = `selector: {matchLabels: {canary: "true"}} # or else the first to start`
 )
 
-func withoutHosts(clusters []*fleetv1.WorkloadCluster, hosts observe.Hosts) []*fleetv1.WorkloadCluster {
+// fallbackCanaries returns the canaries of a draft that can upgrade only clusters that run Cluster API or the hub. Other clusters may
+// become eligible, so they keep canaries enabled. Naming one of them would block the plan until then.
+func fallbackCanaries(objects *files.Objects) string {
+	if len(withoutHosts(objects.Clusters, objects)) > 0 {
+		return futureCanaries
+	}
+	return onlyHosts
+}
+
+// hasCanaries reports whether the chosen canaries are enabled.
+func (d draft) hasCanaries() bool { return d.Canaries != onlyHosts }
+
+func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
+	hosts := observe.NewHosts(observe.ByName(objects.Members))
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })
 }
 

@@ -12,17 +12,17 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-const onlyOmitted = noCanaries + " # name one when the policy no longer omits its clusters"
-
-// withoutOmitted removes the clusters that the draft does not select, because a tool keeps applying them.
-func (d draft) withoutOmitted(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
-	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
+// preferSelected removes the clusters that the draft omits because a tool keeps applying them, unless that would leave none. The policy
+// selects those as soon as a ClusterRepository declares them, and must have its canary by then.
+func (d draft) preferSelected(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) []*fleetv1.WorkloadCluster {
+	selected := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
 		return d.ReplacesMachines() && wc.Status.DeclaredBy.UndoesWrites() && observe.RepositoryOf(objects.Repositories, wc) == nil
 	})
+	if len(selected) == 0 {
+		return clusters
+	}
+	return selected
 }
-
-// hasCanaries reports whether the canaries are chosen, and are not none.
-func (d draft) hasCanaries() bool { return d.Canaries != onlyHosts && d.Canaries != onlyOmitted }
 
 // otherClients returns the comment about the other clients that declare the clusters of the drafted policies.
 func (r Request) otherClients(s declarers.Selection) string {

@@ -119,23 +119,21 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, current version.Version, _ []valueCount, now time.Time) error {
 	var canaries []*fleetv1.WorkloadCluster
 	var rejected error
-	none := onlyHosts
-	eligible, hosts := false, observe.NewHosts(observe.ByName(objects.Members))
+	eligible := false
 	for _, minor := range count(objects.Clusters, minorOf) {
 		trial := draft{Request: Request{Namespace: d.Namespace, Target: minor.name + ".999" + provider.Build.First}}
 		trial.SingleControlPlane = d.SingleControlPlane
 		trial.setTarget(provider, trial.Target, d.Following.InPlace)
 		planned, err := trial.plan(objects, now)
 		eligible, rejected = eligible || len(planned) > 0, cmp.Or(rejected, err)
-		if planned = withoutHosts(planned, hosts); len(planned) > 0 {
-			none = onlyOmitted
-		}
-		if planned = d.withoutOmitted(planned, objects); len(planned) > 0 {
-			canaries = append(canaries, leastCritical(planned))
+		if planned = withoutHosts(planned, objects); len(planned) > 0 {
+			canaries = append(canaries, leastCritical(d.preferSelected(planned, objects)))
 		}
 	}
-	if d.Canaries = byName(canaries...); len(canaries) == 0 {
-		d.Canaries = none
+	// plan warns of an omitted canary. A minor version without a canary gets a trial, with the same checks and soak.
+	d.Canaries = byName(d.preferSelected(canaries, objects)...)
+	if len(canaries) == 0 {
+		d.Canaries = fallbackCanaries(objects)
 	}
 	d.Provider = provider
 	d.Following.Current = current.String()

@@ -147,7 +147,7 @@ func (r Request) rankOf(objects *files.Objects, g group, now time.Time) rank {
 	switch {
 	case err != nil:
 		return getsNoPolicy
-	case trial.Canaries == noCanaries, trial.Canaries == onlyHosts, hasFixedKubelet(leastCritical(g.clusters)):
+	case trial.Canaries == noCanaries, trial.Canaries == onlyHosts, trial.Canaries == futureCanaries, hasFixedKubelet(leastCritical(g.clusters)):
 		return getsNoCanary
 	}
 	return getsCanary

@@ -68,6 +68,26 @@ func TestPlanOutputListsExpectedTimes(t *testing.T) {
 	expectGolden(t, "plan.txt", planned(t, dryrun.Plan{Common: common(fleet)}))
 }
 
+func TestPlanReportsTheErrorOfAFollowedPolicyOnce(t *testing.T) {
+	const policies = `{apiVersion: fleet.windlass.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: first, namespace: fleet}, spec: {anyTime: true,
+  target: {follow: {catalog: absent}, clusterAPI: {}}, clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}]}}
+---
+{apiVersion: fleet.windlass.dev/v1alpha1, kind: RolloutPolicy, metadata: {name: second, namespace: fleet}, spec: {anyTime: true,
+  target: {follow: {catalog: absent, after: first}, clusterAPI: {}}, clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}]}}`
+	path := filepath.Join(t.TempDir(), "policies.yaml")
+	if err := os.WriteFile(path, []byte(policies), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	err := dryrun.Plan{Common: common(fleet, path)}.Run(io.Discard, now, noHub)
+	if err == nil {
+		t.Fatal("the plan succeeded without its catalog")
+	}
+	const want = "RolloutPolicy first: spec.target.follow.catalog: VersionCatalog absent does not exist; create it, or correct the name"
+	if diff := cmp.Diff(want, err.Error()); diff != "" {
+		t.Errorf("error (-want +got):\n%s", diff)
+	}
+}
+
 func TestTimesAreShownInTheRequestedZone(t *testing.T) {
 	c := common(fleet)
 	c.Zone = "America/New_York"

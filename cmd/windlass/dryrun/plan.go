@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
@@ -57,7 +58,10 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 			_, _ = io.WriteString(out, "\n")
 		}
 		commands, err := p.print(out, objects, &fromFiles, from, zone)
-		errs = append(errs, err)
+		// A policy also fails with the error of the one that it follows.
+		if err != nil && !slices.ContainsFunc(errs, func(earlier error) bool { return earlier.Error() == err.Error() }) {
+			errs = append(errs, err)
+		}
 		register = append(register, commands...)
 	}
 	_, _ = io.WriteString(out, forecast.RegisterText(register))

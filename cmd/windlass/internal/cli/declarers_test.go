@@ -94,14 +94,14 @@ func TestARepositoryInAFileSelectsAnOmittedClusterWithoutAHub(t *testing.T) {
 	}
 }
 
-func TestADraftForOnlyOmittedClustersHasNoCanary(t *testing.T) {
+func TestADraftForOnlyOmittedClustersHasACanary(t *testing.T) {
 	s := newDeclaredSession(t)
-	s.expect("policy new --follow", "none: true # name one", "continuouslyApplied: Omit", "kind: ClusterRepository")
+	s.expect("policy new --follow", "names: [mgmt/shop/argo]", "continuouslyApplied: Omit", "kind: ClusterRepository")
 	s.applyDraft()
 	s.expect("plan -f ./policy.yaml", "declare mgmt/shop/argo in a ClusterRepository")
 	s.env.AddRepository()
 	s.env.Run(3 * time.Hour)
-	s.expect("explain argo", "is Succeeded")
+	s.expect("explain argo", "is Succeeded in wave canaries")
 }
 
 func TestAnApplicationThatIgnoresTheVersionIsSelectedAlsoWhileItCannotBeRead(t *testing.T) {
