@@ -108,10 +108,13 @@ func (f *Fleet) Play(ctx context.Context) error {
 
 // awaitMiddle waits until all rollouts have reached the state that is recorded.
 func (f *Fleet) awaitMiddle(ctx context.Context, scenario []*unstructured.Unstructured) error {
-	if err := errors.Join(f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.startRecovery(ctx, scenario), f.startWaits(ctx, scenario)); err != nil {
+	err := errors.Join(
+		f.startReplacing(ctx, scenario), f.awaitValues(ctx), f.awaitProposal(ctx, scenario), f.startRecovery(ctx, scenario), f.startWaits(ctx, scenario),
+	)
+	if err != nil {
 		return err
 	}
-	err := poll(ctx, func() bool {
+	err = poll(ctx, func() bool {
 		ended := f.Rollout(ctx, "ended").Status.EndedAt != nil
 		return ended && !slices.ContainsFunc(f.heldNodes, func(node string) bool { return f.World.Sim().Refreshes(node) == 0 })
 	})

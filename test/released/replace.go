@@ -47,7 +47,7 @@ func (f *Fleet) createForClusterAPI(ctx context.Context, t gitserver.T) error {
 	if err != nil || !hasPolicy(scenario, Committed) {
 		return err
 	}
-	err = errors.Join(f.createWithValues(ctx, t), f.createForWaits(ctx, scenario))
+	err = errors.Join(f.createWithValues(ctx, t), f.createForWaits(ctx, scenario), f.createForIncident(ctx, scenario), f.createForProposal(ctx, scenario))
 	if err != nil || !hasPolicy(scenario, Recovered) {
 		return err
 	}
@@ -103,6 +103,10 @@ func (f *Fleet) SpecVersions(ctx context.Context, cluster string) (Versions, err
 
 // ReplaceMachine replaces a Machine of Provider with one of a version, which takes over its Node.
 func (f *Fleet) ReplaceMachine(ctx context.Context, name, version string) error {
+	return f.replaceMachine(ctx, name, version, version)
+}
+
+func (f *Fleet) replaceMachine(ctx context.Context, name, version, kubelet string) error {
 	c, old := f.Members[Provider].Client, &clusterv1.Machine{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, old); err != nil {
 		return err
@@ -112,7 +116,7 @@ func (f *Fleet) ReplaceMachine(ctx context.Context, name, version string) error 
 		return err
 	}
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: strings.Join([]string{name, namespace, Provider}, ".")}}
-	patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"nodeInfo":{"kubeletVersion":"`+version+`"}}}`))
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"status":{"nodeInfo":{"kubeletVersion":"`+kubelet+`"}}}`))
 	if err := workload.Client.Status().Patch(ctx, node, patch); err != nil {
 		return err
 	}

@@ -34,15 +34,8 @@ func (f *Fleet) Restore(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if hasPolicy(scenario, Replaced) { // the record has the new Machine
-		if err := f.ReplaceMachine(ctx, Replaced+"-cp-0", NextMinor); err != nil {
-			return err
-		}
-	}
-	if hasPolicy(scenario, staging) {
-		if err := f.replaceWithNewImage(ctx, staging); err != nil {
-			return err
-		}
+	if err := f.restoreMachines(ctx, scenario); err != nil {
+		return err
 	}
 	s, err := f.load(ctx)
 	if err != nil {
@@ -63,6 +56,21 @@ func (f *Fleet) Restore(ctx context.Context) error {
 	}
 	f.runProviders()
 	return nil
+}
+
+// restoreMachines repeats the replacements of the record, which has the new Machines.
+func (f *Fleet) restoreMachines(ctx context.Context, scenario []*unstructured.Unstructured) error {
+	var errs []error
+	if hasPolicy(scenario, Replaced) {
+		errs = append(errs, f.ReplaceMachine(ctx, Replaced+"-cp-0", NextMinor))
+	}
+	if hasPolicy(scenario, staging) {
+		errs = append(errs, f.replaceWithNewImage(ctx, staging))
+	}
+	if hasPolicy(scenario, WithIncident) {
+		errs = append(errs, f.replaceWithWrongKubelet(ctx, WithIncident))
+	}
+	return errors.Join(errs...)
 }
 
 var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z`)

@@ -32,14 +32,16 @@ const (
 	oldImage  = "image-june"
 )
 
-// ValuesFile declares the cluster Committed.
-const ValuesFile = "clusters/committed/values.yaml"
+const initialValues = "version: v1.33.4 # windlass: ${version}\n"
+
+// valuesFile returns the path of the file that declares a cluster.
+func valuesFile(cluster string) string { return "clusters/" + cluster + "/values.yaml" }
 
 var machineTemplateKind = schema.GroupVersionKind{Group: capi.InfrastructureGroup, Version: "v1beta2", Kind: "DevMachineTemplate"}
 
 // createWithValues creates the clusters Committed and Imaged, and the repository.
 func (f *Fleet) createWithValues(ctx context.Context, t gitserver.T) error {
-	f.Git = gitserver.Start(t, map[string]string{ValuesFile: "version: v1.33.4 # windlass: ${version}\n"})
+	f.Git = gitserver.Start(t, map[string]string{valuesFile(Committed): initialValues})
 	if err := f.Members[Provider].InstallSchemaless(ctx, machineTemplateKind); err != nil {
 		return err
 	}
@@ -107,12 +109,12 @@ func (f *Fleet) SetImage(ctx context.Context, group, image string) error {
 	return f.patch(ctx, poolKind, group, `{"spec":{"template":{"spec":{"infrastructureRef":{"name":%q}}}}}`, template.GetName())
 }
 
-// Sync gives all node groups of Committed the version in Git, as a GitOps tool does.
-func (f *Fleet) Sync(ctx context.Context) error {
-	version := strings.Fields(f.Git.Read(ValuesFile))[1]
+// Sync gives all node groups of a cluster the version in Git, as a GitOps tool does.
+func (f *Fleet) Sync(ctx context.Context, cluster string) error {
+	version := strings.Fields(f.Git.Read(valuesFile(cluster)))[1]
 	return errors.Join(
-		f.patch(ctx, build.ControlPlaneGVK(), Committed+"-cp", `{"spec":{"version":%q}}`, version),
-		f.patch(ctx, poolKind, Committed+"-a", `{"spec":{"template":{"spec":{"version":%q}}}}`, version))
+		f.patch(ctx, build.ControlPlaneGVK(), cluster+"-cp", `{"spec":{"version":%q}}`, version),
+		f.patch(ctx, poolKind, cluster+"-a", `{"spec":{"template":{"spec":{"version":%q}}}}`, version))
 }
 
 // awaitValues waits until the hub has pushed its commit and written the variable.
@@ -120,7 +122,7 @@ func (f *Fleet) awaitValues(ctx context.Context) error {
 	if f.Git == nil {
 		return nil
 	}
-	return poll(ctx, func() bool { return f.Git.Pushes() > 0 && f.hasNewImage(ctx, Imaged) })
+	return poll(ctx, func() bool { return f.Git.Read(valuesFile(Committed)) != initialValues && f.hasNewImage(ctx, Imaged) })
 }
 
 // hasNewImage reports whether the variable of a cluster has NewImage.

@@ -65,6 +65,9 @@ var waits = []waitingPolicy{
 	{WaitPrefix + "after-block", (*Fleet).publishAfterBlock, policy.ReasonStepCancelled},
 	{staging, (*Fleet).publishOutsideStaging, policy.ReasonNoNewerVersion},
 	{WaitPrefix + "outside-staging", (*Fleet).unpause, policy.ReasonVersionNotVerified},
+	{WithIncident, (*Fleet).breakCanary, policy.ReasonCanaryFailed},
+	{slowStaging, nil, policy.ReasonVersionTooNew},
+	{WithTimeout, nil, policy.ReasonVersionNotVerified},
 }
 
 // createForWaits creates the clusters of the policies that wait.

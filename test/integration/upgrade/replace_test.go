@@ -67,3 +67,17 @@ func (in installation) finishWithHeldPool(ctx context.Context, cluster, version 
 	Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, cluster).Status }).Should(HaveField("Phase", fleetv1.RolloutSucceeded))
 	Eventually(ctx, in.Annotations).WithArguments(released.Provider, cluster).Should(HaveEach(Not(HaveKey(ContainSubstring("windlass")))))
 }
+
+// finishProposal expects the recorded proposal and its branch unchanged, merges it, and plays the GitOps tool and Cluster API.
+func (in installation) finishProposal(ctx context.Context, recorded *fleetv1.Proposal) {
+	Expect(recorded).NotTo(BeNil())
+	Expect(in.Proposal(ctx)).To(Equal(recorded))
+	Expect(in.Git.Git("rev-parse", recorded.Branch)).To(Equal(recorded.Hash))
+	Expect(in.Git.Pushes()).To(BeZero())
+
+	in.Merge(recorded.Branch)
+	Expect(in.Sync(ctx, released.Proposed)).To(Succeed())
+	Eventually(ctx, in.Annotations).WithArguments(released.Provider, released.Proposed).
+		Should(HaveKeyWithValue("MachineDeployment/"+released.Proposed+"-a", HaveKey(capi.PausedAnnotation)))
+	in.finishWithHeldPool(ctx, released.Proposed, released.NextMinor, func(string) error { return nil })
+}

@@ -37,6 +37,10 @@ var releases = map[string]struct {
 	recovery bool
 	// waits is set if it also has policies that wait.
 	waits bool
+	// incident is set if one of those has an incident, and another a running clock for follow.afterTimeout.
+	incident bool
+	// proposal is set if it also has a proposal that awaits its merge.
+	proposal bool
 }{
 	"5f7093c":  {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
@@ -44,6 +48,7 @@ var releases = map[string]struct {
 	"85c462b8": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true},
 	"2f033e3a": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, recovery: true, waits: true},
 	"bc0073df": {install: installation.withHelm, oldCRD: "rollouts", clusterAPI: true, values: true, waits: true},
+	"95992b92": {install: installation.withHelm, clusterAPI: true, values: true, waits: true, incident: true, proposal: true},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
@@ -65,6 +70,8 @@ func upgradeSpecs(release string) {
 	var in installation
 	var recovered, substituted fleetv1.Rollout // as the release has stored them
 	var waits map[string][]string
+	var proposal *fleetv1.Proposal
+	var recorded history
 	superseded := 0
 	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
@@ -74,6 +81,10 @@ func upgradeSpecs(release string) {
 		Expect(in.Restore(ctx)).To(Succeed())
 		recovered = in.Rollout(ctx, released.Recovered)
 		substituted = in.Rollout(ctx, released.Substituted)
+		proposal = in.Proposal(ctx)
+		if releases[release].incident {
+			recorded = in.history(ctx, Default)
+		}
 		var err error
 		waits, err = in.Waits(ctx)
 		Expect(err).NotTo(HaveOccurred())
@@ -160,12 +171,19 @@ func upgradeSpecs(release string) {
 	if releases[release].values {
 		finalizers[released.Committed], finalizers[released.Imaged] = 0, 0
 		It("finishes the upgrade whose commit was pending, without another push", func(ctx SpecContext) {
-			in.finishWithHeldPool(ctx, released.Committed, released.NextMinor, func(string) error { return in.Sync(ctx) })
+			in.finishWithHeldPool(ctx, released.Committed, released.NextMinor, func(string) error { return in.Sync(ctx, released.Committed) })
 			Expect(in.Git.Pushes()).To(BeZero())
 		}, NodeTimeout(3*time.Minute))
 
 		It("finishes the rollout of an image", func(ctx SpecContext) {
 			in.finishWithHeldPool(ctx, released.Imaged, "v1.33.4", func(group string) error { return in.SetImage(ctx, group, released.NewImage) })
+		}, NodeTimeout(3*time.Minute))
+	}
+
+	if releases[release].proposal {
+		finalizers[released.Proposed] = 0
+		It("keeps the proposal that awaits its merge, and then finishes that upgrade", func(ctx SpecContext) {
+			in.finishProposal(ctx, proposal)
 		}, NodeTimeout(3*time.Minute))
 	}
 
@@ -197,6 +215,12 @@ func upgradeSpecs(release string) {
 		It("starts and stops nothing for the policies that wait, apart from the cases in the upgrade guide", func(ctx SpecContext) {
 			in.expectWaits(ctx, release, waits)
 		}, NodeTimeout(3*time.Minute))
+	}
+
+	if releases[release].incident {
+		It("keeps an incident and its failed artifact, and continues the wait for follow.afterTimeout", func(ctx SpecContext) {
+			in.expectHistory(ctx, recorded)
+		}, NodeTimeout(time.Minute))
 	}
 
 	It("keeps each Rollout, records those that end, and removes the finalizers of all that have ended", func(ctx SpecContext) {
