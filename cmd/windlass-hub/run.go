@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -30,7 +29,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	mcmanager "sigs.k8s.io/multicluster-runtime/pkg/manager"
-	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/cmd/internal/incluster"
 	"github.com/windlass-dev/windlass/engine"
@@ -38,17 +36,11 @@ import (
 	"github.com/windlass-dev/windlass/engine/watchdog"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/approval"
-	"github.com/windlass-dev/windlass/fleet/calendar"
-	"github.com/windlass-dev/windlass/fleet/freeze"
-	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/controllers"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/metrics"
 	"github.com/windlass-dev/windlass/fleet/notify"
 	"github.com/windlass-dev/windlass/fleet/objects"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
-	"github.com/windlass-dev/windlass/fleet/record"
-	"github.com/windlass-dev/windlass/fleet/rollout"
-	"github.com/windlass-dev/windlass/fleet/upgrade"
 )
 
 // leaseName is the hub's leader Lease.
@@ -90,7 +82,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
-	if err := controllers(ctx, mgr, members, lock, mayWrite, o); err != nil {
+	if err := setup(ctx, mgr, members, lock, mayWrite, o); err != nil {
 		return err
 	}
 	err = errors.Join(
@@ -103,54 +95,29 @@ func run(ctx context.Context, o options) error {
 	return mgr.Start(ctx)
 }
 
-// controllers registers all controllers and runnables of the hub with the manager.
-func controllers(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *lease.Lock, mayWrite func() error, o options) error {
+// setup registers all controllers and runnables of the hub with the manager.
+func setup(ctx context.Context, mgr mcmanager.Manager, members *member.Provider, lock *lease.Lock, mayWrite func() error, o options) error {
 	local, now := mgr.GetLocalManager(), clock.RealClock{}
 	hub, live := objects.CachedClient{Client: local.GetClient(), Cache: local.GetCache()}, local.GetAPIReader()
-	authors := &approval.Authors{Hub: hub, Live: live}
 	messages := notify.New(local.GetEventRecorder("windlass-hub"), live, o.outbound.Dial)
 	messages.Outbound = &o.outbound
-	upgrades := &upgrade.Reconciler{
-		Hub: hub, Secrets: live, Members: members, Clock: now, HubID: o.hubID, MayWrite: mayWrite, Outbound: o.outbound,
-		RateLimit: &ratelimit.Limiter[types.UID]{Clock: now}, Events: messages,
+	set, err := controllers.New(controllers.Options{
+		Clock: now, Hub: hub, Live: live, Server: local.GetConfig().Host, Members: members, Health: members, Events: messages, MayWrite: mayWrite,
+		HubID: o.hubID, HubNamespace: o.leaseNamespace, KeepRecords: o.keepRecords, Outbound: o.outbound, SnapFolders: o.snapFolders,
+	})
+	if err != nil {
+		return err
 	}
-	rollouts := &rollout.Reconciler{
-		Hub: hub, Live: live, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
-		HubNamespace: o.leaseNamespace, AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction,
-		Events: messages, Health: members,
-	}
-	upgrades.Current = rollouts.Current
 	return objects.Join(
 		crmetrics.Registry.Register(leaderMetrics{lock.MayWrite, append(messages.Metrics(), &metrics.Collector{Hub: hub, Elected: mgr.Elected()})}),
 		local.Add(messages),
-		local.Add(&notify.RequiredActions{Hub: hub, Events: messages, Clock: now}),
 		(&member.Reconciler{
 			Hub: hub, Live: live, Provider: members, Outbound: o.outbound, Clock: now, ProbeInterval: o.probeInterval,
-			MaxClusters: o.maxClusters, InFlight: upgrades.InFlight, Events: messages,
+			MaxClusters: o.maxClusters, InFlight: set.Upgrades.InFlight, Events: messages,
 		}).Setup(ctx, local),
-		(&inventory.Reconciler{
-			Hub: hub, Members: members, Clock: now, RateLimit: &ratelimit.Limiter[mcreconcile.Request]{Clock: now},
-			Live: live, Server: local.GetConfig().Host, Workloads: &inventory.Workloads{Outbound: o.outbound},
-		}).Setup(ctx, mgr),
-		(&calendar.Reconciler{Hub: hub, Clock: now}).Setup(local),
-		(&freeze.Reconciler{
-			Hub: hub, Clock: now, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now}, HubNamespace: o.leaseNamespace, Current: rollouts.Current,
-		}).Setup(local),
-		(&approval.Reconciler{
-			Hub: hub, Clock: now, Authors: authors, RateLimit: &ratelimit.Limiter[types.UID]{Clock: now},
-		}).Setup(local),
-		(&rollout.PolicyReconciler{
-			Hub: hub, Live: live, Clock: now, SnapFolders: o.snapFolders, HubNamespace: o.leaseNamespace, Events: messages,
-		}).Setup(local),
-		(&rollout.Catalogs{Hub: hub, Live: live, Outbound: o.outbound, Clock: now}).Setup(local),
-		rollouts.Setup(local),
-		(&record.GarbageCollector{Hub: hub, Clock: now, KeepRecords: o.keepRecords}).Setup(local),
-		upgrades.Setup(ctx, mgr),
-		(&upgrade.Checks{Hub: hub, Live: live, Members: members, Outbound: o.outbound, Clock: now, Events: messages, MayWrite: mayWrite}).Setup(local),
-		(&upgrade.Orphans{Upgrades: upgrades, Live: live}).Setup(ctx, mgr),
-		(&upgrade.FailureRecorder{Upgrades: upgrades}).Setup(mgr),
+		set.Setup(ctx, mgr),
 		mgr.Add(host{
-			hub: hub, members: members, rollouts: rollouts, upgrades: upgrades,
+			hub: hub, members: members, rollouts: set.Rollouts, upgrades: set.Upgrades,
 			engine: engine.New(engine.Options{
 				Hub: o.hubID, MayWrite: mayWrite, Workers: engineWorkers, SnapFolders: o.snapFolders,
 				Outbound: o.outbound,

@@ -7,27 +7,19 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"net/netip"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/multicluster-runtime/pkg/multicluster"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/approval"
-	"github.com/windlass-dev/windlass/fleet/calendar"
-	"github.com/windlass-dev/windlass/fleet/freeze"
-	"github.com/windlass-dev/windlass/fleet/inventory"
+	"github.com/windlass-dev/windlass/fleet/controllers"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
-	"github.com/windlass-dev/windlass/fleet/rollout"
 	"github.com/windlass-dev/windlass/fleet/upgrade"
 )
 
@@ -44,53 +36,34 @@ type Hub struct {
 	// Stuck are controllers that do not run, by the name of their kind.
 	Stuck []string
 
+	controllers *controllers.Set
 	// local and remote are the controllers of kinds on the hub and of Clusters in management clusters.
-	local    map[string]reconcile.Reconciler
-	remote   map[string]mcreconcile.Reconciler
-	rollouts *rollout.Reconciler
-	upgrades *upgrade.Reconciler
+	local  map[string]reconcile.Reconciler
+	remote map[string]mcreconcile.Reconciler
+	// confirmed has the time at which each management cluster last answered Confirm.
+	confirmed map[multicluster.ClusterName]time.Time
 }
 
 // StartHub starts a hub, in place of one that is running.
 func (e *Env) StartHub() *Hub {
 	e.StopHub()
-	h := &Hub{Process: e.newProcess()}
-	c, clock := newClient(hooks{env: e, process: h.Process}), e.Clock
-	limit := func() *ratelimit.Limiter[types.UID] { return &ratelimit.Limiter[types.UID]{Clock: clock} }
-	authors := &approval.Authors{Hub: c, Live: c}
-	const own = "windlass-system"
-	h.rollouts = &rollout.Reconciler{
-		Hub: c, Live: c, Clock: clock, RateLimit: limit(), HubNamespace: own,
-		AuthorsVerified: authors.Verified, UnverifiedAction: authors.UnverifiedAction, Events: recorder{h.Process},
-	}
-	h.upgrades = &upgrade.Reconciler{Hub: c, Members: h, Clock: clock, HubID: HubID, MayWrite: func() error { return nil }, RateLimit: limit()}
-	h.upgrades.Connect, h.upgrades.OpenBranch, h.upgrades.Current = h.connectVersions, h.OpenBranch, h.rollouts.Current
-	h.upgrades.Events = recorder{h.Process}
+	h := &Hub{Process: e.newProcess(), confirmed: map[multicluster.ClusterName]time.Time{}}
+	h.controllers = h.newControllers()
+	set := h.controllers
 	h.local = map[string]reconcile.Reconciler{
-		"MaintenanceCalendar": &calendar.Reconciler{Hub: c, Clock: clock},
-		"RolloutPolicy":       &rollout.PolicyReconciler{Hub: c, Live: c, Clock: clock, HubNamespace: own, Events: recorder{h.Process}},
-		"VersionCatalog":      &rollout.Catalogs{Hub: c, Clock: clock, Outbound: outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}},
-		"Rollout":             h.rollouts,
-		"Approval":            &approval.Reconciler{Hub: c, Clock: clock, Authors: authors, RateLimit: limit()},
-		"Freeze":              &freeze.Reconciler{Hub: c, Clock: clock, RateLimit: limit(), HubNamespace: own, Current: h.rollouts.Current},
-		"CheckRun": &upgrade.Checks{
-			Hub: c, Live: c, Members: h, Clock: clock, Events: recorder{h.Process}, MayWrite: h.upgrades.MayWrite, Connect: h.connectWorkloads,
-		},
-		"ClusterRepository": upgrade.Branches{Upgrades: h.upgrades},
+		"MaintenanceCalendar": set.Calendars,
+		"RolloutPolicy":       set.Policies,
+		"VersionCatalog":      set.Catalogs,
+		"Rollout":             set.Rollouts,
+		"Approval":            set.Approvals,
+		"Freeze":              set.Freezes,
+		"CheckRun":            set.Checks,
+		"ClusterRepository":   upgrade.Branches{Upgrades: set.Upgrades},
 		"ClusterUpgrade": reconcile.Func(func(ctx context.Context, r reconcile.Request) (reconcile.Result, error) {
-			return h.upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
+			return set.Upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
 		}),
 	}
-	h.remote = map[string]mcreconcile.Reconciler{
-		"inventory": &inventory.Reconciler{
-			Hub: c, Members: h, Clock: clock, RateLimit: &ratelimit.Limiter[mcreconcile.Request]{Clock: clock},
-			Workloads: &inventory.Workloads{Connect: func(managementCluster string, cluster types.NamespacedName) (*upgrade.CheckedCluster, error) {
-				return e.connect(h.Process, managementCluster, cluster.Name)
-			}},
-		},
-		"orphans":  &upgrade.Orphans{Upgrades: h.upgrades, Live: c},
-		"failures": &upgrade.FailureRecorder{Upgrades: h.upgrades},
-	}
+	h.remote = map[string]mcreconcile.Reconciler{"inventory": set.Inventory, "orphans": set.Orphans, "failures": set.Failures}
 	e.Hub = h
 	e.objects.each(h.trigger)
 	e.objects.each(func(k key, _ client.Object) { // a fork has lost these tasks
@@ -114,6 +87,7 @@ func (e *Env) StopHub() {
 // trigger enqueues the controllers of an object.
 func (h *Hub) trigger(k key, o client.Object) {
 	h.triggerRecorder(o)
+	h.triggerCollector(o)
 	switch o := o.(type) {
 	case *fleetv1.RolloutAction:
 		k.kind, k.name = "Rollout", o.Spec.Rollout
@@ -170,6 +144,32 @@ func (h *Hub) triggerRecorder(o client.Object) {
 	}
 }
 
+// triggerCollector mirrors the watches of the GarbageCollector. It omits the timer, since no test runs until a record expires.
+func (h *Hub) triggerCollector(o client.Object) {
+	var policy string
+	switch o := o.(type) {
+	case *fleetv1.RolloutPolicy:
+		if o.Generation != o.Status.ObservedGeneration {
+			policy = o.Name
+		}
+	case *fleetv1.Rollout:
+		if o.Status.EndedAt != nil {
+			policy = o.Labels[observe.PolicyLabel]
+		}
+	case *fleetv1.RolloutRecord:
+		policy = o.Labels[observe.PolicyLabel]
+	}
+	if policy == "" {
+		return
+	}
+	k := key{hubServer, "RolloutPolicy", o.GetNamespace(), policy}
+	h.env.tasks.add(taskID{"records", k}, func() (reconcile.Result, error) {
+		defer clear(h.env.tasks.running.reads)
+		_, err := h.controllers.Records.Reconcile(context.Background(), reconcile.Request{NamespacedName: k.objectKey()})
+		return reconcile.Result{}, err
+	})
+}
+
 // triggerObserver enqueues the policy for which a CheckRun observes a cluster, unless only the time of its last evaluation has changed.
 func (h *Hub) triggerObserver(before, after client.Object) {
 	run, isRun := cmp.Or(after, before).(*fleetv1.CheckRun)
@@ -210,7 +210,7 @@ func (h *Hub) mayRun(controller string) bool {
 		return !slices.Contains(h.Stuck, controller)
 	}
 	undecided := func(ro *fleetv1.Rollout) bool {
-		return ro.Status.EndedAt == nil && !h.rollouts.Decided(client.ObjectKeyFromObject(ro))
+		return ro.Status.EndedAt == nil && !h.controllers.Rollouts.Decided(client.ObjectKeyFromObject(ro))
 	}
 	h.startEngines()
 	return len(h.env.Engines) == 0 && (controller != "ClusterUpgrade" || !slices.ContainsFunc(List[*fleetv1.Rollout](h.env), undecided))
@@ -230,45 +230,13 @@ func (h *Hub) startEngines() (started bool) {
 			return true
 		}
 		mc, registered := e.objects.get(key{hubServer, "ManagementCluster", Namespace, name}).(*fleetv1.ManagementCluster)
-		if !runs && registered && e.members[name].Unreachable == "" && h.upgrades.IsUpToDate(context.Background(), mc, h.rollouts.Decided) {
+		if !runs && registered && e.members[name].Unreachable == "" && h.controllers.Upgrades.IsUpToDate(context.Background(), mc, h.controllers.Rollouts.Decided) {
 			engine := e.newEngine(name, HubID, h.Process)
 			engine.machines.MayStart = func(key types.NamespacedName) bool {
-				return h.upgrades.MayStart(context.Background(), member.Name(Namespace, name), key, h.rollouts.Current)
+				return h.controllers.Upgrades.MayStart(context.Background(), member.Name(Namespace, name), key, h.controllers.Rollouts.Current)
 			}
 			e.Engines, started = append(e.Engines, engine), true
 		}
 	}
 	return started
 }
-
-// Member implements member.Members.
-func (h *Hub) Member(name multicluster.ClusterName) (member.Member, bool) {
-	server := member.Key(name).Name
-	_, found := h.env.members[server]
-	live := hooks{env: h.env, server: server, process: h.Process}
-	cached := live
-	cached.cache = h.env.cached
-	return member.Member{Name: name, Cluster: connection{cached: newClient(cached), live: newClient(live)}, Kinds: Kinds}, found
-}
-
-// Health implements member.Members.
-func (h *Hub) Health(name multicluster.ClusterName) member.Health {
-	h.env.tasks.read(key{hubServer, "ManagementCluster", Namespace, member.Key(name).Name})
-	if why := h.env.members[member.Key(name).Name].Unreachable; why != "" {
-		return member.Health{State: member.Unreachable, Message: why}
-	}
-	return member.Health{State: member.Ready}
-}
-
-// connection implements the part of cluster.Cluster that controllers use.
-type connection struct {
-	cluster.Cluster
-
-	cached, live client.Client
-}
-
-// GetClient implements cluster.Cluster.
-func (c connection) GetClient() client.Client { return c.cached }
-
-// GetAPIReader implements cluster.Cluster.
-func (c connection) GetAPIReader() client.Reader { return c.live }

@@ -7,11 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -41,7 +37,6 @@ func (s *season) pass(visit func()) {
 		case slices.ContainsFunc(s.clusters, s.isRebuiltForEver):
 			s.keepRebuilding()
 		default:
-			s.collectGarbage()
 			s.Jump(s.nextVisit())
 		}
 	}
@@ -55,16 +50,6 @@ func (s *season) nextVisit() time.Time {
 		return next.Truncate(day).Add(windowOpens)
 	}
 	return next
-}
-
-// collectGarbage applies historyLimit, so that no decision can rely on a Rollout that a real hub has deleted.
-func (s *season) collectGarbage() {
-	collector := record.GarbageCollector{Hub: s.Operator(), Clock: s.Clock, KeepRecords: 365 * day}
-	for _, p := range virtual.List[*fleetv1.RolloutPolicy](s.Env) {
-		if _, err := collector.Reconcile(s.tb.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p)}); err != nil {
-			s.tb.Fatal(err)
-		}
-	}
 }
 
 // needsChecks reports whether a cluster soaks or has just broken. The hub then counts how long a check has had its result.
