@@ -22,11 +22,42 @@ func NextWave(f Fleet, d Decision, now time.Time) (name string, at, again time.T
 		if next.Sub(now) > Notice {
 			return "", at, next.Add(-Notice)
 		}
-		if d = Decide(f, next); d.Begins {
-			return d.Current, next, again
+		if d = Decide(readAgainAt(f, next), next); !d.Begins {
+			continue
 		}
+		if Decide(readAgainAt(f, now), now).Begins { // It already waits only for a check or a read, whose end is unknown.
+			break
+		}
+		return d.Current, next, again
 	}
 	return "", at, again
+}
+
+// readAgainAt returns the fleet as it is at a later time if the hub has repeated its periodic reads with the same results. Without
+// them no soak ends, and no cluster starts from a snap channel.
+func readAgainAt(f Fleet, at time.Time) Fleet {
+	f.HealthAsOf = nil
+	f.ChannelKnownUntil = time.Time{}
+	f.Clusters = slices.Clone(f.Clusters)
+	for i := range f.Clusters {
+		c := &f.Clusters[i]
+		c.Checks = slices.Clone(c.Checks)
+		for k := range c.Checks {
+			c.Checks[k].ObservedAt = at
+		}
+	}
+	// BeforeWave checks run only when the wave could start, so they count as passed until one has failed.
+	waveChecks := make(map[string][]Check, len(f.WaveChecks))
+	for wave, checks := range f.WaveChecks {
+		waveChecks[wave] = failedChecks(checks)
+	}
+	f.WaveChecks = waveChecks
+	f.Trials.Checks = failedChecks(f.Trials.Checks)
+	return f
+}
+
+func failedChecks(all []Check) []Check {
+	return slices.DeleteFunc(slices.Clone(all), func(c Check) bool { return c.Result != CheckFailed })
 }
 
 // waveStarts reports whether starts contains the first cluster of the current wave. Clusters that UpgradeNow starts do not

@@ -5,6 +5,8 @@ package observe
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,10 +18,11 @@ import (
 )
 
 // Predictions predicts when the clusters of a committed rollout are upgraded, by the name of their ClusterUpgrade. It
-// assumes that approvals are given and pauses end immediately, and that management clusters stay as they are.
+// assumes that approvals are given and pauses end immediately, that other rollouts free their slots in time, and that
+// management clusters stay as they are.
 func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 	f.Paused = false
-	predictions := simulate.Predict(f, now)
+	predictions := simulate.Predict(withoutOtherRollouts(f), now)
 	zones := zonesOf(f)
 	all := make(map[string]fleetv1.Prediction, len(predictions))
 	for id, p := range predictions {
@@ -32,6 +35,22 @@ func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 		}
 	}
 	return all
+}
+
+// withoutOtherRollouts frees the slots of other rollouts. Those are not simulated, so their clusters would never finish.
+func withoutOtherRollouts(f policy.Fleet) policy.Fleet {
+	f.OtherActive = 0
+	f.BesideActive = 0
+	f.Limits = slices.Clone(f.Limits)
+	for i := range f.Limits {
+		f.Limits[i].Elsewhere = nil
+	}
+	f.Members = maps.Clone(f.Members)
+	for name, m := range f.Members {
+		m.Active = 0 // The simulation counts the clusters of this rollout again.
+		f.Members[name] = m
+	}
+	return f
 }
 
 // ETA returns when the last planned wave is expected to be complete, or nil if that is unknown.

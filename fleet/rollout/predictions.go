@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -68,13 +69,13 @@ func (p *prediction) ready() bool {
 	return p.running == nil
 }
 
-// updatePredictions predicts again when something important has changed: the phase, the wave, the settings or a
-// freeze. It writes the predictions that changed, and returns when to run again; 0 means that no run is needed.
+// updatePredictions predicts again when predictionInputs has changed, or when clusters are late. It writes the predictions that
+// changed, and returns when to run again; 0 means that no run is needed.
 func (w writer) updatePredictions(
 	ctx context.Context, h observe.Hub, f policy.Fleet, last *prediction, now time.Time,
 ) (time.Duration, error) {
 	ro := h.Rollout
-	inputs := fmt.Sprint(ro.Status.Phase, ro.Status.Wave, ro.Status.Settings, f.Freezes, len(f.Clusters), f.Paused)
+	inputs := predictionInputs(ro, f)
 	switch age := now.Sub(last.at); {
 	case ro.Status.Plan == nil:
 		return 0, nil
@@ -104,6 +105,32 @@ func (w writer) updatePredictions(
 	return 0, nil
 }
 
+// predictionInputs summarizes what moves a prediction, apart from the speed of machines.
+func predictionInputs(ro *fleetv1.Rollout, f policy.Fleet) string {
+	var inputs strings.Builder
+	fmt.Fprintln(&inputs, ro.Status.Phase, ro.Status.Wave, ro.Status.Settings, f.Freezes, len(f.Clusters), f.Paused)
+	for _, w := range f.Waves {
+		if !w.ClosedAt.IsZero() { // Its soak can be promoted, interrupted or restarted.
+			fmt.Fprintln(&inputs, w.Promoted, w.SoakClock.Since.Unix())
+		}
+	}
+	for i := range f.Clusters {
+		c := &f.Clusters[i]
+		if isBlocked(c) {
+			fmt.Fprintln(&inputs, i, c.Reason, c.Until.Unix())
+		}
+	}
+	return inputs.String()
+}
+
+// isBlocked reports whether a cluster would not start even if it were its turn.
+func isBlocked(c *policy.Cluster) bool {
+	if c.Phase == policy.Pending {
+		return c.Rival != nil || policy.ReasonIs(c.Reason, policy.ReleasesSlot)
+	}
+	return c.Phase == policy.Deferred
+}
+
 // predictionOverdue reports whether a cluster has not started, or not ended, long after its predicted time.
 func predictionOverdue(h observe.Hub, now time.Time) bool {
 	return slices.ContainsFunc(h.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
@@ -122,8 +149,15 @@ func predictionOverdue(h observe.Hub, now time.Time) bool {
 // needsPrediction reports whether a cluster of the rollout has not started yet, or is in progress.
 func needsPrediction(h observe.Hub, cu *fleetv1.ClusterUpgrade) bool {
 	inProgress := cu.Spec.Intent == fleetv1.IntentRun || cu.Spec.Intent == fleetv1.IntentHold
-	return cu.Spec.Rollout.UID == h.Rollout.UID && cu.Spec.Ineligible == nil &&
-		!policy.ClusterPhase(cu.Status.Phase).Ended() && (inProgress || observe.NotStarted(cu))
+	switch phase := policy.ClusterPhase(cu.Status.Phase); {
+	case cu.Spec.Rollout.UID != h.Rollout.UID, cu.Spec.Ineligible != nil:
+		return false
+	case phase == policy.Deferred:
+		return observe.NotStarted(cu)
+	case phase.Ended():
+		return false
+	}
+	return inProgress || observe.NotStarted(cu)
 }
 
 // writePredictions writes up to maxPredictionWrites changed predictions, and reports whether more are left.

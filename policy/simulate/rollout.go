@@ -118,6 +118,7 @@ func clone(f policy.Fleet) policy.Fleet {
 	f.Approvals = slices.Clone(f.Approvals)
 	f.Limits, f.WaveChecks = slices.Clone(f.Limits), nil // checks pass unless an event fails them
 	f.Trials.Checks = nil
+	f.HealthAsOf = nil // Simulated health is always current. A soak would otherwise wait for a confirmation that never comes.
 	return f
 }
 

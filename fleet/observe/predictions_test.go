@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+func TestAPredictionDoesNotWaitForWhatIsNotSimulated(t *testing.T) {
+	from := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+	for name, edit := range map[string]func(*policy.Fleet){
+		"the confirmation of health":       func(f *policy.Fleet) { f.HealthAsOf = map[string]time.Time{"mgmt": from} },
+		"an older rollout":                 func(f *policy.Fleet) { f.OtherActive = 1 },
+		"the rollout of another version":   func(f *policy.Fleet) { f.BesideActive = 1 },
+		"another policy with a site limit": func(f *policy.Fleet) { f.Limits[0].Elsewhere = map[string]int{"berlin": 1} },
+		"a full management cluster": func(f *policy.Fleet) {
+			f.Members["mgmt"] = policy.Member{Ready: true, Upgrade: true, MaxConcurrentClusters: 1, Active: 1}
+		},
+	} {
+		f := policy.Fleet{
+			Committed: true, Members: map[string]policy.Member{"mgmt": {Ready: true, Upgrade: true}}, Limits: []policy.Limit{{Label: "site", Max: 1}},
+			Waves: []policy.Wave{{Name: "canaries", Canary: true, Planned: 1, Soak: time.Hour}, {Name: "rest", Planned: 1}},
+		}
+		for wave, id := range []string{"canary", "other"} {
+			f.Clusters = append(f.Clusters, policy.Cluster{
+				ID: id, Path: "mgmt/shop/" + id, Member: "mgmt", Wave: wave, Groups: []string{"berlin"},
+				Work: []policy.Work{{Machines: 1, Each: 5 * time.Minute}},
+			})
+		}
+		edit(&f)
+		got := map[string]string{}
+		for id, p := range observe.Predictions(f, from) {
+			got[id] = p.StartAt.UTC().Format("15:04")
+		}
+		if diff := cmp.Diff(map[string]string{"canary": "12:00", "other": "13:05"}, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
