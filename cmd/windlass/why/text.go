@@ -132,9 +132,9 @@ func (p *page) inRollout(path string, in InRollout) {
 	default:
 		p.printf("%s %s.", path, in.wait(where))
 		p.conditions(in.Conditions)
-		if predicted := cu.Spec.Predicted; predicted != nil && predicted.Window != "" {
+		if in.forecast != "" {
 			p.printf("")
-			p.printf("It is expected to start in the window %s.", predicted.Window)
+			p.printf("%s", in.forecast)
 		}
 	}
 }

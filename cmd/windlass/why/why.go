@@ -68,6 +68,8 @@ type InRollout struct {
 	// Conditions are the start conditions. They are empty once the upgrade has started or finished.
 	Conditions []policy.Condition
 
+	// forecast describes when the upgrade is expected to start. It may be empty.
+	forecast  string
 	recovered bool
 	steps     []advice.Step
 	// unfinished means that this upgrade or an earlier one has changed the cluster, and that none has succeeded since.
@@ -218,6 +220,7 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 		if last = []InRollout{in}; ro.Status.EndedAt == nil {
 			if !followsProposal(cu) {
 				in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
+				in.forecast = describeForecast(in, now)
 			}
 			open = append(open, in)
 		}
