@@ -77,7 +77,7 @@ type State struct {
 	Fleets map[string]policy.Fleet
 }
 
-// At returns the state at an instant. The predictions of its ClusterUpgrades are the rest of the simulation.
+// At returns the state at an instant.
 func (r *Replay) At(at time.Time) State {
 	env, current := r.environmentAt(at), r.policies.at(at)
 	s := State{Namespace: cmp.Or(r.Namespace, config.FleetNamespace), Fleets: map[string]policy.Fleet{}}
@@ -102,11 +102,7 @@ func (r *Replay) At(at time.Time) State {
 				h.Upgrades = append(h.Upgrades, planned.DeepCopy()) // it is ineligible
 			}
 		}
-		for _, cu := range h.Upgrades {
-			if p := cu.Spec.Predicted; p != nil && h.Rollout.Status.EndedAt == nil && !p.EndAt.Before(h.Rollout.Status.ETA) {
-				h.Rollout.Status.ETA = p.EndAt
-			}
-		}
+		predict(h, f, at)
 		s.Fleets[h.Rollout.Name] = f
 		hubs = append(hubs, h)
 	}
@@ -121,4 +117,19 @@ func (r *Replay) At(at time.Time) State {
 		o.SetNamespace(s.Namespace)
 	}
 	return s
+}
+
+// predict adds the forecast that a hub would make at an instant, which knows nothing of later events.
+func predict(h observe.Hub, f policy.Fleet, at time.Time) {
+	if h.Rollout.Status.EndedAt != nil {
+		return
+	}
+	predictions := observe.Predictions(f, at)
+	for _, cu := range h.Upgrades {
+		cu.Spec.Predicted = nil
+		if p, found := predictions[cu.Name]; found {
+			cu.Spec.Predicted = &p
+		}
+	}
+	h.Rollout.Status.ETA = observe.ETA(h)
 }

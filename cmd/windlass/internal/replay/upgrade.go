@@ -22,9 +22,6 @@ func (r *Recording) upgradeAt(at time.Time, i int, c policy.Cluster, wc *fleetv1
 	cu.Spec.Intent = cmp.Or(fleetv1.Intent(c.Intent), fleetv1.IntentWait)
 	cu.Status = statusOf(c)
 	batches, final := r.batches[c.ID], r.clusters[i].last()
-	if len(batches) > 0 && final.Phase == policy.Succeeded {
-		cu.Spec.Predicted = &fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(batches[0].At), EndAt: fleetv1.WholeSeconds(final.EndedAt)}
-	}
 	if len(batches) > 0 && !batches[0].At.After(at) {
 		cu.Status.StartedAt, cu.Status.Attempts = fleetv1.WholeSeconds(batches[0].At), 1
 	}
