@@ -86,7 +86,7 @@ func Index[T any, P object[T]](ctx context.Context, i client.FieldIndexer, field
 func WriteStatus[T, S any, P object[T]](
 	ctx context.Context, c client.Client, o P, status *S, next S, opts ...client.MergeFromOption,
 ) (wrote bool, err error) {
-	if equality.Semantic.DeepEqual(*status, next) {
+	if reflect.DeepEqual(status, &next) || equality.Semantic.DeepEqual(*status, next) { // The first is the fast path of each idle poll.
 		return false, nil
 	}
 	base := o.DeepCopyObject().(P)

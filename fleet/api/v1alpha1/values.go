@@ -155,6 +155,9 @@ func (t *ClusterAPITarget) ValueNames() (names []string) {
 // WithValues returns the target of a Rollout, which has a copy of the values of its release that it uses.
 func (t Target) WithValues(release []ReleaseValue) Target {
 	t.ValuesFrom, t.Values = "", nil
+	if len(release) == 0 { // Each comparison of two targets takes this path, and finding the names is slow.
+		return t
+	}
 	for _, name := range t.ClusterAPI.ValueNames() {
 		for i := range release {
 			if release[i].Name == name {

@@ -3,7 +3,10 @@
 
 package nodeimage
 
-import "regexp"
+import (
+	"regexp"
+	"strings"
+)
 
 const secretWords = `password|passwd|passphrase|pwd|token|secret|credential|key`
 
@@ -31,6 +34,8 @@ func whyCredential(field, value string) string {
 	switch {
 	case secretKey.MatchString(field) && !reference.MatchString(field):
 		return "named like a credential"
+	case !strings.ContainsAny(value, "@?=: ") && !strings.Contains(strings.ToLower(value), "eyj"):
+		return "" // Each of the slow patterns below needs one of these, and few names of images have one.
 	case userInformation.MatchString(digest.ReplaceAllString(value, "")):
 		return "URL with user information"
 	case longParameter.MatchString(value), secretText.MatchString(value):
