@@ -6,7 +6,6 @@ package inventory
 import (
 	"context"
 	"slices"
-	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	mcreconcile "sigs.k8s.io/multicluster-runtime/pkg/reconcile"
@@ -27,7 +26,7 @@ import (
 type toolReading struct {
 	context toolContext
 	status  *fleetv1.GitOpsStatus
-	next    time.Time
+	poll    poll
 }
 
 // toolContext is the state for which a tool was read. Any change makes that read obsolete.
@@ -52,22 +51,26 @@ func (r *Reconciler) readTool(ctx context.Context, last toolReading, d drive.Mem
 	repo := observe.RepositoryOf(repositories, newWorkloadCluster(mc, c))
 	_, claimed, _ := drive.ClaimOf(c)
 	current := toolContext{ref: ref, declared: repo != nil, version: c.TopologyVersion, claimed: claimed}
+	if last.context != current {
+		last = toolReading{}
+	}
 	switch {
 	case err != nil, !mc.Spec.ClusterAPI:
 		return toolReading{status: gitops.Tool{}.Status(c.Meta)}
-	case last.context == current && now.Before(last.next):
+	case now.Before(last.poll.next):
 		return last
 	case repo != nil:
 		tool, err := gitops.Read(ctx, d.Config, c, r.Hub, client.ObjectKeyFromObject(repo))
 		status := tool.Status(c.Meta)
-		return toolReading{current, status, nextRead(now, err != nil || awaitsUser(status))}
+		return toolReading{current, status, last.poll.after(now, pollResult{urgent: err != nil || awaitsUser(status)})}
 	}
 	status, err := gitops.ReadUndeclared(ctx, d.Config, c.Meta, writtenFields(w))
 	failed := err != nil || status.ForbiddenKind != ""
 	if stored := r.stored(ctx, mc, c).GitOps; failed && stored != nil && stored.Object == status.Object {
 		status.IgnoresVersion = stored.IgnoresVersion // Policies select by it.
 	}
-	return toolReading{current, status, nextRead(now, failed || status.VersionRejected || awaitsRejection(c, status))}
+	result := pollResult{urgent: failed || status.VersionRejected, missing: awaitsRejection(c, status)}
+	return toolReading{current, status, last.poll.after(now, result)}
 }
 
 // awaitsUser reports whether a user has to change a setting, a permission or Git.

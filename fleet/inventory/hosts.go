@@ -30,7 +30,7 @@ func (r *Reconciler) isHub(ctx context.Context, fingerprints []string) bool {
 	own.mu.Lock()
 	defer own.mu.Unlock()
 	if now := r.Clock.Now(); r.Live != nil && !now.Before(own.next) {
-		own.next = nextRead(now, true)
+		own.next = now.Add(shortPollInterval)
 		if found, err := fingerprint.Read(ctx, r.Live, r.Server); err != nil {
 			log.FromContext(ctx).Info("keeping the last fingerprints of the hub", "cause", err.Error())
 		} else {

@@ -21,15 +21,6 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// nextRead returns when to read an object again that the hub does not watch. That is sooner after an error, while it is missing,
-// and while a user has to change a setting.
-func nextRead(now time.Time, soon bool) time.Time {
-	if soon {
-		return now.Add(time.Minute)
-	}
-	return now.Add(15 * time.Minute)
-}
-
 // reading has the unwatched objects of a cluster.
 type reading struct {
 	tool    toolReading
@@ -44,7 +35,7 @@ type reading struct {
 
 type configReading struct {
 	facts nodeimage.Facts
-	next  time.Time
+	poll  poll
 }
 
 type readings struct {
@@ -70,27 +61,32 @@ func (r *Reconciler) readUnwatched(ctx context.Context, req mcreconcile.Request,
 	is := reading{
 		tool: r.readTool(ctx, last.tool, d, mc, w), configs: map[capi.Ref]configReading{}, named: r.namedImages(ctx, mc), generation: mc.Generation,
 	}
-	is.next = is.tool.next
+	is.next = is.tool.poll.next
 	w.ToolIgnoresVersion = is.tool.status != nil && is.tool.status.IgnoresVersion
 	missing := map[capi.Ref]bool{}
 	changed := last.generation != is.generation || !slices.Equal(last.named, is.named)
+	// If all node groups have machines when the hub first reads a cluster, its missing templates are not about to be applied.
+	isEstablished := last.configs == nil && !slices.ContainsFunc(w.Owners, func(g member.Owner) bool { return len(w.MachinesOf(g)) == 0 })
 	w.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 		if !mc.Spec.ClusterAPI && ref.Kind != capi.SnapConfigKind {
 			return nodeimage.Facts{Unread: true}
 		}
 		config := last.configs[ref]
-		if changed || !now.Before(config.next) {
+		if isEstablished {
+			config.poll.missingSince = now.Add(-pollInterval)
+		}
+		if changed || !now.Before(config.poll.next) {
 			facts, err := d.Facts(ctx, namespace, ref, is.named)
 			if err == nil || !config.facts.Found {
 				config.facts = facts
 			}
-			config.next = nextRead(now, err != nil || isMissing(facts) || hasRemovedFlags(w, ref, facts.Flags))
+			config.poll = config.poll.after(now, pollResult{urgent: err != nil || hasRemovedFlags(w, ref, facts.Flags), missing: isMissing(facts)})
 		}
 		is.configs[ref] = config
 		if isMissing(config.facts) {
 			missing[ref] = true
 		}
-		is.next = policy.Earlier(is.next, config.next)
+		is.next = policy.Earlier(is.next, config.poll.next)
 		return config.facts
 	})
 	if len(missing) > 0 {

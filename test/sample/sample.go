@@ -1,8 +1,13 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sample divides the variants of long tests between make test, which runs a sample, and make test-sweeps, which runs the rest.
-// The latter runs all tests of each package that imports this one. A plain go test runs all variants.
+// Package sample divides long tests between the targets of the Makefile, which set WINDLASS_SAMPLE:
+//
+//   - "short" (make test) skips all scenarios but a few, and runs a sample of each test's variants.
+//   - "true" (make test-long) runs that sample of all scenarios.
+//   - "rest" (make test-sweeps) runs the other variants, in each package whose tests import this one.
+//
+// A plain go test runs everything.
 package sample
 
 import (
@@ -21,7 +26,7 @@ func Runs(t testing.TB, inSample bool) bool {
 // LeftToSweeps is the message with which OnlyInSweeps skips a test.
 const LeftToSweeps = "make test-sweeps runs this test"
 
-// OnlyInSweeps moves a long test from make test to make test-sweeps.
+// OnlyInSweeps moves a long test from make test-long to make test-sweeps.
 func OnlyInSweeps(t testing.TB) {
 	t.Helper()
 	if !Runs(t, false) {
@@ -29,11 +34,11 @@ func OnlyInSweeps(t testing.TB) {
 	}
 }
 
-// SkipInSweeps keeps make test-sweeps from repeating a long test that make test runs completely.
+// SkipInSweeps keeps make test-sweeps from repeating a long test that make test-long runs completely.
 func SkipInSweeps(t testing.TB) {
 	t.Helper()
 	if !Runs(t, true) {
-		t.Skip("make test runs this test")
+		t.Skip("make test-long runs this test")
 	}
 }
 

@@ -63,6 +63,9 @@ func (c *hooks) connect() error {
 func (c *hooks) Read(q fakeapi.Query) (fakeapi.Sorted, int, error) {
 	from := c.cache
 	if from == nil {
+		if c.process != nil && c.server != hubServer {
+			c.env.Reads[q.Kind]++
+		}
 		if err := cmp.Or(c.connect(), c.authorizeRead(q)); err != nil {
 			return nil, 0, err
 		}

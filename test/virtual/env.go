@@ -15,6 +15,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -23,6 +24,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/sample"
 )
 
 // Namespaces of the fleet on the hub, and of clusters in management clusters.
@@ -91,6 +93,8 @@ type Env struct {
 	// calls of AtPoint.
 	Errors            []string
 	Conflicts, Points int
+	// Reads counts the requests with which Windlass has read other clusters than the hub, by kind.
+	Reads map[string]int
 	// Created are the machines that Cluster API has created to scale or to replace others.
 	Created []string
 	// Events of engines, rollouts and checks, by the name of the object that they are about.
@@ -128,14 +132,17 @@ type timer struct {
 	do func()
 }
 
-// New returns an environment in which no hub runs yet.
+// New returns an environment in which no hub runs yet. In make test, it skips all tests but a few (see sample.Scenario).
 func New(t T, now time.Time) *Env {
+	if test, is := t.(testing.TB); is {
+		sample.Scenario(test)
+	}
 	e := &Env{
 		Settings: Settings{
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
 			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, User: "oncall@example.com",
 		},
-		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{},
+		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Reads: map[string]int{},
 		Git:     Git{applied: map[key]string{}, branches: map[string]GitBranch{}, deleted: map[string]GitBranch{}},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},

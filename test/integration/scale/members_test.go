@@ -184,7 +184,7 @@ func (h *hub) silenceHalf(f figures) {
 // This test checks counts, which are nearly the same on every machine. A slow machine writes progress more often.
 func TestThirtyMembers(t *testing.T) {
 	h := start(t, upgraded, upgradable)
-	f, _ := h.measure(30, 10*time.Second)
+	f, _ := h.measure(30, time.Minute) // A shorter time would miss the requests that are repeated every minute.
 	h.restart(f, func() { must(t, h.ExpireLease()) })
 	t.Log(f)
 	for unit, most := range (figures{
