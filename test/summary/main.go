@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Command summary runs go test and prints a line for each package as it ends, the output of failures, and the
-// totals. A test that was skipped fails the run, because it verifies nothing, unless make test-sweeps runs it.
+// Command summary runs go test and prints a line for each package as it ends, the progress every 30 seconds, the output of
+// failures, and the totals. A test that was skipped fails the run, because it verifies nothing, unless another target runs it.
 //
 // Its arguments are packages, which start in the given order.
 package main
@@ -53,6 +53,9 @@ func (s *summary) test(atOnce int, flags, packages []string, env ...string) erro
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+	done := make(chan struct{})
+	defer close(done)
+	go s.reportProgress(done)
 	if err := s.read(events); err != nil {
 		return fmt.Errorf("reading go test's events: %w", err)
 	}

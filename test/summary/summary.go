@@ -13,9 +13,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/windlass-dev/windlass/test/sample"
 )
+
+const modulePrefix = "github.com/windlass-dev/windlass/"
 
 // event is one line of `go test -json`.
 type event struct {
@@ -27,8 +30,8 @@ type event struct {
 // counts holds test totals. specs counts Ginkgo specs, whose whole suite is one test.
 type counts struct {
 	tests, specs, failed, skipped int
-	// left counts the tests that make test-sweeps runs instead.
-	left int
+	// leftToLong and leftToSweeps count the tests that those targets run instead.
+	leftToLong, leftToSweeps int
 }
 
 func (c *counts) add(other counts) {
@@ -36,12 +39,16 @@ func (c *counts) add(other counts) {
 	c.specs += other.specs
 	c.failed += other.failed
 	c.skipped += other.skipped
-	c.left += other.left
+	c.leftToLong += other.leftToLong
+	c.leftToSweeps += other.leftToSweeps
 }
 
 // summary gathers events by package.
 type summary struct {
-	out      io.Writer
+	// mu guards the other fields while progress is reported.
+	mu  sync.Mutex
+	out io.Writer
+	// packages are those that are running.
 	packages map[string]*result
 	all      counts
 	ended    int
@@ -64,8 +71,7 @@ func (s *summary) read(events io.Reader) error {
 	for lines.Scan() {
 		var e event
 		if err := json.Unmarshal(lines.Bytes(), &e); err != nil {
-			_, _ = fmt.Fprintln(s.out, lines.Text()) // Lines that are not events are printed unchanged.
-			continue
+			e = event{Output: lines.Text() + "\n"} // Lines that are not events are printed unchanged.
 		}
 		s.add(e)
 	}
@@ -73,6 +79,8 @@ func (s *summary) read(events io.Reader) error {
 }
 
 func (s *summary) add(e event) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if e.Package == "" { // This is compiler output.
 		_, _ = fmt.Fprint(s.out, e.Output)
 		return
@@ -89,6 +97,7 @@ func (s *summary) add(e event) {
 		r.count(e.Action)
 	case e.Action == "pass" || e.Action == "fail" || e.Action == "skip":
 		s.end(e, r)
+		delete(s.packages, e.Package)
 	}
 }
 
@@ -103,7 +112,11 @@ func (r *result) addOutput(line string) {
 		r.cached = true
 	}
 	if strings.HasSuffix(line, sample.LeftToSweeps+"\n") { // The event that skips the test follows.
-		r.left++
+		r.leftToSweeps++
+		r.skipped--
+	}
+	if strings.HasSuffix(line, sample.LeftToLong+"\n") {
+		r.leftToLong++
 		r.skipped--
 	}
 	if m := ranSpecs.FindStringSubmatch(line); m != nil {
@@ -136,7 +149,7 @@ func (s *summary) end(e event, r *result) {
 	}
 	s.ended++
 	s.all.add(r.counts)
-	name := strings.TrimPrefix(e.Package, "github.com/windlass-dev/windlass/")
+	name := strings.TrimPrefix(e.Package, modulePrefix)
 	took := fmt.Sprintf("%.1fs", e.Elapsed)
 	if r.cached {
 		took = "cached"
@@ -147,7 +160,6 @@ func (s *summary) end(e event, r *result) {
 		_, _ = fmt.Fprint(s.out, strings.Join(r.output, ""))
 	}
 	s.causes = append(s.causes, specFailures(r.output)...)
-	r.output = nil
 }
 
 // maxCauseLines limits a failure message in the totals.
@@ -197,8 +209,11 @@ func (c counts) String() string {
 	if c.skipped > 0 {
 		words = append(words, fmt.Sprintf("%d skipped", c.skipped))
 	}
-	if c.left > 0 {
-		words = append(words, fmt.Sprintf("%d left to test-sweeps", c.left))
+	if c.leftToLong > 0 {
+		words = append(words, fmt.Sprintf("%d left to test-long", c.leftToLong))
+	}
+	if c.leftToSweeps > 0 {
+		words = append(words, fmt.Sprintf("%d left to test-sweeps", c.leftToSweeps))
 	}
 	return strings.Join(words, ", ")
 }

@@ -6,6 +6,7 @@ package main
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -65,6 +66,13 @@ func TestSummary(t *testing.T) {
 			},
 			want: "ok     policy                                   1.0s  0 tests, 1 left to test-sweeps\n1 packages with tests: 0 tests, 1 left to test-sweeps\n",
 		},
+		"a scenario that is left to make test-long is no error": {
+			events: []string{
+				`{"Action":"output",` + pkg + `,"Test":"TestA","Output":"    a_test.go:9: make test-long runs this test\n"}`,
+				`{"Action":"skip",` + pkg + `,"Test":"TestA"}`, `{"Action":"pass",` + pkg + `,"Elapsed":1}`,
+			},
+			want: "ok     policy                                   1.0s  0 tests, 1 left to test-long\n1 packages with tests: 0 tests, 1 left to test-long\n",
+		},
 		"a pending spec is an error": {
 			events: []string{
 				`{"Action":"output",` + pkg + `,"Output":"SUCCESS! -- 1 Passed | 0 Failed | 2 Pending | 1 Skipped\n"}`,
@@ -97,5 +105,20 @@ func TestSummary(t *testing.T) {
 				t.Errorf("error (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestProgressNamesThePackagesThatAreRunning(t *testing.T) {
+	var out strings.Builder
+	s := newSummary(&out)
+	s.add(event{Action: "pass", Package: "policy", Test: "TestA"})
+	s.add(event{Action: "pass", Package: "policy"})
+	out.Reset()
+	s.printProgress(30 * time.Second)
+	s.add(event{Action: "pass", Package: modulePrefix + "engine", Test: "TestB"})
+	s.printProgress(time.Minute)
+	want := "...    after 30s: 1 test finished; running the compiler\n...    after 1m0s: 2 tests finished; running engine\n"
+	if diff := cmp.Diff(want, out.String()); diff != "" {
+		t.Errorf("output (-want +got):\n%s", diff)
 	}
 }

@@ -196,7 +196,7 @@ func (f *fixture) crashPoints(run func()) []crashPoint {
 	return points
 }
 
-// samplePoints returns the points of this run, for tests that finish a rollout from each. make test gets every thirteenth.
+// samplePoints returns the points of this run, for tests that finish a rollout from each. make test-long gets every thirteenth.
 func samplePoints(t *testing.T, all []crashPoint) (points []crashPoint) {
 	t.Helper()
 	for i, point := range all {

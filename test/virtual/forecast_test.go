@@ -35,7 +35,8 @@ func (f *fixture) wantStartAsPredicted() {
 	if predicted == nil {
 		f.t.Fatal("the cluster has no spec.predicted")
 	}
-	f.wantCleanEnd()
+	f.RunUntil(4*time.Hour, func() bool { return f.rollout().Status.EndedAt != nil })
+	f.wantState("in the end", allSucceeded)
 	f.wantNear("the cluster started", f.upgrade("rest").Status.StartedAt, predicted.StartAt)
 }
 

@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// checkProperty tries a property. make test runs a quarter of its cases, and make test-sweeps the rest with another seed.
+// checkProperty tries a property. make test-long runs a quarter of its cases, and make test-sweeps the rest with another seed.
 func checkProperty(t *testing.T, property func(*rapid.T)) {
 	t.Helper()
 	quarter := func(all int) int { return (all + 3) / 4 }
