@@ -194,7 +194,7 @@ func (x *index) waves(ro *fleetv1.Rollout, stopped *Why) []Wave {
 func waveOf(w fleetv1.WaveStatus, stopped *Why) Wave {
 	wave := Wave{
 		Name: w.Name, Canary: w.Canary, Phase: cmp.Or(string(w.Phase), string(fleetv1.WaveWaiting)),
-		Planned: int(w.Planned), Succeeded: int(w.Succeeded), Failed: int(w.Failed), Active: int(w.Active),
+		Planned: clustersIn(w), Succeeded: int(w.Succeeded), Failed: int(w.Failed), Active: int(w.Active),
 		Pending: int(w.Pending), Skipped: int(w.Skipped), Deferred: int(w.Deferred),
 		MaxConcurrency: int(w.MaxConcurrency), MaxFailures: int(w.MaxFailures),
 		Why: waiting(w.Waiting), StartedAt: w.StartedAt,
@@ -205,4 +205,12 @@ func waveOf(w fleetv1.WaveStatus, stopped *Why) Wave {
 		wave.Why = stopped
 	}
 	return wave
+}
+
+// clustersIn counts the clusters of a wave. The plan gives none to catch-up, which gets them from the other waves.
+func clustersIn(w fleetv1.WaveStatus) int {
+	if w.Name == fleetv1.WaveCatchUp {
+		return int(w.Succeeded + w.Failed + w.Active + w.Pending + w.Skipped + w.Deferred)
+	}
+	return int(w.Planned)
 }
