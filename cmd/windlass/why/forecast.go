@@ -46,16 +46,24 @@ func describeForecast(in InRollout, now time.Time) string {
 	return sentence + "."
 }
 
-// earliestStart returns when the present soak, Freeze and deferral have ended. known is false if one of the last two has no end.
+// earliestStart returns when the present soak, Freeze and deferral have ended. known is false if one of the last two has no end,
+// or if the cluster waits for something that the prediction takes for granted, such as a passing check.
 func earliestStart(conditions []policy.Condition, now time.Time) (start time.Time, known bool) {
 	start = now
-	for _, c := range conditions {
+	// Later conditions include the checks that are not due yet.
+	cause := slices.IndexFunc(conditions, func(c policy.Condition) bool { return c.Waiting != nil })
+	for i, c := range conditions {
 		if c.Waiting == nil {
 			continue
 		}
 		switch c.Waiting.Reason {
 		case policy.ReasonSoaking:
 			start = policy.Later(start, c.Waiting.Until)
+		case policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonSoakStopped, policy.ReasonApprovalRejected,
+			policy.ReasonVersionNotConfirmed:
+			if c.Waiting.NeedsPerson || i == cause {
+				return time.Time{}, false
+			}
 		case policy.ReasonFrozen, policy.ReasonDeferredByOwner:
 			if c.Waiting.Until.IsZero() {
 				return time.Time{}, false

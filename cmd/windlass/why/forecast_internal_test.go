@@ -32,6 +32,7 @@ func TestDescribeForecast(t *testing.T) {
 		"the soak ends a little later": {
 			waiting: &policy.Waiting{Reason: policy.ReasonSoaking, Until: now.Add(65 * time.Minute)}, want: expected + "02:05 UTC.",
 		},
+		"a check has not passed":           {waiting: &policy.Waiting{Reason: policy.ReasonWaitingForCheck}},
 		"just frozen until further notice": {waiting: &policy.Waiting{Reason: policy.ReasonFrozen}},
 		"just deferred beyond its window": {
 			window: night, waiting: &policy.Waiting{Reason: policy.ReasonDeferredByOwner, Until: now.Add(9 * time.Hour)},
