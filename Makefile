@@ -74,25 +74,36 @@ RAPID_SEED ?= 20261130
 BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || true
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
-SHORT := ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SHORT_SUITES) ./engine ./policy/simulate
-LONG := $(addprefix ./test/integration/,provider hub clusterapi capi argocd upgrade install scale security host engine ...) ./test/env
-.PHONY: test test-long test-sweeps
-test test-long test-sweeps: export RAPID_SEED := $(RAPID_SEED)
-test test-long test-sweeps test-oldest test-ui: export GOGC := 400
-test-long test-ui: export WINDLASS_BUILT := true
+SHORT := $(SHORT_SUITES) ./cmd/windlass/internal/cli ./test/virtual ./policy/simulate
+LONG := $(addprefix ./test/integration/,provider hub clusterapi capi argocd upgrade tasks install scale security host engine ...) ./test/env
+.PHONY: test test-long test-scenarios test-suites test-sweeps
+test test-scenarios test-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
+test test-scenarios test-suites test-sweeps test-oldest test-ui: export GOGC := 400
+test-suites test-ui: export WINDLASS_BUILT := true
 # This is not go test -short, which would also run a fifth of the cases of each property test.
-unit test: export WINDLASS_SAMPLE := true
+unit test: export WINDLASS_SAMPLE := short
+test-scenarios: export WINDLASS_SAMPLE := true
 test-sweeps: export WINDLASS_SAMPLE := rest
 test: export KUBERNETES_VERSION ?= any
-test: apiservers clusterapi ## Run the unit tests, a sample of the property and virtual tests, the API suite, and one real rollout of each method.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$')
+test: apiservers clusterapi ## Run the unit tests, the API suite, one real rollout of each method, and the scenarios in test/sample/scenario.go.
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$' -e '/properties$$')
 
-test-long: build binaries ## Run all other integration suites.
+# One after the other, because the suites depend on real time and the scenarios would starve them.
+test-long: ## Run test-scenarios, and then test-suites.
+	@$(MAKE) --no-print-directory test-scenarios
+	@$(MAKE) --no-print-directory test-suites
+
+# Packages whose tests use the virtual fleet.
+SCENARIOS = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | awk '$$1 ~ /\.test$$/ && $$1 !~ /\/test\/integration\// && /\/test\/virtual / {sub(/\.test$$/, "", $$1); print $$1}')
+test-scenarios: ## Run all scenarios and property tests in virtual time, each with a sample of its variants.
+	@go run ./test/summary -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SCENARIOS)
+
+test-suites: build binaries ## Run the integration suites that make test omits.
 	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
 # Packages whose tests leave variants to test-sweeps.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
-test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test omits.
+test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test-long omits.
 	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
 	@go test -vet=off -timeout 80m $(SAMPLED)
 
@@ -128,14 +139,23 @@ unit: export RAPID_SEED := $(RAPID_SEED)
 unit: ## Run the tests that need neither an API server nor a virtual fleet.
 	@go run ./test/summary -timeout 10m $(UNIT)
 
-.PHONY: demo
-demo demo-clusterapi: export KUBERNETES_VERSION ?= any
-demo: apiservers ## Publish a good patch, a bad one and its fix for five clusters that are upgraded in place. BOARD=1: in a browser, too.
-	@go run ./test/demo
+# Unlike go run, exec lets the program get each signal and stop its servers.
+.PHONY: sandbox demo demo-clusterapi demo-programs
+sandbox demo demo-clusterapi: export KUBERNETES_VERSION ?= any
+sandbox demo demo-clusterapi: export WINDLASS_BUILT := true
+sandbox: demo-programs ## Start a real hub with nine simulated clusters, to try Windlass by hand (docs/sandbox.md). Ctrl-C stops it.
+	@exec "$(BIN)/demo" -sandbox
 
-.PHONY: demo-clusterapi
-demo-clusterapi: apiservers ## Publish a good and a bad node image for four clusters of the real Cluster API. BOARD=1: in a browser, too.
-	@go run ./test/demo -clusterapi
+demo: demo-programs ## Take a patch through a canary, waves and regional windows, and stop a bad one. BOARD=1: in a browser, too.
+	@exec "$(BIN)/demo"
+
+demo-clusterapi: demo-programs ## Publish a good and a bad node image for four clusters of the real Cluster API. BOARD=1: in a browser, too.
+	@exec "$(BIN)/demo" -clusterapi
+
+demo-programs:
+	@echo "Compiling the hub and the CLI. The first time takes some minutes."
+	@go build -o "$(BIN)/" ./test/demo ./cmd/windlass ./cmd/windlass-hub
+	@$(MAKE) --no-print-directory apiservers
 
 .PHONY: test-ui pictures
 test-ui pictures: export AXE := $(AXE)
@@ -184,7 +204,7 @@ fuzz: ## Look for calendars, fleets, files and Git packs that break a test, FUZZ
 	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzPack ./fleet/internal/git/
 	@$(SCRIPTS)/fuzz.sh $(FUZZTIME) FuzzMarkers ./fleet/internal/git/marker/
 
-# A failure prints the seed to repeat it with: make test RAPID_SEED=<seed>.
+# A failure prints the seed to repeat it with: make test test-scenarios RAPID_SEED=<seed>.
 SEARCHCHECKS := 3000
 PROPERTIES = $(shell go list -f '{{range .XTestImports}}{{if eq . "pgregory.net/rapid"}}{{$$.ImportPath}}{{end}}{{end}}' ./...)
 .PHONY: search
@@ -240,7 +260,7 @@ release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.
 
 .PHONY: clean
 clean: ## Remove what was built, but for the programs that tests run beside ours, which take long.
-	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine .demo .tour dist
+	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine $(BIN)/demo .demo .sandbox .tour dist
 
 # What the tests run beside our programs: found, downloaded, or built once.
 .PHONY: binaries

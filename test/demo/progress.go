@@ -18,27 +18,20 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/test/env"
 )
 
 const poll = 500 * time.Millisecond
 
-// status returns the report that windlass status shows.
-func (d *demo) status(ctx context.Context) (report.Report, error) {
-	in, err := hubstate.Read(ctx, d.fleet.Hub, hubstate.Scope{Namespace: env.HubNamespace, With: hubstate.Rollouts})
-	if err != nil {
-		return report.Report{}, err
-	}
-	return report.Of(in, "", time.Now())
+func hasPhase(phase fleetv1.RolloutPhase) func(report.Rollout) bool {
+	return func(ro report.Rollout) bool { return ro.Phase == string(phase) }
 }
 
-// followUntil prints each new milestone until the rollout with a number has a phase, and then any actions that are required.
-func (d *demo) followUntil(ctx context.Context, number int64, phase fleetv1.RolloutPhase) error {
+// followUntil prints each new milestone until the rollout with a number has reached a state, and then any actions that are required.
+func (d *demo) followUntil(ctx context.Context, number int64, reached func(report.Rollout) bool) error {
 	var r report.Report
 	err := wait.PollUntilContextTimeout(ctx, poll, 10*time.Minute, true, func(ctx context.Context) (done bool, err error) {
-		r, err = d.status(ctx)
+		r, err = d.sandbox.Status(ctx)
 		for _, m := range milestones(r) {
 			if !d.printed[m.key] {
 				d.printed[m.key] = true
@@ -47,13 +40,13 @@ func (d *demo) followUntil(ctx context.Context, number int64, phase fleetv1.Roll
 				_, _ = io.WriteString(d.out, format.Wrap(width, at, strings.Repeat(" ", len(at)), m.text))
 			}
 		}
-		return slices.ContainsFunc(r.Rollouts, func(ro report.Rollout) bool { return ro.Number == number && ro.Phase == string(phase) }), err
+		return slices.ContainsFunc(r.Rollouts, func(ro report.Rollout) bool { return ro.Number == number && reached(ro) }), err
 	})
 	if err != nil {
-		return fmt.Errorf("waiting for rollout %d to be %s: %w", number, phase, err)
+		return fmt.Errorf("waiting for rollout %d: %w", number, err)
 	}
 	for _, item := range r.Required {
-		d.printf("Action required: %s", item.What)
+		d.printf("Action required: %s (%s)", item.What, item.Reason)
 	}
 	return nil
 }
@@ -81,10 +74,7 @@ func rolloutMilestones(ro report.Rollout) (all []milestone) {
 	add(fmt.Sprintf("Rollout %s starts: %s", ro.Name, cmp.Or(ro.Repair, strings.Join(release, " with "))))
 	for _, w := range ro.Waves {
 		for _, c := range w.Clusters {
-			name := c.Name
-			if w.Canary && ro.RollbackOf == "" {
-				name = "Canary " + name
-			}
+			name := nameInWave(ro, w, c.Name)
 			switch c.Phase {
 			case string(fleetv1.UpgradeSucceeded):
 				add(name + " succeeded")
@@ -105,6 +95,16 @@ func rolloutMilestones(ro report.Rollout) (all []milestone) {
 	return all
 }
 
+func nameInWave(ro report.Rollout, w report.Wave, cluster string) string {
+	switch {
+	case ro.RollbackOf != "":
+		return cluster
+	case w.Canary:
+		return "Canary " + cluster
+	}
+	return "Wave " + w.Name + ": " + cluster
+}
+
 // verifyOrder returns an error if an invariant was violated, or unless the canary started at these positions among all starts.
 func (d *demo) verifyOrder(starts int, canaryAt ...int) error {
 	var errs []error
@@ -121,7 +121,7 @@ func (d *demo) verifyOrder(starts int, canaryAt ...int) error {
 	if len(began) != starts || !slices.Equal(positions, canaryAt) {
 		errs = append(errs, fmt.Errorf("clusters started in the order %v, expected %d starts with the canary at %v", began, starts, canaryAt))
 	}
-	for wave, limit := range limits() {
+	for wave, limit := range d.limits {
 		if most := d.witness.Most(wave); most != limit {
 			errs = append(errs, fmt.Errorf("wave %s had at most %d clusters in progress, expected %d", wave, most, limit))
 		}

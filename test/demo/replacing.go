@@ -15,9 +15,11 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/capistack"
+	"github.com/windlass-dev/windlass/test/demo/sandbox"
 )
 
 const (
+	firstVersion = "v1.36.4"
 	// A machine whose image ends in -no-kubelet gets an instance, and no Node.
 	firstImage, goodImage, badImage = "ubuntu-jan", "ubuntu-feb", "ubuntu-mar-no-kubelet"
 	// Each of these clusters has a control plane machine and a worker.
@@ -29,12 +31,15 @@ const (
 func replacing(ctx context.Context, d *demo) error {
 	d.printf("Starting a hub, and a management cluster with the real controllers of Cluster API. They create four clusters with "+
 		"a ClusterClass and simulated machines, which have the node image %s. This takes a minute or two. The first run also compiles "+
-		"the hub, the CLI and Cluster API.", firstImage)
+		"Cluster API.", firstImage)
 	stack, err := d.startClusterAPI(ctx)
 	if err != nil {
 		return err
 	}
-	if err := d.startHub(ctx, replacedClusters); err != nil {
+	if err := d.sandbox.RunHub(ctx, replacedClusters); err != nil {
+		return err
+	}
+	if err := d.observe(ctx, map[string]int{"canaries": 1, "rest": 2}); err != nil {
 		return err
 	}
 	if err := d.applyDraft(ctx, "90s"); err != nil {
@@ -50,10 +55,10 @@ func replacing(ctx context.Context, d *demo) error {
 			"machine, and then rolls the canary back.", badImage, 2},
 	} {
 		d.chapter("%s", release.story)
-		if err := d.windlass(ctx, d.log, "catalog", "add", d.catalog, firstVersion, "--value", "image="+release.image); err != nil {
+		if err := d.command(ctx, d.log, fmt.Sprintf("windlass catalog add %s %s --value image=%s", d.catalog, firstVersion, release.image)); err != nil {
 			return err
 		}
-		if err := d.followUntil(ctx, release.last, fleetv1.RolloutSucceeded); err != nil {
+		if err := d.followUntil(ctx, release.last, hasPhase(fleetv1.RolloutSucceeded)); err != nil {
 			return err
 		}
 		if err := verifyImage(ctx, stack, goodImage); err != nil {
@@ -61,7 +66,7 @@ func replacing(ctx context.Context, d *demo) error {
 		}
 	}
 	printLine(d.out, "")
-	if err := errors.Join(d.windlass(ctx, d.out, "status"), d.verifyOrder(replacedClusters+2, 0, replacedClusters, replacedClusters+1)); err != nil {
+	if err := errors.Join(d.command(ctx, d.out, "windlass status"), d.verifyOrder(replacedClusters+2, 0, replacedClusters, replacedClusters+1)); err != nil {
 		return err
 	}
 	d.chapter("Verified: all %d machines have %s, and %s reached only the canary. No cluster started before the canary had succeeded.",
@@ -71,10 +76,12 @@ func replacing(ctx context.Context, d *demo) error {
 
 // startClusterAPI starts and registers a management cluster with its workload clusters.
 func (d *demo) startClusterAPI(ctx context.Context) (*capistack.Stack, error) {
-	if err := d.start(ctx); err != nil {
+	var err error
+	if d.sandbox, err = sandbox.New(ctx, d.dir, d.log); err != nil {
 		return nil, err
 	}
-	stack, err := capistack.Start(ctx, d.fleet.World, "mgmt")
+	d.closers = append(d.closers, d.sandbox)
+	stack, err := capistack.Start(ctx, d.sandbox.World, "mgmt")
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +90,7 @@ func (d *demo) startClusterAPI(ctx context.Context) (*capistack.Stack, error) {
 	for i := range replacedClusters {
 		created.Go(func() error {
 			return stack.Cluster(ctx, capistack.ClusterSpec{
-				Namespace: namespace, Name: fmt.Sprint("eu-", i+1), Version: firstVersion, ControlPlane: 1, Workers: 1,
+				Namespace: sandbox.Namespace, Name: fmt.Sprint("eu-", i+1), Version: firstVersion, ControlPlane: 1, Workers: 1,
 				ClusterClass: true, Image: firstImage,
 			})
 		})
@@ -92,13 +99,13 @@ func (d *demo) startClusterAPI(ctx context.Context) (*capistack.Stack, error) {
 		return nil, err
 	}
 	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: true, RollbackPatches: true, Variables: []string{"node.image"}}
-	return stack, d.fleet.Register(ctx, stack.Server, spec, nil)
+	return stack, d.sandbox.Register(ctx, stack.Server, spec, nil)
 }
 
 // verifyImage returns an error unless all machines in the management cluster have an image.
 func verifyImage(ctx context.Context, stack *capistack.Stack, want string) error {
 	list := capi.List(schema.FromAPIVersionAndKind(capi.InfrastructureGroup+"/v1beta2", "DevMachine"))
-	if err := stack.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+	if err := stack.Client.List(ctx, list, client.InNamespace(sandbox.Namespace)); err != nil {
 		return err
 	}
 	for _, m := range list.Items {

@@ -1,0 +1,61 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package sandbox
+
+import (
+	"bytes"
+	_ "embed" // for the policy
+	"os"
+	"path/filepath"
+	"text/template"
+	"time"
+	_ "time/tzdata" // for machines without time zone data
+
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// PolicyFile is the name of the policy in the sandbox's directory.
+const PolicyFile = "policy.yaml"
+
+//go:embed policy.yaml.tmpl
+var policyTemplate string
+
+// dailyWindow is the maintenance window of a region.
+type dailyWindow struct {
+	Region string
+	Start  time.Time
+	Late   bool
+}
+
+// Times are the settings in which the policies of the sandbox, the demo and the tests differ.
+type Times struct {
+	// Soak is that of the canary. After MachineTimeout, BadVersion fails there.
+	Soak, MachineTimeout time.Duration
+	// LateWindow is the minute in which the window of LateRegion opens. The other windows are open.
+	LateWindow time.Time
+}
+
+// WritePolicy writes PolicyFile.
+func (s *Sandbox) WritePolicy(times Times) error {
+	values := struct {
+		Soak, MachineTimeout, Operator string
+		Windows                        []dailyWindow
+	}{Soak: text.Setting(times.Soak), MachineTimeout: text.Setting(times.MachineTimeout), Operator: operator}
+	for _, r := range regions {
+		zone, err := time.LoadLocation(r.zone)
+		if err != nil {
+			return err
+		}
+		w := dailyWindow{Region: r.name, Start: s.started.Truncate(time.Hour).In(zone), Late: r.name == LateRegion}
+		if w.Late {
+			w.Start = times.LateWindow.In(zone)
+		}
+		values.Windows = append(values.Windows, w)
+	}
+	var manifest bytes.Buffer
+	if err := template.Must(template.New(PolicyFile).Parse(policyTemplate)).Execute(&manifest, values); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(s.Dir, PolicyFile), manifest.Bytes(), 0o600)
+}
