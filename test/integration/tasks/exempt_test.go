@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package tasks_test
+
+import (
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+)
+
+func exemptACluster(ctx SpecContext) {
+	page := readPage("guides/pause-or-exempt.md", "Exempt a cluster")
+	const version, soak = "v1.35.7", time.Hour
+	start := time.Now()
+
+	By("seeing when the cluster is due, although it has no calendar")
+	startSmallRollout(ctx, "exempting", version, soak)
+	awaitStatus(ctx, "Soaking")
+	expectForecast(ctx, "us-2", time.Now().Add(soak))
+
+	By("putting it on hold, while the others are upgraded")
+	page.next("kubectl annotate").run(ctx)
+	page.next("windlass explain").await(ctx)
+	Expect(run(ctx, "windlass explain us-2")).NotTo(ContainSubstring("expected to start"))
+	run(ctx, "windlass promote exempting --reason test")
+	awaitStatus(ctx, "No action required. 2 of 3 clusters done, 1 deferred.")
+	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-1", "ap-1")))
+
+	By("ending the hold")
+	page.next("kubectl annotate").run(ctx)
+	Expect(run(ctx, "windlass watch exempting --until-done")).To(MatchRegexp(`catch-up +1/1 `))
+	Expect(fleet.Running(version)).To(Equal(smallFleet))
+	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf(smallFleet...)))
+}

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package tasks_test
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"regexp"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"github.com/windlass-dev/windlass/test/demo/sandbox"
+)
+
+var (
+	startInExplain   = regexp.MustCompile(`It is expected to start at about (\w+ \S+ \S+ UTC)`)
+	startInDashboard = regexp.MustCompile(`<dt>Expected</dt><dd>to start <time datetime="([^"]+)"`)
+)
+
+// expectForecast checks that windlass explain and the dashboard expect a cluster to start at a time.
+func expectForecast(ctx context.Context, cluster string, want time.Time) {
+	GinkgoHelper()
+	// The hub does not write a change of less than ten minutes, and earlier waves take some too.
+	near := BeTemporally("~", want, 11*time.Minute)
+	Eventually(ctx, func(g Gomega) {
+		explained, err := output(ctx, "windlass explain "+cluster)
+		g.Expect(err).NotTo(HaveOccurred())
+		explained = strings.Join(strings.Fields(explained), " ")
+		g.Expect(findTime(g, explained, startInExplain, "Mon 2006-01-02 15:04 MST")).To(near)
+		g.Expect(findTime(g, dashboardPage(ctx, g, "/cluster/fleet/"+sandbox.PathOf(cluster)), startInDashboard, time.RFC3339)).To(near)
+	}, 3*time.Minute).Should(Succeed(), cluster)
+}
+
+func findTime(g Gomega, text string, pattern *regexp.Regexp, layout string) (time.Time, error) {
+	g.Expect(text).To(MatchRegexp(pattern.String()))
+	return time.Parse(layout, pattern.FindStringSubmatch(text)[1])
+}
+
+func dashboardPage(ctx context.Context, g Gomega, path string) string {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, dashboard, nil)
+	g.Expect(err).NotTo(HaveOccurred())
+	request.URL.Path = path
+	response, err := http.DefaultClient.Do(request)
+	g.Expect(err).NotTo(HaveOccurred())
+	defer func() { _ = response.Body.Close() }()
+	body, err := io.ReadAll(response.Body)
+	g.Expect(err).NotTo(HaveOccurred())
+	return string(body)
+}
