@@ -78,6 +78,13 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		}
 		in.Candidates = append(in.Candidates, next)
 	}
+	c.addAbsent(&in, selected)
+	return in, nil
+}
+
+// addAbsent adds the clusters that the policy omits, and its names that match no selected cluster.
+func (c *converter) addAbsent(in *plan.Input, selected map[string]bool) {
+	spec := &c.series.Policy.Spec
 	for _, wc := range c.series.Omitted() {
 		in.Omitted = append(in.Omitted, wc.Path())
 	}
@@ -92,7 +99,6 @@ func (c *converter) planInput(target fleetv1.Target, clusters []*release.Workloa
 		in.AbsentCanaries = nil
 		in.AbsentNames = nil
 	}
-	return in, nil
 }
 
 // valuesHash returns plan.Target.Values, through which an approval covers the variables, the images and the values.

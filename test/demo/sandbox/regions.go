@@ -23,10 +23,14 @@ import (
 const (
 	// Namespace contains the workload clusters.
 	Namespace = "shop"
-	// FirstVersion is what all clusters run at first. BadVersion leaves the Nodes of workers NotReady.
-	FirstVersion, BadVersion = "v1.35.4", "v1.35.13"
-	// Canary is the canary of the policy, and LateRegion the region whose window is closed at first.
-	Canary, LateRegion = "eu-1", "ap"
+	// FirstVersion is what all clusters run at first.
+	FirstVersion = "v1.35.4"
+	// BadVersion leaves the Nodes of workers NotReady.
+	BadVersion = "v1.35.13"
+	// Canary is the canary of the policy.
+	Canary = "eu-1"
+	// LateRegion is the region whose window is closed at first.
+	LateRegion = "ap"
 	// MachinesPerCluster counts the control plane and one worker.
 	MachinesPerCluster = controlPlanes + 1
 
