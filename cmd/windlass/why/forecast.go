@@ -59,16 +59,20 @@ func earliestStart(conditions []policy.Condition, now time.Time) (start time.Tim
 		switch c.Waiting.Reason {
 		case policy.ReasonSoaking:
 			start = policy.Later(start, c.Waiting.Until)
-		case policy.ReasonWaitingForCheck, policy.ReasonSoakWaitsForCheck, policy.ReasonSoakStopped, policy.ReasonApprovalRejected,
-			policy.ReasonVersionNotConfirmed:
-			if c.Waiting.NeedsPerson || i == cause {
-				return time.Time{}, false
-			}
 		case policy.ReasonFrozen, policy.ReasonDeferredByOwner:
 			if c.Waiting.Until.IsZero() {
 				return time.Time{}, false
 			}
 			start = policy.Later(start, c.Waiting.Until)
+		case policy.ReasonAwaitingApproval, policy.ReasonPaused: // The sentence names these assumptions.
+		default:
+			if c.Waiting.NeedsPerson {
+				return time.Time{}, false
+			}
+			awaitsResult := c.Waiting.Reason == policy.ReasonWaitingForCheck || policy.ReasonIs(c.Waiting.Reason, policy.InSoak)
+			if awaitsResult && i == cause {
+				return time.Time{}, false
+			}
 		}
 	}
 	return start, true

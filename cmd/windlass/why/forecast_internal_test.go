@@ -33,6 +33,8 @@ func TestDescribeForecast(t *testing.T) {
 			waiting: &policy.Waiting{Reason: policy.ReasonSoaking, Until: now.Add(65 * time.Minute)}, want: expected + "02:05 UTC.",
 		},
 		"a check has not passed":           {waiting: &policy.Waiting{Reason: policy.ReasonWaitingForCheck}},
+		"the soak is interrupted":          {waiting: &policy.Waiting{Reason: policy.ReasonSoakStopped}},
+		"action is required":               {waiting: &policy.Waiting{Reason: policy.ReasonApprovalRejected, NeedsPerson: true}},
 		"just frozen until further notice": {waiting: &policy.Waiting{Reason: policy.ReasonFrozen}},
 		"just deferred beyond its window": {
 			window: night, waiting: &policy.Waiting{Reason: policy.ReasonDeferredByOwner, Until: now.Add(9 * time.Hour)},
