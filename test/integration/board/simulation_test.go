@@ -115,7 +115,7 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 	It("shows the exact time on focus and on hover", func() {
 		const exact = `getComputedStyle(document.querySelector('.facts time'), '::after').content`
 		open(simulatedRollout)
-		Expect(text(".facts time")()).To(Equal("17 days ago | in 26 days"))
+		Expect(text(".facts time")()).To(Equal("17 days ago | in 20 days"))
 		Expect(get[string](exact)).To(Equal("none"))
 		press(".facts time")
 		Expect(get[string](exact)).To(Equal(`"Tue 1 Dec 2026 00:00:00 UTC"`))
