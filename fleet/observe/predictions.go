@@ -62,6 +62,9 @@ func ETA(h Hub) *metav1.Time {
 			continue
 		}
 		p := cu.Spec.Predicted
+		if p == nil && cu.Status.Phase == fleetv1.UpgradeVerifying { // It has no machine left to predict.
+			continue
+		}
 		if p == nil || p.EndAt == nil {
 			return nil
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -42,5 +43,16 @@ func TestAPredictionDoesNotWaitForWhatIsNotSimulated(t *testing.T) {
 		if diff := cmp.Diff(map[string]string{"canary": "12:00", "other": "13:05"}, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
+	}
+}
+
+func TestAClusterThatIsBeingVerifiedKeepsTheETA(t *testing.T) {
+	end := fleetv1.WholeSeconds(time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC))
+	h := observe.Hub{Rollout: &fleetv1.Rollout{}, Upgrades: []*fleetv1.ClusterUpgrade{
+		{Status: fleetv1.ClusterUpgradeStatus{Phase: fleetv1.UpgradeVerifying}},
+		{Spec: fleetv1.ClusterUpgradeSpec{Predicted: &fleetv1.Prediction{EndAt: end}}},
+	}}
+	if diff := cmp.Diff(end, observe.ETA(h)); diff != "" {
+		t.Errorf("ETA (-want +got):\n%s", diff)
 	}
 }

@@ -70,6 +70,8 @@ func activityOf(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade, now tim
 		case phase == policy.Failed && s.EndedAt != nil:
 			a.failures[waveAt(ro, cu, started)] = append(a.failures[waveAt(ro, cu, started)], s.EndedAt.Time)
 		case phase.Ended() && phase != policy.Deferred, !hasForecast(ro):
+		case p == nil && phase == policy.Verifying: // It has no machine left to predict.
+			a.expected = append(a.expected, now)
 		case p == nil || p.EndAt == nil:
 			a.unpredicted++
 		default:
