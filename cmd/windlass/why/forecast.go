@@ -46,7 +46,7 @@ func describeForecast(in InRollout, now time.Time) string {
 	return sentence + "."
 }
 
-// earliestStart returns when the present soak, Freeze and deferral have ended. known is false if one of the last two has no end,
+// earliestStart returns when the present soak, closed window, Freeze and deferral have ended. known is false if one of the last two has no end,
 // or if the cluster waits for something that the prediction takes for granted, such as a passing check.
 func earliestStart(conditions []policy.Condition, now time.Time) (start time.Time, known bool) {
 	start = now
@@ -57,7 +57,7 @@ func earliestStart(conditions []policy.Condition, now time.Time) (start time.Tim
 			continue
 		}
 		switch c.Waiting.Reason {
-		case policy.ReasonSoaking:
+		case policy.ReasonSoaking, policy.ReasonWindowClosed:
 			start = policy.Later(start, c.Waiting.Until)
 		case policy.ReasonFrozen, policy.ReasonDeferredByOwner:
 			if c.Waiting.Until.IsZero() {

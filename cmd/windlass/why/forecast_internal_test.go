@@ -36,6 +36,9 @@ func TestDescribeForecast(t *testing.T) {
 		"the soak is interrupted":          {waiting: &policy.Waiting{Reason: policy.ReasonSoakStopped}},
 		"action is required":               {waiting: &policy.Waiting{Reason: policy.ReasonApprovalRejected, NeedsPerson: true}},
 		"just frozen until further notice": {waiting: &policy.Waiting{Reason: policy.ReasonFrozen}},
+		"its window has closed since the prediction": {
+			window: night, waiting: &policy.Waiting{Reason: policy.ReasonWindowClosed, Until: now.Add(21 * time.Hour)}, want: expected + "22:00 UTC.",
+		},
 		"just deferred beyond its window": {
 			window: night, waiting: &policy.Waiting{Reason: policy.ReasonDeferredByOwner, Until: now.Add(9 * time.Hour)},
 			want: expected + "10:00 UTC. It starts earlier if it is deferred for longer than deferral.max of the policy.",
