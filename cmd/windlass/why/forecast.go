@@ -40,7 +40,8 @@ func describeForecast(in InRollout, now time.Time) string {
 	case waitsFor(in.Conditions, policy.ReasonAwaitingApproval):
 		sentence += ", if its wave is approved by then"
 	}
-	if waitsFor(in.Conditions, policy.ReasonDeferredByOwner) {
+	// Once deferral.max counts, the end of the wait includes it.
+	if waitsFor(in.Conditions, policy.ReasonDeferredByOwner) && in.Upgrade.Status.DeferredSince == nil {
 		sentence += ". It starts earlier if it is deferred for longer than deferral.max of the policy"
 	}
 	return sentence + "."

@@ -23,7 +23,8 @@ func exemptACluster(ctx SpecContext) {
 	By("putting it on hold, while the others are upgraded")
 	page.next("kubectl annotate").run(ctx)
 	page.next("windlass explain").await(ctx)
-	Expect(run(ctx, "windlass explain us-2")).NotTo(ContainSubstring("expected to start"))
+	// The hub shows the hold a moment before it has stored when deferral.max ends that.
+	Eventually(ctx, explainedStart).WithArguments("us-2").Should(BeTemporally("~", time.Now().Add(7*24*time.Hour), 11*time.Minute))
 	run(ctx, "windlass promote exempting --reason test")
 	awaitStatus(ctx, "No action required. 2 of 3 clusters done, 1 deferred.")
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf("eu-1", "ap-1")))

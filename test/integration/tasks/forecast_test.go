@@ -28,12 +28,15 @@ func expectForecast(ctx context.Context, cluster string, want time.Time) {
 	// The hub does not write a change of less than ten minutes, and earlier waves take some too.
 	near := BeTemporally("~", want, 11*time.Minute)
 	Eventually(ctx, func(g Gomega) {
-		explained, err := output(ctx, "windlass explain "+cluster)
-		g.Expect(err).NotTo(HaveOccurred())
-		explained = strings.Join(strings.Fields(explained), " ")
-		g.Expect(findTime(g, explained, startInExplain, "Mon 2006-01-02 15:04 MST")).To(near)
+		g.Expect(explainedStart(g, ctx, cluster)).To(near)
 		g.Expect(findTime(g, dashboardPage(ctx, g, "/cluster/fleet/"+sandbox.PathOf(cluster)), startInDashboard, time.RFC3339)).To(near)
 	}, 3*time.Minute).Should(Succeed(), cluster)
+}
+
+func explainedStart(g Gomega, ctx context.Context, cluster string) (time.Time, error) { //nolint:revive // Eventually passes Gomega first.
+	explained, err := output(ctx, "windlass explain "+cluster)
+	g.Expect(err).NotTo(HaveOccurred())
+	return findTime(g, strings.Join(strings.Fields(explained), " "), startInExplain, "Mon 2006-01-02 15:04 MST")
 }
 
 func findTime(g Gomega, text string, pattern *regexp.Regexp, layout string) (time.Time, error) {
