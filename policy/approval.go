@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -66,7 +67,7 @@ func (s *rolloutSnapshot) valuesNote(w *wave) string {
 	var names []string
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		if c.Wave == w.index && strings.Contains(c.Artifact, " with ") && !slices.Contains(names, c.Artifact) {
+		if c.Wave == w.index && artifactname.Parse(c.Artifact).Values != "" && !slices.Contains(names, c.Artifact) {
 			names = append(names, c.Artifact)
 		}
 	}

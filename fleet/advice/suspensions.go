@@ -5,7 +5,6 @@ package advice
 
 import (
 	"slices"
-	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -42,7 +41,7 @@ func (s subject) isUndoneInStaging(version string) bool {
 		return false
 	}
 	for _, suspension := range slices.Backward(after.Status.Suspensions) {
-		if strings.HasPrefix(suspension.Artifact, version+" ") {
+		if own, values := releases.SplitArtifact(suspension.Artifact); own == version && values != "" {
 			return slices.ContainsFunc(s.UpgradesOf(s.namespace, suspension.Cluster), func(cu *fleetv1.ClusterUpgrade) bool {
 				return cu.Spec.Artifact == suspension.Artifact && cu.Spec.RolledBackBy != ""
 			})

@@ -7,10 +7,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -111,7 +111,7 @@ func (s *State) lastRestart(minor int) time.Time {
 		}
 	}
 	for _, x := range staging.Status.Suspensions {
-		if v, _, _ := strings.Cut(x.Artifact, " with "); MinorNumber(v) == minor {
+		if MinorNumber(artifactname.Parse(x.Artifact).Version) == minor {
 			last = policy.Later(last, x.Since)
 		}
 	}

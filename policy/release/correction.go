@@ -4,10 +4,10 @@
 package release
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 )
 
 // A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another
@@ -101,7 +101,7 @@ func (r *Record) hasRepaired() bool { return r.Phase == policy.PhaseSucceeded &&
 // rollout still verifies them, or a policy with only such a cluster would never verify the release.
 func (s *State) corrected(t Target) (paths []string) {
 	for _, x := range s.Status.Incidents {
-		awaitsCorrection := x.State == IncidentSuspended && s.versionOf(x) == t.Version && !t.has(x.Artifact)
+		awaitsCorrection := x.State == IncidentSuspended && artifactname.Parse(x.Artifact).Version == t.Version && !t.has(x.Artifact)
 		if s.Settings.RollsBackPatches && awaitsCorrection {
 			paths = append(paths, x.Cluster)
 		}
@@ -116,6 +116,3 @@ func (s *State) corrected(t Target) (paths []string) {
 	}
 	return paths
 }
-
-// versionOf is empty if the upgrade of an incident no longer exists.
-func (s *State) versionOf(x Incident) string { return cmp.Or(s.upgrade(x.Upgrade), &Upgrade{}).Version }

@@ -5,9 +5,9 @@ package release
 
 import (
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -27,22 +27,9 @@ func (f Failure) Dismissal() string {
 }
 
 // Pairs returns the values of the artifact as NAME=VALUE.
-func (f Failure) Pairs() []string {
-	_, values, found := strings.Cut(f.Artifact, " with ")
-	if !found {
-		return nil
-	}
-	pairs := strings.Split(values, ", ")
-	if len(f.Artifact) == MaxArtifactLength { // The last value was cut off.
-		return pairs[:len(pairs)-1]
-	}
-	return pairs
-}
+func (f Failure) Pairs() []string { return artifactname.Parse(f.Artifact).Pairs() }
 
-func (f Failure) version() string {
-	v, _, _ := strings.Cut(f.Artifact, " with ")
-	return v
-}
+func (f Failure) version() string { return artifactname.Parse(f.Artifact).Version }
 
 // FailuresIn returns the stored failures of a cluster with what the policy has found since. The last result of each artifact counts.
 // One of a version that the cluster has left is dropped.

@@ -5,10 +5,10 @@ package release
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -109,8 +109,7 @@ func isNewer(a, b string) bool { return version.Downgrades(a, b) }
 
 // upgradedSince is false if the values of the cluster are merely no longer known.
 func (l Lag) upgradedSince(previous Lag) bool {
-	previousVersion, _, _ := strings.Cut(previous.Has, " with ")
-	return l.Has != previous.Has && l.Has != previousVersion
+	return l.Has != previous.Has && l.Has != artifactname.Parse(previous.Has).Version
 }
 
 func (l Lag) wanting(artifact string) Lag {

@@ -23,45 +23,23 @@
 // net: it measures how long each cluster has lacked a release, whatever the cause.
 package release
 
-import (
-	"crypto/sha256"
-	"fmt"
-	"maps"
-	"slices"
-	"strings"
-)
+import "github.com/windlass-dev/windlass/policy/internal/artifactname"
 
 // MaxArtifactLength limits the name of an artifact.
-const MaxArtifactLength = 512
+const MaxArtifactLength = artifactname.MaxLength
 
 // Artifact returns the name of a version with the values that apply to one cluster, such as "v1.33.7 with image=ami-0b7".
-// Different artifacts have different names, since no value contains a comma or an equals sign.
 func Artifact(version string, values map[string]string) string {
-	if len(values) == 0 {
-		return version
-	}
-	pairs := make([]string, 0, len(values))
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		pairs = append(pairs, name+"="+values[name])
-	}
-	name := version + " with " + strings.Join(pairs, ", ")
-	if len(name) <= MaxArtifactLength {
-		return name
-	}
-	hash := fmt.Sprintf("... (%x)", sha256.Sum256([]byte(name)))
-	head := strings.ToValidUTF8(name[:MaxArtifactLength-len(hash)], "")
-	return head + strings.Repeat(".", MaxArtifactLength-len(head+hash)) + hash // Its length shows that it was cut off.
+	return artifactname.Format(version, values)
+}
+
+// SplitArtifact returns the version in the name of an artifact, and the text of its values, which may be empty.
+func SplitArtifact(artifact string) (version, values string) {
+	name := artifactname.Parse(artifact)
+	return name.Version, name.Values
 }
 
 // Contains reports whether a release has an artifact. pairs are its values as NAME=VALUE.
 func Contains(version string, pairs []string, artifact string) bool {
-	own, values, hasValues := strings.Cut(artifact, " with ")
-	if own != version || !hasValues {
-		return own == version
-	}
-	needed := strings.Split(values, ", ")
-	if len(artifact) == MaxArtifactLength { // The last value was cut off.
-		needed = needed[:len(needed)-1]
-	}
-	return !slices.ContainsFunc(needed, func(pair string) bool { return !slices.Contains(pairs, pair) })
+	return artifactname.Parse(artifact).IsPartOf(version, pairs)
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // clustersShown is how many clusters of a wave are listed.
@@ -180,7 +181,7 @@ func (p *Commands) showWave(ctx context.Context, ro *fleetv1.Rollout, wave *flee
 func (p *Commands) showValues(target fleetv1.Target, upgrades []*fleetv1.ClusterUpgrade) {
 	clusters := map[string]int{}
 	for _, cu := range upgrades {
-		if _, values, found := strings.Cut(cu.Spec.Artifact, " with "); found {
+		if _, values := release.SplitArtifact(cu.Spec.Artifact); values != "" {
 			clusters[values]++
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -20,6 +19,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -117,7 +117,7 @@ func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
 	for _, p := range releases.List(s.State, "", now) {
 		row := releaseRow{Progress: p, Tone: releaseTones[p.State]}
 		row.Policy = s.Qualify(p.Namespace, p.Policy)
-		_, row.Values, _ = strings.Cut(p.Artifact, " with ")
+		_, row.Values = release.SplitArtifact(p.Artifact)
 		if c := s.fleet().byKey[clusterKey{p.Namespace, p.TriedIn}]; c != nil {
 			row.Link = c.Link()
 		}

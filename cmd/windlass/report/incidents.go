@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -229,7 +228,8 @@ func (r *Report) markBroken() {
 func (p *page) withVerdict(ro Rollout) *Why {
 	undecided := slices.ContainsFunc(p.Incidents, func(x Incident) bool {
 		stops := x.Why.Reason == string(release.IncidentSuspended) || x.Why.Reason == reasonOwnFault && x.Why.requiresAction()
-		return stops && x.Namespace == ro.Namespace && x.Policy == ro.Policy && strings.HasPrefix(x.Artifact, ro.Version)
+		version, _ := release.SplitArtifact(x.Artifact)
+		return stops && x.Namespace == ro.Namespace && x.Policy == ro.Policy && version == ro.Version
 	})
 	if !undecided || ro.Phase != string(fleetv1.RolloutHalted) || ro.Why.Until != fleetv1.UntilEvent {
 		return ro.Why
