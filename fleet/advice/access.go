@@ -51,7 +51,7 @@ func neededAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, chec
 	needed, declarations := map[string]access{}, observe.Declarations(inv.Repositories, inv.Clusters)
 	for _, p := range policies {
 		target, workloads := p.Spec.Target.ClusterAPI, workloadAccess(p, observe.ByName(checks))
-		for _, wc := range (observe.Series{Policy: p, Inventory: inv}).Selected() {
+		for _, wc := range (observe.Namespace{Inventory: inv}).Series(p).Selected() {
 			a := needed[wc.Spec.ManagementCluster].with(target)
 			a.workloads = union(a.workloads, workloads...)
 			if declarations[wc.Name].Repository == nil {

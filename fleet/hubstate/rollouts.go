@@ -127,16 +127,11 @@ func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) b
 
 // Series returns the objects that the next Rollout of a policy depends on.
 func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
-	series := observe.Series{
-		Policy: p, Catalog: s.Catalog(p.Namespace, p.Spec.Target.Catalog()),
-		Rollouts:  slices.DeleteFunc(in(s.Rollouts, p.Namespace), func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID != p.UID }),
-		Inventory: s.Inventory(p.Namespace),
-	}
-	series.Followers = observe.Followers(p.Name, in(s.Policies, p.Namespace))
-	if f := p.Spec.Target.Follow; f != nil {
-		series.After = s.Policy(p.Namespace, f.After)
-	}
-	return series
+	ns := p.Namespace
+	return observe.Namespace{
+		Inventory: s.Inventory(ns), Policies: in(s.Policies, ns), Catalogs: in(s.Catalogs, ns), Rollouts: in(s.Rollouts, ns),
+		Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns), Freezes: in(s.Freezes, ns, s.hubNamespace),
+	}.Series(p)
 }
 
 // Outlooks returns that of each policy, in the order of Policies.

@@ -84,11 +84,11 @@ func (c *converter) editions(t fleetv1.Target) (all []release.Edition) {
 	if c.series.Catalog == nil {
 		return nil
 	}
-	historyOf, with := seen.History, fleetv1.Target.WithValues
+	history, with := seen.History, fleetv1.Target.WithValues
 	if followsRevisions(c.series.Policy) {
-		historyOf, with = seen.RevisionHistory, withRevisions
+		history, with = seen.RevisionHistory, withRevisions
 	}
-	for _, p := range historyOf(c.series.Catalog, t.Version) {
+	for _, p := range history(c.series.Catalog, t.Version) {
 		all = append(all, release.Edition{Target: c.target(with(t, p.ReleaseValues())), Since: p.Since.Time, ReplacedAt: fleetv1.Instant(p.ReplacedAt)})
 	}
 	return all

@@ -77,7 +77,7 @@ const BehindPause = release.BehindPause
 
 // Decide is release.State.Decide for the objects of a policy.
 func Decide(s Series, now time.Time) Decision {
-	c := s.convert()
+	c := s.convertWithStages()
 	selection := c.selection()
 	v := c.state.Decide(selection, now)
 	only := c.versionStep(v)
@@ -89,7 +89,7 @@ func Decide(s Series, now time.Time) Decision {
 
 // NextSteps returns Decision.Next for the stored suspensions.
 func NextSteps(s Series, now time.Time) Steps {
-	c := s.convert()
+	c := s.convertWithStages()
 	selection := c.selection()
 	return c.steps(selection, c.state.NextRollout(selection, now))
 }

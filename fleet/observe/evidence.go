@@ -18,12 +18,12 @@ import (
 // Verified adds to the verified versions of a policy those of its Rollouts that have succeeded with a cluster, unless checks were
 // overridden without countAsVerified.
 func Verified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
-	return verifiedVersions(Series{Policy: p, Rollouts: rollouts}.state().Verified())
+	return verifiedVersions(historyOf(p, rollouts).state().Verified())
 }
 
 // Unverified returns the last versions that Verified omits because of their checks.
 func Unverified(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) []fleetv1.VerifiedVersion {
-	return verifiedVersions(Series{Policy: p, Rollouts: rollouts}.state().Unverified())
+	return verifiedVersions(historyOf(p, rollouts).state().Unverified())
 }
 
 // VerifiedForFollowers returns status.verified: Verified, and the releases that each follower may try itself.
@@ -46,13 +46,15 @@ func IsObserved(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy, followers []*flee
 	if p == nil || len(followers) == 0 {
 		return false
 	}
-	c := Series{Policy: p, Followers: followers}.convert()
+	s := historyOf(p, nil)
+	s.Followers = followers
+	c := s.convert()
 	return c.state.IsObserved(c.record(ro))
 }
 
 // Artifacts returns status.artifacts of a policy.
 func Artifacts(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) (all []fleetv1.PolicyArtifact) {
-	for _, e := range (Series{Policy: p, Rollouts: rollouts}).state().Evidence() {
+	for _, e := range historyOf(p, rollouts).state().Evidence() {
 		all = append(all, fleetv1.PolicyArtifact{Artifact: artifactOf(e), Target: e.Target, Version: e.Version, Number: e.Number})
 	}
 	return all

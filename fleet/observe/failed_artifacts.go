@@ -23,7 +23,7 @@ func FailedArtifacts(
 	failures := failuresOf(wc, stored)
 	for _, p := range slices.SortedFunc(slices.Values(policies), func(a, b *fleetv1.RolloutPolicy) int { return cmp.Compare(a.Name, b.Name) }) {
 		if p.RecoversAutomatically() {
-			c := Series{Policy: p, Rollouts: rollouts, Inventory: Inventory{Clusters: []*fleetv1.WorkloadCluster{wc}, Upgrades: own}}.convert()
+			c := Namespace{Policies: policies, Rollouts: rollouts, Inventory: Inventory{Clusters: []*fleetv1.WorkloadCluster{wc}, Upgrades: own}}.Series(p).convert()
 			failures = c.state.FailuresIn(c.workload(wc), failures)
 		}
 	}

@@ -33,7 +33,7 @@ func (s Series) publishedWith(image string, t fleetv1.Target) []string {
 			published = append(published, earlier.ReleaseValues()...)
 		}
 	}
-	for _, ro := range s.Rollouts {
+	for _, ro := range slices.Concat(s.Rollouts, s.Stages.Rollouts) {
 		published = append(published, ro.Spec.Target.Values...)
 	}
 	for _, own := range t.Values {

@@ -12,7 +12,7 @@ import (
 
 // PlanInput collects everything that the plan of a policy depends on. The error names the invalid field.
 func PlanInput(spec *fleetv1.RolloutPolicySpec, target fleetv1.Target, inv Inventory) (plan.Input, error) {
-	c := Series{Policy: &fleetv1.RolloutPolicy{Spec: *spec}, Inventory: inv}.convert()
+	c := Namespace{Inventory: inv}.Series(&fleetv1.RolloutPolicy{Spec: *spec}).convert()
 	return c.state.Candidates(c.target(target), c.Selected(), c.Upgrades())
 }
 

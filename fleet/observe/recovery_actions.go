@@ -182,7 +182,7 @@ func (h Hub) AbsentCanaries() []string {
 // Deprecated: It includes deleted clusters. Use advice.NameWarnings.
 func (h Hub) AbsentNames() []string {
 	selected := map[string]bool{}
-	for _, wc := range (Series{Policy: h.Policy, Inventory: h.inventory()}).Selected() {
+	for _, wc := range h.series(h.inventory()).Selected() {
 		selected[wc.Path()] = true
 	}
 	return absentNames(&h.Policy.Spec, selected)

@@ -91,7 +91,7 @@ func (s Series) ReleaseTimes(wc *fleetv1.WorkloadCluster, v string, now time.Tim
 
 // NextNumber returns the number of the next Rollout of a policy.
 func NextNumber(p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout) int64 {
-	return Series{Policy: p, Rollouts: rollouts}.state().NextNumber()
+	return historyOf(p, rollouts).state().NextNumber()
 }
 
 // Succession returns spec.recovery for a Rollout of a newer release that supersedes another one; nil if it must wait for that.

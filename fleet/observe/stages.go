@@ -24,6 +24,13 @@ type Stages struct {
 	RunningSince time.Time
 }
 
+// convertWithStages also converts the earlier policies, which only the choice of the next Rollout needs.
+func (s Series) convertWithStages() *converter {
+	c := s.convert()
+	c.state.Stages = s.stages()
+	return c
+}
+
 // stages returns release.State.Stages. The policies may form a cycle.
 func (s Series) stages() (all []release.Stage) {
 	follow := value(s.Policy.Spec.Target.Follow)
@@ -34,7 +41,7 @@ func (s Series) stages() (all []release.Stage) {
 	delete(left, s.Policy.Name)
 	for p := left[follow.After]; p != nil; p = left[value(p.Spec.Target.Follow).After] {
 		delete(left, p.Name)
-		earlier := Series{Policy: p, Rollouts: s.Stages.Rollouts, Inventory: s.Inventory}
+		earlier := Namespace{Rollouts: s.Stages.Rollouts, Inventory: s.Inventory}.Series(p)
 		state := earlier.state()
 		stage := release.Stage{
 			Status: state.Status, CreatedAt: p.CreationTimestamp.Time, Paused: p.Spec.Paused, Rollouts: state.Rollouts,

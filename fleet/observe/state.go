@@ -7,34 +7,10 @@ import (
 	"slices"
 	"sync"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/release"
 )
-
-// Series is everything that the decisions about one policy depend on.
-type Series struct {
-	Policy *fleetv1.RolloutPolicy
-	// Catalog and After are the objects that the target references. Each is nil if it does not exist.
-	Catalog *fleetv1.VersionCatalog
-	After   *fleetv1.RolloutPolicy
-	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
-	Rollouts  []*fleetv1.Rollout
-	Inventory Inventory
-	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace.
-	Followers []*fleetv1.RolloutPolicy
-	Checks    []*fleetv1.Check
-	CheckRuns []*fleetv1.CheckRun
-	// Stages is needed only to decide about a policy with follow.afterTimeout.
-	Stages Stages
-}
-
-// Followers returns the policies that name one in follow.after.
-func Followers(name string, policies []*fleetv1.RolloutPolicy) []*fleetv1.RolloutPolicy {
-	return slices.DeleteFunc(slices.Clone(policies), func(p *fleetv1.RolloutPolicy) bool { return value(p.Spec.Target.Follow).After != name })
-}
 
 // converter implements release.Fleet for a Series. It converts each cluster, upgrade and target once, when a rule first asks for it.
 type converter struct {
@@ -85,7 +61,6 @@ func (s Series) convert() *converter {
 	if s.After != nil {
 		c.state.After = new(statusOf(s.After))
 	}
-	c.state.Stages = s.stages()
 	c.state.RunningSince = s.Stages.RunningSince
 	for _, f := range s.Followers {
 		c.state.Followers = append(c.state.Followers, followerOf(f))
@@ -100,27 +75,6 @@ func (s Series) convert() *converter {
 
 // state returns the input of the rules about releases.
 func (s Series) state() *release.State { return s.convert().state }
-
-// series returns the objects of the Rollout's policy, with some clusters. A deleted policy has no settings.
-func (h Hub) series(inv Inventory) Series {
-	inv.Upgrades = h.Upgrades
-	s := Series{Policy: h.Policy, Catalog: h.Catalog, Rollouts: h.Rollouts, Inventory: inv, Checks: h.Checks, CheckRuns: h.CheckRuns}
-	if h.Policy == nil {
-		s.Policy = &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{UID: h.Rollout.Spec.Policy.UID}}
-	}
-	if f := s.Policy.Spec.Target.Follow; f != nil {
-		s.After = ByName(h.Policies)[f.After]
-	}
-	if h.Policy != nil {
-		s.Followers = Followers(h.Policy.Name, h.Policies)
-	}
-	return s
-}
-
-// inventory returns the clusters of the namespace, of which none counts as declared in Git.
-func (h Hub) inventory() Inventory {
-	return Inventory{Members: h.Members, Clusters: h.WorkloadClusters, selectingRepositories: h.Repositories}
-}
 
 // release returns the State of the Rollout's policy, and the Rollout.
 func (h Hub) release(inv Inventory) (*release.State, *release.Record) {

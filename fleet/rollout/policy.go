@@ -72,10 +72,7 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 
 // decide stores the incidents of a policy and creates its rollbacks, and only then its next Rollout.
 func (r *PolicyReconciler) decide(ctx context.Context, p *fleetv1.RolloutPolicy) (reconcile.Result, error) {
-	s, err := readSeries(ctx, r.Hub, p)
-	if err == nil {
-		err = cmp.Or(readFollowers(ctx, r.Hub, &s), r.readStages(ctx, &s))
-	}
+	s, err := r.readSeries(ctx, p)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -169,6 +166,6 @@ func (r *PolicyReconciler) report(ctx context.Context, s observe.Series, d obser
 
 // reportProblem reports a policy about which nothing can be decided.
 func (r *PolicyReconciler) reportProblem(ctx context.Context, p *fleetv1.RolloutPolicy, why policy.Waiting) error {
-	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.NotReady(observe.Series{Policy: p}, why, r.Clock.Now()))
+	_, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, report.NotReady(observe.Namespace{}.Series(p), why, r.Clock.Now()))
 	return client.IgnoreNotFound(err)
 }

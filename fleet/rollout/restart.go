@@ -21,7 +21,7 @@ func (r actionRunner) restart(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if i := slices.IndexFunc(h.Rollouts, func(ro *fleetv1.Rollout) bool { return createdFor(ro, a) && ro.UID != h.Rollout.UID }); i >= 0 {
 		return restarted(h.Rollouts[i]), nil // An earlier attempt created it, and the values may have changed since.
 	}
-	s, err := readSeries(ctx, r.hub, policyByName(h))
+	s, err := readSeries(ctx, r.hub, policyByName(h), observe.Namespace{})
 	if err != nil {
 		return "", err
 	}
@@ -95,18 +95,19 @@ func (r actionRunner) actWithoutRollout(ctx context.Context, a *fleetv1.RolloutA
 func (r actionRunner) restartDeleted(
 	ctx context.Context, p *fleetv1.RolloutPolicy, rollouts []*fleetv1.Rollout, a *fleetv1.RolloutAction,
 ) (fleetv1.ActionResult, string, error) {
-	catalog, err := getOptional[fleetv1.VersionCatalog](ctx, r.live, p.Namespace, p.Spec.Target.Catalog())
-	if err != nil {
+	var n observe.Namespace
+	if err := readAll(ctx, r.live, p.Namespace, &n.Catalogs); err != nil {
 		return "", "", err
 	}
+	series := n.Series(p)
 	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
-		target := observe.Series{Policy: p, Catalog: catalog}.Target(p.Status.Steps[i].Version)
+		target := series.Target(p.Status.Steps[i].Version)
 		if observe.Fingerprint(target) != p.Status.Steps[i].Values {
 			return fleetv1.ActionRefused, observe.ValuesReplaced(p, target.Version), nil
 		}
 		return r.restartStep(ctx, p, target, rollouts, a)
 	}
-	target, invalid := observe.PolicyTarget(p.Spec.Target, catalog)
+	target, invalid := observe.PolicyTarget(p.Spec.Target, series.Catalog)
 	newer := func(ro *fleetv1.Rollout) bool { return ro.Spec.Policy.UID == p.UID && ro.Spec.Number > p.Status.Number }
 	if invalid == nil && !p.Spec.Target.HasSteps() && restartable(p, target, a.Spec.Rollout) && !slices.ContainsFunc(rollouts, newer) {
 		message, err := r.createRestarted(ctx, p, target, p.Status.Number+1, a)

@@ -49,7 +49,7 @@ func (r actionRunner) createRollback(ctx context.Context, h observe.Hub, a *flee
 	case len(a.Spec.Clusters) != 1:
 		return nil, "spec.clusters: must be one cluster with Rollback, for example [mgmt-a/shop/eu-1]", nil
 	}
-	s, err := readSeries(ctx, r.hub, h.Policy)
+	s, err := readSeries(ctx, r.hub, h.Policy, observe.Namespace{})
 	if err != nil {
 		return nil, "", err
 	}

@@ -20,51 +20,29 @@ import (
 // Catalogs is the controller that keeps VersionCatalogs up to date.
 type Catalogs = catalog.Reconciler
 
-// readSeries reads the objects of a policy, apart from its followers.
-func readSeries(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy) (s observe.Series, err error) {
-	s.Policy = p
-	s.Inventory, err = inventory(ctx, hub, p.Namespace)
-	if err := cmp.Or(err, readAll(ctx, hub, p.Namespace, &s.Inventory.Upgrades)); err != nil {
-		return s, err
+// readSeries reads the objects of a policy, which must not be modified. n has what the hub adds to those of its namespace.
+func readSeries(ctx context.Context, hub client.Reader, p *fleetv1.RolloutPolicy, n observe.Namespace) (s observe.Series, err error) {
+	ns := p.Namespace
+	n.Inventory, err = inventory(ctx, hub, ns)
+	err = cmp.Or(err, readAll(ctx, hub, ns, &n.Inventory.Upgrades), readAll(ctx, hub, ns, &n.Rollouts),
+		readAll(ctx, hub, ns, &n.Policies), readAll(ctx, hub, ns, &n.Catalogs), appendCopies(ctx, hub, ns, &n.Freezes))
+	if slices.ContainsFunc(n.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
+		err = cmp.Or(err, readAll(ctx, hub, ns, &n.Checks), readAll(ctx, hub, ns, &n.CheckRuns))
 	}
-	if s.Rollouts, err = rolloutsOf(ctx, hub, p); err != nil {
-		return s, err
-	}
+	s = n.Series(p)
 	s.Rollouts, s.Inventory.Upgrades = observe.Migrate(s.Rollouts, s.Inventory.Upgrades, s.Inventory.Clusters)
-	if s.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, hub, p.Namespace, p.Spec.Target.Catalog()); err != nil || p.Spec.Target.Follow == nil {
-		return s, err
-	}
-	s.After, err = getOptional[fleetv1.RolloutPolicy](ctx, hub, p.Namespace, p.Spec.Target.Follow.After)
 	return s, err
 }
 
-// readFollowers adds the policies that follow this one, and the checks with which it observes its clusters.
-func readFollowers(ctx context.Context, hub client.Reader, s *observe.Series) error {
-	p := s.Policy
-	policies, err := objects.List[fleetv1.RolloutPolicy](ctx, hub, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy)
-	s.Followers = observe.Followers(p.Name, policies)
-	if err != nil || !slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool { return len(ro.Status.Checks) > 0 }) {
-		return err
+// readSeries includes the facts about the hub on which follow.afterTimeout depends.
+func (r *PolicyReconciler) readSeries(ctx context.Context, p *fleetv1.RolloutPolicy) (observe.Series, error) {
+	n := observe.Namespace{RunningSince: r.runningSince}
+	if r.HubNamespace != "" && r.HubNamespace != p.Namespace {
+		if err := appendCopies(ctx, r.Hub, r.HubNamespace, &n.Freezes); err != nil {
+			return observe.Series{}, err
+		}
 	}
-	return cmp.Or(readAll(ctx, hub, p.Namespace, &s.Checks), readAll(ctx, hub, p.Namespace, &s.CheckRuns))
-}
-
-// readStages adds the objects on which follow.afterTimeout depends.
-func (r *PolicyReconciler) readStages(ctx context.Context, s *observe.Series) error {
-	if f := s.Policy.Spec.Target.Follow; f == nil || f.AfterTimeout == nil {
-		return nil
-	}
-	namespace, stages := s.Policy.Namespace, &s.Stages
-	stages.RunningSince = r.runningSince
-	err := cmp.Or(
-		readAll(ctx, r.Hub, namespace, &stages.Policies),
-		readAll(ctx, r.Hub, namespace, &stages.Rollouts),
-		appendCopies(ctx, r.Hub, namespace, &stages.Freezes),
-	)
-	if err != nil || r.HubNamespace == "" || r.HubNamespace == namespace {
-		return err
-	}
-	return appendCopies(ctx, r.Hub, r.HubNamespace, &stages.Freezes)
+	return readSeries(ctx, r.Hub, p, n)
 }
 
 // rolloutsOf returns the Rollouts of a policy. A policy with another UID is another policy.

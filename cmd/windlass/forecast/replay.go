@@ -22,7 +22,8 @@ func (r *Rollout) Replay(objects *files.Objects, in simulate.Input, zone *time.L
 	*dst = newReplay(objects, r.Policy.Namespace, in)
 	dst.Inventory.Freezes, dst.Recordings = r.Hub.Freezes, []*replay.Recording{t.recording}
 	p := r.Policy.DeepCopy()
-	series := observe.Series{Policy: p, Catalog: r.Hub.Catalog, Rollouts: []*fleetv1.Rollout{r.Hub.Rollout}, Inventory: inventory(objects, p.Namespace)}
+	series := observe.Namespace{Rollouts: []*fleetv1.Rollout{r.Hub.Rollout}, Inventory: inventory(objects, p.Namespace)}.Series(p)
+	series.Catalog = r.Hub.Catalog
 	series.Inventory.Upgrades = r.Hub.Upgrades
 	p.Status = report.Policy(series, observe.Decide(series, in.From), in.From)
 	dst.SetPolicies(in.From, []*fleetv1.RolloutPolicy{p}, catalogsAt(objects, p.Namespace, in.From))

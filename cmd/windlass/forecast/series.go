@@ -158,16 +158,10 @@ func findByName[T metav1.Object](all []T, name string) (found T) {
 func (s *Series) policy(name string) *fleetv1.RolloutPolicy { return findByName(s.policies, name) }
 
 func (s *Series) seriesOf(p *fleetv1.RolloutPolicy) observe.Series {
-	f := cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{})
-	series := observe.Series{Policy: p, Catalog: findByName(s.catalogs, p.Spec.Target.Catalog()), After: s.policy(f.After), Inventory: s.inv}
-	series.Followers = observe.Followers(p.Name, s.policies)
-	series.Checks = inNamespaces(s.objects.Checks, p.Namespace)
-	series.Stages = observe.Stages{Policies: s.policies, Rollouts: s.rollouts, Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace)}
-	for _, ro := range s.rollouts {
-		if ro.Spec.Policy.Name == p.Name {
-			series.Rollouts = append(series.Rollouts, ro)
-		}
-	}
+	series := observe.Namespace{
+		Inventory: s.inv, Policies: s.policies, Catalogs: s.catalogs, Rollouts: s.rollouts,
+		Checks: inNamespaces(s.objects.Checks, p.Namespace), Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace),
+	}.Series(p)
 	series.CheckRuns = s.observingRuns(series)
 	return series
 }

@@ -86,7 +86,7 @@ func Select(inv observe.Inventory, policies ...*fleetv1.RolloutPolicy) Selection
 		if !observe.Method(p.Spec.Target.ClusterAPI).Traits().WritesVersion {
 			continue
 		}
-		series := observe.Series{Policy: p, Inventory: inv}
+		series := observe.Namespace{Inventory: inv}.Series(p)
 		for _, wc := range series.Selected() {
 			selected[wc] = true
 		}

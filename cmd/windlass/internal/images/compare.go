@@ -79,17 +79,13 @@ func Outlooks(o *files.Objects) (all []observe.Outlook) {
 }
 
 func seriesOf(p *fleetv1.RolloutPolicy, o *files.Objects) observe.Series {
-	s := observe.Series{
-		Policy: p, Catalog: observe.ByName(allIn(o.Catalogs, p.Namespace))[p.Spec.Target.Catalog()], Rollouts: allIn(o.Rollouts, p.Namespace),
+	return observe.Namespace{
+		Policies: allIn(o.Policies, p.Namespace), Catalogs: allIn(o.Catalogs, p.Namespace), Rollouts: allIn(o.Rollouts, p.Namespace),
 		Inventory: observe.Inventory{
 			Members: observe.ByName(allIn(o.Members, p.Namespace)), Clusters: allIn(o.Clusters, p.Namespace),
 			Repositories: allIn(o.Repositories, p.Namespace), Upgrades: allIn(o.Upgrades, p.Namespace),
 		},
-	}
-	if f := p.Spec.Target.Follow; f != nil {
-		s.After = observe.ByName(allIn(o.Policies, p.Namespace))[f.After]
-	}
-	return s
+	}.Series(p)
 }
 
 // targetOf returns the target that a policy has for the current version of a cluster.
@@ -210,7 +206,7 @@ func defaultImages(catalogs []*fleetv1.VersionCatalog) (all []defaultImage) {
 		p := &fleetv1.RolloutPolicy{}
 		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: c.Name}
 		p.Spec.Target.ClusterAPI = &fleetv1.ClusterAPITarget{ClusterClass: "${values." + DefaultValue + "}"}
-		all = append(all, defaultImage{c, observe.Series{Policy: p, Catalog: c}.Outlook()})
+		all = append(all, defaultImage{c, observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook()})
 	}
 	return all
 }

@@ -171,7 +171,7 @@ func (u Usage) unreached(release string) []string {
 func (u Usage) Refusal(release string) string {
 	for _, p := range u.policies {
 		target := p.Spec.Target.ForVersion(release).WithValues(u.catalog.ValuesOf(release))
-		series := observe.Series{Policy: p, Catalog: u.catalog}
+		series := observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{u.catalog}}.Series(p)
 		for _, wc := range u.selected[p] {
 			if err := CheckValues(target, series.WithPublishedImages(wc, target)); err != nil && u.installs(p, release, wc) {
 				return fmt.Sprintf("the hub would refuse to upgrade %s, because %v", wc.Path(), err)

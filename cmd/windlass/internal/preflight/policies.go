@@ -26,7 +26,7 @@ func NewFleet(o *files.Objects) Fleet {
 		policies:  map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy{},
 	}
 	for _, p := range o.Policies {
-		for _, wc := range (observe.Series{Policy: p, Inventory: f.inventory}).Selected() {
+		for _, wc := range (observe.Namespace{Inventory: f.inventory}).Series(p).Selected() {
 			if cmp.Or(p.Namespace, wc.Namespace) == wc.Namespace {
 				f.policies[wc] = append(f.policies[wc], p)
 			}
@@ -39,7 +39,7 @@ func NewFleet(o *files.Objects) Fleet {
 func (f Fleet) NextPatch(policyName string, wc *fleetv1.WorkloadCluster, now time.Time) (u observe.PlannedUpgrade, found bool) {
 	for _, p := range f.policies[wc] {
 		if p.Name == policyName && p.Spec.Target.Follow != nil && wc.Status.Unsupported == "" {
-			return upcoming.Upgrade(observe.Series{Policy: p, Inventory: f.inventory}, wc, now), true
+			return upcoming.Upgrade(observe.Namespace{Inventory: f.inventory}.Series(p), wc, now), true
 		}
 	}
 	return u, false
