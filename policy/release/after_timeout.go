@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/artifactname"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -139,7 +140,7 @@ func (s *State) waitingReleases(step *Step) (all []waitingRelease) {
 			continue
 		}
 		t := s.targetOf(r)
-		if r.Restored || !r.Verified.IsZero() || s.isOpposed(t) || !s.inputFor(t).HasWork() {
+		if r.Restored || !r.Verified.IsZero() || len(s.findings(finding.Overtake, t)) > 0 || !s.inputFor(t).HasWork() {
 			break
 		}
 		all = append(all, waitingRelease{r, policy.Later(r.FirstSeen, r.ValuesSince)})
@@ -165,7 +166,7 @@ func (s *State) continueUnverified(step *Step) {
 	for _, u := range step.Unfinished {
 		for i := range u.Releases {
 			t := s.targetOf(&u.Releases[i])
-			if r := s.rolloutOf(t); r != nil && !s.isOpposed(t) {
+			if r := s.rolloutOf(t); r != nil && len(s.findings(finding.Overtake, t)) == 0 {
 				u.Releases[i].TimeoutAt = r.CreatedAt
 			}
 		}
@@ -192,12 +193,6 @@ func (s *State) targetOf(r *plan.Release) Target {
 	return current
 }
 
-func (s *State) isOpposed(t Target) bool {
-	return slices.ContainsFunc(s.Stages, func(stage Stage) bool {
-		return stage.opposes(t) || s.leavesUnhealthy(&stage, t) || s.awaitsUser(&stage, t)
-	})
-}
-
 // leavesUnhealthy reports whether a release has reached a cluster of an earlier policy that is now unhealthy, before the end of its
 // upgrade. That is deferred and has no incident, but the release may be the cause.
 func (s *State) leavesUnhealthy(stage *Stage, t Target) bool {
@@ -209,25 +204,6 @@ func (s *State) leavesUnhealthy(stage *Stage, t Target) bool {
 		inStage := slices.ContainsFunc(stage.Rollouts, func(r *Record) bool { return r.Name == u.Rollout })
 		return inStage && w != nil && w.Health == policy.Unhealthy
 	})
-}
-
-// opposes reports whether the policy has suspended, failed, cancelled or blocked any part of a release.
-func (stage *Stage) opposes(t Target) bool {
-	stopped := func(a policy.ArtifactState) bool {
-		return (a.Evidence == policy.EvidenceFailed || a.Cancelled) && t.has(a.Name)
-	}
-	stoppedRollout := func(r *Record) bool { // The ledger forgets both with the next release.
-		cancelled := r.wasCancelled() && r.Version == t.Version && t.CoveredBy(r.Target.Fingerprint)
-		return !r.isRollback() && (cancelled || slices.ContainsFunc(r.Artifacts, stopped))
-	}
-	cancelledStep := func(step StepStatus) bool { // Its Rollout may have been deleted.
-		return step.Phase == policy.PhaseCancelled && step.Version == t.Version && t.CoveredBy(step.Values)
-	}
-	status := &stage.Status
-	return slices.ContainsFunc(status.Suspensions, func(x Suspension) bool { return t.has(x.Artifact) }) ||
-		slices.ContainsFunc(status.Evidence, func(e Entry) bool { return e.Stopped() && t.has(e.Artifact) }) ||
-		slices.ContainsFunc(stage.Rollouts, stoppedRollout) || slices.ContainsFunc(status.Steps, cancelledStep) ||
-		slices.ContainsFunc(stage.Excluded, func(v string) bool { return matches(v, t.Version) }) || isAmong(status.Unverified, t)
 }
 
 // whyClockStops describes how a user has stopped an earlier policy; empty if none has.

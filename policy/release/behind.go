@@ -4,8 +4,10 @@
 package release
 
 import (
+	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -149,7 +151,7 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 	}
 	in = inOneWave(in, in.Waves[len(in.Waves)-1])
 	in.Candidates = slices.DeleteFunc(in.Candidates, lacksValues)
-	s.omitStopped(&in, r)
+	s.applyFindings(&in, r)
 	failed := s.failedBefore(r)
 	for i := range in.Candidates {
 		in.Candidates[i].FailedBefore = failed[in.Candidates[i].ID]
@@ -161,20 +163,13 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 // failedBefore returns the clusters that failed, were skipped or were declined in the rollout before a catch-up, and those that it had
 // already excluded for this reason.
 func (s *State) failedBefore(r *Record) map[string]bool {
-	var last *Record
-	for _, other := range s.Rollouts {
-		if !r.Supersedes(other) {
-			continue
-		}
-		if last == nil || other.Number > last.Number {
-			last = other
-		}
-	}
-	if last == nil {
+	earlier := s.releases()
+	last := slices.IndexFunc(earlier, r.Supersedes)
+	if last < 0 {
 		return nil
 	}
 	failed := map[string]bool{}
-	for _, u := range s.upgradesOf(last) {
+	for _, u := range s.upgradesOf(earlier[last]) {
 		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped || u.Declined
 	}
 	return failed
@@ -189,10 +184,11 @@ func (s *State) withVerifiedPools(clusters []*Workload, v string) []*Workload {
 	if !slices.ContainsFunc(clusters, hasVersionless) {
 		return clusters
 	}
-	last := s.lastUpgradesTo(v)
+	timelines := s.timelines()
 	clusters = slices.Clone(clusters)
 	for i, w := range clusters {
-		u := last[clusterRef{w.ID, w.UID}]
+		ended := timelines[w.ID].where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.Version == v && u.Phase.Ended() })
+		u := ended.lastBy(func(u *Upgrade) time.Time { return cmp.Or(u.CreatedAt, u.EndedAt) })
 		if u == nil || !u.succeeded() || !hasVersionless(w) {
 			continue
 		}
@@ -207,19 +203,4 @@ func (s *State) withVerifiedPools(clusters []*Workload, v string) []*Workload {
 		clusters[i] = &next
 	}
 	return clusters
-}
-
-// lastUpgradesTo returns the newest upgrade of each cluster to a version that has ended.
-func (s *State) lastUpgradesTo(v string) map[clusterRef]*Upgrade {
-	last := map[clusterRef]*Upgrade{}
-	for _, u := range s.Fleet.Upgrades() {
-		if !u.Phase.Ended() || u.Version != v {
-			continue
-		}
-		cluster := clusterRef{u.Cluster, u.ClusterUID}
-		if other := last[cluster]; other == nil || other.CreatedAt.Before(u.CreatedAt) {
-			last[cluster] = u
-		}
-	}
-	return last
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -49,7 +50,7 @@ func (s *State) withoutValues(r plan.Release, target Target, last Rollout) []pla
 	case order < 0:
 		at, abandoned := s.abandonedAt(last)
 		r.NewValues = abandoned && !at.IsZero() && r.FirstSeen.After(at)
-	case !r.Blocked && s.Evidence().Find(target.Resolver.ID(), r.Version).Stopped():
+	case !r.Blocked && !s.findings(finding.Start, target, finding.Ledger).Allows(finding.Start, r.Version, ""):
 		return nil
 	}
 	return []plan.Release{s.withVerification(r, target)}
@@ -148,7 +149,7 @@ func (s *State) withVerification(r plan.Release, t Target) plan.Release {
 	}
 	r.Verified = find(s.After.Verified, t).At
 	if !r.Verified.IsZero() {
-		r.Suspended = s.suspension(t)
+		r.Suspended = s.suspension(finding.Start, t)
 	}
 	if v := find(s.After.Unverified, t); v.Caveat != "" {
 		r.Overridden = fmt.Sprintf("%s. To check it again, run windlass restart %s -n %s", v.Caveat, v.Rollout, s.Policy.Namespace)

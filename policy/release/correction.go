@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/artifactname"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another
@@ -27,25 +28,12 @@ func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool
 		return c, false
 	}
 	c.artifact = c.target.Resolver.Artifact(w, u.Declared)
-	had := slices.ContainsFunc(s.changesOf(u), func(other *Upgrade) bool {
+	had := slices.ContainsFunc(s.timeline(u.Cluster).changes(u.ClusterUID), func(other *Upgrade) bool {
 		return other.Artifact == c.artifact && (other == u || !other.succeeded() || other.RolledBackBy != "")
 	})
 	sameRevisions := !u.WritesVersion && c.target.has(u.Artifact) // The artifact also changes if an architecture loses its last machine.
-	return c, !had && !sameRevisions && s.mayCorrectWith(c)
-}
-
-func (s *State) mayCorrectWith(c correction) bool {
-	stops := func(x Suspension) bool { return x.Artifact == c.artifact && x.State != OnTrial }
-	failedElsewhere := func(u *Upgrade) bool {
-		return u.Artifact == c.artifact && u.MayBlameArtifact() && u.Reason != policy.ReasonCheckFailed && s.rollout(u.Rollout).isCorrection()
-	}
-	switch {
-	case s.Block(c.target) != "", s.whyNotOffered(c.target).Reason != "":
-		return false
-	case slices.ContainsFunc(s.Status.Suspensions, stops), s.After != nil && slices.ContainsFunc(s.After.Suspensions, stops):
-		return false
-	}
-	return !s.Evidence().Find(c.target.Resolver.ID(), c.artifact).Stopped() && !slices.ContainsFunc(s.Fleet.Upgrades(), failedElsewhere)
+	offered := s.whyNotOffered(c.target).Reason == ""             // A catalog that was not read has no findings.
+	return c, offered && !had && !sameRevisions && s.findings(finding.CorrectWith, c.target).Allows(finding.CorrectWith, c.artifact, u.Path)
 }
 
 // dueCorrection returns the one that the policy installs now, or nil.
@@ -110,7 +98,7 @@ func (s *State) corrected(t Target) (paths []string) {
 		if !r.isCorrection() || !t.has(r.Undoes.To) {
 			continue
 		}
-		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && s.isLastChange(undone) {
+		if undone := s.upgrade(r.Undoes.Upgrade); undone != nil && s.timeline(undone.Cluster).endsWith(undone) {
 			paths = append(paths, undone.Path)
 		}
 	}

@@ -35,7 +35,7 @@ func (f Failure) version() string { return artifactname.Parse(f.Artifact).Versio
 // One of a version that the cluster has left is dropped.
 func (s *State) FailuresIn(w *Workload, stored []Failure) []Failure {
 	all := slices.Clone(stored)
-	for _, u := range slices.Backward(s.changesOf(&Upgrade{Cluster: w.ID, ClusterUID: w.UID})) {
+	for _, u := range slices.Backward(s.timeline(w.ID).changes(w.UID)) {
 		r := s.rollout(u.Rollout)
 		if r == nil || r.isRollback() {
 			continue
@@ -46,7 +46,7 @@ func (s *State) FailuresIn(w *Workload, stored []Failure) []Failure {
 			all = append(slices.DeleteFunc(all, same), Failure{Cluster: w.Path, Artifact: u.Artifact, BrokeAt: x.BrokeAt})
 		case found && x.clears(u):
 			all = slices.DeleteFunc(all, same)
-		case !found && s.hasWorked(r, u):
+		case !found && u.hasSoakedIn(r):
 			all = slices.DeleteFunc(all, func(f Failure) bool { return same(f) && f.BrokeAt.Before(u.EndedAt) })
 		}
 	}

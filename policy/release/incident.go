@@ -173,21 +173,23 @@ func (x Incident) Summary() string {
 	return x.Message
 }
 
-// suspension returns the entry of the incident in the suspensions of its policy, if it has one.
-func (x Incident) suspension() (s Suspension, stops bool) {
-	s = Suspension{Artifact: x.Artifact, Cluster: x.Cluster, State: Suspended, Message: x.Summary(), Since: x.Since}
+// suspends reports whether the incident has an entry in the suspensions of its policy, which suspension returns.
+func (x Incident) suspends() bool { return x.Witness && x.State != IncidentEnded }
+
+func (x Incident) suspension() Suspension {
+	s := Suspension{Artifact: x.Artifact, Cluster: x.Cluster, State: Suspended, Message: x.Summary(), Since: x.Since}
 	switch {
 	case x.State == IncidentFailed:
 		s.State = Failed
 	case x.State == IncidentBroken, x.State == IncidentSoaking && !x.DueAt.IsZero():
 		s.State = OnTrial
 	}
-	return s, x.Witness && x.State != IncidentEnded
+	return s
 }
 
 // waiting returns the wait of a rollout that the incident stops. where names the cluster.
 func (x Incident) waiting(where string) policy.Waiting {
-	s, _ := x.suspension()
+	s := x.suspension()
 	w := policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: where + " got " + x.Artifact + ", and " + s.Message}
 	switch {
 	case s.State == OnTrial:
@@ -217,12 +219,6 @@ func lastIncident(all []Incident, is func(Incident) bool) (Incident, bool) {
 		}
 	}
 	return Incident{}, false
-}
-
-// hasFailed reports whether a witness of the policy, or of the one that it follows, has failed an artifact.
-func (s *State) hasFailed(artifact string) bool {
-	failed := func(x Incident) bool { return x.Witness && x.State == IncidentFailed && x.Artifact == artifact }
-	return slices.ContainsFunc(s.Status.Incidents, failed) || s.After != nil && slices.ContainsFunc(s.After.Incidents, failed)
 }
 
 // IsNoWitness reports whether a cluster that tried an artifact would show little about it, so that others go first.

@@ -52,9 +52,7 @@ func (s *State) WasLeftUnfinished(w *Workload) bool {
 
 // isUnknown reports whether automatic recovery finds a cluster that no upgrade of the hub has changed or verified.
 func (s *State) isUnknown(w *Workload) bool {
-	return s.Policy.Recovers && !slices.ContainsFunc(s.Fleet.Upgrades(), func(u *Upgrade) bool {
-		return u.Cluster == w.ID && !u.changedAt().IsZero()
-	})
+	return s.Policy.Recovers && s.timeline(w.ID).lastBy((*Upgrade).changedAt) == nil
 }
 
 // inherited returns the failures of a cluster that are older than the policy, and that no user has dismissed.

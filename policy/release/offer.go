@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -111,7 +112,7 @@ func (s *State) Hold(r *Record) *policy.Waiting {
 	}
 	hold := s.whyNotOffered(r.Target)
 	if hold.Reason == "" && !r.isRollback() {
-		hold = cmp.Or(s.suspension(r.Target), s.ownSuspension(r))
+		hold = cmp.Or(s.suspension(finding.Continue, r.Target), s.ownSuspension(r))
 	}
 	if hold.Reason == "" {
 		return nil

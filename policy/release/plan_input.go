@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -21,7 +22,7 @@ func (s *State) Input(r *Record) (plan.Input, error) {
 		return s.BehindInput(r)
 	}
 	in, err := s.StepInput(r, s.Fleet.Selected(), s.Fleet.Upgrades())
-	s.omitStopped(&in, r)
+	s.applyFindings(&in, r)
 	s.applyIncidents(&in, r)
 	repairs := s.Repairs(r)
 	for i := range in.Candidates {
@@ -46,13 +47,15 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 	if err != nil {
 		return in, err
 	}
-	started, contradicted := lastStarted(upgrades), contradictions(upgrades, t.Version)
+	timelines := timelinesOf(nil, upgrades)
+	// The inventory does not read every source of evidence that an upgrade does.
+	contradicts := func(u *Upgrade) bool { return u.Contradicted && u.Version == t.Version }
 	for i, w := range clusters {
 		c := &in.Candidates[i]
 		if !c.Known {
 			continue
 		}
-		last, groups := started[w.ID], w.Included(in.Order)
+		last, groups := timelines[w.ID].lastStarted(), w.Included(in.Order)
 		outdated := last != nil && !w.ObservedAt.After(last.StartedAt)
 		c.Carried = t.carried(groups)
 		c.Refusal = cmp.Or(c.Refusal, w.wrongImageRefusal(t, in.Order))
@@ -61,7 +64,7 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 		if c.AtTarget {
 			c.Kubelets = kubeletsByArchitecture(c)
 		}
-		c.AtTarget = c.AtTarget && !contradicted[w.ID]
+		c.AtTarget = c.AtTarget && !slices.ContainsFunc(timelines[w.ID].upgrades, contradicts)
 	}
 	return in, nil
 }
@@ -91,31 +94,6 @@ func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
 		kubelets[architecture] = versions[0]
 	}
 	return kubelets
-}
-
-// lastStarted returns the upgrade that was last started in each cluster, by the ID of that.
-func lastStarted(upgrades []*Upgrade) map[string]*Upgrade {
-	all := map[string]*Upgrade{}
-	for _, u := range upgrades {
-		if u.StartedAt.IsZero() {
-			continue
-		}
-		if other := all[u.Cluster]; other == nil || u.StartedAt.After(other.StartedAt) {
-			all[u.Cluster] = u
-		}
-	}
-	return all
-}
-
-// contradictions returns the clusters in which an upgrade found evidence against a version. The inventory does not read every source.
-func contradictions(upgrades []*Upgrade, v string) map[string]bool {
-	all := map[string]bool{}
-	for _, u := range upgrades {
-		if u.Contradicted && u.Version == v {
-			all[u.Cluster] = true
-		}
-	}
-	return all
 }
 
 // StepInput is Candidates for a rollout. For a step, it includes only the clusters that run its minor version or are upgraded to it.
@@ -185,48 +163,30 @@ func (s *State) runs(c *plan.Candidate, want string) bool {
 	return workersFit && every(c.ControlPlaneVersions, fits)
 }
 
-// omitStopped omits the clusters of failed, cancelled and rolled back artifacts from a plan, and lets unfinished trials continue. A
-// user's restart or edit of the target tries such an artifact again.
-func (s *State) omitStopped(in *plan.Input, r *Record) {
-	automatic, hasTrials := r.isAutomatic(), s.Settings.HasCanaries
-	if automatic {
-		s.omitRolledBack(in, r.Target)
+// applyFindings omits the clusters in which their artifact may not start, and lets unfinished trials continue. A user's restart or
+// edit of the target tries such an artifact again. The rollout itself reports what stops its whole release.
+func (s *State) applyFindings(in *plan.Input, r *Record) {
+	var found finding.List
+	if r.isAutomatic() {
+		found = s.findings(finding.Start, r.Target, finding.Ledger, finding.Cluster)
 		s.omitReverted(in, r.Target)
 	}
 	s.omitInherited(in, r)
 	id := r.Target.Resolver.ID()
-	open := slices.DeleteFunc(s.Evidence(), func(e Entry) bool { return e.Target != id || e.Cleared() })
-	if len(open) == 0 {
-		return
+	trials := slices.DeleteFunc(s.Evidence(), func(e Entry) bool { return e.Target != id || e.Evidence == policy.EvidencePassed })
+	if len(found)+len(trials) == 0 {
+		return // Naming the artifacts is costly.
 	}
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
-		switch e := open.Find(id, r.Target.artifact(s.Fleet.Workload(c.ID))); {
-		case e.Evidence == policy.EvidenceFailed && automatic && hasTrials:
+		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
+		switch f, stops := found.Stops(finding.Start, artifact, c.Path); {
+		case stops && f.Source == finding.Cluster && c.AtTarget: // Its owner has installed it again.
+		case stops:
 			c.AtTarget = false
-			c.Refusal = refusal(policy.ReasonFailedBefore, "%s has failed in %s; publish a correction, or restart the rollout to try it again", e.Artifact, e.Cluster)
-		case e.Cancelled && automatic:
-			c.AtTarget = false
-			c.Refusal = refusal(policy.ReasonFailedBefore, "a rollout of %s was cancelled; publish another image, or restart the rollout", e.Artifact)
-		case e.Cluster == c.Path && e.Evidence != policy.EvidencePassed && hasTrials:
+			c.Refusal = refusal(policy.ReasonFailedBefore, "%s %s; publish a correction, or restart the rollout to try it again", artifact, f.Predicate())
+		case s.Settings.HasCanaries && trials.Find(id, artifact).Cluster == c.Path:
 			c.Unchecked = true
-		}
-	}
-}
-
-// omitRolledBack keeps an artifact from a cluster in which it was rolled back, even if it works elsewhere, unless that failure has lapsed.
-func (s *State) omitRolledBack(in *plan.Input, t Target) {
-	for _, u := range s.Fleet.Upgrades() {
-		if u.RolledBackBy == "" {
-			continue
-		}
-		if x, _ := incidentWith(s.Status.Incidents, u.Path, u.Artifact); x.mayTryAgain() {
-			continue
-		}
-		i := slices.IndexFunc(in.Candidates, func(c plan.Candidate) bool { return c.ID == u.Cluster && !c.AtTarget })
-		if i >= 0 && t.Resolver.Artifact(s.Fleet.Workload(u.Cluster), u.Declared) == u.Artifact {
-			in.Candidates[i].Refusal = refusal(policy.ReasonFailedBefore,
-				"%s was rolled back in it; publish another image, or restart the rollout to try it again", u.Artifact)
 		}
 	}
 }

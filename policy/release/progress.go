@@ -4,10 +4,12 @@
 package release
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -26,7 +28,7 @@ type Progress struct {
 
 // Progress returns the artifacts that the clusters of the policy run or lack. It omits untested ones that a newer version has overtaken.
 func (s *State) Progress(now time.Time) (all []Progress) {
-	installed, evidence, failedIn := s.installations(), s.Evidence(), s.failedClusters()
+	installed, evidence := s.installations(), s.Evidence()
 	for _, group := range s.publicationsByMinor(now) {
 		rows := artifactRows{byName: map[string]*artifactRow{}}
 		for _, w := range group.clusters {
@@ -34,31 +36,12 @@ func (s *State) Progress(now time.Time) (all []Progress) {
 		}
 		for _, row := range rows.ordered {
 			progress := s.withState(row, evidence.Find(row.publication.target.Resolver.ID(), row.Artifact))
-			if cluster := failedIn[row.Artifact]; cluster != "" && progress.State == string(policy.EvidenceUntested) {
-				progress.State = string(policy.EvidenceFailed)
-				progress.TriedIn = cluster
-			}
 			if row.Installed > 0 || row.wanted || progress.State != string(policy.EvidenceUntested) {
 				all = append(all, progress)
 			}
 		}
 	}
 	return all
-}
-
-// failedClusters returns, by artifact, the first path among the clusters that have failed with it. A policy without canaries has no
-// trials, so its evidence does not record these failures.
-func (s *State) failedClusters() map[string]string {
-	first := map[string]string{}
-	for _, u := range s.Fleet.Upgrades() {
-		if r := s.rollout(u.Rollout); r == nil || r.isRollback() || !u.MayBlameArtifact() {
-			continue
-		}
-		if path, found := first[u.Artifact]; !found || u.Path < path {
-			first[u.Artifact] = u.Path
-		}
-	}
-	return first
 }
 
 type artifactRow struct {
@@ -126,7 +109,7 @@ func (s *State) withState(row *artifactRow, e Entry) Progress {
 	progress.State = string(e.Evidence)
 	progress.TriedIn = e.Cluster
 	own := slices.IndexFunc(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
-	undecided := !s.hasFailed(row.Artifact) && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
+	undecided := s.allows(finding.Keep, row.Artifact, "") && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
 		return x.Artifact == row.Artifact && x.Witness && x.IsOpen() && x.Explains()
 	})
 	switch {
@@ -140,11 +123,18 @@ func (s *State) withState(row *artifactRow, e Entry) Progress {
 		progress.State = string(suspension.State)
 		progress.TriedIn = suspension.Cluster
 		progress.Message = suspension.Message
-	case s.suspension(row.publication.target).Reason == policy.ReasonVersionSuspended:
+	case s.suspension(finding.Start, row.publication.target).Reason == policy.ReasonVersionSuspended:
 		progress.State = string(Suspended)
 		progress.Message = "see policy " + s.After.Name
 	case e.Evidence == policy.EvidenceUntested && e.Cluster != "":
 		progress.State = string(OnTrial)
+	case e.Evidence == policy.EvidenceUntested: // A policy without canaries has no trials, so its evidence lacks the failures.
+		for _, f := range s.findings(finding.Recommend, row.publication.target, finding.Cluster) {
+			if f.State != finding.RolledBack && f.Artifact.String() == row.Artifact && s.rollout(f.Rollout) != nil {
+				progress.State = string(policy.EvidenceFailed)
+				progress.TriedIn = min(f.Cluster, cmp.Or(progress.TriedIn, f.Cluster))
+			}
+		}
 	}
 	return progress
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -47,25 +48,21 @@ func (s *State) publicationsByMinor(now time.Time) (all []minorPublications) {
 func (s *State) publications(minor int, now time.Time) []publication {
 	listed := s.listedPublications(minor, now)
 	all := slices.Clone(listed)
-	for _, r := range slices.SortedFunc(slices.Values(s.Rollouts), func(a, b *Record) int { return cmp.Compare(b.Number, a.Number) }) {
+	for _, r := range s.releases() {
 		same := func(p publication) bool {
 			return p.Version == r.Version && slices.Equal(p.target.Pairs, r.Target.Pairs)
 		}
-		if r.isRollback() || MinorNumber(r.Version) != minor || slices.ContainsFunc(listed, same) {
+		if MinorNumber(r.Version) != minor || slices.ContainsFunc(listed, same) {
 			continue
 		}
-		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: s.isRecalled(r)}
+		recalled := len(s.findings(finding.CountAsBehind, r.Target, finding.Catalog)) > 0
+		published := Published{Version: r.Version, VersionSince: r.CreatedAt, Since: r.CreatedAt, Blocked: recalled}
 		all = append(all, publication{Published: published, target: r.Target, rollout: r})
 	}
 	if s.follows() { // Otherwise the last edit of the target counts, even if it has lowered the version.
 		slices.SortStableFunc(all, func(a, b publication) int { return version.CompareReleases(b.Version, a.Version) })
 	}
 	return all
-}
-
-// isRecalled reports whether the release of a rollout is blocked or withdrawn.
-func (s *State) isRecalled(r *Record) bool {
-	return s.Block(r.Target) != "" || s.whyNotOffered(r.Target).Reason == policy.ReasonVersionWithdrawn
 }
 
 // listedPublications returns the current and the retained values of each version in the catalog that the policy follows.
@@ -100,29 +97,17 @@ func (t Target) completeArtifact(w *Workload) string {
 
 // installations compares clusters with publications.
 type installations struct {
-	order policy.Order
-	// last has the last upgrade that has started, by the ID of its cluster, and succeeded the successful ones, by its UID.
-	last      map[string]*Upgrade
-	succeeded map[string][]*Upgrade
+	order     policy.Order
+	timelines map[string]timeline
 }
 
-func (s *State) installations() installations {
-	x := installations{order: s.Settings.Order, last: map[string]*Upgrade{}, succeeded: map[string][]*Upgrade{}}
-	for _, u := range s.lastInstalled() {
-		x.last[u.Cluster] = u
-	}
-	for _, u := range s.Fleet.Upgrades() {
-		if u.succeeded() && u.RolledBackBy == "" {
-			x.succeeded[u.ClusterUID] = append(x.succeeded[u.ClusterUID], u)
-		}
-	}
-	return x
-}
+func (s *State) installations() installations { return installations{s.Settings.Order, s.timelines()} }
 
 // has reports whether a cluster has the values of a release. The inventory shows them as soon as they are written, so while an
 // upgrade is in progress or has failed, the cluster counts as having those of its earlier upgrades.
 func (x installations) has(w *Workload, p publication) bool {
-	t, last, succeeded := p.target, x.last[w.ID], x.succeeded[w.UID]
+	t, last := p.target, x.timelines[w.ID].lastArtifact()
+	succeeded := x.timelines[w.ID].where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.succeeded() && u.RolledBackBy == "" }).upgrades
 	if p.rollout != nil && slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.RolloutUID == p.rollout.UID }) {
 		return true
 	}

@@ -66,20 +66,10 @@ func (r Repairs) Includes(u *Upgrade) bool {
 }
 
 func (s *State) earlierFailures(r *Record) map[string]int {
-	earlier := map[string]*Record{}
-	for _, other := range s.Rollouts {
-		if other.Number < r.Number && other.Planned && !other.isRollback() {
-			earlier[other.UID] = other
-		}
-	}
-	if len(earlier) == 0 {
-		return nil
-	}
-	failures, newest := map[string]int{}, map[string]int64{}
-	for _, u := range s.Fleet.Upgrades() {
-		if own := earlier[u.RolloutUID]; own != nil && own.Number > newest[u.Cluster] {
-			newest[u.Cluster] = own.Number
-			failures[u.Cluster] = own.failuresAfter(u)
+	failures := map[string]int{}
+	for cluster, t := range s.timelines() {
+		if last, u := t.lastOwn(func(other *Record, _ *Upgrade) bool { return other.Planned && other.Number < r.Number }); u != nil {
+			failures[cluster] = last.failuresAfter(u)
 		}
 	}
 	return failures

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -110,7 +111,7 @@ func (s *State) mayBeRepeated(r *Record) bool {
 	case r.Phase == policy.PhaseHalted && !isHaltByFailure(r.StoppedBy):
 		return false
 	}
-	stopped := cmp.Or(s.Block(r.Target), s.whyNotOffered(r.Target).Reason, s.suspension(r.Target).Reason)
+	stopped := cmp.Or(s.Block(r.Target), s.whyNotOffered(r.Target).Reason, s.suspension(finding.Start, r.Target).Reason)
 	return stopped == "" && !s.ValuesRecalled(r.Target)
 }
 
@@ -176,7 +177,7 @@ func (s *State) withVerdicts(report Report) Report {
 		a := &report.Artifacts[i]
 		ownTrial := a.Cluster == x.Cluster && a.Evidence != policy.EvidencePassed
 		switch {
-		case s.hasFailed(x.Artifact):
+		case !s.allows(finding.Keep, x.Artifact, x.Cluster):
 			if x.State == IncidentFailed {
 				*a = policy.ArtifactState{Name: a.Name, Evidence: policy.EvidenceFailed, Cluster: x.Cluster, Cancelled: a.Cancelled}
 			}

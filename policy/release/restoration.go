@@ -63,7 +63,7 @@ func (r Restoration) String() string {
 // restoration returns what a cluster had when it last worked, given its upgrades with the last one first, or else why it cannot return
 // to that. The values need not be in any catalog. One that another client has set since is kept. requested means that a user asks.
 func (s *State) restoration(history []*Upgrade, w *Workload, requested bool) (r Restoration, whyNot string) {
-	upgrades := s.sinceWorkingImage(history)
+	upgrades := s.sinceWorking(history)
 	details := make([]Details, len(upgrades))
 	for i, u := range upgrades {
 		details[i] = u.Details()
@@ -114,35 +114,6 @@ func (r *Restoration) addImages(details []Details, images []Image) {
 			r.Values = append(r.Values, previous.Value)
 		}
 	}
-}
-
-// sinceWorkingImage cuts the history of a cluster at its last good upgrade. A correction that fails too must not return to the
-// image that it was meant to correct.
-func (s *State) sinceWorkingImage(history []*Upgrade) []*Upgrade {
-	failed := []*Upgrade{history[0]}
-	for _, u := range history[1:] {
-		switch r := s.rollout(u.Rollout); {
-		case s.hasWorked(r, u):
-			return failed
-		case r == nil, !r.isRollback(), r.isCorrection():
-			failed = append(failed, u)
-		}
-	}
-	return failed
-}
-
-// hasWorked reports whether an upgrade has succeeded and soaked, and has not broken its cluster later. r is nil for another policy.
-func (s *State) hasWorked(r *Record, u *Upgrade) bool {
-	if suspension := s.suspensionOf(u); suspension != nil && suspension.Cluster == u.Path {
-		return false
-	}
-	if !u.succeeded() || u.RolledBackBy != "" {
-		return false
-	}
-	if r == nil || r.Phase == policy.PhaseSucceeded {
-		return true
-	}
-	return r.artifact(u.Artifact).Evidence == policy.EvidencePassed && r.soakFailure(u) == ""
 }
 
 // changesVersion reports whether the previous image of the cluster may have another kubelet (invariant "Version safety").

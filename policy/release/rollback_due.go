@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -105,10 +104,10 @@ func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
 	dropped, isFirst := s.nextRollback(x, u)
 	mayStart := isFirst && x.needsUndo() && s.mayUndo(r, u, x)
 	isDue := mayStart || !isFirst && s.givesWayToCorrection(s.rollbackOf(x))
-	if !isDue || !s.isLastChange(u) || !slices.Contains(s.Fleet.Selected(), w) {
+	if !isDue || !s.timeline(u.Cluster).endsWith(u) || !slices.Contains(s.Fleet.Selected(), w) {
 		return nil
 	}
-	if previous, whyNot := s.wayBack(s.changesBesideRollbacks(u), w, false); mayStart && whyNot == "" {
+	if previous, whyNot := s.wayBack(s.timeline(u.Cluster).changesBesideRollbacks(u), w, false); mayStart && whyNot == "" {
 		return &Rollback{Of: r, Upgrade: u, Dropped: dropped, To: previous, Reason: x.whyRepaired()}
 	}
 	return s.dueCorrection(x, u, w)
@@ -123,21 +122,8 @@ func (s *State) nextRollback(x Incident, u *Upgrade) (dropped int, isFirst bool)
 	return x.dropped(), x.Rollback == "" && earlier == nil
 }
 
-// isLastChange reports whether only its own rollbacks have changed the cluster of an upgrade since.
-func (s *State) isLastChange(u *Upgrade) bool {
-	return slices.Index(s.changesBesideRollbacks(u), u) == 0
-}
-
 func (x Incident) whyRepaired() string {
 	return fmt.Sprintf("%s got %s, and %s", x.Cluster, x.Artifact, x.Message)
-}
-
-// changesBesideRollbacks is changesOf without the rollbacks of that upgrade.
-func (s *State) changesBesideRollbacks(own *Upgrade) []*Upgrade {
-	return slices.DeleteFunc(s.changesOf(own), func(u *Upgrade) bool {
-		r := s.rollout(u.Rollout)
-		return r != nil && r.isRollback() && r.Undoes.Upgrade == own.Name
-	})
 }
 
 // mayUndo reports whether the policy allows the rollback of an upgrade. After the soak, only staging has one with rollback: Images.
@@ -158,41 +144,10 @@ func (r *Record) endedAfterFault(u *Upgrade, x Incident) bool {
 	return x.Cause.IsObserved() && r.artifact(u.Artifact).Evidence != policy.EvidencePassed && !x.BrokeAt.After(r.EndedAt)
 }
 
-// suspensionOf returns the suspension that has revoked the pass of an upgrade's artifact, or nil.
-func (s *State) suspensionOf(u *Upgrade) *Suspension {
-	for _, suspension := range s.Status.Suspensions {
-		if suspension.Artifact == u.Artifact && suspension.State != OnTrial {
-			return &suspension
-		}
-	}
-	return nil
-}
-
 // soakFailure describes the check of a cluster that has failed its artifact or halted the rollout, if there is one.
 func (r *Record) soakFailure(u *Upgrade) string {
 	if r.StoppedBy != policy.ReasonSoakCheckFailed && r.artifact(u.Artifact).Evidence != policy.EvidenceFailed {
 		return ""
 	}
 	return r.Checks.SoakFailures[u.Path]
-}
-
-// changesOf returns the upgrades that have changed or verified the cluster of one, the last first.
-func (s *State) changesOf(own *Upgrade) (all []*Upgrade) {
-	for _, u := range s.Fleet.Upgrades() {
-		if u.Cluster == own.Cluster && u.ClusterUID == own.ClusterUID && !u.changedAt().IsZero() {
-			all = append(all, u)
-		}
-	}
-	slices.SortFunc(all, func(a, b *Upgrade) int {
-		return cmp.Or(b.changedAt().Compare(a.changedAt()), cmp.Compare(a.Name, b.Name))
-	})
-	return all
-}
-
-// changedAt is zero if the upgrade has neither changed nor verified its cluster.
-func (u *Upgrade) changedAt() time.Time {
-	if !u.succeeded() && !u.Proven && u.Retries == 0 && !u.Written {
-		return time.Time{}
-	}
-	return cmp.Or(u.StartedAt, u.EndedAt, u.CreatedAt)
 }

@@ -25,15 +25,15 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	w := s.Fleet.Workload(undone.Cluster)
 	newest := cmp.Or(s.lastRollbackOf(undone), r)
 	switch {
-	case w == nil, undone.Retries != r.Undoes.Retries, !s.isLastChange(undone), newest.follows(r):
+	case w == nil, undone.Retries != r.Undoes.Retries, !s.timeline(undone.Cluster).endsWith(undone), newest.follows(r):
 		return true
-	case undone.RolledBackBy == r.Name && !s.isDeferredCorrection(r), r.isRequested(), s.changesOf(undone)[0].RolloutUID == r.UID:
+	case undone.RolledBackBy == r.Name && !s.isDeferredCorrection(r), r.isRequested(), s.timeline(undone.Cluster).changes(undone.ClusterUID)[0].RolloutUID == r.UID:
 		return false
 	case r.isCorrection():
 		c, found := s.correctionFor(undone, w)
 		return !found || c.artifact != r.Undoes.To
 	}
-	_, whyNot := s.restoration(s.changesBesideRollbacks(undone), w, false)
+	_, whyNot := s.restoration(s.timeline(undone.Cluster).changesBesideRollbacks(undone), w, false)
 	return whyNot != ""
 }
 

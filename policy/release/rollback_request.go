@@ -18,7 +18,7 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 		return nil, fmt.Sprintf("policy %s does not select %s", s.Status.Name, path)
 	}
 	w := s.Fleet.Selected()[i]
-	history := s.changesOf(&Upgrade{Cluster: w.ID, ClusterUID: w.UID})
+	history := s.timeline(w.ID).changes(w.UID)
 	last := slices.IndexFunc(history, func(u *Upgrade) bool {
 		r := s.rollout(u.Rollout)
 		return r == nil || !r.isRollback()

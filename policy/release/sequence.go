@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 const (
@@ -76,7 +77,7 @@ func (o *observer) withFault(x Incident, seen sighting) Incident {
 	if !isFirst {
 		return x
 	}
-	for _, stored := range o.otherSuspensions() {
+	for _, stored := range o.Status.otherSuspensions() {
 		if stored.State == Suspended && stored.Cluster == x.Cluster && stored.Artifact == x.Artifact {
 			x = o.suspend(x)
 			x.DueAt = cmp.Or(stored.GraceUntil, stored.Since.Add(UndoAfter))
@@ -158,7 +159,7 @@ func (o *observer) broken(x Incident, u *Upgrade, seen sighting) Incident {
 	if !o.now.Before(x.suspendsAt()) {
 		x = o.suspend(x)
 	}
-	if x.State == IncidentSuspended && x.Cause.IsObserved() && !x.isDue() && o.hasFailed(x.Artifact) {
+	if x.State == IncidentSuspended && x.Cause.IsObserved() && !x.isDue() && !o.allows(finding.Keep, x.Artifact, x.Cluster) {
 		x.DueAt = o.now
 		x.ObservedAt = o.now
 	}
@@ -195,7 +196,7 @@ func (o *observer) recovered(x Incident, u *Upgrade, seen sighting) Incident {
 	case x.State == IncidentSuspended && x.Suspensions >= lastSuspension && x.Cause.IsObserved():
 		x.DueAt = time.Time{}
 		return x
-	case seen.final && o.hasFailed(x.Artifact):
+	case seen.final && !o.allows(finding.Keep, x.Artifact, x.Cluster):
 		return o.fail(x)
 	case seen.final:
 		return o.enter(x, IncidentRecovered)
@@ -282,7 +283,7 @@ func (o *observer) overtake(x Incident, last *Upgrade) Incident {
 	if !x.IsOpen() {
 		return x
 	}
-	if s, _ := x.suspension(); s.State == Suspended {
+	if x.suspension().State == Suspended {
 		return o.fail(x)
 	}
 	return o.enter(x, IncidentEnded)

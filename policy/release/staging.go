@@ -43,37 +43,21 @@ func (s *State) IsObserved(r *Record) bool {
 	})
 }
 
-// lastInstalled returns the upgrade with which the policy has last changed or checked each existing cluster, sorted by name.
-func (s *State) lastInstalled() []*Upgrade {
-	last := map[string]*Upgrade{}
-	for _, u := range s.Fleet.Upgrades() {
-		installed := u.succeeded() || u.Retries > 0 || u.Written
-		r := s.rollout(u.Rollout)
-		if !installed || r == nil || r.isRollback() || r.Migrated || s.Fleet.Workload(u.Cluster) == nil {
-			continue
-		}
-		if other := last[u.Cluster]; other == nil || r.Number > s.rollout(other.Rollout).Number {
-			last[u.Cluster] = u
-		}
-	}
-	return slices.SortedFunc(maps.Values(last), func(a, b *Upgrade) int { return cmp.Compare(a.Name, b.Name) })
-}
-
 // ReviewStaging reviews the clusters of the policy. With neither automatic recovery nor followers, nothing depends on them.
 func (s *State) ReviewStaging(now time.Time) Staging {
 	if !s.Policy.Recovers && !s.isStaging() {
-		return Staging{Suspensions: s.otherSuspensions()}
+		return Staging{Suspensions: s.Status.otherSuspensions()}
 	}
 	o := s.newObserver(now)
-	result := Staging{ObservedSince: o.since, Incidents: o.incidents(), Suspensions: s.otherSuspensions()}
+	result := Staging{ObservedSince: o.since, Incidents: o.incidents(), Suspensions: s.Status.otherSuspensions()}
 	result.Recheck = o.recheck(result.Incidents)
 	o.State = s.with(result)
 	if s.isStaging() {
 		result.Suspensions = o.reviewOtherSuspensions()
 	}
 	for _, x := range result.Incidents {
-		if suspension, stops := x.suspension(); stops {
-			result.Suspensions = append(result.Suspensions, suspension)
+		if x.suspends() {
+			result.Suspensions = append(result.Suspensions, x.suspension())
 		}
 		o.noteDamage(&result, x)
 	}
@@ -83,9 +67,11 @@ func (s *State) ReviewStaging(now time.Time) Staging {
 			result.Observed = append(result.Observed, u)
 		}
 	}
-	slices.SortFunc(result.Observed, func(a, b *Upgrade) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(result.Observed, byName)
 	return result
 }
+
+func byName(a, b *Upgrade) int { return cmp.Compare(a.Name, b.Name) }
 
 // Reviewed returns the state with the result of ReviewStaging.
 func (s *State) Reviewed(now time.Time) *State { return s.with(s.ReviewStaging(now)) }
@@ -114,31 +100,28 @@ func (o *observer) noteDamage(result *Staging, x Incident) {
 }
 
 // otherSuspensions returns the stored ones that no incident has caused.
-func (s *State) otherSuspensions() []Suspension {
-	return slices.DeleteFunc(slices.Clone(s.Status.Suspensions), func(x Suspension) bool {
-		_, found := s.Status.incidentBehind(x)
+func (s *Status) otherSuspensions() []Suspension {
+	return slices.DeleteFunc(slices.Clone(s.Suspensions), func(x Suspension) bool {
+		_, found := s.incidentBehind(x.Cluster, x.Artifact)
 		return found
 	})
 }
 
-// incidentBehind returns the incident that causes a suspension.
-func (s *Status) incidentBehind(suspension Suspension) (Incident, bool) {
-	return lastIncident(s.Incidents, func(x Incident) bool {
-		_, stops := x.suspension()
-		return stops && x.Cluster == suspension.Cluster && x.Artifact == suspension.Artifact
-	})
+// incidentBehind returns the incident with which a cluster suspends an artifact.
+func (s *Status) incidentBehind(cluster, artifact string) (Incident, bool) {
+	return lastIncident(s.Incidents, func(x Incident) bool { return x.suspends() && x.Cluster == cluster && x.Artifact == artifact })
 }
 
 // reviewOtherSuspensions returns those for cancellations and late trials. One that an earlier release has stored for a broken cluster
 // lasts until that is seen to be well, or gets an incident.
 func (o *observer) reviewOtherSuspensions() []Suspension {
 	var installations []Installation
-	for _, u := range o.lastInstalled() {
-		if _, found := o.Status.incidentBehind(Suspension{Artifact: u.Artifact, Cluster: u.Path}); !found {
+	for _, u := range slices.SortedFunc(maps.Values(o.last), byName) {
+		if _, found := o.Status.incidentBehind(u.Path, u.Artifact); !found && !o.rollout(u.Rollout).Migrated {
 			installations = append(installations, o.installation(u))
 		}
 	}
-	return Review(o.otherSuspensions(), installations, o.now)
+	return Review(o.Status.otherSuspensions(), installations, o.now)
 }
 
 func (o *observer) installation(u *Upgrade) Installation {

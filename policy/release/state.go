@@ -4,6 +4,8 @@
 package release
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -126,6 +128,13 @@ func (s *State) rollout(name string) *Record {
 		}
 	}
 	return nil
+}
+
+// releases returns the Rollouts that are no rollbacks, the newest first.
+func (s *State) releases() []*Record {
+	all := slices.DeleteFunc(slices.Clone(s.Rollouts), (*Record).isRollback)
+	slices.SortStableFunc(all, func(a, b *Record) int { return cmp.Compare(b.Number, a.Number) })
+	return all
 }
 
 // upgradesOf returns the upgrades of a rollout.

@@ -113,7 +113,7 @@ func (s *State) wouldLeaveBehind(r *Record) bool {
 
 // onlyStep returns the step of a policy with one version, and its rollout if that has the current target and still exists.
 func (s *State) onlyStep() (step Step, current *Record, withheld policy.Waiting) {
-	v, newest := s.Settings.Versions[0], s.newest()
+	v, newest := s.Settings.Versions[0], cmp.Or(s.releases()...)
 	running, why := newest != nil && newest.Running, s.WhyWithheld(v)
 	if !running && why.Reason != "" { // An unfinished rollout reports its own waits.
 		if why.Reason == policy.ReasonValueMissing || s.Needs(v) {
@@ -134,27 +134,13 @@ func (s *State) onlyStep() (step Step, current *Record, withheld policy.Waiting)
 	return step, current, withheld
 }
 
-// newest returns the newest rollout of the policy, or nil.
-func (s *State) newest() (newest *Record) {
-	for _, r := range s.Rollouts {
-		if r.isRollback() {
-			continue
-		}
-		if newest == nil || r.Number > newest.Number {
-			newest = r
-		}
-	}
-	return newest
-}
-
 // inventoryLags reports whether a cluster that was upgraded a moment ago is not yet recorded as such. It would miss its next step, or
 // be planned again and count as upgraded by another client.
 func (s *State) inventoryLags(now time.Time) bool {
 	const longest = 5 * time.Minute
-	upgrades := s.Fleet.Upgrades()
-	recent, started := map[string]string{}, lastStarted(upgrades)
-	for _, u := range upgrades {
-		last := started[u.Cluster]
+	recent, timelines := map[string]string{}, s.timelines()
+	for _, u := range s.Fleet.Upgrades() {
+		last := timelines[u.Cluster].lastStarted()
 		followed := last != nil && last.StartedAt.After(u.StartedAt)
 		if !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest || followed {
 			continue

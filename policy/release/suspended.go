@@ -7,35 +7,32 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // This file finds the suspension that stops a release: in the policy that it follows, or in its own.
 
-// suspension returns why the policy in follow.after keeps a release from being installed. The reason is empty if it does not.
-func (s *State) suspension(t Target) (hold policy.Waiting) {
-	if s.After == nil || len(s.After.Suspensions) == 0 || s.Accepted(t) {
-		return hold
-	}
-	for _, suspended := range s.After.Suspensions {
-		if !t.has(suspended.Artifact) {
-			continue
-		}
-		x, hasIncident := s.After.incidentBehind(suspended)
-		next := suspended.Waiting(s.After.Name)
-		if hasIncident {
-			next = x.waiting(x.Cluster + " of policy " + s.After.Name)
-		}
-		protects := !s.hasRolledOut(t, suspended) || hasIncident && x.Cause != CauseFinal && s.isLacking(t, x.Artifact)
-		if protects && hold.Reason != policy.ReasonVersionSuspended {
-			hold = next
+// suspension returns why the policy in follow.after stops a use of a release. The reason is empty if it does not.
+func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
+	for _, f := range s.findings(use, t, finding.StagingWitness) {
+		artifact := f.Artifact.String()
+		x, hasIncident := s.After.incidentBehind(f.Cluster, artifact)
+		protectsLateClusters := hasIncident && x.Cause != CauseFinal && s.isLacking(t, artifact)
+		switch {
+		case s.hasRolledOut(t, artifact) && !protectsLateClusters:
+		case hasIncident:
+			return x.waiting(x.Cluster + " of policy " + s.After.Name)
+		default:
+			stored := slices.IndexFunc(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes)
+			return s.After.Suspensions[stored].Waiting(s.After.Name)
 		}
 	}
-	return hold
+	return policy.Waiting{}
 }
 
 // hasRolledOut reports whether a rollout of the policy has verified a release, or another one with the suspended artifact.
-func (s *State) hasRolledOut(t Target, suspended Suspension) bool {
-	return isAmong(s.Status.Verified, t) || slices.ContainsFunc(s.succeeded(), func(r *Record) bool { return r.Target.has(suspended.Artifact) })
+func (s *State) hasRolledOut(t Target, artifact string) bool {
+	return isAmong(s.Status.Verified, t) || slices.ContainsFunc(s.succeeded(), func(r *Record) bool { return r.Target.has(artifact) })
 }
 
 // isLacking reports whether a release would bring an artifact to a machine of the policy. Otherwise waiting protects no cluster.
@@ -47,50 +44,21 @@ func (s *State) isLacking(t Target, artifact string) bool {
 	})
 }
 
-// ownSuspension is suspension for the witnesses of a rollout's own policy.
+// ownSuspension is suspension for the clusters of a rollout's own policy.
 func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 	if !s.Policy.Recovers {
 		return hold
 	}
-	for _, x := range s.Status.Incidents {
-		if s.pauses(x, r) && hold.Reason != policy.ReasonVersionSuspended {
+	for _, f := range s.findings(finding.Continue, r.Target, finding.Witness, finding.Correction) {
+		switch x, found := s.Status.incidentBehind(f.Cluster, f.Artifact.String()); {
+		case hold.Reason == policy.ReasonVersionSuspended: // It says more than the wait for a trial.
+		case f.Source == finding.Correction && !r.Restart:
+			hold = refusal(policy.ReasonVersionSuspended, "%s has failed as the correction of %s, in rollout %s", f.Artifact, f.Cluster, f.Rollout)
+		case f.Source == finding.Witness && found && s.pauses(x, r):
 			hold = x.waiting(x.Cluster)
 		}
 	}
-	if u := s.failedCorrection(r.Target); u != nil && !r.Restart && hold.Reason != policy.ReasonVersionSuspended {
-		message := u.Artifact + " has failed as the correction of " + u.Path + ", in rollout " + u.Rollout
-		return policy.Waiting{Reason: policy.ReasonVersionSuspended, Message: message}
-	}
 	return hold
-}
-
-// failedCorrection returns the correction with which an artifact of a release has failed in a canary or a trial, or nil. Another
-// cluster would otherwise go first in place of that one, and break too.
-func (s *State) failedCorrection(t Target) *Upgrade {
-	for _, r := range s.Rollouts {
-		if !r.isCorrection() || !t.has(r.Undoes.To) {
-			continue
-		}
-		undone, own := s.upgrade(r.Undoes.Upgrade), s.upgradesOf(r)
-		if undone != nil && (undone.Canary || undone.Trial) && len(own) == 1 && s.speaksAgainstArtifact(r, own[0]) {
-			return own[0]
-		}
-	}
-	return nil
-}
-
-// speaksAgainstArtifact reports whether a correction has failed, unless a quota or a fault of the cluster itself may be the cause.
-func (s *State) speaksAgainstArtifact(correction *Record, u *Upgrade) bool {
-	x, found := s.incidentOf(s.upgrade(correction.Undoes.Upgrade))
-	if found && (x.Dismissed || x.State == IncidentEnded) {
-		return false
-	}
-	endedUnverified := u.succeeded() && correction.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
-	if s.hasFailedItsChecks(correction) || endedUnverified {
-		hasRecovered := found && x.Rollback == correction.Name && x.Result != "" && !x.OwnFault
-		return !hasRecovered
-	}
-	return u.MayBlameArtifact() && !u.TriedAgain && !u.NoInstance
 }
 
 // pauses reports whether an incident stops a rollout of its policy. The rollout itself deals with an attempt that has not succeeded,
@@ -98,7 +66,7 @@ func (s *State) speaksAgainstArtifact(correction *Record, u *Upgrade) bool {
 func (s *State) pauses(x Incident, r *Record) bool {
 	evidence := r.artifact(x.Artifact).Evidence
 	isLeftToRollout := x.Cause == CauseFinal && !s.rollout(x.Rollback).isRequested()
-	if _, stops := x.suspension(); !stops || isLeftToRollout || !r.Target.has(x.Artifact) || evidence == policy.EvidenceFailed {
+	if isLeftToRollout || evidence == policy.EvidenceFailed {
 		return false
 	}
 	if !x.IsOpen() || x.hasLapsed() {
@@ -125,8 +93,6 @@ func (s *State) ExplainsSuspension(t Target) bool {
 	if !s.Policy.Recovers {
 		return false
 	}
-	return s.After == nil || !slices.ContainsFunc(s.After.Suspensions, func(x Suspension) bool {
-		_, hasIncident := s.After.incidentBehind(x)
-		return x.State != OnTrial && t.has(x.Artifact) && !hasIncident
-	})
+	stops := func(x Suspension) bool { return x.State != OnTrial && t.has(x.Artifact) }
+	return s.After == nil || !slices.ContainsFunc(s.After.otherSuspensions(), stops)
 }

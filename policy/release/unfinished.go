@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -42,42 +43,16 @@ func (s *State) versionToFinish(w *Workload) string {
 	if v == "" {
 		return ""
 	}
-	r, u := s.lastUpgradeTo(v, w.ID)
+	r, u := s.timeline(w.ID).lastPlanned(v)
 	if u == nil || u.Skip || u.succeeded() {
 		return ""
 	}
 	target := r.Target.Resolver.Current()
 	started := u.Repair || u.Written
-	offered := s.Catalog.has(v) && !s.Catalog.excludes(v, target.Pairs...)
-	mayRepeat := !r.hasStopped(u) || target.Resolver.Artifact(w, u.Declared) != u.Artifact
-	if started && offered && mayRepeat {
+	if started && s.Catalog.has(v) && s.findings(finding.Finish, target).Allows(finding.Finish, target.artifact(w), w.Path) {
 		return v
 	}
 	return ""
-}
-
-// hasStopped reports whether the artifact of an upgrade was cancelled, or has failed without passing elsewhere.
-func (r *Record) hasStopped(u *Upgrade) bool {
-	evidence := r.artifact(u.Artifact).Evidence
-	if r.Phase == policy.PhaseCancelled || evidence == policy.EvidenceFailed {
-		return true
-	}
-	return u.failed() && evidence != policy.EvidencePassed
-}
-
-// lastUpgradeTo returns the policy's newest eligible upgrade of a cluster to a version, with its rollout, or nil.
-func (s *State) lastUpgradeTo(v, cluster string) (newest *Record, last *Upgrade) {
-	for _, u := range s.Fleet.Upgrades() {
-		if u.Cluster != cluster || u.Ineligible != "" {
-			continue
-		}
-		switch r := s.rollout(u.Rollout); {
-		case r == nil, r.Version != v, !r.Planned:
-		case newest == nil, r.Number > newest.Number:
-			newest, last = r, u
-		}
-	}
-	return newest, last
 }
 
 // clustersToFinish returns the paths of the clusters that must finish a version, by that version.
@@ -147,7 +122,7 @@ func (s *State) stoppedBeforeFinishing(r *Record) map[string]bool {
 		if !u.Skip && !u.failed() {
 			continue
 		}
-		if own, last := s.lastUpgradeTo(r.Version, u.Cluster); last == u {
+		if own, last := s.timeline(u.Cluster).lastPlanned(r.Version); last == u {
 			stopped[u.Cluster] = own.Target.Fingerprint == r.Target.Fingerprint
 		}
 	}

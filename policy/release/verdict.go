@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // A rollback is an experiment: if the cluster works again, the artifact was the cause. Its result is taken once, and stored.
@@ -92,7 +93,7 @@ func (o *observer) conclude(x Incident, u *Upgrade) Incident {
 		return x
 	case x.Result == Healed:
 		return o.fail(x)
-	case o.hasFailed(x.Artifact):
+	case !o.allows(finding.Keep, x.Artifact, x.Cluster):
 	case slices.ContainsFunc(others, func(other *Upgrade) bool { return o.vouches(other, x, u) }):
 		return o.enter(x, IncidentEnded)
 	case o.isRepeated(x) && len(others) == 0:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // observer has the inputs of one review of a policy's clusters.
@@ -21,8 +22,7 @@ type observer struct {
 	number int64
 	// upgrades are those of the policy by name. last has the one that has last changed or verified each existing cluster, by its path.
 	upgrades, last map[string]*Upgrade
-	// changedAt is when any upgrade last did so, including rollbacks and those of other policies.
-	changedAt map[string]time.Time
+	timelines      map[string]timeline
 	// awaited caches isAwaited by the name of a rollout.
 	awaited map[string]bool
 }
@@ -31,17 +31,16 @@ func (s *State) newObserver(now time.Time) *observer {
 	now = now.Truncate(time.Second)
 	o := &observer{
 		State: s, now: now, since: cmp.Or(s.Status.ObservedSince, now), number: s.NextNumber() - 1,
-		upgrades: map[string]*Upgrade{}, last: map[string]*Upgrade{}, changedAt: map[string]time.Time{}, awaited: map[string]bool{},
+		upgrades: map[string]*Upgrade{}, last: map[string]*Upgrade{}, timelines: s.timelines(), awaited: map[string]bool{},
+	}
+	for _, t := range o.timelines {
+		if u := t.lastInstalled(); u != nil {
+			o.last[u.Path] = u
+		}
 	}
 	for _, u := range s.Fleet.Upgrades() {
-		o.changedAt[u.Path] = policy.Later(o.changedAt[u.Path], u.changedAt())
-		r := s.rollout(u.Rollout)
-		if r == nil || r.isRollback() || u.changedAt().IsZero() || s.workloadOf(u) == nil {
-			continue
-		}
-		o.upgrades[u.Name] = u
-		if other := o.last[u.Path]; other == nil || r.Number > s.rollout(other.Rollout).Number {
-			o.last[u.Path] = u
+		if r := s.rollout(u.Rollout); r != nil && !r.isRollback() && !u.changedAt().IsZero() && s.workloadOf(u) != nil {
+			o.upgrades[u.Name] = u
 		}
 	}
 	return o
@@ -67,7 +66,7 @@ func (o *observer) isObserved(u *Upgrade) bool {
 		return false
 	case found && x.IsOpen() && x.Cause != CauseFinal:
 		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero()
-	case !u.runsArtifact(), u.RolledBackBy != "", o.changedAt[u.Path].After(u.changedAt()):
+	case !u.runsArtifact(), u.RolledBackBy != "", o.timelines[u.Cluster].hasChangedSince(u):
 		return false
 	case o.isWitness(u):
 		return o.observesWitness(u)
@@ -79,7 +78,7 @@ func (o *observer) isObserved(u *Upgrade) bool {
 func (o *observer) observesOther(u *Upgrade) bool {
 	r := o.rollout(u.Rollout)
 	failsSoak := r.Running && r.Checks.SoakFailures[u.Path] != ""
-	mayBeDamaged := o.isRecent(u) && o.hasFailed(u.Artifact)
+	mayBeDamaged := o.isRecent(u) && !o.allows(finding.Keep, u.Artifact, u.Path)
 	return o.Policy.Recovers && (failsSoak || mayBeDamaged || r.isTrying(u))
 }
 

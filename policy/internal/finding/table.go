@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package finding
+
+// Use is something that the hub does with an artifact.
+type Use int
+
+// These are the uses.
+const (
+	// Start plans the artifact for a cluster, without a user's request.
+	Start Use = iota
+	// Continue starts further machines in a running rollout.
+	Continue
+	// Finish starts a rollout for a cluster that has only a part of the artifact, and accepts no newer version.
+	Finish
+	// Overtake starts the release after follow.afterTimeout, although staging has not verified it.
+	Overtake
+	// Keep leaves the artifact in a broken cluster until that has a verdict of its own.
+	Keep
+	// ReturnTo makes it the target of a rollback, and CorrectWith that of a correction.
+	ReturnTo
+	CorrectWith
+	// CountAsBehind reports a cluster that lacks it.
+	CountAsBehind
+	// Recommend advises a command that installs it, without a warning.
+	Recommend
+
+	uses
+)
+
+// scope is what a finding stops.
+type scope int
+
+const (
+	no scope = iota
+	// here is its artifact in its cluster.
+	here
+	// all is its artifact in all clusters.
+	all
+	// whole is each release that has the artifact, including the images of other regions.
+	whole
+)
+
+type stops [uses]scope
+
+// table says which findings stop each use. A use that a row omits is not stopped. The rows of a source are adjacent.
+var table = []struct {
+	source Source
+	state  State
+	stops  stops
+}{
+	// A cluster may return to a blocked image: what has worked there is better than staying broken.
+	{Catalog, Blocked, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
+	{Catalog, Withdrawn, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
+
+	// Staging verifies a release as a whole. A suspension may end, so clusters still count as behind.
+	{StagingWitness, Failed, stops{Start: whole, Continue: whole, Keep: all, CorrectWith: all, CountAsBehind: whole, Recommend: all}},
+	{StagingWitness, Cancelled, stops{Start: whole, Continue: whole, CorrectWith: all, CountAsBehind: whole}},
+	{StagingWitness, Suspended, stops{Start: whole, Continue: whole, CorrectWith: all, Recommend: all}},
+	{StagingWitness, Undecided, stops{Start: whole, Continue: whole}},
+	{StagingLedger, Failed, stops{CountAsBehind: whole}},
+	{EarlierPolicy, Suspended, stops{Overtake: whole}},
+
+	// Only a witness condemns an artifact for other clusters. Its verdict stops new plans through the ledger, which lets a new
+	// publication have a new trial.
+	{Witness, Failed, stops{Continue: whole, Keep: all, ReturnTo: here, CorrectWith: all, Recommend: all}},
+	{Witness, Cancelled, stops{ReturnTo: here, CorrectWith: all}},
+	{Witness, Suspended, stops{Continue: whole, ReturnTo: here, CorrectWith: all}},
+	{Witness, Undecided, stops{Continue: whole}},
+	{Ledger, Failed, stops{Start: all, CorrectWith: all, CountAsBehind: all, Recommend: all}},
+	{Ledger, Cancelled, stops{Start: all, CorrectWith: all}},
+
+	// A rollout without trials has no evidence. It counts as rolled back if the rollback of a cluster has stopped it.
+	{Rollout, Failed, stops{Finish: all, CountAsBehind: all, Recommend: all}},
+	{Rollout, Cancelled, stops{Finish: all}},
+	{Rollout, RolledBack, stops{CountAsBehind: all}},
+
+	// After a failure in a canary, another cluster would go first in its place, and break too.
+	{Correction, Failed, stops{Continue: whole, CorrectWith: all, Recommend: all}},
+	{Correction, Undecided, stops{CorrectWith: all}},
+
+	// The failure of a cluster is undecided if the artifact has passed elsewhere, and cancelled if another client or an outage has
+	// caused it.
+	{Cluster, Failed, stops{Finish: here, CorrectWith: here, Recommend: here}},
+	{Cluster, Undecided, stops{CorrectWith: here, Recommend: here}},
+	{Cluster, Cancelled, stops{Finish: here}},
+	{Cluster, RolledBack, stops{Start: here, ReturnTo: here, CorrectWith: here, CountAsBehind: here, Recommend: here}},
+}

@@ -1,0 +1,254 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/artifactname"
+	"github.com/windlass-dev/windlass/policy/internal/finding"
+)
+
+// This file turns all that is stored against an artifact into findings. The table of package finding says what follows from them.
+// They are collected for each question, since callers change the fields of a State.
+
+// findings returns those that can stop a use of a release. If sources are named, it reads only these.
+func (s *State) findings(use finding.Use, t Target, only ...finding.Source) finding.List {
+	return finding.Collect(use, func(source finding.Source) finding.List {
+		if len(only) > 0 && !slices.Contains(only, source) {
+			return nil
+		}
+		return (&collector{state: s, release: t}).read(source)
+	})
+}
+
+// allows reports whether no finding stops a use of an artifact in a cluster.
+func (s *State) allows(use finding.Use, artifact, cluster string) bool {
+	return s.findings(use, releaseOf(artifact)).Allows(use, artifact, cluster)
+}
+
+// Objection returns why a user should not install an artifact in a cluster, such as "is blocked". It is empty if nothing is known.
+func (s *State) Objection(artifact, cluster string) string {
+	if f, found := s.findings(finding.Recommend, releaseOf(artifact)).Stops(finding.Recommend, artifact, cluster); found {
+		return f.Predicate()
+	}
+	return ""
+}
+
+// releaseOf returns a release that has only one artifact, and no Resolver.
+func releaseOf(artifact string) Target {
+	name := artifactname.Parse(artifact)
+	return Target{Version: name.Version, Pairs: name.Pairs()}
+}
+
+// collector reads the findings against one release.
+type collector struct {
+	state   *State
+	release Target
+	found   finding.List
+}
+
+func (c *collector) add(state finding.State, artifact, cluster, rollout string) {
+	if c.release.has(artifact) {
+		c.found = append(c.found, finding.Finding{State: state, Artifact: artifactname.Parse(artifact), Cluster: cluster, Rollout: rollout})
+	}
+}
+
+func (c *collector) read(source finding.Source) finding.List {
+	s, staging := c.state, c.state.After
+	if staging == nil || s.Accepted(c.release) {
+		staging = &Status{}
+	}
+	switch source {
+	case finding.Catalog:
+		c.readCatalog()
+	case finding.Witness:
+		c.readWitnesses(&s.Status)
+	case finding.StagingWitness:
+		c.readWitnesses(staging)
+	case finding.Ledger:
+		c.readLedger(slices.DeleteFunc(s.Evidence(), c.isOfOtherTarget))
+	case finding.StagingLedger:
+		c.readLedger(staging.Evidence)
+	case finding.Rollout:
+		c.readLastRollouts()
+	case finding.Correction:
+		c.readCorrections()
+	case finding.Cluster:
+		c.readClusters()
+	case finding.EarlierPolicy:
+		for i := range s.Stages {
+			c.readStage(&s.Stages[i])
+		}
+	}
+	return c.found
+}
+
+func (c *collector) readCatalog() {
+	s, t := c.state, c.release
+	blocked := s.Catalog.Block(t.Version, t.Pairs...) != ""
+	withdrawn := s.follows() && s.Catalog.withdrawal(t.Version) != "" // A version that the policy names does not depend on the source.
+	if s.rolloutOf(t) != nil {                                        // Once a release has started, it also counts that the catalog or the channel has lost it.
+		blocked = s.Block(t) != ""
+		withdrawn = s.whyNotOffered(t).Reason == policy.ReasonVersionWithdrawn
+	}
+	if blocked {
+		c.add(finding.Blocked, t.Version, "", "")
+	} else if withdrawn {
+		c.add(finding.Withdrawn, t.Version, "", "")
+	}
+}
+
+var stateOfSuspension = map[SuspensionState]finding.State{OnTrial: finding.Undecided, Suspended: finding.Suspended, Failed: finding.Failed}
+
+func (c *collector) readWitnesses(status *Status) {
+	for _, x := range status.otherSuspensions() {
+		state := stateOfSuspension[x.State]
+		if x.State == Failed { // Without an incident, no cluster has broken.
+			state = finding.Cancelled
+		}
+		c.add(state, x.Artifact, x.Cluster, "")
+	}
+	for _, x := range status.Incidents {
+		if x.suspends() {
+			c.add(stateOfSuspension[x.suspension().State], x.Artifact, x.Cluster, "")
+		}
+	}
+}
+
+func (c *collector) isOfOtherTarget(e Entry) bool {
+	return c.release.Resolver != nil && e.Target != c.release.Resolver.ID()
+}
+
+func (c *collector) readLedger(l Ledger) {
+	for _, e := range l {
+		if e.Evidence == policy.EvidenceFailed {
+			c.add(finding.Failed, e.Artifact, e.Cluster, "")
+		} else if e.Cancelled {
+			c.add(finding.Cancelled, e.Artifact, e.Cluster, "")
+		}
+	}
+}
+
+// readLastRollouts reads the last result of each artifact, so that a restart lifts an earlier one.
+func (c *collector) readLastRollouts() {
+	last := map[string]*Record{}
+	for _, r := range c.state.releases() {
+		if !r.Wanted || r.Version != c.release.Version {
+			continue
+		}
+		for _, a := range r.Artifacts {
+			if last[a.Name] == nil {
+				last[a.Name] = r
+				c.readResult(r, a)
+			}
+		}
+	}
+}
+
+func (c *collector) readResult(r *Record, a policy.ArtifactState) {
+	if a.Evidence == policy.EvidenceFailed {
+		c.add(finding.Failed, a.Name, a.Cluster, r.Name)
+	}
+	if a.Cancelled || r.Phase == policy.PhaseCancelled {
+		c.add(finding.Cancelled, a.Name, a.Cluster, r.Name)
+	}
+	stopped := r.Phase == policy.PhaseHalted || !r.Running
+	isUndone := func(u *Upgrade) bool { return u.RolledBackBy != "" && u.Artifact == a.Name }
+	if stopped && a.Evidence != policy.EvidencePassed && slices.ContainsFunc(c.state.upgradesOf(r), isUndone) {
+		c.add(finding.RolledBack, a.Name, a.Cluster, r.Name)
+	}
+}
+
+func (c *collector) readCorrections() {
+	s := c.state
+	for _, r := range s.Rollouts {
+		if !r.isCorrection() || !c.release.has(r.Undoes.To) {
+			continue
+		}
+		undone := cmp.Or(s.upgrade(r.Undoes.Upgrade), &Upgrade{})
+		wentFirst := undone.Canary || undone.Trial
+		for _, u := range s.upgradesOf(r) {
+			if wentFirst && s.speaksAgainstArtifact(r, u) {
+				c.add(finding.Failed, u.Artifact, u.Path, r.Name)
+			} else if u.MayBlameArtifact() && u.Reason != policy.ReasonCheckFailed {
+				c.add(finding.Undecided, u.Artifact, u.Path, r.Name)
+			}
+		}
+	}
+}
+
+// speaksAgainstArtifact reports whether a correction has failed, unless a quota or a fault of the cluster itself may be the cause.
+func (s *State) speaksAgainstArtifact(correction *Record, u *Upgrade) bool {
+	x, found := s.incidentOf(s.upgrade(correction.Undoes.Upgrade))
+	if found && (x.Dismissed || x.State == IncidentEnded) {
+		return false
+	}
+	endedUnverified := u.succeeded() && correction.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
+	if s.hasFailedItsChecks(correction) || endedUnverified {
+		hasRecovered := found && x.Rollback == correction.Name && x.Result != "" && !x.OwnFault
+		return !hasRecovered
+	}
+	return u.MayBlameArtifact() && !u.TriedAgain && !u.NoInstance
+}
+
+func (c *collector) readClusters() {
+	s := c.state
+	timelines := sync.OnceValue(s.timelines)
+	for _, u := range s.Fleet.Upgrades() {
+		wentWrong := u.failed() || u.RolledBackBy != ""
+		if !wentWrong || !c.release.has(u.Artifact) || timelines()[u.Cluster].hasRepeated(u) {
+			continue
+		}
+		r := cmp.Or(s.rollout(u.Rollout), &Record{})
+		switch passed := r.artifact(u.Artifact).Evidence == policy.EvidencePassed; {
+		case !u.failed(), r.isRollback():
+		case u.MayBlameArtifact() && passed:
+			c.add(finding.Undecided, u.Artifact, u.Path, u.Rollout)
+		case u.MayBlameArtifact():
+			c.add(finding.Failed, u.Artifact, u.Path, u.Rollout)
+		case !passed:
+			c.add(finding.Cancelled, u.Artifact, u.Path, u.Rollout)
+		}
+		if c.staysUndone(u) {
+			c.add(finding.RolledBack, u.Artifact, u.Path, u.Rollout)
+		}
+	}
+}
+
+// staysUndone reports whether an upgrade was rolled back, and neither a user nor its incident has given it another attempt.
+func (c *collector) staysUndone(u *Upgrade) bool {
+	x, _ := incidentWith(c.state.Status.Incidents, u.Path, u.Artifact)
+	restarts := func(r *Record) bool { return r.Restart && r.CreatedAt.After(u.CreatedAt) && r.Target.has(u.Artifact) }
+	return u.RolledBackBy != "" && !x.mayTryAgain() && !slices.ContainsFunc(c.state.releases(), restarts)
+}
+
+// readStage takes any doubt of an earlier policy as a suspension.
+func (c *collector) readStage(stage *Stage) {
+	s, t := c.state, c.release
+	c.readWitnesses(&stage.Status)
+	c.readLedger(stage.Status.Evidence)
+	doubted := isAmong(stage.Status.Unverified, t) || s.leavesUnhealthy(stage, t) || s.awaitsUser(stage, t) ||
+		slices.ContainsFunc(stage.Excluded, func(v string) bool { return matches(v, t.Version) })
+	for _, r := range stage.Rollouts { // The ledger forgets them with the next release.
+		if r.isRollback() || r.Version != t.Version {
+			continue
+		}
+		for _, a := range r.Artifacts {
+			c.readLedger(Ledger{{Artifact: a.Name, Evidence: a.Evidence, Cancelled: a.Cancelled}})
+		}
+		if r.wasCancelled() && t.CoveredBy(r.Target.Fingerprint) {
+			doubted = true
+		}
+	}
+	cancelled := func(step StepStatus) bool { // Its Rollout may have been deleted.
+		return step.Phase == policy.PhaseCancelled && step.Version == t.Version && t.CoveredBy(step.Values)
+	}
+	if doubted || len(c.found) > 0 || slices.ContainsFunc(stage.Status.Steps, cancelled) {
+		c.add(finding.Suspended, t.Version, "", "")
+	}
+}
