@@ -12,7 +12,7 @@ import (
 )
 
 // A verdict on a release follows the evidence. This file has the record of one broken cluster. witness.go finds what a cluster shows,
-// sequence.go what follows from that, verdict.go what follows from a rollback, and repeat.go how a release continues afterwards.
+// sequence.go what follows from that, verdict.go what a rollback has shown, and repeat.go how a release continues afterwards.
 
 const (
 	// SuspendAfter is how long a witness must be broken until its artifact is suspended.
@@ -124,6 +124,14 @@ func (x Incident) needsUndo() bool {
 	return x.State == IncidentSuspended && x.isDue() && x.Result == ""
 }
 
+func (x Incident) keepsBreaking() bool {
+	return x.Suspensions >= lastSuspension && x.Cause.IsObserved()
+}
+
+// hasWaitedUntil reports whether a cluster has required action before its correction came. It keeps doing so, or a correction that
+// waits for its window would call a second time.
+func (x Incident) hasWaitedUntil(t time.Time) bool { return t.Sub(x.DueAt) >= rollbackPatience }
+
 func (x Incident) wasUndoneInVain() bool { return x.Result == NotHealed || x.Result == Inconclusive }
 
 // hasLapsed reports whether the failure of the attempt no longer counts.
@@ -167,7 +175,7 @@ func (x Incident) Summary() string {
 		return x.Message + "; a rollback has repaired the cluster"
 	case x.Result == NotHealed:
 		return x.Message + "; a rollback has not repaired the cluster"
-	case x.Suspensions >= lastSuspension && x.Cause.IsObserved():
+	case x.keepsBreaking():
 		return fmt.Sprintf("it has broken %d times; the last time, %s", x.Suspensions, x.Message)
 	}
 	return x.Message

@@ -8,39 +8,12 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
-// A rollback is an experiment: if the cluster works again, the artifact was the cause. Its result is taken once, and stored.
+// A rollback is an experiment: if the cluster works again, the artifact was the cause. A user can also give the verdict.
 
 // rollbackPatience is how long a rollback may take to start, and the checks that observe its cluster to pass after its end.
 const rollbackPatience = 10 * time.Minute
-
-// judge returns the incident of an attempt whose rollback has started.
-func (o *observer) judge(x Incident, u *Upgrade) Incident {
-	if x.Result != "" && x.Rollback == u.RolledBackBy {
-		return o.conclude(x, u)
-	}
-	x.Result = ""
-	x.Rollback = u.RolledBackBy
-	rollback := o.rollout(u.RolledBackBy)
-	if x.Cause == CauseFinal || rollback == nil || !rollback.Running && !rollback.hasRepaired() {
-		x.RequiresAction = false
-		return o.fail(x)
-	}
-	if x.Result = o.resultOf(rollback, x, u); x.Result == "" {
-		isHeld := rollback.Running && !o.isUnderWay(rollback)
-		x.RequiresAction = x.RequiresAction || isHeld // Otherwise a rollback that does not heal would call a second time.
-		return o.suspend(x)
-	}
-	x.Rollbacks++
-	if rollback.isCorrection() { // The catalog has replaced the artifact, so it is not tried again.
-		x.Rollbacks = max(x.Rollbacks, lastRollback)
-	}
-	x.OwnFault = x.Result == NotHealed
-	x.RequiresAction = x.OwnFault
-	return o.conclude(x, u)
-}
 
 // resultOf is empty until a rollback has one. Replacing a single broken machine would have helped with any image, and a Machine
 // without an instance may lack only quota.
@@ -84,26 +57,6 @@ func (o *observer) isUnderWay(rollback *Record) bool {
 	return o.now.Sub(rollback.CreatedAt) < rollbackPatience || started && !isHeld && !rollback.RequiresAction
 }
 
-// conclude returns an incident whose rollback has a result. Without a verdict, it follows the other witnesses and its own cluster.
-func (o *observer) conclude(x Incident, u *Upgrade) Incident {
-	others := o.otherWitnesses(x)
-	mayBeTried := !x.OwnFault || x.Cause == CauseNoInstance // A quota that lasts stops the rollback too, but no other cluster.
-	switch {
-	case x.State == IncidentEnded:
-		return x
-	case x.Result == Healed:
-		return o.fail(x)
-	case !o.allows(finding.Keep, x.Artifact, x.Cluster):
-	case slices.ContainsFunc(others, func(other *Upgrade) bool { return o.vouches(other, x, u) }):
-		return o.enter(x, IncidentEnded)
-	case o.isRepeated(x) && len(others) == 0:
-		return o.fail(x)
-	case x.Witness && mayBeTried && !o.isRepeated(x):
-		return o.enter(x, IncidentRecovered)
-	}
-	return o.enter(x, IncidentSuspended)
-}
-
 // isRepeated reports whether the artifact has already had its further attempt.
 func (o *observer) isRepeated(x Incident) bool {
 	noInstanceBefore := func(other Incident) bool {
@@ -134,4 +87,43 @@ func (o *observer) vouches(witness *Upgrade, x Incident, broken *Upgrade) bool {
 		needed = max(needed, x.BrokeAt.Sub(broken.EndedAt)+SuspendAfter)
 	}
 	return o.now.Sub(witness.EndedAt) >= needed && o.observe(witness).well
+}
+
+// hasWorkedSince reports whether a user has let a cluster try a failed artifact again, with success.
+func (o *observer) hasWorkedSince(x Incident) bool {
+	for _, u := range o.last {
+		if u.Artifact != x.Artifact || !u.succeeded() || u.RolledBackBy != "" {
+			continue
+		}
+		r := o.rollout(u.Rollout)
+		soaked := !u.Trial || r.artifact(u.Artifact).Evidence == policy.EvidencePassed
+		if soaked && r.Number > x.Number {
+			return true
+		}
+	}
+	return false
+}
+
+// isDismissed reports whether a user has declared this fault of a cluster, or a later one, unrelated to the release.
+func (o *observer) isDismissed(x Incident) bool {
+	matters := x.RequiresAction || x.IsOpen()
+	mayBeUnrelated := x.Cause.IsObserved() || x.Result == NotHealed
+	return !x.Dismissed && matters && mayBeUnrelated && slices.ContainsFunc(o.Status.Incidents, func(other Incident) bool {
+		return other.Cluster == x.Cluster && !other.BrokeAt.Before(x.BrokeAt) && slices.Contains(o.Settings.Dismissals, other.Dismissal())
+	})
+}
+
+// isOverridden reports whether a user has let the rollout continue despite the fault.
+func (o *observer) isOverridden(x Incident, u *Upgrade) bool {
+	if !x.IsOpen() || u.failed() {
+		return u.Skip
+	}
+	bypassed := u.BypassesChecks && x.Cause == CauseCheck
+	return u.Skip || bypassed || o.rollout(u.Rollout).UserPromotedAt.After(x.BrokeAt)
+}
+
+// isUndoneByOwner reports whether another client has given a completely upgraded cluster an earlier version or image.
+func (o *observer) isUndoneByOwner(u *Upgrade) bool {
+	complete := u.succeeded() || u.Proven
+	return complete && u.WritesVersion && o.standing(o.workloadOf(u), o.rollout(u.Rollout).Target) == Lacks
 }

@@ -173,6 +173,15 @@ func (o *observer) observe(u *Upgrade) (seen sighting) {
 	return seen
 }
 
+// isRepaired reports whether the cluster of an upgrade is gone, or is well and has no machine left to join. One that a failed attempt
+// has left behind passes as scaling for its first 30 minutes.
+func (o *observer) isRepaired(u *Upgrade) bool {
+	if u == nil {
+		return true
+	}
+	return o.observe(u).well && o.workloadOf(u).Ready
+}
+
 // lacksOneMachine reports whether all machines but one are ready, including others of its node group.
 func (w *Workload) lacksOneMachine() bool {
 	unready := slices.DeleteFunc(slices.Clone(w.Groups), func(g NodeGroup) bool { return !g.Unready })
