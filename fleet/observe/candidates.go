@@ -30,9 +30,6 @@ type Inventory struct {
 	Repositories []*fleetv1.ClusterRepository
 	// Upgrades show where the inventory may lag behind a change. They may be nil.
 	Upgrades []*fleetv1.ClusterUpgrade
-
-	// selectingRepositories decide only which clusters a policy omits. A planned rollout has the repository of each cluster in its upgrade.
-	selectingRepositories []*fleetv1.ClusterRepository
 }
 
 // planInput implements release.Resolver.Input. The error names the invalid field.

@@ -29,7 +29,7 @@ func (m *matcher) selected(inv Inventory) []*fleetv1.WorkloadCluster {
 
 // omits returns whether a tool would undo the direct write that a cluster would get.
 func (m *matcher) omits(inv Inventory) func(*fleetv1.WorkloadCluster) bool {
-	repositories := indexRepositories(slices.Concat(inv.Repositories, inv.selectingRepositories))
+	repositories := indexRepositories(inv.Repositories)
 	return func(wc *fleetv1.WorkloadCluster) bool {
 		return wc.Status.DeclaredBy.UndoesWrites() && repositories.of(wc) == nil
 	}

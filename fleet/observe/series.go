@@ -94,9 +94,9 @@ func (h Hub) series(inv Inventory) Series {
 	return s
 }
 
-// inventory returns the clusters of the namespace, of which none counts as declared in Git.
+// inventory returns the clusters of the namespace.
 func (h Hub) inventory() Inventory {
-	return Inventory{Members: h.Members, Clusters: h.WorkloadClusters, selectingRepositories: h.Repositories}
+	return Inventory{Members: h.Members, Clusters: h.WorkloadClusters, Repositories: h.Repositories}
 }
 
 // historyOf returns a Series without clusters, for questions about the results of Rollouts.
