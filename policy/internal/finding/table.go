@@ -55,7 +55,7 @@ var table = []struct {
 	{Catalog, Withdrawn, stops{Start: whole, Continue: whole, Finish: whole, CorrectWith: whole, CountAsBehind: whole, Recommend: whole}},
 
 	// Staging verifies a release as a whole. A suspension may end, so clusters still count as behind.
-	{StagingWitness, Failed, stops{Start: whole, Continue: whole, Keep: all, CorrectWith: all, CountAsBehind: whole, Recommend: all}},
+	{StagingWitness, Failed, stops{Start: whole, Continue: whole, Keep: all, ReturnTo: all, CorrectWith: all, CountAsBehind: whole, Recommend: all}},
 	{StagingWitness, Cancelled, stops{Start: whole, Continue: whole, CorrectWith: all, CountAsBehind: whole}},
 	{StagingWitness, Suspended, stops{Start: whole, Continue: whole, CorrectWith: all, Recommend: all}},
 	{StagingWitness, Undecided, stops{Start: whole, Continue: whole}},
@@ -64,7 +64,7 @@ var table = []struct {
 
 	// Only a witness condemns an artifact for other clusters. Its verdict stops new plans through the ledger, which lets a new
 	// publication have a new trial.
-	{Witness, Failed, stops{Continue: whole, Keep: all, ReturnTo: here, CorrectWith: all, Recommend: all}},
+	{Witness, Failed, stops{Continue: whole, Keep: all, ReturnTo: all, CorrectWith: all, Recommend: all}},
 	{Witness, Cancelled, stops{ReturnTo: here, CorrectWith: all}},
 	{Witness, Suspended, stops{Continue: whole, ReturnTo: here, CorrectWith: all}},
 	{Witness, Undecided, stops{Continue: whole}},
