@@ -344,7 +344,7 @@ var (
 	ReasonProgressDeadlineExceeded = declare(OfUpgrade, "ProgressDeadlineExceeded", NoWait,
 		"Failed: no machine finished within `progressDeadline`, or Cluster API made no progress for `machine.timeout`", AgainstArtifact)
 	ReasonRollbackRequested = declare(OfUpgrade, "RollbackRequested", NoWait,
-		"Failed: a user has requested the rollback of the cluster before its upgrade had ended", AgainstArtifact)
+		"Failed: the rollback of the cluster was requested before its upgrade had ended: by a user, or by the hub because its artifact has failed elsewhere", AgainstArtifact)
 	ReasonDrainBlocked = declare(OfUpgrade, "DrainBlocked", ByEvent,
 		"Deferred: a node cannot be drained, although the new nodes work", event("unblocked"), Local, ReleasesSlot, Covered)
 	ReasonDeletionBlocked = declare(OfUpgrade, "DeletionBlocked", ByEvent,

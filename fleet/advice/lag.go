@@ -165,7 +165,8 @@ func (a advisor) hasJustFailedLocally(cu *fleetv1.ClusterUpgrade) bool {
 // waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or an incident of its policy is about to have a result.
 func (a advisor) waitsForTime(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
 	mayRecover := func(x release.Incident) bool {
-		return x.State == release.IncidentSoaking || x.IsOpen() && a.observedFor(x.Since) < unfinishedPatience
+		isNew := x.IsOpen() && !x.IsOnlyReported() && a.observedFor(x.Since) < unfinishedPatience
+		return x.State == release.IncidentSoaking || isNew
 	}
 	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || slices.ContainsFunc(observe.Incidents(p), mayRecover)
 }

@@ -107,8 +107,8 @@ func (a advisor) currentRollout(cu *fleetv1.ClusterUpgrade) string {
 func (a advisor) wasRepairedByOwner(wc *fleetv1.WorkloadCluster) bool {
 	v := wc.Status.Verified
 	return v.Revert != nil && slices.ContainsFunc(a.Policies, func(p *fleetv1.RolloutPolicy) bool {
-		return p.Namespace == wc.Namespace && slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool {
-			return x.Cluster == wc.Path() && x.Artifact == v.Artifact && string(x.State) != string(release.IncidentEnded)
+		return p.Namespace == wc.Namespace && slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
+			return x.Cluster == wc.Path() && x.Artifact == v.Artifact && x.State != release.IncidentEnded && !x.IsOnlyReported()
 		})
 	})
 }

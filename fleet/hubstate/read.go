@@ -15,6 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Kinds are the kinds that only some readers need.
@@ -24,7 +25,8 @@ type Kinds uint
 const (
 	// Rollouts includes their ClusterUpgrades and Approvals.
 	Rollouts Kinds = 1 << iota
-	// CheckRuns can be numerous. Without this flag, they are read only if a check requires action.
+	// CheckRuns can be numerous. Without this flag, they are read only if a check requires action, or if a policy has no room
+	// for further incidents.
 	CheckRuns
 	// History is RolloutActions and RolloutRecords.
 	History
@@ -61,7 +63,8 @@ func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
 	if scope.With&Rollouts != 0 {
 		list(ctx, r, &s.Approvals)
 	}
-	if scope.With&CheckRuns != 0 || s.stoppedWithChecks() {
+	isFull := func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Incidents) >= release.MaxIncidents }
+	if scope.With&CheckRuns != 0 || s.stoppedWithChecks() || slices.ContainsFunc(s.Policies, isFull) {
 		list(ctx, r, &s.CheckRuns)
 	}
 	if scope.With&History != 0 {

@@ -69,7 +69,12 @@ func (c *converter) staging(review release.Staging) Staging {
 	}
 	upgrades := ByName(c.series.Inventory.Upgrades)
 	for _, u := range review.Observed {
-		result.Runs = append(result.Runs, c.observing(upgrades[u.Name])...)
+		for _, run := range c.observing(upgrades[u.Name]) {
+			if review.Sampled[u.Name] {
+				run.Annotations[fleetv1.SampledAnnotation] = "true"
+			}
+			result.Runs = append(result.Runs, run)
+		}
 	}
 	for _, u := range review.Broken {
 		result.Broken = append(result.Broken, upgrades[u.Name])
@@ -121,9 +126,8 @@ func (c *converter) observing(cu *fleetv1.ClusterUpgrade) (runs []*fleetv1.Check
 
 // isUnchecked reports whether a cluster has not passed its checks, so that it keeps its last good state.
 func (c *converter) isUnchecked(cu *fleetv1.ClusterUpgrade) bool {
-	return slices.ContainsFunc(c.series.Inventory.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
-		return wc.Name == cu.Spec.WorkloadCluster.Name && metav1.HasAnnotation(wc.ObjectMeta, fleetv1.UncheckedAnnotation)
-	})
+	wc := c.clusters()[cu.Spec.WorkloadCluster.Name]
+	return wc != nil && metav1.HasAnnotation(wc.ObjectMeta, fleetv1.UncheckedAnnotation)
 }
 
 // upgradesWithBaseline returns the names of the ClusterUpgrades whose baseline still exists.

@@ -100,3 +100,6 @@ func (s Series) ExplainsSuspension(v string) bool {
 	state := s.state()
 	return state.ExplainsSuspension(state.Target(v))
 }
+
+// HasFailed reports whether a witness has failed an artifact.
+func (s Series) HasFailed(artifact string) bool { return !s.state().MayKeep(artifact) }

@@ -36,7 +36,9 @@ func (w writer) markRolledBack(ctx context.Context, h observe.Hub, d policy.Deci
 	starts := func(cu *fleetv1.ClusterUpgrade) bool {
 		return intentAfter(cu, d) == policy.Run && !awaitsChecksBefore(h, cu, now)
 	}
-	if !slices.ContainsFunc(observe.OwnUpgrades(h), starts) {
+	// An upgrade that has not ended keeps its claim until this write, so the rollback could not start first.
+	holdsCluster := undone.Status.EndedAt == nil && undone.Status.Claimed && d.Phase == policy.PhaseProgressing
+	if !holdsCluster && !slices.ContainsFunc(observe.OwnUpgrades(h), starts) {
 		return nil
 	}
 	spec := undone.Spec

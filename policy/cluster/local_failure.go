@@ -72,7 +72,7 @@ func (o *Observation) attemptFailedLocally() bool {
 // failOrDefer returns the step of a cluster whose attempt has failed.
 func (s *clusterSnapshot) failOrDefer() (Step, bool) {
 	if s.RolledBackBy != "" {
-		step := Step{Phase: policy.Failed, Reason: policy.ReasonRollbackRequested, Message: "a user has stopped it, and rollout " + s.RolledBackBy + " undoes it"}
+		step := Step{Phase: policy.Failed, Reason: policy.ReasonRollbackRequested, Message: "it was stopped, and rollout " + s.RolledBackBy + " undoes it"}
 		return s.cleanUp(step, step), true
 	}
 	if s.attemptFailedLocally() {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // awaitIncidents returns the wait of a rollout that only incidents have stopped, which requires no action: they and their rollbacks
@@ -32,10 +31,12 @@ func (s *State) awaitIncidents(r *Record, w policy.Waiting) *policy.Waiting {
 	return nil
 }
 
-// leavesPartlyUpgraded reports whether a rollout holds a cluster in the middle of its upgrade to an artifact that has failed.
+// leavesPartlyUpgraded reports whether a rollout holds a working cluster in the middle of its upgrade to an artifact that has failed.
 func (s *State) leavesPartlyUpgraded(r *Record) bool {
 	return slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool {
-		return u.Written && !u.Phase.Ended() && !s.allows(finding.Keep, u.Artifact, u.Path)
+		x, isBroken := s.incidentOf(u)
+		isRepaired := isBroken && x.IsOpen()
+		return u.Written && !u.Phase.Ended() && !isRepaired && !s.MayKeep(u.Artifact)
 	})
 }
 
@@ -46,7 +47,7 @@ func (s *State) awaitFailures(r *Record, w policy.Waiting) *policy.Waiting {
 	for _, u := range failures {
 		x, _ := s.incidentOf(u)
 		rollback := s.describeRollback(x, u)
-		hasFailed := !s.allows(finding.Keep, u.Artifact, u.Path) || x.Cause == CauseFinal && r.artifact(u.Artifact).Evidence == policy.EvidenceFailed
+		hasFailed := !s.MayKeep(u.Artifact) || x.Cause == CauseFinal && r.artifact(u.Artifact).Evidence == policy.EvidenceFailed
 		awaitsImage := hasFailed && s.Policy.Catalog != ""
 		awaitsResult := x.needsUndo() && x.Cause != CauseFinal
 		if undoExplains := rollback != "" && (awaitsImage || awaitsResult); !undoExplains && !x.Explains() {

@@ -31,6 +31,9 @@ func (s *State) allows(use finding.Use, artifact, cluster string) bool {
 	return s.findings(use, releaseOf(artifact)).Allows(use, artifact, cluster)
 }
 
+// MayKeep is false for an artifact that broken clusters give up without a verdict of their own.
+func (s *State) MayKeep(artifact string) bool { return s.allows(finding.Keep, artifact, "") }
+
 // Objection returns why a user should not install an artifact in a cluster, such as "is blocked". It is empty if nothing is known.
 func (s *State) Objection(artifact, cluster string) string {
 	if f, found := s.findings(finding.Recommend, releaseOf(artifact)).Stops(finding.Recommend, artifact, cluster); found {

@@ -116,6 +116,11 @@ func (x Incident) isOf(u *Upgrade) bool {
 // IsOpen reports whether the incident has neither ended nor failed its artifact.
 func (x Incident) IsOpen() bool { return x.State != IncidentFailed && x.State != IncidentEnded }
 
+// IsOnlyReported reports whether the fault has no effect until a witness fails the artifact. It then has no clock.
+func (x Incident) IsOnlyReported() bool {
+	return !x.Witness && x.State == IncidentBroken && x.DueAt.IsZero()
+}
+
 // isDue reports whether the cluster was observed in its state until DueAt.
 func (x Incident) isDue() bool { return !x.DueAt.IsZero() && !x.ObservedAt.Before(x.DueAt) }
 
@@ -149,7 +154,7 @@ func (x Incident) mayTryAgain() bool {
 // Explains reports whether the hub ends the failure of the attempt by itself, or else the incident requires action in its place.
 func (x Incident) Explains() bool {
 	switch {
-	case x.Cause == CauseFinal:
+	case x.Cause == CauseFinal, x.IsOnlyReported():
 		return false
 	case x.hasLapsed(), x.OwnFault:
 		return true

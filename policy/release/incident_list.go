@@ -49,6 +49,8 @@ func (o *observer) bounded(all []Incident) []Incident {
 		switch {
 		case recent, x.Witness && x.IsOpen():
 			return 0
+		case x.IsOnlyReported(): // Its CheckRun shows the fault too.
+			return 3
 		case x.IsOpen(), x.OwnFault:
 			return 1
 		}

@@ -109,7 +109,7 @@ func (s *State) withState(row *artifactRow, e Entry) Progress {
 	progress.State = string(e.Evidence)
 	progress.TriedIn = e.Cluster
 	own := slices.IndexFunc(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
-	undecided := s.allows(finding.Keep, row.Artifact, "") && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
+	undecided := s.MayKeep(row.Artifact) && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
 		return x.Artifact == row.Artifact && x.Witness && x.IsOpen() && x.Explains()
 	})
 	switch {

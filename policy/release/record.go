@@ -147,6 +147,9 @@ type Upgrade struct {
 	// Summary is Message without advice about a machine.
 	Reason, Message, Summary      string
 	CreatedAt, StartedAt, EndedAt time.Time
+	// Since is when it got its reason, and Machine the one at which it works or has failed.
+	Since   time.Time
+	Machine string
 	// Written means that the target may have reached the cluster, and Proven that all its machines were verified.
 	Written, Proven bool
 	// Settled means that its cleanup has ended.

@@ -86,7 +86,8 @@ func (x Incident) awaitsAttempt() bool {
 
 // awaitsVerdict reports whether the cluster or its rollback is still observed.
 func (x Incident) awaitsVerdict() bool {
-	return x.IsOpen() && x.State != IncidentRecovered && (x.Cause.IsObserved() || x.Rollback != "")
+	isObserved := x.Cause.IsObserved() || x.Rollback != ""
+	return isObserved && x.IsOpen() && x.State != IncidentRecovered && !x.IsOnlyReported()
 }
 
 func (x Incident) whyLapsed() string {
@@ -177,7 +178,7 @@ func (s *State) withVerdicts(report Report) Report {
 		a := &report.Artifacts[i]
 		ownTrial := a.Cluster == x.Cluster && a.Evidence != policy.EvidencePassed
 		switch {
-		case !s.allows(finding.Keep, x.Artifact, x.Cluster):
+		case !s.MayKeep(x.Artifact):
 			if x.State == IncidentFailed {
 				*a = policy.ArtifactState{Name: a.Name, Evidence: policy.EvidenceFailed, Cluster: x.Cluster, Cancelled: a.Cancelled}
 			}

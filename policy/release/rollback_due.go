@@ -131,8 +131,10 @@ func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 	switch {
 	case u.RolledBackBy != "":
 		return false
-	case !u.succeeded():
+	case u.failed():
 		return u.MayBlameArtifact()
+	case !u.succeeded(): // It can never finish an artifact that has failed elsewhere.
+		return !s.MayKeep(u.Artifact)
 	case r.soakFailure(u) != "", r.isTrying(u), r.endedAfterFault(u, x):
 		return true
 	}

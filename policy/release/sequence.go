@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // This file has every change of an incident's state, in the order in which they happen:
@@ -42,6 +41,13 @@ func (o *observer) open(u *Upgrade) Incident {
 // next returns a stored incident in its next state.
 func (o *observer) next(x Incident) Incident { //nolint:cyclop // The cases are easier to follow in one place.
 	u := o.last[x.Cluster]
+	if x.IsOnlyReported() {
+		// It lasts as long as its fault. If that starts to count, an incident with a clock takes its place.
+		if !x.isOf(u) || !o.isObserved(u) || o.observe(u).well || o.counts(u, o.look(u, x)) {
+			return o.enter(x, IncidentEnded)
+		}
+		return x
+	}
 	if x.IsOpen() && u != nil && u.Artifact == x.Artifact && !x.isOf(u) {
 		// The cluster tries the same artifact again, so the results of the earlier attempt no longer apply.
 		x = o.enter(x, IncidentSoaking)
@@ -145,7 +151,11 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 		x = o.enter(x, IncidentBroken)
 		x.Cause = seen.cause
 		x.BrokeAt = cmp.Or(seen.since, o.now)
+		x.Message = seen.message
 		x.Rollback = ""
+		if !x.Witness && !o.counts(u, seen) {
+			return o.dueAt(x, time.Time{}) // See IsOnlyReported.
+		}
 		x = o.dueAt(x, policy.Later(seen.since, o.now.Add(-maxGap)).Add(UndoAfter))
 	}
 	// The message of a suspension stays, unless another cause says more.
@@ -172,7 +182,7 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 	if x = o.tick(x); !o.now.Before(x.suspendsAt()) {
 		x = o.suspend(x)
 	}
-	if x.State == IncidentSuspended && x.Cause.IsObserved() && !x.isDue() && !o.allows(finding.Keep, x.Artifact, x.Cluster) {
+	if x.State == IncidentSuspended && x.Cause.IsObserved() && !x.isDue() && !o.MayKeep(x.Artifact) {
 		x = o.dueAt(x, o.now) // Another witness has given the verdict.
 	}
 	return x
@@ -190,7 +200,7 @@ func (o *observer) whileWell(x Incident, u *Upgrade, seen sighting) Incident {
 	case x.State == IncidentSuspended && x.keepsBreaking(): // A user decides, so the clock stops.
 		x.DueAt = time.Time{}
 		return x
-	case seen.final && !o.allows(finding.Keep, x.Artifact, x.Cluster):
+	case seen.final && !o.MayKeep(x.Artifact):
 		return o.fail(x)
 	case seen.final: // The rollout has counted a failure, which only another attempt ends.
 		return o.enter(x, IncidentRecovered)
@@ -237,7 +247,7 @@ func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyc
 		return x
 	case x.Result == Healed:
 		return o.fail(x)
-	case !o.allows(finding.Keep, x.Artifact, x.Cluster):
+	case !o.MayKeep(x.Artifact):
 	case slices.ContainsFunc(others, func(other *Upgrade) bool { return o.vouches(other, x, u) }):
 		return o.enter(x, IncidentEnded)
 	case o.isRepeated(x) && len(others) == 0:

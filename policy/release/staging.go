@@ -21,6 +21,8 @@ type Staging struct {
 	// Observed are the upgrades whose checks keep running. Broken are those after which such a check has suspended an artifact, and
 	// Recovered those whose clusters have soaked again since.
 	Observed, Broken, Recovered []*Upgrade
+	// Sampled has the names of the observed upgrades whose faults would only be reported, so that their checks may run rarely.
+	Sampled map[string]bool
 	// Recheck is when an incident changes without an event; zero if none does.
 	Recheck time.Time
 }
@@ -62,8 +64,12 @@ func (s *State) ReviewStaging(now time.Time) Staging {
 		o.noteDamage(&result, x)
 	}
 	result.Suspensions = result.Suspensions[max(0, len(result.Suspensions)-MaxSuspensions):]
+	result.Sampled = map[string]bool{}
 	for _, u := range o.upgrades {
 		if o.isObserved(u) {
+			x, found := o.incidentOf(u)
+			hasClock := found && !x.IsOnlyReported()
+			result.Sampled[u.Name] = o.isBystander(u) && !hasClock
 			result.Observed = append(result.Observed, u)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/internal/finding"
 )
 
 // observer has the inputs of one review of a policy's clusters.
@@ -50,10 +49,11 @@ func (s *State) isStaging() bool { return len(s.Followers) > 0 }
 
 // isWitness reports whether a fault after an upgrade counts against its artifact. Whoever goes first is a witness.
 func (o *observer) isWitness(u *Upgrade) bool {
-	if o.rollout(u.Rollout).Migrated { // Its upgrades name no artifact.
+	if o.rollout(u.Rollout).Migrated || u.isStoppedMidway() { // The former names no artifact.
 		return false
 	}
-	return u.Canary || u.Trial || o.isStaging() && !o.IsNoWitness(u.Path, u.Artifact)
+	inStaging := o.isStaging() && !o.IsNoWitness(u.Path, u.Artifact)
+	return u.Canary || u.Trial || inStaging
 }
 
 // isObserved reports whether the read-only checks and the health of an upgraded cluster count now.
@@ -64,22 +64,46 @@ func (o *observer) isObserved(u *Upgrade) bool {
 		return true
 	case o.last[u.Path] != u, u.Skip:
 		return false
-	case found && x.IsOpen() && x.Cause != CauseFinal:
-		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero()
-	case !u.runsArtifact(), u.RolledBackBy != "", o.timelines[u.Cluster].hasChangedSince(u):
+	case found && x.IsOpen() && x.Cause != CauseFinal && !x.IsOnlyReported():
+		awaitsRepair := !x.Witness && u.isStoppedMidway()
+		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero() || awaitsRepair
+	case u.RolledBackBy != "", o.timelines[u.Cluster].hasChangedSince(u):
 		return false
-	case o.isWitness(u):
+	case u.runsArtifact() && o.isWitness(u):
 		return o.observesWitness(u)
+	case !o.Policy.Recovers, !u.runsArtifact() && !u.isStoppedMidway(): // An upgrade in progress is no fault.
+		return false
+	case x.IsOnlyReported():
+		return true
+	case u.isStoppedMidway(): // Its last machine has had the time to finish.
+		return o.isRecent(u) && o.now.Sub(u.Since) >= SuspendAfter
 	}
-	return o.observesOther(u)
+	return o.isRecent(u) || o.isInSoak(u)
 }
 
-// observesOther is isObserved for a cluster that is no witness, and has no incident.
-func (o *observer) observesOther(u *Upgrade) bool {
+// isInSoak reports whether the rollout of a cluster that is no witness still depends on its state.
+func (o *observer) isInSoak(u *Upgrade) bool {
 	r := o.rollout(u.Rollout)
 	failsSoak := r.Running && r.Checks.SoakFailures[u.Path] != ""
-	mayBeDamaged := o.isRecent(u) && !o.allows(finding.Keep, u.Artifact, u.Path)
-	return o.Policy.Recovers && (failsSoak || mayBeDamaged || r.isTrying(u))
+	return failsSoak || r.isTrying(u)
+}
+
+// isBystander reports whether a fault of a cluster says too little about its artifact to have an effect. In a large fleet, some
+// application is always down.
+func (o *observer) isBystander(u *Upgrade) bool {
+	hasSoaked := u.runsArtifact() && !o.isWitness(u) && !o.isInSoak(u)
+	return hasSoaked || u.isStoppedMidway()
+}
+
+// counts reports whether a fault leads to a repair.
+func (o *observer) counts(u *Upgrade, seen sighting) bool {
+	return seen.final || !o.isBystander(u) || !o.MayKeep(u.Artifact)
+}
+
+// isStoppedMidway reports whether some machines may have the artifact, and no further one starts for now.
+func (u *Upgrade) isStoppedMidway() bool {
+	stopped := u.Phase == policy.Holding || u.Phase == policy.Deferred || u.Phase == policy.Skipped
+	return stopped && u.Written && u.LocalFailure == ""
 }
 
 // observesWitness is isObserved for a witness without an incident. An upgrade from before Status.ObservedSince is observed only for as

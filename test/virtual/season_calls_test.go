@@ -101,9 +101,6 @@ func (s *season) isCurrent(x *cause) bool {
 func (s *season) explanations(item advice.Item) []*cause {
 	text, _ := json.Marshal(item) //nolint:errchkjson // It is output of windlass status -o json.
 	isNamed := func(c *seasonCluster) bool {
-		if item.Reason == "VersionSuspended" { // It names the witness, and is about those that it holds.
-			return c.brokenBy != nil && s.isStoppedMidway(c)
-		}
 		return c.isNamedIn(text) || item.Kind == "ManagementCluster" && item.Name == c.member
 	}
 	var own, all []*cause

@@ -90,9 +90,6 @@ type seasonCluster struct {
 	brokeFrom string
 	// corrected has the builds that a correction has brought or passed.
 	corrected map[int]bool
-	// stoppedMidway means that the hub holds it in the middle of its upgrade to that build. heldMidway is when it did so before.
-	stoppedMidway bool
-	heldMidway    []period
 }
 
 // period has no end while until is zero.

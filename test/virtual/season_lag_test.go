@@ -154,9 +154,8 @@ func (s *season) missedWindows(w wait, usual time.Time) int {
 	missed := s.windows(c, period{usual, w.until})
 	for t := w.from.Truncate(day).Add(windowOpens); !t.After(w.until); t = t.Add(day) {
 		isCounted := !t.After(usual) || s.windows(c, period{t.Add(-time.Second), t}) > 0
-		isHeld := t.After(usual) && within(c.heldMidway, t)
 		lacksStaging := c.tier == "production" && s.lacksStaging(s.builds[w.build], t)
-		if t.After(w.from) && c.hasWindow(t) && isCounted && (within(s.delays, t) || isHeld || lacksStaging) {
+		if t.After(w.from) && c.hasWindow(t) && isCounted && (within(s.delays, t) || lacksStaging) {
 			missed--
 		}
 	}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/sample"
 )
 
@@ -83,15 +82,11 @@ func (s *season) recordRepair(c *seasonCluster) {
 			c.corrected[n] = true
 		}
 	}
-	switch {
-	case c.stoppedMidway:
-		c.heldMidway = append(c.heldMidway, period{c.brokenAt, now})
-	case c.brokenBy.damage != corruptsData && !since.IsZero():
+	if c.brokenBy.damage != corruptsData && !since.IsZero() {
 		took := now.Sub(since) - covered(s.frozen, period{since, now})
 		s.repairs[kind] = repairs{s.repairs[kind].count + 1, max(s.repairs[kind].longest, took)}
 	}
 	s.endDamage(c)
-	c.stoppedMidway = false
 	c.brokenBy = nil
 }
 
@@ -132,8 +127,7 @@ func (s *season) judgeRepair(c *seasonCluster) {
 		return
 	}
 	now := s.Clock.Now()
-	c.stoppedMidway = c.stoppedMidway || s.isStoppedMidway(c)
-	if kind, since := s.expectedRepair(c); !since.IsZero() && !c.stoppedMidway {
+	if kind, since := s.expectedRepair(c); !since.IsZero() {
 		due := later(later(since.Add(noticeTime), c.brokenAt.Add(verdictTime)), c.damagedUntil)
 		if s.windows(c, period{due, now.Add(-windowLasts)}) > 0 {
 			s.fail(fmt.Sprintf("%s is still broken after the first window in which it could be %s", c.name, kind))
@@ -146,15 +140,4 @@ func (s *season) judgeRepair(c *seasonCluster) {
 	if now.Sub(c.brokenAt)-unseen > day+windowLasts && !slices.ContainsFunc(s.causes, called) {
 		s.fail(c.name + " has been broken for more than a day, and no person was called")
 	}
-}
-
-// isStoppedMidway reports whether the image of a broken cluster has been undone in another one before its own upgrade has ended.
-func (s *season) isStoppedMidway(c *seasonCluster) bool {
-	wasUndone := func(x *cause) bool {
-		return x.build == c.brokenBy && !x.until.IsZero() && !slices.Contains(x.clusters, c)
-	}
-	unfinished := func(cu *fleetv1.ClusterUpgrade) bool {
-		return hasStarted(cu) && (cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.Phase == fleetv1.UpgradeDeferred)
-	}
-	return slices.ContainsFunc(s.causes, wasUndone) && slices.ContainsFunc(s.openUpgrades(c), unfinished)
 }

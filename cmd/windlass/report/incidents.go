@@ -6,6 +6,7 @@ package report
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -39,12 +40,13 @@ func (x *index) incidents(now time.Time) (all []Incident) {
 func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Incident) {
 	stored, byCluster := observe.Incidents(p), map[string]release.Incident{}
 	for _, incident := range stored {
-		delays := incident.IsOpen() && !hasFailed(stored, incident.Artifact)
-		if isBroken(incident) || delays && !isBroken(byCluster[incident.Cluster]) {
+		switch hasFault := isBroken(byCluster[incident.Cluster]); {
+		case hasFault && incident.IsOnlyReported(): // The other incident says more.
+		case isBroken(incident), incident.IsOpen() && !hasFault && !x.Series(p).HasFailed(incident.Artifact):
 			byCluster[incident.Cluster] = incident
 		}
 	}
-	if len(byCluster) == 0 {
+	if len(byCluster) == 0 && len(stored) < release.MaxIncidents {
 		return nil
 	}
 	coming := map[string]*fleetv1.RolloutRollback{}
@@ -74,19 +76,35 @@ func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Inci
 			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: broken, Why: why,
 		})
 	}
-	return all
+	if len(stored) < release.MaxIncidents {
+		return all
+	}
+	return append(all, x.unlistedFaults(p, byCluster)...)
+}
+
+// unlistedFaults returns the clusters whose checks fail, and for which the status of a policy has no room.
+func (x *index) unlistedFaults(p *fleetv1.RolloutPolicy, listed map[string]release.Incident) []Incident {
+	upgrades, found := observe.ByName(x.Inventory(p.Namespace).Upgrades), map[string]Incident{}
+	for _, run := range x.CheckRuns {
+		cu := upgrades[run.Spec.ClusterUpgrade]
+		observes := run.Spec.Observes && !run.Spec.Stopped && run.Namespace == p.Namespace && run.Labels[observe.PolicyLabel] == p.Name
+		if cu == nil || !observes || run.Status.Result != fleetv1.CheckFailed {
+			continue
+		}
+		if _, isListed := listed[cu.Path()]; !isListed {
+			why := &Why{Reason: string(release.IncidentBroken), Message: observe.RunState(run, cu.Path()).String(), Since: run.Status.Since}
+			found[cu.Path()] = Incident{Namespace: p.Namespace, Cluster: cu.Path(), Policy: p.Name, Artifact: cu.Spec.Artifact, Broken: true, Why: why}
+		}
+	}
+	return slices.Collect(maps.Values(found))
 }
 
 // reasonOwnFault replaces the state of an incident whose fault no release explains.
 const reasonOwnFault = "OwnFault"
 
-func hasFailed(all []release.Incident, artifact string) bool {
-	return slices.ContainsFunc(all, func(x release.Incident) bool { return x.State == release.IncidentFailed && x.Artifact == artifact })
-}
-
 // isBroken reports whether the fault of an incident has not been seen to end.
 func isBroken(x release.Incident) bool {
-	if x.OwnFault {
+	if x.OwnFault || x.IsOnlyReported() {
 		return true
 	}
 	if !x.IsOpen() {
@@ -119,6 +137,8 @@ func (x *index) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 	switch {
 	case incident.OwnFault:
 		return ownFaultOutlook(incident, repairKind(rollback)), at
+	case incident.IsOnlyReported():
+		return "that holds no upgrade; the hub repairs it only if " + incident.Artifact + " fails in a canary or in staging", at
 	case !isBroken(incident):
 		return recoveryOutlook(incident, repairKind(rollback))
 	case !incident.IsOpen():

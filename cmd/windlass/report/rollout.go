@@ -68,7 +68,9 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 // advised lets waves and clusters require action only if some item does. A failure is stored as requiring action, but requires none
 // while the hub may still retry the cluster, or once it repairs it.
 func (ro Rollout) advised(required []advice.Item) Rollout {
-	if len(ro.Required) > 0 || !ro.hasFailure() {
+	isSuspended := ro.Why != nil && ro.Why.Reason == policy.ReasonVersionSuspended
+	mayRecover := isSuspended || ro.hasFailure()
+	if len(ro.Required) > 0 || !mayRecover {
 		return ro
 	}
 	for i := range ro.Waves {

@@ -10,6 +10,10 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +windlass:annotation=Windlass;WorkloadCluster
 const UncheckedAnnotation = "fleet.windlass.dev/unchecked"
 
+// SampledAnnotation marks a CheckRun that observes a cluster only every ten minutes. Its status is written only if the result changes.
+// +windlass:annotation=Windlass;CheckRun
+const SampledAnnotation = "fleet.windlass.dev/sampled"
+
 // MaxCheckHistory bounds the edits and the failures of a CheckHistory.
 const MaxCheckHistory = 100
 

@@ -61,7 +61,8 @@ type Reconciler struct {
 	// Connect replaces the connections to clusters in simulations. It is nil in the hub.
 	Connect func(*fleetv1.WorkloadCluster, fleetv1.CheckLocation) (*builtin.Cluster, error)
 
-	jobs knownJobs
+	jobs    knownJobs
+	samples sampleTimes
 	// notified has the time of the last notification by rollout and check.
 	notified sync.Map
 }
@@ -95,6 +96,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	retry, err := r.removeOrphanedJobs(ctx, req.NamespacedName, run.UID)
 	if err != nil || run.Name == "" {
+		r.samples.forget(req.NamespacedName)
 		return reconcile.Result{RequeueAfter: retry}, err
 	}
 	if run.Status.Job != nil {
@@ -122,10 +124,7 @@ func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Dura
 	case err != nil:
 		return 0, err
 	case !s.Done && (demand == needed || s.Job != nil && !s.Overdue):
-		if wait := dueAt(s).Sub(now); wait > 0 {
-			return wait, nil
-		}
-		return 0, r.evaluateAndReport(ctx, run, ro, now) // the event of the write triggers the next reconcile
+		return r.evaluateIfDue(ctx, run, ro, now)
 	case s.Job != nil && demand == obsolete:
 		return r.removeJob(ctx, run, now)
 	case s.Job != nil:
@@ -136,6 +135,16 @@ func (r *Reconciler) step(ctx context.Context, run *fleetv1.CheckRun) (time.Dura
 		return s.ObservedAt.Add(keepManual).Sub(now), nil
 	}
 	return r.deleteRun(ctx, run)
+}
+
+func (r *Reconciler) evaluateIfDue(ctx context.Context, run *fleetv1.CheckRun, ro *fleetv1.Rollout, now time.Time) (time.Duration, error) {
+	if runs.IsSampled(run) {
+		return r.sample(ctx, run, now)
+	}
+	if wait := dueAt(&run.Status).Sub(now); wait > 0 {
+		return wait, nil
+	}
+	return 0, r.evaluateAndReport(ctx, run, ro, now) // the event of the write triggers the next reconcile
 }
 
 // demand is whether something waits for the result of a run.
@@ -214,6 +223,9 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 // report stores the result of an evaluation.
 func (r *Reconciler) report(ctx context.Context, s subject, ro *fleetv1.Rollout, result builtin.Result, now time.Time) error {
 	run := s.run
+	if runs.IsSampled(run) && result.Result == run.Status.Result {
+		return nil
+	}
 	was := observe.RunState(run, s.path())
 	next := s.withRecoveryPeriod(ro, advance(run, result, s.spec.TimeoutOrDefault(), now))
 	if _, err := objects.WriteStatus(ctx, r.Hub, run, &run.Status, asObservation(run, next), client.MergeFromWithOptimisticLock{}); err != nil {

@@ -5,12 +5,14 @@
 package runs
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -41,26 +43,38 @@ func IsOfUpgrade(run *fleetv1.CheckRun) bool {
 	return run.Spec.At == fleetv1.BeforeCluster || run.Spec.At == fleetv1.AfterCluster
 }
 
+// IsSampled reports whether a run observes its cluster only rarely.
+func IsSampled(run *fleetv1.CheckRun) bool {
+	return run.Spec.Observes && run.Spec.Rollout != nil && metav1.HasAnnotation(run.ObjectMeta, fleetv1.SampledAnnotation)
+}
+
 // maxWrites limits the writes of one call of Sync. Their events lead to the next call.
 const maxWrites = 25
 
 // Sync creates or resumes the wanted runs, and stops the other existing ones. It is safe to repeat with a stale cache.
 func Sync(ctx context.Context, hub client.Writer, wanted, existing []*fleetv1.CheckRun) error {
-	missing := make(map[string]bool, len(wanted))
+	missing := make(map[string]*fleetv1.CheckRun, len(wanted))
 	for _, run := range wanted {
-		missing[run.Name] = true
+		missing[run.Name] = run
 	}
 	var errs []error
 	for _, run := range existing {
-		stop := !missing[run.Name]
-		if delete(missing, run.Name); stop == run.Spec.Stopped || run.Status.Done || len(errs) == maxWrites {
+		want := missing[run.Name]
+		delete(missing, run.Name)
+		stop, sampled := want == nil, IsSampled(cmp.Or(want, run))
+		isCurrent := stop == run.Spec.Stopped && sampled == IsSampled(run)
+		if isCurrent || run.Status.Done || len(errs) == maxWrites {
 			continue
 		}
 		next := run.DeepCopy()
 		next.Spec.Stopped = stop
+		delete(next.Annotations, fleetv1.SampledAnnotation)
+		if sampled {
+			metav1.SetMetaDataAnnotation(&next.ObjectMeta, fleetv1.SampledAnnotation, "true")
+		}
 		errs = append(errs, client.IgnoreNotFound(hub.Patch(ctx, next, client.MergeFrom(run))))
 	}
-	create := slices.DeleteFunc(slices.Clone(wanted), func(run *fleetv1.CheckRun) bool { return !missing[run.Name] })
+	create := slices.DeleteFunc(slices.Clone(wanted), func(run *fleetv1.CheckRun) bool { return missing[run.Name] == nil })
 	if err := objects.Create(ctx, hub, create[:min(len(create), maxWrites)]...); !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		errs = append(errs, err)
 	}
