@@ -65,6 +65,10 @@ func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadClus
 	s.rollout = s.clusters[0].Spec.Rollout.Name
 	s.dismissal = dismissal(p, x, all)
 	what := "cluster " + s.label() + " has broken after its upgrade to " + x.Artifact
+	if cu := observe.ByName(upgrades)[x.Upgrade]; cu != nil && cu.Status.EndedAt != nil && x.BrokeAt.Sub(cu.Status.EndedAt.Time) > release.ObservationPeriod {
+		what = "cluster " + s.label() + " is broken, which keeps " + x.Artifact + " from the clusters that still lack it"
+		s.isBroken = false
+	}
 	message := x.Summary()
 	switch rollback := a.Rollout(p.Namespace, x.Rollback); {
 	case rollback == nil, x.Result != "", rollback.Status.EndedAt != nil:

@@ -58,7 +58,7 @@ func (s *State) FailuresIn(w *Workload, stored []Failure) []Failure {
 // blames reports whether the artifact of an upgrade has failed, or is suspended and has no verdict yet.
 func (x Incident) blames(u *Upgrade) bool {
 	switch {
-	case x.Dismissed, u.failed() && !u.MayBlameArtifact():
+	case x.Dismissed, u.failed() && !u.MayBlameArtifact(), x.isLate(u) && x.IsOpen():
 		return false
 	case x.State == IncidentFailed:
 		return true

@@ -121,6 +121,11 @@ func (x Incident) IsOnlyReported() bool {
 	return !x.Witness && x.State == IncidentBroken && x.DueAt.IsZero()
 }
 
+// isLate reports whether the fault has started so long after an upgrade, which may be nil, that any other cause is as likely.
+func (x Incident) isLate(u *Upgrade) bool {
+	return u != nil && u.succeeded() && x.BrokeAt.Sub(u.EndedAt) > ObservationPeriod
+}
+
 // isDue reports whether the cluster was observed in its state until DueAt.
 func (x Incident) isDue() bool { return !x.DueAt.IsZero() && !x.ObservedAt.Before(x.DueAt) }
 

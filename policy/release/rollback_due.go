@@ -138,7 +138,8 @@ func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 	case r.soakFailure(u) != "", r.isTrying(u), r.endedAfterFault(u, x):
 		return true
 	}
-	return x.BrokeAt.Sub(u.EndedAt) <= ObservationPeriod && (s.isStaging() || s.Settings.RollsBackPatches)
+	allowed := s.isStaging() || s.Settings.RollsBackPatches
+	return allowed && !x.isLate(u)
 }
 
 // endedAfterFault reports whether a rollout has ended with an untested artifact, whose cluster was already broken.

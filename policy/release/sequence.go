@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // This file has every change of an incident's state, in the order in which they happen:
@@ -85,7 +86,7 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop // The cases are 
 		if !x.IsOpen() {
 			return x
 		}
-		if x.suspension().State == Suspended { // Nothing can clear the artifact any more.
+		if x.suspension().State == Suspended && !x.isLate(o.upgrades[x.Upgrade]) { // Nothing can clear the artifact any more.
 			return o.fail(x)
 		}
 		return o.enter(x, IncidentEnded)
@@ -164,6 +165,10 @@ func (o *observer) whileBroken(x Incident, u *Upgrade, seen sighting) Incident {
 	if saysMore || isUpdate {
 		x.Cause = seen.cause
 		x.Message = seen.message
+		if x.isLate(u) {
+			days := text.Count(int(x.BrokeAt.Sub(u.EndedAt).Hours()/24), "day")
+			x.Message += " (since " + days + " after its upgrade, which need not be the cause)"
+		}
 	}
 	for _, stored := range o.Status.otherSuspensions() { // An earlier release has started that clock without an incident.
 		if isFirst && stored.State == Suspended && stored.Cluster == x.Cluster && stored.Artifact == x.Artifact {

@@ -55,14 +55,15 @@ func TestStagingIsObservedUntilProductionHasTheRelease(t *testing.T) {
 }
 
 func TestStagingSuspendsAnImageThatBreaksACluster(t *testing.T) {
+	const late = " (since 3 days after its upgrade, which need not be the cause)"
 	const image = "v1.33.7 with image=eu-a"
 	scenarios{
 		"healthy clusters suspend nothing": {unchanged, ""},
-		"a fault holds production at once": {func(f *fixture) { f.becomeUnhealthy("eu-2", 0.1) }, "OnTrial by eu-2: it has become unhealthy"},
+		"a fault holds production at once": {func(f *fixture) { f.becomeUnhealthy("eu-2", 0.1) }, "OnTrial by eu-2: it has become unhealthy" + late},
 		"a check fails for 30 minutes": {func(f *fixture) {
 			f.lastUpgrade().Checks = checkSince(policy.CheckFailed, 0.5)
 			f.watch(0.5, 0)
-		}, "Suspended by eu-2: check errors fails; r1-eu-2 is broken"},
+		}, "Suspended by eu-2: check errors fails" + late + "; r1-eu-2 is broken"},
 		"a cluster fails to install it": {func(f *fixture) { f.fail(v7, "eu-b") }, "Suspended by eu-1: its upgrade has failed: no Node"},
 		"a trial fails its soak": {
 			func(f *fixture) { f.try(f.start(v7, "eu-b"), policy.Succeeded, policy.EvidenceFailed) }, "Suspended by eu-1: its soak has failed; r2-eu-1 is broken",
