@@ -60,7 +60,7 @@ func (x Incident) blames(u *Upgrade) bool {
 	switch {
 	case x.Dismissed, u.failed() && !u.MayBlameArtifact(), x.isLate(u) && x.IsOpen():
 		return false
-	case x.State == IncidentFailed:
+	case x.State == IncidentFailed, x.mayLackImage():
 		return true
 	case x.wasUndoneInVain():
 		return false

@@ -153,7 +153,12 @@ func (x Incident) hasLapsed() bool {
 // mayTryAgain reports whether the cluster gets the artifact once more.
 func (x Incident) mayTryAgain() bool {
 	isReady := !x.OwnFault || x.Dismissed
-	return x.hasLapsed() && isReady && x.Rollbacks < lastRollback
+	return x.hasLapsed() && isReady && x.Rollbacks < lastRollback && !x.mayLackImage()
+}
+
+// mayLackImage reports whether a rollback has followed a Machine without an instance, and no other witness has booted the image since.
+func (x Incident) mayLackImage() bool {
+	return x.Cause == CauseNoInstance && x.wasUndoneInVain() && x.State != IncidentEnded
 }
 
 // Explains reports whether the hub ends the failure of the attempt by itself, or else the incident requires action in its place.

@@ -255,9 +255,9 @@ func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyc
 	case !o.MayKeep(x.Artifact):
 	case slices.ContainsFunc(others, func(other *Upgrade) bool { return o.vouches(other, x, u) }):
 		return o.enter(x, IncidentEnded)
-	case o.isRepeated(x) && len(others) == 0:
+	case !o.hasAttemptLeft(x, u) && len(others) == 0:
 		return o.fail(x)
-	case x.Witness && mayBeTried && !o.isRepeated(x):
+	case x.Witness && mayBeTried && o.hasAttemptLeft(x, u):
 		return o.enter(x, IncidentRecovered)
 	}
 	return o.enter(x, IncidentSuspended)

@@ -57,12 +57,18 @@ func (o *observer) isUnderWay(rollback *Record) bool {
 	return o.now.Sub(rollback.CreatedAt) < rollbackPatience || started && !isHeld && !rollback.RequiresAction
 }
 
-// isRepeated reports whether the artifact has already had its further attempt.
-func (o *observer) isRepeated(x Incident) bool {
+// hasAttemptLeft reports whether the artifact gets a further attempt. After a Machine without an instance, that needs another cluster.
+func (o *observer) hasAttemptLeft(x Incident, u *Upgrade) bool {
+	if x.Rollbacks >= lastRollback || x.Cause != CauseNoInstance {
+		return x.Rollbacks < lastRollback
+	}
 	noInstanceBefore := func(other Incident) bool {
 		return other.Artifact == x.Artifact && other.Cause == CauseNoInstance && other.Witness && other.BrokeAt.Before(x.BrokeAt)
 	}
-	return x.Rollbacks >= lastRollback || x.Cause == CauseNoInstance && slices.ContainsFunc(o.Status.Incidents, noInstanceBefore)
+	mayTry := func(w *Workload) bool {
+		return w.ID != u.Cluster && o.rollout(u.Rollout).Target.artifact(w) == x.Artifact
+	}
+	return !slices.ContainsFunc(o.Status.Incidents, noInstanceBefore) && slices.ContainsFunc(o.Fleet.Selected(), mayTry)
 }
 
 // otherWitnesses returns the upgrades of the witnesses that run the artifact of an incident, and have none of their own. Those of
