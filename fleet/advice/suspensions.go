@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	releases "github.com/windlass-dev/windlass/policy/release"
 )
@@ -63,4 +64,15 @@ func (a advisor) isRetried(cu *fleetv1.ClusterUpgrade) bool {
 	soaks := ro.Status.EndedAt == nil && ro.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
 	// The suspension ends only when the checks that observe the cluster have passed.
 	return soaks || a.now.Sub(fleetv1.Instant(cu.Status.EndedAt)) < releases.SuspendAfter
+}
+
+// skipUndone lets a rollout continue without the clusters in which another policy has rolled back its artifact.
+func skipUndone(s subject) []Step {
+	undone := s.filter(s.ownRollout(), func(cu *fleetv1.ClusterUpgrade) bool {
+		wasUndone := func(other *fleetv1.ClusterUpgrade) bool {
+			return other.Spec.RolledBackBy != "" && other.Spec.Artifact == cu.Spec.Artifact && other.Labels[observe.PolicyLabel] != s.policyName
+		}
+		return cu.Status.EndedAt == nil && !cu.Spec.Skip && slices.ContainsFunc(s.UpgradesOf(cu.Namespace, cu.Path()), wasUndone)
+	})
+	return onClusters(len(undone), "continue without the clusters in which it was rolled back", "skip")(s.with(undone...))
 }

@@ -61,6 +61,7 @@ func (s Series) convert() *converter {
 	if s.After != nil {
 		c.state.After = new(statusOf(s.After))
 	}
+	c.state.OthersRollBack = slices.ContainsFunc(s.Stages.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && !belongsTo(ro, s.Policy) })
 	c.state.RunningSince = s.Stages.RunningSince
 	for _, f := range s.Followers {
 		c.state.Followers = append(c.state.Followers, followerOf(f))

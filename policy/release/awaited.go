@@ -17,7 +17,7 @@ func (s *State) awaitIncidents(r *Record, w policy.Waiting) *policy.Waiting {
 	w.NeedsPerson = false
 	switch {
 	case w.Reason == policy.ReasonVersionSuspended:
-		if s.ExplainsSuspension(r.Target) && !s.leavesPartlyUpgraded(r) {
+		if s.ExplainsSuspension(r.Target) && !s.leavesPartlyUpgraded(r) && s.undoneByOthers(r).Reason == "" {
 			return &w
 		}
 	case !isHaltByFailure(w.Reason):

@@ -14,9 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// A restored hub has no Rollouts, and knows earlier upgrades only from what they have left in their clusters. A cluster owner can edit
-// that, so it counts only until an upgrade of this hub has changed the cluster, and stops other clusters only before the first rollout
-// of their minor version.
+// A restored hub or a renamed policy has no Rollouts, and knows earlier upgrades only from what they have left in their clusters. A
+// cluster owner can edit that, so it counts only until the policy has changed the cluster, and stops other clusters only before the
+// first rollout of their minor version.
 
 // Leftover is a cluster that a lost hub has left broken.
 type Leftover struct {
@@ -46,18 +46,13 @@ func (s *State) isLeftBroken(w *Workload) bool {
 
 // WasLeftUnfinished reports whether a cluster shows an upgrade that is incomplete or has failed, and that the hub does not know.
 func (s *State) WasLeftUnfinished(w *Workload) bool {
-	isIncomplete := w.Interrupted && s.isUnknown(w)
-	return isIncomplete || len(s.inherited(w)) > 0
-}
-
-// isUnknown reports whether automatic recovery finds a cluster that no upgrade of the hub has changed or verified.
-func (s *State) isUnknown(w *Workload) bool {
-	return s.Policy.Recovers && s.timeline(w.ID).lastBy((*Upgrade).changedAt) == nil
+	showsUpgrade := w.Interrupted || len(s.inherited(w)) > 0
+	return showsUpgrade && s.Policy.Recovers && s.timeline(w.ID).lastBy((*Upgrade).changedAt) == nil
 }
 
 // inherited returns the failures of a cluster that are older than the policy, and that no user has dismissed.
 func (s *State) inherited(w *Workload) []Failure {
-	if len(w.Failures) == 0 || !s.isUnknown(w) {
+	if len(w.Failures) == 0 || !s.Policy.Recovers || s.timeline(w.ID).lastInstalled() != nil {
 		return nil
 	}
 	created := s.Settings.CreatedAt
@@ -148,7 +143,8 @@ func (s *State) isFirst(minor int, r *Record) bool {
 
 // inheritedOffer returns Step.Inherited. It includes the releases that would follow the next one, because they would then no longer wait.
 func (s *State) inheritedOffer(step *Step, now time.Time) Offer {
-	if !s.Policy.Recovers || !s.isFirst(step.Minor, nil) || !slices.ContainsFunc(s.Fleet.Selected(), s.WasLeftUnfinished) {
+	hasPast := func(w *Workload) bool { return len(s.inherited(w)) > 0 || s.WasLeftUnfinished(w) }
+	if !s.Policy.Recovers || !s.isFirst(step.Minor, nil) || !slices.ContainsFunc(s.Fleet.Selected(), hasPast) {
 		return Offer{}
 	}
 	if !s.follows() {

@@ -112,7 +112,7 @@ func (s *State) Hold(r *Record) *policy.Waiting {
 	}
 	hold := s.whyNotOffered(r.Target)
 	if hold.Reason == "" && !r.isRollback() {
-		hold = cmp.Or(s.suspension(finding.Continue, r.Target), s.ownSuspension(r))
+		hold = cmp.Or(s.suspension(finding.Continue, r.Target), s.ownSuspension(r), s.undoneByOthers(r))
 	}
 	if hold.Reason == "" {
 		return nil

@@ -24,6 +24,8 @@ type State struct {
 	After  *Status
 	// Stages are the policy in follow.after and those that it follows, in that order. Only follow.afterTimeout needs them.
 	Stages []Stage
+	// OthersRollBack means that another policy of the namespace has a rollback. Only then does a rollout look for their findings.
+	OthersRollBack bool
 	// RunningSince is when this hub has started, or zero for one that has always run.
 	RunningSince time.Time
 	// Followers are the policies that name this one in follow.after.

@@ -61,6 +61,21 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 	return hold
 }
 
+// undoneByOthers pauses a rollout that would repeat what another policy has rolled back since it was planned.
+func (s *State) undoneByOthers(r *Record) policy.Waiting {
+	if !s.OthersRollBack || !r.isAutomatic() {
+		return policy.Waiting{}
+	}
+	found := s.findings(finding.Continue, r.Target, finding.Cluster)
+	for _, u := range s.upgradesOf(r) {
+		mayStart := !u.Phase.Ended() && u.Ineligible == "" && !u.Skip && u.Retries == 0
+		if f, stops := found.Stops(finding.Continue, u.Artifact, u.Path); stops && mayStart && s.rollout(f.Rollout) == nil {
+			return refusal(policy.ReasonVersionSuspended, "%s %s after rollout %s of another policy", u.Artifact, f.Predicate(), f.Rollout)
+		}
+	}
+	return policy.Waiting{}
+}
+
 // pauses reports whether an incident stops a rollout of its policy. The rollout itself deals with an attempt that has not succeeded,
 // with an artifact that has failed in it, and with the first minutes of a fault that stops its soak.
 func (s *State) pauses(x Incident, r *Record) bool {

@@ -215,7 +215,8 @@ func (h *history) repeatsUndoneArtifact(u *seenUpgrade) string {
 		return ""
 	}
 	acceptedAfterRestore := since[i].policy != u.policy && h.isDeclaredUnrelated(u)
-	if acceptedAfterRestore || h.mayTryOnceMore(u, since[i]) {
+	retried := since[i].policy != u.policy && h.requestedSince(u, fleetv1.VerbRetry, since[0].admittedAt)
+	if acceptedAfterRestore || retried || h.mayTryOnceMore(u, since[i]) {
 		return ""
 	}
 	return "its artifact was rolled back"

@@ -85,5 +85,5 @@ var table = []struct {
 	{Cluster, Failed, stops{Finish: here, CorrectWith: here, Recommend: here}},
 	{Cluster, Undecided, stops{CorrectWith: here, Recommend: here}},
 	{Cluster, Cancelled, stops{Finish: here}},
-	{Cluster, RolledBack, stops{Start: here, ReturnTo: here, CorrectWith: here, CountAsBehind: here, Recommend: here}},
+	{Cluster, RolledBack, stops{Start: here, Continue: here, ReturnTo: here, CorrectWith: here, CountAsBehind: here, Recommend: here}},
 }
