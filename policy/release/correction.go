@@ -12,7 +12,7 @@ import (
 )
 
 // A cluster that cannot go back gets the values that the catalog has now for the same version. That is a rollback with another
-// target: it does not wait for follow.after or minAge, and is no evidence for other clusters.
+// target: it does not wait for minAge, and is no evidence for other clusters.
 
 // correction is a release that may repair a cluster.
 type correction struct {
@@ -45,7 +45,9 @@ func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
 	tried := func(r *Record) bool {
 		return r.isCorrection() && r.Undoes.Upgrade == u.Name && r.Undoes.To == c.artifact
 	}
-	if !found || slices.ContainsFunc(s.Rollouts, tried) || c.mayHaveBroken(x, w) {
+	// No user has published a revision of the snap store as a fix, so staging goes first as usual.
+	awaitsStaging := c.target.Revisions != nil && s.Catalog.FromStore && s.After != nil && !isAmong(s.After.Verified, c.target) && !s.Accepted(c.target)
+	if !found || awaitsStaging || slices.ContainsFunc(s.Rollouts, tried) || c.mayHaveBroken(x, w) {
 		return nil
 	}
 	return &Rollback{Of: s.rollout(u.Rollout), Upgrade: u, Dropped: x.dropped(), Correction: &c.target, Artifact: c.artifact, Reason: x.whyRepaired()}

@@ -167,6 +167,7 @@ func (c *collector) readResult(r *Record, a policy.ArtifactState) {
 	}
 }
 
+// readCorrections follows the rule that a repair only repairs: one that installs nothing, or leaves the fault as it was, is undecided.
 func (c *collector) readCorrections() {
 	s := c.state
 	for _, r := range s.Rollouts {
@@ -174,29 +175,30 @@ func (c *collector) readCorrections() {
 			continue
 		}
 		undone := cmp.Or(s.upgrade(r.Undoes.Upgrade), &Upgrade{})
-		wentFirst := undone.Canary || undone.Trial
+		x, _ := s.incidentOf(undone)
 		for _, u := range s.upgradesOf(r) {
-			if wentFirst && s.speaksAgainstArtifact(r, u) {
-				c.add(finding.Failed, u.Artifact, u.Path, r.Name)
-			} else if u.MayBlameArtifact() && u.Reason != policy.ReasonCheckFailed {
-				c.add(finding.Undecided, u.Artifact, u.Path, r.Name)
+			if state := c.resultOfCorrection(r, u, undone, x); state != "" {
+				c.add(state, u.Artifact, u.Path, r.Name)
 			}
 		}
 	}
 }
 
-// speaksAgainstArtifact reports whether a correction has failed, unless a quota or a fault of the cluster itself may be the cause.
-func (s *State) speaksAgainstArtifact(correction *Record, u *Upgrade) bool {
-	x, found := s.incidentOf(s.upgrade(correction.Undoes.Upgrade))
-	if found && (x.Dismissed || x.State == IncidentEnded) {
-		return false
+// resultOfCorrection is empty unless the upgrade u has failed to repair the incident x of an undone one.
+func (c *collector) resultOfCorrection(r *Record, u, undone *Upgrade, x Incident) finding.State { //nolint:cyclop // Each case has a name.
+	endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
+	failsChecks := c.state.hasFailedItsChecks(r) || endedUnverified
+	hasRecovered := x.Rollback == r.Name && x.Result != "" && !x.OwnFault
+	hasPassed := func(other *Record) bool { return other.artifact(u.Artifact).Evidence == policy.EvidencePassed }
+	switch {
+	case failsChecks && hasRecovered, !failsChecks && !u.MayBlameArtifact(), slices.ContainsFunc(c.state.releases(), hasPassed):
+		return ""
+	case !undone.Canary && !undone.Trial, u.TriedAgain, u.NoInstance, x.State == IncidentEnded:
+		return finding.Undecided
+	case failsChecks && x.Cause == CauseCheck, u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason:
+		return finding.Undecided
 	}
-	endedUnverified := u.succeeded() && correction.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
-	if s.hasFailedItsChecks(correction) || endedUnverified {
-		hasRecovered := found && x.Rollback == correction.Name && x.Result != "" && !x.OwnFault
-		return !hasRecovered
-	}
-	return u.MayBlameArtifact() && !u.TriedAgain && !u.NoInstance
+	return finding.Failed
 }
 
 func (c *collector) readClusters() {

@@ -66,6 +66,16 @@ func (s *State) lapseOf(r *Record) (l Lapse) {
 	return l
 }
 
+// lossOfCanary is lapseOf for a rollout that needs another canary.
+func (s *State) lossOfCanary(r *Record) Lapse {
+	for _, f := range s.findings(finding.Continue, r.Target, finding.Correction) {
+		if f.State == finding.Undecided && s.needsOtherCanary(r, f) && s.IsNoWitness(f.Cluster, "") && s.mayBeRepeated(r) {
+			return Lapse{Reason: "a correction has not repaired the canary " + f.Cluster, HasFailures: true}
+		}
+	}
+	return Lapse{}
+}
+
 // letsContinue reports whether a rollout continues by itself after the fault.
 func (l Lapse) letsContinue(r *Record) bool { return r.Running && !l.HasFailures && !l.InSoak }
 
@@ -131,7 +141,7 @@ func (s *State) failuresOf(r *Record) []*Upgrade {
 
 // repeated returns the rollout that continues the release of another one.
 func (s *State) repeated(previous *Record) *NewRollout {
-	next := &NewRollout{Record: s.newRecord(previous.Target), Succession: &Succession{Supersedes: previous.Name, Reason: s.lapseOf(previous).Reason}}
+	next := &NewRollout{Record: s.newRecord(previous.Target), Succession: &Succession{Supersedes: previous.Name, Reason: s.comparedWithCatalog(previous).Lapse.Reason}}
 	next.Record.Repeats = true
 	next.Record.Finishes = previous.Finishes
 	for _, u := range s.upgradesOf(previous) {

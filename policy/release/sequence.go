@@ -86,7 +86,10 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop // The cases are 
 		if !x.IsOpen() {
 			return x
 		}
-		if x.suspension().State == Suspended && !x.isLate(o.upgrades[x.Upgrade]) { // Nothing can clear the artifact any more.
+		// Nothing can clear a suspended artifact any more. Staging keeps stopping one whose fault has outlasted its correction,
+		// since production may still have that release.
+		outlastsCorrection := x.Result == NotHealed && o.rollout(x.Rollback).isCorrection() && !o.isStaging()
+		if x.suspension().State == Suspended && !x.isLate(o.upgrades[x.Upgrade]) && !outlastsCorrection {
 			return o.fail(x)
 		}
 		return o.enter(x, IncidentEnded)
@@ -255,6 +258,7 @@ func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyc
 	case !o.MayKeep(x.Artifact):
 	case slices.ContainsFunc(others, func(other *Upgrade) bool { return o.vouches(other, x, u) }):
 		return o.enter(x, IncidentEnded)
+	case o.rollout(x.Rollback).isCorrection(): // Unlike the previous image, it was not known to work.
 	case !o.hasAttemptLeft(x, u) && len(others) == 0:
 		return o.fail(x)
 	case x.Witness && mayBeTried && o.hasAttemptLeft(x, u):

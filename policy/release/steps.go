@@ -78,7 +78,7 @@ func (s *State) comparedWithCatalog(r *Record) Rollout {
 	state.NewValues = s.ValuesChanged(r.Target)
 	recalled := state.NewValues && !s.retains(r.Target)
 	state.Offered = !recalled && s.Block(r.Target) == "" && s.Hold(r) == nil
-	state.Lapse = s.lapseOf(r)
+	state.Lapse = cmp.Or(s.lapseOf(r), s.lossOfCanary(r))
 	return state
 }
 

@@ -52,6 +52,10 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 	for _, f := range s.findings(finding.Continue, r.Target, finding.Witness, finding.Correction) {
 		switch x, found := s.Status.incidentBehind(f.Cluster, f.Artifact.String()); {
 		case hold.Reason == policy.ReasonVersionSuspended: // It says more than the wait for a trial.
+		case f.Source == finding.Correction && f.State == finding.Undecided:
+			if s.needsOtherCanary(r, f) {
+				hold = refusal(policy.ReasonVersionSuspended, "%s has not repaired the canary %s, so another cluster tries it", f.Artifact, f.Cluster)
+			}
 		case f.Source == finding.Correction && !r.Restart:
 			hold = refusal(policy.ReasonVersionSuspended, "%s has failed as the correction of %s, in rollout %s", f.Artifact, f.Cluster, f.Rollout)
 		case f.Source == finding.Witness && found && s.pauses(x, r):
@@ -59,6 +63,16 @@ func (s *State) ownSuspension(r *Record) (hold policy.Waiting) {
 		}
 	}
 	return hold
+}
+
+// needsOtherCanary reports whether a rollout was planned with a canary that a correction has not repaired. Compared with its present
+// state, that would pass any artifact.
+func (s *State) needsOtherCanary(r *Record, correction finding.Finding) bool {
+	x, found := s.incidentOf(s.upgrade(s.rollout(correction.Rollout).Undoes.Upgrade))
+	awaitsResult := found && x.IsOpen() && x.Result == ""
+	staysBroken := x.OwnFault || awaitsResult
+	isCanary := func(u *Upgrade) bool { return u.Path == correction.Cluster && u.Canary && !u.Phase.Ended() }
+	return staysBroken && !r.Repeats && !r.Restart && slices.ContainsFunc(s.upgradesOf(r), isCanary)
 }
 
 // undoneByOthers pauses a rollout that would repeat what another policy has rolled back since it was planned.

@@ -76,9 +76,10 @@ var table = []struct {
 	{Rollout, Cancelled, stops{Finish: all}},
 	{Rollout, RolledBack, stops{CountAsBehind: all}},
 
-	// After a failure in a canary, another cluster would go first in its place, and break too.
+	// After a failure in a canary, another cluster would go first in its place, and break too. If the canary has only kept its
+	// earlier fault, a new plan lets one further cluster try.
 	{Correction, Failed, stops{Continue: whole, CorrectWith: all, Recommend: all}},
-	{Correction, Undecided, stops{CorrectWith: all}},
+	{Correction, Undecided, stops{Continue: here, CorrectWith: all}},
 
 	// The failure of a cluster is undecided if the artifact has passed elsewhere, and cancelled if another client or an outage has
 	// caused it.
