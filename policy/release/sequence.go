@@ -236,7 +236,10 @@ func (o *observer) afterRollback(x Incident, u *Upgrade) Incident { //nolint:cyc
 		}
 		if x.Result = o.resultOf(rollback, x, u); x.Result == "" {
 			isHeld := rollback.Running && !o.isUnderWay(rollback)
-			x.RequiresAction = x.RequiresAction || isHeld // Otherwise a rollback that does not heal would call a second time.
+			// A rollback that does not heal must not call a second time. A correction is the user's answer to the call.
+			isAnswered := rollback.isCorrection() && !isHeld
+			stillCalls := x.RequiresAction && !isAnswered
+			x.RequiresAction = stillCalls || isHeld
 			return o.suspend(x)
 		}
 		x.Rollbacks++
