@@ -157,7 +157,7 @@ func (s subject) offer(steps []Step, r remedy) []Step {
 		if len(steps) > 0 && unicode.IsLower(rune(step.When[0])) {
 			step.When = "or " + step.When
 		}
-		step.When = strings.ToUpper(step.When[:1]) + step.When[1:] + s.warningFor(step) + ":"
+		step.When = strings.ToUpper(step.When[:1]) + step.When[1:] + s.objectionTo(step) + ":"
 		if Accepts(s.State, step, s.now) {
 			steps = append(steps, step)
 		}

@@ -9,9 +9,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // This file has the remedies for a cluster that a release has broken or left unfinished: a rollback, or else a correction.
@@ -44,20 +42,20 @@ func isUnfinished(cu *fleetv1.ClusterUpgrade) bool {
 
 func goBack(s subject) []Step { return s.rollbackSteps(s.stoppedChanges()) }
 
-// undoFailure is goBack for the upgrades that have failed, and undoStop for the others, where continuing is the better step.
+// undoFailure is goBack for the upgrades with a bad artifact, and undoStop for the others, where continuing is the better step.
 func undoFailure(s subject) []Step {
-	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !observe.MayBlameArtifact(cu) }))
+	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !s.hasBadArtifact(cu) }))
 }
 
 func undoStop(s subject) []Step {
-	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), observe.MayBlameArtifact))
+	return s.rollbackSteps(slices.DeleteFunc(s.stoppedChanges(), s.hasBadArtifact))
 }
 
 // rollbackSteps offers windlass rollback, or else the registration that this needs.
 func (s subject) rollbackSteps(changes []*fleetv1.ClusterUpgrade) (steps []Step) {
 	for _, cu := range changes[:min(len(changes), maxRollbackSteps)] {
 		undo, needsFlag := s.rollbackFor(cu)
-		isBroken := s.isBroken || observe.MayBlameArtifact(cu)
+		isBroken := s.isBroken || s.hasBadArtifact(cu)
 		if undo == nil || undo.Correction && !isBroken {
 			continue
 		}
@@ -96,7 +94,7 @@ func (a advisor) rollbackFor(cu *fleetv1.ClusterUpgrade) (undo *fleetv1.RolloutR
 
 // correctValues replaces the values with which a cluster has failed, for the version that it is left with.
 func correctValues(s subject) []Step {
-	changes := slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !s.isBroken && !observe.MayBlameArtifact(cu) })
+	changes := slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !s.isBroken && !s.hasBadArtifact(cu) })
 	if len(changes) == 0 || s.rolloutOf(changes[0]) == nil || s.isRepairing(changes[0]) {
 		return nil
 	}
@@ -148,47 +146,4 @@ func correctEarlierVersion(s subject) []Step {
 	}
 	s.clusters = s.clusters[:1]
 	return append(goBack(s), correctValues(s)...)
-}
-
-// warningFor names the failed artifact that a step would install, as the end of a sentence. It is empty if there is none.
-func (s subject) warningFor(step Step) string {
-	var artifact, cluster string
-	switch step.Verb {
-	case "retry", "cleanup":
-		for _, cu := range s.stoppedChanges() {
-			hasFailed := observe.MayBlameArtifact(cu) && observe.Traits(cu).WritesVersion && !s.ownRollout().IsRollback()
-			if hasFailed && (step.Verb == "retry" || s.holdsTarget(cu)) {
-				artifact, cluster = cu.Spec.Artifact, cu.Path()
-			}
-		}
-	case "restart", "resume", "promote":
-		ro := cmp.Or(s.Rollout(s.namespace, step.Args[0]), &fleetv1.Rollout{})
-		if failed := ro.Status.FailedArtifacts(); len(failed) > 0 && observe.Method(ro.Spec.Target.ClusterAPI).Traits().WritesVersion {
-			artifact, cluster = failed[0].Name, failed[0].Cluster
-		}
-	}
-	switch {
-	case artifact == "":
-		return ""
-	case step.Verb == "cleanup": // Its introduction names what it installs.
-		return ", which has failed in " + cluster
-	}
-	return ". That installs " + artifact + ", which has failed in " + cluster
-}
-
-// holdsTarget reports whether releasing the holds of a cluster continues an upgrade. Its owner may have set the pools back.
-func (a advisor) holdsTarget(cu *fleetv1.ClusterUpgrade) bool {
-	wc := a.ClusterOf(cu)
-	images := make([]string, 0, len(wc.Status.Variables))
-	for _, v := range wc.Status.Variables {
-		images = append(images, v.Value)
-	}
-	for _, pool := range wc.Status.Pools {
-		images = append(images, pool.KubeletSource.Image())
-	}
-	hasImage := func(c fleetv1.VariableChange) bool {
-		return slices.ContainsFunc(images, func(image string) bool { return nodeimage.Same(image, c.To) })
-	}
-	hasVersion := func(h fleetv1.Hold) bool { return version.Same(heldVersion(wc.Status, h), cu.Spec.Owners[0].Version) }
-	return slices.ContainsFunc(wc.Status.Holds, hasVersion) && (len(cu.Spec.Variables) == 0 || slices.ContainsFunc(cu.Spec.Variables, hasImage))
 }

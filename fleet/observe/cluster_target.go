@@ -12,6 +12,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/integers"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -189,4 +190,19 @@ func storableTarget(t fleetv1.Target, wc *fleetv1.WorkloadCluster, declared bool
 		return t, false
 	}
 	return filled, true
+}
+
+// KeepsTarget reports whether a node group still has what an upgrade by replacement has written. Otherwise it was set back.
+func KeepsTarget(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade) bool {
+	isWritten := func(image release.Image) bool {
+		return slices.ContainsFunc(cu.Spec.Variables, func(c fleetv1.VariableChange) bool { return nodeimage.Same(image.Value, c.To) })
+	}
+	hasImage := len(cu.Spec.Variables) == 0 || slices.ContainsFunc(imagesOf(wc), isWritten)
+	hasSpec := func(o fleetv1.OwnerStatus) bool {
+		return slices.ContainsFunc(cu.Spec.Owners, func(planned fleetv1.UpgradeOwner) bool {
+			hasOldTemplate := planned.PreviousTemplate != "" && planned.PreviousTemplate == o.MachineTemplate
+			return planned.Name == o.Name && !hasOldTemplate && release.Target{Version: planned.Version}.IsMetBy(o.Version)
+		})
+	}
+	return hasImage && value(cu.Status.Commit).RevertedAt == nil && slices.ContainsFunc(OwnersOf(wc, policy.ControlPlaneFirst), hasSpec)
 }

@@ -103,3 +103,8 @@ func (s Series) ExplainsSuspension(v string) bool {
 
 // HasFailed reports whether a witness has failed an artifact.
 func (s Series) HasFailed(artifact string) bool { return !s.state().MayKeep(artifact) }
+
+// Objection is release.State.Objection.
+func (s Series) Objection(artifact, cluster string) string {
+	return s.state().Objection(artifact, cluster)
+}

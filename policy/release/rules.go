@@ -122,6 +122,9 @@ func isCancelled(s *step) bool { return s.Last.Phase == policy.PhaseCancelled &&
 
 func awaitRestart(s *step) result {
 	message := fmt.Sprintf("rollout %s was cancelled; %s upgrades to %s again", s.Last.Name, s.restartCommand(), s.Last.Version)
+	if s.Last.Number > 0 && !s.Last.Offered {
+		message = fmt.Sprintf("rollout %s was cancelled, and its release is no longer offered", s.Last.Name)
+	}
 	return result{Outcome: s.awaitOffer().waitingFor(policy.ReasonStepCancelled, message)}
 }
 
