@@ -128,7 +128,7 @@ func (x *index) isSetBack(p *fleetv1.RolloutPolicy, incident release.Incident) b
 	}
 	isChanging := func(o fleetv1.OwnerStatus) bool { return o.Outdated > 0 }
 	hasFinished := upgrades[i].Status.ProvenSince != nil || upgrades[i].Status.JoinedLate
-	return !hasFinished && !slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isChanging)
+	return !hasFinished && !observe.KeepsTarget(wc, upgrades[i]) && !slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isChanging)
 }
 
 // outlook returns what happens next in an incident, and when if that is known. coming is nil unless a rollback would follow.
