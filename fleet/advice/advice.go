@@ -99,7 +99,7 @@ func (a advisor) problems() []Item {
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)
-	return slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
+	return slices.Concat(a.withCausedHolds(listed), each(s.WorkloadClusters, a.stoppedK8sd), names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
 }
 
 type advisor struct {

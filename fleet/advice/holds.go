@@ -5,6 +5,7 @@ package advice
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -213,4 +214,42 @@ func (s subject) causeOfHolds(wc *fleetv1.WorkloadCluster) []Cause {
 		return causes(last)
 	}
 	return nil
+}
+
+// withCausedHolds moves each hold to the item of the failure that has left it. A pool that lacks machines is a problem of its own.
+func (a advisor) withCausedHolds(listed []Item) []Item {
+	moved := map[*Hold]bool{}
+	for _, held := range listed {
+		if held.Hold == nil {
+			continue
+		}
+		cu := lastChange(a.UpgradesOf(held.Namespace, held.Name))
+		if cu == nil || !isFailed(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
+			continue
+		}
+		if i := slices.IndexFunc(listed, func(item Item) bool { return a.reportsFailure(item, cu) }); i >= 0 {
+			listed[i].addHolds([]Item{held})
+			if a.rolloutOf(cu).Status.Phase == fleetv1.RolloutCancelled { // No other item says why it has failed.
+				listed[i].Causes = append(listed[i].Causes, held.Causes...)
+			}
+			step := &listed[i].Steps[len(listed[i].Steps)-1]
+			objection := a.rolloutSubject(a.rolloutOf(cu)).with(cu).objectionTo(*step)
+			step.When = fmt.Sprintf("In %s, %s meanwhile. %s%s:", cu.Spec.Cluster.Name, held.Hold.Describe(), held.Hold.Effect(), objection)
+			moved[held.Hold] = true
+		}
+	}
+	return slices.DeleteFunc(listed, func(item Item) bool { return moved[item.Hold] })
+}
+
+// reportsFailure reports whether an item is about a failed upgrade.
+func (a advisor) reportsFailure(item Item, cu *fleetv1.ClusterUpgrade) bool {
+	ro := a.rolloutOf(cu)
+	if ro == nil || item.Namespace != cu.Namespace {
+		return false
+	}
+	isGivenUp := ro.IsRollback() && ro.Status.Phase == fleetv1.RolloutCancelled && item.Name == ro.Spec.Rollback.Rollout
+	if isOwn := item.Name == ro.Name || isGivenUp; isOwn && item.Kind == "Rollout" {
+		return policy.ReasonIs(item.Reason, policy.NamesFailure) || item.concerns(a.ClusterOf(cu))
+	}
+	return item.Reason == clusterBroken && item.concerns(a.ClusterOf(cu))
 }

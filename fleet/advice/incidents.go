@@ -20,23 +20,45 @@ import (
 // incidents returns an item for each cluster of a policy whose incident requires action. It omits a cluster whose rollback is already listed,
 // as for a missing approval, and one whose management cluster is unreachable. The item of a Freeze does not say that a cluster is broken.
 func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Item) {
-	all, seen := observe.Incidents(p), map[string]bool{}
-	for _, x := range slices.Backward(all) {
+	all := observe.Incidents(p)
+	byArtifact := map[string]int{}
+	for i, x := range all {
+		followed := slices.ContainsFunc(all[i+1:], func(later release.Incident) bool { return later.RequiresAction && later.Cluster == x.Cluster })
 		upgrades := a.upgradesBy(p, x.Cluster)
-		if !x.RequiresAction || seen[x.Cluster] || len(upgrades) == 0 {
+		if !x.RequiresAction || followed || len(upgrades) == 0 {
 			continue
 		}
-		seen[x.Cluster] = true
 		next := upgrades[len(upgrades)-1]
-		covers := func(item Item) bool {
-			unreachable := item.Reason == fleetv1.UnreachableReason && item.Name == next.Spec.ManagementCluster
-			return item.Namespace == p.Namespace && (unreachable || item.Kind == "Rollout" && item.Name == x.Rollback && item.Reason != policy.ReasonFrozen)
+		wc := a.ClusterOf(next)
+		if wc == nil || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
+			continue
 		}
-		if wc := a.ClusterOf(next); wc != nil && !slices.ContainsFunc(listed, covers) {
-			items = append(items, a.incidentItem(p, wc, x, all))
+		item := a.incidentItem(p, wc, x, all)
+		// Clusters that one artifact has broken share an item, until they have repairs of their own.
+		switch first, found := byArtifact[x.Artifact]; {
+		case x.Rollback != "":
+		case found:
+			items[first].Causes = append(items[first].Causes, item.Causes...)
+			continue
+		default:
+			byArtifact[x.Artifact] = len(items)
 		}
+		items = append(items, item)
 	}
 	return items
+}
+
+// covers reports whether an item stands for an incident. next is the last upgrade of its cluster.
+func (a advisor) covers(item Item, x release.Incident, next *fleetv1.ClusterUpgrade) bool {
+	switch {
+	case item.Namespace != next.Namespace:
+		return false
+	case item.Kind != "Rollout":
+		return item.Reason == fleetv1.UnreachableReason && item.Name == next.Spec.ManagementCluster
+	case item.Name == x.Rollback:
+		return item.Reason != policy.ReasonFrozen
+	}
+	return !x.Cause.IsObserved() && isFailed(next) && a.reportsFailure(item, next)
 }
 
 // hasLeftAnIncident reports whether a rollout is a cancelled rollback whose cluster is still broken. The item of that has the ways to repair it.

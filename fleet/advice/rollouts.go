@@ -80,8 +80,9 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	if failed = slices.DeleteFunc(failed, a.awaitsRetry); len(failed) > 0 && !halted {
 		items = append(items, s.with(failed...).item(failureReason(failed[0]), s.clustersText(failed)+" failed", causes(failed)...))
 	}
-	waiting := a.waitingUpgrades(ro, covered, retryExpected)
-	return append(items, s.withCancelIfRetrying(s.waitingItems(waiting), why.Reason, stopped)...)
+	// The hub may refuse all steps of a cluster until the stop of its rollout has ended.
+	waiting := slices.DeleteFunc(s.waitingItems(a.waitingUpgrades(ro, covered, retryExpected)), func(item Item) bool { return stopped && len(item.Steps) == 0 })
+	return append(items, s.withCancelIfRetrying(waiting, why.Reason, stopped)...)
 }
 
 // waitingUpgrades returns those of a rollout that require action for another reason than the covered ones.

@@ -64,10 +64,10 @@ var table = byReason(
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
 
 	// Rollouts. A stop also offers cancel, unless a user is expected to lift it.
-	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, retry, correctTarget,
+	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, correctTarget, retry,
 		act("continue without it; if no canary has passed, another cluster goes first", "resume")),
-	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, goBack, retry, correctTarget, act("continue without the failed clusters", "resume")),
-	on(policy.ReasonNothingProven).offer(cancelForSuccessor, goBack, retry, correctTarget,
+	on(policy.ReasonFailureBudgetExceeded).offer(cancelForSuccessor, goBack, correctTarget, retry, act("continue without the failed clusters", "resume")),
+	on(policy.ReasonNothingProven).offer(cancelForSuccessor, goBack, correctTarget, retry,
 		act("continue without a cluster that this rollout has upgraded", "resume")),
 	on(policy.ReasonTargetMoved).offer(act("accept the new version and continue", "resume"), retry),
 	on(policy.ReasonCanaryTimedOut, policy.ReasonDeadlineExceeded).offer(cancelForSuccessor, act("restart the deadline and continue", "resume"), retry),
@@ -86,7 +86,7 @@ var table = byReason(
 	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(undoFailure, correctValues, restartOrNewPolicy, undoStop),
 
 	// Clusters.
-	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, retry, correctTarget, skip),
+	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, correctTarget, retry, skip),
 	on(clusterBroken).offer(inspectCluster, hurryRepair, goBack, correctValues, declareUnrelated),
 	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), undoStop, releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),

@@ -25,10 +25,16 @@ func (s *State) awaitIncidents(r *Record, w policy.Waiting) *policy.Waiting {
 		if x, found := s.incidentOf(s.upgrade(r.Undoes.Upgrade)); found && x.Cause != CauseFinal && s.hasFailedItsChecks(r) {
 			return &w
 		}
-	default:
+	case !slices.ContainsFunc(s.failuresOf(r), s.isGivenUp):
 		return s.awaitFailures(r, w)
 	}
 	return nil
+}
+
+// isGivenUp reports whether a user has cancelled the failed rollback of an attempt, which does not recover by itself.
+func (s *State) isGivenUp(u *Upgrade) bool {
+	x, _ := s.incidentOf(u)
+	return x.OwnFault && !x.hasLapsed() && !x.Cause.IsObserved() && s.rollout(x.Rollback).wasCancelled()
 }
 
 // leavesPartlyUpgraded reports whether a rollout holds a working cluster in the middle of its upgrade to an artifact that has failed.
