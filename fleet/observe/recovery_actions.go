@@ -115,7 +115,7 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 			message = "rollout " + h.Rollout.Name + " finishes it"
 		}
 		if len(r.First) > 0 {
-			message += "; left unfinished: " + policy.JoinNames(r.First)
+			message += "; unfinished at that time: " + policy.JoinNames(r.First)
 		}
 		record(supersededName, fleetv1.VerbRestart, r.Reason, message)
 	}

@@ -36,7 +36,9 @@ func (r Report) Text(w io.Writer, all bool) error {
 	p.head()
 	p.requiredActions()
 	p.incidents(all)
-	p.recoveries()
+	if all {
+		p.recoveries()
+	}
 	p.proposals()
 	switch {
 	case len(r.Policies)+len(r.Rollouts) == 0:
