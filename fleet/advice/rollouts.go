@@ -291,13 +291,18 @@ func Behind(s *hubstate.State, ro *fleetv1.Rollout) (clusters []Cause, more int,
 		switch i := slices.IndexFunc(all, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == ro.Name }); {
 		case i >= 0 && (isFailed(all[i]) || advisor{State: s}.settled(ro, all[i])):
 		case i >= 0 && isLeftAlone(s, all[i]):
-		case i >= 0 && all[i].Status.Phase == fleetv1.UpgradeSkipped:
+		case i >= 0 && isOmittedFromCatchUp(all[i]):
 			clusters = append(clusters, causes(all[i:i+1])...)
 		default:
 			clusters = append(clusters, Cause{Cluster: path})
 		}
 	}
 	return clusters, int(behind.Count) - len(behind.Clusters), p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+}
+
+func isOmittedFromCatchUp(cu *fleetv1.ClusterUpgrade) bool {
+	s := &cu.Status
+	return s.Phase == fleetv1.UpgradeSkipped || s.Reason == policy.ReasonFailedBefore || s.Reason == policy.ReasonProposalDeleted
 }
 
 // storedBehind returns the clusters that a policy lists as behind one of its rollouts.

@@ -216,13 +216,20 @@ func (p *page) recoveries() {
 
 // behindRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.
 func (p *page) behindRows(ro Rollout) []format.Row {
-	why := "behind: rollout " + ro.Name + " does not upgrade it, and must end first"
-	if ro.ended() {
-		why = "behind: the hub upgrades it in a separate rollout, an hour after " + ro.Name
-	}
 	var rows []format.Row
 	for _, of := range ro.Behind {
-		rows = append(rows, format.Row{Cells: []string{of.Cluster, none, eventOf(policy.ReasonWaiting), why}})
+		until, why := eventOf(policy.ReasonWaiting), "the hub upgrades it in a separate rollout, an hour after "+ro.Name
+		switch {
+		case !ro.ended():
+			why = "rollout " + ro.Name + " does not upgrade it, and must end first"
+		case ro.Phase == string(fleetv1.RolloutCancelled):
+			until = none
+			why = "rollout " + ro.Name + " was cancelled; a restart or the next release includes it"
+		case of.Why != nil: // A catch-up omits it.
+			until = none
+			why = "rollout " + ro.Name + " has skipped it; a restart or the next release includes it"
+		}
+		rows = append(rows, format.Row{Cells: []string{of.Cluster, none, until, "behind: " + why}})
 	}
 	return rows
 }
