@@ -47,12 +47,12 @@ type snapSeason struct {
 	// sent is the last build that Windlass has sent to each cluster, and succeeded the last target that it has reported as reached.
 	sent      map[*seasonCluster]*build
 	succeeded map[*seasonCluster]fleetv1.Target
-	// corrections has the last build that has followed a bad one in each cluster, with rollback: Patches.
-	corrections map[*seasonCluster]*build
 	// climbed is when each cluster first ran seasonMinor on all nodes.
 	climbed map[*seasonCluster]time.Time
 	// refused are the clusters in which k8sd has refused a join.
 	refused map[*seasonCluster]bool
+	// crashing are those whose revision breaks the application.
+	crashing map[*seasonCluster]bool
 	// exposures counts how often a bad build has reached a production cluster with a new machine.
 	exposures     int
 	pendingOutage time.Duration
@@ -86,7 +86,7 @@ func newSnapSeason(tb testing.TB, spec snapSeasonSpec) *snapSeason {
 	s := &snapSeason{
 		season: emptySeason(tb, spec.seasonSpec), spec: spec, buildOf: map[string]int{}, staged: map[string]bool{},
 		sent: map[*seasonCluster]*build{}, succeeded: map[*seasonCluster]fleetv1.Target{}, climbed: map[*seasonCluster]time.Time{},
-		refused: map[*seasonCluster]bool{}, corrections: map[*seasonCluster]*build{},
+		refused: map[*seasonCluster]bool{}, crashing: map[*seasonCluster]bool{},
 	}
 	s.random = rand.New(rand.NewPCG(spec.seed, 1))
 	s.RefreshTime = 5 * time.Second
@@ -101,6 +101,10 @@ func newSnapSeason(tb testing.TB, spec snapSeasonSpec) *snapSeason {
 	for n := range spec.weeks {
 		s.After(time.Duration(n)*week, s.publishRevisions)
 		s.drawWeek(time.Duration(n) * week)
+	}
+	for n := range spec.weeks {
+		c, lasts := s.clusters[(n+1)%len(s.clusters)], s.between(10*time.Minute, 8*time.Hour)
+		s.After(time.Duration(n)*week+s.between(3*day, week), func() { s.startApplicationOutage(c, lasts) })
 	}
 	return s
 }
@@ -222,6 +226,23 @@ func (s *snapSeason) replaceUnready(c *seasonCluster) {
 	}
 }
 
+// startApplicationOutage makes a Deployment unavailable, whatever the revision.
+func (s *snapSeason) startApplicationOutage(c *seasonCluster, lasts time.Duration) {
+	s.note(fmt.Sprint(c.name, " has ", applicationOutage, " for ", lasts))
+	s.addCause(applicationOutage, c).until = s.Clock.Now().Add(lasts)
+	s.showApplication(c)
+	s.After(lasts+time.Second, func() { s.showApplication(c) })
+}
+
+func (s *snapSeason) showApplication(c *seasonCluster) {
+	s.disturbedAt = s.Clock.Now()
+	state := virtual.WorkloadsAvailable
+	if s.crashing[c] || s.has(c, applicationOutage) {
+		state = virtual.WorkloadsBroken
+	}
+	s.SetWorkloads(c.member, c.name, state)
+}
+
 // startOutage counts as a fault of each cluster, since none can install anything.
 func (s *snapSeason) startOutage() {
 	s.note("the store is down for " + s.pendingOutage.String())
@@ -316,7 +337,8 @@ func (s *snapSeason) applyFlaw(c *seasonCluster, bad *build) {
 	s.disturbedAt = s.Clock.Now()
 	if bad == nil {
 		s.note("  " + c.name + " is back")
-		s.SetWorkloads(c.member, c.name, virtual.WorkloadsAvailable)
+		s.crashing[c] = false
+		s.showApplication(c)
 		return
 	}
 	s.note("  " + c.name + " runs a bad revision")
@@ -327,8 +349,8 @@ func (s *snapSeason) applyFlaw(c *seasonCluster, bad *build) {
 	bad.installed[c] = s.Clock.Now()
 	s.After(bad.delay, func() {
 		if c.brokenBy == bad && bad.damage == breaksApplication {
-			s.disturbedAt = s.Clock.Now()
-			s.SetWorkloads(c.member, c.name, virtual.WorkloadsBroken)
+			s.crashing[c] = true
+			s.showApplication(c)
 		}
 	})
 }

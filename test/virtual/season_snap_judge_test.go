@@ -18,7 +18,7 @@ import (
 // snapSeasonWindows is the most that a cluster waits for a good build: the two minAges, and two nights for each tier.
 const snapSeasonWindows = 8
 
-// judgeRefresh requires that production gets only what staging has run, or a correction, and that a bad build reaches one cluster of one tier.
+// judgeRefresh requires that production gets only what staging has run, and that a bad build reaches one cluster of one tier.
 func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 	version, revision := s.ResolveSnap(target, s.Node(node).Architecture)
 	n, built := s.buildOf[revision]
@@ -28,9 +28,6 @@ func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 	b, release := s.builds[n], fmt.Sprint(n, " ", version)
 	if previous := s.sent[c]; previous != nil && previous != b && previous.affects(c.tier, "") {
 		s.neededAt = s.Clock.Now() // The clock may have jumped since judgeActions last saw the bad build.
-		if s.spec.byRevision {
-			s.corrections[c] = b
-		}
 	}
 	s.sent[c] = b
 	switch sameMinor := virtual.MinorsAhead(version, s.NodeState(node).Kubelet) == 0; {
@@ -38,7 +35,7 @@ func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 		s.fail(fmt.Sprintf("%s is refreshed to %s, and snapsHeld is %t", node, target, s.spec.byRevision))
 	case c.tier == "staging":
 		s.staged[release] = true
-	case !s.staged[release] && s.corrections[c] != b:
+	case !s.staged[release]:
 		s.fail(node + " gets build " + release + " before staging")
 	}
 	if !b.affects(c.tier, "") || slices.Contains(b.broken[c.tier], c.name) {
@@ -94,7 +91,8 @@ func (s *snapSeason) judgeMachines(c *seasonCluster) {
 	}
 }
 
-// judgeActions requires an action for a cluster that a rollout has broken, and accepts one only because of a bad build.
+// judgeActions requires an action for a cluster that a rollout has broken, and accepts one only because of a bad build or a
+// long outage.
 func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 	for _, c := range s.clusters {
 		gotBadBuild := s.sent[c] != nil && s.sent[c].affects(c.tier, "")
@@ -102,6 +100,9 @@ func (s *snapSeason) judgeActions(items []advice.Item, listed []byte) {
 			s.neededAt = s.Clock.Now()
 		} else {
 			s.endDamage(c)
+		}
+		if x := s.faultOf(c, applicationOutage); x != nil && s.Clock.Since(x.from) >= selfHealing[x.kind] {
+			s.neededAt = later(s.neededAt, x.until)
 		}
 		staysBroken := gotBadBuild && c.brokenBy != nil && s.Clock.Since(c.brokenAt) > day
 		if staysBroken && !c.isNamedIn(listed) {
