@@ -338,6 +338,7 @@ func (s *clusterSnapshot) decide(now time.Time) report.Input {
 		Together: s.Observation.Together, MissingNode: s.Observation.Replacement.MissingNode,
 		Claimed: s.Observation.Claim.State == cluster.ClaimOurs || (s.Object.Status.Claimed && !s.reach.Ready),
 	}
+	l.Step = warnOfUnheldPool(l.Step, &s.State, s.Observation.Replacement.Commit)
 	if s.overdue && l.Step.Reason == s.Object.Status.Reason && !cluster.Final(l.Step.Phase) {
 		l.Step.NeedsPerson = true
 	}
