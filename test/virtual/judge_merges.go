@@ -5,6 +5,7 @@ package virtual
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -89,7 +90,8 @@ func (o Owner) judgeSync(artifact GitCommit) {
 			j.started[g.object.GetName()] = startedGroup{p.holder.String(), g.imageIn(values)}
 		}
 		able := func() bool { return j.reachesCluster(c.name) }
-		j.expect(name+" is applied", holdTime, able, func() finding { return finding{26, j.view(c.name).exposedPool(p.appliedAt)} })
+		reported := j.reportedPools(p)
+		j.expect(name+" is applied", holdTime, able, func() finding { return finding{26, j.view(c.name).exposedPool(p.appliedAt, reported)} })
 		j.expect(name+" is applied", holdTime, able, func() finding { return finding{22, j.hidesUnexpectedMerge(p)} })
 	}
 }
@@ -107,8 +109,23 @@ func (j *Judge) mustFollow(p seenProposal) bool {
 	return !slices.ContainsFunc(h.upgrades, func(u *seenUpgrade) bool { return u.cluster == p.cluster && u.admittedAt.After(p.proposedAt) })
 }
 
+// reportedPools returns the MachinePools without a ClusterClass for which the upgrade of a proposal requires action. No write can hold
+// such a pool, so the hub must have reported it before the merge is applied.
+func (j *Judge) reportedPools(p seenProposal) (names []string) {
+	c, cu := j.view(p.cluster), j.env.history.currentUpgrade(p.holder)
+	if specVersion(c.object) != "" || cu == nil || cu.Status.Until != fleetv1.UntilAct {
+		return nil
+	}
+	for _, g := range c.groups {
+		if g.isMachinePool() && strings.Contains(cu.Status.Message, g.object.GetName()) {
+			names = append(names, g.object.GetName())
+		}
+	}
+	return names
+}
+
 // exposedPool finds a pool that has not started since a merge was applied, and that is not held while the control plane is replaced.
-func (c clusterView) exposedPool(appliedAt time.Time) string {
+func (c clusterView) exposedPool(appliedAt time.Time, reported []string) string {
 	goals := c.goals()
 	if _, replacing := goals[c.name+"-cp"]; !replacing {
 		return ""
@@ -117,6 +134,9 @@ func (c clusterView) exposedPool(appliedAt time.Time) string {
 		return deleting(m) || !m.GetCreationTimestamp().Time.Before(appliedAt.Truncate(time.Second))
 	}
 	for _, g := range c.groups {
+		if slices.Contains(reported, g.object.GetName()) {
+			continue
+		}
 		if _, moves := goals[g.object.GetName()]; moves && !g.isControlPlane() && !g.excluded() && !slices.ContainsFunc(g.machines, hasStarted) {
 			return g.object.GetName() + " is not held"
 		}
