@@ -26,6 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/integers"
+	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
@@ -154,6 +155,7 @@ func (r *Reconciler) record(
 	addSourceLabels(labels, &status)
 	metadata := wc.ObjectMeta.DeepCopy()
 	metadata.Labels = labels
+	nodeimage.RecordIgnored(metadata, w.IgnoredVariables())
 	integers.Record(metadata, w.Cluster, status.Variables)
 	if err := r.writeMetadata(ctx, wc, metadata); err != nil {
 		return false, 0, fmt.Errorf("labeling %s: %w", key, err)

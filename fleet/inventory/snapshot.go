@@ -46,6 +46,7 @@ func Snapshot(
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)
 		addSourceLabels(wc.Labels, &wc.Status)
+		nodeimage.RecordIgnored(&wc.ObjectMeta, w.IgnoredVariables())
 		integers.Record(&wc.ObjectMeta, w.Cluster, wc.Status.Variables)
 		wc.Status.TimeZone, wc.Status.ObservedTime = TimeZone(mc, c), &observed
 		for i := range wc.Status.Conditions {

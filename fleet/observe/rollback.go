@@ -73,13 +73,15 @@ func (c *converter) rollback(r release.Rollback) fleetv1.RolloutSpec {
 	return spec
 }
 
-// CanRestore implements release.Fleet with the limits of the API.
+// CanRestore implements release.Fleet with the limits of the API and of the ClusterClass.
 func (c *converter) CanRestore(w *release.Workload, r release.Restoration) bool {
 	wc := c.cluster(w)
 	t := targetWith(r.Images, wc)
 	fits := len(t.VariableList())+len(t.ImageList()) <= maxTargetEntries && len(r.Markers) <= fleetv1.MaxMarkerChanges
 	switch {
 	case !fits:
+		return false
+	case nodeimage.IgnoresVariables(wc): // The previous values were only in the spec, and no machine has run them.
 		return false
 	case !slices.ContainsFunc(r.Values, func(v string) bool { return !fleetv1.IsPlainName(v) }):
 		return true

@@ -84,6 +84,24 @@ func (w *ClusterState) unappliedVariable(r variableRecord, g NodeGroup) (field, 
 	return "", ""
 }
 
+// IgnoredVariables returns the changed fields, sorted, if no template has changed with any of them or contains a previous value.
+func (w *ClusterState) IgnoredVariables() (fields []string) {
+	r := w.variableRecord()
+	for _, g := range w.Owners {
+		if g.Deleting { // Its templates are not searched.
+			continue
+		}
+		for field := range w.changedValues(r, g) {
+			if w.findings(r, g)[field] != HasNeither || w.uses(r, g, field) {
+				return nil
+			}
+			fields = append(fields, field)
+		}
+	}
+	slices.Sort(fields)
+	return slices.Compact(fields)
+}
+
 // awaitsVersion reports whether a node group or one of its machines lacks the version of spec.topology.
 func (w *ClusterState) awaitsVersion(g NodeGroup) bool {
 	return !w.HasTopology(g) || slices.ContainsFunc(w.Machines, func(m capi.Machine) bool { return g.Owns(m) && !g.HasVersion(m) })
