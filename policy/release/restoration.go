@@ -86,7 +86,7 @@ func (s *State) restoration(history []*Upgrade, w *Workload, requested bool) (r 
 	case len(r.Values)+len(r.Markers)+len(r.Groups) == 0:
 		whyNot = "it has nothing left that the hub has changed and can restore"
 	case !s.Fleet.CanRestore(w, r):
-		whyNot = "its previous values are too many, or were not recorded, or cannot be written"
+		whyNot = "its previous values are too many, were not recorded, cannot be written, or are ignored by its ClusterClass"
 	}
 	return r, whyNot
 }
