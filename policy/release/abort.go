@@ -43,8 +43,7 @@ func (s *State) restoreGroups(back way) (r Restoration, whyNot string) {
 	for _, g := range back.cluster.Groups {
 		details := back.undoneIn(g)
 		previous := back.previous(g, details)
-		own := Restoration{}
-		own.addImages(details, slices.DeleteFunc(back.cluster.Images(), func(image Image) bool { return image.Pool != g.Pool }))
+		own := back.imagesBefore(g, details)
 		if previous.Version == g.Version && cmp.Or(previous.Template, g.Template) == g.Template && len(own.Values) == 0 {
 			continue
 		}
@@ -59,11 +58,38 @@ func (s *State) restoreGroups(back way) (r Restoration, whyNot string) {
 			restored.Undoes = g.Version
 			restored.ReplacesNodes = back.requested && !g.ControlPlane
 		}
+		if back.predatesVersion(g, details, previous.Version) {
+			return Restoration{}, fmt.Sprintf("%s is not known to have run its previous image with %s", g.id(), previous.Version)
+		}
 		r.Groups = append(r.Groups, restored)
 		r.Images = append(r.Images, own.Images...)
 		r.Values = append(r.Values, own.Values...)
 	}
 	return r, back.whyNotAllowed(r.Groups)
+}
+
+// imagesBefore returns the images that a node group had before some upgrades.
+func (back way) imagesBefore(g NodeGroup, details []Details) (r Restoration) {
+	r.addImages(details, slices.DeleteFunc(back.cluster.Images(), func(image Image) bool { return image.Pool != g.Pool }))
+	return r
+}
+
+// predatesVersion reports whether a node group would return to an image or a template that was replaced before any machine ran
+// version v. That happens if another client has raised the version in the spec, since only the hub's own versions are undone.
+func (back way) predatesVersion(g NodeGroup, details []Details, v string) bool {
+	restoredBy := func(upgrades []Details) []string {
+		return append(back.imagesBefore(g, upgrades).Values, cmp.Or(back.previous(g, upgrades).Template, g.Template))
+	}
+	reached := func(kubelet string) bool { return version.Fits(kubelet, v) || version.Newer(kubelet, v) }
+	restored := restoredBy(details)
+	for i := range slices.Backward(details) {
+		if slices.Equal(restoredBy(details[:i]), restored) {
+			continue // This upgrade has not replaced the image.
+		}
+		kubelets := back.upgrades[i].From
+		return len(kubelets) > 0 && !slices.ContainsFunc(kubelets, reached)
+	}
+	return false
 }
 
 // undoneIn returns the upgrades that are undone in a node group: those after the last one that has verified it with a new version.
