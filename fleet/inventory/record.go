@@ -18,7 +18,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/evidence"
@@ -182,7 +181,7 @@ func ownerStatus(w *member.World, o member.Owner) fleetv1.OwnerStatus {
 		if o.Summary == nil && (o.Outdated(m) || o.LacksValues()) {
 			outdated++
 		}
-		release[known(protocol.ReadInstalled(m.Annotations).Target)]++
+		release[lastRefresh(w.Cluster, m)]++
 		architecture[known(m.Architecture)]++
 	}
 	if evidence.Lagging(w, o) || o.LacksValues() {

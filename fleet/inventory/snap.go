@@ -11,6 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -59,6 +60,25 @@ func snapHold(config *capi.SnapConfig) fleetv1.SnapHold {
 		return fleetv1.SnapHeld
 	}
 	return fleetv1.SnapNotHeld
+}
+
+// unconfirmed is the name in byRelease for machines whose last refresh has no known result. Unlike those that were never refreshed,
+// they may have their version from any channel, so neither the engine nor a plan accepts that alone.
+const unconfirmed = "unconfirmed"
+
+// lastRefresh returns the name under which byRelease counts a machine.
+func lastRefresh(c capi.Cluster, m capi.Machine) string {
+	target := protocol.ReadInstalled(m.Annotations).Target
+	_, recorded := m.Annotations[protocol.InstalledKey]
+	_, requested := m.Annotations[protocol.RequestKey]
+	attempted := recorded || requested
+	if target != "" || !attempted {
+		return known(target)
+	}
+	if _, claimed, _ := drive.ClaimOf(c); claimed { // The result may still come, and no plan takes a claimed cluster as upgraded.
+		return Unknown
+	}
+	return unconfirmed
 }
 
 // recordedRevision returns the revision that the engine has installed on a machine, unless its kubelet has changed since.

@@ -14,6 +14,9 @@ import (
 // This file compares the snaps in the inventory with a target, as the engine does for one machine. A new machine about which
 // nothing is known does not make its cluster lack a release: an autoscaler would cause a rollout or a required action every day.
 
+// unconfirmed stands in NodeGroup.Refreshes for a refresh without a known result, which may have installed any source.
+const unconfirmed = "unconfirmed"
+
 // Revisions are those of a snap, by architecture.
 type Revisions map[string]string
 
@@ -136,5 +139,7 @@ func (t Target) joinedAhead(g NodeGroup) bool {
 		return false
 	}
 	ahead := slices.ContainsFunc(g.Kubelets, func(kubelet string) bool { return version.Newer(kubelet, t.Version) })
-	return ahead && slices.Contains(g.Refreshes, Unreported)
+	// An unconfirmed refresh may have installed that patch too. The upgrade checks each machine before it refreshes it.
+	unknownSource := slices.Contains(g.Refreshes, Unreported) || slices.Contains(g.Refreshes, unconfirmed)
+	return ahead && unknownSource
 }
