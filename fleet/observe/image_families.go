@@ -13,6 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/catalog/seen"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Images belong together if their names have one family, or if the catalog has published them under the same name and selector.
@@ -161,7 +162,45 @@ func (f *families) lineage(image string) []string {
 	if len(current) == 0 {
 		return nil
 	}
-	return onePerFamily(slices.Concat(current, replaced, f.replacedByUpgrades(belongs), published))
+	replaced = append(replaced, f.replacedByUpgrades(belongs)...)
+	unpublished := func(own string) bool { return !slices.Contains(published, own) }
+	if len(replaced) == 0 && !slices.ContainsFunc(current, unpublished) {
+		// These clusters were created with an image of the catalog, so they do not show what it is meant to replace.
+		replaced = f.formerNames(image)
+	}
+	return onePerFamily(slices.Concat(current, replaced, published))
+}
+
+// formerNames returns an image of the family that a new naming scheme succeeds: the one that more clusters have than any other.
+// It is empty if the fleet may be mixed instead.
+func (f *families) formerNames(image string) []string {
+	images := slices.Clone(f.replaced[image])
+	for _, wc := range f.clusters { // Those that have the new image count too, although it replaces nothing there.
+		if slices.ContainsFunc(imagesOf(wc), func(own release.Image) bool { return own.Value == image }) {
+			images = append(images, image)
+		}
+	}
+	common := mostCommon(images)
+	if len(common) != 1 {
+		return nil
+	}
+	if from, to := operatingSystemIn(common[0]), operatingSystemIn(image); from != "" && to != "" && from != to {
+		return nil
+	}
+	return common
+}
+
+// operatingSystemIn returns the well-known operating system that the name of an image contains; empty if there is none.
+func operatingSystemIn(image string) string {
+	for _, name := range []string{
+		"almalinux", "amazon", "azurelinux", "bottlerocket", "centos", "coreos", "debian", "flatcar", "oracle", "photon", "rhel", "rocky",
+		"sles", "suse", "talos", "ubuntu", "windows",
+	} {
+		if strings.Contains(strings.ToLower(image), name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // replacedByUpgrades returns the images that earlier upgrades have replaced with some others. A ClusterClass records none of them.
