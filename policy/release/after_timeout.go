@@ -12,6 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -89,10 +90,7 @@ func advance(c policy.Clock, runs bool, now time.Time) policy.Clock {
 
 // currentClock returns the stored clock of a step without the time in which no hub has run, or a new one.
 func (s *State) currentClock(minor int, now time.Time) AfterClock {
-	var stored AfterClock
-	if i := slices.IndexFunc(s.Status.Steps, func(step StepStatus) bool { return step.Minor == minor }); i >= 0 {
-		stored = s.Status.Steps[i].AfterClock
-	}
+	stored := lists.First(s.Status.Steps, func(step StepStatus) bool { return step.Minor == minor }).AfterClock
 	if stored.StartedAt.IsZero() || s.lastRestart(minor).After(stored.StartedAt) {
 		return AfterClock{StartedAt: now.Truncate(time.Second)}
 	}
@@ -175,10 +173,7 @@ func (s *State) continueUnverified(step *Step) {
 
 // rolloutOf returns a rollout of a release, or nil.
 func (s *State) rolloutOf(t Target) *Record {
-	if i := slices.IndexFunc(s.Rollouts, func(r *Record) bool { return !r.isRollback() && r.Target.Name() == t.Name() }); i >= 0 {
-		return s.Rollouts[i]
-	}
-	return nil
+	return lists.First(s.Rollouts, func(r *Record) bool { return !r.isRollback() && r.Target.Name() == t.Name() })
 }
 
 func (s *State) targetOf(r *plan.Release) Target {
@@ -209,6 +204,9 @@ func (s *State) leavesUnhealthy(stage *Stage, t Target) bool {
 // whyClockStops describes how a user has stopped an earlier policy; empty if none has.
 func (s *State) whyClockStops(minor int, now time.Time) string {
 	applies := func(f policy.Freeze) bool { return !now.Before(f.From) && (f.Until.IsZero() || now.Before(f.Until)) }
+	awaitsOtherStep := func(step StepStatus) bool {
+		return step.Minor == minor && step.Outcome.Reason == policy.ReasonWaitingForStep
+	}
 	for i := range s.Stages {
 		stage := &s.Stages[i]
 		if stage.Paused {
@@ -218,19 +216,13 @@ func (s *State) whyClockStops(minor int, now time.Time) string {
 			return "Freeze " + stage.Freezes[k].Name + " applies to policy " + stage.Status.Name
 		}
 		for _, r := range stage.Rollouts {
-			awaited := MinorNumber(r.Version) == minor || stage.awaitsOtherStep(minor)
+			awaited := MinorNumber(r.Version) == minor || slices.ContainsFunc(stage.Status.Steps, awaitsOtherStep)
 			if r.Running && awaited && policy.ReasonIs(r.Reason, policy.HoldsRollout) {
 				return fmt.Sprintf("rollout %s is stopped (%s)", r.Name, r.Reason)
 			}
 		}
 	}
 	return ""
-}
-
-func (stage *Stage) awaitsOtherStep(minor int) bool {
-	return slices.ContainsFunc(stage.Status.Steps, func(step StepStatus) bool {
-		return step.Minor == minor && step.Outcome.Reason == policy.ReasonWaitingForStep
-	})
 }
 
 // whyResultIsDue describes an earlier policy that is upgrading a cluster or soaking; empty if none is.

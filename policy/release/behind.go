@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -40,28 +41,19 @@ func (o *Outlook) lacksOnlyAbandoned(w *Workload, r *Record) bool {
 	if !o.Abandons(w, r) {
 		return false
 	}
-	for _, earlier := range o.rollouts {
-		if r.Supersedes(earlier) && !o.Abandons(w, earlier) {
-			return o.state.standing(w, earlier.Target) != Lacks
-		}
-	}
-	return true
+	earlier := lists.First(o.rollouts, func(earlier *Record) bool { return r.Supersedes(earlier) && !o.Abandons(w, earlier) })
+	return earlier == nil || o.state.standing(w, earlier.Target) != Lacks
 }
 
 // Behind returns the paths of the clusters that a rollout leaves behind: its policy selects them, they are eligible for the target,
 // they need it, and the rollout will not upgrade them. A cluster that was selected after the plan was committed never joins it
 // (invariant "Fixed membership").
 func (s *State) Behind(r *Record) ([]string, error) {
-	upgrades := map[clusterRef]*Upgrade{}
-	for _, u := range s.upgradesOf(r) {
-		upgrades[clusterRef{u.Cluster, u.ClusterUID}] = u
-	}
-	var left []*Workload
-	for _, w := range s.withVerifiedPools(s.Fleet.Selected(), r.Version) {
-		if u := upgrades[clusterRef{w.ID, w.UID}]; !r.willUpgrade(w, u) && s.isBehind(w, u, r.Target) {
-			left = append(left, w)
-		}
-	}
+	timelines := timelinesOf(s, s.upgradesOf(r))
+	left := lists.Filter(s.withVerifiedPools(s.Fleet.Selected(), r.Version), func(w *Workload) bool {
+		u := lists.First(timelines[w.ID].upgrades, func(u *Upgrade) bool { return u.ClusterUID == w.UID })
+		return !r.willUpgrade(w, u) && s.isBehind(w, u, r.Target)
+	})
 	in, err := s.StepInput(r, left, nil)
 	if err != nil {
 		return nil, err
@@ -79,8 +71,6 @@ func (s *State) Behind(r *Record) ([]string, error) {
 	}
 	return paths, err
 }
-
-type clusterRef struct{ id, uid string }
 
 // willUpgrade reports whether the rollout will still upgrade a cluster, or has upgraded it since the inventory last observed it.
 func (r *Record) willUpgrade(w *Workload, u *Upgrade) bool {
@@ -163,13 +153,12 @@ func (s *State) behindInput(r *Record, clusters []*Workload) (plan.Input, error)
 // failedBefore returns the clusters that failed, were skipped or were declined in the rollout before a catch-up, and those that it had
 // already excluded for this reason.
 func (s *State) failedBefore(r *Record) map[string]bool {
-	earlier := s.releases()
-	last := slices.IndexFunc(earlier, r.Supersedes)
-	if last < 0 {
+	last := lists.First(s.releases(), r.Supersedes)
+	if last == nil {
 		return nil
 	}
 	failed := map[string]bool{}
-	for _, u := range s.upgradesOf(earlier[last]) {
+	for _, u := range s.upgradesOf(last) {
 		failed[u.Cluster] = u.Ineligible == policy.ReasonFailedBefore || u.failed() || u.Phase == policy.Skipped || u.Declined
 	}
 	return failed

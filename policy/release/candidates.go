@@ -34,7 +34,8 @@ func (s *State) candidateReleases(versions []plan.Release, last Rollout, values 
 		}
 		r.NewValues = last.Version != "" && version.CompareReleases(r.Version, last.Version) <= 0
 		in := s.inputFor(target)
-		newest := len(all) == 0 && !r.NewValues && !omitsArtifacts(in)
+		isOmitted := func(c plan.Candidate) bool { return c.Refusal.Reason == policy.ReasonFailedBefore }
+		newest := len(all) == 0 && !r.NewValues && !slices.ContainsFunc(in.Candidates, isOmitted)
 		if newest || r.Version == last.Version || in.HasWork() {
 			all = append(all, s.withEachValues(r, target, in, retained)...)
 		}
@@ -63,10 +64,6 @@ func (s *State) bringsNothing(t Target) bool {
 	}
 	missing, _ := s.inputFor(t).MissingValues()
 	return len(missing) > 0 && !s.inputFor(t.Resolver.WithoutImages()).HasWork()
-}
-
-func omitsArtifacts(in plan.Input) bool {
-	return slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.Refusal.Reason == policy.ReasonFailedBefore })
 }
 
 // publishedAfter reports whether a version with its current values follows the last rollout, and returns those of its retained

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -86,15 +87,9 @@ func (c *Catalog) accepts(v string) bool {
 
 // blockedValue returns the first of some values of a version that is blocked, or an empty string.
 func (c *Catalog) blockedValue(v string, pairs []string) string {
-	for _, l := range c.Listed {
-		if l.Version != v {
-			continue
-		}
-		if i := slices.IndexFunc(pairs, func(pair string) bool { return slices.Contains(l.BlockedValues, pair) }); i >= 0 {
-			return pairs[i]
-		}
-	}
-	return ""
+	return lists.First(pairs, func(pair string) bool {
+		return slices.ContainsFunc(c.Listed, func(l Listed) bool { return l.Version == v && slices.Contains(l.BlockedValues, pair) })
+	})
 }
 
 // inherits reports whether an earlier catalog has excluded a version in this way, and the current one has not accepted it.
@@ -161,10 +156,7 @@ func (c *Catalog) WithdrawnRevision(t Target) string {
 
 // seen returns the zero value for a version that the catalog does not have.
 func (c *Catalog) seen(v string) Seen {
-	if i := slices.IndexFunc(c.Seen, func(s Seen) bool { return s.Version == v }); i >= 0 {
-		return c.Seen[i]
-	}
-	return Seen{}
+	return lists.First(c.Seen, func(s Seen) bool { return s.Version == v })
 }
 
 func (c *Catalog) revisions(v string) []RevisionSet {

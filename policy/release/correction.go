@@ -45,18 +45,14 @@ func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
 	tried := func(r *Record) bool {
 		return r.isCorrection() && r.Undoes.Upgrade == u.Name && r.Undoes.To == c.artifact
 	}
+	// A new machine installs the revision that its channel has by then.
+	mayBeCause := x.Cause.IsObserved() && c.target.Revisions.compare(c.target.Version, w.Groups).current > 0
 	// No user has published a revision of the snap store as a fix, so staging goes first as usual.
 	awaitsStaging := c.target.Revisions != nil && s.Catalog.FromStore && s.After != nil && !isAmong(s.After.Verified, c.target) && !s.Accepted(c.target)
-	if !found || awaitsStaging || slices.ContainsFunc(s.Rollouts, tried) || c.mayHaveBroken(x, w) {
+	if !found || awaitsStaging || slices.ContainsFunc(s.Rollouts, tried) || mayBeCause {
 		return nil
 	}
 	return &Rollback{Of: s.rollout(u.Rollout), Upgrade: u, Dropped: x.dropped(), Correction: &c.target, Artifact: c.artifact, Reason: x.whyRepaired()}
-}
-
-// mayHaveBroken reports whether a machine of a cluster that broke after its upgrade already runs the correction. A new machine installs
-// the revision that its channel has by then.
-func (c correction) mayHaveBroken(x Incident, w *Workload) bool {
-	return x.Cause.IsObserved() && c.target.Revisions.compare(c.target.Version, w.Groups).current > 0
 }
 
 // staysBroken reports whether a cluster still suffers from an upgrade. Its owner may have repaired it.

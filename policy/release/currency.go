@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -57,20 +58,11 @@ func CurrencyOf(running string, snap bool, catalogs []*Catalog, abandoned []stri
 }
 
 func relatedCatalogs(all []*Catalog, related func(Seen) bool, snap bool) []*Catalog {
-	var ofSnap, others []*Catalog
-	for _, c := range all {
-		switch {
-		case !slices.ContainsFunc(c.Seen, related):
-		case c.FromStore:
-			ofSnap = append(ofSnap, c)
-		default:
-			others = append(others, c)
-		}
-	}
-	if snap && len(ofSnap) > 0 {
+	all = lists.Filter(all, func(c *Catalog) bool { return slices.ContainsFunc(c.Seen, related) })
+	if ofSnap := lists.Filter(all, func(c *Catalog) bool { return c.FromStore }); snap && len(ofSnap) > 0 {
 		return ofSnap
 	}
-	return others
+	return lists.Filter(all, func(c *Catalog) bool { return !c.FromStore })
 }
 
 func patchNumber(text string) (patch int) {
@@ -81,12 +73,8 @@ func patchNumber(text string) (patch int) {
 
 // NewestRevisions returns the newest snap revisions of a version that are neither blocked nor withdrawn, or nil.
 func (c *Catalog) NewestRevisions(v string) Revisions {
-	for _, set := range slices.Backward(c.revisions(v)) {
-		if !c.excludes(v, set.Pairs...) {
-			return set.Revisions
-		}
-	}
-	return nil
+	newest, _ := lists.Last(c.revisions(v), func(set RevisionSet) bool { return !c.excludes(v, set.Pairs...) })
+	return newest.Revisions
 }
 
 // StandingOf compares only the snap revisions of node groups with these. It is Unknown if no machine reports one.

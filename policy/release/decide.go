@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -116,13 +117,7 @@ func (s *State) proposed(p *Proposal) *NewRollout {
 	if p == nil {
 		return nil
 	}
-	target := s.Target(p.Version)
-	if p.Retained != "" {
-		retained := s.retained(target)
-		if i := indexOfValues(retained, p.Retained); i >= 0 {
-			target = retained[i].Target
-		}
-	}
+	target := s.targetOf(&plan.Release{Version: p.Version, Retained: p.Retained})
 	next := &NewRollout{Record: s.newRecord(target)}
 	switch p.Action {
 	case Start:
@@ -160,14 +155,15 @@ func (s *State) Succession(r *Record) *Succession {
 	if why == "" {
 		return nil
 	}
-	succession := &Succession{Supersedes: r.Name, Reason: fmt.Sprintf("rollout %s %s", r.Name, why)}
-	for _, u := range s.upgradesOf(r) {
-		if r.leavesUnfinished(u) {
-			succession.First = append(succession.First, u.Path)
-		}
+	return &Succession{Supersedes: r.Name, Reason: fmt.Sprintf("rollout %s %s", r.Name, why), First: s.pathsIn(r, r.leavesUnfinished)}
+}
+
+// pathsIn returns the sorted paths of some clusters of a rollout.
+func (s *State) pathsIn(r *Record, matches func(*Upgrade) bool) (paths []string) {
+	for _, u := range lists.Filter(s.upgradesOf(r), matches) {
+		paths = append(paths, u.Path)
 	}
-	succession.First = distinct(succession.First)
-	return succession
+	return distinct(paths)
 }
 
 // leavesUnfinished reports whether a cluster has failed, is partially upgraded, or has not finished its trial.

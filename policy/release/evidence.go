@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -47,12 +48,8 @@ type Report struct {
 
 // Find returns the entry of an artifact.
 func (l Ledger) Find(target, artifact string) Entry {
-	for _, e := range l {
-		if e.Target == target && e.Artifact == artifact {
-			return e
-		}
-	}
-	return Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested}
+	known := lists.First(l, func(e Entry) bool { return e.Target == target && e.Artifact == artifact })
+	return cmp.Or(known, Entry{Target: target, Artifact: artifact, Evidence: policy.EvidenceUntested})
 }
 
 // With returns the ledger after the reports of some rollouts. Adding the same reports again changes nothing.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy/internal/artifactname"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -41,7 +42,7 @@ func (s *State) FailuresIn(w *Workload, stored []Failure) []Failure {
 			continue
 		}
 		same := func(f Failure) bool { return f.Artifact == u.Artifact }
-		switch x, found := lastIncident(s.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name }); {
+		switch x, found := lists.Last(s.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name }); {
 		case found && x.blames(u):
 			all = append(slices.DeleteFunc(all, same), Failure{Cluster: w.Path, Artifact: u.Artifact, BrokeAt: x.BrokeAt})
 		case found && x.clears(u):

@@ -11,6 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/artifactname"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // This file turns all that is stored against an artifact into findings. The table of package finding says what follows from them.
@@ -61,7 +62,7 @@ func (c *collector) add(state finding.State, artifact, cluster, rollout string) 
 	}
 }
 
-func (c *collector) read(source finding.Source) finding.List {
+func (c *collector) read(source finding.Source) finding.List { //nolint:cyclop // It has a case for each source.
 	s, staging := c.state, c.state.After
 	if staging == nil || s.Accepted(c.release) {
 		staging = &Status{}
@@ -74,15 +75,21 @@ func (c *collector) read(source finding.Source) finding.List {
 	case finding.StagingWitness:
 		c.readWitnesses(staging)
 	case finding.Ledger:
-		c.readLedger(slices.DeleteFunc(s.Evidence(), c.isOfOtherTarget))
+		c.readLedger(lists.Filter(s.Evidence(), func(e Entry) bool { return c.release.Resolver == nil || e.Target == c.release.Resolver.ID() }))
 	case finding.StagingLedger:
 		c.readLedger(staging.Evidence)
 	case finding.Rollout:
 		c.readLastRollouts()
 	case finding.Correction:
-		c.readCorrections()
+		for _, r := range lists.Filter(s.Rollouts, func(r *Record) bool { return r.isCorrection() && c.release.has(r.Undoes.To) }) {
+			c.readCorrection(r)
+		}
 	case finding.Cluster:
 		c.readClusters()
+	case finding.Owner:
+		for _, w := range s.Fleet.Selected() {
+			c.add(finding.RolledBack, w.LeftAlone, w.Path, "")
+		}
 	case finding.EarlierPolicy:
 		for i := range s.Stages {
 			c.readStage(&s.Stages[i])
@@ -121,10 +128,6 @@ func (c *collector) readWitnesses(status *Status) {
 			c.add(stateOfSuspension[x.suspension().State], x.Artifact, x.Cluster, "")
 		}
 	}
-}
-
-func (c *collector) isOfOtherTarget(e Entry) bool {
-	return c.release.Resolver != nil && e.Target != c.release.Resolver.ID()
 }
 
 func (c *collector) readLedger(l Ledger) {
@@ -167,38 +170,24 @@ func (c *collector) readResult(r *Record, a policy.ArtifactState) {
 	}
 }
 
-// readCorrections follows the rule that a repair only repairs: one that installs nothing, or leaves the fault as it was, is undecided.
-func (c *collector) readCorrections() {
+func (c *collector) readCorrection(r *Record) {
 	s := c.state
-	for _, r := range s.Rollouts {
-		if !r.isCorrection() || !c.release.has(r.Undoes.To) {
-			continue
-		}
-		undone := cmp.Or(s.upgrade(r.Undoes.Upgrade), &Upgrade{})
-		x, _ := s.incidentOf(undone)
-		for _, u := range s.upgradesOf(r) {
-			if state := c.resultOfCorrection(r, u, undone, x); state != "" {
-				c.add(state, u.Artifact, u.Path, r.Name)
-			}
-		}
+	undone := cmp.Or(s.upgrade(r.Undoes.Upgrade), &Upgrade{})
+	x, _ := s.incidentOf(undone)
+	wentFirst := undone.Canary || undone.Trial
+	for _, u := range s.upgradesOf(r) {
+		hasPassed := func(other *Record) bool { return other.hasPassed(u.Artifact) }
+		endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
+		failsAsBefore := u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason
+		c.add(finding.Repair{
+			Attempt:            finding.Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: slices.ContainsFunc(s.releases(), hasPassed)},
+			FailsChecks:        s.hasFailedItsChecks(r) || endedUnverified,
+			FailedChecksBefore: x.Cause == CauseCheck,
+			HasRecovered:       x.Rollback == r.Name && x.Result != "" && !x.OwnFault,
+			InstalledNothing:   u.NoInstance || failsAsBefore,
+			InWitness:          wentFirst && !u.TriedAgain && x.State != IncidentEnded,
+		}.State(), u.Artifact, u.Path, r.Name)
 	}
-}
-
-// resultOfCorrection is empty unless the upgrade u has failed to repair the incident x of an undone one.
-func (c *collector) resultOfCorrection(r *Record, u, undone *Upgrade, x Incident) finding.State { //nolint:cyclop // Each case has a name.
-	endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
-	failsChecks := c.state.hasFailedItsChecks(r) || endedUnverified
-	hasRecovered := x.Rollback == r.Name && x.Result != "" && !x.OwnFault
-	hasPassed := func(other *Record) bool { return other.artifact(u.Artifact).Evidence == policy.EvidencePassed }
-	switch {
-	case failsChecks && hasRecovered, !failsChecks && !u.MayBlameArtifact(), slices.ContainsFunc(c.state.releases(), hasPassed):
-		return ""
-	case !undone.Canary && !undone.Trial, u.TriedAgain, u.NoInstance, x.State == IncidentEnded:
-		return finding.Undecided
-	case failsChecks && x.Cause == CauseCheck, u.Machine != "" && u.Machine == undone.Machine && u.Reason == undone.Reason:
-		return finding.Undecided
-	}
-	return finding.Failed
 }
 
 func (c *collector) readClusters() {
@@ -209,15 +198,9 @@ func (c *collector) readClusters() {
 		if !wentWrong || !c.release.has(u.Artifact) || timelines()[u.Cluster].hasRepeated(u) {
 			continue
 		}
-		r := cmp.Or(s.rollout(u.Rollout), &Record{})
-		switch passed := r.artifact(u.Artifact).Evidence == policy.EvidencePassed; {
-		case !u.failed(), r.isRollback():
-		case u.MayBlameArtifact() && passed:
-			c.add(finding.Undecided, u.Artifact, u.Path, u.Rollout)
-		case u.MayBlameArtifact():
-			c.add(finding.Failed, u.Artifact, u.Path, u.Rollout)
-		case !passed:
-			c.add(finding.Cancelled, u.Artifact, u.Path, u.Rollout)
+		if r := cmp.Or(s.rollout(u.Rollout), &Record{}); u.failed() && !r.isRollback() {
+			attempt := finding.Attempt{MayBlameArtifact: u.MayBlameArtifact(), PassedElsewhere: r.hasPassed(u.Artifact)}
+			c.add(attempt.State(), u.Artifact, u.Path, u.Rollout)
 		}
 		if c.staysUndone(u) {
 			c.add(finding.RolledBack, u.Artifact, u.Path, u.Rollout)

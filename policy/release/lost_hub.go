@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -110,10 +111,7 @@ func (s *State) InheritedFailures(v string) []Failure {
 // inheritedWith returns the inherited failures of the artifacts that a target would install in the same clusters.
 func (s *State) inheritedWith(t Target) (all []Failure) {
 	for _, w := range s.Fleet.Selected() {
-		failures := s.inherited(w)
-		if i := slices.IndexFunc(failures, func(f Failure) bool { return f.Artifact == t.artifact(w) }); i >= 0 {
-			all = append(all, failures[i])
-		}
+		all = append(all, lists.Filter(s.inherited(w), func(f Failure) bool { return f.Artifact == t.artifact(w) })...)
 	}
 	slices.SortFunc(all, func(a, b Failure) int { return strings.Compare(a.Cluster, b.Cluster) })
 	return all

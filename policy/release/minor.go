@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -119,11 +120,9 @@ func (s *State) minors(clusters []Cluster) (all []int) {
 }
 
 // lastOfStep returns the last of some rollouts for a minor version, or nil.
-func lastOfStep(rollouts []*Record, minor int) (last *Record) {
-	for _, r := range rollouts {
-		if !r.Step || MinorNumber(r.Version) != minor {
-			continue
-		}
+func lastOfStep(rollouts []*Record, minor int) *Record {
+	var last *Record
+	for _, r := range lists.Filter(rollouts, func(r *Record) bool { return r.Step && MinorNumber(r.Version) == minor }) {
 		if last == nil || r.Supersedes(last) {
 			last = r
 		}

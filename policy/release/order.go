@@ -9,13 +9,14 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // choose returns the rollout to create now. It updates the outcomes of the steps that have to wait for their turn.
 func (p *Policy) choose(steps []*step) (chosen *Proposal) {
 	var turn *step // If the steps are sequential, the others wait for this one.
-	if i := slices.IndexFunc(steps, (*step).blocksOthers); i >= 0 && p.Sequential {
-		turn = steps[i]
+	if p.Sequential {
+		turn = lists.First(steps, (*step).blocksOthers)
 	}
 	for _, s := range p.inStartOrder(steps) {
 		if p.Sequential && s.isWithheld() {
@@ -101,10 +102,7 @@ func (s *step) comesAfter(turn *step) bool {
 
 // cancelledBelow returns a cancelled step whose clusters this one would receive, or nil.
 func (s *step) cancelledBelow(steps []*step) *step {
-	for _, lower := range steps {
-		if s.TakesMinorUpgrades && lower.Minor < s.Minor && lower.needed && lower.Last.Phase == policy.PhaseCancelled {
-			return lower
-		}
-	}
-	return nil
+	return lists.First(steps, func(lower *step) bool {
+		return s.TakesMinorUpgrades && lower.Minor < s.Minor && lower.needed && lower.Last.Phase == policy.PhaseCancelled
+	})
 }

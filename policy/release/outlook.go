@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // Outlook says which releases of a policy a cluster can be behind. An abandoned one does not count: it is blocked or withdrawn, has
@@ -28,23 +29,15 @@ func (s *State) Outlook() *Outlook {
 
 // Newest returns the newest release of a version that is not abandoned for all clusters alike.
 func (o *Outlook) Newest(v string) (Target, bool) {
-	for _, t := range o.releasesOf(v) {
-		if o.against(t).Allows(finding.CountAsBehind, "", "") {
-			return t, true
-		}
-	}
-	return Target{}, false
+	newest := lists.First(o.releasesOf(v), func(t Target) bool { return o.against(t).Allows(finding.CountAsBehind, "", "") })
+	return newest, newest.Resolver != nil
 }
 
 // Wanted returns the release with which a cluster that runs a version is compared: the newest that it has, or that is not abandoned.
 func (o *Outlook) Wanted(w *Workload, v string) (Target, bool) {
 	has := func(t Target) bool { return t.Resolver.Installed(w) && t.Revisions.InstalledIn(v, w.Groups) }
-	for _, t := range o.releasesOf(v) {
-		if !o.isAbandoned(w, t) || has(t) {
-			return t, true
-		}
-	}
-	return Target{}, false
+	wanted := lists.First(o.releasesOf(v), func(t Target) bool { return !o.isAbandoned(w, t) || has(t) })
+	return wanted, wanted.Resolver != nil
 }
 
 // AbandonsVersion reports whether each release of a version is abandoned for a cluster.

@@ -127,12 +127,9 @@ func (s *State) refuseUnfinishedStep(in *plan.Input, r *Record) {
 	if previous == nil || !previous.Wanted {
 		return
 	}
-	upgrades := map[string]*Upgrade{}
-	for _, u := range s.upgradesOf(previous) {
-		upgrades[u.Cluster] = u
-	}
+	timelines := timelinesOf(s, s.upgradesOf(previous))
 	for i := range in.Candidates {
-		if c := &in.Candidates[i]; minorOf(c) == minor && !s.mayAdvance(c, upgrades[c.ID], previous.Version) {
+		if c := &in.Candidates[i]; minorOf(c) == minor && !s.mayAdvance(c, cmp.Or(timelines[c.ID].upgrades...), previous.Version) {
 			c.CanaryMatch = false
 			c.Refusal = refusal(policy.ReasonEarlierStepUnfinished, "it has not completed the step to %s; windlass restart %s -n %s includes it",
 				previous.Version, previous.Name, s.Policy.Namespace)
@@ -168,8 +165,7 @@ func (s *State) runs(c *plan.Candidate, want string) bool {
 func (s *State) applyFindings(in *plan.Input, r *Record) {
 	var found finding.List
 	if r.isAutomatic() {
-		found = s.findings(finding.Start, r.Target, finding.Ledger, finding.Cluster)
-		s.omitReverted(in, r.Target)
+		found = s.findings(finding.Start, r.Target, finding.Ledger, finding.Cluster, finding.Owner)
 	}
 	s.omitInherited(in, r)
 	id := r.Target.Resolver.ID()
@@ -181,7 +177,9 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 		c := &in.Candidates[i]
 		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
 		switch f, stops := found.Stops(finding.Start, artifact, c.Path); {
-		case stops && f.Source == finding.Cluster && c.AtTarget: // Its owner has installed it again.
+		case stops && f.Source != finding.Ledger && c.AtTarget: // Its owner has installed it again.
+		case stops && f.Source == finding.Owner:
+			c.Refusal = refusal(policy.ReasonFailedBefore, "another client has undone its upgrade to %s; a restart includes it", artifact)
 		case stops:
 			c.AtTarget = false
 			c.Refusal = refusal(policy.ReasonFailedBefore, "%s %s; publish a correction, or restart the rollout to try it again", artifact, f.Predicate())

@@ -71,10 +71,8 @@ func (s *State) listedPublications(minor int, now time.Time) (all []publication)
 		return nil
 	}
 	var versions []plan.Release
-	for _, seen := range s.Catalog.ofMinor(minor) {
-		if !s.Catalog.isAhead(seen) {
-			versions = append(versions, plan.Release{Version: seen.Version, FirstSeen: seen.FirstSeen})
-		}
+	for _, seen := range slices.DeleteFunc(s.Catalog.ofMinor(minor), s.Catalog.isAhead) {
+		versions = append(versions, plan.Release{Version: seen.Version, FirstSeen: seen.FirstSeen})
 	}
 	for _, v := range s.ofOwnDistribution(versions) {
 		current := Edition{Target: s.Target(v.Version), Since: s.KnownSince(v.Version, now)}

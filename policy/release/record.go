@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // Record is a Rollout with all that later decisions need to know about it.
@@ -106,10 +107,11 @@ func (r *Record) wasCancelled() bool {
 
 // artifact returns the evidence about an artifact, or the zero value.
 func (r *Record) artifact(name string) policy.ArtifactState {
-	if i := slices.IndexFunc(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name }); i >= 0 {
-		return r.Artifacts[i]
-	}
-	return policy.ArtifactState{}
+	return lists.First(r.Artifacts, func(a policy.ArtifactState) bool { return a.Name == name })
+}
+
+func (r *Record) hasPassed(name string) bool {
+	return r.artifact(name).Evidence == policy.EvidencePassed
 }
 
 func (r *Record) hasFailedArtifact() bool {

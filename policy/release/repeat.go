@@ -42,7 +42,7 @@ type Lapse struct {
 }
 
 // lapseOf returns that of a rollout. A failure that still counts keeps it halted, and a cluster that is still broken keeps it waiting.
-func (s *State) lapseOf(r *Record) (l Lapse) {
+func (s *State) lapseOf(r *Record) (l Lapse) { //nolint:cyclop // Each case has a name.
 	lacksCluster := false
 	for _, x := range s.Status.Incidents {
 		switch {
@@ -58,9 +58,14 @@ func (s *State) lapseOf(r *Record) (l Lapse) {
 	if l.Reason == "" || !s.mayBeRepeated(r) {
 		return Lapse{}
 	}
-	var staysHalted bool
-	l.HasFailures, staysHalted = s.reviewFailures(r)
-	if staysHalted || l.letsContinue(r) && !lacksCluster {
+	hasLapsed := func(u *Upgrade) bool {
+		x, _ := s.incidentOf(u)
+		return x.hasLapsed()
+	}
+	l.HasFailures = slices.ContainsFunc(s.failuresOf(r), hasLapsed)
+	staysHalted := r.Phase == policy.PhaseHalted && !every(s.failuresOf(r), hasLapsed)
+	continuesByItself := r.Running && !l.HasFailures && !l.InSoak && !lacksCluster
+	if staysHalted || continuesByItself {
 		return Lapse{}
 	}
 	return l
@@ -74,19 +79,6 @@ func (s *State) lossOfCanary(r *Record) Lapse {
 		}
 	}
 	return Lapse{}
-}
-
-// letsContinue reports whether a rollout continues by itself after the fault.
-func (l Lapse) letsContinue(r *Record) bool { return r.Running && !l.HasFailures && !l.InSoak }
-
-// reviewFailures reports whether a failure of a rollout has lapsed, and whether another one keeps it halted.
-func (s *State) reviewFailures(r *Record) (lapsed, staysHalted bool) {
-	for _, u := range s.failuresOf(r) {
-		x, _ := s.incidentOf(u)
-		lapsed = lapsed || x.hasLapsed()
-		staysHalted = staysHalted || !x.hasLapsed() && r.Phase == policy.PhaseHalted
-	}
-	return lapsed, staysHalted
 }
 
 // awaitsAttempt reports whether the cluster needs another upgrade to the artifact.
@@ -144,12 +136,7 @@ func (s *State) repeated(previous *Record) *NewRollout {
 	next := &NewRollout{Record: s.newRecord(previous.Target), Succession: &Succession{Supersedes: previous.Name, Reason: s.comparedWithCatalog(previous).Lapse.Reason}}
 	next.Record.Repeats = true
 	next.Record.Finishes = previous.Finishes
-	for _, u := range s.upgradesOf(previous) {
-		if previous.leavesUnfinished(u) || previous.Finishes {
-			next.Succession.First = append(next.Succession.First, u.Path)
-		}
-	}
-	next.Succession.First = distinct(next.Succession.First)
+	next.Succession.First = s.pathsIn(previous, func(u *Upgrade) bool { return previous.Finishes || previous.leavesUnfinished(u) })
 	return next
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A rollback is a rollout for one cluster, whose target has the previous values. It runs beside the rollout that has failed, so that
@@ -32,10 +33,6 @@ type Rollback struct {
 // Goal names what the cluster gets.
 func (r Rollback) Goal() string { return cmp.Or(r.Artifact, r.To.String()) }
 
-func (s *State) rollsBack() bool {
-	return s.Policy.Recovers && s.Settings.RollsBack && !s.Policy.Paused
-}
-
 // DueRollbacks returns those that the policy creates now. Each suspension has one.
 func (s *State) DueRollbacks() (all []Rollback) {
 	for _, x := range s.Status.Incidents {
@@ -51,11 +48,7 @@ func (s *State) DueRollbacks() (all []Rollback) {
 
 // upgrade returns nil for an unknown name.
 func (s *State) upgrade(name string) *Upgrade {
-	upgrades := s.Fleet.Upgrades()
-	if i := slices.IndexFunc(upgrades, func(u *Upgrade) bool { return u.Name == name }); i >= 0 {
-		return upgrades[i]
-	}
-	return nil
+	return lists.First(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.Name == name })
 }
 
 // rollbackOf returns the newest one for the current suspension of an incident, or nil.
@@ -93,8 +86,9 @@ func (x Incident) dropped() int {
 }
 
 // dueRollback returns the rollout that repairs the cluster of an incident, or nil. One that a user has deleted is not created again.
-func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
-	if !s.rollsBack() || !x.isOf(u) || u.Skip || u.TriedAgain {
+func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback { //nolint:cyclop // Each condition has a name.
+	allowed := s.Policy.Recovers && s.Settings.RollsBack && !s.Policy.Paused
+	if !allowed || !x.isOf(u) || u.Skip || u.TriedAgain {
 		return nil
 	}
 	r, w := s.rollout(u.Rollout), s.workloadOf(u)
@@ -103,7 +97,8 @@ func (s *State) dueRollback(x Incident, u *Upgrade) *Rollback {
 	}
 	dropped, isFirst := s.nextRollback(x, u)
 	mayStart := isFirst && x.needsUndo() && s.mayUndo(r, u, x)
-	isDue := mayStart || !isFirst && s.givesWayToCorrection(s.rollbackOf(x))
+	needsCorrection := !isFirst && s.givesWayToCorrection(s.rollbackOf(x))
+	isDue := mayStart || needsCorrection
 	if !isDue || !s.timeline(u.Cluster).endsWith(u) || !slices.Contains(s.Fleet.Selected(), w) {
 		return nil
 	}
@@ -135,16 +130,13 @@ func (s *State) mayUndo(r *Record, u *Upgrade, x Incident) bool {
 		return u.MayBlameArtifact()
 	case !u.succeeded(): // It can never finish an artifact that has failed elsewhere.
 		return !s.MayKeep(u.Artifact)
-	case r.soakFailure(u) != "", r.isTrying(u), r.endedAfterFault(u, x):
+	case r.soakFailure(u) != "", r.isTrying(u):
+		return true
+	case x.Cause.IsObserved() && !r.hasPassed(u.Artifact) && !x.BrokeAt.After(r.EndedAt): // The end of its rollout has cut the soak short.
 		return true
 	}
 	allowed := s.isStaging() || s.Settings.RollsBackPatches
 	return allowed && !x.isLate(u)
-}
-
-// endedAfterFault reports whether a rollout has ended with an untested artifact, whose cluster was already broken.
-func (r *Record) endedAfterFault(u *Upgrade, x Incident) bool {
-	return x.Cause.IsObserved() && r.artifact(u.Artifact).Evidence != policy.EvidencePassed && !x.BrokeAt.After(r.EndedAt)
 }
 
 // soakFailure describes the check of a cluster that has failed its artifact or halted the rollout, if there is one.

@@ -24,10 +24,12 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	}
 	w := s.Fleet.Workload(undone.Cluster)
 	newest := cmp.Or(s.lastRollbackOf(undone), r)
+	// The catalog may change until a deferred correction has its next turn.
+	awaitsTurn := r.isCorrection() && slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Phase == policy.Deferred })
 	switch {
 	case w == nil, undone.Retries != r.Undoes.Retries, !s.timeline(undone.Cluster).endsWith(undone), newest.follows(r):
 		return true
-	case undone.RolledBackBy == r.Name && !s.isDeferredCorrection(r), r.isRequested(), s.timeline(undone.Cluster).changes(undone.ClusterUID)[0].RolloutUID == r.UID:
+	case undone.RolledBackBy == r.Name && !awaitsTurn, r.isRequested(), s.timeline(undone.Cluster).changes(undone.ClusterUID)[0].RolloutUID == r.UID:
 		return false
 	case r.isCorrection():
 		c, found := s.correctionFor(undone, w)
@@ -35,11 +37,6 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	}
 	_, whyNot := s.restoration(s.timeline(undone.Cluster).changesBesideRollbacks(undone), w, false)
 	return whyNot != ""
-}
-
-// isDeferredCorrection reports whether a correction has had its turn, and waits for another. The catalog may have changed by then.
-func (s *State) isDeferredCorrection(r *Record) bool {
-	return r.isCorrection() && slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Phase == policy.Deferred })
 }
 
 // RollbackIsCancelled reports whether a user has cancelled the rollout whose upgrade a rollback undoes, which stops that too.

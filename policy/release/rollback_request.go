@@ -8,16 +8,16 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // RequestedRollback returns the repair of a cluster that a user requests, or else why there is none. It needs neither a fault nor
 // a setting of the policy.
 func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
-	i := slices.IndexFunc(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
-	if i < 0 {
+	w := lists.First(s.Fleet.Selected(), func(w *Workload) bool { return w.Path == path })
+	if w == nil {
 		return nil, fmt.Sprintf("policy %s does not select %s", s.Status.Name, path)
 	}
-	w := s.Fleet.Selected()[i]
 	history := s.timeline(w.ID).changes(w.UID)
 	last := slices.IndexFunc(history, func(u *Upgrade) bool {
 		r := s.rollout(u.Rollout)
@@ -34,8 +34,9 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 	if other := s.lastRollbackOf(u); other != nil && other.Running && !other.wasCancelled() && other.Phase != policy.PhaseHalted {
 		return nil, fmt.Sprintf("rollout %s already repairs %s: windlass explain %[2]s -n %[3]s shows what it waits for", other.Name, path, s.Policy.Namespace)
 	}
+	corrections := lists.Filter(history[:last], func(u *Upgrade) bool { return s.rollout(u.Rollout).isCorrection() })
 	var whyNot string
-	if r.To, whyNot = s.wayBack(s.withCorrections(history[:last], history[last:]), w, true); whyNot == "" {
+	if r.To, whyNot = s.wayBack(append(corrections, history[last:]...), w, true); whyNot == "" {
 		return r, ""
 	}
 	if c, found := s.correctionFor(u, w); found && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
@@ -49,10 +50,4 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 		refusal += ". See docs/on-call.md#go-back-by-hand"
 	}
 	return nil, refusal
-}
-
-// withCorrections returns the history of a cluster without its latest rollbacks, unless they are corrections.
-func (s *State) withCorrections(rollbacks, earlier []*Upgrade) []*Upgrade {
-	corrections := slices.DeleteFunc(slices.Clone(rollbacks), func(u *Upgrade) bool { return !s.rollout(u.Rollout).isCorrection() })
-	return append(corrections, earlier...)
 }

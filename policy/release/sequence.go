@@ -59,7 +59,7 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop // The cases are 
 		x.OwnFault = false
 		x.DueAt = time.Time{}
 	}
-	if x.OwnFault && o.isRepaired(o.upgrades[x.Upgrade]) {
+	if x.OwnFault && o.isRepaired(o.upgrade(x.Upgrade)) {
 		x.OwnFault = false
 		x.RequiresAction = false
 		x.Number = o.number
@@ -89,7 +89,7 @@ func (o *observer) next(x Incident) Incident { //nolint:cyclop // The cases are 
 		// Nothing can clear a suspended artifact any more. Staging keeps stopping one whose fault has outlasted its correction,
 		// since production may still have that release.
 		outlastsCorrection := x.Result == NotHealed && o.rollout(x.Rollback).isCorrection() && !o.isStaging()
-		if x.suspension().State == Suspended && !x.isLate(o.upgrades[x.Upgrade]) && !outlastsCorrection {
+		if x.suspension().State == Suspended && !x.isLate(o.upgrade(x.Upgrade)) && !outlastsCorrection {
 			return o.fail(x)
 		}
 		return o.enter(x, IncidentEnded)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // Staging is what the upgraded clusters of a policy show, to itself and to the policies that follow it.
@@ -65,13 +66,11 @@ func (s *State) ReviewStaging(now time.Time) Staging {
 	}
 	result.Suspensions = result.Suspensions[max(0, len(result.Suspensions)-MaxSuspensions):]
 	result.Sampled = map[string]bool{}
-	for _, u := range o.upgrades {
-		if o.isObserved(u) {
-			x, found := o.incidentOf(u)
-			hasClock := found && !x.IsOnlyReported()
-			result.Sampled[u.Name] = o.isBystander(u) && !hasClock
-			result.Observed = append(result.Observed, u)
-		}
+	result.Observed = lists.Filter(s.Fleet.Upgrades(), o.isObserved)
+	for _, u := range result.Observed {
+		x, found := o.incidentOf(u)
+		hasClock := found && !x.IsOnlyReported()
+		result.Sampled[u.Name] = o.isBystander(u) && !hasClock
 	}
 	slices.SortFunc(result.Observed, byName)
 	return result
@@ -115,7 +114,7 @@ func (s *Status) otherSuspensions() []Suspension {
 
 // incidentBehind returns the incident with which a cluster suspends an artifact.
 func (s *Status) incidentBehind(cluster, artifact string) (Incident, bool) {
-	return lastIncident(s.Incidents, func(x Incident) bool { return x.suspends() && x.Cluster == cluster && x.Artifact == artifact })
+	return lists.Last(s.Incidents, func(x Incident) bool { return x.suspends() && x.Cluster == cluster && x.Artifact == artifact })
 }
 
 // reviewOtherSuspensions returns those for cancellations and late trials. One that an earlier release has stored for a broken cluster
@@ -132,7 +131,7 @@ func (o *observer) reviewOtherSuspensions() []Suspension {
 
 func (o *observer) installation(u *Upgrade) Installation {
 	r := o.rollout(u.Rollout)
-	c, passed := Installation{Artifact: u.Artifact, Cluster: u.Path}, r.artifact(u.Artifact).Evidence == policy.EvidencePassed
+	c, passed := Installation{Artifact: u.Artifact, Cluster: u.Path}, r.hasPassed(u.Artifact)
 	restarted := slices.ContainsFunc(o.Rollouts, func(next *Record) bool { return next.Restart && next.Supersedes(r) })
 	soaked := !u.Trial || passed
 	switch {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // State is everything that the decisions about one RolloutPolicy depend on.
@@ -124,12 +125,7 @@ func (s *State) follows() bool { return s.Policy.Following != nil }
 
 // rollout returns the Rollout of the policy with a name, or nil.
 func (s *State) rollout(name string) *Record {
-	for _, r := range s.Rollouts {
-		if r.Name == name {
-			return r
-		}
-	}
-	return nil
+	return lists.First(s.Rollouts, func(r *Record) bool { return r.Name == name })
 }
 
 // releases returns the Rollouts that are no rollbacks, the newest first.
@@ -140,13 +136,8 @@ func (s *State) releases() []*Record {
 }
 
 // upgradesOf returns the upgrades of a rollout.
-func (s *State) upgradesOf(r *Record) (own []*Upgrade) {
-	for _, u := range s.Fleet.Upgrades() {
-		if u.RolloutUID == r.UID {
-			own = append(own, u)
-		}
-	}
-	return own
+func (s *State) upgradesOf(r *Record) []*Upgrade {
+	return lists.Filter(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.RolloutUID == r.UID })
 }
 
 // workloadOf returns the cluster of an upgrade, or nil if that was deleted, even if another one has its name now.

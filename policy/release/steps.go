@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -32,19 +33,14 @@ func (s *State) lastOfMinor(minor int) StepStatus {
 
 // deletedOfMinor finds a rollout that only the status of the policy still has. One that was deleted before its end counts as cancelled.
 func (s *State) deletedOfMinor(minor int) (StepStatus, bool) {
-	for _, stored := range s.Status.Steps {
-		deleted := stored.Rollout != "" && s.rollout(stored.Rollout) == nil
-		wanted := s.follows() || slices.Contains(s.Settings.Versions, stored.Version)
-		if stored.Minor != minor || !deleted || !wanted {
-			continue
-		}
-		if !(Rollout{Phase: stored.Phase}).completed() {
-			stored.Phase = policy.PhaseCancelled
-		}
-		stored.Behind = nil // Only a rollout that exists can be caught up with.
-		return stored, true
+	stored, found := lists.Last(s.Status.Steps, func(stored StepStatus) bool { return stored.Minor == minor })
+	deleted := found && stored.Rollout != "" && s.rollout(stored.Rollout) == nil
+	wanted := s.follows() || slices.Contains(s.Settings.Versions, stored.Version)
+	if !(Rollout{Phase: stored.Phase}).completed() {
+		stored.Phase = policy.PhaseCancelled
 	}
-	return StepStatus{}, false
+	stored.Behind = nil // Only a rollout that exists can be caught up with.
+	return stored, deleted && wanted
 }
 
 // step returns one minor version of a policy with several.
@@ -84,7 +80,7 @@ func (s *State) comparedWithCatalog(r *Record) Rollout {
 
 // namedVersion returns the entry of target.versions for a minor version.
 func (s *State) namedVersion(minor int) Offer {
-	v := s.Settings.Versions[slices.IndexFunc(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor })]
+	v := lists.First(s.Settings.Versions, func(v string) bool { return MinorNumber(v) == minor })
 	if waiting := s.WhyWithheld(v); waiting.Reason != "" && s.Needs(v) {
 		return Offer{Version: v, Waiting: waiting}
 	}
@@ -95,20 +91,16 @@ func (s *State) namedVersion(minor int) Offer {
 func (s *State) withdrawnRelease(status StepStatus, last Rollout) Offer {
 	v, why := s.newestUnblocked(status.Minor, status.Version)
 	if r := s.rollout(status.Rollout); v == "" && r != nil && last.completed() && !s.Catalog.blocks(status.Version) {
-		if hold := s.whyNotOffered(r.Target); hold.Reason == policy.ReasonVersionWithdrawn && s.wouldLeaveBehind(r) {
-			return Offer{Version: status.Version, Waiting: pausing(hold)}
+		if hold := s.whyNotOffered(r.Target); hold.Reason == policy.ReasonVersionWithdrawn {
+			if behind, _ := s.Behind(r); len(behind) > 0 { // The rollout reports an invalid policy.
+				return Offer{Version: status.Version, Waiting: pausing(hold)}
+			}
 		}
 	}
 	if why == "" {
 		return Offer{}
 	}
 	return Offer{Version: v, Waiting: policy.Waiting{Reason: policy.ReasonVersionWithdrawn, Message: why}}
-}
-
-// wouldLeaveBehind reports whether a cluster lacks the release of a rollout, even if that is abandoned.
-func (s *State) wouldLeaveBehind(r *Record) bool {
-	paths, _ := s.Behind(r) // The rollout reports an invalid policy.
-	return len(paths) > 0
 }
 
 // onlyStep returns the step of a policy with one version, and its rollout if that has the current target and still exists.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // This file finds the suspension that stops a release: in the policy that it follows, or in its own.
@@ -18,21 +19,16 @@ func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 		artifact := f.Artifact.String()
 		x, hasIncident := s.After.incidentBehind(f.Cluster, artifact)
 		protectsLateClusters := hasIncident && x.Cause != CauseFinal && s.isLacking(t, artifact)
+		hasRolledOut := isAmong(s.Status.Verified, t) || slices.ContainsFunc(s.succeeded(), func(r *Record) bool { return r.Target.has(artifact) })
 		switch {
-		case s.hasRolledOut(t, artifact) && !protectsLateClusters:
+		case hasRolledOut && !protectsLateClusters:
 		case hasIncident:
 			return x.waiting(x.Cluster + " of policy " + s.After.Name)
 		default:
-			stored := slices.IndexFunc(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes)
-			return s.After.Suspensions[stored].Waiting(s.After.Name)
+			return lists.First(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes).Waiting(s.After.Name)
 		}
 	}
 	return policy.Waiting{}
-}
-
-// hasRolledOut reports whether a rollout of the policy has verified a release, or another one with the suspended artifact.
-func (s *State) hasRolledOut(t Target, artifact string) bool {
-	return isAmong(s.Status.Verified, t) || slices.ContainsFunc(s.succeeded(), func(r *Record) bool { return r.Target.has(artifact) })
 }
 
 // isLacking reports whether a release would bring an artifact to a machine of the policy. Otherwise waiting protects no cluster.
@@ -98,23 +94,18 @@ func (s *State) pauses(x Incident, r *Record) bool {
 	if isLeftToRollout || evidence == policy.EvidenceFailed {
 		return false
 	}
+	if u := s.upgrade(x.Upgrade); u != nil && !u.succeeded() {
+		return false
+	}
 	if !x.IsOpen() || x.hasLapsed() {
-		return r.Number <= x.Number && s.hasSucceeded(x)
+		return r.Number <= x.Number
 	}
 	stopsSoak := x.Cause != CauseCheck || r.Checks.SoakFailures[x.Cluster] != ""
 	if x.State == IncidentBroken && evidence != policy.EvidencePassed && stopsSoak {
 		return false
 	}
-	return s.hasSucceeded(x) && !s.hasYetToUpgrade(r, x.Cluster)
-}
-
-func (s *State) hasYetToUpgrade(r *Record, cluster string) bool {
-	return slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Path == cluster && u.Ineligible == "" && !u.Skip && !u.succeeded() })
-}
-
-// hasSucceeded reports whether the upgrade of an incident had succeeded, or no longer exists.
-func (s *State) hasSucceeded(x Incident) bool {
-	return !slices.ContainsFunc(s.Fleet.Upgrades(), func(u *Upgrade) bool { return u.Name == x.Upgrade && !u.succeeded() })
+	triesAgain := func(u *Upgrade) bool { return u.Path == x.Cluster && u.Ineligible == "" && !u.Skip && !u.succeeded() }
+	return !slices.ContainsFunc(s.upgradesOf(r), triesAgain)
 }
 
 // ExplainsSuspension reports whether only incidents suspend a release. They end by themselves, or require action for their clusters.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // timeline is the upgrades of one cluster by all policies. It answers every question about the last one of them.
@@ -35,13 +36,7 @@ func (s *State) timeline(cluster string) timeline {
 }
 
 func (t timeline) where(keep func(*Upgrade) bool) timeline {
-	kept := timeline{state: t.state}
-	for _, u := range t.upgrades {
-		if keep(u) {
-			kept.upgrades = append(kept.upgrades, u)
-		}
-	}
-	return kept
+	return timeline{t.state, lists.Filter(t.upgrades, keep)}
 }
 
 // lastBy returns the upgrade with the latest time, or nil if each time is zero.
@@ -147,7 +142,7 @@ func (u *Upgrade) hasSoakedIn(r *Record) bool {
 	case r == nil, r.Phase == policy.PhaseSucceeded:
 		return true
 	}
-	return r.artifact(u.Artifact).Evidence == policy.EvidencePassed && r.soakFailure(u) == ""
+	return r.hasPassed(u.Artifact) && r.soakFailure(u) == ""
 }
 
 // changedAt is zero if the upgrade has neither changed nor verified its cluster.

@@ -118,12 +118,9 @@ func (s *State) stoppedBeforeFinishing(r *Record) map[string]bool {
 		return nil
 	}
 	stopped := map[string]bool{}
-	for _, u := range s.Fleet.Upgrades() {
-		if !u.Skip && !u.failed() {
-			continue
-		}
-		if own, last := s.timeline(u.Cluster).lastPlanned(r.Version); last == u {
-			stopped[u.Cluster] = own.Target.Fingerprint == r.Target.Fingerprint
+	for cluster, t := range s.timelines() {
+		if own, u := t.lastPlanned(r.Version); u != nil && own.Target.Fingerprint == r.Target.Fingerprint {
+			stopped[cluster] = u.Skip || u.failed()
 		}
 	}
 	return stopped

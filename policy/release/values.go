@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -19,11 +20,8 @@ func (s *State) retained(t Target) (all []Edition) {
 	if !s.Catalog.Exists || !s.follows() {
 		return nil
 	}
-	for _, e := range slices.Backward(t.Resolver.History()) {
-		if !e.ReplacedAt.IsZero() {
-			all = append(all, e)
-		}
-	}
+	all = lists.Filter(t.Resolver.History(), func(e Edition) bool { return !e.ReplacedAt.IsZero() })
+	slices.Reverse(all)
 	return all
 }
 

@@ -4,10 +4,12 @@
 package release
 
 import (
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // A rollback is an experiment: if the cluster works again, the artifact was the cause. A user can also give the verdict.
@@ -18,8 +20,9 @@ const rollbackPatience = 10 * time.Minute
 // resultOf is empty until a rollback has one. Replacing a single broken machine would have helped with any image, and a Machine
 // without an instance may lack only quota.
 func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
+	awaitsJob := func(u *Upgrade) bool { return u.Reason == policy.ReasonCheckBlocked }
 	switch {
-	case rollback.Running && o.awaitsJob(rollback):
+	case rollback.Running && slices.ContainsFunc(o.upgradesOf(rollback), awaitsJob): // That says nothing about the artifact.
 		return ""
 	case o.hasFailedItsChecks(rollback), rollback.Phase == policy.PhaseHalted && rollback.RequiresAction:
 		return NotHealed
@@ -40,11 +43,6 @@ func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
 func (s *State) hasFailedItsChecks(rollback *Record) bool {
 	failed := func(u *Upgrade) bool { return u.failed() && u.Reason == policy.ReasonCheckFailed && !u.TriedAgain }
 	return rollback.StoppedBy == policy.ReasonSoakCheckFailed || slices.ContainsFunc(s.upgradesOf(rollback), failed)
-}
-
-// awaitsJob reports whether a check before its upgrade holds a rollback that continues or is retried. That says nothing about the artifact.
-func (s *State) awaitsJob(rollback *Record) bool {
-	return slices.ContainsFunc(s.upgradesOf(rollback), func(u *Upgrade) bool { return u.Reason == policy.ReasonCheckBlocked })
 }
 
 // isUnderWay reports whether a rollback is new or in progress. Otherwise something holds it, such as a Freeze or a closed window.
@@ -73,16 +71,18 @@ func (o *observer) hasAttemptLeft(x Incident, u *Upgrade) bool {
 
 // otherWitnesses returns the upgrades of the witnesses that run the artifact of an incident, and have none of their own. Those of
 // another policy do not count: the artifact may break only this one's clusters.
-func (o *observer) otherWitnesses(x Incident) (all []*Upgrade) {
-	for _, u := range o.last {
-		if u.Artifact != x.Artifact || !u.succeeded() || u.RolledBackBy != "" || !o.isWitness(u) {
-			continue
-		}
-		if own, found := o.incidentOf(u); !found || own.State == IncidentEnded && !own.OwnFault {
-			all = append(all, u)
-		}
-	}
-	return all
+func (o *observer) otherWitnesses(x Incident) []*Upgrade {
+	return lists.Filter(o.running(x.Artifact), func(u *Upgrade) bool {
+		own, found := o.incidentOf(u)
+		hasRecovered := own.State == IncidentEnded && !own.OwnFault
+		isWell := !found || hasRecovered
+		return isWell && o.isWitness(u)
+	})
+}
+
+// running returns the upgrades of the clusters that run an artifact.
+func (o *observer) running(artifact string) []*Upgrade {
+	return lists.Filter(slices.Collect(maps.Values(o.last)), func(u *Upgrade) bool { return u.Artifact == artifact && u.succeeded() && u.RolledBackBy == "" })
 }
 
 // vouches reports whether a witness has soaked with an artifact and is well. It must have run that for longer than the cluster
@@ -97,17 +97,11 @@ func (o *observer) vouches(witness *Upgrade, x Incident, broken *Upgrade) bool {
 
 // hasWorkedSince reports whether a user has let a cluster try a failed artifact again, with success.
 func (o *observer) hasWorkedSince(x Incident) bool {
-	for _, u := range o.last {
-		if u.Artifact != x.Artifact || !u.succeeded() || u.RolledBackBy != "" {
-			continue
-		}
+	return slices.ContainsFunc(o.running(x.Artifact), func(u *Upgrade) bool {
 		r := o.rollout(u.Rollout)
-		soaked := !u.Trial || r.artifact(u.Artifact).Evidence == policy.EvidencePassed
-		if soaked && r.Number > x.Number {
-			return true
-		}
-	}
-	return false
+		soaked := !u.Trial || r.hasPassed(u.Artifact)
+		return soaked && r.Number > x.Number
+	})
 }
 
 // isDismissed reports whether a user has declared this fault of a cluster, or a later one, unrelated to the release.

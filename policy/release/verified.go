@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -27,10 +28,7 @@ type Verification struct {
 
 // find returns the first entry that has the version of a target together with all its values, or the zero value.
 func find(all []Verification, t Target) Verification {
-	if i := slices.IndexFunc(all, func(v Verification) bool { return v.Version == t.Version && t.CoveredBy(v.Values) }); i >= 0 {
-		return all[i]
-	}
-	return Verification{}
+	return lists.First(all, func(v Verification) bool { return v.Version == t.Version && t.CoveredBy(v.Values) })
 }
 
 func isAmong(all []Verification, t Target) bool { return find(all, t).Version != "" }

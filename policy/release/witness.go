@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // observer has the inputs of one review of a policy's clusters.
@@ -19,9 +20,9 @@ type observer struct {
 	// since is Status.ObservedSince, and number that of the last rollout.
 	since  time.Time
 	number int64
-	// upgrades are those of the policy by name. last has the one that has last changed or verified each existing cluster, by its path.
-	upgrades, last map[string]*Upgrade
-	timelines      map[string]timeline
+	// last has the upgrade of the policy that has last changed or verified each existing cluster, by its path.
+	last      map[string]*Upgrade
+	timelines map[string]timeline
 	// awaited caches isAwaited by the name of a rollout.
 	awaited map[string]bool
 }
@@ -30,16 +31,11 @@ func (s *State) newObserver(now time.Time) *observer {
 	now = now.Truncate(time.Second)
 	o := &observer{
 		State: s, now: now, since: cmp.Or(s.Status.ObservedSince, now), number: s.NextNumber() - 1,
-		upgrades: map[string]*Upgrade{}, last: map[string]*Upgrade{}, timelines: s.timelines(), awaited: map[string]bool{},
+		last: map[string]*Upgrade{}, timelines: s.timelines(), awaited: map[string]bool{},
 	}
 	for _, t := range o.timelines {
 		if u := t.lastInstalled(); u != nil {
 			o.last[u.Path] = u
-		}
-	}
-	for _, u := range s.Fleet.Upgrades() {
-		if r := s.rollout(u.Rollout); r != nil && !r.isRollback() && !u.changedAt().IsZero() && s.workloadOf(u) != nil {
-			o.upgrades[u.Name] = u
 		}
 	}
 	return o
@@ -58,7 +54,7 @@ func (o *observer) isWitness(u *Upgrade) bool {
 
 // isObserved reports whether the read-only checks and the health of an upgraded cluster count now.
 func (o *observer) isObserved(u *Upgrade) bool {
-	x, found := lastIncident(o.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name })
+	x, found := lists.Last(o.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name })
 	switch {
 	case found && x.OwnFault:
 		return true
@@ -127,7 +123,7 @@ func (o *observer) isRecent(u *Upgrade) bool {
 
 // isTrying reports whether a rollout is running, and the artifact of an upgrade has not passed in it.
 func (r *Record) isTrying(u *Upgrade) bool {
-	return r.Running && r.artifact(u.Artifact).Evidence != policy.EvidencePassed
+	return r.Running && !r.hasPassed(u.Artifact)
 }
 
 // isAwaited reports whether a cluster with automatic recovery, in the policy or in one that follows it, may yet get the release of a rollout.
@@ -200,10 +196,16 @@ func (o *observer) observe(u *Upgrade) (seen sighting) {
 // isRepaired reports whether the cluster of an upgrade is gone, or is well and has no machine left to join. One that a failed attempt
 // has left behind passes as scaling for its first 30 minutes.
 func (o *observer) isRepaired(u *Upgrade) bool {
-	if u == nil {
+	if u == nil || o.workloadOf(u) == nil || o.rollout(u.Rollout) == nil {
 		return true
 	}
 	return o.observe(u).well && o.workloadOf(u).Ready
+}
+
+// wasRevertedAfter reports whether the cluster no longer has the artifact of a successful upgrade, and so says nothing about it.
+// w may be nil.
+func (w *Workload) wasRevertedAfter(u *Upgrade) bool {
+	return w != nil && u.succeeded() && !w.RevertedAt.IsZero() && !w.RevertedAt.Before(u.EndedAt)
 }
 
 // lacksOneMachine reports whether all machines but one are ready, including others of its node group.

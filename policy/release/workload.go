@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -117,10 +118,7 @@ func (w *Workload) Included(order policy.Order) []NodeGroup {
 
 // controlPlane returns the zero value if the cluster has none.
 func (w *Workload) controlPlane() NodeGroup {
-	if groups := w.Included(policy.ControlPlaneOnly); len(groups) > 0 {
-		return groups[0]
-	}
-	return NodeGroup{}
+	return lists.First(w.Groups, func(g NodeGroup) bool { return g.ControlPlane })
 }
 
 // hasVersion reports whether the spec of its control plane has a version.
@@ -182,7 +180,4 @@ func every[T comparable](list []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(list, func(item T) bool { return !holds(item) })
 }
 
-func distinct(list []string) []string {
-	slices.Sort(list)
-	return slices.Compact(list)
-}
+func distinct(list []string) []string { return slices.Compact(slices.Sorted(slices.Values(list))) }

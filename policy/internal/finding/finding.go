@@ -34,6 +34,8 @@ const (
 	Correction Source = "Correction"
 	// Cluster is the last upgrade of a cluster to the artifact, by any policy.
 	Cluster Source = "Cluster"
+	// Owner is another client that has undone the upgrade of a cluster.
+	Owner Source = "Owner"
 	// StagingWitness and StagingLedger are Witness and Ledger of the policy in follow.after.
 	StagingWitness Source = "StagingWitness"
 	StagingLedger  Source = "StagingLedger"

@@ -81,10 +81,12 @@ var table = []struct {
 	{Correction, Failed, stops{Continue: whole, CorrectWith: all, Recommend: all}},
 	{Correction, Undecided, stops{Continue: here, CorrectWith: all}},
 
-	// The failure of a cluster is undecided if the artifact has passed elsewhere, and cancelled if another client or an outage has
-	// caused it.
+	// One cluster says little about the others.
 	{Cluster, Failed, stops{Finish: here, CorrectWith: here, Recommend: here}},
 	{Cluster, Undecided, stops{CorrectWith: here, Recommend: here}},
 	{Cluster, Cancelled, stops{Finish: here}},
 	{Cluster, RolledBack, stops{Start: here, Continue: here, ReturnTo: here, CorrectWith: here, CountAsBehind: here, Recommend: here}},
+
+	// Each round of a fight with another client would replace all machines twice.
+	{Owner, RolledBack, stops{Start: here}},
 }

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package finding
+
+// Attempt is an upgrade that has failed in a cluster.
+type Attempt struct {
+	// MayBlameArtifact is false if another client or an outage has caused that.
+	MayBlameArtifact bool
+	// PassedElsewhere means that the artifact has passed a trial.
+	PassedElsewhere bool
+}
+
+// State returns that of its finding, or an empty one if it says nothing against the artifact.
+func (a Attempt) State() State {
+	switch {
+	case a.MayBlameArtifact && a.PassedElsewhere:
+		return Undecided
+	case a.MayBlameArtifact:
+		return Failed
+	case a.PassedElsewhere:
+		return ""
+	}
+	return Cancelled
+}
+
+// Repair is the upgrade of a correction.
+type Repair struct {
+	Attempt
+	// FailsChecks is its result. FailedChecksBefore was the fault that it should repair, and HasRecovered means that this has ended since.
+	FailsChecks, FailedChecksBefore, HasRecovered bool
+	// InstalledNothing means that it has got no instance, or has failed at the same machine and in the same way as the earlier upgrade.
+	InstalledNothing bool
+	// InWitness means that its cluster has gone first, and that neither a user nor another witness has set its fault aside.
+	InWitness bool
+}
+
+// State is like Attempt.State. A repair only repairs: one that leaves its cluster as it was neither passes nor fails.
+func (r Repair) State() State {
+	switch {
+	case r.PassedElsewhere, r.FailsChecks && r.HasRecovered, !r.FailsChecks && !r.MayBlameArtifact:
+		return ""
+	case !r.InWitness, r.InstalledNothing, r.FailsChecks && r.FailedChecksBefore:
+		return Undecided
+	}
+	return Failed
+}
