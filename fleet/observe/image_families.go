@@ -187,6 +187,12 @@ func (f *families) formerNames(image string) []string {
 	if from, to := operatingSystemIn(common[0]), operatingSystemIn(image); from != "" && to != "" && from != to {
 		return nil
 	}
+	// A name that only adds words to the new one is a variant of it, such as one with GPU drivers.
+	former := strings.Fields(strings.ReplaceAll(fleetv1.ImageFamily(common[0]), "/", " "))
+	isNew := func(word string) bool { return !slices.Contains(former, word) }
+	if !slices.ContainsFunc(strings.Fields(strings.ReplaceAll(fleetv1.ImageFamily(image), "/", " ")), isNew) {
+		return nil
+	}
 	return common
 }
 

@@ -33,6 +33,7 @@ func TestAMixedFleetIsNotTakenForARenamedImage(t *testing.T) {
 		}{
 			"most clusters name another operating system": {oldRHEL, oldRHEL, true},
 			"the family is older than the catalog":        {gpu, gpu, false},
+			"most clusters have a variant":                {gpu, gpu, true},
 			"no family is the most common":                {gpu, oldRHEL, true},
 		} {
 			t.Run(name, func(t *testing.T) {
