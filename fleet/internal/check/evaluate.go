@@ -14,6 +14,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/builtin"
+	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
 	"github.com/windlass-dev/windlass/fleet/member"
 )
 
@@ -57,6 +58,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time.Time) (builtin.Request, error) {
 	request := builtin.Request{Spec: s.run.Spec, APIServers: s.run.Status.APIServers, ExemptBudgets: s.spec.ExemptBudgets, Now: now}
 	request.Spec.Builtin = s.spec.Builtin
+	request.IgnoresK8sd = runs.IsSampled(s.run)
 	request.Passing = s.run.Status.Result == fleetv1.CheckPassed
 	records, err := s.recordsOwnFault(ctx, hub)
 	if records || err != nil {

@@ -23,6 +23,8 @@ type Result = fleetv1.CheckRunStatus
 
 // Request is the input of one evaluation.
 type Request struct {
+	// IgnoresK8sd omits the Upgrades of k8sd, which stay open while an upgrade stands still.
+	IgnoresK8sd bool
 	// Spec has the builtin and its parameters.
 	Spec fleetv1.CheckRunSpec
 	// Baseline is the state before the upgrade. Without one, Workloads requires every workload to be available.

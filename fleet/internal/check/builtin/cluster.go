@@ -20,6 +20,7 @@ import (
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 )
@@ -61,7 +62,11 @@ func Connect(config *rest.Config) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, err := client.New(cfg, client.Options{HTTPClient: connections})
+	discovered, err := apiutil.NewDynamicRESTMapper(cfg, connections)
+	if err != nil {
+		return nil, err
+	}
+	c, err := client.New(cfg, client.Options{HTTPClient: connections, Mapper: workloadsMapper{discovered}})
 	if err != nil {
 		return nil, err
 	}

@@ -47,7 +47,7 @@ func workloads(ctx context.Context, c *Cluster, r Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	nodes, err := readNodes(ctx, c)
+	nodes, err := readNodes(ctx, c, r.IgnoresK8sd)
 	if err != nil {
 		return Result{}, err
 	}
@@ -142,7 +142,7 @@ func removedByAutoscaler(t corev1.Taint) bool {
 // k8sdUpgrades track the upgrade of the features of Canonical Kubernetes, such as its network, which follows that of the last node.
 var k8sdUpgrades = schema.GroupVersionKind{Group: "k8sd.io", Version: "v1alpha", Kind: "UpgradeList"}
 
-func readNodes(ctx context.Context, c client.Reader) ([]subject, error) {
+func readNodes(ctx context.Context, c client.Reader, ignoresK8sd bool) ([]subject, error) {
 	versions := map[string]bool{}
 	nodes, err := all(ctx, c, &corev1.NodeList{}, func(n *corev1.Node) (s subject) {
 		versions[n.Status.NodeInfo.KubeletVersion] = true
@@ -151,7 +151,7 @@ func readNodes(ctx context.Context, c client.Reader) ([]subject, error) {
 		}
 		return s
 	})
-	if err != nil || len(versions) > 1 { // k8sd waits for the remaining nodes
+	if err != nil || ignoresK8sd || len(versions) > 1 { // k8sd waits for the remaining nodes
 		return nodes, err
 	}
 	list := &unstructured.UnstructuredList{}
