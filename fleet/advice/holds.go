@@ -224,17 +224,14 @@ func (a advisor) withCausedHolds(listed []Item) []Item {
 			continue
 		}
 		cu := lastChange(a.UpgradesOf(held.Namespace, held.Name))
-		if cu == nil || !isFailed(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
+		if cu == nil || !isFailed(cu) || !observe.MayBlameArtifact(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
 			continue
 		}
 		if i := slices.IndexFunc(listed, func(item Item) bool { return a.reportsFailure(item, cu) }); i >= 0 {
 			listed[i].addHolds([]Item{held})
-			if a.rolloutOf(cu).Status.Phase == fleetv1.RolloutCancelled { // No other item says why it has failed.
-				listed[i].Causes = append(listed[i].Causes, held.Causes...)
-			}
 			step := &listed[i].Steps[len(listed[i].Steps)-1]
 			objection := a.rolloutSubject(a.rolloutOf(cu)).with(cu).objectionTo(*step)
-			step.When = fmt.Sprintf("In %s, %s meanwhile. %s%s:", cu.Spec.Cluster.Name, held.Hold.Describe(), held.Hold.Effect(), objection)
+			step.When = fmt.Sprintf("In %s, %s meanwhile, and may not be remediated. %s%s:", cu.Spec.Cluster.Name, held.Hold.Describe(), held.Hold.Effect(), objection)
 			moved[held.Hold] = true
 		}
 	}
@@ -247,9 +244,10 @@ func (a advisor) reportsFailure(item Item, cu *fleetv1.ClusterUpgrade) bool {
 	if ro == nil || item.Namespace != cu.Namespace {
 		return false
 	}
-	isGivenUp := ro.IsRollback() && ro.Status.Phase == fleetv1.RolloutCancelled && item.Name == ro.Spec.Rollback.Rollout
-	if isOwn := item.Name == ro.Name || isGivenUp; isOwn && item.Kind == "Rollout" {
+	if item.Kind == "Rollout" && item.Name == ro.Name {
 		return policy.ReasonIs(item.Reason, policy.NamesFailure) || item.concerns(a.ClusterOf(cu))
 	}
-	return item.Reason == clusterBroken && item.concerns(a.ClusterOf(cu))
+	isUndoneRollout := ro.IsRollback() && item.Name == ro.Spec.Rollback.Rollout
+	isRelated := isUndoneRollout || item.Reason == clusterBroken
+	return isRelated && item.concerns(a.ClusterOf(cu))
 }

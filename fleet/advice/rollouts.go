@@ -134,8 +134,8 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if ro.Status.Phase == fleetv1.RolloutHalted {
 		what = "rollout " + s.label() + " is Halted"
 	}
-	if stoppedByFailure(ro, reason) && !describes(why, failed) {
-		all = append(all, causes(failed)...)
+	if stoppedByFailure(ro, reason) {
+		all = append(all, s.failureCauses(ro, why, failed)...)
 	}
 	s = s.with(s.blockers(ro, reason)...)
 	if policy.ReasonIs(reason, policy.CausedByCluster) && len(s.clusters) > 0 && table[s.clusters[0].Status.Reason] != nil {
@@ -171,6 +171,25 @@ func (a advisor) waitingFor(ro *fleetv1.Rollout, reason string) (all []Cause) {
 // userWillLift reports whether a user has stopped a whole rollout only for a while. A rejection may be final.
 func userWillLift(reason string) bool {
 	return policy.ReasonIs(reason, policy.HoldsRollout) && reason != policy.ReasonApprovalRejected
+}
+
+// failureCauses lists the failed clusters of a stop without repeating its message. With automatic recovery each is named nevertheless,
+// since the item of its repair continues the same problem.
+func (s subject) failureCauses(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUpgrade) []Cause {
+	all := causes(failed)
+	if describes(why, failed) {
+		if !s.ownPolicy().RecoversAutomatically() {
+			return nil
+		}
+		all[0].Why = &Why{Reason: all[0].Why.Reason, Since: all[0].Why.Since}
+	}
+	for _, cu := range s.filter(ro, isFailed) {
+		// A cancelled rollback has no item that says why it has failed.
+		if rollback := s.rollbackOf(cu); rollback != nil && rollback.Status.Phase == fleetv1.RolloutCancelled {
+			all = append(all, causes(s.filter(rollback, isFailed))...)
+		}
+	}
+	return all
 }
 
 // describes reports whether the message of a stop already describes all failed clusters.

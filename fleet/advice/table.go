@@ -135,6 +135,7 @@ var table = byReason(
 	on(policy.ReasonProposalDeleted).offer(proposeAgain, skip),
 	on(policy.ReasonUnexpectedMerge).offer(inspectMerged, continueAfterMerge, liftStop),
 	on(policy.ReasonProposalWithdrawn).offer(deleteWithdrawn, applyCredentials),
+	on(policy.ReasonWaitingForSync, policy.ReasonWaitingForMerge).offer(inspectCluster, declineProposal),
 	on(policy.ReasonSyncTimedOut).offer(
 		inManagementCluster("make Flux or Argo CD apply the commit, or revert it. See which of them manages the cluster", "describe"), skipCommit),
 )

@@ -333,7 +333,7 @@ func TestACancelledRollbackDoesNotHideThatItsClusterIsBroken(t *testing.T) {
 	f.Run(3 * time.Hour)
 	f.actOnRollback(fleetv1.VerbCancel)
 	f.Run(time.Hour)
-	if items := f.wantAdvice("^ClusterBroken"); len(items) != 1 {
+	if items := f.wantAdvice("^CanaryFailed; .* catalog add .* cancel "); len(items) != 1 || !slices.Equal(clustersOf(items[0]), []string{path("eu")}) {
 		t.Errorf("the required actions are %+v", items)
 	}
 }

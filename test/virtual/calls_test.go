@@ -310,5 +310,5 @@ func TestAHaltThatHoldsAPoolIsPostedOnce(t *testing.T) {
 	t.Parallel()
 	f := withCalls(trialFleet(t, "eu1", "eu2"))
 	f.setImages("bad")
-	f.wantCalls(4*time.Hour, "Halted Halted eu1", "status CanaryFailed", "status PoolHeld eu1") //nolint:dupword // an event and its phase
+	f.wantCalls(4*time.Hour, "Halted Halted eu1", "status CanaryFailed eu1") //nolint:dupword // an event and its phase
 }

@@ -137,10 +137,6 @@ func (s *season) recordCalls(items []advice.Item) {
 			s.baseless = append(s.baseless, c)
 			continue
 		}
-		justCalled := func(x *cause) bool { return len(x.calls) > 0 && x.calls[len(x.calls)-1].At.Equal(c.At) }
-		if c.Reason == "PoolHeld" && slices.ContainsFunc(causes, justCalled) { // It accompanies a halt, and has no notification.
-			continue
-		}
 		i := slices.IndexFunc(causes, func(x *cause) bool { return x.needsPerson() && len(x.calls) == 0 })
 		if i < 0 {
 			i = max(0, slices.IndexFunc(causes, (*cause).needsPerson))

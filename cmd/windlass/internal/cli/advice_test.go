@@ -175,7 +175,7 @@ var stopScenarios = map[string]func(*session, *virtual.Env){
 		s.startRollout(virtual.Kubeadm, replaceTarget, "clusters: {all: true}", oneWave)
 		e.RunUntil(time.Hour, func() bool { return slices.Contains(e.Nodes(), "eu-2-md-4") })
 		e.EditNode("eu-2-md-4", func(n *virtual.Node) { n.NotReady = true })
-		s.take(s.expect(6*time.Hour, "LeftBehind: register restart", "PoolHeld: register restart cleanup")["cleanup"])
+		s.take(s.expect(6*time.Hour, "LeftBehind: register restart cleanup")["cleanup"])
 		e.EditNode("eu-2-md-4", func(n *virtual.Node) { n.NotReady = false })
 		s.expect(time.Hour)
 	},

@@ -185,9 +185,9 @@ func TestCountsAndAdviceMatchTheFleet(t *testing.T) {
 			s.addImageFleet()
 			e.AddImage(mgmt, "bad", virtual.Image{NeverBoots: true})
 			s.createImagePolicies("bad")
-			correct := s.expect(2*time.Hour, "FailureBudgetExceeded: retry catalog add cancel", "PoolHeld: catalog add retry cleanup")["catalog add"]
+			correct := s.expect(2*time.Hour, "FailureBudgetExceeded: catalog add retry cancel cleanup")["catalog add"]
 			s.wantExit(strings.Replace(strings.Join(correct.Words(), " "), "…", "good", 1), exitOK)
-			s.take(s.expect(time.Minute, "FailureBudgetExceeded: cancel rollback retry", "PoolHeld: cancel rollback retry cleanup")["cancel"])
+			s.take(s.expect(time.Minute, "FailureBudgetExceeded: cancel rollback retry cleanup")["cancel"])
 			s.expect(4 * time.Hour)
 			s.wantImages("good")
 		},
