@@ -89,7 +89,16 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		log.FromContext(ctx).Info("management cluster: "+now.Reason, "ready", now.Status, "message", now.Message,
 			"cause", f.health.cause)
 	}
-	return reconcile.Result{RequeueAfter: r.nextProbe(mc)}, nil
+	return reconcile.Result{RequeueAfter: onWholeSecond(r.nextProbe(mc), r.Clock.Now())}, nil
+}
+
+// onWholeSecond shortens a long delay so that the probes of one second run together. Waking up for each costs an idle hub more than
+// the probe itself.
+func onWholeSecond(delay time.Duration, now time.Time) time.Duration {
+	if delay < 10*time.Second {
+		return delay
+	}
+	return now.Add(delay).Truncate(time.Second).Sub(now)
 }
 
 func (r *Reconciler) probeInterval() time.Duration { return cmp.Or(r.ProbeInterval, 30*time.Second) }

@@ -79,8 +79,10 @@ func (c credential) renewalInterval() time.Duration {
 // setCredential records the credential in use.
 func (f *findings) setCredential(mc *fleetv1.ManagementCluster, c credential, now time.Time) {
 	f.expires = c.expires
-	interval := c.renewalInterval()
-	f.renewing = mc.Spec.RenewToken && interval > 0 && c.expires != nil && c.expires.Sub(now) > interval
+	if mc.Spec.RenewToken {
+		interval := c.renewalInterval()
+		f.renewing = interval > 0 && c.expires != nil && c.expires.Sub(now) > interval
+	}
 }
 
 func withToken(cfg *rest.Config, token string) *rest.Config {
