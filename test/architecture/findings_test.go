@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package architecture_test
+
+import (
+	"go/ast"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// privileges are what only some files may do. Everything else asks one of those, so that no second answer can appear.
+var privileges = map[string]struct {
+	is      func(pkg string, node ast.Node) bool
+	instead string
+	files   []string
+}{
+	"builds a Series": {buildsSeries, "call observe.Namespace.Series", []string{"fleet/observe/series.go"}},
+	"parses the name of an artifact": {
+		parsesArtifact, "call artifactname.Parse or release.SplitArtifact", []string{"policy/internal/artifactname/name.go"},
+	},
+	"reads stored verdicts": {reads("Suspensions", "Evidence", "FailedArtifacts"), "add a use to the table in policy/internal/finding", []string{
+		"cmd/windlass/forecast/omissions.go",
+		"fleet/advice/lost_hub.go",
+		"fleet/advice/suspensions.go",
+		"fleet/observe/convert_cluster.go",
+		"fleet/report/steps.go",
+		"fleet/rollout/reconciler.go",
+		"fleet/upgrade/failure_recorder.go",
+		"policy/release/after_timeout.go",
+		"policy/release/findings.go",
+		"policy/release/progress.go",
+		"policy/release/repairs.go",
+		"policy/release/staging.go",
+		"policy/release/suspended.go",
+		"policy/release/verified.go",
+	}},
+	"reads incidents": {reads("Incidents"), "ask one of those, or the findings if the question is about an artifact", []string{
+		"cmd/windlass/forecast/decide.go",
+		"cmd/windlass/forecast/observation.go",
+		"cmd/windlass/forecast/omissions.go",
+		"cmd/windlass/report/incidents.go",
+		"fleet/advice/incidents.go",
+		"fleet/advice/lag.go",
+		"fleet/advice/lost_hub.go",
+		"fleet/advice/reverts.go",
+		"fleet/hubstate/read.go",
+		"fleet/internal/check/own_fault.go",
+		"fleet/observe/convert_incident.go",
+		"fleet/observe/decision.go",
+		"fleet/report/steps.go",
+		"fleet/rollout/staging.go",
+		"fleet/rollout/unchecked.go",
+		"fleet/upgrade/failure_recorder.go",
+		"policy/release/correction.go",
+		"policy/release/failure_record.go",
+		"policy/release/findings.go",
+		"policy/release/incident.go",
+		"policy/release/incident_list.go",
+		"policy/release/progress.go",
+		"policy/release/repeat.go",
+		"policy/release/rollback_due.go",
+		"policy/release/sequence.go",
+		"policy/release/staging.go",
+		"policy/release/verdict.go",
+		"policy/release/witness.go",
+	}},
+}
+
+func TestOnlyAFewFilesInterpretFailures(t *testing.T) {
+	files := productFiles(t)
+	for what, p := range privileges {
+		var got []string
+		for name, file := range files {
+			if hasNode(file, p.is) {
+				got = append(got, name)
+			}
+		}
+		slices.Sort(got)
+		if diff := cmp.Diff(slices.Sorted(slices.Values(p.files)), got); diff != "" {
+			t.Errorf("each file that %s (-allowed +found); in a new one, %s:\n%s", what, p.instead, diff)
+		}
+	}
+}
+
+func TestPrivilegesAreFound(t *testing.T) {
+	for code, want := range map[string]string{
+		`_ = observe.Series{Policy: p}`:          "builds a Series",
+		`_ = observe.Series{}`:                   "",
+		`strings.Cut(name, " with ")`:            "parses the name of an artifact",
+		`strings.HasPrefix(cu.Spec.Artifact, v)`: "parses the name of an artifact",
+		`_ = version + " with " + image`:         "",
+		`_ = p.Status.Suspensions`:               "reads stored verdicts",
+		`_ = s.After.Evidence`:                   "reads stored verdicts",
+		`observe.Incidents(p)`:                   "reads incidents",
+		`_ = report.Incidents`:                   "",
+	} {
+		got := ""
+		for what, p := range privileges {
+			if hasNode(parseSource(t, "package p; func f() { "+code+" }"), p.is) {
+				got += what
+			}
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", code, diff)
+		}
+	}
+}
+
+func hasNode(file *ast.File, is func(string, ast.Node) bool) bool {
+	for node := range ast.Preorder(file) {
+		if is(file.Name.Name, node) {
+			return true
+		}
+	}
+	return false
+}
+
+func buildsSeries(pkg string, node ast.Node) bool {
+	literal, is := node.(*ast.CompositeLit)
+	if !is || len(literal.Elts) == 0 || lastName(literal.Type) != "Series" {
+		return false
+	}
+	if qualified, is := literal.Type.(*ast.SelectorExpr); is {
+		pkg = lastName(qualified.X)
+	}
+	return pkg == "observe"
+}
+
+func parsesArtifact(pkg string, node ast.Node) bool {
+	call, is := node.(*ast.CallExpr)
+	if !is || len(call.Args) < 2 {
+		return false
+	}
+	if function, is := call.Fun.(*ast.SelectorExpr); !is || lastName(function.X) != "strings" {
+		return false
+	}
+	if literal, is := call.Args[1].(*ast.BasicLit); is && literal.Value == `" with "` {
+		return true
+	}
+	return pkg == "artifactname" || strings.EqualFold(lastName(call.Args[0]), "artifact")
+}
+
+// reads finds some fields of the status of a policy or a cluster.
+func reads(fields ...string) func(string, ast.Node) bool {
+	return func(_ string, node ast.Node) bool {
+		field, is := node.(*ast.SelectorExpr)
+		return is && slices.Contains(fields, field.Sel.Name) && slices.Contains([]string{"Status", "After", "observe"}, lastName(field.X))
+	}
+}
