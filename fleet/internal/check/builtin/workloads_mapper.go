@@ -20,6 +20,7 @@ var workloadKinds = func() meta.RESTMapper {
 	}
 	known.Add(corev1.SchemeGroupVersion.WithKind("Pod"), meta.RESTScopeNamespace)
 	known.Add(corev1.SchemeGroupVersion.WithKind("Node"), meta.RESTScopeRoot)
+	known.Add(k8sdUpgrades.GroupVersion().WithKind("Upgrade"), meta.RESTScopeRoot) // Without k8sd, a list is NotFound.
 	return known
 }()
 
