@@ -10,7 +10,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +windlass:annotation=Windlass;WorkloadCluster
 const UncheckedAnnotation = "fleet.windlass.dev/unchecked"
 
-// SampledAnnotation marks a CheckRun that observes a cluster only every ten minutes. Its status is written only if the result changes.
+// SampledAnnotation means that the run observes its cluster only every ten minutes, and stores only a change of its result.
 // +windlass:annotation=Windlass;CheckRun
 const SampledAnnotation = "fleet.windlass.dev/sampled"
 
