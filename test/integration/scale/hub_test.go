@@ -58,6 +58,8 @@ type hub struct {
 	flags   []string
 	// clusterAPI registers management clusters for replacement.
 	clusterAPI bool
+	// workloadAccess is that of their registrations.
+	workloadAccess fleetv1.WorkloadAccess
 	// peak is the most memory that it was seen to use.
 	peak float64
 }
@@ -136,7 +138,10 @@ func (h *hub) createClusters(namespaces, clusters int) {
 		})
 	}
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config}
-	access := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI}
+	access := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI, WorkloadAccess: h.workloadAccess}
+	if h.workloadAccess != "" { // That is granted only for named namespaces.
+		access.Namespaces = []string{name(0)}
+	}
 	must(tb, admin.Allow(ctx, register.Registration{Name: "members", Spec: access}))
 }
 
@@ -190,7 +195,7 @@ func (h *hub) register(namespace string) *fleetv1.ManagementCluster {
 	admin := register.Member{Client: h.api.Client, Config: h.api.Config, Server: proxy.Config.Host}
 	credential, _, err := admin.Credential(ctx, proxy.Name, 30*24*time.Hour)
 	must(h.tb, err)
-	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI, Namespaces: []string{namespace}}
+	spec := fleetv1.ManagementClusterSpec{Access: fleetv1.AccessUpgrade, ClusterAPI: h.clusterAPI, WorkloadAccess: h.workloadAccess, Namespaces: []string{namespace}}
 	secret, mc := register.Registration{Name: proxy.Name, Spec: spec}.HubObjects(env.HubNamespace, "test", credential)
 	must(h.tb, h.Hub.Create(ctx, secret))
 	must(h.tb, h.Hub.Create(ctx, mc))

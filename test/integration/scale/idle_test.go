@@ -18,11 +18,7 @@ import (
 // the same time, so that other load on the machine affects all alike. The figures are defined as in BenchmarkMembers.
 func BenchmarkIdle(b *testing.B) {
 	const quiet = 2 * time.Minute // Go collects garbage at least once in this time.
-	setting := cmp.Or(os.Getenv("WINDLASS_BENCH_MEMBERS"), "150")
-	members, err := strconv.Atoi(setting)
-	if err != nil || members < 2 {
-		b.Fatalf("WINDLASS_BENCH_MEMBERS %q must be a number of at least 2", setting)
-	}
+	members := benchMembers(b, "150")
 	own := start(b, 1, 1)
 	own.fill(clusterName, 1, clustersOfMember)
 	all := builds{"this build": own}
@@ -46,6 +42,16 @@ func BenchmarkIdle(b *testing.B) {
 		}
 		before = after
 	}
+}
+
+func benchMembers(b *testing.B, usual string) int {
+	b.Helper()
+	setting := cmp.Or(os.Getenv("WINDLASS_BENCH_MEMBERS"), usual)
+	members, err := strconv.Atoi(setting)
+	if err != nil || members < 2 {
+		b.Fatalf("WINDLASS_BENCH_MEMBERS %q must be a number of at least 2", setting)
+	}
+	return members
 }
 
 // builds are hubs that watch the same clusters, by the name of their build.
