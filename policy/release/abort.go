@@ -44,11 +44,14 @@ func (s *State) restoreGroups(back way) (r Restoration, whyNot string) {
 		details := back.undoneIn(g)
 		previous := back.previous(g, details)
 		own := back.imagesBefore(g, details)
-		if previous.Version == g.Version && cmp.Or(previous.Template, g.Template) == g.Template && len(own.Values) == 0 {
+		isUnchanged := previous.Version == g.Version && cmp.Or(previous.Template, g.Template) == g.Template && len(own.Values) == 0
+		switch {
+		case isUnchanged && back.requested:
 			continue
-		}
-		if version.Newer(g.Version, back.upgrades[0].Version) { // Its previous image was built for another version.
+		case version.Newer(g.Version, back.upgrades[0].Version): // The previous image was built for another version.
 			return Restoration{}, fmt.Sprintf("another client has given %s the version %s", g.id(), g.Version)
+		case isUnchanged:
+			continue
 		}
 		restored := GroupRestoration{Kind: g.Kind, Name: g.Name, Version: previous.Version, Template: previous.Template}
 		if previous.Version != g.Version {

@@ -82,9 +82,9 @@ func (in LagInput) compare() (lag Lag, blocked []time.Time) {
 	for i, r := range in.Releases {
 		since := r.Since
 		switch {
-		case isNewer(in.Kubelet, r.Version):
+		case version.Downgrades(in.Kubelet, r.Version): // Unlike Newer, it compares builds such as +rke2r2.
 			return lag, blocked
-		case isNewer(r.Version, in.Kubelet):
+		case version.Downgrades(r.Version, in.Kubelet):
 			since = r.VersionSince
 		case in.Installed(i):
 			lag.Has = in.Artifact(i)
@@ -103,9 +103,6 @@ func (in LagInput) compare() (lag Lag, blocked []time.Time) {
 	}
 	return lag, blocked
 }
-
-// isNewer also compares the builds of one distribution, such as +rke2r2.
-func isNewer(a, b string) bool { return version.Downgrades(a, b) }
 
 // upgradedSince is false if the values of the cluster are merely no longer known.
 func (l Lag) upgradedSince(previous Lag) bool {

@@ -69,13 +69,15 @@ func (s *State) restoration(history []*Upgrade, w *Workload, requested bool) (r 
 		details[i] = u.Details()
 	}
 	changesVersion := slices.ContainsFunc(upgrades, (*Upgrade).changesVersion)
-	switch last := upgrades[0]; {
+	switch last, first := upgrades[0], upgrades[len(upgrades)-1]; {
 	case !last.WritesVersion:
 		return r, "the hub does not undo an in-place upgrade"
 	case changesVersion && w.HasClass:
 		return r, "Cluster API refuses an earlier version for a cluster with a ClusterClass"
 	case changesVersion && last.Declared:
 		return r, "the hub does not commit an earlier version to Git"
+	case changesVersion && slices.ContainsFunc(history[slices.Index(history, first)+1:], first.wasPlannedWithout):
+		return r, "another rollout has changed its version since its upgrade was planned, so what it had then is not recorded"
 	case changesVersion, slices.ContainsFunc(details, Details.namesTemplates):
 		r, whyNot = s.restoreGroups(way{w, upgrades, details, requested})
 	default:
@@ -122,6 +124,12 @@ func (u *Upgrade) changesVersion() bool {
 		return true
 	}
 	return !every(u.From, func(kubelet string) bool { return version.KubeletFits(kubelet, u.Version) })
+}
+
+// wasPlannedWithout reports whether an earlier upgrade has installed a version that the plan of this one has not seen.
+func (u *Upgrade) wasPlannedWithout(earlier *Upgrade) bool {
+	isOlder := func(kubelet string) bool { return version.Newer(earlier.Version, kubelet) }
+	return earlier.succeeded() && earlier.EndedAt.After(u.CreatedAt) && every(u.From, isOlder)
 }
 
 // before follows a field back through some upgrades, and reports whether any of them has changed it in any pool.
