@@ -105,6 +105,9 @@ func acceptUnverified(s subject) []Step {
 }
 
 func acceptSuspended(s subject) []Step {
+	if s.follow().After == "" { // The annotation overrides only staging.
+		return nil
+	}
 	return s.accept("if the release is not the cause, install it anyway")
 }
 

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+// withBadWorkers is a patch whose workers do not boot.
+func withBadWorkers() fleetv1.Target {
+	return fleetv1.Target{Version: newVersion, ClusterAPI: &fleetv1.ClusterAPITarget{Templates: fleetv1.MachineTemplates{Workers: "bad"}}}
+}
+
+func newTemplateFleet(t *testing.T) *fixture {
+	t.Helper()
+	eu := virtual.Cluster{Name: "eu", Version: virtual.InitialVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1}}
+	us := eu
+	us.Name = "us"
+	return newFixture(t, virtual.ManagementCluster{RollbackPatches: true}, eu, us)
+}
+
+func TestARollbackKeepsAPatchThatAnotherPolicyInstalledAfterThePlan(t *testing.T) {
+	t.Parallel()
+	f := newTemplateFleet(t)
+	f.apply(withBadWorkers(), func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
+	f.Run(time.Minute)
+	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other.Spec.Paused = false
+	other.Spec.Priority = new(int32(1))
+	other.Spec.Target.ClusterAPI.Templates.Workers = "good"
+	f.Create(other)
+	f.Run(3 * time.Hour)
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
+	f.await(3*time.Hour, "eu", "^Failed")
+	f.requestRollback("eu", "^Refused .*since its upgrade was planned")
+}
+
+func TestNoAutomaticRollbackFollowsAnUnrecordedUpgradeOfTheControlPlane(t *testing.T) {
+	t.Parallel()
+	f := newTemplateFleet(t)
+	f.apply(withBadWorkers(), rollsBackPatches, neverRollsBack)
+	f.await(3*time.Hour, "eu", "^Failed")
+	f.SetField(mgmt, virtual.Kubeadm, "eu-cp", "v1.34.2", "spec", "version")
+	f.Run(time.Hour)
+	f.edit(rollsBackPatches)
+	f.Run(3 * time.Hour)
+	if got := f.specVersion("eu-md"); got != newVersion {
+		t.Errorf("the pool has returned to %s", got)
+	}
+	f.wantStatus("^1 action required")
+}
+
+func TestASuspensionRequiresActionOnceItsUpgradeIsDeleted(t *testing.T) {
+	t.Parallel()
+	f := newTemplateFleet(t)
+	f.apply(withBadWorkers(), rollsBackPatches, neverRollsBack)
+	f.await(3*time.Hour, "eu", "^Failed")
+	f.Run(time.Minute)
+	f.Delete(f.upgrade("eu"))
+	f.Run(time.Hour)
+	f.request("resume", fleetv1.VerbResume)
+	f.Run(time.Hour)
+	f.wantStatus("^2 actions required", "VersionSuspended.* windlass cancel", "eu-md is paused", "!accept-unverified")
+}
