@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/outbound"
@@ -81,10 +82,15 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 			return run.Spec.Rollout != nil && run.Spec.Rollout.Name == ro.GetName()
 		})
 	})
+	// A sampled run would otherwise outlast its policy until it is due.
+	ofPolicy := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, p client.Object) []reconcile.Request {
+		return objects.Requests(ctx, r.Hub, p.GetNamespace(), func(run *fleetv1.CheckRun) bool { return run.Labels[observe.PolicyLabel] == p.GetName() })
+	})
 	return objects.NewController(mgr, "checkrun", "checkRun", workers).
 		WithOptions(r.controllerOptions()).
 		For(&fleetv1.CheckRun{}).
 		Watches(&fleetv1.Rollout{}, ofRollout, builder.WithPredicates(changed)).
+		Watches(&fleetv1.RolloutPolicy{}, ofPolicy, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Complete(watchdog.Track("checkrun", r))
 }
 
