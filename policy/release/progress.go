@@ -104,7 +104,7 @@ func (r *artifactRows) rowOf(name string, p publication) *artifactRow {
 	return row
 }
 
-func (s *State) withState(row *artifactRow, e Entry) Progress {
+func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop // It has a case for each state.
 	progress := row.Progress
 	progress.State = string(e.Evidence)
 	progress.TriedIn = e.Cluster

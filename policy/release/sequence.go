@@ -16,8 +16,7 @@ import (
 //
 //	Broken --30 minutes--> Suspended --2 hours--> rollback --it heals--> Failed
 //	  |                      |                      |
-//	  | well                 | well                 | no verdict
-//	  v                      v                      v
+//	  v well                 v well                 v no verdict
 //	Ended <-----soak----- Soaking <--new attempt-- Recovered
 
 // heartbeat is how often a running clock of an incident is stored. A longer gap than maxGap shows that nobody has observed it.
@@ -40,7 +39,7 @@ func (o *observer) open(u *Upgrade) Incident {
 }
 
 // next returns a stored incident in its next state.
-func (o *observer) next(x Incident) Incident { //nolint:cyclop // The cases are easier to follow in one place.
+func (o *observer) next(x Incident) Incident { //nolint:cyclop,funlen // The cases are easier to follow in one place.
 	u := o.last[x.Cluster]
 	if x.IsOnlyReported() {
 		// It lasts as long as its fault. If that starts to count, an incident with a clock takes its place.

@@ -53,7 +53,7 @@ func (o *observer) isWitness(u *Upgrade) bool {
 }
 
 // isObserved reports whether the read-only checks and the health of an upgraded cluster count now.
-func (o *observer) isObserved(u *Upgrade) bool {
+func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases are easier to follow in one place.
 	x, found := lists.Last(o.Status.Incidents, func(x Incident) bool { return x.Upgrade == u.Name })
 	switch {
 	case found && x.OwnFault:

@@ -98,13 +98,13 @@ func TestPrivilegesAreFound(t *testing.T) {
 		`observe.Incidents(p)`:                   "reads incidents",
 		`_ = report.Incidents`:                   "",
 	} {
-		got := ""
+		var got []string
 		for what, p := range privileges {
 			if hasNode(parseSource(t, "package p; func f() { "+code+" }"), p.is) {
-				got += what
+				got = append(got, what)
 			}
 		}
-		if diff := cmp.Diff(want, got); diff != "" {
+		if diff := cmp.Diff(want, strings.Join(got, ", ")); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", code, diff)
 		}
 	}

@@ -38,14 +38,8 @@ func (x *index) incidents(now time.Time) (all []Incident) {
 }
 
 func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Incident) {
-	stored, byCluster := observe.Incidents(p), map[string]release.Incident{}
-	for _, incident := range stored {
-		switch hasFault := isBroken(byCluster[incident.Cluster]); {
-		case hasFault && incident.IsOnlyReported(): // The other incident says more.
-		case isBroken(incident), incident.IsOpen() && !hasFault && !x.Series(p).HasFailed(incident.Artifact):
-			byCluster[incident.Cluster] = incident
-		}
-	}
+	stored := observe.Incidents(p)
+	byCluster := x.shownIncidents(p, stored)
 	if len(byCluster) == 0 && len(stored) < release.MaxIncidents {
 		return nil
 	}
@@ -80,6 +74,19 @@ func (x *index) incidentsOf(p *fleetv1.RolloutPolicy, now time.Time) (all []Inci
 		return all
 	}
 	return append(all, x.unlistedFaults(p, byCluster)...)
+}
+
+// shownIncidents returns the one that says most about each cluster.
+func (x *index) shownIncidents(p *fleetv1.RolloutPolicy, stored []release.Incident) map[string]release.Incident {
+	byCluster := map[string]release.Incident{}
+	for _, incident := range stored {
+		switch hasFault := isBroken(byCluster[incident.Cluster]); {
+		case hasFault && incident.IsOnlyReported(): // The other incident says more.
+		case isBroken(incident), incident.IsOpen() && !hasFault && !x.Series(p).HasFailed(incident.Artifact):
+			byCluster[incident.Cluster] = incident
+		}
+	}
+	return byCluster
 }
 
 // unlistedFaults returns the clusters whose checks fail, and for which the status of a policy has no room.
