@@ -107,15 +107,3 @@ func (s *State) pauses(x Incident, r *Record) bool {
 	triesAgain := func(u *Upgrade) bool { return u.Path == x.Cluster && u.Ineligible == "" && !u.Skip && !u.succeeded() }
 	return !slices.ContainsFunc(s.upgradesOf(r), triesAgain)
 }
-
-// ExplainsSuspension reports whether only incidents suspend a release. They end by themselves, or require action for their clusters.
-func (s *State) ExplainsSuspension(t Target) bool {
-	hasLostUpgrade := func(x Incident) bool { // Nothing repairs its cluster any more.
-		return x.State == IncidentFailed && x.Result == "" && t.has(x.Artifact) && s.upgrade(x.Upgrade) == nil
-	}
-	if !s.Policy.Recovers || slices.ContainsFunc(s.Status.Incidents, hasLostUpgrade) {
-		return false
-	}
-	stops := func(x Suspension) bool { return x.State != OnTrial && t.has(x.Artifact) }
-	return s.After == nil || !slices.ContainsFunc(s.After.otherSuspensions(), stops)
-}
