@@ -133,7 +133,8 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		eventually(pool).Should(HavePrefix(sandbox.NextPatch + " eu-3-wl-"))
 		run(`kubectl patch -n fleet rolloutpolicy bad-patch --type merge -p '{"spec": {"upgrade": null}}'`) // The rollback may take longer.
 		eventually("windlass status bad-patch | tr -s ' \n' ' '").Should(MatchRegexp("Rollbacks: 1 finished.* all healthy"))
-		Expect(run("windlass status bad-patch")).To(ContainSubstring("eu-3 runs " + sandbox.NextMinor + " with os-jan in eu-3-workers again"))
+		Expect(run("windlass status bad-patch")).To(ContainSubstring("rolled back to " + sandbox.NextMinor + " with os-jan in eu-3-workers"))
+		Expect(run("windlass status bad-patch --all")).To(ContainSubstring("eu-3 runs " + sandbox.NextMinor + " with os-jan in eu-3-workers again"))
 		Expect(run("kubectl get -n shop machines -l cluster.x-k8s.io/cluster-name=eu-3 -o name | wc -l")).To(Equal("3"))
 		Expect(run(pool)).To(Equal(sandbox.NextMinor + " eu-3"))
 		h := aborted.takeHistory()
