@@ -19,7 +19,7 @@ import (
 //	  v well                 v well                 v no verdict
 //	Ended <-----soak----- Soaking <--new attempt-- Recovered
 
-// heartbeat is how often a running clock of an incident is stored. A longer gap than maxGap shows that nobody has observed it.
+// heartbeat is how often the clock of an incident is stored. A gap above maxGap means that no hub was running.
 const heartbeat, maxGap = 5 * time.Minute, 15 * time.Minute
 
 // open returns the first incident of an attempt. It has no state unless the cluster is broken.

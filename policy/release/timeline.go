@@ -124,8 +124,12 @@ func (t timeline) hasRepeated(u *Upgrade) bool {
 func (s *State) sinceWorking(changes []*Upgrade) []*Upgrade {
 	undone := []*Upgrade{changes[0]}
 	for _, u := range changes[1:] {
+		// The name of an artifact omits templates, so the failure of later ones says nothing about these.
+		next := undone[len(undone)-1]
+		hadOtherTemplates := next.Artifact == u.Artifact && next.Details().namesTemplates()
+		hasWorked := hadOtherTemplates || s.allows(finding.ReturnTo, u.Artifact, u.Path)
 		switch r := s.rollout(u.Rollout); {
-		case u.hasSoakedIn(r) && s.allows(finding.ReturnTo, u.Artifact, u.Path):
+		case u.hasSoakedIn(r) && hasWorked:
 			return undone
 		case r == nil, !r.isRollback(), r.isCorrection():
 			undone = append(undone, u)
