@@ -133,7 +133,19 @@ func correctTarget(s subject) []Step {
 	if len(steps) > 0 || s.policyName == "" || len(s.filter(ro, isUndone)) == 0 {
 		return steps
 	}
-	if steps = s.publishCorrection(ro.Spec.Target); len(steps) > 0 || len(cancelForSuccessor(s)) > 0 {
+	return s.replaceTarget(ro)
+}
+
+// correctSuspended is correctTarget for a release that the policy itself has suspended.
+func correctSuspended(s subject) []Step {
+	if s.follow().After != "" || s.rollout == "" || s.policyName == "" {
+		return nil
+	}
+	return s.replaceTarget(s.ownRollout())
+}
+
+func (s subject) replaceTarget(ro *fleetv1.Rollout) []Step {
+	if steps := s.publishCorrection(ro.Spec.Target); len(steps) > 0 || len(cancelForSuccessor(s)) > 0 {
 		return steps
 	}
 	return kubectl("correct the target in the policy", "edit", []string{"rolloutpolicy", s.policyName})

@@ -28,18 +28,27 @@ func newTemplateFleet(t *testing.T) *fixture {
 
 func TestARollbackKeepsAPatchThatAnotherPolicyInstalledAfterThePlan(t *testing.T) {
 	t.Parallel()
-	f := newTemplateFleet(t)
-	f.apply(withBadWorkers(), func(s *fleetv1.RolloutPolicySpec) { s.Paused = true })
-	f.Run(time.Minute)
-	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
-	other.Spec.Paused = false
-	other.Spec.Priority = new(int32(1))
-	other.Spec.Target.ClusterAPI.Templates.Workers = "good"
-	f.Create(other)
-	f.Run(3 * time.Hour)
-	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
-	f.await(3*time.Hour, "eu", "^Failed")
-	f.requestRollback("eu", "^Refused .*since its upgrade was planned")
+	for name, recovery := range map[string]func(*fleetv1.RolloutPolicySpec){
+		"manual recovery": func(*fleetv1.RolloutPolicySpec) {},
+		"automatic recovery, which fails the version that both share": rollsBackPatches,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newTemplateFleet(t)
+			f.apply(withBadWorkers(), func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }, recovery)
+			f.Run(time.Minute)
+			other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+			other.Spec.Paused = false
+			other.Spec.Priority = new(int32(1))
+			other.Spec.Target.ClusterAPI.Templates.Workers = "good"
+			f.Create(other)
+			f.Run(3 * time.Hour)
+			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
+			f.await(3*time.Hour, "eu", "^Failed")
+			f.Run(2 * time.Hour)
+			f.requestRollback("eu", "^Refused .*since its upgrade was planned")
+		})
+	}
 }
 
 func TestNoAutomaticRollbackFollowsAnUnrecordedUpgradeOfTheControlPlane(t *testing.T) {
@@ -67,5 +76,5 @@ func TestASuspensionRequiresActionOnceItsUpgradeIsDeleted(t *testing.T) {
 	f.Run(time.Hour)
 	f.request("resume", fleetv1.VerbResume)
 	f.Run(time.Hour)
-	f.wantStatus("^2 actions required", "VersionSuspended.* windlass cancel", "eu-md is paused", "!accept-unverified")
+	f.wantStatus("^2 actions required", "VersionSuspended.* kubectl edit rolloutpolicy .* windlass cancel", "eu-md is paused", "!accept-unverified")
 }
