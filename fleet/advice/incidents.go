@@ -180,3 +180,36 @@ func (a advisor) rollbackOf(cu *fleetv1.ClusterUpgrade) *fleetv1.Rollout {
 	}
 	return nil
 }
+
+// waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or an incident of its policy is about to have a result.
+func (a advisor) waitsForTime(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
+	mayRecover := func(x release.Incident) bool {
+		isNew := x.IsOpen() && !x.IsOnlyReported() && a.observedFor(x.Since) < unfinishedPatience
+		return x.State == release.IncidentSoaking || isNew
+	}
+	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || slices.ContainsFunc(observe.Incidents(p), mayRecover)
+}
+
+// wasRepairedByOwner reports whether the artifact had broken the cluster before it went back. Its policy reports that incident.
+func (a advisor) wasRepairedByOwner(wc *fleetv1.WorkloadCluster) bool {
+	v := wc.Status.Verified
+	return v.Revert != nil && slices.ContainsFunc(a.Policies, func(p *fleetv1.RolloutPolicy) bool {
+		return p.Namespace == wc.Namespace && slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
+			return x.Cluster == wc.Path() && x.Artifact == v.Artifact && x.State != release.IncidentEnded && !x.IsOnlyReported()
+		})
+	})
+}
+
+// dismissFailures keeps the entries of the policy's incidents.
+func dismissFailures(s subject) []Step {
+	p := s.ownPolicy()
+	entries := slices.DeleteFunc(strings.Fields(p.Annotations[fleetv1.UnrelatedFaultsAnnotation]), func(entry string) bool {
+		return !slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool { return x.Dismissal() == entry })
+	})
+	for _, f := range s.failures {
+		entries = append(entries, f.Dismissal())
+	}
+	when := "if the release was not the cause, accept it. The policy may then install it again"
+	value := fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(entries, " ")
+	return stepsIf(len(s.failures) > 0, kubectl(when, "annotate", []string{"rolloutpolicy", p.Name}, "--overwrite", value)...)
+}

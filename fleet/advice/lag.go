@@ -162,15 +162,6 @@ func (a advisor) hasJustFailedLocally(cu *fleetv1.ClusterUpgrade) bool {
 	return f != nil && a.observedFor(f.Since.Time) < unfinishedPatience
 }
 
-// waitsForTime reports whether minAge or afterTimeout ends the wait of a step, or an incident of its policy is about to have a result.
-func (a advisor) waitsForTime(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) bool {
-	mayRecover := func(x release.Incident) bool {
-		isNew := x.IsOpen() && !x.IsOnlyReported() && a.observedFor(x.Since) < unfinishedPatience
-		return x.State == release.IncidentSoaking || isNew
-	}
-	return step.Reason == policy.ReasonVersionTooNew || step.AfterClock != nil || slices.ContainsFunc(observe.Incidents(p), mayRecover)
-}
-
 // stepOf returns the step for the minor version of a cluster, or the zero value.
 func stepOf(p *fleetv1.RolloutPolicy, l observe.ClusterLag) fleetv1.PolicyStep {
 	for _, step := range p.Status.Steps {

@@ -164,17 +164,3 @@ func blockFailed(s subject) []Step {
 	}
 	return []Step{step}
 }
-
-// dismissFailures keeps the entries of the policy's incidents.
-func dismissFailures(s subject) []Step {
-	p := s.ownPolicy()
-	entries := slices.DeleteFunc(strings.Fields(p.Annotations[fleetv1.UnrelatedFaultsAnnotation]), func(entry string) bool {
-		return !slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool { return x.Dismissal() == entry })
-	})
-	for _, f := range s.failures {
-		entries = append(entries, f.Dismissal())
-	}
-	when := "if the release was not the cause, accept it. The policy may then install it again"
-	value := fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(entries, " ")
-	return stepsIf(len(s.failures) > 0, kubectl(when, "annotate", []string{"rolloutpolicy", p.Name}, "--overwrite", value)...)
-}

@@ -13,7 +13,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -101,16 +100,6 @@ func (a advisor) currentRollout(cu *fleetv1.ClusterUpgrade) string {
 		}
 	}
 	return cu.Spec.Rollout.Name
-}
-
-// wasRepairedByOwner reports whether the artifact had broken the cluster before it went back. Its policy reports that incident.
-func (a advisor) wasRepairedByOwner(wc *fleetv1.WorkloadCluster) bool {
-	v := wc.Status.Verified
-	return v.Revert != nil && slices.ContainsFunc(a.Policies, func(p *fleetv1.RolloutPolicy) bool {
-		return p.Namespace == wc.Namespace && slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
-			return x.Cluster == wc.Path() && x.Artifact == v.Artifact && x.State != release.IncidentEnded && !x.IsOnlyReported()
-		})
-	})
 }
 
 // requiresAction is false once the cluster is upgraded again and the same write can no longer undo that.
