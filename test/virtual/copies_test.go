@@ -433,3 +433,21 @@ func TestAnExcludedPoolKeepsItsCopyUntilItIsIncluded(t *testing.T) {
 	f.retarget(f.built(newVersion, "e"))
 	f.wantSuccess()
 }
+
+func TestAnAddedPoolKeepsItsImageIfTheOldestGroupHasAnotherEntry(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, func(c *virtual.Cluster) { c.Kind = "KamajiControlPlane" })
+	target := f.built(newVersion, "new")
+	own := target.ClusterAPI.Images[0]
+	own.Pool = "md"
+	own.Value = "new-gpu"
+	target.ClusterAPI.Images = append(target.ClusterAPI.Images, own)
+	f.Run(time.Minute)
+	f.addPoolWith("gpu")
+	f.Run(time.Hour)
+	f.apply(target, noCanaries)
+	f.wantRefusal("both would get new")
+	if got := f.Obstacle(mgmt, "eu", target); got != "eu-added would lose its own image" {
+		t.Errorf("the judge finds the obstacle %q", got)
+	}
+}
