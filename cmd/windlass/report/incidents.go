@@ -152,6 +152,8 @@ func (x *index) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 		return "a later release has not repaired it yet", at
 	case rollback != nil && rollback.IsRollback():
 		return rollbackOutlook(rollback), at
+	case x.successorOf(p, incident) != "":
+		return "rollout " + x.successorOf(p, incident) + " is upgrading it again", at
 	case !incident.Cause.IsObserved():
 		return failureOutlook(incident, coming, now)
 	case coming != nil:
@@ -160,6 +162,16 @@ func (x *index) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 		return "it will not be rolled back, and the release waits for it", at
 	}
 	return ifItLasts(incident, "requires action"), incident.DueAt
+}
+
+// successorOf returns the rollout that is upgrading the cluster of an incident again; empty if none is.
+func (x *index) successorOf(p *fleetv1.RolloutPolicy, incident release.Incident) string {
+	for _, cu := range x.UpgradesOf(p.Namespace, incident.Cluster) {
+		if cu.Name != incident.Upgrade && cu.Spec.Intent == fleetv1.IntentRun && cu.Status.EndedAt == nil {
+			return cu.Spec.Rollout.Name
+		}
+	}
+	return ""
 }
 
 // failureOutlook is outlook for an attempt that has failed.
