@@ -133,7 +133,7 @@ func correctTarget(s subject) []Step {
 	if len(steps) > 0 || s.policyName == "" || len(s.filter(ro, isUndone)) == 0 {
 		return steps
 	}
-	return s.replaceTarget(ro)
+	return replaceTarget(s, ro)
 }
 
 // correctSuspended is correctTarget for a release that the policy itself has suspended.
@@ -141,10 +141,10 @@ func correctSuspended(s subject) []Step {
 	if s.follow().After != "" || s.rollout == "" || s.policyName == "" {
 		return nil
 	}
-	return s.replaceTarget(s.ownRollout())
+	return replaceTarget(s, s.ownRollout())
 }
 
-func (s subject) replaceTarget(ro *fleetv1.Rollout) []Step {
+func replaceTarget(s subject, ro *fleetv1.Rollout) []Step {
 	if steps := s.publishCorrection(ro.Spec.Target); len(steps) > 0 || len(cancelForSuccessor(s)) > 0 {
 		return steps
 	}

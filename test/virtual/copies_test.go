@@ -438,10 +438,11 @@ func TestAnAddedPoolKeepsItsImageIfTheOldestGroupHasAnotherEntry(t *testing.T) {
 	t.Parallel()
 	f := copyFixture(t, func(c *virtual.Cluster) { c.Kind = "KamajiControlPlane" })
 	target := f.built(newVersion, "new")
-	own := target.ClusterAPI.Images[0]
+	own := (*target.ClusterAPI.Images)[0]
 	own.Pool = "md"
 	own.Value = "new-gpu"
-	target.ClusterAPI.Images = append(target.ClusterAPI.Images, own)
+	f.built(newVersion, own.Value)
+	*target.ClusterAPI.Images = append(*target.ClusterAPI.Images, own)
 	f.Run(time.Minute)
 	f.addPoolWith("gpu")
 	f.Run(time.Hour)

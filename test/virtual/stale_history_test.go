@@ -44,8 +44,8 @@ func TestARollbackKeepsAPatchThatAnotherPolicyInstalledAfterThePlan(t *testing.T
 			f.Create(other)
 			f.Run(3 * time.Hour)
 			f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = false })
-			f.await(3*time.Hour, "eu", "^Failed")
-			f.Run(2 * time.Hour)
+			f.Run(5 * time.Hour)
+			f.wantStatus("eu failed")
 			f.requestRollback("eu", "^Refused .*since its upgrade was planned")
 		})
 	}
