@@ -161,7 +161,7 @@ func (r *Reconciler) record(
 		return false, 0, fmt.Errorf("labeling %s: %w", key, err)
 	}
 	upgrades, err := objects.List[fleetv1.ClusterUpgrade](ctx, r.Hub, client.InNamespace(mc.Namespace),
-		client.MatchingFields{clusterField: string(ref.UID)}, client.UnsafeDisableDeepCopy)
+		client.MatchingFields{clusterField: wc.Name}, client.UnsafeDisableDeepCopy)
 	if err != nil {
 		return false, 0, err
 	}

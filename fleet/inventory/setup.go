@@ -31,7 +31,7 @@ const pathField = "place"
 // memberField indexes WorkloadClusters by their management cluster.
 const memberField = "member"
 
-// clusterField indexes ClusterUpgrades by the UID of their Cluster.
+// clusterField indexes ClusterUpgrades by the name of their WorkloadCluster. The UID of a Cluster is unique only in its management cluster.
 const clusterField = "cluster"
 
 // clusterPath is the same for Clusters that had the same name one after another.
@@ -56,7 +56,7 @@ func (r *Reconciler) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		return err
 	}
 	err = objects.Index(ctx, local.GetFieldIndexer(), clusterField, func(cu *fleetv1.ClusterUpgrade) string {
-		return string(cu.Spec.Cluster.UID)
+		return cu.Spec.WorkloadCluster.Name
 	})
 	if err != nil {
 		return err

@@ -41,7 +41,7 @@ var indexes = append([]fakeapi.Index{
 		return o.Spec.ManagementCluster + "/" + o.Spec.Cluster.Key().String()
 	}),
 	fakeapi.IndexOf("uid", func(o *fleetv1.ClusterUpgrade) string { return string(o.UID) }),
-	fakeapi.IndexOf("cluster", func(o *fleetv1.ClusterUpgrade) string { return string(o.Spec.Cluster.UID) }),
+	fakeapi.IndexOf("cluster", func(o *fleetv1.ClusterUpgrade) string { return o.Spec.WorkloadCluster.Name }),
 	fakeapi.IndexOf("member", func(o *fleetv1.ClusterUpgrade) string { return o.Spec.ManagementCluster }),
 	fakeapi.IndexOf("place", func(o *fleetv1.ClusterUpgrade) string { return member.RequestFor(o).String() }),
 	fakeapi.IndexOf("clusterUpgrade", func(o *fleetv1.CheckRun) string { return o.Spec.ClusterUpgrade }),
