@@ -15,7 +15,7 @@ import (
 
 func main() {
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(50) // most of the heap is long-lived cache data
+		debug.SetGCPercent(40) // most of the heap is long-lived cache data
 	}
 	if err := command().ExecuteContext(ctrl.SetupSignalHandler()); err != nil {
 		fmt.Fprintln(os.Stderr, "windlass-hub:", err)
