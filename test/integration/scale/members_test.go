@@ -15,6 +15,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -108,7 +109,13 @@ func (h *hub) restart(f figures, expire func()) {
 	must(h.tb, h.Hub.Create(ctx, all))
 	count := func(is func(*fleetv1.ClusterUpgrade) bool) (n float64) {
 		list := &fleetv1.ClusterUpgradeList{}
-		must(h.tb, h.Hub.List(ctx, list))
+		h.await(func() bool { // The hub's API server shares etcd and two cores with that of all management clusters.
+			err := h.Hub.List(ctx, list)
+			if !apierrors.IsTimeout(err) {
+				must(h.tb, err)
+			}
+			return err == nil
+		})
 		for i := range list.Items {
 			if is(&list.Items[i]) {
 				n++
