@@ -60,7 +60,7 @@ func TestErrorsIncludeThePositionAndAFix(t *testing.T) {
 			policy("  wafes: []\n  targett: {}\n"),
 			[]string{"spec.wafes; did you mean waves?", "spec.targett; did you mean target?"},
 		},
-		"an unknown field without a suggestion": {policy("  zzz: 1\n"), []string{"unknown field spec.zzz (known fields: anyTime, "}},
+		"an unknown field without a suggestion": {policy("  zzz: 1\n"), []string{"unknown field spec.zzz (known fields: announce, anyTime, "}},
 		"a field beside the spec": {
 			header + "kind: Freeze\nmetadata: {name: f}\nspecs: {}\n",
 			[]string{"unknown field specs; did you mean spec?"},

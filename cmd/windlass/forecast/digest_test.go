@@ -23,7 +23,7 @@ const approvedSpec = `{target: {channel: 1.33-classic/stable, version: v1.33.9},
 
 // digestEdits has a value for each field of a policy that changes its digest.
 var digestEdits = map[string]string{
-	"anyTime": "false", "calendars": "[nights]", "failureBudget": "Reserved", "priority": "5",
+	"anyTime": "false", "calendarsByCluster": "[eu]", "calendars": "[nights]", "failureBudget": "Reserved", "priority": "5",
 	"canaries.approval.count": "1", "canaries.deadline": "1h", "canaries.soakDuration": "1h",
 	"catchUp.until": "1h", "change.requestedBy": "someone", "deferral.max": "1h",
 	"checks[].at": "Soak", "checks[].name": "b", "checks[].waves": "[rest]", "limits[].max": "2", "limits[].perLabel": "zone",
@@ -41,11 +41,12 @@ var exemptFields = map[string][]string{
 	},
 	"is copied at planning, so an edit does not reach the Rollout": {
 		"upgrade.drain", "upgrade.hostedTimeout", "upgrade.imageCheck", "upgrade.machine", "upgrade.progressDeadline", "upgrade.workersWithin",
+		"upgrade.finishInWindow",
 	},
 	"does only what an editor may do without an approval": {"paused", "recovery"},
 	"creates Rollouts with digests of their own":          {"rollback"},
 	"has one value, which is the absence of perLabel":     {"limits[].per"},
-	"has no effect on upgrades":                           {"change.reference", "historyLimit", "catchUp.drift", "catchUp.lateJoiners"},
+	"has no effect on upgrades":                           {"announce", "change.reference", "historyLimit", "catchUp.drift", "catchUp.lateJoiners"},
 }
 
 func TestEachFieldOfAPolicyIsInTheDigestOrExempt(t *testing.T) {

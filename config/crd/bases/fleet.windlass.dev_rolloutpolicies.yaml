@@ -81,9 +81,14 @@ spec:
           spec:
             description: spec is the desired state.
             properties:
+              announce:
+                description: |-
+                  announce keeps the next upgrade of each cluster in the annotation windlass.dev/next-upgrade of its Cluster, and notifies webhooks
+                  about a day ahead. Default: false.
+                type: boolean
               anyTime:
                 description: anyTime allows upgrades without a calendar of the policy.
-                  Exactly one of calendars and anyTime must be set.
+                  It cannot be combined with calendars or calendarsByCluster.
                 type: boolean
                 x-kubernetes-validations:
                 - message: 'spec.anyTime: can only be true; otherwise omit it'
@@ -105,6 +110,24 @@ spec:
                 x-kubernetes-validations:
                 - message: 'spec.calendars: must not be empty, for example [eu-nights];
                     to upgrade at any time, write anyTime: true instead'
+                  rule: size(self) > 0
+              calendarsByCluster:
+                description: |-
+                  calendarsByCluster names MaintenanceCalendars that each apply to the clusters in their clusterSelector, such as one for each
+                  region. A cluster that none of them selects is not upgraded, and requires action.
+                items:
+                  maxLength: 253
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'spec.calendarsByCluster: each must be the name of a
+                      MaintenanceCalendar, for example eu'
+                    rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                maxItems: 50
+                type: array
+                x-kubernetes-list-type: set
+                x-kubernetes-validations:
+                - message: 'spec.calendarsByCluster: must not be empty, for example
+                    [eu, us]'
                   rule: size(self) > 0
               canaries:
                 description: canaries are upgraded and verified before any wave starts.
@@ -1224,6 +1247,11 @@ spec:
                             <= duration('24h')
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  finishInWindow:
+                    description: |-
+                      finishInWindow keeps a cluster that fits into a whole maintenance window from starting in the rest of one. It does not delay a
+                      repair, or a cluster that fits into no window. Default: false.
+                    type: boolean
                   hostedTimeout:
                     description: hostedTimeout is how long the upgrade of a control
                       plane without Nodes may take, such as that of Kamaji or EKS.
@@ -1622,11 +1650,15 @@ spec:
               message: 'spec.calendars: is required, for example [eu-nights]; to upgrade
                 at any time, write anyTime: true instead'
               reason: FieldValueRequired
-              rule: has(self.calendars) || has(self.anyTime)
+              rule: has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime)
             - fieldPath: .calendars
               message: 'spec.calendars: cannot be combined with anyTime'
               reason: FieldValueForbidden
               rule: '!has(self.calendars) || !has(self.anyTime)'
+            - fieldPath: .calendarsByCluster
+              message: 'spec.calendarsByCluster: cannot be combined with anyTime'
+              reason: FieldValueForbidden
+              rule: '!has(self.calendarsByCluster) || !has(self.anyTime)'
             - fieldPath: .upgrade
               message: 'spec.upgrade: order, maxConcurrentMachines, drain, managedTopology,
                 progressDeadline, machine.maxAttempts and machine.backoff apply only
@@ -1669,6 +1701,30 @@ spec:
           status:
             description: status is the observed state.
             properties:
+              actionRequired:
+                description: |-
+                  actionRequired is the first action that windlass status lists for the policy, once that has lasted one to two minutes. Health
+                  checks of GitOps tools can read it.
+                properties:
+                  message:
+                    description: message states the problem.
+                    maxLength: 1024
+                    type: string
+                  observedGeneration:
+                    description: observedGeneration is the generation of the policy
+                      for which it was found.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                  reason:
+                    description: reason is one of docs/status.md.
+                    maxLength: 64
+                    type: string
+                required:
+                - message
+                - observedGeneration
+                - reason
+                type: object
               artifacts:
                 description: artifacts is the evidence from its Rollouts, which outlives
                   them.

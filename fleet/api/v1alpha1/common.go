@@ -62,6 +62,9 @@ const (
 	// HoldAnnotation holds a reason, which defers the upgrade for at most `deferral.max`.
 	// +windlass:annotation=users;Cluster
 	HoldAnnotation = "fleet.windlass.dev/hold"
+	// NextUpgradeAnnotation holds JSON: the next `release`, its `policy` and `hub`, `notBefore`, and the `expected` window or day.
+	// +windlass:annotation=Windlass;Cluster
+	NextUpgradeAnnotation = "windlass.dev/next-upgrade"
 	// RunsManagementClusterAnnotation holds the name of the ManagementCluster that this cluster is, if the hub does not detect that.
 	// +windlass:annotation=users;Cluster
 	RunsManagementClusterAnnotation = "fleet.windlass.dev/runs-management-cluster"

@@ -64,15 +64,16 @@ const (
 	BudgetReserved FailureBudget = "Reserved"
 )
 
-// RolloutPolicySpec is the desired state of a policy. target, clusters, canaries, waves and one of calendars and anyTime are
-// required.
+// RolloutPolicySpec is the desired state of a policy. target, clusters, canaries, waves and one of calendars,
+// calendarsByCluster and anyTime are required.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.target)`,message="spec.target: is required, for example {channel: 1.33-classic/stable}",fieldPath=".target",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.clusters)`,message="spec.clusters: is required, for example {selector: {matchLabels: {tier: prod}}}, or {all: true}",fieldPath=".clusters",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.canaries)`,message="spec.canaries: is required: the clusters that are upgraded first, for example {names: [mgmt-a/shop/eu-1]}, or {none: true}",fieldPath=".canaries",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.waves) && size(self.waves) > 0`,message="spec.waves: is required, for example [{name: rest, rest: true}]",fieldPath=".waves",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.anyTime)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.calendarsByCluster) || !has(self.anyTime)`,message="spec.calendarsByCluster: cannot be combined with anyTime",fieldPath=".calendarsByCluster",reason=FieldValueForbidden
 //
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.upgrade) || !(has(self.upgrade.order) || has(self.upgrade.maxConcurrentMachines) || has(self.upgrade.drain) || has(self.upgrade.managedTopology) || has(self.upgrade.progressDeadline) || has(self.upgrade.machine) && (has(self.upgrade.machine.maxAttempts) || has(self.upgrade.machine.backoff)))`,message="spec.upgrade: order, maxConcurrentMachines, drain, managedTopology, progressDeadline, machine.maxAttempts and machine.backoff apply only to in-place upgrades; omit them with target.clusterAPI, where machine.timeout is the longest time in which no machine is replaced",fieldPath=".upgrade",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.checks) || !has(self.waves) || self.checks.all(c, !has(c.waves) || c.waves.all(name, name == 'canaries' || self.waves.exists(w, w.name == name)))`,message="spec.checks: each of waves must be canaries or the name of a wave, for example waves: [canaries]",fieldPath=".checks"
@@ -125,7 +126,22 @@ type RolloutPolicySpec struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.calendars: each must be the name of a MaintenanceCalendar, for example eu-nights"
 	Calendars []string `json:"calendars,omitempty"`
-	// anyTime allows upgrades without a calendar of the policy. Exactly one of calendars and anyTime must be set.
+	// calendarsByCluster names MaintenanceCalendars that each apply to the clusters in their clusterSelector, such as one for each
+	// region. A cluster that none of them selects is not upgraded, and requires action.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=50
+	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.calendarsByCluster: must not be empty, for example [eu, us]"
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.calendarsByCluster: each must be the name of a MaintenanceCalendar, for example eu"
+	CalendarsByCluster []string `json:"calendarsByCluster,omitempty"`
+
+	// announce keeps the next upgrade of each cluster in the annotation windlass.dev/next-upgrade of its Cluster, and notifies webhooks
+	// about a day ahead. Default: false.
+	// +optional
+	Announce bool `json:"announce,omitempty"`
+
+	// anyTime allows upgrades without a calendar of the policy. It cannot be combined with calendars or calendarsByCluster.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; otherwise omit it"
 	AnyTime *bool `json:"anyTime,omitempty"`

@@ -77,6 +77,11 @@ type RolloutPolicyStatus struct {
 	// +optional
 	ObservedSince *metav1.Time `json:"observedSince,omitempty"`
 
+	// actionRequired is the first action that windlass status lists for the policy, once that has lasted one to two minutes. Health
+	// checks of GitOps tools can read it.
+	// +optional
+	ActionRequired *RequiredAction `json:"actionRequired,omitempty"`
+
 	// suspensions are the artifacts that policies with this one in follow.after must not install. With automatic recovery, those of
 	// incidents also stop this policy.
 	// +optional
@@ -163,4 +168,20 @@ type EffectiveWave struct {
 func (p *RolloutPolicy) WaitsForRestart() bool {
 	ready := meta.FindStatusCondition(p.Status.Conditions, ReadyCondition)
 	return p.Status.Number == 0 && ready != nil && ready.Reason == string(RolloutCancelled)
+}
+
+// RequiredAction is a problem that only a user can resolve.
+type RequiredAction struct {
+	// reason is one of docs/status.md.
+	// +required
+	// +kubebuilder:validation:MaxLength=64
+	Reason string `json:"reason"`
+	// message states the problem.
+	// +required
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message"`
+	// observedGeneration is the generation of the policy for which it was found.
+	// +required
+	// +kubebuilder:validation:Minimum=0
+	ObservedGeneration int64 `json:"observedGeneration"`
 }

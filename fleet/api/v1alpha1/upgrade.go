@@ -108,6 +108,10 @@ type PolicyUpgrade struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('8760h')`,message="upgrade.workersWithin: must be a duration from 1s to 8760h, for example 24h"
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
+	// finishInWindow keeps a cluster that fits into a whole maintenance window from starting in the rest of one. It does not delay a
+	// repair, or a cluster that fits into no window. Default: false.
+	// +optional
+	FinishInWindow bool `json:"finishInWindow,omitempty"`
 	// hostedTimeout is how long the upgrade of a control plane without Nodes may take, such as that of Kamaji or EKS. Default 2h.
 	// +optional
 	// +kubebuilder:validation:Type=string
@@ -199,6 +203,10 @@ type UpgradeSettings struct {
 	// workersWithin is how long workers may have to wait for a maintenance window. If it is absent, there is no limit.
 	// +optional
 	WorkersWithin *metav1.Duration `json:"workersWithin,omitempty"`
+	// finishInWindow keeps a cluster that fits into a whole maintenance window from starting in the rest of one. It does not delay a
+	// repair, or a cluster that fits into no window. Default: false.
+	// +optional
+	FinishInWindow bool `json:"finishInWindow,omitempty"`
 	// hostedTimeout is how long the upgrade of a control plane without Nodes may take. Default 2h.
 	// +optional
 	HostedTimeout *metav1.Duration `json:"hostedTimeout,omitempty"`
@@ -284,6 +292,7 @@ func (s *RolloutPolicySpec) Settings() UpgradeSettings {
 	if d := s.Deferral; d != nil && d.Max != nil {
 		settings.DeferralMax = d.Max
 	}
+	settings.FinishInWindow = s.Upgrade != nil && s.Upgrade.FinishInWindow
 	settings.RefreshedAfter = s.Target.RefreshedAfter
 	setsAttempts := s.Upgrade != nil && s.Upgrade.Machine != nil && s.Upgrade.Machine.MaxAttempts != nil
 	settings.Machine.StopAfterUndo = s.Target.ClusterAPI == nil && !setsAttempts

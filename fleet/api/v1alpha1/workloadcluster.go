@@ -244,7 +244,7 @@ type Hold struct {
 	PendingCommit bool `json:"pendingCommit,omitempty"`
 }
 
-// ShortPool is a MachineDeployment that lacks machines while Windlass holds it.
+// ShortPool is a MachineDeployment that lacks working machines while Windlass holds it.
 type ShortPool struct {
 	// name of the MachineDeployment.
 	// +required
@@ -252,8 +252,12 @@ type ShortPool struct {
 	Name string `json:"name"`
 	// missing counts the replicas without a Machine.
 	// +required
-	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Minimum=0
 	Missing int32 `json:"missing"`
+	// unready counts the Machines whose Node is not ready.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Unready int32 `json:"unready,omitempty"`
 	// since is when it was first seen both held and short.
 	// +required
 	Since metav1.Time `json:"since"`

@@ -868,6 +868,11 @@ spec:
                             && duration(self) >= duration('1s') && duration(self)
                             <= duration('24h')
                     type: object
+                  finishInWindow:
+                    description: |-
+                      finishInWindow keeps a cluster that fits into a whole maintenance window from starting in the rest of one. It does not delay a
+                      repair, or a cluster that fits into no window. Default: false.
+                    type: boolean
                   hostedTimeout:
                     description: hostedTimeout is how long the upgrade of a control
                       plane without Nodes may take. Default 2h.

@@ -1401,8 +1401,8 @@ spec:
                 description: shortPools are the held MachineDeployments that have
                   fewer machines than replicas, also during an upgrade.
                 items:
-                  description: ShortPool is a MachineDeployment that lacks machines
-                    while Windlass holds it.
+                  description: ShortPool is a MachineDeployment that lacks working
+                    machines while Windlass holds it.
                   properties:
                     holds:
                       description: holds are its pause, its deferral, or both.
@@ -1444,7 +1444,7 @@ spec:
                     missing:
                       description: missing counts the replicas without a Machine.
                       format: int32
-                      minimum: 1
+                      minimum: 0
                       type: integer
                     name:
                       description: name of the MachineDeployment.
@@ -1454,6 +1454,11 @@ spec:
                       description: since is when it was first seen both held and short.
                       format: date-time
                       type: string
+                    unready:
+                      description: unready counts the Machines whose Node is not ready.
+                      format: int32
+                      minimum: 0
+                      type: integer
                   required:
                   - holds
                   - missing
