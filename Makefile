@@ -37,6 +37,7 @@ generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, t
 	go run ./cmd/tools/admission
 	go test -count=1 ./cmd/internal/installation -run TestFingerprintIsCurrent -update
 	go run ./cmd/tools/kustomize
+	go run ./cmd/tools/schemas
 	go run ./cmd/tools/specpages
 
 .PHONY: build
