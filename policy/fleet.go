@@ -96,9 +96,14 @@ type Fleet struct {
 	Unreachable Unreachable
 	// CatchUpFor is how long deferred clusters may start after the last regular wave. Zero means no limit.
 	CatchUpFor time.Duration
+	// DeferralMax is how long the request of a cluster owner is honored. Only predictions read it.
+	DeferralMax time.Duration
 	// LastWaiting is the most recently reported Decision.Waiting, if any.
 	LastWaiting *Waiting
 }
+
+// NoCalendar is the key in Fleet.Calendars for the clusters that need a calendar and have none. No object can have that name.
+const NoCalendar = "/none"
 
 // Calendar is one maintenance calendar.
 type Calendar struct {
@@ -148,6 +153,8 @@ type Limit struct {
 	Max int
 	// Elsewhere counts the clusters in progress in other rollouts, by group.
 	Elsewhere map[string]int
+	// Broken has the paths of the clusters that an upgrade has broken and that are not in progress, by group. They count too.
+	Broken map[string][]string
 }
 
 // Unreachable configures the handling of clusters in progress whose management cluster is unreachable
@@ -310,6 +317,8 @@ type Work struct {
 	// limits how long the first worker may then wait for a maintenance window. Zero means no limit.
 	Whole         bool
 	WorkersWithin time.Duration
+	// InOneWindow, in the first item, lets the cluster start only if all its work fits into the window, provided that it fits into any.
+	InOneWindow bool
 	// Pool means that the unit described by Whole is a MachinePool.
 	Pool bool
 	// Sync is the part of Each that a GitOps tool may take to apply a commit, before the first machine starts.

@@ -130,7 +130,7 @@ var (
 	ReasonWindowClosed = declare(OfRollout, "WindowClosed", AtInstant,
 		"a calendar is closed; UNTIL is the next window that is long enough", Idle, Routine, ForWindow)
 	ReasonNotEnoughTimeLeft = declare(OfRollout, "NotEnoughTimeLeft", AtInstant,
-		"the rest of the window is too short for a machine; UNTIL is the next window that is long enough", Idle, Routine, ForWindow)
+		"the rest of the window is too short for a machine, or with `finishInWindow` for the cluster; UNTIL is the next window that is long enough", Idle, Routine, ForWindow)
 	ReasonWindowTooShort = declare(OfRollout, "WindowTooShort", ByPerson,
 		"no window within a year is a minute longer than a machine takes: make the windows longer, or `machine.expected` shorter", Idle)
 	ReasonWorkersTooLate = declare(OfRollout, "WorkersTooLate", AtInstant,
@@ -201,6 +201,10 @@ var (
 	ReasonWaitingForK8sd = declare(OfCluster, "WaitingForK8sd", ByEvent,
 		"an Upgrade of k8sd in the workload cluster is open, must be deleted first, or cannot be read; if action is required, the message has the command",
 		event("k8sd"), ReleasesSlot, ForWorkload)
+	ReasonNoCalendar = declare(OfCluster, "NoCalendar", ByPerson,
+		"none of `calendarsByCluster` selects the cluster: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot)
+	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", ByEvent,
+		"upgrades have broken as many clusters with the same label as `limits` allows in progress", event("healthy"), ReleasesSlot, Covered)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
 		"Deferred: the cluster owner set `defer-until` or `hold`", ReleasesSlot, UserStop)
 )

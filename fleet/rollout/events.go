@@ -5,10 +5,13 @@ package rollout
 
 import (
 	"context"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -72,5 +75,19 @@ func countNotStarted(f policy.Fleet) int {
 func (r *Reconciler) event(ro *fleetv1.Rollout, e report.Event) {
 	if r.Events != nil {
 		r.Events.Eventf(ro, nil, e.Type, e.What, e.Action, "%s", e.Message)
+	}
+}
+
+// reportOverruledDeferrals records an event for each cluster that has just started against the request of its owner.
+func (r *Reconciler) reportOverruledDeferrals(h observe.Hub, written []desiredSpec, now time.Time) {
+	for _, w := range written {
+		starts := w.cu.Spec.Intent == fleetv1.IntentWait && w.spec.Intent == fleetv1.IntentRun
+		if !starts || w.cu.Status.DeferredSince == nil || observe.Bypasses(w.cu, fleetv1.BypassDeferral, now) {
+			continue
+		}
+		r.event(h.Rollout, report.Event{
+			Type: corev1.EventTypeWarning, What: "DeferralOverruled", Action: "Deciding",
+			Message: w.cu.Path() + " starts although its owner defers it, because deferral.max of the policy has passed",
+		})
 	}
 }

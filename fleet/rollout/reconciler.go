@@ -231,6 +231,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := cmp.Or(r.writer().writeSpecs(ctx, firstBatch(others)), r.writer().requestChecks(ctx, h, d)); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
+	r.reportOverruledDeferrals(h, firstBatch(others), now)
 	if wait := r.RateLimit.Wait(ro.UID); wait > 0 && onlyDetailsChanged(&ro.Status, &status) {
 		return reconcile.Result{RequeueAfter: wait}, nil // The intents are written, and status details can wait.
 	}

@@ -93,6 +93,10 @@ func (d Deferral) wait(now time.Time, waveOpen bool) policy.Waiting {
 		why = cmp.Or(d.Problem, why)
 	}
 	message += ": " + cmp.Or(why, "no reason was given")
+	mayOutlast := until.IsZero() || now.Before(until.Add(-d.Max))
+	if d.Since.IsZero() && mayOutlast {
+		message += "; the deferral applies for at most " + text.Setting(d.Max) + " from the start of its wave (deferral.max)"
+	}
 	if end := d.end(); !end.IsZero() && !until.Before(end) {
 		until = end
 		message += fmt.Sprintf("; the deferral applies until %s (deferral.max: %s)", end.UTC().Format(time.RFC3339), text.Setting(d.Max))

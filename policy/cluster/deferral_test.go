@@ -120,7 +120,8 @@ func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 			"the cluster owner put it on hold: audit; the deferral applies until 2026-12-08T12:00:00Z (deferral.max: 168h)", noon.Add(week), true,
 		},
 		"a hold in a wave that is not open": {
-			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})}, "the cluster owner put it on hold: audit", time.Time{}, false,
+			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})},
+			"the cluster owner put it on hold: audit; the deferral applies for at most 168h from the start of its wave (deferral.max)", time.Time{}, false,
 		},
 		"an invalid annotation": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honoredSince(noon)},

@@ -88,7 +88,9 @@ func (s *simulation) applyEvent(e Event) {
 		ef = effect{"ignored, since there is no " + string(e.Kind), func(*simulation, Event) {}}
 	}
 	for _, r := range s.rollouts {
-		if !r.outlives(e) {
+		isForOtherStep := !e.Lasts() && e.Kind != TargetMoves && !r.installs(e.Version)
+		isOver := r.in.Step != "" && r.lastDecision.Ended && r.lastDecision.Phase == policy.PhaseSucceeded
+		if !r.outlives(e) && !isForOtherStep && !isOver {
 			r.addEntry(EventEntry, "", "%s", e.describe(ef.text, r.formatTime))
 		}
 	}
@@ -142,7 +144,7 @@ func onFleet(apply func(*policy.Fleet, Event)) func(*simulation, Event) {
 	return func(s *simulation, e Event) {
 		for _, r := range s.rollouts {
 			later := r.in.Step != "" && !e.Lasts() && e.At.Before(r.in.From)
-			if !later && !r.outlives(e) && (e.Version == "" || e.Version == r.in.Step || strings.HasPrefix(r.in.Step, e.Version+"+")) {
+			if !later && !r.outlives(e) && r.installs(e.Version) {
 				apply(&r.fleet, e)
 			}
 		}
@@ -259,6 +261,11 @@ func (s *simulation) moveTarget(e Event) {
 		r.versions = maps.Clone(r.versions) // clusters that have finished share the old ones
 		r.versions[architecture] = e.Version
 	}
+}
+
+// installs reports whether the version of an event, which may be empty, selects the rollout.
+func (r *rollout) installs(version string) bool {
+	return version == "" || version == r.in.Step || strings.HasPrefix(r.in.Step, version+"+")
 }
 
 // outlives reports whether an event supersedes only the rollouts of one policy that started before it, and this is not one of them.

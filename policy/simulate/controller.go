@@ -114,8 +114,7 @@ func (rc *rolloutCluster) grantedAt(owner int) time.Time {
 // nextMachine returns the name of the machine that is being upgraded, or else of the next one.
 func (rc *rolloutCluster) nextMachine() string { return rc.name() + "-" + strconv.Itoa(rc.done+1) }
 
-// store persists the state that the controller needs for its next step. It reports whether the phase or reason changed, which
-// requires another reconcile.
+// store persists the state that the controller needs for its next step. It reports whether that requires another reconcile.
 func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 	o := &rc.stored
 	if changed = step.Phase != o.Phase || step.Reason != o.Reason; changed {
@@ -129,8 +128,9 @@ func (rc *rolloutCluster) store(step cluster.Step) (changed bool) {
 		o.StartedAt = rc.transitionTime(step.Starts, o.StartedAt)
 	}
 	o.ProvenSince = rc.transitionTime(step.AllProven, o.ProvenSince)
+	startsCounting := step.DeferralCounts && o.Deferral.Since.IsZero() // Only the next step knows when that ends.
 	o.Deferral.Since = rc.transitionTime(step.DeferralCounts, o.Deferral.Since)
-	return changed
+	return changed || startsCounting
 }
 
 // transitionTime returns the transition time of a condition: zero if it is false, otherwise the stored time, which defaults to now.

@@ -176,7 +176,8 @@ func (r *rollout) writeInstructions(d policy.Decision, clusters []*rolloutCluste
 		c := &r.fleet.Clusters[rc.index]
 		open := c.Reason != policy.ReasonWaiting && policy.ReasonIs(c.Reason, policy.ReleasesSlot) && rc.waveOpen()
 		idle := c.Intent == policy.Wait || c.Intent == "" || c.Phase == policy.Succeeded && c.Settled
-		if idle && c.Review != policy.ReviewOpen && rc.written.intent == c.Intent && rc.written.waveOpen == open {
+		needsHold := c.Review == policy.ReviewOpen || holds[c.ID].Reason == policy.ReasonNoCalendar || holds[c.ID].Reason == policy.ReasonPartnerBroken
+		if idle && !needsHold && rc.written.intent == c.Intent && rc.written.waveOpen == open {
 			continue
 		}
 		next := instructions{rc.written.generation, c.Intent, c.NotAfter, rc.nextRole(*c), holds[c.ID], open}

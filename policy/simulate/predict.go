@@ -27,7 +27,7 @@ func Predict(fleet policy.Fleet, from time.Time) map[string]Prediction {
 		return nil
 	}
 	result := Run(Input{
-		Fleet: fleet, From: from, Approved: true, Decisions: maxDecisions(len(fleet.Clusters)), Quiet: true,
+		Fleet: fleet, From: from, Approved: true, MaxDeferral: fleet.DeferralMax, Decisions: maxDecisions(len(fleet.Clusters)), Quiet: true,
 	})
 	predictions := make(map[string]Prediction, len(result.Clusters))
 	for _, c := range result.Clusters {
