@@ -3,7 +3,10 @@
 
 package policy
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Decide computes the phase of a rollout, the intents to write and the reasons why other clusters wait. For the same Fleet,
 // the result is the same at any time before Recheck. Calling it again after the intents are written starts no cluster twice.
@@ -96,7 +99,7 @@ func (s *rolloutSnapshot) intents(status state, starts map[int]bool, waits map[i
 func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]IntentChange, held *[]ClusterWait) *Waiting {
 	c := &s.Clusters[i]
 	if !starts && c.keepsIntent() {
-		if hold := s.proposalHold(status, c); hold != nil && c.intent() == Wait {
+		if hold := cmp.Or(s.proposalHold(status, c), s.keptBack.why(c)); hold != nil && c.intent() == Wait {
 			*held = append(*held, ClusterWait{c.ID, c.Path, *hold})
 		}
 		return nil

@@ -200,7 +200,7 @@ const maxSearchSteps = 200
 // satisfies WorkersWithin. It returns zero if there is no such time or from is zero.
 func (h *schedule) earliestStart(work []Work, from time.Time) time.Time {
 	for range maxSearchSteps {
-		at, fits := h.firstFit(from, nextUnit(work).takes)
+		at, fits := h.firstFit(from, h.startUnit(work).takes)
 		if from.IsZero() || !fits {
 			break
 		}

@@ -36,6 +36,9 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	if d.Phase != PhaseProgressing && d.Phase != PhaseCatchingUp {
 		return nil
 	}
+	if f.hasBrokenPartners() {
+		return nil
+	}
 	s := newRolloutSnapshot(f, now)
 	if w := s.wave(); w == nil || w.Name != d.Current || s.isolated != nil || s.incomplete != nil || !s.hasStableEvidence() {
 		return nil

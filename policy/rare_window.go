@@ -71,7 +71,11 @@ func (s *rolloutSnapshot) findRareWindows() {
 
 // nextWindow returns when the calendars next let a cluster work. It is zero if they do now, or if that is not known.
 func (s *rolloutSnapshot) nextWindow(c *Cluster) time.Time {
-	why, _ := s.schedules.of(c).mayStart(nextUnit(c.Work))
+	h, unit := s.schedules.of(c), nextUnit(c.Work)
+	if c.notStarted() {
+		unit = h.startUnit(c.Work)
+	}
+	why, _ := h.mayStart(unit)
 	if why == nil || !why.awaitsWindow() {
 		return time.Time{}
 	}

@@ -16,6 +16,7 @@ type rolloutSnapshot struct {
 	*decisionTime
 	schedules  *scheduleCache
 	slots      slots
+	keptBack   keptBack
 	waves      []wave
 	assignment waveAssignment
 	// catchUp is the index of the catch-up wave, or -1 if there is none.
@@ -79,6 +80,8 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	if slices.Contains(s.assignment.wave, -1) || slices.ContainsFunc(s.waves, missing) {
 		s.incomplete = wait(ReasonPlanIncomplete, "a ClusterUpgrade of the plan is missing, so limits cannot be checked")
 	}
+	_, lacksCalendar := f.Calendars[NoCalendar]
+	s.keptBack = keptBack{schedules: s.schedules, slots: &s.slots, applies: lacksCalendar || f.hasBrokenPartners()}
 	s.findRareWindows()
 	s.measureSoaks()
 	s.findArtifacts()

@@ -111,6 +111,9 @@ func (s *rolloutSnapshot) startChecks() []check {
 	if s.hasMoved || !s.ChannelKnownUntil.IsZero() {
 		all = append(all, check{"its snap channel still has the release", s.schedules.channelWait, sameLimit})
 	}
+	if s.hasBrokenPartners() {
+		all = append(all, check{"no broken cluster with the same label takes its slot", s.keptBack.brokenPartners, sameLimit})
+	}
 	if s.hasHosts() {
 		all = append(all, check{"no cluster that manages it, or that it manages, is in progress", s.slots.hostConflict, thisCluster})
 	}

@@ -45,6 +45,8 @@ type schedule struct {
 	verdicts map[workUnit]startVerdict
 	// longest is the length of the longest window within a year. It is computed on first use.
 	longest time.Duration
+	// longestOpening is longest without the Freezes.
+	longestOpening time.Duration
 	// rare caches isRare.
 	rare *bool
 	// rechecked is set by recheckBoundaries.
@@ -56,10 +58,15 @@ type workUnit struct {
 	// takes includes sync.
 	takes, sync time.Duration
 	whole, pool bool
+	// cluster means that it is all the work of a cluster. See startUnit.
+	cluster bool
 }
 
 // String describes the unit in messages.
 func (p workUnit) String() string {
+	if p.cluster {
+		return fmt.Sprintf("a cluster that takes %s (finishInWindow)", text.Duration(p.takes))
+	}
 	if p.pool {
 		return fmt.Sprintf("a MachinePool that takes %s", text.Duration(p.takes))
 	}
@@ -156,6 +163,8 @@ func (sc *scheduleCache) calendar(key string) (Calendar, *Waiting) {
 	switch {
 	case !found:
 		return Calendar{Name: key}, wait(ReasonCalendarInvalid, "calendar %s does not exist, so it counts as closed", key)
+	case key == NoCalendar:
+		return calendar, wait(ReasonNoCalendar, "%s", calendar.Message)
 	case calendar.Hours != nil:
 		return calendar, nil
 	}
@@ -166,7 +175,7 @@ func (sc *scheduleCache) calendar(key string) (Calendar, *Waiting) {
 // closed returns a wait if the cluster's schedule does not allow it to start now.
 func (sc *scheduleCache) closed(c *Cluster) *Waiting {
 	h := sc.of(c)
-	why, _ := h.mayStart(nextUnit(c.Work))
+	why, _ := h.mayStart(h.startUnit(c.Work))
 	switch {
 	case why == nil:
 		h.recheckBeforeFreeze(c.Work)
@@ -332,8 +341,26 @@ func roundUpToSecond(d time.Duration) time.Duration {
 func nextUnit(work []Work) workUnit {
 	for _, w := range work {
 		if w.Machines > 0 {
-			return workUnit{roundUpToSecond(w.Each), roundUpToSecond(w.Sync), w.Whole, w.Pool}
+			return workUnit{takes: roundUpToSecond(w.Each), sync: roundUpToSecond(w.Sync), whole: w.Whole, pool: w.Pool}
 		}
 	}
 	return workUnit{}
+}
+
+// startUnit returns the work that must fit into a window for a cluster to start in it.
+func (h *schedule) startUnit(work []Work) workUnit {
+	if len(work) == 0 || !work[0].InOneWindow {
+		return nextUnit(work)
+	}
+	all := workUnit{cluster: true}
+	for _, w := range work {
+		all.takes += time.Duration(w.rounds()) * roundUpToSecond(w.Each)
+	}
+	if h.longestOpening == 0 {
+		h.longestOpening = h.calendar.Longest(h.now.Truncate(oneDay))
+	}
+	if requiredWindow(all.takes) > h.longestOpening {
+		return nextUnit(work)
+	}
+	return all
 }

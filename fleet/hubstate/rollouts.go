@@ -79,24 +79,10 @@ func (s *State) Fleet(ro *fleetv1.Rollout) policy.Fleet {
 	if f, found := s.fleets[ro]; found {
 		return f
 	}
-	ns, members := ro.Namespace, map[string]*fleetv1.ManagementCluster{}
-	for _, mc := range in(s.ManagementClusters, ns) {
-		members[mc.Name] = mc
-	}
-	h := observe.Hub{
-		Rollout: ro, Members: members, WorkloadClusters: in(s.WorkloadClusters, ns), Policies: in(s.Policies, ns), Rollouts: in(s.Rollouts, ns),
-		Upgrades: in(s.ClusterUpgrades, ns), Catalogs: s.Catalogs, Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns),
-		Calendars: in(s.Calendars, ns), Freezes: in(s.Freezes, ns, s.hubNamespace), Approvals: in(s.Approvals, ns),
-		Repositories: in(s.Repositories, ns), AuthorsVerified: verified, Compiled: &observe.Calendars{},
-	}
-	h.Relate()
-	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {
-		h.PlanReason, h.PlanMessage = why.Reason, why.Message
-	}
 	if s.fleets == nil {
 		s.fleets = map[*fleetv1.Rollout]policy.Fleet{}
 	}
-	s.fleets[ro] = observe.Fleet(h)
+	s.fleets[ro] = observe.Fleet(s.Hub(ro))
 	return s.fleets[ro]
 }
 
@@ -152,3 +138,27 @@ func (s *State) Inventory(namespace string) observe.Inventory {
 
 // ChecksIn returns the Checks of a namespace.
 func (s *State) ChecksIn(namespace string) []*fleetv1.Check { return in(s.Checks, namespace) }
+
+// Hub returns the objects that the decisions about a rollout depend on.
+func (s *State) Hub(ro *fleetv1.Rollout) observe.Hub {
+	ns, members := ro.Namespace, map[string]*fleetv1.ManagementCluster{}
+	for _, mc := range in(s.ManagementClusters, ns) {
+		members[mc.Name] = mc
+	}
+	h := observe.Hub{
+		Rollout: ro, Members: members, WorkloadClusters: in(s.WorkloadClusters, ns), Policies: in(s.Policies, ns), Rollouts: in(s.Rollouts, ns),
+		Upgrades: in(s.ClusterUpgrades, ns), Catalogs: s.Catalogs, Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns),
+		Calendars: in(s.Calendars, ns), Freezes: in(s.Freezes, ns, s.hubNamespace), Approvals: in(s.Approvals, ns),
+		Repositories: in(s.Repositories, ns), AuthorsVerified: verified, Compiled: &observe.Calendars{},
+	}
+	h.Relate()
+	if why := ro.Status.Waiting; ro.Status.Plan == nil && why != nil {
+		h.PlanReason, h.PlanMessage = why.Reason, why.Message
+	}
+	return h
+}
+
+// CalendarsIn returns the calendars of a namespace.
+func (s *State) CalendarsIn(namespace string) []*fleetv1.MaintenanceCalendar {
+	return in(s.Calendars, namespace)
+}

@@ -20,7 +20,9 @@ type calendarFinder struct {
 	hub           *Hub
 	byName        map[string]*fleetv1.MaintenanceCalendar
 	namedByPolicy []string
-	selecting     []selectingCalendar
+	// byCluster is calendarsByCluster of the policy.
+	byCluster []string
+	selecting []selectingCalendar
 	// all are the calendars that apply to at least one cluster, by key.
 	all map[string]policy.Calendar
 	// shared are the lists of keys that were returned, so that clusters with the same calendars share one list.
@@ -42,7 +44,8 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 		return x // The rollout is cancelled.
 	}
 	x.namedByPolicy = h.Policy.Spec.Calendars
-	if len(x.namedByPolicy) == 0 && !value(h.Policy.Spec.AnyTime) {
+	x.byCluster = h.Policy.Spec.CalendarsByCluster
+	if len(x.namedByPolicy)+len(x.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) {
 		// The API server rejects a policy with neither. If one exists, it never opens
 		// (invariant "No implicit widening").
 		x.namedByPolicy = []string{""}
@@ -60,11 +63,14 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 
 // of returns the keys of the calendars that apply to a cluster.
 func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []string {
-	names := slices.Clone(x.namedByPolicy)
-	for _, b := range x.selecting {
-		if b.selects == nil || (wc != nil && b.selects.Matches(labels.Set(wc.Labels))) {
-			names = append(names, b.name)
-		}
+	selecting := x.selectors(wc)
+	if wc != nil && !x.covers(selecting) {
+		x.all[policy.NoCalendar] = policy.Calendar{Message: WhyNoCalendar(x.hub.Policy, x.hub.Calendars)}
+		return []string{policy.NoCalendar}
+	}
+	names := slices.Concat(x.namedByPolicy, selecting)
+	if wc == nil { // Its labels are unknown.
+		names = append(names, x.byCluster...)
 	}
 	if len(names) == 0 {
 		return nil
@@ -78,6 +84,22 @@ func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 		x.shared[joined] = names
 	}
 	return x.shared[joined]
+}
+
+// selectors returns the names of the calendars that select a cluster, which may be nil.
+func (x *calendarFinder) selectors(wc *fleetv1.WorkloadCluster) (names []string) {
+	for _, b := range x.selecting {
+		matches := b.selects != nil && wc != nil && b.selects.Matches(labels.Set(wc.Labels))
+		if matches || b.selects == nil {
+			names = append(names, b.name)
+		}
+	}
+	return names
+}
+
+// covers reports whether the calendars that select a cluster satisfy calendarsByCluster.
+func (x *calendarFinder) covers(selecting []string) bool {
+	return len(x.byCluster) == 0 || slices.ContainsFunc(selecting, func(name string) bool { return slices.Contains(x.byCluster, name) })
 }
 
 // add adds a calendar in the time zone of a cluster, and returns its key.

@@ -176,3 +176,24 @@ func (c *converter) hasFailedJob(cu *fleetv1.ClusterUpgrade) bool {
 		return f.Result == fleetv1.CheckFailed && !checks.Specs[f.Name].IsReadOnly()
 	})
 }
+
+// observedFault reports whether an incident follows the checks or the health of a cluster after an upgrade, and whether those still fail.
+func observedFault(policies []*fleetv1.RolloutPolicy, cu *fleetv1.ClusterUpgrade) (isObserved, lasts bool) {
+	for _, p := range policies {
+		for i := range p.Status.Incidents {
+			x := &p.Status.Incidents[i]
+			isOwn := x.Upgrade == cu.Name || x.Rollback == cu.Spec.Rollout.Name
+			if !isOwn || !release.Cause(x.Cause).IsObserved() {
+				continue
+			}
+			state := release.IncidentState(x.State)
+			isOpen := state == release.IncidentBroken || state == release.IncidentSuspended
+			isObserved = true
+			lasts = isOpen && x.Result == ""
+			if x.OwnFault {
+				lasts = !x.Dismissed
+			}
+		}
+	}
+	return isObserved, lasts
+}

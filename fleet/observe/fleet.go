@@ -139,6 +139,7 @@ func Fleet(h Hub) policy.Fleet {
 	}
 	if h.Policy != nil {
 		applySettings(&f, &h.Policy.Spec)
+		f.DeferralMax = value(planned(h).DeferralMax).Duration
 	}
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves, channel)
@@ -315,6 +316,9 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
+		if len(c.Work) > 0 { // Waiting would only prolong an unfinished upgrade or a fault.
+			c.Work[0].InOneWindow = cu.Spec.Upgrade.FinishInWindow && !c.Changed && !cu.Spec.Repair && !b.hub.Rollout.IsRollback()
+		}
 		c.Review = reviewOf(b.hub.Repositories, cu, func() bool { return len(c.Work) > 0 && c.Work[0].Whole && !c.Work[0].Pool })
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
 		c.PausedSince, c.UnpausedAt = pause(wc)

@@ -19,6 +19,9 @@ func (b *builder) limits() []policy.Limit {
 		for _, cu := range b.elsewhere {
 			l.Elsewhere[b.group(s, cu)]++
 		}
+		if s.PerLabel != "" && !b.hub.Rollout.IsRollback() {
+			l.Broken = b.brokenByLabel(s.PerLabel)
+		}
 		list = append(list, l)
 	}
 	return list

@@ -29,6 +29,8 @@ type Settings struct {
 	ReserveBudget bool `json:"reserveBudget,omitempty"`
 	// AnyTime is true if the policy explicitly names no calendar. Calendars can still apply through their own selectors.
 	AnyTime bool `json:"anyTime,omitempty"`
+	// ByCluster is the sorted calendarsByCluster of the policy. Those that select a cluster are also in Calendars.
+	ByCluster []string `json:"byCluster,omitempty"`
 	// Calendars lists the calendars that apply to the rollout, in any order. A calendar with several time zones appears once.
 	Calendars []CalendarSettings `json:"calendars,omitempty"`
 	// MaxUnknown mirrors policy.Unreachable.MaxUnknown. A negative value means the MaxConcurrency of the wave.

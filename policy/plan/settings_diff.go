@@ -114,8 +114,14 @@ func (d *settingsDiff) limits() {
 
 // calendars reports calendars that were removed, narrowed or edited in any way. An added or invalid calendar only restricts the rollout.
 func (d *settingsDiff) calendars() {
-	unspecified := func(c canonical) bool { return !c.AnyTime && !hasPolicyCalendar(c.Calendars) }
+	unspecified := func(c canonical) bool { return !c.AnyTime && !hasPolicyCalendar(c.Calendars) && len(c.ByCluster) == 0 }
 	d.addIf(unspecified(d.was) || unspecified(d.is), "neither calendars nor anyTime is set")
+	if len(d.was.ByCluster) > 0 { // Either change opens clusters that had no calendar.
+		d.addIf(len(d.is.ByCluster) == 0, "calendarsByCluster was removed")
+		for _, name := range d.is.ByCluster {
+			d.addIf(!slices.Contains(d.was.ByCluster, name), "calendar %s was added to calendarsByCluster", name)
+		}
+	}
 	for _, was := range d.was.Calendars {
 		if slices.ContainsFunc(d.is.Calendars, func(is CalendarSettings) bool { return is.restricts(was) }) {
 			continue

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+// Timetable says when the clusters of a rollout may start, apart from their order and the limits. It is not safe for concurrent use.
+type Timetable struct{ s *rolloutSnapshot }
+
+// NewTimetable returns the timetable of a rollout.
+func NewTimetable(f Fleet, now time.Time) Timetable { return Timetable{newRolloutSnapshot(f, now)} }
+
+// NotBefore returns the first time, from a given one on, at which the running soaks, the windows and the Freezes let a cluster start.
+// It is zero if they never do. It counts nothing that can turn out shorter: no estimate, and no soak that has yet to start.
+func (t Timetable) NotBefore(c *Cluster, from time.Time) time.Time {
+	if !c.urgent(t.s.now) {
+		for i := range max(0, min(c.Wave, t.s.current)) {
+			from = Later(from, t.s.waves[i].soak.until)
+		}
+	}
+	return t.s.schedules.of(c).earliestStart(nil, from)
+}
+
+// Window returns the maintenance window of a cluster that contains a time, or else the next one. It is zero without a calendar.
+func (t Timetable) Window(c *Cluster, at time.Time) window.Span {
+	_, span, _ := t.s.schedules.of(c).calendar.Fits(at, 0)
+	return span
+}
+
+// Closed returns why the calendars and Freezes of a cluster do not let it start now, or nil.
+func (t Timetable) Closed(c *Cluster) *Waiting {
+	return cmp.Or(t.s.schedules.frozen(c), t.s.schedules.closed(c))
+}
