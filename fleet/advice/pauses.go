@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -65,7 +65,7 @@ func (s subject) ownerStop(wc *fleetv1.WorkloadCluster) *Why {
 		return nil
 	}
 	status := &history[len(history)-1].Status
-	deferred := wc.Status.Hold != "" || s.now.Before(fleetv1.Instant(wc.Status.DeferUntil))
+	deferred := observe.OwnerDefers(wc, s.now)
 	if status.Reason == policy.ReasonOwnerPaused || status.Reason == policy.ReasonDeferredByOwner && deferred {
 		return action(status.Reason, status.Message, status.Since)
 	}
@@ -87,11 +87,7 @@ func (a advisor) isBriefPause(why *Why) bool {
 
 // endOwnerStop leads to a cluster that its owner has stopped.
 func endOwnerStop(wc *fleetv1.WorkloadCluster) remedy {
-	cu := &fleetv1.ClusterUpgrade{
-		ObjectMeta: metav1.ObjectMeta{Namespace: wc.Namespace},
-		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: wc.Spec.ManagementCluster, Cluster: wc.Spec.Cluster},
-	}
 	return func(s subject) []Step {
-		return inManagementCluster("ask the cluster owner to end the pause or the deferral. See the state of the cluster", "describe")(s.with(cu))
+		return inManagementCluster("ask the cluster owner to end the pause or the deferral. See the state of the cluster", "describe")(s.with(unplanned(wc)))
 	}
 }

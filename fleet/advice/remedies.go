@@ -247,21 +247,6 @@ func blockWithdrawn(s subject) []Step {
 	return setInCatalog("block it", "blocked")(s)
 }
 
-// editCalendar opens the calendars of a policy and its rollout, unless one is missing.
-func editCalendar(s subject) []Step {
-	names := slices.Clone(s.ownPolicy().Spec.Calendars)
-	for _, c := range s.Fleet(s.Rollout(s.namespace, s.rollout)).Calendars {
-		names = append(names, c.Name)
-	}
-	names = slices.Compact(slices.Sorted(slices.Values(names)))
-	for _, name := range names {
-		if !slices.ContainsFunc(s.Calendars, func(c *fleetv1.MaintenanceCalendar) bool { return c.Namespace == s.namespace && c.Name == name }) {
-			return kubectl("apply the manifest of MaintenanceCalendar "+name, "apply", nil, "-f", "…")
-		}
-	}
-	return stepsIf(len(names) > 0, kubectl("change the calendar", "edit", append([]string{"maintenancecalendar"}, names...))...)
-}
-
 func checkRuns(s subject) []Step {
 	return kubectl("fix the cause. See all results", "get", []string{"checkruns"}, "-l", observe.RolloutLabel+"="+s.rollout)
 }

@@ -38,18 +38,34 @@ func (a advisor) shortPools(wc *fleetv1.WorkloadCluster) (overdue []fleetv1.Shor
 	for _, pool := range wc.Status.ShortPools {
 		mc := a.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
 		current := mc != nil && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReadyCondition)
-		if current && len(pool.Holds) > 0 && a.observedFor(pool.Since.Time) >= shortPoolPatience {
+		counts := pool.Missing > 0 || awaitsSchedule(a.lastStarted(wc)) // Otherwise its upgrade reports the unready machine.
+		if current && counts && len(pool.Holds) > 0 && a.observedFor(pool.Since.Time) >= shortPoolPatience {
 			overdue = append(overdue, pool)
 		}
 	}
 	return overdue
 }
 
+// awaitsSchedule reports whether an upgrade, which may be nil, waits for a maintenance window, or for the end of a Freeze.
+func awaitsSchedule(cu *fleetv1.ClusterUpgrade) bool {
+	if cu == nil {
+		return false
+	}
+	return cu.Status.Reason == policy.ReasonFrozen || policy.ReasonIs(cu.Status.Reason, policy.ForWindow)
+}
+
+func shortageOf(pool fleetv1.ShortPool) string {
+	if pool.Missing == 0 {
+		return " has " + text.Count(int(pool.Unready), "unready machine") + ", and is not remediated"
+	}
+	return " lacks " + text.Count(int(pool.Missing), "machine")
+}
+
 // shortageUnder continues the description of a hold with the machines that it keeps from being created.
 func (a advisor) shortageUnder(wc *fleetv1.WorkloadCluster, h fleetv1.Hold) (shortage string) {
 	for _, pool := range a.shortPools(wc) {
 		if slices.Contains(pool.Holds, h) {
-			shortage += "; " + pool.Name + " lacks " + text.Count(int(pool.Missing), "machine")
+			shortage += "; " + pool.Name + shortageOf(pool)
 		}
 	}
 	return shortage
@@ -67,7 +83,7 @@ func (a advisor) shortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) 
 	}
 	return Item{
 		Kind: s.kind, Namespace: s.namespace, Name: s.name, Policy: s.policyName, Reason: poolHeld,
-		What:  "MachineDeployment " + pool.Name + " of cluster " + s.label() + " lacks " + text.Count(int(pool.Missing), "machine") + ": " + why,
+		What:  "MachineDeployment " + pool.Name + " of cluster " + s.label() + shortageOf(pool) + ": " + why,
 		Steps: s.offer(s.offer(nil, continueHeldUpgrade), refillPool(wc, pool)),
 		Hold:  new(holdOf(wc, pool.Holds[0], a.Catalogs)),
 	}

@@ -91,6 +91,8 @@ var table = byReason(
 	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), undoStop, releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),
+	on(policy.ReasonNoCalendar).offer(inManagementCluster("correct the labels of the cluster", "edit"), editCalendar),
+	on(policy.ReasonPartnerBroken).offer(onClusters(1, "repair its partner, or upgrade it anyway", "upgrade-now", "--for=8h"), skip),
 	on(policy.ReasonDeferredByOwner).offer(editCluster, bypass("deferral", "upgrade it although its owner defers it"), skip),
 	on(policy.ReasonVersionRefused).offer(allowCopies, correctEarlierVersion, edit, editCluster, skip),
 	on(policy.ReasonSingleControlPlane).offer(allowSingleControlPlane, editCluster, skip),
