@@ -1,0 +1,194 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package next
+
+import (
+	"cmp"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/plan"
+)
+
+// rollout is one that runs, or that a policy is going to create.
+type rollout struct {
+	*fleetv1.Rollout
+	exists    bool
+	fleet     policy.Fleet
+	timetable policy.Timetable
+	// clusters are those that it has yet to upgrade, by path. upgrades are by name.
+	clusters map[string]*policy.Cluster
+	upgrades map[string]*fleetv1.ClusterUpgrade
+	// from is its earliest start, or else now.
+	now, from time.Time
+	// delay is a wait of the whole rollout whose end is unknown, if it has one.
+	delay string
+}
+
+func (f *Finder) newRollout(ro *fleetv1.Rollout, fleet policy.Fleet, upgrades []*fleetv1.ClusterUpgrade) *rollout {
+	r := &rollout{
+		Rollout: ro, fleet: fleet, timetable: policy.NewTimetable(fleet, f.now), now: f.now, from: f.now,
+		clusters: map[string]*policy.Cluster{}, upgrades: observe.ByName(upgrades),
+	}
+	for i := range fleet.Clusters {
+		if c := &fleet.Clusters[i]; !cluster.Final(c.Phase) && !c.Skip && !c.Removed && !c.RolledBack {
+			r.clusters[c.Path] = c
+		}
+	}
+	return r
+}
+
+// running returns the rollouts of a policy that may still start a cluster.
+func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
+	for _, ro := range f.state.Rollouts {
+		switch {
+		case ro.Namespace != p.Namespace, ro.Spec.Policy.Name != p.Name, report.Ended(ro.Status.Phase):
+		case ro.Status.Waiting != nil && isGivenUp(ro.Status.Waiting.Reason):
+		case ro.Status.Plan == nil:
+			all = append(all, f.planned(p, ro.Spec, f.now, "")...)
+		default:
+			r := f.newRollout(ro, f.state.Fleet(ro), f.state.UpgradesIn(ro))
+			r.exists = true
+			r.delay = whyStopped(ro)
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// isGivenUp reports whether a reason means that a release is not expected to be installed any more.
+func isGivenUp(reason string) bool {
+	hasFailed := reason == policy.ReasonRolledBack || reason == policy.ReasonReleaseFailed
+	return hasFailed || reason == policy.ReasonVersionBlocked
+}
+
+// whyStopped returns rollout.delay. Predictions take approvals for granted, and each cluster has its own windows and Freezes.
+func whyStopped(ro *fleetv1.Rollout) string {
+	why := cmp.Or(ro.Status.Waiting, &fleetv1.Waiting{Reason: string(ro.Status.Phase)})
+	isOfCluster := policy.ReasonIs(why.Reason, policy.ReleasesSlot) || why.Reason == policy.ReasonFrozen
+	switch {
+	case ro.Status.Phase == fleetv1.RolloutHalted, ro.Status.Phase == fleetv1.RolloutPaused:
+	case why.Reason == policy.ReasonAwaitingApproval, isOfCluster:
+		return ""
+	case why.Reason != policy.ReasonSoakStopped && ro.Status.Until != fleetv1.UntilAct:
+		return ""
+	}
+	return "rollout " + ro.Name + " to continue (" + why.Reason + ")"
+}
+
+// upcoming returns the rollouts that a policy has yet to create: for its next releases, and for the clusters that are behind.
+func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
+	series := f.state.Series(p)
+	number := observe.NextNumber(p, series.Rollouts)
+	for _, name := range p.Status.CurrentRollouts() {
+		if ro := f.state.Rollout(p.Namespace, name); ro != nil && catchesUpAfter(p, ro) {
+			spec := fleetv1.RolloutSpec{Target: ro.Spec.Target, Number: number, Step: ro.Spec.Step, Behind: true}
+			if ro.Status.EndedAt == nil {
+				all = append(all, f.planned(p, spec, f.now, "the end of rollout "+name)...)
+			} else {
+				all = append(all, f.planned(p, spec, f.now, "")...)
+			}
+		}
+	}
+	for _, step := range p.Status.Steps {
+		if step.Next != "" && !isGivenUp(step.Reason) {
+			spec := fleetv1.RolloutSpec{Target: series.Target(step.Next), Number: number, Step: true}
+			from, delay := f.startOf(p, step)
+			all = append(all, f.planned(p, spec, from, delay)...)
+		}
+	}
+	return all
+}
+
+func catchesUpAfter(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
+	upgradesBehind := p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+	return upgradesBehind && p.Status.Behind != nil && p.Status.Behind.Count > 0 && ro.Status.Phase != fleetv1.RolloutCancelled
+}
+
+// startOf returns the earliest start of the next release of a step, and what else it waits for.
+func (f *Finder) startOf(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) (from time.Time, delay string) {
+	follow := ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{})
+	from = policy.Later(f.now, fleetv1.Instant(step.NotBefore))
+	switch step.Reason {
+	case policy.ReasonVersionTooNew, policy.ReasonVersionNotConfirmed:
+		if p.Spec.Paused {
+			return from, "the policy to be unpaused"
+		}
+		if isInTheWay(p, f.state.Rollout(p.Namespace, step.Rollout), from) {
+			return from, "the end of rollout " + step.Rollout
+		}
+		return from, ""
+	case policy.ReasonVersionNotVerified:
+		// Staging could verify it now. The time of the step is that of afterTimeout.
+		verified := f.now.Add(ptr.Deref(follow.MinAge, metav1.Duration{}).Duration)
+		if follow.AfterTimeout == nil || verified.Before(from) {
+			from = verified
+		}
+		return from, "policy " + follow.After + " to verify that release"
+	case policy.ReasonWaitingForStep:
+		return f.now, "the end of an earlier rollout"
+	}
+	return f.now, "the policy to start that release (" + step.Reason + ")"
+}
+
+// isInTheWay reports whether a rollout, which may be nil, is expected to delay a newer release at a time.
+func isInTheWay(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, at time.Time) bool {
+	switch {
+	case ro == nil, report.Ended(ro.Status.Phase):
+		return false
+	case ro.Status.Phase == fleetv1.RolloutProgressing, ro.Status.Phase == fleetv1.RolloutAwaitingApproval:
+		return ro.Status.ETA == nil || ro.Status.ETA.After(at)
+	}
+	return !p.RecoversAutomatically() // The release supersedes one that has stopped.
+}
+
+// planned returns a rollout as the hub would plan it now, or none if it would not.
+func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, from time.Time, delay string) []*rollout {
+	h, err := Plan(f.state.Hub(Unstored(p, spec)), f.state.Inventory(p.Namespace), f.now)
+	if err != nil { // The status of the policy reports that.
+		return nil
+	}
+	fleet := observe.Fleet(h)
+	fleet.ChannelKnownUntil = time.Time{} // The snap store is read again by then.
+	observe.AddDeferrals(&fleet, h, from)
+	r := f.newRollout(h.Rollout, fleet, observe.OwnUpgrades(h))
+	r.from = from
+	r.delay = delay
+	if delay == "" {
+		for name, prediction := range observe.Predictions(fleet, from) {
+			r.upgrades[name].Spec.Predicted = &prediction
+		}
+	}
+	return []*rollout{r}
+}
+
+// Unstored returns a Rollout of a policy for Plan.
+func Unstored(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec) *fleetv1.Rollout {
+	spec.Policy = fleetv1.LocalRef{Name: p.Name, UID: p.UID}
+	return &fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name + "-next", UID: "next"}, Spec: spec}
+}
+
+// Plan returns a hub as it would be once the plan of its Rollout is committed.
+func Plan(h observe.Hub, inv observe.Inventory, now time.Time) (observe.Hub, error) {
+	in, err := h.Input(inv)
+	if err != nil {
+		return h, err
+	}
+	p, err := plan.Make(in)
+	if err != nil {
+		return h, err
+	}
+	h = observe.Committed(h, inv, p, report.Committed(h.Rollout.Status, p, now))
+	for _, cu := range observe.OwnUpgrades(h) { // The name of a handwritten WorkloadCluster does not end in a hash.
+		cu.Name = h.Rollout.Name + "-" + cu.Spec.WorkloadCluster.Name
+	}
+	return h, nil
+}

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package next
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+const (
+	day = 24 * time.Hour
+	// estimatePatience is enough to store the predictions of 6,000 clusters.
+	estimatePatience = 2 * time.Hour
+)
+
+// upgrade returns that of a cluster in a rollout.
+func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgrade {
+	cu := r.upgrades[c.ID]
+	u := &Upgrade{
+		Namespace: wc.Namespace, Cluster: c.Path, Release: r.release(cu), Policy: r.Spec.Policy.Name,
+		Started: c.Changed || c.Intent == policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
+	}
+	if r.exists {
+		u.Rollout = r.Name
+	}
+	if u.Started {
+		u.NotBefore = cmp.Or(fleetv1.Instant(cu.Status.StartedAt), r.now)
+		r.expect(u, c, u.NotBefore)
+		u.Warnings = r.poolWarnings(u, c)
+		return u
+	}
+	u.NotBefore = r.timetable.NotBefore(c, policy.Later(r.from, r.deferralEnd(cu, wc)))
+	if u.NotBefore.IsZero() {
+		u.Delays = []string{"its calendars and Freezes to open (" + cmp.Or(r.timetable.Closed(c), &policy.Waiting{Reason: policy.ReasonFrozen}).Reason + ")"}
+		return u
+	}
+	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
+	u.Delays = r.openEndedWaits(c)
+	u.Estimating = len(u.Delays) == 0 && cu.Spec.Predicted == nil && r.now.Sub(r.CreationTimestamp.Time) < estimatePatience
+	if p := cu.Spec.Predicted; len(u.Delays) == 0 && p != nil && p.StartAt != nil {
+		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
+		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, p.StartAt.Time)))
+	}
+	u.Delays = append(u.Delays, r.missingApprovals(c)...)
+	u.OverrulesDeferral = observe.OwnerDefers(wc, cmp.Or(u.Expected, u.NotBefore)) && !observe.Bypasses(cu, fleetv1.BypassDeferral, r.now)
+	if u.OverrulesDeferral {
+		u.Warnings = append(u.Warnings, OverruledDeferral(wc, u.Policy, r.fleet.DeferralMax, cmp.Or(u.Expected, u.NotBefore)))
+	}
+	u.Warnings = append(u.Warnings, r.poolWarnings(u, c)...)
+	return u
+}
+
+func (r *rollout) release(cu *fleetv1.ClusterUpgrade) string {
+	target := r.Spec.Target.Version
+	switch {
+	case r.IsRollback():
+		return r.Spec.Rollback.Summary()
+	case slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return !version.Same(kubelet, target) }):
+		return target
+	case observe.Traits(cu).InstallsSnap:
+		return target + " with a new snap revision"
+	}
+	return target + " with a new image"
+}
+
+func (r *rollout) expect(u *Upgrade, c *policy.Cluster, at time.Time) {
+	if at.IsZero() {
+		return
+	}
+	u.Expected = at.UTC()
+	u.Opens = u.Expected.Truncate(day)
+	if span := r.timetable.Window(c, at); span.Contains(at) && !span.Start.IsZero() && !span.End.IsZero() {
+		u.Window = observe.WindowText(span, observe.FirstZone(&r.fleet, c.Calendars))
+		u.Opens = span.Start
+	}
+}
+
+// deferralEnd returns the earliest time at which the request of the cluster owner no longer applies, or zero.
+func (r *rollout) deferralEnd(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) time.Time {
+	if !observe.OwnerDefers(wc, r.from) || observe.Bypasses(cu, fleetv1.BypassDeferral, r.now) {
+		return time.Time{}
+	}
+	limit := cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), r.from).Add(r.fleet.DeferralMax)
+	if observe.OwnerDefers(wc, limit) {
+		return limit
+	}
+	return wc.Status.DeferUntil.Time
+}
+
+// openEndedWaits returns the delays with which a cluster has no expected time.
+func (r *rollout) openEndedWaits(c *policy.Cluster) (all []string) {
+	if r.delay != "" {
+		all = append(all, r.delay)
+	}
+	if policy.ReasonIs(c.Reason, policy.ReleasesSlot) && c.Reason != policy.ReasonDeferredByOwner {
+		all = append(all, "the cluster to be ready ("+c.Reason+")")
+	}
+	return all
+}
+
+// missingApprovals returns a delay for each wave up to that of a cluster that has yet to be approved.
+func (r *rollout) missingApprovals(c *policy.Cluster) (all []string) {
+	for i, w := range r.fleet.Waves[:c.Wave+1] {
+		isApproved := slices.ContainsFunc(r.Status.Waves, func(s fleetv1.WaveStatus) bool {
+			return s.Name == w.Name && s.Approvals != nil && int(s.Approvals.Given) >= w.ApprovalsNeeded()
+		})
+		isAhead := i == c.Wave || w.ClosedAt.IsZero()
+		if isAhead && w.Planned > 0 && w.ApprovalsNeeded() > 0 && !isApproved {
+			all = append(all, "the approval of wave "+w.Name)
+		}
+	}
+	return all
+}

@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package next answers when a cluster is upgraded next, across all policies. windlass explain and status, the dashboard, the annotation
+// of the Cluster and the notifications all render that answer.
+package next
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// Upgrade is the next upgrade of a cluster.
+type Upgrade struct {
+	// Namespace is that on the hub, and Cluster is <management cluster>/<namespace>/<name>.
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster"`
+	// Release is a version, such as "v1.35.6" or "v1.35.5 with a new image".
+	Release string `json:"release"`
+	// Policy installs it. Rollout is empty until that exists.
+	Policy  string `json:"policy"`
+	Rollout string `json:"rollout,omitempty"`
+	// Started means that the upgrade is in progress, or stopped midway.
+	Started bool `json:"started,omitempty"`
+	// NotBefore is a promise: only a user or a repair starts the cluster earlier. It is zero if a Freeze or a calendar closes it for good.
+	NotBefore time.Time `json:"notBefore,omitzero"`
+	// Expected is an estimate of the start, or zero. Window describes its maintenance window in local time, if it has one.
+	Expected time.Time `json:"expected,omitzero"`
+	Window   string    `json:"window,omitempty"`
+	// Delays describe what could delay it.
+	Delays []string `json:"delays,omitempty"`
+	// OverrulesDeferral means that deferral.max ends before the request of the cluster owner does.
+	OverrulesDeferral bool `json:"overrulesDeferral,omitempty"`
+	// Warnings are about what a user may not expect.
+	Warnings []Warning `json:"warnings,omitempty"`
+
+	// Opens is the start of Window, or else of the day of Expected in UTC.
+	Opens time.Time `json:"-"`
+	// Estimating means that Expected is missing only because the hub has not stored all predictions of a new rollout yet.
+	Estimating bool `json:"-"`
+	// ValidUntil is when the times have to be computed again, even if no object changes.
+	ValidUntil time.Time `json:"-"`
+}
+
+const dayLayout, timeLayout = "Mon 2006-01-02", "Mon 2006-01-02 15:04 MST"
+
+// When returns the expected window, or the expected day of a cluster without a calendar. It is empty if that is unknown.
+func (u *Upgrade) When() string {
+	if u.Expected.IsZero() {
+		return ""
+	}
+	return cmp.Or(u.Window, u.Expected.UTC().Format(dayLayout)+" (UTC)")
+}
+
+// Describe returns the answer in sentences, for an upgrade that has not started.
+func (u *Upgrade) Describe(now time.Time) string {
+	text := u.Release + ", by policy " + u.Policy
+	if u.NotBefore.After(now) {
+		text += ", not before " + u.NotBefore.UTC().Format(timeLayout)
+	}
+	if !u.Expected.IsZero() {
+		text += ". It is expected to start at about " + u.Expected.UTC().Format(timeLayout)
+	}
+	if u.Window != "" {
+		text += ", in the window " + u.Window
+	}
+	if len(u.Delays) > 0 {
+		text += ". It waits for " + strings.Join(u.Delays, ", and for ")
+	}
+	return text + "."
+}
+
+// precedes reports whether an upgrade is likely to start before another one of the same cluster.
+func (u *Upgrade) precedes(other *Upgrade) bool {
+	if u.Started != other.Started {
+		return u.Started
+	}
+	if u.Expected.IsZero() != other.Expected.IsZero() {
+		return other.Expected.IsZero()
+	}
+	own, theirs := cmp.Or(u.Expected, u.NotBefore), cmp.Or(other.Expected, other.NotBefore)
+	return !own.Equal(theirs) && policy.Earlier(own, theirs).Equal(own)
+}
