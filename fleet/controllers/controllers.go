@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/approval"
 	"github.com/windlass-dev/windlass/fleet/calendar"
 	"github.com/windlass-dev/windlass/fleet/freeze"
+	"github.com/windlass-dev/windlass/fleet/internal/announce"
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/fleet/notify"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -38,6 +39,7 @@ type Set struct {
 	Checks          *upgrade.Checks
 	Orphans         *upgrade.Orphans
 	Failures        *upgrade.FailureRecorder
+	Announcements   *announce.Reconciler
 	RequiredActions *notify.RequiredActions
 }
 
@@ -75,9 +77,12 @@ func New(o Options) (*Set, error) {
 		Checks: &upgrade.Checks{
 			Hub: o.Hub, Live: o.Live, Members: o.Members, Clock: o.Clock, Events: o.Events, MayWrite: o.MayWrite, Outbound: o.Outbound,
 		},
-		Orphans:         &upgrade.Orphans{Upgrades: upgrades, Live: o.Live},
-		Failures:        &upgrade.FailureRecorder{Upgrades: upgrades},
-		RequiredActions: &notify.RequiredActions{Hub: o.Hub, Clock: o.Clock, Events: o.Events},
+		Orphans:  &upgrade.Orphans{Upgrades: upgrades, Live: o.Live},
+		Failures: &upgrade.FailureRecorder{Upgrades: upgrades},
+		Announcements: &announce.Reconciler{
+			Hub: o.Hub, Members: o.Members, Clock: o.Clock, Events: o.Events, MayWrite: o.MayWrite, HubID: o.HubID, HubNamespace: o.HubNamespace,
+		},
+		RequiredActions: &notify.RequiredActions{Hub: o.Hub, Writer: o.Hub, Clock: o.Clock, Events: o.Events},
 	}, nil
 }
 
@@ -97,6 +102,7 @@ func (s *Set) Setup(ctx context.Context, mgr mcmanager.Manager) error {
 		s.Checks.Setup(local),
 		s.Orphans.Setup(ctx, mgr),
 		s.Failures.Setup(mgr),
+		s.Announcements.Setup(local),
 		local.Add(s.RequiredActions),
 	)
 }

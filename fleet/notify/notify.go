@@ -14,6 +14,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -54,6 +55,8 @@ type Recorder struct {
 type message struct {
 	at   time.Time
 	text string
+	// only returns the text about the clusters of one team, or an empty one. It is nil unless the message is an announcement.
+	only func(labels.Selector) string
 }
 
 // Dial connects to an address, or refuses it.
@@ -105,7 +108,13 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	default:
 		return
 	}
-	if !r.namespaces.add(in, message{r.clock.Now(), fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}) {
+	m := message{at: r.clock.Now(), text: fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}
+	for _, arg := range args {
+		if a, is := arg.(announcement); is {
+			m.only = a.For
+		}
+	}
+	if !r.namespaces.add(in, m) {
 		r.drop(in, "the queue is full")
 	}
 }
@@ -133,6 +142,9 @@ func (r *Recorder) distribute(ctx context.Context, namespace string, m message) 
 	r.retry(ctx, namespace, m, func(backoff time.Duration) (time.Duration, error) {
 		chats, err := r.chatsOf(ctx, namespace)
 		for _, to := range chats {
+			if to.isTeam && m.only == nil {
+				continue
+			}
 			if !r.chats.add(to, m) {
 				r.drop(namespace, "the queue is full")
 			}
@@ -146,8 +158,8 @@ func (r *Recorder) chatsOf(ctx context.Context, namespace string) (all []chat, e
 	err = r.secrets.Get(ctx, client.ObjectKey{Namespace: namespace, Name: SecretName}, secret)
 	for _, key := range []format{generic, slack, teams} {
 		for address := range strings.FieldsSeq(string(secret.Data[string(key)])) {
-			all = append(all, chat{namespace, address, key.of(address)})
+			all = append(all, chat{namespace: namespace, address: address, format: key.of(address)})
 		}
 	}
-	return all, client.IgnoreNotFound(err)
+	return append(all, teamChats(namespace, string(secret.Data[announcementsKey]))...), client.IgnoreNotFound(err)
 }

@@ -163,7 +163,7 @@ func TestTemporaryErrorsAreRetried(t *testing.T) {
 }
 
 func TestUntrustedTextIsEscaped(t *testing.T) {
-	m := message{noon, "<!channel> <https://example.com|a> @all\n**b** [c](d)"}
+	m := message{at: noon, text: "<!channel> <https://example.com|a> @all\n**b** [c](d)"}
 	const at = " (2026-12-01T12:00:00Z)"
 	type object = map[string]any
 	for address, want := range map[string]object{
@@ -189,7 +189,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 }
 
 func TestInvisibleCharactersAreEscapedForEachChat(t *testing.T) {
-	m := message{noon, "an\u202ena\u200b שרה"}
+	m := message{at: noon, text: "an\u202ena\u200b שרה"}
 	for chat, want := range map[format]string{
 		generic: `an\\u202ena\\u200b שרה`, slack: `an\u202ena\u200b שרה`, teams: `an\u202ena\u200b שרה`,
 	} {
@@ -267,7 +267,7 @@ func TestAFailingChatIsReportedUntilItsURLIsRemoved(t *testing.T) {
 		return nil, io.EOF
 	})
 	r.clock = instantClock{clocktesting.NewFakeClock(noon), make(chan time.Duration, 200)}
-	r.deliver(t.Context(), chat{"fleet", address, generic}, message{noon, "text"})
+	r.deliver(t.Context(), chat{namespace: "fleet", address: address, format: generic}, message{at: noon, text: "text"})
 	if diff := cmp.Diff([]float64{0, 1, 1}, retrying); diff != "" {
 		t.Errorf("the metric at each attempt (-want +got):\n%s", diff)
 	}
@@ -288,7 +288,7 @@ func TestAnUnreadableSecretIsReadAgain(t *testing.T) {
 		},
 	}).Build(), nil)
 	r.clock = instantClock{clocktesting.NewFakeClock(noon), make(chan time.Duration, 200)}
-	if r.distribute(t.Context(), "fleet", message{noon, "text"}); len(r.chats.waiting) != 1 {
+	if r.distribute(t.Context(), "fleet", message{at: noon, text: "text"}); len(r.chats.waiting) != 1 {
 		t.Errorf("the message is lost after %d reads", reads)
 	}
 }

@@ -30,6 +30,9 @@ const (
 type chat struct {
 	namespace, address string
 	format             format
+	// isTeam means that it gets only the announcements about the clusters that selector matches.
+	isTeam   bool
+	selector string
 }
 
 // deliver posts a message, unless the chat was removed while it waited.
@@ -40,7 +43,11 @@ func (r *Recorder) deliver(ctx context.Context, to chat, m message) {
 				return 0, errors.New("its URL was removed from Secret " + SecretName)
 			}
 		}
-		return r.post(ctx, to.address, to.format.body(m), backoff)
+		own, err := to.partOf(m)
+		if err != nil || own.text == "" {
+			return 0, err
+		}
+		return r.post(ctx, to.address, to.format.body(own), backoff)
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -37,10 +38,14 @@ type RequiredActions struct {
 	Hub    client.Reader
 	Events events.EventRecorder
 	Clock  clock.Clock
+	// Writer stores status.actionRequired of the policies. It may be nil.
+	Writer client.Client
 
 	// previous has the causes of the last poll.
 	previous map[cause]bool
 	reported reportedCauses
+	// pending has the generation of each policy that required action in the last poll.
+	pending map[types.UID]int64
 }
 
 // Start polls until ctx ends.
@@ -70,7 +75,8 @@ func (r *RequiredActions) Poll(ctx context.Context) error {
 	}
 	now := r.Clock.Now()
 	listed := map[cause]bool{}
-	for _, item := range advice.Required(s, now) {
+	items := advice.Required(s, now)
+	for _, item := range items {
 		causes := causesOf(item)
 		for _, c := range causes {
 			listed[c] = true
@@ -84,7 +90,7 @@ func (r *RequiredActions) Poll(ctx context.Context) error {
 	}
 	r.previous = listed
 	r.reported.forget(now)
-	return nil
+	return r.storeInPolicies(ctx, s.Policies, items)
 }
 
 // report records one event for the new causes of an item.

@@ -29,13 +29,14 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
 		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Steps: d.Steps, Verified: series.VerifiedForFollowers(now),
-		Unverified:    observe.Unverified(p, series.Rollouts),
-		Artifacts:     observe.Artifacts(p, series.Rollouts),
-		Suspensions:   p.Status.Suspensions,
-		Incidents:     p.Status.Incidents,
-		ObservedSince: p.Status.ObservedSince,
-		ClusterNames:  clusternames.Record(series),
-		Behind:        &fleetv1.ClustersBehind{}, Excluded: series.Excluded(),
+		Unverified:     observe.Unverified(p, series.Rollouts),
+		Artifacts:      observe.Artifacts(p, series.Rollouts),
+		Suspensions:    p.Status.Suspensions,
+		Incidents:      p.Status.Incidents,
+		ObservedSince:  p.Status.ObservedSince,
+		ActionRequired: p.Status.ActionRequired,
+		ClusterNames:   clusternames.Record(series),
+		Behind:         &fleetv1.ClustersBehind{}, Excluded: series.Excluded(),
 	}
 	if f := p.Spec.Target.Follow; f != nil {
 		s.Target = "follow=" + f.Catalog

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -40,6 +41,8 @@ type Hub struct {
 	// local and remote are the controllers of kinds on the hub and of Clusters in management clusters.
 	local  map[string]reconcile.Reconciler
 	remote map[string]mcreconcile.Reconciler
+	// announces means that this run has seen a policy that announces, or an announcement.
+	announces bool
 	// confirmed has the time at which each management cluster last answered Confirm.
 	confirmed map[multicluster.ClusterName]time.Time
 }
@@ -88,6 +91,7 @@ func (e *Env) StopHub() {
 func (h *Hub) trigger(k key, o client.Object) {
 	h.triggerRecorder(o)
 	h.triggerCollector(o)
+	h.triggerAnnouncer(k, o)
 	switch o := o.(type) {
 	case *fleetv1.RolloutAction:
 		k.kind, k.name = "Rollout", o.Spec.Rollout
@@ -142,6 +146,29 @@ func (h *Hub) triggerRecorder(o client.Object) {
 			return h.remote["failures"].Reconcile(context.Background(), request)
 		})
 	}
+}
+
+// triggerAnnouncer mirrors the watches of the announcements. It spares the scenarios without any.
+func (h *Hub) triggerAnnouncer(k key, o client.Object) {
+	switch o := o.(type) {
+	case *fleetv1.RolloutPolicy:
+		h.announces = h.announces || o.Spec.Announce
+	case *unstructured.Unstructured:
+		if h.announces || k.kind != "Cluster" {
+			return
+		}
+		h.announces = o.GetAnnotations()[nextUpgradeKey] != ""
+	case *fleetv1.Rollout, *fleetv1.ClusterUpgrade, *fleetv1.WorkloadCluster, *fleetv1.MaintenanceCalendar, *fleetv1.Freeze:
+	default:
+		return
+	}
+	if !h.announces {
+		return
+	}
+	h.env.tasks.add(taskID{"announcements", key{hubServer, "Namespace", "", Namespace}}, func() (reconcile.Result, error) {
+		defer clear(h.env.tasks.running.reads)
+		return h.controllers.Announcements.Reconcile(context.Background(), reconcile.Request{NamespacedName: types.NamespacedName{Namespace: Namespace}})
+	})
 }
 
 // triggerCollector mirrors the watches of the GarbageCollector. It omits the timer, since no test runs until a record expires.

@@ -126,7 +126,7 @@ func (w judgedWrite) takesClaim() string {
 
 func (w judgedWrite) lacksClaim() string {
 	holder, claimed := w.is.claim()
-	if (!claimed || holder.Hub != HubID) && w.additions() != "" && !w.followsRevokedRequest() && !w.onlyRecordsFailures() {
+	if (!claimed || holder.Hub != HubID) && w.additions() != "" && !w.followsRevokedRequest() && !w.onlyInforms() {
 		return "it " + w.additions() + " without a claim"
 	}
 	set, _ := w.changedAnnotations()

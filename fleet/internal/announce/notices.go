@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package announce
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+const (
+	day = 24 * time.Hour
+	// lead is how long before its window an upgrade is announced.
+	lead = day
+	// recentStart is for how long an upgrade that had no time for a notice still gets one.
+	recentStart = 10 * time.Minute
+	// maxNames keeps a message within the limits of chats.
+	maxNames = 50
+)
+
+// topic is what one message is about.
+type topic struct {
+	policy, release, when string
+	// overrules means that the owners of its clusters defer them. Such a message has no window, since it is sent at once.
+	overrules bool
+}
+
+// Notice is the message about one release and window. A webhook can get it for only some of its clusters.
+type Notice struct {
+	topic
+	// movedUp means that a cluster was announced for a later window.
+	movedUp  bool
+	deferral time.Duration
+	entries  []entry
+}
+
+// entry is a cluster with its next upgrade, which is nil unless its policy announces it.
+type entry struct {
+	cluster *fleetv1.WorkloadCluster
+	upgrade *next.Upgrade
+}
+
+// String returns the message about all clusters.
+func (n *Notice) String() string { return n.For(labels.Everything()) }
+
+// For returns the message about the clusters that a selector matches. It is empty if there are none.
+func (n *Notice) For(selector labels.Selector) string {
+	var paths []string
+	var first time.Time
+	for _, e := range n.entries {
+		if selector.Matches(labels.Set(e.cluster.Labels)) {
+			paths = append(paths, e.cluster.Path())
+			first = policy.Earlier(first, cmp.Or(e.upgrade.Expected, e.upgrade.NotBefore))
+		}
+	}
+	if len(paths) == 0 {
+		return ""
+	}
+	slices.Sort(paths)
+	names := strings.Join(paths[:min(len(paths), maxNames)], ", ")
+	if len(paths) > maxNames {
+		names += fmt.Sprintf(" and %d more", len(paths)-maxNames)
+	}
+	if n.overrules {
+		return fmt.Sprintf("%s will get %s from %s on despite a deferral or hold, because deferral.max is %s. To prevent that, ask the operators of the hub for a Freeze",
+			names, n.release, first.UTC().Format("Mon 2006-01-02"), text.Setting(n.deferral))
+	}
+	message := fmt.Sprintf("%s is expected on %s in %s", n.release, n.when, names)
+	if n.movedUp {
+		message += ". That is earlier than announced"
+	}
+	if n.deferral == 0 {
+		return message + ". The policy allows no deferral"
+	}
+	return message + fmt.Sprintf(". To defer a cluster for up to %s, annotate it in its management cluster: "+
+		"kubectl --context=… annotate clusters.cluster.x-k8s.io NAME -n NAMESPACE --overwrite %s='%s; REASON'",
+		text.Setting(n.deferral), fleetv1.DeferUntilAnnotation, first.Add(min(n.deferral, day)).UTC().Truncate(time.Minute).Format(time.RFC3339))
+}
+
+// history has the topics that were announced for each cluster, with the start of their window.
+type history map[types.UID]map[topic]time.Time
+
+// due returns the notices to send, the history after them, and when the next one is due.
+func (h history) due(entries []entry, now time.Time) (notices []*Notice, after history, recheck time.Time) {
+	after = history{}
+	byTopic := map[topic]*Notice{}
+	for _, e := range entries {
+		told := h.relevant(e, now)
+		topics, at := topicsOf(e.upgrade, now)
+		recheck = policy.Earlier(recheck, at)
+		for _, t := range topics {
+			if _, found := told[t]; found {
+				continue
+			}
+			if byTopic[t] == nil {
+				byTopic[t] = &Notice{topic: t}
+				notices = append(notices, byTopic[t])
+			}
+			n := byTopic[t]
+			n.entries = append(n.entries, e)
+			for earlier, opens := range told {
+				if earlier.release == t.release && opens.After(e.upgrade.Opens) {
+					n.movedUp = true
+				}
+			}
+			told[t] = e.upgrade.Opens
+		}
+		if len(told) > 0 {
+			after[e.cluster.UID] = told
+		}
+	}
+	return notices, after, recheck
+}
+
+// relevant returns what was announced for a cluster and could be due again.
+func (h history) relevant(e entry, now time.Time) map[topic]time.Time {
+	told := map[topic]time.Time{}
+	for t, opens := range h[e.cluster.UID] {
+		keeps := now.Sub(opens) < window.MaxDuration
+		if t.overrules {
+			keeps = observe.OwnerDefers(e.cluster, now)
+		}
+		if keeps {
+			told[t] = opens
+		}
+	}
+	return told
+}
+
+// topicsOf returns what can be announced about an upgrade now, and when its window can.
+func topicsOf(u *next.Upgrade, now time.Time) (all []topic, later time.Time) {
+	if u == nil {
+		return nil, later
+	}
+	if u.OverrulesDeferral {
+		all = append(all, topic{policy: u.Policy, release: u.Release, overrules: true})
+	}
+	switch {
+	case u.Expected.IsZero(), u.Started && now.Sub(u.Expected) > recentStart:
+	case u.Opens.Sub(now) > lead:
+		later = u.Opens.Add(-lead)
+	default:
+		all = append(all, topic{policy: u.Policy, release: u.Release, when: u.When()})
+	}
+	return all, later
+}

@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package announce tells application teams about the next upgrades of their clusters: in an annotation of each Cluster, and through
+// webhooks. No upgrade waits for it.
+package announce
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/windlass-dev/windlass/engine/capi"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/drive"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/member"
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/ratelimit"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+const (
+	// Two passes over a namespace are minInterval apart, plus intervalPerCluster for each cluster, since each may simulate a rollout.
+	minInterval, intervalPerCluster = 10 * time.Second, 20 * time.Millisecond
+	// retryInterval applies while a management cluster is unreachable or denies the write, or a Cluster is paused.
+	retryInterval = 10 * time.Minute
+	writeTimeout  = 10 * time.Second
+)
+
+// Reconciler announces the upgrades of one namespace at a time. Its requests have no name.
+type Reconciler struct {
+	Hub     client.Reader
+	Members member.Members
+	Clock   clock.PassiveClock
+	Events  events.EventRecorder
+	// MayWrite returns an error when this hub may no longer be the leader.
+	MayWrite            func() error
+	HubID, HubNamespace string
+
+	namespaces map[string]*memory
+}
+
+// memory is what a leader remembers about a namespace. A new leader may repeat a notice.
+type memory struct {
+	notBefore time.Time
+	told      history
+	// values has the annotation that this hub last wanted and saw on each cluster.
+	values map[types.UID]string
+	// isClean means that no policy announces, and that no annotation is left.
+	isClean bool
+}
+
+// Reconcile sends the notices that are due, and then updates the annotations.
+func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+	m, now := r.memoryOf(req.Namespace), r.Clock.Now()
+	policies, err := objects.Shared[fleetv1.RolloutPolicy](ctx, r.Hub, req.Namespace)
+	announces := slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return p.Spec.Announce })
+	switch {
+	case err != nil, m.isClean && !announces:
+		return reconcile.Result{}, err
+	case now.Before(m.notBefore):
+		return reconcile.Result{RequeueAfter: m.notBefore.Sub(now)}, nil
+	}
+	s, err := hubstate.Read(ctx, r.Hub, hubstate.Scope{Namespace: req.Namespace, HubNamespace: r.HubNamespace, With: hubstate.Rollouts | hubstate.CheckRuns})
+	if err != nil {
+		return reconcile.Result{}, fmt.Errorf("reading the hub: %w", err)
+	}
+	m.notBefore = now.Add(minInterval + time.Duration(len(s.WorkloadClusters))*intervalPerCluster)
+	entries, recheck := entriesOf(s, announces, now)
+	notices, told, nextNotice := m.told.due(entries, now)
+	m.told = told
+	for _, n := range notices {
+		p := s.Policy(req.Namespace, n.policy)
+		n.deferral = p.Spec.Settings().DeferralMax.Duration
+		r.Events.Eventf(p, nil, corev1.EventTypeNormal, "UpgradeAnnounced", "Announcing", "%s", n)
+	}
+	retry := r.annotateAll(ctx, s, m, entries, now)
+	m.isClean = !announces && retry == 0
+	if recheck = policy.Earlier(recheck, nextNotice); !recheck.IsZero() {
+		retry = ratelimit.Soonest(retry, recheck.Sub(now))
+	}
+	return reconcile.Result{RequeueAfter: retry}, nil
+}
+
+func (r *Reconciler) memoryOf(namespace string) *memory {
+	if r.namespaces == nil {
+		r.namespaces = map[string]*memory{}
+	}
+	if r.namespaces[namespace] == nil {
+		r.namespaces[namespace] = &memory{}
+	}
+	return r.namespaces[namespace]
+}
+
+// entriesOf also returns when the first upgrade is outdated.
+func entriesOf(s *hubstate.State, announces bool, now time.Time) (all []entry, recheck time.Time) {
+	finder := next.NewFinder(s, now)
+	for _, wc := range s.WorkloadClusters {
+		e := entry{cluster: wc}
+		if announces {
+			e.upgrade = finder.Announced(wc)
+		}
+		if e.upgrade != nil {
+			recheck = policy.Earlier(recheck, e.upgrade.ValidUntil)
+		}
+		all = append(all, e)
+	}
+	return all, recheck
+}
+
+// annotateAll returns when to retry, or zero if all annotations are current.
+func (r *Reconciler) annotateAll(ctx context.Context, s *hubstate.State, m *memory, entries []entry, now time.Time) (retry time.Duration) {
+	values, timedOut := map[types.UID]string{}, map[string]bool{}
+	for _, e := range entries {
+		mc := s.ManagementCluster(e.cluster.Namespace, e.cluster.Spec.ManagementCluster)
+		if mc == nil || mc.WhyReadOnly(nil) != "" || timedOut[mc.Name] {
+			continue
+		}
+		last, isKnown := m.values[e.cluster.UID]
+		if isKnown && last == "" && e.upgrade == nil {
+			values[e.cluster.UID] = ""
+			continue
+		}
+		switch value, err := r.annotate(ctx, e, last, now); {
+		case err == nil:
+			values[e.cluster.UID] = value
+		case errors.Is(err, drive.ErrStale), errors.Is(err, errConnecting):
+			retry = minInterval
+		case errors.Is(err, errNotNow):
+			retry = cmp.Or(retry, retryInterval)
+		default:
+			log.FromContext(ctx).Info("cannot announce the next upgrade", "cluster", e.cluster.Path(), "error", err.Error())
+			timedOut[mc.Name] = errors.Is(err, context.DeadlineExceeded)
+			retry = cmp.Or(retry, retryInterval)
+		}
+	}
+	m.values = values
+	return retry
+}
+
+var (
+	errConnecting = errors.New("the management cluster is connecting")
+	errNotNow     = errors.New("the Cluster is unreachable or paused")
+)
+
+// annotate updates one Cluster, and returns the value that this hub wants there. last is its previous result.
+func (r *Reconciler) annotate(ctx context.Context, e entry, last string, now time.Time) (string, error) {
+	name := member.Name(e.cluster.Namespace, e.cluster.Spec.ManagementCluster)
+	m, engaged := r.Members.Member(name)
+	switch state := r.Members.Health(name).State; {
+	case state == member.Connecting:
+		return "", errConnecting
+	case !engaged, state != member.Ready:
+		return "", errNotNow
+	}
+	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
+	defer cancel()
+	o := capi.Object(m.Kinds.Cluster)
+	if err := m.Cluster.GetClient().Get(ctx, e.cluster.Spec.Cluster.Key(), o); err != nil || o.GetUID() != e.cluster.Spec.Cluster.UID {
+		return "", client.IgnoreNotFound(err)
+	}
+	cluster := capi.ParseCluster(o)
+	stored := cluster.Annotations[fleetv1.NextUpgradeAnnotation]
+	if parse(stored).isForeign(r.HubID, e.cluster.Namespace) {
+		if e.upgrade == nil {
+			return "", nil
+		}
+		stored = last // Two hubs would otherwise overwrite each other for ever.
+	}
+	value := annotationFor(e.upgrade, r.HubID, stored, now)
+	switch {
+	case value == stored:
+		return value, nil
+	case cluster.IsPaused():
+		return "", errNotNow
+	}
+	return value, drive.AnnounceUpgrade(ctx, drive.Member{Client: m.Cluster.GetClient(), Kinds: m.Kinds, MayWrite: r.MayWrite}, cluster, value)
+}
