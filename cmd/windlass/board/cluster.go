@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -41,6 +42,9 @@ type clusterView struct {
 	// Problem is nil unless it has failed or requires action.
 	Problem   *problem
 	Predicted *fleetv1.Prediction
+	// NextUpgrade is nil in a simulation, and if no policy has a release for the cluster. Outlook describes it until it starts.
+	NextUpgrade *next.Upgrade
+	Outlook     string
 	// Conditions are the start conditions. They are empty once the upgrade has started.
 	Conditions []policy.Condition
 	// Page has the machines that are shown.
@@ -97,6 +101,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 		page.Commit = repositories.Commit(current)
 		b.addStart(s, &page, current, runs)
 	}
+	b.addNextUpgrade(s, &page)
 	page.Checks = s.checksOf(c, current, runs)
 	page.Findings = first(findingsOf(c, page.Checks, page.Repository != ""), pageSize)
 	records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(namespace))
@@ -166,6 +171,23 @@ func (s *hubView) rollbackSteps(c *cluster) []advice.Step {
 		return nil
 	}
 	return []advice.Step{{Verb: "rollback", Clusters: []string{c.Path}, Namespace: c.Namespace}}
+}
+
+// addNextUpgrade replaces the stored prediction of a cluster that has not started.
+func (b *board) addNextUpgrade(s *hubView, page *clusterView) {
+	if s.simulated != nil || page.Object == nil {
+		return
+	}
+	u := next.NewFinder(s.State, b.Now()).Of(page.Object)
+	page.NextUpgrade = u
+	if u == nil || u.Started {
+		return
+	}
+	page.Outlook = u.Describe(b.Now())
+	page.Predicted = nil
+	if !u.Expected.IsZero() {
+		page.Predicted = &fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(u.Expected)}
+	}
 }
 
 // addStart adds when an upgrade is expected, and its start conditions.

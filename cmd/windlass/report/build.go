@@ -33,7 +33,9 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	required := advice.Required(s, now)
 	for _, ro := range s.Relevant() {
 		if x.chosen(ro.Spec.Policy.Name) {
-			r.Rollouts = append(r.Rollouts, RolloutOf(s, ro, required).advised(required))
+			entry := RolloutOf(s, ro, required).advised(required)
+			x.showOwnWindows(ro, entry, now)
+			r.Rollouts = append(r.Rollouts, entry)
 		}
 	}
 	if policyName == "" {

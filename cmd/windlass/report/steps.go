@@ -61,6 +61,7 @@ func (p *page) nextVersions() {
 }
 
 func (p *page) warnings() {
+	p.surprises()
 	for _, warning := range p.Warnings {
 		p.wrap("\n", "  ", "Warning: "+format.Line(warning)+".")
 	}

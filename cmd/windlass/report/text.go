@@ -62,6 +62,9 @@ func (r Report) Text(w io.Writer, all bool) error {
 			p.detailHints(waiting)
 		}
 	}
+	if all || r.Policy != "" {
+		p.nextUpgrades()
+	}
 	_, err := io.WriteString(w, p.text.String())
 	return err
 }

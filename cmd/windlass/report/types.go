@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
 )
 
 // APIVersion and Kind identify the JSON form of a Report. Within one version, fields are never renamed or removed.
@@ -45,6 +46,8 @@ type Report struct {
 	Incidents []Incident `json:"incidents,omitempty"`
 	// Proposals lists the upgrades that await a merge, in the order of Rollouts.
 	Proposals []Proposal `json:"proposals,omitempty"`
+	// NextUpgrades has the next upgrade of each cluster that has one, sorted by name. Only windlass status lists them.
+	NextUpgrades []next.Upgrade `json:"nextUpgrades,omitempty"`
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string `json:"-"`
 	// Holds lists the holds that upgrades have deliberately left in place.

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
 )
 
 // originalFile prints the lines that the file of the declarer needs.
@@ -64,6 +65,8 @@ type Summary struct {
 	File     []advice.FileEdit `json:"file,omitempty"`
 	Revert   *fleetv1.Revert   `json:"revert,omitempty"`
 	Required []advice.Item     `json:"required,omitempty"`
+	// Next is absent if no policy has a release for the cluster.
+	Next *next.Upgrade `json:"next,omitempty"`
 }
 
 // Summary returns who declares the cluster, what its file needs, and all its required actions.

@@ -42,6 +42,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	for _, x := range c.incidents {
 		p.incident(x)
 	}
+	p.nextUpgrade(c, program)
 	for i, in := range c.Rollouts {
 		if i > 0 {
 			p.printf("")
@@ -75,6 +76,23 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	p.items("Warning", c.suspected, program, c.HubFlags)
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+// nextUpgrade prints the answer that most readers look for. The rollout of a cluster that has started says more.
+func (p *page) nextUpgrade(c Cluster, program string) {
+	u := c.summary.Next
+	if u == nil {
+		return
+	}
+	if !u.Started {
+		p.printf("Next upgrade: %s", format.Line(u.Describe(c.now)))
+		p.printf("")
+	}
+	for _, w := range u.Warnings {
+		p.printf("Warning: %s.", format.Line(w.Message))
+		p.b.WriteString(hint.Steps("", program, w.Steps, c.HubFlags))
+		p.printf("")
+	}
 }
 
 func (p *page) items(title string, items []advice.Item, program, hubFlags string) {
@@ -132,10 +150,6 @@ func (p *page) inRollout(path string, in InRollout) {
 	default:
 		p.printf("%s %s.", path, in.wait(where))
 		p.conditions(in.Conditions)
-		if in.forecast != "" {
-			p.printf("")
-			p.printf("%s", in.forecast)
-		}
 	}
 }
 

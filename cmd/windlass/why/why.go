@@ -22,6 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -59,6 +60,7 @@ type Cluster struct {
 	// incidents are its faults since an upgrade.
 	incidents []report.Incident
 	summary   Summary
+	now       time.Time
 }
 
 // InRollout is a cluster in one rollout.
@@ -68,8 +70,6 @@ type InRollout struct {
 	// Conditions are the start conditions. They are empty once the upgrade has started or finished.
 	Conditions []policy.Condition
 
-	// forecast describes when the upgrade is expected to start. It may be empty.
-	forecast  string
 	recovered bool
 	steps     []advice.Step
 	// unfinished means that this upgrade or an earlier one has changed the cluster, and that none has succeeded since.
@@ -103,7 +103,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	path := wc.Path()
 	c := Cluster{
 		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
-		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc), sources: images.Sources(wc),
+		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc), sources: images.Sources(wc), now: now,
 	}
 	image := images.Compare(&files.Objects{
 		Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
@@ -130,6 +130,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
 	c.suspected = advice.Suspected(s, []*fleetv1.WorkloadCluster{wc})
 	c.summary = Summary{Cluster: path, Namespace: in.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc)}
+	c.summary.Next = next.NewFinder(s, now).Of(wc)
 	if wc.Status.Verified != nil {
 		c.summary.Revert = wc.Status.Verified.Revert
 	}
@@ -220,7 +221,6 @@ func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
 		if last = []InRollout{in}; ro.Status.EndedAt == nil {
 			if !followsProposal(cu) {
 				in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
-				in.forecast = describeForecast(in, now)
 			}
 			open = append(open, in)
 		}

@@ -67,8 +67,12 @@ func (o *options) report(c *cobra.Command, policy, hubNamespace string) (report.
 		return report.Report{}, withAdvice(err)
 	}
 	r, err := report.Of(s, policy, o.Now())
+	if err != nil {
+		return r, err
+	}
 	r.HubFlags = hubFlags(c)
-	return r, err
+	r.AddNextUpgrades(s)
+	return r, nil
 }
 
 func parseTroubles(texts []string) ([]report.Trouble, error) {
