@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
@@ -42,12 +43,27 @@ func (d *Diagnosis) nextReleases(in *hubstate.State, now time.Time) {
 	for _, p := range in.Policies {
 		series := in.Series(p)
 		unplanned := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return nextUpgrade(in, wc) != nil })
+		found = append(found, upcoming.Windows(series, in.CalendarsIn(p.Namespace), now)...)
 		found = append(found, upcoming.Obstacles(series, unplanned, now)...)
 		for _, merge := range upcoming.Merges(series) {
 			found = append(found, "policy "+in.Qualify(p.Namespace, p.Name)+": "+format.Line(merge))
 		}
 	}
-	d.Warnings = append(d.Warnings, shorten(found, "warnings are about the next releases")...)
+	d.Warnings = append(d.Warnings, shorten(append(found, surprises(in, now)...), "warnings are about the next releases")...)
+}
+
+// surprises returns the warnings of the next upgrades. windlass status has their commands.
+func surprises(in *hubstate.State, now time.Time) []string {
+	var found warnings.ByText
+	finder := next.NewFinder(in, now)
+	for _, wc := range in.WorkloadClusters {
+		if u := finder.Of(wc); u != nil {
+			for _, w := range u.Warnings {
+				found.Add(wc.Path(), w.Message)
+			}
+		}
+	}
+	return found.Lines()
 }
 
 // nextUpgrade returns an upgrade of a cluster that has yet to start, or nil.

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
@@ -27,6 +28,9 @@ type request struct {
 	recording *replay.Replay
 	// repositories, if set, adds the commits to a plan.
 	repositories forecast.ReadRepository
+	// stored is the policy that the files would replace, or nil. edits receives what that changes.
+	stored *fleetv1.RolloutPolicy
+	edits  io.Writer
 }
 
 // forecast simulates all rollouts of the policy.
@@ -42,6 +46,10 @@ func (c Common) forecast(r request) (o forecast.SeriesSummary, err error) {
 	s.Zone = r.zone
 	s.Siblings = r.fromFiles.Policies
 	s.Progress = func(done, total int) { c.progress(fmt.Sprintf("Simulating: %d of %d clusters", done, total)) }
+	if r.stored != nil {
+		c.progress("")
+		_, _ = io.WriteString(r.edits, forecast.DescribeEdit(s, r.stored))
+	}
 	if r.events != "" {
 		if r.in.Events, err = s.ReadEvents(r.events); err != nil {
 			return o, err
@@ -50,8 +58,12 @@ func (c Common) forecast(r request) (o forecast.SeriesSummary, err error) {
 	if r.recording != nil {
 		return s.Replay(r.in, r.zone, r.recording)
 	}
-	if o, err = s.Simulate(r.in, r.zone); err != nil || r.repositories == nil {
+	if o, err = s.Simulate(r.in, r.zone); err != nil {
 		return o, err
+	}
+	o.AddSurprises(s)
+	if r.repositories == nil {
+		return o, nil
 	}
 	return o, s.AddCommits(o, r.repositories)
 }

@@ -46,7 +46,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		return err
 	}
 	if cmp.Or(p.Output, "text") == "text" { // Programs get no assumed releases.
-		_, _ = io.WriteString(out, AssumeReleases(objects, stored, p.HubFlags))
+		_, _ = io.WriteString(out, AssumeReleases(objects, stored.Catalogs, p.HubFlags))
 	}
 	if len(names) > 1 {
 		fromFiles = files.Objects{Policies: fromFiles.Policies} // an object that one policy ignores may apply to another
@@ -57,7 +57,8 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 		if p.Policy = name; i > 0 {
 			_, _ = io.WriteString(out, "\n")
 		}
-		commands, err := p.print(out, objects, &fromFiles, from, zone)
+		r := request{objects: objects, fromFiles: &fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
+		commands, err := p.print(out, r, observe.ByName(stored.Policies)[name])
 		// A policy also fails with the error of the one that it follows.
 		if err != nil && !slices.ContainsFunc(errs, func(earlier error) bool { return earlier.Error() == err.Error() }) {
 			errs = append(errs, err)
@@ -68,10 +69,10 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 	return errors.Join(errs...)
 }
 
-// addInventory reads the hub unless the files have an inventory, and returns its catalogs. It defaults the name of the policy.
-func addInventory(objects *files.Objects, name *string, hub func(namespace string) (*files.Objects, error)) ([]*fleetv1.VersionCatalog, error) {
+// addInventory reads the hub unless the files have an inventory, and returns its objects. It defaults the name of the policy.
+func addInventory(objects *files.Objects, name *string, hub func(namespace string) (*files.Objects, error)) (*files.Objects, error) {
 	if len(objects.Members) > 0 {
-		return nil, nil
+		return &files.Objects{}, nil
 	}
 	namespace := ""
 	for _, policy := range objects.Policies {
@@ -97,7 +98,7 @@ func addInventory(objects *files.Objects, name *string, hub func(namespace strin
 		return nil, errors.New("this namespace of the hub has no RolloutPolicy; specify one with -f policy.yaml, or choose another namespace " +
 			"with --namespace")
 	}
-	return inventory.Catalogs, nil
+	return inventory, nil
 }
 
 // keepReleases gives the catalog of a file the releases that applying it keeps: those that the hub has read, and those of catalog add.
@@ -136,8 +137,12 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 }
 
 // print omits the register commands from text and returns them, so that they are printed once for all policies.
-func (p Plan) print(out io.Writer, objects, fromFiles *files.Objects, from time.Time, zone *time.Location) (register []string, err error) {
-	r := request{objects: objects, fromFiles: fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
+// stored is the policy on the hub, or nil.
+func (p Plan) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy) (register []string, err error) {
+	if cmp.Or(p.Output, "text") == "text" && len(p.Files) > 0 {
+		r.stored = stored
+		r.edits = out
+	}
 	o, err := p.forecast(r)
 	if err != nil {
 		return nil, err

@@ -187,6 +187,9 @@ func (r *Rollout) calendars() []Calendar {
 	}
 	byName := map[string]Calendar{}
 	for _, key := range slices.Sorted(maps.Keys(clusters)) {
+		if key == policy.NoCalendar {
+			continue
+		}
 		used := r.Fleet.Calendars[key]
 		c := byName[used.Name]
 		c.Name, c.Own = used.Name, !slices.Contains(r.Policy.Spec.Calendars, used.Name)
@@ -207,7 +210,7 @@ func (r *Rollout) partialUpgrades() []string {
 	case !r.Fleet.Method.Traits().InstallsSnap, settings.Order == fleetv1.OrderWorkersOnly:
 	case settings.Order == fleetv1.OrderControlPlaneOnly:
 		return []string{"upgrade.order is ControlPlaneOnly, and " + policy.PartialUpgradeWarning}
-	case len(r.Fleet.Calendars) > 0 && settings.WorkersWithin == nil:
+	case len(r.Fleet.Calendars) > 0 && settings.WorkersWithin == nil && !settings.FinishInWindow:
 		return []string{"a partially upgraded cluster may wait for its next window, and " + policy.PartialUpgradeWarning +
 			". upgrade.workersWithin limits that wait"}
 	}

@@ -23,6 +23,8 @@ type standstill struct {
 	// soakFailures are recorded for a policy that recovers. A new one is also recorded while other clusters are in progress.
 	soakFailures []fleetv1.CheckFailure
 	activity     activity
+	// isRoutine means that it only starts or stops upgrading or soaking, which counts only once an afterTimeout has expired.
+	isRoutine bool
 }
 
 // activity is the part of a decision on which follow.afterTimeout depends.
@@ -106,7 +108,8 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 		failures = soakFailures(step)
 	}
 	activity := s.activity(d)
-	changes := stands || last.clusters != nil || len(failures) > len(last.soakFailures) || activity != last.activity
+	matters := stands || last.clusters != nil || len(failures) > len(last.soakFailures) || activity.stopped != last.activity.stopped
+	changes := matters || activity != last.activity
 	if d.Ended || !changes {
 		return
 	}
@@ -114,16 +117,21 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 	next := standstill{at: policy.Later(step.At, s.At.Add(time.Second)), status: report.Rollout(s.Hub.Rollout, step.After, d, step.At)}
 	next.soakFailures = failures
 	next.activity = activity
+	next.isRoutine = !matters
 	if stands {
 		next.clusters = slices.Clone(step.After.Clusters)
 	}
 	s.standstills = append(s.standstills, next)
 }
 
-// nextStandstill returns the first one after a time, or zero.
-func (s *seriesStep) nextStandstill(now time.Time) time.Time {
-	if i := slices.IndexFunc(s.standstills, func(one standstill) bool { return one.at.After(now) }); i >= 0 {
-		return s.standstills[i].at
+// nextStandstill returns the first one after a time on which a decision of the policies can depend, or zero.
+func (s *seriesStep) nextStandstill(now time.Time, policies []*fleetv1.RolloutPolicy) time.Time {
+	mayHaveExpired := func(step fleetv1.PolicyStep) bool { return step.AfterClock != nil && step.NotBefore == nil }
+	isDue := slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return slices.ContainsFunc(p.Status.Steps, mayHaveExpired) })
+	for _, one := range s.standstills {
+		if matters := isDue || !one.isRoutine; matters && one.at.After(now) {
+			return one.at
+		}
 	}
 	return time.Time{}
 }

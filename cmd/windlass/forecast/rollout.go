@@ -108,6 +108,7 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	r := newRollout(hub, at)
 	r.Plan = made
 	r.repositories = inv.Repositories
+	observe.AddDeferrals(&r.Fleet, hub, at)
 	r.awaitObstacles(at)
 	return r, nil
 }

@@ -195,7 +195,7 @@ func (s *Series) Simulate(in simulate.Input, zone *time.Location) (SeriesSummary
 		}
 		for _, step := range s.overlapping {
 			if !step.finished {
-				next = policy.Earlier(policy.Earlier(next, step.simulation.EndedAt), step.nextStandstill(s.now))
+				next = policy.Earlier(policy.Earlier(next, step.simulation.EndedAt), step.nextStandstill(s.now, s.policies))
 			}
 		}
 		if next.IsZero() || next.After(in.Until) {

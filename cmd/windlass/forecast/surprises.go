@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/simulate"
+)
+
+// surprises collects the warnings about the clusters of a simulated Series.
+type surprises struct {
+	*Series
+	found warnings.ByText
+}
+
+// AddSurprises adds to the result of a Series what a user may not expect of the windows, the deferrals and the other policies.
+func (o *SeriesSummary) AddSurprises(of *Series) {
+	s := &surprises{Series: of}
+	p, calendars := s.chosen(), inNamespaces(s.objects.Calendars, s.chosen().Namespace)
+	series := observe.Namespace{Inventory: inventory(s.objects, p.Namespace), Policies: s.policies}.Series(p)
+	selected := observe.ByName(series.Selected())
+	for _, wc := range series.WithoutCalendar(calendars) {
+		s.found.Add(wc.Path(), "the upgrade waits with "+policy.ReasonNoCalendar+", because "+observe.WhyNoCalendar(p, calendars))
+	}
+	for _, step := range s.steps {
+		if step.Policy == p {
+			s.addClusterWarnings(step, selected)
+		}
+	}
+	for _, other := range inNamespaces(s.objects.Policies, p.Namespace) {
+		if other.Name != p.Name {
+			shared := observe.Namespace{Inventory: series.Inventory}.Series(other).Selected()
+			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
+		}
+	}
+	o.warn(p, append(upcoming.Windows(series, calendars, o.From), s.found.Lines()...))
+}
+
+// warn adds warnings about a policy as a whole.
+func (o *SeriesSummary) warn(p *fleetv1.RolloutPolicy, lines []string) {
+	if p.Spec.Target.HasSteps() {
+		o.Upcoming = append(o.Upcoming, lines...)
+		return
+	}
+	// Only its first release is printed.
+	switch first := o.Steps[slices.IndexFunc(o.Steps, func(s StepSummary) bool { return s.RollbackOf == "" })]; {
+	case first.Plan != nil:
+		first.Plan.Warnings = append(first.Plan.Warnings, lines...)
+	case first.Simulation != nil:
+		first.Simulation.Warnings = append(first.Simulation.Warnings, lines...)
+	}
+}
+
+func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fleetv1.WorkloadCluster) {
+	clusters := observe.ByName(step.Hub.WorkloadClusters)
+	for i, result := range step.simulation.Clusters {
+		cu := step.Hub.Upgrades[i]
+		wc := clusters[cu.Spec.WorkloadCluster.Name]
+		if wc == nil || result.Began.IsZero() {
+			continue
+		}
+		if until := step.pausedUntil(i); !until.IsZero() && observe.Traits(cu).WritesVersion {
+			message := next.PausedPools(until).Message
+			if !cu.Spec.Upgrade.FinishInWindow {
+				message += ". With upgrade.finishInWindow, a cluster that fits into a whole window waits for one"
+			}
+			s.found.Add(wc.Path(), message)
+		}
+		if result.Began.Before(s.in.From) {
+			continue
+		}
+		if observe.OwnerDefers(wc, result.Began) {
+			s.found.Add(wc.Path(), s.withCommands(next.OverruledDeferral(wc, step.Policy.Name, step.Fleet.DeferralMax, result.Began)))
+		}
+		if step.continued && selected[wc.Name] == nil {
+			s.found.Add(wc.Path(), s.withCommands(next.Unselected(wc, step.Policy.Name, step.Hub.Rollout.Name)))
+		}
+	}
+}
+
+// pausedUntil returns when a cluster continues after the window in which it starts, or zero if it needs no other one.
+func (s *seriesStep) pausedUntil(cluster int) time.Time {
+	result := s.simulation.Clusters[cluster]
+	for _, span := range result.Spans {
+		if result.Windows > 1 && span.Start.After(result.Window.End) && span.Start.After(s.At) {
+			return span.Start
+		}
+	}
+	return time.Time{}
+}
+
+// addOverlap says which of two policies upgrades the clusters that both select. It simulates each without the other.
+func (s *surprises) addOverlap(other string, shared []*fleetv1.WorkloadCluster) {
+	if len(shared) == 0 {
+		return
+	}
+	theirs, err := NewSeries(s.objects, other, s.hubNamespace, s.in.From)
+	if err == nil {
+		_, err = theirs.Simulate(simulate.Input{Approved: true, Quiet: true}, s.zone)
+	}
+	if err != nil { // It upgrades nothing.
+		return
+	}
+	own, ownStarts, theirStarts := s.chosen().Name, starts(s.Series), starts(theirs)
+	winsTie := ptr.Deref(s.chosen().Spec.Priority, 0) >= ptr.Deref(theirs.chosen().Spec.Priority, 0)
+	for _, wc := range shared {
+		mine, their := ownStarts[wc.Path()], theirStarts[wc.Path()]
+		switch first := policy.Earlier(mine, their); {
+		case first.IsZero():
+			s.found.Add(wc.Path(), "policy "+other+" selects it too, and whichever is ready first upgrades it, whatever their priorities")
+		case !first.Equal(their), first.Equal(mine) && winsTie:
+			s.found.Add(wc.Path(), s.withCommands(next.Overlap(wc, own, other)))
+		default:
+			s.found.Add(wc.Path(), s.withCommands(next.Overlap(wc, other, own)))
+		}
+	}
+}
+
+// starts returns when the chosen policy next starts each cluster, by path.
+func starts(s *Series) map[string]time.Time {
+	all := map[string]time.Time{}
+	for _, step := range s.steps {
+		for _, c := range step.simulation.Clusters {
+			if step.Policy == s.chosen() && !c.Began.Before(s.in.From) {
+				all[c.Path] = policy.Earlier(all[c.Path], c.Began)
+			}
+		}
+	}
+	return all
+}
+
+func (s *surprises) withCommands(w next.Warning) string {
+	sentences := []string{w.Message}
+	for _, step := range w.Steps {
+		sentences = append(sentences, step.When+" "+step.Command("", s.HubFlags))
+	}
+	return strings.Join(sentences, ". ")
+}
