@@ -70,6 +70,8 @@ type draft struct {
 	suffix string
 	// Calendar is the name of an existing calendar, or an example.
 	Calendar string
+	// Windows is the field with the calendars of the policy, or empty for anyTime.
+	Windows string
 	// Check is the name of a Check with builtin Workloads; empty if the hub may not read all clusters.
 	Check string
 	// CheckDisabled is a comment with the reason for which the check is commented out; empty if it is not.
@@ -85,6 +87,12 @@ type Request struct {
 	Target string
 	// HubFlags select the hub in the commands of Steps. They may be empty.
 	HubFlags string
+	// Window has maintenance windows such as "Sat 22:00-04:00", separated by semicolons. Zone is their time zone: a region, "cluster"
+	// for that of each cluster, or empty for UTC.
+	Window, Zone string
+
+	// calendarName is that of the calendar for Window.
+	calendarName string
 }
 
 // Policy writes a policy for each distribution and source of node images among the clusters of a namespace, which windlass plan accepts as it is. The target is
@@ -132,6 +140,15 @@ type Step struct{ Reason, Command string }
 
 // Generate is Draft with its warnings.
 func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
+	manifest, calendars, err := r.calendar(objects.Calendars)
+	if err != nil {
+		return Result{}, err
+	}
+	if len(calendars) > 0 {
+		r.calendarName = calendars[0].Name
+		objects = new(*objects)
+		objects.Calendars = slices.Concat(objects.Calendars, calendars)
+	}
 	checked := false // only a policy that names the check is probed
 	result, err := r.policies(objects, now, func(clusters []*fleetv1.WorkloadCluster) error {
 		checked = true
@@ -145,6 +162,8 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	if err != nil {
 		return Result{}, err
 	}
+	result.YAML += manifest
+	result.Warnings = append(result.Warnings, r.zoneWarnings(objects)...)
 	result.ClassChanges = classChanges(objects.Clusters)
 	result.WithoutWorkloadAccess = withoutWorkloadAccess(objects)
 	drafted, err := files.Read(strings.NewReader(result.YAML), files.Stdin)
@@ -191,6 +210,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	if len(objects.Calendars) > 0 {
 		d.Calendar = objects.Calendars[0].Name
 	}
+	d.Windows = d.windowsField(objects)
 	d.SingleControlPlane = len(withSingleControlPlane(objects.Clusters)) > 0
 	choose := d.chooseTarget
 	if d.Following != nil {

@@ -20,7 +20,7 @@ import (
 
 // following is the part of a draft that follows a catalog.
 type following struct {
-	After, MinAge string
+	After, AfterTimeout, MinAge string
 	// Source is empty if the releases have to be listed. Current is the version that most machines run.
 	Source  fleetv1.VersionSource
 	Current string
@@ -76,6 +76,9 @@ func (f *follower) policies(objects *files.Objects, provider capi.Provider, d *d
 	for _, s := range stagesOf(objects.Clusters, *d, base) {
 		some := *objects
 		some.Clusters = s.clusters
+		if err := s.waitFor(d, objects, now); err != nil {
+			return "", err
+		}
 		text, err := policyFor(&some, provider, &s.draft, now, probe)
 		if err != nil {
 			return "", err

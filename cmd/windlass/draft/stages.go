@@ -8,7 +8,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -70,4 +72,12 @@ func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []strin
 		}
 	}
 	return "", nil
+}
+
+// waitFor gives production as much time as the draft of staging can need.
+func (s *stage) waitFor(staging *draft, objects *files.Objects, now time.Time) (err error) {
+	if s.Following.After != "" {
+		s.Following.AfterTimeout, err = staging.afterTimeout(objects, now)
+	}
+	return err
 }

@@ -30,7 +30,14 @@ spec:
     # Failures allowed before the rollout halts: a number or a percentage.
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
+  upgrade:
+    # A cluster that fits into a window does not start in the rest of one.
+    finishInWindow: true
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
+  # How long the owner of a cluster can defer its upgrade: two weeks.
+  deferral: {max: 336h}
+  # Show each Cluster its next upgrade, and notify webhooks a day ahead.
+  announce: true
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true

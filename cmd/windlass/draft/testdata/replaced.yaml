@@ -37,10 +37,16 @@ spec:
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
   upgrade:
+    # A cluster that fits into a window does not start in the rest of one.
+    finishInWindow: true
     # A cluster waits if its new node image names another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
     imageCheck: Wait
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
+  # How long the owner of a cluster can defer its upgrade: two weeks.
+  deferral: {max: 336h}
+  # Show each Cluster its next upgrade, and notify webhooks a day ahead.
+  announce: true
   # Upgrade at any time
   anyTime: true

@@ -25,7 +25,7 @@ import (
 
 func policyCommand(o *options) *cobra.Command {
 	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
-	var paths []string
+	var paths, windows []string
 	var request draft.Request
 	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
@@ -49,6 +49,7 @@ func policyCommand(o *options) *cobra.Command {
 				return err
 			}
 			request.Namespace, request.Name = namespace, strings.Join(args, "")
+			request.Window = strings.Join(windows, ";")
 			request.HubFlags = hubFlags(c)
 			result, err := request.Generate(objects, o.Now(), func(clusters []*fleetv1.WorkloadCluster) error {
 				err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
@@ -76,6 +77,8 @@ func policyCommand(o *options) *cobra.Command {
 	generate.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File with the output of windlass inventory -o yaml, or - for standard input")
 	generate.Flags().BoolVar(&request.Follow, "follow", false, "Install each patch release of a cluster's minor version")
 	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
+	generate.Flags().StringArrayVar(&windows, "window", nil, "Upgrade only in this weekly window, such as 'Sat 22:00-04:00' or 'Mon-Fri 01:00-05:00'; can be repeated")
+	generate.Flags().StringVar(&request.Zone, "zone", "", "Time zone of the windows, such as Europe/Berlin, or cluster for that of each cluster. Default: UTC")
 	command.AddCommand(generate)
 	return command
 }

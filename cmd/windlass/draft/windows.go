@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	policytext "github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+// ownZones is the value of Request.Zone with which each cluster has the window in its own time zone.
+const ownZones = "cluster"
+
+var (
+	weekdays      = []string{"sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday"}
+	windowPattern = regexp.MustCompile(`^(.*?)\s*(\d\d?):([0-5]\d)\s*-\s*(\d\d?):([0-5]\d)$`)
+)
+
+// calendar returns the manifest of the requested windows, and its object. Both are empty without a window.
+func (r Request) calendar(existing []*fleetv1.MaintenanceCalendar) (string, []*fleetv1.MaintenanceCalendar, error) {
+	if r.Window == "" {
+		if r.Zone != "" {
+			return "", nil, errors.New("--zone requires --window, for example --window 'Sat 22:00-04:00'")
+		}
+		return "", nil, nil
+	}
+	data := struct {
+		Name, Namespace, Zone string
+		Windows               []string
+	}{Name: strings.TrimPrefix(r.Name+"-maintenance", "-"), Namespace: r.Namespace}
+	for n, base := 2, data.Name; observe.ByName(existing)[data.Name] != nil; n++ {
+		data.Name = fmt.Sprint(base, "-", n)
+	}
+	if !strings.EqualFold(r.Zone, ownZones) {
+		data.Zone = cmp.Or(r.Zone, "UTC")
+	}
+	for one := range strings.SplitSeq(r.Window, ";") {
+		w, ok := parseWindow(one)
+		if !ok {
+			return "", nil, fmt.Errorf("--window %q must have days and at least 15 minutes, for example 'Sat 22:00-04:00', 'Mon-Fri 01:00-05:00' or 'daily 02:00-04:00'", one)
+		}
+		if _, _, err := window.Compile(window.Spec{TimeZone: data.Zone, Windows: []window.Recurrence{w}}); err != nil {
+			return "", nil, fmt.Errorf("--zone %q is not a time zone; use a region such as Europe/Berlin, UTC, or cluster for that of each cluster", r.Zone)
+		}
+		data.Windows = append(data.Windows, fmt.Sprintf("{schedule: %q, duration: %s} # %s", w.Schedule, policytext.Setting(w.Duration), strings.Join(strings.Fields(one), " ")))
+	}
+	var b strings.Builder
+	if err := policyTemplate.ExecuteTemplate(&b, "calendar", data); err != nil {
+		return "", nil, err
+	}
+	objects, err := files.Read(strings.NewReader(b.String()), files.Stdin)
+	return b.String(), objects.Calendars, err
+}
+
+// parseWindow reads days and local times. An end that is not after the start is on the next day.
+func parseWindow(input string) (w window.Recurrence, ok bool) {
+	parts := windowPattern.FindStringSubmatch(strings.ToLower(strings.TrimSpace(strings.ReplaceAll(input, "–", "-"))))
+	if parts == nil {
+		return w, false
+	}
+	const day = 24 * time.Hour
+	start, _ := time.ParseDuration(parts[2] + "h" + parts[3] + "m") // The pattern admits only digits.
+	end, _ := time.ParseDuration(parts[4] + "h" + parts[5] + "m")
+	days, ok := parseDays(parts[1])
+	w.Schedule = fmt.Sprintf("%d %d * * %s", int(start.Minutes())%60, int(start.Hours()), days)
+	if w.Duration = end - start; w.Duration <= 0 {
+		w.Duration += day
+	}
+	return w, ok && start < day && end <= day && w.Duration >= window.MinDuration
+}
+
+// parseDays returns the cron field for days and ranges of them, such as "fri-sun,wed".
+func parseDays(input string) (field string, ok bool) {
+	if input == "daily" {
+		return "*", true
+	}
+	number := func(name string) int {
+		name = strings.TrimSpace(name)
+		return slices.IndexFunc(weekdays, func(day string) bool { return len(name) >= 3 && strings.HasPrefix(day, name) })
+	}
+	var days []string
+	for part := range strings.SplitSeq(input, ",") {
+		from, to, isRange := strings.Cut(part, "-")
+		if !isRange {
+			to = from
+		}
+		first, last := number(from), number(to)
+		if first < 0 || last < 0 {
+			return "", false
+		}
+		for n := range (last-first+7)%7 + 1 {
+			days = append(days, strconv.Itoa((first+n)%7))
+		}
+	}
+	slices.Sort(days)
+	return strings.Join(slices.Compact(days), ","), true
+}
+
+// zoneWarnings names the clusters for which the requested calendar would be closed.
+func (r Request) zoneWarnings(objects *files.Objects) []string {
+	members := observe.ByName(objects.Members)
+	without := slices.DeleteFunc(slices.Clone(objects.Clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		return observe.Zone(wc, members[wc.Spec.ManagementCluster]) != ""
+	})
+	if !strings.EqualFold(r.Zone, ownZones) || len(without) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("the calendar is closed for %s until the Cluster or its ManagementCluster has an annotation such as %s=Europe/Berlin",
+		paths(without), fleetv1.TimeZoneAnnotation)}
+}
+
+// windowsField returns the line of a policy with its calendars: the requested one, or else those that together select all its clusters.
+// It is empty if there are none.
+func (r Request) windowsField(objects *files.Objects) string {
+	if r.calendarName != "" {
+		return "calendars: [" + r.calendarName + "]"
+	}
+	selecting := observe.SelectingCalendars(objects.Calendars, objects.Clusters)
+	if slices.ContainsFunc(selecting, func(names []string) bool { return len(names) == 0 }) {
+		return ""
+	}
+	var names []string
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(selecting...)))) {
+		names = append(names, strconv.Quote(name)) // YAML reads a region such as "no" as a boolean.
+	}
+	return "calendarsByCluster: [" + strings.Join(names, ", ") + "]"
+}
+
+// afterTimeout returns that of the policy which follows a drafted one.
+func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, error) {
+	p, err := d.parse()
+	if err != nil {
+		return "", err
+	}
+	p.Spec.Clusters.ContinuouslyApplied = "" // They may be declared in Git later.
+	inv := observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}
+	const shortest = 7 * 24 * time.Hour
+	return policytext.Setting(max(shortest, upcoming.TimeoutFor(upcoming.TimeToVerify(p, inv, objects.Calendars, now)))), nil
+}
