@@ -4,7 +4,9 @@
 package live
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -37,6 +39,8 @@ type Options struct {
 	Terminal bool
 	// UntilDone ends the watch when every rollout that is watched has ended, and prints the report then.
 	UntilDone bool
+	// Release lets UntilDone wait for the rollouts of that version with its current values, or of a later patch. It may be empty.
+	Release string
 	// Now returns the current time. It defaults to time.Now.
 	Now func() time.Time
 }
@@ -77,14 +81,14 @@ func Watch(ctx context.Context, hub client.WithWatch, o Options) error {
 	defer s.Wait()
 	defer cancel()
 	last, err := follow(ctx, s, o)
-	if err != nil || ctx.Err() != nil {
+	if _, ended := errors.AsType[*EndedError](err); !ended && cmp.Or(err, ctx.Err()) != nil {
 		return err
 	}
 	last.HubFlags = o.HubFlags
 	if err := last.Text(format.Escaped{Writer: o.Out}, false); err != nil {
 		return err
 	}
-	return outcome(last)
+	return err
 }
 
 // checkReadable reads everything once, so that a wrong name or a missing permission is an error at once.
@@ -94,10 +98,14 @@ func checkReadable(ctx context.Context, hub client.Reader, o Options) error {
 		return err
 	}
 	_, err = report.Of(s, o.Policy, o.Now())
+	if o.Release != "" {
+		return cmp.Or(err, s.Unread["VersionCatalog"], checkRelease(s, o))
+	}
 	return err
 }
 
-// follow shows reports until the context ends or, with UntilDone, the rollouts end. It returns the last report.
+// follow shows reports until the context ends or, with UntilDone, the rollouts end. It returns the last report, also with an
+// *EndedError.
 func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 	var view screen = lines{out: format.Escaped{Writer: o.Out}}
 	if o.Terminal {
@@ -108,7 +116,8 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 	// If writing fails, the next report fails, too.
 	show := func(now State) { _ = view.line(now.change(o.Now())) }
 	for s.Next(ctx, show) {
-		r, err := report.Of(s.Snapshot(ctx), o.Policy, o.Now())
+		state := s.Snapshot(ctx)
+		r, err := report.Of(state, o.Policy, o.Now())
 		if err != nil {
 			return last, fmt.Errorf("the policy was deleted: %w", err)
 		}
@@ -119,8 +128,15 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 		}
 		view.draw(r)
 		last = r
-		if o.UntilDone && done(r) {
-			break
+		switch {
+		case !o.UntilDone:
+		case o.Release != "":
+			if over, err := releaseResult(state, r, o); over {
+				return r, err
+			}
+		case done(r):
+			r.Warnings = append(r.Warnings, pendingReleases(state, o)...)
+			return r, outcome(r)
 		}
 	}
 	return last, nil

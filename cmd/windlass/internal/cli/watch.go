@@ -14,13 +14,13 @@ import (
 // watchCommand follows rollouts while they run.
 func watchCommand(o *options) *cobra.Command {
 	var untilDone, plain bool
-	var hubNamespace string
+	var hubNamespace, release string
 	command := &cobra.Command{
 		Use:   "watch [policy]",
 		Short: "Follow a rollout while it runs",
 		Long: "watch shows progress bars on a terminal, and elsewhere the changes: time, cluster or wave, phase, reason.\n" +
 			"It ends with Ctrl-C. With --until-done it ends when the rollouts end, prints the report, and exits with\n" +
-			"code 2 if one did not succeed.",
+			"code 2 if one did not succeed. A release that waits for minAge or for staging has no rollout yet: name it with --release.",
 		Example: "  windlass watch k8s-1-33\n  windlass watch k8s-1-33 --until-done | tee rollout.log",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -30,13 +30,14 @@ func watchCommand(o *options) *cobra.Command {
 			}
 			out, bars := terminal(c.OutOrStdout())
 			return withAdvice(live.Watch(c.Context(), hub, live.Options{
-				Namespace: namespace, Policy: strings.Join(args, ""), Out: out, UntilDone: untilDone,
+				Namespace: namespace, Policy: strings.Join(args, ""), Out: out, UntilDone: untilDone || release != "", Release: release,
 				Terminal: bars && !plain, Now: o.Now, HubNamespace: hubNamespace, HubFlags: hubFlags(c),
 			}))
 		},
 	}
 	command.Flags().BoolVar(&untilDone, "until-done", false, "Exit when every watched rollout has ended or is Halted")
 	command.Flags().BoolVar(&plain, "plain", false, "Print only the changes, even on a terminal")
+	command.Flags().StringVar(&release, "release", "", "Like --until-done, for this version with its current node images, or a later patch")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	return command
 }

@@ -1,0 +1,164 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package live
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// checkRelease rejects a release that none of the watched policies would ever install.
+func checkRelease(s *hubstate.State, o Options) error {
+	if _, err := version.Parse(o.Release); err != nil || version.OnlyMinor(o.Release) || !strings.HasPrefix(o.Release, "v") {
+		return fmt.Errorf("--release %q must be a whole Kubernetes version, for example v1.35.6", o.Release)
+	}
+	if len(policiesFor(s, o)) == 0 {
+		return fmt.Errorf("--release %s: no watched policy installs that; it must be in its target, or in its catalog for a minor version of its clusters", o.Release)
+	}
+	return nil
+}
+
+func watched(s *hubstate.State, o Options) []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool { return o.Policy != "" && p.Name != o.Policy })
+}
+
+// policiesFor returns the watched policies that install the release.
+func policiesFor(s *hubstate.State, o Options) []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(watched(s, o), func(p *fleetv1.RolloutPolicy) bool {
+		t := p.Spec.Target
+		if t.Follow == nil {
+			return !slices.ContainsFunc(append([]string{t.Version}, t.Versions...), func(v string) bool { return reaches(v, o.Release) })
+		}
+		c := s.Catalog(p.Namespace, t.Follow.Catalog)
+		if c == nil {
+			return true
+		}
+		mayList := c.Spec.Source != "" || slices.ContainsFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return reaches(v.Version, o.Release) })
+		climbs := t.MinorUpgrade == fleetv1.MinorUpgradeAllow && !version.LaterMinor(o.Release, cmp.Or(t.Follow.UpTo, o.Release))
+		hasMinor := slices.ContainsFunc(s.Series(p).Selected(), func(wc *fleetv1.WorkloadCluster) bool {
+			return climbs || release.SameMinor(observe.OldestKubelet(wc), o.Release)
+		})
+		return !mayList || !hasMinor
+	})
+}
+
+// reaches reports whether a version is the wanted one, or a later patch of it.
+func reaches(v, wanted string) bool {
+	return release.SameMinor(v, wanted) && version.CompareReleases(v, wanted) >= 0
+}
+
+// releaseResult reports whether the wait for a release is over, and with which error.
+func releaseResult(s *hubstate.State, r report.Report, o Options) (over bool, err error) {
+	if err := checkRelease(s, o); err != nil {
+		return true, err
+	}
+	over = true
+	for _, p := range policiesFor(s, o) {
+		finished, err := resultIn(s, r, p, o.Release)
+		if err != nil { // The policies that follow it would wait for ever.
+			return true, err
+		}
+		over = over && finished
+	}
+	return over, nil
+}
+
+// resultIn is releaseResult for one policy. It reads the catalog itself, since the status lags behind windlass catalog add.
+func resultIn(s *hubstate.State, r report.Report, p *fleetv1.RolloutPolicy, wanted string) (over bool, err error) {
+	awaitsCatalog := p.Spec.Target.Catalog() != "" && s.Unread["VersionCatalog"] != nil
+	if p.Status.ObservedGeneration < p.Generation || awaitsCatalog {
+		return false, nil
+	}
+	series := s.Series(p)
+	for _, ro := range r.Rollouts {
+		if ro.Namespace != p.Namespace || ro.Policy != p.Name || !ro.Current || ro.RollbackOf != "" || !release.SameMinor(ro.Version, wanted) {
+			continue
+		}
+		installs := reaches(ro.Version, wanted) && !series.ValuesChanged(s.Rollout(ro.Namespace, ro.Name).Spec.Target)
+		isInTheWay := ro.Phase == string(fleetv1.RolloutHalted) && !p.RecoversAutomatically()
+		if only := (report.Report{Rollouts: []report.Rollout{ro}}); installs || isInTheWay {
+			if !done(only) {
+				return false, nil
+			}
+			return true, outcome(only)
+		}
+	}
+	if why := whyNeverStarted(series, wanted); why != "" {
+		return true, &EndedError{Rollouts: []string{format.Line("policy " + p.Name + " does not start " + wanted + ": " + why)}}
+	}
+	return hasRelease(s, series, wanted), nil
+}
+
+// whyNeverStarted is empty while a release may still start by itself.
+func whyNeverStarted(series observe.Series, wanted string) string {
+	if why := series.WhyWithheld(wanted); why.Reason == policy.ReasonVersionBlocked {
+		return why.Message
+	}
+	if c := series.Catalog; c != nil && c.Status.ObservedGeneration < c.Generation { // The steps may be about its previous image.
+		return ""
+	}
+	for _, step := range series.Policy.Status.Steps {
+		hasFailed := step.Reason == policy.ReasonReleaseFailed || step.Reason == policy.ReasonVersionSuspended
+		if hasFailed && step.NotBefore == nil && reaches(step.Next, wanted) {
+			return step.Message
+		}
+	}
+	return ""
+}
+
+// hasRelease reports whether the clusters of a policy need no rollout for a version.
+func hasRelease(s *hubstate.State, series observe.Series, wanted string) bool {
+	ro := next.Unstored(series.Policy, fleetv1.RolloutSpec{Target: series.Target(wanted), Step: true})
+	in, err := s.Hub(ro).PlanInput(series.Inventory)
+	if err != nil || in.HasWork() {
+		return false
+	}
+	return !slices.ContainsFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool {
+		has := observe.OldestKubelet(wc)
+		concerns := release.SameMinor(has, wanted) || series.Policy.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
+		return concerns && version.Newer(wanted, has)
+	})
+}
+
+// pendingReleases warns of the releases for which a watch without Options.Release has not waited.
+func pendingReleases(s *hubstate.State, o Options) (warnings []string) {
+	for _, p := range watched(s, o) {
+		series := s.Series(p)
+		for _, step := range p.Status.Steps {
+			if pending := cmp.Or(step.Next, justPublished(series, s.Rollout(p.Namespace, step.Rollout))); pending != "" {
+				warnings = append(warnings, "policy "+p.Name+" has not installed "+pending+" yet. To wait for it, add --release "+pending)
+			}
+		}
+	}
+	return warnings
+}
+
+// justPublished returns a release that the catalog lists after that of a rollout, which may be nil.
+func justPublished(series observe.Series, ro *fleetv1.Rollout) string {
+	if ro == nil || series.Catalog == nil || series.Policy.Spec.Target.Follow == nil {
+		return ""
+	}
+	last := ro.Spec.Target
+	for _, v := range series.Catalog.Spec.Versions {
+		if !v.Blocked && v.Version != last.Version && reaches(v.Version, last.Version) {
+			return v.Version
+		}
+	}
+	if series.ValuesChanged(last) {
+		return last.Version
+	}
+	return ""
+}
