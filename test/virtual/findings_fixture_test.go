@@ -220,6 +220,7 @@ func (f *fixture) status() string {
 	if err != nil {
 		f.t.Fatal(err)
 	}
+	r.AddNextUpgrades(state)
 	var out strings.Builder
 	if err := r.Text(&out, false); err != nil {
 		f.t.Fatal(err)

@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -14,7 +15,11 @@ import (
 // checkInterval is the longest jump while checks run, since a soak restarts after five minutes without one.
 const checkInterval = 270 * time.Second
 
-func (s *season) live() { s.pass(s.judge) }
+func (s *season) live() {
+	if s.pass(s.judge); len(s.promises.broken) > 0 {
+		s.fail(strings.Join(s.promises.broken, "\n"))
+	}
+}
 
 // pass lets the season pass, and calls a function before each jump of the clock. The less happens, the further it jumps, but never past
 // an event.
@@ -113,7 +118,7 @@ func (s *season) isRebuiltForEver(c *seasonCluster) bool {
 // keepRebuilding is a jump to the next visit or event during which only Cluster API continues.
 func (s *season) keepRebuilding() {
 	hub := s.Hub
-	hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans", "failures"}
+	hub.Stuck = []string{"RolloutPolicy", "Rollout", "ClusterUpgrade", "MaintenanceCalendar", "CheckRun", "inventory", "orphans", "failures", "announcements"}
 	defer func() { hub.Stuck = nil }()
 	events := len(s.history)
 	s.RunUntil(s.nextVisit().Sub(s.Clock.Now()), func() bool { return len(s.history) > events })

@@ -47,6 +47,7 @@ type season struct {
 	// announced means that the catalog lists a version that has no image yet.
 	announced bool
 	log       *callLog
+	promises  promises
 	history   []string
 	problems  []string
 }
@@ -257,6 +258,7 @@ func (s *season) note(text string) {
 
 // observe is called after each write.
 func (s *season) observe(before, after client.Object) {
+	s.promises.observe(before, after, s.Clock.Now(), nil)
 	switch is := cmp.Or(after, before).(type) {
 	case *unstructured.Unstructured:
 		if is.GetKind() == "Machine" {

@@ -23,7 +23,7 @@ func exemptACluster(ctx SpecContext) {
 	By("putting it on hold, while the others are upgraded")
 	page.next("kubectl annotate").run(ctx)
 	page.next("windlass explain").await(ctx)
-	// The hub shows the hold a moment before it has stored when deferral.max ends that.
+	Eventually(ctx, output).WithArguments("windlass status").Should(ContainSubstring("us-2: its owner holds it, but policy exempting"))
 	Eventually(ctx, explainedStart).WithArguments("us-2").Should(BeTemporally("~", time.Now().Add(7*24*time.Hour), 11*time.Minute))
 	run(ctx, "windlass promote exempting --reason test")
 	awaitStatus(ctx, "No action required. 2 of 3 clusters done, 1 deferred.")
@@ -31,7 +31,7 @@ func exemptACluster(ctx SpecContext) {
 
 	By("ending the hold")
 	page.next("kubectl annotate").run(ctx)
-	Expect(run(ctx, "windlass watch exempting --until-done")).To(MatchRegexp(`catch-up +1/1 `))
+	Expect(run(ctx, "windlass watch exempting --release "+version)).To(MatchRegexp(`catch-up +1/1 `))
 	Expect(fleet.Running(version)).To(Equal(smallFleet))
 	Expect(refreshesSince(start)).To(Equal(oneUpgradeOf(smallFleet...)))
 }

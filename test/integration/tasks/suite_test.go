@@ -47,6 +47,8 @@ var _ = Describe("A user", Ordered, func() {
 	It("rolls out a patch in waves", rollOutInWaves, timeout)
 	It("pauses everything", pauseEverything, timeout)
 	It("exempts a cluster", exemptACluster, timeout)
+	It("gives each region its window", useRegionalWindows, timeout)
+	It("finds out when a cluster is next", findTheNextUpgrade, timeout)
 
 	AfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {

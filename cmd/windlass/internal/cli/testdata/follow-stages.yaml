@@ -49,6 +49,8 @@ spec:
   # Only nodes are checked. To stop a release that breaks workloads, register
   # with --workload-access Read, and draft again (docs/guides/checks.md).
   upgrade:
+    # A cluster that fits into a window does not start in the rest of one.
+    finishInWindow: true
     # A cluster waits if its new node image names another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
     imageCheck: Wait
@@ -58,6 +60,10 @@ spec:
   recovery: Automatic
   # Undo an image or a patch that breaks a cluster; Never waits for the next.
   rollback: Patches
+  # How long the owner of a cluster can defer its upgrade: two weeks.
+  deferral: {max: 336h}
+  # Show each Cluster its next upgrade, and notify webhooks a day ahead.
+  announce: true
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
 ---
@@ -72,7 +78,8 @@ metadata:
 spec:
   target:
     # Each patch of a cluster's minor version, minAge after staging verified it.
-    # If staging has no result for a week, the canaries here try the release.
+    # If staging has no result within afterTimeout, which covers its minAge,
+    # windows and soaks, the canaries here try the release.
     follow: {catalog: kubernetes, after: staging, afterTimeout: 168h, minAge: 72h}
     # Cluster API replaces the machines. Their provider or ClusterClass looks up
     # the image of the version. If there is none, the first cluster fails.
@@ -107,6 +114,8 @@ spec:
   # Only nodes are checked. To stop a release that breaks workloads, register
   # with --workload-access Read, and draft again (docs/guides/checks.md).
   upgrade:
+    # A cluster that fits into a window does not start in the rest of one.
+    finishInWindow: true
     # A cluster waits if its new node image names another version, or if it has
     # another kind of image than the others; Warn upgrades it anyway.
     imageCheck: Wait
@@ -116,6 +125,10 @@ spec:
   recovery: Automatic
   # Undo an image or a patch that breaks a cluster; Never waits for the next.
   rollback: Patches
+  # How long the owner of a cluster can defer its upgrade: two weeks.
+  deferral: {max: 336h}
+  # Show each Cluster its next upgrade, and notify webhooks a day ahead.
+  announce: true
   # Upgrade at any time; or in maintenance windows: calendars: [nights]
   anyTime: true
 ---

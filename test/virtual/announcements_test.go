@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/events"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/notify"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+func announces(s *fleetv1.RolloutPolicySpec) { s.Announce = true }
+
+func (f *fixture) wantAnnotation(cluster, want string) {
+	f.t.Helper()
+	if diff := cmp.Diff(want, nextUpgradeOf(f.Object(mgmt, "Cluster", cluster))); diff != "" {
+		f.t.Errorf("the next upgrade of %s (-want +got):\n%s", cluster, diff)
+	}
+}
+
+// wantNotices matches those since its last call.
+func (f *fixture) wantNotices(patterns ...string) {
+	f.t.Helper()
+	got := slices.DeleteFunc(f.Events[policyName], func(e string) bool { return !strings.Contains(e, "UpgradeAnnounced") })
+	delete(f.Events, policyName)
+	if !slices.EqualFunc(got, patterns, func(e, pattern string) bool { return regexp.MustCompile(pattern).MatchString(e) }) {
+		f.t.Errorf("at %s, got the notices %q, want %q", f.Clock.Now(), got, patterns)
+	}
+}
+
+func TestAnUpgradeIsAnnouncedBeforeItsRolloutExists(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1", "eu2", "us1")
+	f.CreateFromYAML(&fleetv1.VersionCatalog{}, `{metadata: {name: releases}, spec: {versions: [{version: v1.33.9}]}}`)
+	f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "releases", MinAge: minutes(36 * 60)}, ClusterAPI: &fleetv1.ClusterAPITarget{}},
+		byRegion, announces, func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.Machine = &fleetv1.PolicyMachine{Expected: minutes(5)} })
+	var seen promises
+	f.OnChange = func(before, after client.Object) { seen.observe(before, after, f.Clock.Now(), nil) }
+	f.Run(time.Minute)
+	f.wantAnnotation("us1", `{"release":"v1.33.9","notBefore":"2026-09-03T08:00:00Z","expected":"Thu 2026-09-03 08:00 UTC – 12:00 UTC",`+
+		`"policy":"fleet/`+policyName+`","hub":"hub-1"}`)
+	f.wantNotices()
+	f.passUntil(september(2, 2))
+	f.wantNotices("v1.33.9 is expected on Thu 2026-09-03 02:00 UTC – 06:00 UTC in mgmt/shop/eu1, mgmt/shop/eu2. To defer .*defer-until")
+	f.passUntil(september(3, 13))
+	f.wantNotices("08:00 UTC – 12:00 UTC in mgmt/shop/us1")
+	f.wantAnnotation("us1", "")
+	if seen.starts != 3 || seen.writes != 6 || len(seen.broken) > 0 {
+		t.Errorf("got %+v, want two writes for each of three starts", seen)
+	}
+}
+
+func TestAnEarlierWindowIsAnnouncedAgain(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "us1")
+	f.apply(replaceWith("good"), byRegion, announces)
+	f.passUntil(september(2, 9))
+	f.wantNotices("08:00 UTC")
+	f.Owner(mgmt, "us1").SetLabel("region", "eu")
+	f.Run(3 * time.Minute)
+	f.wantNotices("Thu 2026-09-03 02:00 UTC .* earlier than announced")
+	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Announce = false })
+	f.StartHub()
+	f.Run(time.Minute)
+	f.wantAnnotation("us1", "")
+}
+
+func TestARefusedAnnouncementStallsNothing(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1")
+	f.Deny(mgmt, virtual.Denial{Kind: "Cluster", Text: "next-upgrade", Code: 403})
+	f.apply(replaceWith("good"), byRegion, announces)
+	f.passUntil(september(2, 9))
+	f.wantAnnotation("eu1", "")
+	f.wantNotices("eu1")
+	f.passUntil(september(3, 5))
+	f.await(0, "eu1", "^Succeeded")
+	f.wantStatus("^No action required")
+}
+
+func TestADeferralThatWillBeOverruledIsReportedBeforehand(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1", "eu2", "us1")
+	f.Annotate(mgmt, "Cluster", "us1", map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-20T00:00:00Z; sale"})
+	f.apply(replaceWith("good"), byRegion, announces)
+	f.Run(3 * time.Minute)
+	f.wantStatus("us1: its owner defers it until Sun 2026-09-20 .* from Thu 2026-09-10 on, because deferral.max is 168h",
+		"windlass freeze .*--until=2026-09-20T00:00:00Z")
+	f.wantNotices("us1 will get .* from Thu 2026-09-10 on despite a deferral")
+	f.passUntil(september(10, 10))
+	f.wantStartIn("us1", september(10, 8))
+	if got := fmt.Sprint(f.Events[f.rollout().Name]); strings.Count(got, "DeferralOverruled") != 1 {
+		t.Errorf("the rollout has the events %s", got)
+	}
+}
+
+func TestStatusWarnsOfAnUpgradeThatAUserHasTriedToPrevent(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1", "eu2", "eu3")
+	f.apply(replaceWith("good"), byRegion)
+	f.Run(2 * time.Minute)
+	f.wantStatus("!selects? it")
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Clusters = fleetv1.ClusterSelection{Names: []string{path("eu1"), path("eu3")}}
+	})
+	own := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "payments"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	own.Spec.Clusters.Names = []string{path("eu3")}
+	own.Spec.Priority = new(int32(100))
+	own.Spec.Paused = true
+	noCanaries(&own.Spec)
+	f.Create(own)
+	f.Run(2 * time.Minute)
+	f.wantStatus(`eu2: policy \S+ no longer selects it, .* windlass skip \S+ mgmt/shop/eu2`,
+		"eu3: .* "+policyName+" upgrades it first, without the windows and approvals of payments.* kubectl edit rolloutpolicy "+policyName)
+}
+
+func TestAPolicyStoresItsRequiredActionForHealthChecks(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1", "usa1")
+	f.apply(replaceWith("good"), byRegion)
+	actions := &notify.RequiredActions{Hub: f.Operator(), Writer: f.Operator(), Events: &events.FakeRecorder{}, Clock: f.Clock}
+	var got []string
+	poll := func() {
+		f.Run(time.Minute)
+		if err := actions.Poll(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		f.Run(time.Second)
+		action := ptr.Deref(f.policy(policyName).Status.ActionRequired, fleetv1.RequiredAction{})
+		got = append(got, fmt.Sprint(action.Reason, action.ObservedGeneration))
+	}
+	poll()
+	poll()
+	f.edit(announces)
+	poll()
+	poll()
+	f.Owner(mgmt, "usa1").SetLabel("region", "us")
+	poll()
+	if diff := cmp.Diff([]string{"0", "NoCalendar1", "NoCalendar1", "NoCalendar2", "0"}, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
