@@ -772,9 +772,9 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      anyTime, calendars, canaries, catchUp, change, checks, clusters, deferral, failureBudget,
-      historyLimit, limits, paused, priority, recovery, rollback, target, unreachable,
-      upgrade, waves"'
+      announce, anyTime, calendars, calendarsByCluster, canaries, catchUp, change,
+      checks, clusters, deferral, failureBudget, historyLimit, limits, paused, priority,
+      recovery, rollback, target, unreachable, upgrade, waves"'
   - expression: variables.spec_canaries == ""
     messageExpression: '"spec.canaries: unknown field " + variables.spec_canaries
       + "; known fields: approval, deadline, names, none, selector, soakDuration"'
@@ -859,8 +859,9 @@ spec:
       + "; known fields: beforeStart, grace, maxUnknown"'
   - expression: variables.spec_upgrade == ""
     messageExpression: '"spec.upgrade: unknown field " + variables.spec_upgrade +
-      "; known fields: drain, hostedTimeout, imageCheck, machine, managedTopology,
-      maxConcurrentMachines, order, progressDeadline, singleControlPlane, workersWithin"'
+      "; known fields: drain, finishInWindow, hostedTimeout, imageCheck, machine,
+      managedTopology, maxConcurrentMachines, order, progressDeadline, singleControlPlane,
+      workersWithin"'
   - expression: variables.spec_upgrade_drain == ""
     messageExpression: '"spec.upgrade.drain: unknown field " + variables.spec_upgrade_drain
       + "; known fields: timeout"'
@@ -882,10 +883,11 @@ spec:
       + variables.spec_waves_each_selector_matchExpressions_each + "; known fields:
       key, operator, values"'
   variables:
-  - expression: dyn(object.spec).map(k, !(k in ["anyTime", "calendars", "canaries",
-      "catchUp", "change", "checks", "clusters", "deferral", "failureBudget", "historyLimit",
-      "limits", "paused", "priority", "recovery", "rollback", "target", "unreachable",
-      "upgrade", "waves"]), "\"" + k + "\"").join(", ")
+  - expression: dyn(object.spec).map(k, !(k in ["announce", "anyTime", "calendars",
+      "calendarsByCluster", "canaries", "catchUp", "change", "checks", "clusters",
+      "deferral", "failureBudget", "historyLimit", "limits", "paused", "priority",
+      "recovery", "rollback", "target", "unreachable", "upgrade", "waves"]), "\""
+      + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.canaries) ? dyn(object.spec.canaries).map(k, !(k
       in ["approval", "deadline", "names", "none", "selector", "soakDuration"]), "\""
@@ -990,9 +992,9 @@ spec:
       : ""'
     name: spec_unreachable
   - expression: 'has(object.spec.upgrade) ? dyn(object.spec.upgrade).map(k, !(k in
-      ["drain", "hostedTimeout", "imageCheck", "machine", "managedTopology", "maxConcurrentMachines",
-      "order", "progressDeadline", "singleControlPlane", "workersWithin"]), "\"" +
-      k + "\"").join(", ") : ""'
+      ["drain", "finishInWindow", "hostedTimeout", "imageCheck", "machine", "managedTopology",
+      "maxConcurrentMachines", "order", "progressDeadline", "singleControlPlane",
+      "workersWithin"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_upgrade
   - expression: 'has(object.spec.upgrade) && has(object.spec.upgrade.drain) ? dyn(object.spec.upgrade.drain).map(k,
       !(k in ["timeout"]), "\"" + k + "\"").join(", ") : ""'
