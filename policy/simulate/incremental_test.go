@@ -101,6 +101,28 @@ func TestIncrementalStepsGiveTheSameTrials(t *testing.T) {
 	}
 }
 
+func TestIncrementalStepsAgreeOnWholeWindowsAndMissingCalendars(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(24) {
+		ins := []simulate.Input{variedScenario(seed)}
+		f := &ins[0].Fleet
+		for i := range f.Clusters {
+			f.Clusters[i].Work[0].InOneWindow = true
+		}
+		last := len(f.Clusters) - 1
+		isUncovered := seed%2 == 0 && f.Calendars != nil
+		if isUncovered {
+			f.Calendars[policy.NoCalendar] = policy.Calendar{Message: "no calendar selects it"}
+			f.Clusters[last].Calendars = []string{policy.NoCalendar}
+		}
+		want := runWith(ins, func(in *simulate.Input) { in.Watch = func(simulate.Step) {} })
+		requireSame(t, seed, "quiet", withoutLogs(want), runWith(ins, func(in *simulate.Input) { in.Quiet = true }))
+		if isUncovered && !want[0].Clusters[last].Began.IsZero() {
+			t.Errorf("seed %d: a cluster has started without a calendar", seed)
+		}
+	}
+}
+
 func TestIncrementalStepsAgreeOnRareWindowsAndForgivenChecks(t *testing.T) {
 	t.Parallel()
 	monthly, _, err := window.Compile(window.Spec{Windows: []window.Recurrence{{Schedule: "0 22 12 * *", Duration: 6 * time.Hour}}})
