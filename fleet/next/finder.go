@@ -71,7 +71,7 @@ func (f *Finder) Of(wc *fleetv1.WorkloadCluster) *Upgrade {
 	}
 	first.NotBefore = notBefore // The promise also holds if another rollout gets there first.
 	first.ValidUntil = validUntil
-	if !first.Started {
+	if !first.Started && !first.Continues {
 		first.Warnings = append(first.Warnings, f.selectionWarnings(first, owner, wc)...)
 	}
 	return first

@@ -25,13 +25,16 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	cu := r.upgrades[c.ID]
 	u := &Upgrade{
 		Namespace: wc.Namespace, Cluster: c.Path, Release: r.release(cu), Policy: r.Spec.Policy.Name,
-		Started: c.Changed || c.Intent == policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
+		Started: c.Intent == policy.Run, Continues: c.Changed && c.Intent != policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
 	}
 	if r.exists {
 		u.Rollout = r.Name
 	}
 	if u.Started {
 		u.NotBefore = cmp.Or(fleetv1.Instant(cu.Status.StartedAt), r.now)
+		if open := r.timetable.Window(c, r.now); open.Contains(r.now) { // It may have started in an earlier one.
+			u.NotBefore = policy.Later(u.NotBefore, open.Start)
+		}
 		r.expect(u, c, u.NotBefore)
 		u.Warnings = r.poolWarnings(u, c)
 		return u

@@ -23,8 +23,9 @@ type Upgrade struct {
 	// Policy installs it. Rollout is empty until that exists.
 	Policy  string `json:"policy"`
 	Rollout string `json:"rollout,omitempty"`
-	// Started means that the upgrade is in progress, or stopped midway.
-	Started bool `json:"started,omitempty"`
+	// Started means that the upgrade is in progress. Continues means that it has stopped midway, and that the times are those of its rest.
+	Started   bool `json:"started,omitempty"`
+	Continues bool `json:"continues,omitempty"`
 	// NotBefore is a promise: only a user or a repair starts the cluster earlier. It is zero if a Freeze or a calendar closes it for good.
 	NotBefore time.Time `json:"notBefore,omitzero"`
 	// Expected is an estimate of the start, or zero. Window describes its maintenance window in local time, if it has one.
@@ -58,6 +59,9 @@ func (u *Upgrade) When() string {
 // Describe returns the answer in sentences, for an upgrade that has not started.
 func (u *Upgrade) Describe(now time.Time) string {
 	text := u.Release + ", by policy " + u.Policy
+	if u.Continues {
+		text = "the rest of " + text
+	}
 	if u.NotBefore.After(now) {
 		text += ", not before " + u.NotBefore.UTC().Format(timeLayout)
 	}

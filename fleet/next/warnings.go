@@ -89,14 +89,14 @@ func (f *Finder) selectionWarnings(u *Upgrade, owner *policyView, wc *fleetv1.Wo
 // poolWarnings reports pools that are paused between two windows, or are expected to be.
 func (r *rollout) poolWarnings(u *Upgrade, c *policy.Cluster) []Warning {
 	cu := r.upgrades[c.ID]
-	if !observe.Traits(cu).WritesVersion || len(c.Work) == 0 || c.Work[len(c.Work)-1].Whole || u.Expected.IsZero() {
+	if !observe.Traits(cu).WritesVersion || len(c.Work) == 0 || c.Work[len(c.Work)-1].Whole {
 		return nil
 	}
-	if why := r.timetable.Closed(c); c.Changed && why != nil && policy.ReasonIs(why.Reason, policy.ForWindow) && c.Intent != policy.Run && !why.Until.IsZero() {
+	if why := r.timetable.Closed(c); u.Continues && why != nil && policy.ReasonIs(why.Reason, policy.ForWindow) && !why.Until.IsZero() {
 		return []Warning{PausedPools(why.Until)}
 	}
 	p, closes := cu.Spec.Predicted, r.timetable.Window(c, policy.Later(u.Expected, r.now)).End
-	if p == nil || closes.IsZero() {
+	if p == nil || closes.IsZero() || u.Expected.IsZero() {
 		return nil
 	}
 	if opens := r.timetable.NotBefore(c, closes); !opens.IsZero() && fleetv1.Instant(p.EndAt).After(opens) {

@@ -143,7 +143,9 @@ func TestAClusterThatFitsIntoNoWindowStartsWithAWarning(t *testing.T) {
 func TestADeadWorkerOfAPoolThatIsPausedBetweenWindowsRequiresAction(t *testing.T) {
 	t.Parallel()
 	f := newSlowFleet(t, false)
-	f.passUntil(september(3, 8))
+	f.edit(announces)
+	f.passUntil(september(9, 3))
+	f.wantNotices("on Thu 2026-09-10 02:00 UTC .* in mgmt/shop/eu2")
 	f.wantStatus("^No action required", "eu2: .* stay paused until Thu 2026-09-10 02:00 UTC")
 	f.EditNode("eu2-md-3", func(n *virtual.Node) { n.NotReady = true })
 	f.Run(40 * time.Minute)
