@@ -21,7 +21,10 @@ func NewTimetable(f Fleet, now time.Time) Timetable { return Timetable{newRollou
 func (t Timetable) NotBefore(c *Cluster, from time.Time) time.Time {
 	if !c.urgent(t.s.now) {
 		for i := range max(0, min(c.Wave, t.s.current)) {
-			from = Later(from, t.s.waves[i].soak.until)
+			// With automatic recovery, any cluster may take the place of a canary that is lost during its soak.
+			if w := &t.s.waves[i]; !w.Canary || !t.s.Recovers {
+				from = Later(from, w.soak.until)
+			}
 		}
 	}
 	return t.s.schedules.of(c).earliestStart(nil, from)

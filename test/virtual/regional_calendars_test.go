@@ -143,6 +143,7 @@ func TestAClusterThatFitsIntoNoWindowStartsWithAWarning(t *testing.T) {
 func TestADeadWorkerOfAPoolThatIsPausedBetweenWindowsRequiresAction(t *testing.T) {
 	t.Parallel()
 	f := newSlowFleet(t, false)
+	f.passUntil(september(3, 8))
 	f.edit(announces)
 	f.passUntil(september(9, 3))
 	f.wantNotices("on Thu 2026-09-10 02:00 UTC .* in mgmt/shop/eu2")
@@ -150,4 +151,7 @@ func TestADeadWorkerOfAPoolThatIsPausedBetweenWindowsRequiresAction(t *testing.T
 	f.EditNode("eu2-md-3", func(n *virtual.Node) { n.NotReady = true })
 	f.Run(40 * time.Minute)
 	f.wantStatus("^1 action required", "eu2-md .* has 1 unready machine, and is not remediated", "--hold=MachineDeployment/shop/eu2-md")
+	f.CreateFromYAML(&fleetv1.RolloutAction{}, fmt.Sprintf(`{metadata: {name: now}, spec: {rollout: %s, verb: UpgradeNow, clusters: [mgmt/shop/eu2],
+		bypass: [Calendar], until: "2026-09-09T12:00:00Z", reason: test, by: operator@example.com}}`, f.rollout().Name))
+	f.await(4*time.Hour, "eu2", "^Succeeded")
 }

@@ -168,7 +168,7 @@ func (s *calmSeason) wantNoAction() {
 
 func (s *calmSeason) wantOnlyRoutineEvents() {
 	routine := func(event string) bool {
-		return strings.HasPrefix(event, "WaveBeginsSoon ") || strings.HasPrefix(event, "Ended Deciding Succeeded:")
+		return strings.HasPrefix(event, "WaveBeginsSoon ") || strings.HasPrefix(event, "UpgradeAnnounced ") || strings.HasPrefix(event, "Ended Deciding Succeeded:")
 	}
 	for name, all := range s.Events {
 		if others := slices.DeleteFunc(all, routine); len(others) > 0 {

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package next
+
+import (
+	"cmp"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// upcoming returns the rollouts that a policy has yet to create: for its next releases, and for the clusters that are behind.
+func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
+	series := f.state.Series(p)
+	number := observe.NextNumber(p, series.Rollouts)
+	for _, name := range p.Status.CurrentRollouts() {
+		if ro := f.state.Rollout(p.Namespace, name); ro != nil && catchesUpAfter(p, ro) {
+			spec := fleetv1.RolloutSpec{Target: ro.Spec.Target, Number: number, Step: ro.Spec.Step, Behind: true}
+			delay := ""
+			if ro.Status.EndedAt == nil {
+				delay = "the end of rollout " + name
+			}
+			all = append(all, f.planned(p, spec, f.now, delay)...)
+		}
+	}
+	for _, step := range p.Status.Steps {
+		if step.Next != "" && !isGivenUp(step.Reason) {
+			spec := fleetv1.RolloutSpec{Target: series.Target(step.Next), Number: number, Step: true}
+			from, delay := f.startOf(p, step)
+			for _, r := range f.planned(p, spec, from, delay) {
+				r.from = policy.Earlier(from, f.otherStart(series, step))
+				all = append(all, r)
+			}
+		}
+	}
+	return all
+}
+
+func catchesUpAfter(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
+	upgradesBehind := p.Spec.CatchUp != nil && p.Spec.CatchUp.Behind == fleetv1.BehindUpgrade
+	return upgradesBehind && p.Status.Behind != nil && p.Status.Behind.Count > 0 && ro.Status.Phase != fleetv1.RolloutCancelled
+}
+
+// startOf returns the earliest start of the next release of a step, and what else it waits for.
+func (f *Finder) startOf(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) (from time.Time, delay string) {
+	follow := ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{})
+	from = policy.Later(f.now, fleetv1.Instant(step.NotBefore))
+	switch step.Reason {
+	case policy.ReasonVersionTooNew, policy.ReasonVersionNotConfirmed:
+		if p.Spec.Paused {
+			return from, "the policy to be unpaused"
+		}
+		if isInTheWay(p, f.state.Rollout(p.Namespace, step.Rollout), from) {
+			return from, "the end of rollout " + step.Rollout
+		}
+		return from, ""
+	case policy.ReasonVersionNotVerified:
+		// Staging could verify it now. The time of the step is that of afterTimeout.
+		verified := f.now.Add(ptr.Deref(follow.MinAge, metav1.Duration{}).Duration)
+		if follow.AfterTimeout == nil || verified.Before(from) {
+			from = verified
+		}
+		return from, "policy " + follow.After + " to verify that release"
+	case policy.ReasonWaitingForStep:
+		return f.now, "the end of an earlier rollout"
+	}
+	return f.now, "the policy to start that release (" + step.Reason + ")"
+}
+
+// otherStart returns the earliest start of a release that a step does not show because that is suspended for now, or zero.
+func (f *Finder) otherStart(series observe.Series, step fleetv1.PolicyStep) (first time.Time) {
+	last := cmp.Or(f.state.Rollout(series.Policy.Namespace, step.Rollout), &fleetv1.Rollout{})
+	if last.Status.Phase == fleetv1.RolloutHalted || last.Status.Failed > 0 { // Its failure may lapse.
+		return f.now
+	}
+	if series.After == nil {
+		return first
+	}
+	minAge := ptr.Deref(series.Policy.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+	for _, v := range series.After.Status.Verified {
+		if at := v.At.Add(minAge); version.MinorOf(v.Version) == step.Minor && at.After(last.CreationTimestamp.Time) {
+			first = policy.Earlier(first, policy.Later(at, f.now))
+		}
+	}
+	return first
+}
+
+// isInTheWay reports whether a rollout, which may be nil, is expected to delay a newer release at a time.
+func isInTheWay(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, at time.Time) bool {
+	switch {
+	case ro == nil, report.Ended(ro.Status.Phase):
+		return false
+	case ro.Status.Phase == fleetv1.RolloutProgressing, ro.Status.Phase == fleetv1.RolloutAwaitingApproval:
+		return ro.Status.ETA == nil || ro.Status.ETA.After(at)
+	}
+	return !p.RecoversAutomatically() // The release supersedes one that has stopped.
+}
