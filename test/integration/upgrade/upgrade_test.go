@@ -48,7 +48,7 @@ var releases = map[string]struct {
 	"85c462b8": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true},
 	"2f033e3a": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, recovery: true, waits: true},
 	"bc0073df": {install: installation.withHelm, oldCRD: "rollouts", clusterAPI: true, values: true, waits: true},
-	"95992b92": {install: installation.withHelm, clusterAPI: true, values: true, waits: true, incident: true, proposal: true},
+	"95992b92": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, waits: true, incident: true, proposal: true},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
