@@ -85,7 +85,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	for _, n := range notices {
 		p := s.Policy(req.Namespace, n.policy)
 		n.deferral = p.Spec.Settings().DeferralMax.Duration
-		r.Events.Eventf(p, nil, corev1.EventTypeNormal, "UpgradeAnnounced", "Announcing", "%s", n)
+		// Without a related object, client-go would merge the events of several windows into the first.
+		r.Events.Eventf(p, n.entries[0].cluster, corev1.EventTypeNormal, "UpgradeAnnounced", "Announcing", "%s", n)
 	}
 	retry := r.annotateAll(ctx, s, m, entries, now)
 	m.isClean = !announces && retry == 0

@@ -21,7 +21,8 @@ func findTheNextUpgrade(ctx SpecContext) {
 
 	By("publishing a patch that waits for minAge")
 	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "v1.35.9"}]}}'`)
-	run(ctx, "sed -i 's/minAge: 2s/minAge: 1h/' policy.yaml && kubectl apply -f policy.yaml")
+	run(ctx, "sed -i 's/minAge: 2s/minAge: 1h/' policy.yaml")
+	run(ctx, "kubectl apply -f policy.yaml")
 	page.next("kubectl describe").await(ctx)
 	page.next("windlass explain").await(ctx)
 	Expect(run(ctx, annotations)).To(ContainSubstring(opens.UTC().Format(time.RFC3339)))
