@@ -33,10 +33,7 @@ type Incremental struct {
 // rollout requires Decide. The caller modifies nothing but the elements of f.Clusters, and calls Changed for each. Their checks,
 // and the health of those that have succeeded, must stay the same. For the changes of other rollouts, see ChangedElsewhere.
 func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
-	if d.Phase != PhaseProgressing && d.Phase != PhaseCatchingUp {
-		return nil
-	}
-	if f.hasBrokenPartners() {
+	if !slices.Contains([]Phase{PhaseProgressing, PhaseCatchingUp}, d.Phase) || f.hasBrokenPartners() {
 		return nil
 	}
 	s := newRolloutSnapshot(f, now)

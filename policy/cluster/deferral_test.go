@@ -121,7 +121,9 @@ func TestDeferralReportsItsExpiryOrRequiresAction(t *testing.T) {
 		},
 		"a hold in a wave that is not open": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Hold: true, HoldReason: "audit"})},
-			"the cluster owner put it on hold: audit; the deferral applies for at most 168h from the start of its wave (deferral.max)", time.Time{}, false,
+			"the cluster owner put it on hold: audit; the deferral applies for at most 168h from the start of its wave (deferral.max)",
+			time.Time{},
+			false,
 		},
 		"an invalid annotation": {
 			[]edit{ownerRequests(cluster.OwnerRequest{Problem: "names no instant", DeferReason: "sale"}), honoredSince(noon)},

@@ -67,6 +67,10 @@ func releaseResult(s *hubstate.State, r report.Report, o Options) (over bool, er
 	}
 	over = true
 	for _, p := range policiesFor(s, o) {
+		awaitsCatalog := p.Spec.Target.Catalog() != "" && s.Unread["VersionCatalog"] != nil
+		if p.Status.ObservedGeneration < p.Generation || awaitsCatalog {
+			return false, nil
+		}
 		finished, err := resultIn(s, r, p, o.Release)
 		if err != nil { // The policies that follow it would wait for ever.
 			return true, err
@@ -78,10 +82,6 @@ func releaseResult(s *hubstate.State, r report.Report, o Options) (over bool, er
 
 // resultIn is releaseResult for one policy. It reads the catalog itself, since the status lags behind windlass catalog add.
 func resultIn(s *hubstate.State, r report.Report, p *fleetv1.RolloutPolicy, wanted string) (over bool, err error) {
-	awaitsCatalog := p.Spec.Target.Catalog() != "" && s.Unread["VersionCatalog"] != nil
-	if p.Status.ObservedGeneration < p.Generation || awaitsCatalog {
-		return false, nil
-	}
 	series := s.Series(p)
 	for _, ro := range r.Rollouts {
 		if ro.Namespace != p.Namespace || ro.Policy != p.Name || !ro.Current || ro.RollbackOf != "" || !release.SameMinor(ro.Version, wanted) {
