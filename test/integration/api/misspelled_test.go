@@ -222,7 +222,7 @@ var _ = Describe("a misspelled field", func() {
 			`spec.clusters.selector: unknown field "matchExpresions"; known fields: matchExpressions, matchLabels`),
 		Entry(nil, `waves: [{name: a, percent: 10}, {name: b, percent: 20, maxConcurency: 1}]`,
 			`spec.waves[]: unknown field "maxConcurency"; known fields: approval, deadline, maxConcurrency, maxFailures, `),
-		Entry(nil, `upgrade: {oder: WorkersOnly}`, `spec.upgrade: unknown field "oder"; known fields: drain, hostedTimeout, imageCheck, machine, `),
+		Entry(nil, `upgrade: {oder: WorkersOnly}`, `spec.upgrade: unknown field "oder"; known fields: drain, finishInWindow, hostedTimeout, imageCheck, machine, `),
 		Entry("in every wave", `waves: [{name: a, percent: 10, max: 1}, {name: b, rest: true, soak: 1h}]`,
 			`spec.waves[]: unknown field "max", "soak"; known fields: `),
 		Entry("a name of another case", `Paused: true`, `spec: unknown field "Paused"; known fields: `),

@@ -33,6 +33,8 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 	Entry("a rollback of patches with manual recovery", `{rollback: Patches, recovery: Manual}`, "spec.rollback", "Patches requires recovery: Automatic"),
 	Entry("an unknown rollback", `{rollback: Always, recovery: Automatic}`, "spec.rollback", `"Never", "Images", "Patches"`),
 	Entry("calendars and anyTime", `calendars: [eu-nights]`, "spec.calendars", "cannot be combined with anyTime"),
+	Entry("calendarsByCluster and anyTime", `calendarsByCluster: [eu]`, "spec.calendarsByCluster", "cannot be combined with anyTime"),
+	Entry("an empty calendarsByCluster", `{calendarsByCluster: [], anyTime: null}`, "spec.calendarsByCluster", "must not be empty"),
 	Entry("an invalid calendar name", `{calendars: [EU nights], anyTime: null}`, "spec.calendars[0]",
 		"each must be the name of a MaintenanceCalendar, for example eu-nights"),
 	Entry("a calendar twice", `{calendars: [eu-nights, eu-nights], anyTime: null}`, "spec.calendars[1]", "Duplicate value"),
@@ -99,6 +101,7 @@ var _ = DescribeTable("the pace of a RolloutPolicy is accepted", func(ctx SpecCo
 	Expect(dryRunCreate(ctx, strict, object("RolloutPolicy", minimalPolicy, change))).To(Succeed())
 },
 	Entry("of a calendar", `{calendars: [eu-nights], anyTime: null}`),
+	Entry("of regional calendars beside a common one", `{calendarsByCluster: [eu, us], calendars: [holidays], anyTime: null}`),
 	Entry("of calendars that must all be open", `{calendars: [eu-nights, no-quarter-ends.eu], anyTime: null}`),
 	Entry("with every gate of a wave",
 		`{waves: [{name: a, rest: true, soakDuration: 1h, deadline: 8h, onDeadline: Continue, approval: {count: 2}}], change: {requestedBy: `+admin+`}}`),
