@@ -123,7 +123,11 @@ func (f *randomFleet) checkDashboard(items []advice.Item) {
 	for _, item := range items {
 		agrees = agrees && strings.Contains(page, item.What)
 		for _, step := range item.Steps {
-			agrees = agrees && (!isAction(step) || strings.Contains(page, "/act?"+url.Values{"w": step.Words()}.Encode()))
+			if strings.HasPrefix(step.Verb, "catalog ") { // A button records a reason, which a catalog does not store.
+				agrees = agrees && strings.Contains(page, step.Command("", ""))
+			} else if isAction(step) {
+				agrees = agrees && strings.Contains(page, "/act?"+url.Values{"w": step.Words()}.Encode())
+			}
 		}
 	}
 	if !agrees {
@@ -152,7 +156,11 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 			f.advised.tried = append(f.advised.tried, kind)
 			fork := f.Fork(f.t)
 			fork.StartHub()
-			if out, code := f.windlassIn(fork, append(step.Words(), "--reason=test")...); code != 0 {
+			args := append(strings.Fields(step.Verb), step.Words()[1:]...)
+			if args[0] != "catalog" {
+				args = append(args, "--reason=test")
+			}
+			if out, code := f.windlassIn(fork, args...); code != 0 {
 				f.violates("dead end", "%s is refused: %s", step.Command("", ""), out)
 			}
 		}
