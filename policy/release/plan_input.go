@@ -173,6 +173,7 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 	if len(found)+len(trials) == 0 {
 		return // Naming the artifacts is costly.
 	}
+	found = append(found, undoneInCanaries(s, in, found)...)
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
 		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
@@ -187,6 +188,18 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 			c.Unchecked = true
 		}
 	}
+}
+
+// undoneInCanaries takes it as the policy's own evidence if another one has rolled an artifact back in a canary. The plan omits that
+// canary, so another cluster would go first in its place, and break too.
+func undoneInCanaries(s *State, in *plan.Input, found finding.List) (failed finding.List) {
+	for _, f := range found {
+		isCanary := func(c plan.Candidate) bool { return c.Path == f.Cluster && c.CanaryMatch && !c.AtTarget }
+		if f.Source == finding.Cluster && s.rollout(f.Rollout) == nil && slices.ContainsFunc(in.Candidates, isCanary) {
+			failed = append(failed, finding.Finding{Source: finding.Ledger, State: finding.Failed, Artifact: f.Artifact, Cluster: f.Cluster})
+		}
+	}
+	return failed
 }
 
 func refusal(reason, format string, args ...any) policy.Waiting {

@@ -136,6 +136,22 @@ func TestAClusterDoesNotRepeatAnImageThatGotNoInstance(t *testing.T) {
 	})
 }
 
+func TestAnImageThatAnotherPolicyHasRolledBackInTheCanaryGoesNoFurther(t *testing.T) {
+	forRoutes(t, replacingRoutes, 2, func(f *routedFleet) {
+		second := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "second"}, Spec: f.policy(policyName).Spec}
+		second.Spec.Paused = true
+		f.Create(second)
+		f.Run(time.Minute)
+		f.rollBackBadImage()
+		virtual.Edit(f.Env, "second", func(p *fleetv1.RolloutPolicy) { p.Spec.Paused = false })
+		f.wantNoMachine(3 * time.Hour)
+		f.Delete(f.policy(policyName))
+		f.rebuild("a")
+		f.wantBuilds(3*time.Hour, "a", "a")
+		f.wantStatus("^No action required")
+	})
+}
+
 func TestARenamedPolicyDoesNotInstallARolledBackImage(t *testing.T) {
 	forRoutes(t, replacingRoutes, 2, func(f *routedFleet) {
 		f.rollBackBadImage()
