@@ -24,6 +24,10 @@ func usedImages(t *fleetv1.ClusterAPITarget, wc *fleetv1.WorkloadCluster) *[]fle
 	if used := nodeimage.Used(t.ImageList(), imageGroups(t, wc)); len(used) > 0 {
 		return &used
 	}
+	// clusterctl move creates a paused Cluster before its pools. Until then, a hosted control plane only seems to need no image.
+	if pausedSince, _ := pause(wc); !pausedSince.IsZero() && len(wc.Status.Pools) == 0 {
+		return t.Images
+	}
 	return nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -451,4 +452,27 @@ func TestAnAddedPoolKeepsItsImageIfTheOldestGroupHasAnotherEntry(t *testing.T) {
 	if got := f.Obstacle(mgmt, "eu", target); got != "eu-added would lose its own image" {
 		t.Errorf("the judge finds the obstacle %q", got)
 	}
+}
+
+func TestAHostedClusterInTheMiddleOfAMoveStillNeedsAnImage(t *testing.T) {
+	t.Parallel()
+	f := copyFixture(t, func(c *virtual.Cluster) { c.Kind = virtual.Kamaji })
+	f.Create(&fleetv1.VersionCatalog{
+		ObjectMeta: metav1.ObjectMeta{Name: "upstream"},
+		Spec:       fleetv1.VersionCatalogSpec{Versions: []fleetv1.ListedVersion{{Version: virtual.InitialVersion}}},
+	})
+	target := fleetv1.Target{
+		Version: virtual.InitialVersion, ValuesFrom: "upstream",
+		ClusterAPI: &fleetv1.ClusterAPITarget{Images: &[]fleetv1.TemplateImage{{Value: "${values.image}"}}},
+	}
+	if _, err := f.Owner(mgmt, "eu").Move(mgmt, 5*time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	f.Run(17 * time.Minute) // Only the Cluster and its control plane have arrived.
+	f.apply(target, noCanaries)
+	f.Run(3 * time.Hour)
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		t.Errorf("the cluster was planned without an image, and is %s", cu.Status.Phase)
+	}
+	f.wantStatus("ValueMissing")
 }
