@@ -85,7 +85,9 @@ func (c *collector) read(source finding.Source) finding.List { //nolint:cyclop /
 			c.readCorrection(r)
 		}
 	case finding.Cluster:
-		c.readClusters()
+		c.readClusters(s.Fleet.Upgrades())
+	case finding.OtherWitness:
+		c.readClusters(lists.Filter(s.Fleet.Upgrades(), c.isOtherWitness))
 	case finding.Owner:
 		for _, w := range s.Fleet.Selected() {
 			c.add(finding.RolledBack, w.LeftAlone, w.Path, "")
@@ -174,7 +176,6 @@ func (c *collector) readCorrection(r *Record) {
 	s := c.state
 	undone := cmp.Or(s.upgrade(r.Undoes.Upgrade), &Upgrade{})
 	x, _ := s.incidentOf(undone)
-	wentFirst := undone.Canary || undone.Trial
 	for _, u := range s.upgradesOf(r) {
 		hasPassed := func(other *Record) bool { return other.hasPassed(u.Artifact) }
 		endedUnverified := u.succeeded() && r.Phase == policy.PhaseSuperseded // Its end hides that a Soak check has failed.
@@ -185,15 +186,20 @@ func (c *collector) readCorrection(r *Record) {
 			FailedChecksBefore: x.Cause == CauseCheck,
 			HasRecovered:       x.Rollback == r.Name && x.Result != "" && !x.OwnFault,
 			InstalledNothing:   u.NoInstance || failsAsBefore,
-			InWitness:          wentFirst && !u.TriedAgain && x.State != IncidentEnded,
+			InWitness:          undone.wentFirst() && !u.TriedAgain && x.State != IncidentEnded,
 		}.State(), u.Artifact, u.Path, r.Name)
 	}
 }
 
-func (c *collector) readClusters() {
+func (c *collector) isOtherWitness(u *Upgrade) bool {
+	s := c.state
+	return u.wentFirst() && s.rollout(u.Rollout) == nil && slices.Contains(s.Fleet.Selected(), s.workloadOf(u))
+}
+
+func (c *collector) readClusters(upgrades []*Upgrade) {
 	s := c.state
 	timelines := sync.OnceValue(s.timelines)
-	for _, u := range s.Fleet.Upgrades() {
+	for _, u := range upgrades {
 		wentWrong := u.failed() || u.RolledBackBy != ""
 		if !wentWrong || !c.release.has(u.Artifact) || timelines()[u.Cluster].hasRepeated(u) {
 			continue

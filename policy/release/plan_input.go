@@ -165,7 +165,7 @@ func (s *State) runs(c *plan.Candidate, want string) bool {
 func (s *State) applyFindings(in *plan.Input, r *Record) {
 	var found finding.List
 	if r.isAutomatic() {
-		found = s.findings(finding.Start, r.Target, finding.Ledger, finding.Cluster, finding.Owner)
+		found = s.findings(finding.Start, r.Target, finding.Ledger, finding.Cluster, finding.OtherWitness, finding.Owner)
 	}
 	s.omitInherited(in, r)
 	id := r.Target.Resolver.ID()
@@ -173,7 +173,6 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 	if len(found)+len(trials) == 0 {
 		return // Naming the artifacts is costly.
 	}
-	found = append(found, undoneInCanaries(s, in, found)...)
 	for i := range in.Candidates {
 		c := &in.Candidates[i]
 		artifact := r.Target.artifact(s.Fleet.Workload(c.ID))
@@ -188,18 +187,6 @@ func (s *State) applyFindings(in *plan.Input, r *Record) {
 			c.Unchecked = true
 		}
 	}
-}
-
-// undoneInCanaries takes it as the policy's own evidence if another one has rolled an artifact back in a canary. The plan omits that
-// canary, so another cluster would go first in its place, and break too.
-func undoneInCanaries(s *State, in *plan.Input, found finding.List) (failed finding.List) {
-	for _, f := range found {
-		isCanary := func(c plan.Candidate) bool { return c.Path == f.Cluster && c.CanaryMatch && !c.AtTarget }
-		if f.Source == finding.Cluster && s.rollout(f.Rollout) == nil && slices.ContainsFunc(in.Candidates, isCanary) {
-			failed = append(failed, finding.Finding{Source: finding.Ledger, State: finding.Failed, Artifact: f.Artifact, Cluster: f.Cluster})
-		}
-	}
-	return failed
 }
 
 func refusal(reason, format string, args ...any) policy.Waiting {

@@ -201,6 +201,8 @@ type Change struct{ Field, Pool, From, To string }
 
 func (u *Upgrade) succeeded() bool { return u.Phase == policy.Succeeded }
 
+func (u *Upgrade) wentFirst() bool { return u.Canary || u.Trial }
+
 func (u *Upgrade) failed() bool { return u.Phase == policy.Failed }
 
 // MayBlameArtifact reports whether the upgrade has failed in a way that its version or its image could have caused.

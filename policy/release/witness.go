@@ -49,7 +49,7 @@ func (o *observer) isWitness(u *Upgrade) bool {
 		return false
 	}
 	inStaging := o.isStaging() && !o.IsNoWitness(u.Path, u.Artifact)
-	return u.Canary || u.Trial || inStaging
+	return u.wentFirst() || inStaging
 }
 
 // isObserved reports whether the read-only checks and the health of an upgraded cluster count now.

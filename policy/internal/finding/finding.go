@@ -34,6 +34,8 @@ const (
 	Correction Source = "Correction"
 	// Cluster is the last upgrade of a cluster to the artifact, by any policy.
 	Cluster Source = "Cluster"
+	// OtherWitness is Cluster for those of its clusters that have gone first in another policy.
+	OtherWitness Source = "OtherWitness"
 	// Owner is another client that has undone the upgrade of a cluster.
 	Owner Source = "Owner"
 	// StagingWitness and StagingLedger are Witness and Ledger of the policy in follow.after.

@@ -87,6 +87,9 @@ var table = []struct {
 	{Cluster, Cancelled, stops{Finish: here}},
 	{Cluster, RolledBack, stops{Start: here, Continue: here, ReturnTo: here, CorrectWith: here, CountAsBehind: here, Recommend: here}},
 
+	// The plan omits that cluster, so another one would go first in its place, and break too.
+	{OtherWitness, RolledBack, stops{Start: all}},
+
 	// Each round of a fight with another client would replace all machines twice.
 	{Owner, RolledBack, stops{Start: here}},
 }
