@@ -3,7 +3,11 @@
 
 package policy
 
-import "time"
+import (
+	"time"
+
+	"github.com/windlass-dev/windlass/policy/internal/lists"
+)
 
 // decisionTime holds the time of a decision and tracks when the decision must be recomputed.
 type decisionTime struct {
@@ -20,11 +24,7 @@ func (m *decisionTime) pollNextMinute() {
 
 // recheckAt records times at which the decision may change without an event. It ignores times that are not in the future.
 func (m *decisionTime) recheckAt(instants ...time.Time) {
-	for _, at := range instants {
-		if at.After(m.now) && (m.recheck.IsZero() || at.Before(m.recheck)) {
-			m.recheck = at
-		}
-	}
+	m.recheck = Earlier(m.recheck, lists.NextAfter(m.now, instants...))
 }
 
 // Clock is a stopwatch that can be stored in a status.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -111,11 +112,11 @@ func (back way) undoneIn(g NodeGroup) []Details {
 func (back way) previous(g NodeGroup, details []Details) GroupHistory {
 	previous := GroupHistory{ID: g.id(), Version: g.Version}
 	for i, d := range details {
-		at := slices.IndexFunc(d.Groups, func(h GroupHistory) bool { return h.ID == g.id() })
-		if at < 0 {
+		recorded, found := lists.Last(d.Groups, func(h GroupHistory) bool { return h.ID == g.id() })
+		if !found {
 			continue
 		}
-		recorded, u := d.Groups[at], back.upgrades[i]
+		u := back.upgrades[i]
 		previous.Template = cmp.Or(recorded.Template, previous.Template)
 		previous.Joined = previous.Joined || recorded.Joined
 		if recorded.Version == "" && len(u.From) == 1 { // An earlier release has planned it, and has not recorded any Node.

@@ -54,15 +54,15 @@ func (s *State) hasAfterTimeout() bool {
 	return s.Settings.AfterTimeout > 0 && len(s.Stages) > 0 && s.Policy.Recovers && s.Settings.HasCanaries
 }
 
-// applyAfterTimeout sets the timeouts of the releases of a step. It returns its clock, and when a Freeze next starts or stops that.
-func (s *State) applyAfterTimeout(step *Step, now time.Time) (clock AfterClock, recheck time.Time) {
+// applyAfterTimeout sets the timeouts of the releases of a step. It returns its clock.
+func (s *State) applyAfterTimeout(step *Step, now time.Time) (clock AfterClock) {
 	if !s.hasAfterTimeout() {
-		return clock, recheck
+		return clock
 	}
 	s.continueUnverified(step)
 	waiting := s.waitingReleases(step)
 	if len(waiting) == 0 {
-		return clock, recheck
+		return clock
 	}
 	timeout, held := s.Settings.AfterTimeout, s.whyClockStops(step.Minor, now)
 	clock = s.currentClock(step.Minor, now)
@@ -77,7 +77,7 @@ func (s *State) applyAfterTimeout(step *Step, now time.Time) (clock AfterClock, 
 			r.TimeoutAt = expiry
 		}
 	}
-	return clock, s.nextFreezeChange(now)
+	return clock
 }
 
 // advance starts or stops a clock, and moves the time of a long period to Elapsed.
@@ -176,6 +176,7 @@ func (s *State) rolloutOf(t Target) *Record {
 	return lists.First(s.Rollouts, func(r *Record) bool { return !r.isRollback() && r.Target.Name() == t.Name() })
 }
 
+// targetOf returns a release with its retained values, or with the current ones if it names none.
 func (s *State) targetOf(r *plan.Release) Target {
 	current := s.Target(r.Version)
 	if r.Retained == "" {
@@ -242,11 +243,7 @@ func (s *State) whyResultIsDue(minor int) string {
 func (s *State) nextFreezeChange(now time.Time) (next time.Time) {
 	for i := range s.Stages {
 		for _, f := range s.Stages[i].Freezes {
-			for _, at := range []time.Time{f.From, f.Until} {
-				if at.After(now) {
-					next = policy.Earlier(next, at)
-				}
-			}
+			next = lists.NextAfter(now, next, f.From, f.Until)
 		}
 	}
 	return next

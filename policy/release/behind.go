@@ -184,7 +184,7 @@ func (s *State) withVerifiedPools(clusters []*Workload, v string) []*Workload {
 		next, verified := *w, u.Details().Verified
 		next.Groups = slices.Clone(w.Groups)
 		for j, g := range next.Groups {
-			if g.Versionless && slices.Contains(verified, g.Kind+"/"+g.Name) {
+			if g.Versionless && slices.Contains(verified, g.id()) {
 				next.Groups[j].Versionless = false
 				next.Groups[j].Kubelets = []string{v}
 			}

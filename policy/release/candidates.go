@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -92,7 +93,7 @@ func (s *State) abandonedAt(last Rollout) (at time.Time, abandoned bool) {
 	if s.Catalog.excludes(last.Version) || !s.Catalog.has(last.Version) || s.isAborted(r) {
 		return r.CreatedAt, true
 	}
-	cancelled := len(r.Artifacts) > 0 && every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
+	cancelled := len(r.Artifacts) > 0 && lists.Every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })
 	return last.EndedAt, !last.Running && cancelled
 }
 

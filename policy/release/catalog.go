@@ -4,6 +4,7 @@
 package release
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -98,7 +99,7 @@ func (c *Catalog) inherits(v string, blocked bool) bool {
 		if blocked {
 			return e.Blocked && matches(e.Version, v)
 		}
-		return !e.Blocked && e.Version == v
+		return e == Exclusion{Version: v}
 	}
 	lifted := c.Unavailable == "" && c.accepts(v)
 	return !lifted && slices.ContainsFunc(c.Inherited, excludes)
@@ -187,26 +188,20 @@ func (c *Catalog) isInstallable(v Seen) bool {
 
 // ofMinor returns the versions of a minor version, the newest first.
 func (c *Catalog) ofMinor(minor int) []Seen {
-	return slices.DeleteFunc(slices.Clone(c.Seen), func(v Seen) bool { return MinorNumber(v.Version) != minor })
+	return lists.Filter(c.Seen, func(v Seen) bool { return MinorNumber(v.Version) == minor })
 }
 
 // valuesSince returns when the current values of a target last changed. Those that the hub has not recorded start now.
 func (c *Catalog) valuesSince(t Target, now time.Time) (since time.Time) {
-	if t.Revisions != nil {
-		if history := c.revisions(t.Version); len(history) > 0 {
-			return history[len(history)-1].Since
-		}
+	if history := c.revisions(t.Version); t.Revisions != nil && len(history) > 0 {
+		return history[len(history)-1].Since
 	}
 	var recorded map[string]time.Time
 	if ages := c.seen(t.Version).ValuesSince; ages != nil {
 		recorded = ages()
 	}
 	for _, fingerprint := range t.fingerprints() {
-		age, found := recorded[fingerprint]
-		if !found {
-			age = now.Truncate(time.Second)
-		}
-		since = policy.Later(since, age)
+		since = policy.Later(since, cmp.Or(recorded[fingerprint], now.Truncate(time.Second)))
 	}
 	return since
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -34,7 +35,7 @@ func WhyByChannel(t Target, w *Workload) string {
 		return "a bootstrap configuration could not be read"
 	case controlPlane.Snap == nil || !controlPlane.Snap.NodesRead:
 		return "no revisions were read from the Nodes, which requires workload access and a recent snap"
-	case t.Version != "" && !every(withoutUnreported(controlPlane.Kubelets), keepsMinor):
+	case t.Version != "" && !lists.Every(withoutUnreported(controlPlane.Kubelets), keepsMinor):
 		return "the minor version changes"
 	}
 	return ""
@@ -137,7 +138,9 @@ func (c Channel) offersFor(architecture string) []channelOffer {
 	return c.offers
 }
 
-func (c Channel) hasMovedFor(w *Workload) bool { return c.otherRelease(w.snapArchitectures()) != "" }
+func (c Channel) hasMovedFor(w *Workload) bool {
+	return c.otherRelease(withoutUnreported(w.Architectures)) != ""
+}
 
 // canStillInstall reports whether a release can get a rollout: a cluster of its step is refreshed by revision, or the channel has it
 // for all of them.

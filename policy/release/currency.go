@@ -81,10 +81,7 @@ func (c *Catalog) NewestRevisions(v string) Revisions {
 func (want Revisions) StandingOf(groups []NodeGroup) Standing {
 	standing := Unknown
 	for _, g := range groups {
-		if g.Snap == nil {
-			continue
-		}
-		for _, r := range g.Snap.Revisions {
+		for _, r := range cmp.Or(g.Snap, &Snap{}).Revisions {
 			if isOlderRevision(r.Revision, want[r.Architecture]) {
 				return Lacks
 			}

@@ -89,20 +89,17 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		p.Clusters = append(p.Clusters, Cluster{Path: c.Path, Minor: minorOf(c), Unsupported: c.Unsupported})
 	}
 	var statuses []StepStatus
-	var freezeChange time.Time
 	for _, minor := range s.minors(p.Clusters) {
 		status := s.lastOfMinor(minor)
 		step := s.step(status, now)
 		status.Withdrawn = step.Withdrawn.Version
-		var recheck time.Time
-		status.AfterClock, recheck = s.applyAfterTimeout(&step, now)
+		status.AfterClock = s.applyAfterTimeout(&step, now)
 		step.Inherited = s.inheritedOffer(&step, now)
-		freezeChange = policy.Earlier(freezeChange, recheck)
 		statuses = append(statuses, status)
 		p.Steps = append(p.Steps, step)
 	}
 	d := Next(p, now)
-	v = Verdict{Start: s.proposed(d.Start), Ineligible: d.Ineligible, Recheck: policy.Earlier(d.Recheck, freezeChange)}
+	v = Verdict{Start: s.proposed(d.Start), Ineligible: d.Ineligible, Recheck: policy.Earlier(d.Recheck, s.nextFreezeChange(now))}
 	for i, outcome := range d.Steps {
 		if outcome.Relevant {
 			statuses[i].Outcome = outcome
@@ -128,7 +125,7 @@ func (s *State) proposed(p *Proposal) *NewRollout {
 	case Finish:
 		next.Record.Finishes = true
 		next.Succession = &Succession{
-			Supersedes: p.Previous, First: distinct(s.clustersToFinish()[p.Version]),
+			Supersedes: p.Previous, First: lists.Distinct(s.clustersToFinish()[p.Version]),
 			Reason: "Cluster API accepts no newer version for a cluster that has not finished " + p.Version,
 		}
 	case Resume:
@@ -163,7 +160,7 @@ func (s *State) pathsIn(r *Record, matches func(*Upgrade) bool) (paths []string)
 	for _, u := range lists.Filter(s.upgradesOf(r), matches) {
 		paths = append(paths, u.Path)
 	}
-	return distinct(paths)
+	return lists.Distinct(paths)
 }
 
 // leavesUnfinished reports whether a cluster has failed, is partially upgraded, or has not finished its trial.

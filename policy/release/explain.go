@@ -21,9 +21,11 @@ func (s *step) explained() Outcome {
 	if !s.needed && o.Reason == policy.ReasonStepCancelled {
 		o = o.waitingFor(policy.ReasonNoNewerVersion, "no cluster needs it")
 	}
+	isIdle := o.Reason == "" && o.Next == ""
+	hasNothingNewer := isIdle || o.Reason == policy.ReasonNoNewerVersion
 	missing := Offer{Version: s.Last.Version, Waiting: s.Last.MissingValues}
 	switch {
-	case s.Withdrawn.Version != "" && o.hasNothingNewer():
+	case s.Withdrawn.Version != "" && hasNothingNewer:
 		return o.showing(s.Withdrawn)
 	case missing.Waiting.Reason != "" && o.Next == "":
 		return o.showing(missing)
@@ -45,13 +47,6 @@ func (s *step) withLaterRelease() Outcome {
 	}
 	o.NotBefore = waiting.Until
 	return o.showing(Offer{Version: next.Version, Waiting: waiting})
-}
-
-func (o Outcome) hasNothingNewer() bool {
-	if o.Reason == "" {
-		return o.Next == ""
-	}
-	return o.Reason == policy.ReasonNoNewerVersion
 }
 
 func (o Outcome) showing(offer Offer) Outcome {

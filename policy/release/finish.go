@@ -35,20 +35,16 @@ func (r Rollout) finishesLate() bool {
 	return r.Finishes && !r.WaitingSince.IsZero() && r.WaitingUntil.Sub(r.WaitingSince) > longestFinishWait
 }
 
-func (r Rollout) hasUpgradedOthers() bool { return !r.Finishes && r.Done > 0 }
-
 func mayFinish(s *step) bool { return s.finishing() != nil }
 
-func finish(s *step) result {
-	proposal := s.finishing()
-	return result{Outcome: Outcome{Next: proposal.Version, Proposal: proposal}}
-}
+func finish(s *step) result { return proposing(*s.finishing()) }
 
 // finishing returns the rollout that finishes a version now, or nil.
 func (s *step) finishing() *Proposal {
+	hasUpgradedOthers := !s.Last.Finishes && s.Last.Done > 0
 	for _, u := range s.Unfinished {
 		r, waiting := s.policy.Following.Choose(u.Releases, "", s.now)
-		pauses := s.now.Sub(u.TriedAt) < finishPause && !s.Last.hasUpgradedOthers()
+		pauses := s.now.Sub(u.TriedAt) < finishPause && !hasUpgradedOthers
 		if r.Version == "" || waiting.Reason != "" || pauses || !s.yieldsTo(r.Version) {
 			continue
 		}

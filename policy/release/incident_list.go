@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
 // failedRelevantFor is how long the failure of an artifact keeps its place in a full list.
@@ -65,13 +65,8 @@ func (o *observer) bounded(all []Incident) []Incident {
 // recheck returns when an incident changes without an event, or zero.
 func (o *observer) recheck(all []Incident) (next time.Time) {
 	for _, x := range all {
-		if !x.IsOpen() || x.DueAt.IsZero() || x.isDue() {
-			continue
-		}
-		for _, at := range []time.Time{x.DueAt, x.suspendsAt(), x.ObservedAt.Add(heartbeat)} {
-			if at.After(o.now) {
-				next = policy.Earlier(next, at)
-			}
+		if x.IsOpen() && !x.DueAt.IsZero() && !x.isDue() {
+			next = lists.NextAfter(o.now, next, x.DueAt, x.suspendsAt(), x.ObservedAt.Add(heartbeat))
 		}
 	}
 	return next

@@ -70,7 +70,7 @@ func (w *Workload) keeps(f Failure) bool {
 		return slices.ContainsFunc(images, func(image Image) bool { return hasValue(image.Value, pair) })
 	}
 	hasVersion := w.hasVersion(f.version()) || slices.Contains(w.controlPlane().Kubelets, f.version())
-	return hasVersion && every(f.Pairs(), isInstalled)
+	return hasVersion && lists.Every(f.Pairs(), isInstalled)
 }
 
 // hasValue reports whether an image is the value of NAME=VALUE, possibly after a prefix that the policy adds.
@@ -92,7 +92,7 @@ func (s *State) MayReturnTo(w *Workload, v string, images []string) bool {
 	hasAny := func(pair string) bool {
 		return slices.ContainsFunc(images, func(image string) bool { return hasValue(image, pair) })
 	}
-	hasFailed := func(f Failure) bool { return len(f.Pairs()) > 0 && every(f.Pairs(), hasAny) }
+	hasFailed := func(f Failure) bool { return len(f.Pairs()) > 0 && lists.Every(f.Pairs(), hasAny) }
 	blocks := func(l Listed) bool { return l.Version == v && slices.ContainsFunc(l.BlockedValues, hasAny) }
 	return w.hasVersion(v) && !slices.ContainsFunc(w.Failures, hasFailed) && !slices.ContainsFunc(s.Catalog.Listed, blocks)
 }
@@ -128,7 +128,7 @@ func (s *State) clustersToResume(t Target) (paths []string) {
 			paths = append(paths, w.Path)
 		}
 	}
-	return distinct(paths)
+	return lists.Distinct(paths)
 }
 
 // isFirst reports whether the policy has no other rollout of a minor version. r may be nil.
@@ -193,7 +193,7 @@ func (f Failure) Summary() string {
 func mayResume(s *step) bool { return s.Inherited.qualifies() }
 
 func resume(s *step) result {
-	return result{Outcome: Outcome{Next: s.offer.Version, Proposal: &Proposal{Action: Resume, Version: s.offer.Version, Retained: s.offer.Retained}}}
+	return proposing(Proposal{Action: Resume, Version: s.offer.Version, Retained: s.offer.Retained})
 }
 
 // omitInherited limits a rollout that resumes upgrades to their clusters, since its release may not have qualified. Any other omits the

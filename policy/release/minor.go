@@ -115,19 +115,13 @@ func (s *State) minors(clusters []Cluster) (all []int) {
 			all = append(all, MinorNumber(r.Version))
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return lists.Distinct(all)
 }
 
 // lastOfStep returns the last of some rollouts for a minor version, or nil.
 func lastOfStep(rollouts []*Record, minor int) *Record {
-	var last *Record
-	for _, r := range lists.Filter(rollouts, func(r *Record) bool { return r.Step && MinorNumber(r.Version) == minor }) {
-		if last == nil || r.Supersedes(last) {
-			last = r
-		}
-	}
-	return last
+	ofStep := lists.Filter(rollouts, func(r *Record) bool { return r.Step && MinorNumber(r.Version) == minor })
+	return lists.Greatest(ofStep, (*Record).Supersedes)
 }
 
 // NewestFirst orders versions for lists.

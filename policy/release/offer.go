@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -29,7 +30,7 @@ func (s *State) inChannel(minor int) []Seen {
 		return nil
 	}
 	all := c.ofMinor(minor)
-	if offered := slices.DeleteFunc(slices.Clone(all), func(v Seen) bool { return !v.Offered }); c.FromStore && len(offered) > 0 {
+	if offered := lists.Filter(all, func(v Seen) bool { return v.Offered }); c.FromStore && len(offered) > 0 {
 		return offered
 	}
 	for _, e := range c.Inherited { // Omitting a release from a catalog does not remove it from the channel.
@@ -65,7 +66,7 @@ func (s *State) ofOwnDistribution(all []plan.Release) []plan.Release {
 	if !slices.ContainsFunc(all, func(r plan.Release) bool { return strings.ContainsAny(r.Version, "+-") }) {
 		return all
 	}
-	own := slices.DeleteFunc(slices.Clone(all), func(r plan.Release) bool { return !s.Fleet.Accepts(r.Version) })
+	own := lists.Filter(all, func(r plan.Release) bool { return s.Fleet.Accepts(r.Version) })
 	if len(own) == 0 {
 		return all
 	}
@@ -117,9 +118,10 @@ func (s *State) Hold(r *Record) *policy.Waiting {
 	if hold.Reason == "" {
 		return nil
 	}
-	hold = pausing(hold)
-	return &hold
+	return new(pausing(hold))
 }
+
+func withdrawn(why string) policy.Waiting { return refusal(policy.ReasonVersionWithdrawn, "%s", why) }
 
 func pausing(w policy.Waiting) policy.Waiting {
 	w.Message += "; no further machine starts"
@@ -129,9 +131,6 @@ func pausing(w policy.Waiting) policy.Waiting {
 // whyNotOffered has no reason if the catalog offers a target.
 func (s *State) whyNotOffered(t Target) policy.Waiting {
 	c, own, name := &s.Catalog, t.Version, "VersionCatalog "+s.Policy.Catalog
-	withdrawn := func(why string) policy.Waiting {
-		return policy.Waiting{Reason: policy.ReasonVersionWithdrawn, Message: why}
-	}
 	switch {
 	case s.Policy.Catalog == "":
 		return policy.Waiting{}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -85,7 +86,7 @@ func (t Target) isVerifiedIn(w *Workload, c *plan.Candidate, order policy.Order)
 
 // kubeletsByArchitecture returns nil unless all machines have one version.
 func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
-	versions := distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions))
+	versions := lists.Distinct(slices.Concat(c.ControlPlaneVersions, c.WorkerVersions))
 	if len(versions) != 1 {
 		return nil
 	}
@@ -156,8 +157,8 @@ func (s *State) runs(c *plan.Candidate, want string) bool {
 		isNew := s.Settings.InstallsSnap && version.LaterMinor(want, v)
 		return isNew || fits(v)
 	}
-	workersFit := s.Settings.Order == policy.ControlPlaneOnly || every(c.WorkerVersions, workerFits)
-	return workersFit && every(c.ControlPlaneVersions, fits)
+	workersFit := s.Settings.Order == policy.ControlPlaneOnly || lists.Every(c.WorkerVersions, workerFits)
+	return workersFit && lists.Every(c.ControlPlaneVersions, fits)
 }
 
 // applyFindings omits the clusters in which their artifact may not start, and lets unfinished trials continue. A user's restart or

@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -28,11 +29,11 @@ type Progress struct {
 
 // Progress returns the artifacts that the clusters of the policy run or lack. It omits untested ones that a newer version has overtaken.
 func (s *State) Progress(now time.Time) (all []Progress) {
-	installed, evidence := s.installations(), s.Evidence()
+	timelines, evidence := s.timelines(), s.Evidence()
 	for _, group := range s.publicationsByMinor(now) {
 		rows := artifactRows{byName: map[string]*artifactRow{}}
 		for _, w := range group.clusters {
-			rows.add(w, OldestKubelet(w.Included(s.Settings.Order)), group.publications, installed)
+			rows.add(w, group.publications, timelines[w.ID], s.Settings.Order)
 		}
 		for _, row := range rows.ordered {
 			progress := s.withState(row, evidence.Find(row.publication.target.Resolver.ID(), row.Artifact))
@@ -58,7 +59,8 @@ type artifactRows struct {
 }
 
 // add counts a cluster for each artifact from the newest to its own.
-func (r *artifactRows) add(w *Workload, kubelet string, publications []publication, installed installations) {
+func (r *artifactRows) add(w *Workload, publications []publication, history timeline, order policy.Order) {
+	kubelet := OldestKubelet(w.Included(order))
 	var counted []string
 	var own, newest string
 	for _, p := range publications {
@@ -80,7 +82,7 @@ func (r *artifactRows) add(w *Workload, kubelet string, publications []publicati
 			newest = p.Version
 		}
 		row.wanted = row.wanted || p.Version == newest
-		if !version.Downgrades(p.Version, kubelet) && installed.has(w, p) {
+		if !version.Downgrades(p.Version, kubelet) && p.isInstalled(w, history, order) {
 			row.Installed++
 			own = name
 		}
@@ -108,7 +110,7 @@ func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop 
 	progress := row.Progress
 	progress.State = string(e.Evidence)
 	progress.TriedIn = e.Cluster
-	own := slices.IndexFunc(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
+	suspension := lists.First(s.Status.Suspensions, func(x Suspension) bool { return x.Artifact == row.Artifact })
 	undecided := s.MayKeep(row.Artifact) && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
 		return x.Artifact == row.Artifact && x.Witness && x.IsOpen() && x.Explains()
 	})
@@ -118,8 +120,7 @@ func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop 
 	case e.Evidence == policy.EvidenceFailed && !undecided:
 	case e.Cancelled:
 		progress.State = "Cancelled"
-	case own >= 0:
-		suspension := s.Status.Suspensions[own]
+	case suspension.State != "":
 		progress.State = string(suspension.State)
 		progress.TriedIn = suspension.Cluster
 		progress.Message = suspension.Message

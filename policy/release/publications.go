@@ -93,19 +93,11 @@ func (t Target) completeArtifact(w *Workload) string {
 	return t.artifact(w)
 }
 
-// installations compares clusters with publications.
-type installations struct {
-	order     policy.Order
-	timelines map[string]timeline
-}
-
-func (s *State) installations() installations { return installations{s.Settings.Order, s.timelines()} }
-
-// has reports whether a cluster has the values of a release. The inventory shows them as soon as they are written, so while an
+// isInstalled reports whether a cluster has the values of a release. The inventory shows them as soon as they are written, so while an
 // upgrade is in progress or has failed, the cluster counts as having those of its earlier upgrades.
-func (x installations) has(w *Workload, p publication) bool {
-	t, last := p.target, x.timelines[w.ID].lastArtifact()
-	succeeded := x.timelines[w.ID].where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.succeeded() && u.RolledBackBy == "" }).upgrades
+func (p publication) isInstalled(w *Workload, history timeline, order policy.Order) bool {
+	t, last := p.target, history.lastArtifact()
+	succeeded := history.where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.succeeded() && u.RolledBackBy == "" }).upgrades
 	if p.rollout != nil && slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.RolloutUID == p.rollout.UID }) {
 		return true
 	}
@@ -124,9 +116,9 @@ func (x installations) has(w *Workload, p publication) bool {
 	}
 	// Machines of an unknown revision count as new ones, unless the last upgrade may not have reached them.
 	if last != nil && !last.succeeded() {
-		return t.Revisions.Unverified(t.Version, w.Included(x.order)) == 0
+		return t.Revisions.Unverified(t.Version, w.Included(order)) == 0
 	}
-	return t.Revisions.InstalledIn(t.Version, w.Included(x.order))
+	return t.Revisions.InstalledIn(t.Version, w.Included(order))
 }
 
 // ClusterLag is a cluster that lacks a release.
@@ -137,7 +129,7 @@ type ClusterLag struct {
 
 // Lags returns LagOf for the clusters of the policy that lack a release, with the longest lag first.
 func (s *State) Lags(now time.Time) (all []ClusterLag) {
-	installed, lostCatalog := s.installations(), s.follows() && !s.Catalog.Exists
+	timelines, lostCatalog := s.timelines(), s.follows() && !s.Catalog.Exists
 	for _, group := range s.publicationsByMinor(now) {
 		var releases []Published
 		for _, p := range group.publications {
@@ -146,7 +138,7 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 		for _, w := range group.clusters {
 			in := LagInput{
 				Kubelet: OldestKubelet(w.Included(s.Settings.Order)), Releases: releases, CreatedAt: policy.Later(w.CreatedAt, s.Settings.CreatedAt),
-				Installed: func(i int) bool { return installed.has(w, group.publications[i]) },
+				Installed: func(i int) bool { return group.publications[i].isInstalled(w, timelines[w.ID], s.Settings.Order) },
 				Artifact:  func(i int) string { return group.publications[i].target.completeArtifact(w) },
 			}
 			var lag Lag

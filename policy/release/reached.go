@@ -6,6 +6,7 @@ package release
 import (
 	"slices"
 
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -41,9 +42,9 @@ func (a Assignment) isReachedIn(g NodeGroup, want AssignedGroup) bool {
 	if a.Revisions.Unverified(want.Version, []NodeGroup{g}) > 0 {
 		return false
 	}
-	refreshed := every(g.Refreshes, func(last string) bool { return last == want.Source })
+	refreshed := lists.Every(g.Refreshes, func(last string) bool { return last == want.Source })
 	conclusive := refreshed || a.Revisions != nil || a.versionIsConclusive(want.Version)
-	return every(g.Kubelets, func(kubelet string) bool {
+	return lists.Every(g.Kubelets, func(kubelet string) bool {
 		atTarget := conclusive && version.KubeletFits(kubelet, want.Version)
 		return atTarget || version.LaterMinor(kubelet, want.Version)
 	})
@@ -69,7 +70,7 @@ func (a Assignment) IsCompleteIn(w *Workload, included []NodeGroup, v string, ha
 		return reached
 	}
 	want := a.Groups[0].Version
-	lacksBuild := func(g NodeGroup) bool { return version.Fits(g.Version, want) && !version.SpecFits(g.Version, want) }
+	lacksBuild := func(g NodeGroup) bool { return ChangesOnlyBuild(g.Version, want) }
 	movedOn := version.CompareReleases(w.controlPlane().Version, v) > 0
 	return !slices.ContainsFunc(included, lacksBuild) && ImageStandingOf(included, movedOn || hasValues()) == Has
 }

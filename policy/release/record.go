@@ -88,12 +88,12 @@ func (r *Record) Supersedes(other *Record) bool {
 	return later && SameMinor(r.Version, other.Version)
 }
 
-func (r *Record) isRollback() bool { return r.Undoes != nil }
+// isRollback, isCorrection and isRequested are false for nil.
+func (r *Record) isRollback() bool { return r != nil && r.Undoes != nil }
 
-// isCorrection and isRequested are false for nil.
-func (r *Record) isCorrection() bool { return r != nil && r.isRollback() && r.Undoes.Correction }
+func (r *Record) isCorrection() bool { return r.isRollback() && r.Undoes.Correction }
 
-func (r *Record) isRequested() bool { return r != nil && r.isRollback() && r.Undoes.Requested }
+func (r *Record) isRequested() bool { return r.isRollback() && r.Undoes.Requested }
 
 // isAutomatic reports whether the catalog, a catch-up or a recovery has caused the rollout, rather than a user.
 func (r *Record) isAutomatic() bool {

@@ -76,15 +76,13 @@ func (s *State) earlierFailures(r *Record) map[string]int {
 }
 
 func (r *Record) failuresAfter(u *Upgrade) int {
+	failedSoak := u.succeeded() && r.failedItsTrial(u)
 	switch {
 	case u.Skip:
-		return 0
-	case u.RolledBackBy != "", u.failed():
+	case u.RolledBackBy != "", u.failed(), failedSoak:
 		return u.Failures + 1
 	case !u.succeeded():
 		return u.Failures
-	case r.failedItsTrial(u): // It has failed its soak.
-		return u.Failures + 1
 	}
 	return 0
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -30,9 +31,7 @@ func (s *step) repetition() Proposal {
 	return Proposal{Action: Repeat, Version: s.Last.Version, Previous: s.Last.Name}
 }
 
-func repeat(s *step) result {
-	return result{Outcome: Outcome{Next: s.Last.Version, Proposal: new(s.repetition())}}
-}
+func repeat(s *step) result { return proposing(s.repetition()) }
 
 // Lapse is why the release of a rollout may be rolled out again. It is the zero value if it may not.
 type Lapse struct {
@@ -63,7 +62,7 @@ func (s *State) lapseOf(r *Record) (l Lapse) { //nolint:cyclop // Each case has 
 		return x.hasLapsed()
 	}
 	l.HasFailures = slices.ContainsFunc(s.failuresOf(r), hasLapsed)
-	staysHalted := r.Phase == policy.PhaseHalted && !every(s.failuresOf(r), hasLapsed)
+	staysHalted := r.Phase == policy.PhaseHalted && !lists.Every(s.failuresOf(r), hasLapsed)
 	continuesByItself := r.Running && !l.HasFailures && !l.InSoak && !lacksCluster
 	if staysHalted || continuesByItself {
 		return Lapse{}

@@ -63,13 +63,9 @@ func (s *State) lastRollbackOf(u *Upgrade) *Record {
 	return s.newestRollback(func(undo *Undo) bool { return undo.Upgrade == u.Name && undo.Retries == u.Retries })
 }
 
-func (s *State) newestRollback(matches func(*Undo) bool) (newest *Record) {
-	for _, r := range s.Rollouts {
-		if r.isRollback() && matches(r.Undoes) && (newest == nil || r.follows(newest)) {
-			newest = r
-		}
-	}
-	return newest
+func (s *State) newestRollback(matches func(*Undo) bool) *Record {
+	rollbacks := lists.Filter(s.Rollouts, func(r *Record) bool { return r.isRollback() && matches(r.Undoes) })
+	return lists.Greatest(rollbacks, (*Record).follows)
 }
 
 // follows reports whether a rollback was created after another one of the same upgrade.

@@ -22,20 +22,20 @@ func (s *State) RollbackIsObsolete(r *Record) bool {
 	if undone == nil {
 		return true
 	}
-	w := s.Fleet.Workload(undone.Cluster)
+	w, history := s.Fleet.Workload(undone.Cluster), s.timeline(undone.Cluster)
 	newest := cmp.Or(s.lastRollbackOf(undone), r)
 	// The catalog may change until a deferred correction has its next turn.
 	awaitsTurn := r.isCorrection() && slices.ContainsFunc(s.upgradesOf(r), func(u *Upgrade) bool { return u.Phase == policy.Deferred })
 	switch {
-	case w == nil, undone.Retries != r.Undoes.Retries, !s.timeline(undone.Cluster).endsWith(undone), newest.follows(r):
+	case w == nil, undone.Retries != r.Undoes.Retries, !history.endsWith(undone), newest.follows(r):
 		return true
-	case undone.RolledBackBy == r.Name && !awaitsTurn, r.isRequested(), s.timeline(undone.Cluster).changes(undone.ClusterUID)[0].RolloutUID == r.UID:
+	case undone.RolledBackBy == r.Name && !awaitsTurn, r.isRequested(), history.changes(undone.ClusterUID)[0].RolloutUID == r.UID:
 		return false
 	case r.isCorrection():
 		c, found := s.correctionFor(undone, w)
 		return !found || c.artifact != r.Undoes.To
 	}
-	_, whyNot := s.restoration(s.timeline(undone.Cluster).changesBesideRollbacks(undone), w, false)
+	_, whyNot := s.restoration(history.changesBesideRollbacks(undone), w, false)
 	return whyNot != ""
 }
 

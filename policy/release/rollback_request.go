@@ -19,10 +19,7 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 		return nil, fmt.Sprintf("policy %s does not select %s", s.Status.Name, path)
 	}
 	history := s.timeline(w.ID).changes(w.UID)
-	last := slices.IndexFunc(history, func(u *Upgrade) bool {
-		r := s.rollout(u.Rollout)
-		return r == nil || !r.isRollback()
-	})
+	last := slices.IndexFunc(history, func(u *Upgrade) bool { return !s.rollout(u.Rollout).isRollback() })
 	if last < 0 {
 		return nil, "no Rollout that still exists has changed " + path + ", so the hub does not know what it had before"
 	}
@@ -39,11 +36,12 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 	if r.To, whyNot = s.wayBack(append(corrections, history[last:]...), w, true); whyNot == "" {
 		return r, ""
 	}
-	if c, found := s.correctionFor(u, w); found && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
+	isRepaired := slices.ContainsFunc(history[:last], (*Upgrade).succeeded)
+	if c, found := s.correctionFor(u, w); found && !isRepaired {
 		return &Rollback{Of: r.Of, Upgrade: u, Correction: &c.target, Artifact: c.artifact}, ""
 	}
 	refusal = fmt.Sprintf("%s cannot go back, because %s", path, whyNot)
-	if r.Of.Target.hasValues() && !slices.ContainsFunc(history[:last], (*Upgrade).succeeded) {
+	if r.Of.Target.hasValues() && !isRepaired {
 		refusal += fmt.Sprintf(". To correct it instead, add another image for %s to the catalog, and repeat this", r.Of.Version)
 	}
 	if u.WritesVersion {

@@ -40,6 +40,8 @@ type result struct {
 	ineligible []plan.Ineligible
 }
 
+func proposing(p Proposal) result { return result{Outcome: Outcome{Next: p.Version, Proposal: &p}} }
+
 // applyRules decides about a step without regard to the other steps.
 func (s *step) applyRules() result {
 	for _, r := range rules {

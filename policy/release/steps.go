@@ -100,7 +100,7 @@ func (s *State) withdrawnRelease(status StepStatus, last Rollout) Offer {
 	if why == "" {
 		return Offer{}
 	}
-	return Offer{Version: v, Waiting: policy.Waiting{Reason: policy.ReasonVersionWithdrawn, Message: why}}
+	return Offer{Version: v, Waiting: withdrawn(why)}
 }
 
 // onlyStep returns the step of a policy with one version, and its rollout if that has the current target and still exists.
@@ -130,22 +130,19 @@ func (s *State) onlyStep() (step Step, current *Record, withheld policy.Waiting)
 // be planned again and count as upgraded by another client.
 func (s *State) inventoryLags(now time.Time) bool {
 	const longest = 5 * time.Minute
-	recent, timelines := map[string]string{}, s.timelines()
-	for _, u := range s.Fleet.Upgrades() {
-		last := timelines[u.Cluster].lastStarted()
-		followed := last != nil && last.StartedAt.After(u.StartedAt)
-		if !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest || followed {
+	for id, t := range s.timelines() {
+		u := cmp.Or(t.lastStarted(), t.lastBy((*Upgrade).changedAt))
+		if u == nil || !u.succeeded() || u.Version == "" || now.Sub(u.EndedAt) >= longest {
 			continue
 		}
-		if slices.ContainsFunc(s.Rollouts, func(r *Record) bool { return r.UID == u.RolloutUID && !r.Running }) {
-			recent[u.Cluster] = max(recent[u.Cluster], u.Version)
+		r, w := s.rollout(u.Rollout), s.Fleet.Workload(id)
+		if r == nil || r.Running || w == nil {
+			continue
 		}
-	}
-	for id, want := range recent {
-		older := func(g NodeGroup) bool {
-			return slices.ContainsFunc(g.Kubelets, func(kubelet string) bool { return version.Newer(want, kubelet) })
+		isOlder := func(g NodeGroup) bool {
+			return slices.ContainsFunc(g.Kubelets, func(kubelet string) bool { return version.Newer(u.Version, kubelet) })
 		}
-		if w := s.Fleet.Workload(id); w != nil && (w.Claimed || slices.ContainsFunc(w.Included(s.Settings.Order), older)) {
+		if w.Claimed || slices.ContainsFunc(w.Included(s.Settings.Order), isOlder) {
 			return true
 		}
 	}

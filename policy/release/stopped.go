@@ -24,10 +24,11 @@ func (p *Policy) WhyStopped(r Rollout) string {
 }
 
 func (r Rollout) whyStopped() string {
+	isRetried := r.Reason == policy.ReasonRetrying && !r.RequiresAction
 	switch {
 	case r.Reason == policy.ReasonRolledBack:
 		return "had an image that broke a cluster"
-	case r.Phase == policy.PhaseHalted && r.RequiresAction, r.awaitsRetry():
+	case r.Phase == policy.PhaseHalted && !isRetried:
 		return "was halted (" + r.Reason + ")"
 	case r.Phase == policy.PhasePaused && policy.ReasonIs(r.Reason, policy.LostRelease):
 		return "could not continue (" + r.Reason + ")"
@@ -46,11 +47,6 @@ func (r Rollout) whyStopped() string {
 // lostChannel reports whether a rollout has stopped because its snap channel has another release.
 func (r Rollout) lostChannel() bool {
 	return r.Running && r.Reason == policy.ReasonChannelMoved && !r.isWorking()
-}
-
-// awaitsRetry reports whether a rollout is halted, and the retry that may end that has not started.
-func (r Rollout) awaitsRetry() bool {
-	return r.Phase == policy.PhaseHalted && r.Reason != policy.ReasonRetrying
 }
 
 func (r Rollout) isWorking() bool {

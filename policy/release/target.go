@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
@@ -66,7 +67,7 @@ func (t Target) Name() string { return strings.TrimSuffix(t.Version+"@"+t.Finger
 // CoveredBy reports whether a Fingerprint includes all values of the target.
 func (t Target) CoveredBy(fingerprint string) bool {
 	others := strings.Split(fingerprint, ",")
-	return !slices.ContainsFunc(t.fingerprints(), func(own string) bool { return !slices.Contains(others, own) })
+	return lists.Every(t.fingerprints(), func(own string) bool { return slices.Contains(others, own) })
 }
 
 func (t Target) fingerprints() []string {

@@ -100,7 +100,7 @@ func (t timeline) changes(uid string) []*Upgrade {
 func (t timeline) changesBesideRollbacks(own *Upgrade) []*Upgrade {
 	return slices.DeleteFunc(t.changes(own.ClusterUID), func(u *Upgrade) bool {
 		r := t.state.rollout(u.Rollout)
-		return r != nil && r.isRollback() && r.Undoes.Upgrade == own.Name
+		return r.isRollback() && r.Undoes.Upgrade == own.Name
 	})
 }
 
@@ -131,7 +131,7 @@ func (s *State) sinceWorking(changes []*Upgrade) []*Upgrade {
 		switch r := s.rollout(u.Rollout); {
 		case u.hasSoakedIn(r) && hasWorked:
 			return undone
-		case r == nil, !r.isRollback(), r.isCorrection():
+		case !r.isRollback(), r.isCorrection():
 			undone = append(undone, u)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/finding"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -21,10 +22,8 @@ func (w *Workload) unfinishedVersion() string {
 		return ""
 	}
 	started := w.controlPlane().Version
-	older := func(v string) bool {
-		_, err := version.Parse(v) // A machine without a Node has no version.
-		return err == nil && version.Newer(started, v)
-	}
+	// A machine without a Node has no version.
+	older := func(v string) bool { return isVersion(v) && version.Newer(started, v) }
 	if slices.ContainsFunc(w.Groups, func(g NodeGroup) bool { return older(g.Version) || slices.ContainsFunc(g.Kubelets, older) }) {
 		return started
 	}
@@ -36,11 +35,8 @@ func (s *State) finishesVersions() bool { return s.Policy.Recovers && s.follows(
 // versionToFinish returns the version that automatic recovery finishes in a cluster before any newer one; empty if there is none.
 // The policy must have started it there, and its current values must be neither blocked, failed nor cancelled.
 func (s *State) versionToFinish(w *Workload) string {
-	if !s.finishesVersions() {
-		return ""
-	}
 	v := w.unfinishedVersion()
-	if v == "" {
+	if v == "" || !s.finishesVersions() {
 		return ""
 	}
 	r, u := s.timeline(w.ID).lastPlanned(v)
@@ -113,7 +109,7 @@ func (s *State) finishFirst(in *plan.Input, r *Record) {
 // stoppedBeforeFinishing returns the clusters that have failed or were skipped with the target of a rollout, if that is repeated only
 // because a version was finished in between.
 func (s *State) stoppedBeforeFinishing(r *Record) map[string]bool {
-	earlier := slices.DeleteFunc(slices.Clone(s.Rollouts), func(other *Record) bool { return other.Number >= r.Number })
+	earlier := lists.Filter(s.Rollouts, func(other *Record) bool { return other.Number < r.Number })
 	if last := lastOfStep(earlier, MinorNumber(r.Version)); last == nil || !last.Finishes || r.Restart {
 		return nil
 	}

@@ -78,9 +78,10 @@ func (r *Record) verification(caveat string) Verification {
 
 // succeeded returns the rollouts that have brought a cluster to a known version, the oldest first.
 func (s *State) succeeded() []*Record {
-	sorted := slices.SortedFunc(slices.Values(s.Rollouts), func(a, b *Record) int { return cmp.Compare(a.Number, b.Number) })
+	sorted := s.releases()
+	slices.Reverse(sorted)
 	return slices.DeleteFunc(sorted, func(r *Record) bool {
-		if r.isRollback() || !r.hasVerified() || version.OnlyMinor(r.reached().Version) {
+		if !r.hasVerified() || version.OnlyMinor(r.reached().Version) {
 			return true
 		}
 		return r.Done <= r.UpgradedElsewhere && !s.acceptsValues(r) && !s.repeatsPass(r)
@@ -124,13 +125,10 @@ func limitVerified(all []Verification) []Verification {
 	slices.SortFunc(all, func(a, b Verification) int {
 		return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Version, b.Version), cmp.Compare(a.Values, b.Values))
 	})
-	lastOfMinor := map[string]int{}
-	for i, v := range all {
-		lastOfMinor[version.MinorOf(v.Version)] = i
-	}
 	var kept []Verification
 	for i, v := range all {
-		if surplus > 0 && lastOfMinor[version.MinorOf(v.Version)] != i {
+		hasLater := slices.ContainsFunc(all[i+1:], func(later Verification) bool { return SameMinor(later.Version, v.Version) })
+		if surplus > 0 && hasLater {
 			surplus--
 			continue
 		}
@@ -191,7 +189,7 @@ func (s *State) hasOnlyLocalFailures(r *Record) bool {
 		return false
 	}
 	upgrades := s.upgradesOf(r)
-	return len(upgrades) > 0 && every(upgrades, func(u *Upgrade) bool { return policy.IsLocalFailure(u.Reason) })
+	return len(upgrades) > 0 && lists.Every(upgrades, func(u *Upgrade) bool { return policy.IsLocalFailure(u.Reason) })
 }
 
 // hasPassedArtifact reports whether any cluster of the policy gets an artifact from a target that has passed.

@@ -210,7 +210,7 @@ func (w *Workload) wasRevertedAfter(u *Upgrade) bool {
 
 // lacksOneMachine reports whether all machines but one are ready, including others of its node group.
 func (w *Workload) lacksOneMachine() bool {
-	unready := slices.DeleteFunc(slices.Clone(w.Groups), func(g NodeGroup) bool { return !g.Unready })
+	unready := lists.Filter(w.Groups, func(g NodeGroup) bool { return g.Unready })
 	return len(unready) == 1 && unready[0].Ready > 0 && unready[0].Ready == unready[0].Replicas-1
 }
 

@@ -124,31 +124,19 @@ func (w *Workload) controlPlane() NodeGroup {
 // hasVersion reports whether the spec of its control plane has a version.
 func (w *Workload) hasVersion(v string) bool { return version.SpecFits(w.controlPlane().Version, v) }
 
-// snapArchitectures returns the known architectures. w may be nil.
-func (w *Workload) snapArchitectures() []string {
-	if w == nil {
-		return nil
-	}
-	return withoutUnreported(w.Architectures)
-}
-
 // Versions returns the distinct versions of the machines in node groups. A machine without a Node must not keep other clusters from
 // being planned: its own cluster is unhealthy, and waits. The version of its node group stands in for it, except where in-place
 // upgrades have made that obsolete.
 func Versions(groups []NodeGroup, t plan.Target) (all []string) {
-	unreadable := func(text string) bool {
-		_, err := version.Parse(text)
-		return err != nil
-	}
 	for _, g := range groups {
-		known := slices.DeleteFunc(slices.Clone(g.Kubelets), unreadable)
+		known := lists.Filter(g.Kubelets, isVersion)
 		needsSpec := t.Traits().WritesVersion || len(known) == 0
-		if len(known) < len(g.Kubelets) && needsSpec && !unreadable(g.Version) {
+		if len(known) < len(g.Kubelets) && needsSpec && isVersion(g.Version) {
 			known = append(known, g.Version)
 		}
 		all = append(all, known...)
 	}
-	return distinct(all)
+	return lists.Distinct(all)
 }
 
 // OldestKubelet returns the oldest version that a machine of the node groups runs, or an empty string if none is known. It has no
@@ -169,15 +157,11 @@ func OldestKubelet(groups []NodeGroup) (oldest string) {
 	return oldest
 }
 
+func isVersion(text string) bool { return version.Fits(text, "") }
+
 func withoutUnreported(list []string) []string {
 	if !slices.Contains(list, Unreported) {
 		return list
 	}
 	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return name == Unreported })
 }
-
-func every[T comparable](list []T, holds func(T) bool) bool {
-	return !slices.ContainsFunc(list, func(item T) bool { return !holds(item) })
-}
-
-func distinct(list []string) []string { return slices.Compact(slices.Sorted(slices.Values(list))) }

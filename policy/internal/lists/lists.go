@@ -4,7 +4,11 @@
 // Package lists has the searches that package slices lacks.
 package lists
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+	"time"
+)
 
 // First returns the first item that matches, or the zero value.
 func First[T any](list []T, matches func(T) bool) (found T) {
@@ -32,4 +36,33 @@ func Filter[T any](list []T, matches func(T) bool) (kept []T) {
 		}
 	}
 	return kept
+}
+
+// Greatest returns the item that follows all others, or the zero value.
+func Greatest[T any](list []T, follows func(a, b T) bool) (greatest T) {
+	for i, item := range list {
+		if i == 0 || follows(item, greatest) {
+			greatest = item
+		}
+	}
+	return greatest
+}
+
+// Every reports whether all items match.
+func Every[T any](list []T, matches func(T) bool) bool {
+	return !slices.ContainsFunc(list, func(item T) bool { return !matches(item) })
+}
+
+// Distinct returns the different items in ascending order.
+func Distinct[T cmp.Ordered](list []T) []T { return slices.Compact(slices.Sorted(slices.Values(list))) }
+
+// NextAfter returns the earliest time that is after now, or zero.
+func NextAfter(now time.Time, times ...time.Time) (next time.Time) {
+	for _, at := range times {
+		isEarliest := next.IsZero() || at.Before(next)
+		if at.After(now) && isEarliest {
+			next = at
+		}
+	}
+	return next
 }
