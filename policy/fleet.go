@@ -100,6 +100,8 @@ type Fleet struct {
 	DeferralMax time.Duration
 	// LastWaiting is the most recently reported Decision.Waiting, if any.
 	LastWaiting *Waiting
+	// Expedite is set if an Expedite action concerns the rollout.
+	Expedite Expedite
 }
 
 // NoCalendar is the key in Fleet.Calendars for the clusters that need a calendar and have none. No object can have that name.
@@ -257,6 +259,10 @@ type Cluster struct {
 	RolledBack bool
 	// Urgent is set if an UpgradeNow action named the cluster.
 	Urgent *Urgent
+	// LeftMinor means that it is Ineligible because another rollout has taken it to a later minor version.
+	LeftMinor bool
+	// AnyTime is the stored result of Expedite.BypassesCalendars.
+	AnyTime bool
 	// Action is the name of the last action that was applied to the cluster.
 	Action string
 	// Versions is the kubelet version reached per architecture, when Succeeded.

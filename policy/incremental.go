@@ -46,7 +46,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if c.Urgent != nil || s.hasMoved || s.usesRareWindow(c) {
+		if c.Urgent != nil || s.Expedite != (Expedite{}) || s.hasMoved || s.usesRareWindow(c) {
 			return nil
 		}
 		if c.InFlight() || s.reportsWait(i, true) {

@@ -33,6 +33,8 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	}
 	gone := c.Phase == Removed || c.Phase == Ineligible
 	switch {
+	case c.Phase == Ineligible && c.LeftMinor: // That is no fault, so it needs no recovery.
+		return s.now
 	case !s.Recovers, s.artifacts.of(c).reached(c) && !c.deferredLocally():
 	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
 		return s.now

@@ -31,6 +31,7 @@ func (s *rolloutSnapshot) state() state {
 		deadlineExceeded,   // invariant "Every level has a deadline"
 		nothingProven,      // invariant "Fixed membership"
 		finished,           // every wave is complete
+		yielded,            // to an expedited release
 		paused,             // by the policy, its catalog or an unknown field (invariant "No implicit widening")
 	} {
 		if found := rule(s); found != nil {

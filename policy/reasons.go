@@ -102,6 +102,8 @@ var (
 	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", ByEvent,
 		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
 		event("release"), Idle, Covered)
+	ReasonYieldsToExpedited = declare(OfRollout, "YieldsToExpedited", ByEvent,
+		"no further cluster starts, because an [expedited release](guides/urgent-patch.md) supersedes the rollout", event("release"), Idle, Covered)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
 		"paused, or not started: the release [has broken a canary or a staging cluster](reference/recovery-rules.md#when-a-cluster-breaks), or was cancelled in staging. "+
 			"With automatic recovery, only the broken cluster requires action",

@@ -58,6 +58,7 @@ type waveAssignment struct {
 
 func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	m := &decisionTime{now: now}
+	f = m.withExpedite(f)
 	s := &rolloutSnapshot{
 		Fleet: f, decisionTime: m, waves: make([]wave, len(f.Waves)), assignment: waveAssignment{f.Clusters, make([]int, len(f.Clusters))},
 		catchUp: -1, isolated: hubIsolated(f.Members, f.Unreachable.Grace), hasTrials: f.Trials.Enabled || f.HasCanaries,

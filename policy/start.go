@@ -108,6 +108,9 @@ func (s *rolloutSnapshot) startChecks() []check {
 	if len(s.failingChecks) > 0 {
 		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsFailingCheck, sameLimit})
 	}
+	if s.Expedite.YieldTo != "" {
+		all = slices.Insert(all, 0, check{"no expedited release takes over", s.yielding, wholeWave})
+	}
 	if s.hasMoved || !s.ChannelKnownUntil.IsZero() {
 		all = append(all, check{"its snap channel still has the release", s.schedules.channelWait, sameLimit})
 	}

@@ -93,7 +93,8 @@ const startMargin = time.Minute
 // of returns the schedule of a cluster.
 func (sc *scheduleCache) of(c *Cluster) *schedule {
 	key, calendars, freezes := sc.key[:0], c.Calendars, sc.fleet.Freezes
-	if c.precedesMerge() || c.urgent(sc.now) && c.Urgent.AnyTime {
+	upgradesNow := c.urgent(sc.now) && c.Urgent.AnyTime
+	if c.precedesMerge() || upgradesNow || sc.fleet.Expedite.BypassesCalendars(c, sc.now) {
 		calendars = nil
 	}
 	if c.urgent(sc.now) && c.Urgent.Unfrozen {

@@ -201,7 +201,7 @@ spec:
       .namespace(request.namespace).check(variables.verb).allowed()
     messageExpression: '"spec.verb: you need the verb " + variables.verb + " on rolloutactions
       in namespace " + request.namespace + ", as in the ClusterRole " + (variables.verb
-      == "upgradenow" ? "windlass-emergency" : "windlass-editor")'
+      in ["upgradenow", "expedite"] ? "windlass-emergency" : "windlass-editor")'
     reason: Forbidden
   variables:
   - expression: 'has(object.spec.verb) ? object.spec.verb.lowerAscii() : ""'
@@ -742,11 +742,12 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      by, bypass, clusters, countAsVerified, reason, reference, rollout, until, verb"'
+      by, bypass, clusters, countAsVerified, policy, reason, reference, releases,
+      rollout, soak, until, verb"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["by", "bypass", "clusters", "countAsVerified",
-      "reason", "reference", "rollout", "until", "verb"]), "\"" + k + "\"").join(",
-      ")
+      "policy", "reason", "reference", "releases", "rollout", "soak", "until", "verb"]),
+      "\"" + k + "\"").join(", ")
     name: spec
 ---
 apiVersion: admissionregistration.k8s.io/v1

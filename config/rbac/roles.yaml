@@ -120,6 +120,7 @@ rules:
   - create
   - delete
   - upgradenow
+  - expedite
 - apiGroups:
   - fleet.windlass.dev
   resources:

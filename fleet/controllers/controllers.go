@@ -69,6 +69,7 @@ func New(o Options) (*Set, error) {
 		Approvals: &approval.Reconciler{Hub: o.Hub, Clock: o.Clock, RateLimit: limiter(), Authors: authors},
 		Policies: &rollout.PolicyReconciler{
 			Hub: o.Hub, Live: o.Live, Clock: o.Clock, SnapFolders: o.SnapFolders, HubNamespace: o.HubNamespace, Events: o.Events,
+			UnverifiedAction: authors.UnverifiedAction,
 		},
 		Catalogs: &rollout.Catalogs{Hub: o.Hub, Live: o.Live, Clock: o.Clock, Outbound: o.Outbound},
 		Rollouts: rollouts,

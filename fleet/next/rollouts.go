@@ -30,6 +30,8 @@ type rollout struct {
 	now, from time.Time
 	// delay is a wait of the whole rollout whose end is unknown, if it has one.
 	delay string
+	// expedited is Upgrade.Expedited.
+	expedited string
 }
 
 func (f *Finder) newRollout(ro *fleetv1.Rollout, fleet policy.Fleet, upgrades []*fleetv1.ClusterUpgrade) *rollout {
@@ -37,8 +39,13 @@ func (f *Finder) newRollout(ro *fleetv1.Rollout, fleet policy.Fleet, upgrades []
 		Rollout: ro, fleet: fleet, timetable: policy.NewTimetable(fleet, f.now), now: f.now, from: f.now,
 		clusters: map[string]*policy.Cluster{}, upgrades: observe.ByName(upgrades),
 	}
+	if e, found := observe.Expedited(f.state.Policy(ro.Namespace, ro.Spec.Policy.Name), ro); found && f.now.Before(e.Until.Time) {
+		r.expedited = "by " + e.By + " until " + e.Until.UTC().Format(timeLayout)
+	}
 	for i := range fleet.Clusters {
-		if c := &fleet.Clusters[i]; !cluster.Final(c.Phase) && !c.Skip && !c.Removed && !c.RolledBack {
+		c := &fleet.Clusters[i]
+		yields := fleet.Expedite.YieldTo != "" && !c.InFlight()
+		if !cluster.Final(c.Phase) && !c.Skip && !c.Removed && !c.RolledBack && !yields {
 			r.clusters[c.Path] = c
 		}
 	}

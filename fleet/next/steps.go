@@ -32,6 +32,10 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
 		}
 	}
 	for _, step := range p.Status.Steps {
+		if urgent := f.expeditedInStaging(series, step); urgent != "" {
+			spec := fleetv1.RolloutSpec{Target: series.Target(urgent), Number: number, Step: true}
+			all = append(all, f.planned(p, spec, f.now, "policy "+series.After.Name+" to verify that release")...)
+		}
 		if step.Next != "" && !isGivenUp(step.Reason) {
 			spec := fleetv1.RolloutSpec{Target: series.Target(step.Next), Number: number, Step: true}
 			from, delay := f.startOf(p, step)
@@ -42,6 +46,21 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
 		}
 	}
 	return all
+}
+
+// expeditedInStaging returns the version of a step that starts as soon as staging has verified it, if there is one.
+func (f *Finder) expeditedInStaging(series observe.Series, step fleetv1.PolicyStep) string {
+	if series.After == nil || step.Next == "" {
+		return ""
+	}
+	for _, e := range series.Policy.Status.Expedited {
+		v := e.Version()
+		awaitsStaging := step.Reason == policy.ReasonVersionNotVerified || version.Newer(v, step.Next)
+		if version.Fits(v, step.Next) && awaitsStaging && f.now.Before(e.Until.Time) {
+			return v
+		}
+	}
+	return ""
 }
 
 func catchesUpAfter(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {

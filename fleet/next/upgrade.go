@@ -31,6 +31,8 @@ type Upgrade struct {
 	// Expected is an estimate of the start, or zero. Window describes its maintenance window in local time, if it has one.
 	Expected time.Time `json:"expected,omitzero"`
 	Window   string    `json:"window,omitempty"`
+	// Expedited says who has expedited the release, and until when.
+	Expedited string `json:"expedited,omitempty"`
 	// Delays describe what could delay it.
 	Delays []string `json:"delays,omitempty"`
 	// OverrulesDeferral means that deferral.max ends before the request of the cluster owner does.
@@ -74,6 +76,9 @@ func (u *Upgrade) Describe(now time.Time) string {
 	if len(u.Delays) > 0 {
 		text += ". It waits for " + strings.Join(u.Delays, ", and for ")
 	}
+	if u.Expedited != "" {
+		text += ". It is expedited " + u.Expedited
+	}
 	return text + "."
 }
 
@@ -82,7 +87,8 @@ func (u *Upgrade) precedes(other *Upgrade) bool {
 	if u.Started != other.Started {
 		return u.Started
 	}
-	if u.Expected.IsZero() != other.Expected.IsZero() {
+	// An expedited release has no estimate while it is in staging, but follows within hours.
+	if u.Expected.IsZero() != other.Expected.IsZero() && u.Expedited+other.Expedited == "" {
 		return other.Expected.IsZero()
 	}
 	own, theirs := cmp.Or(u.Expected, u.NotBefore), cmp.Or(other.Expected, other.NotBefore)

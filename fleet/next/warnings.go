@@ -74,7 +74,7 @@ func (f *Finder) selectionWarnings(u *Upgrade, owner *policyView, wc *fleetv1.Wo
 		return []Warning{Unselected(wc, u.Policy, u.Rollout)}
 	}
 	for _, p := range f.policies {
-		if p.Namespace != wc.Namespace || p.priority() <= owner.priority() || p.selected()[wc.Name] == nil {
+		if p.Namespace != wc.Namespace || p.priority() <= owner.priority() || p.selected()[wc.Name] == nil || IsIntendedOverlap(p.RolloutPolicy, owner.RolloutPolicy) {
 			continue
 		}
 		w := Overlap(wc, u.Policy, p.Name)
@@ -103,4 +103,13 @@ func (r *rollout) poolWarnings(u *Upgrade, c *policy.Cluster) []Warning {
 		return []Warning{PausedPools(opens)}
 	}
 	return nil
+}
+
+// IsIntendedOverlap reports whether one policy only follows patches, and the other takes its clusters to a fixed minor version.
+func IsIntendedOverlap(a, b *fleetv1.RolloutPolicy) bool {
+	patches, minor := a.Spec.Target, b.Spec.Target
+	if patches.Follow == nil {
+		patches, minor = minor, patches
+	}
+	return patches.Follow != nil && patches.MinorUpgrade != fleetv1.MinorUpgradeAllow && minor.Follow == nil && minor.MinorUpgrade == fleetv1.MinorUpgradeAllow
 }

@@ -76,7 +76,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 	s := release.Status{
 		Name: p.Name, Number: stored.Number, Rollout: stored.Rollout, Lag: recordedLags(p),
 		Verified: verifications(stored.Verified), Unverified: verifications(stored.Unverified),
-		Incidents: Incidents(p), ObservedSince: fleetv1.Instant(stored.ObservedSince), Lags: distinctLags(p),
+		Incidents: Incidents(p), ObservedSince: fleetv1.Instant(stored.ObservedSince), Lags: distinctLags(p), Expedited: expeditedUntil(p),
 	}
 	for i := range stored.Steps {
 		step := &stored.Steps[i]

@@ -28,6 +28,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.Repeats = value(ro.Spec.Recovery).Repeats
 	r.Resumes = value(ro.Spec.Recovery).Resumes
 	r.UserPromotedAt = userPromotedAt(status)
+	r.WasExpedited = slices.ContainsFunc(status.Actions, func(a fleetv1.RecordedAction) bool { return a.Verb == fleetv1.VerbExpedite })
 	r.Failed = int(status.Failed)
 	r.UpgradedElsewhere = int(status.UpgradedElsewhere)
 	r.Artifacts = artifactStates(ro)
@@ -68,7 +69,8 @@ func rolloutState(ro *fleetv1.Rollout) release.Rollout {
 		Running: status.EndedAt == nil, EndedAt: fleetv1.Instant(status.EndedAt),
 		Planned: status.Plan != nil, Deleting: !ro.DeletionTimestamp.IsZero(), Finishes: value(ro.Spec.Recovery).Finishes,
 		Reason: value(status.Waiting).Reason, RequiresAction: status.Until == fleetv1.UntilAct,
-		Done: int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred),
+		RaisesMinor: value(status.Plan).Minor > 0,
+		Done:        int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred),
 		StartedAt: fleetv1.Instant(status.StartedAt), SupersedableUntil: fleetv1.Instant(status.SupersedableUntil),
 		WaitingSince: waitingSince(status), WaitingUntil: fleetv1.Instant(value(status.Waiting).Until),
 	}

@@ -30,6 +30,8 @@ type Decision struct {
 	Current  *fleetv1.Rollout
 	Behind   *fleetv1.ClustersBehind
 	Withheld policy.Waiting
+	// Yielding is the new value for its status.
+	Yielding []string
 }
 
 // Staging is what the upgraded clusters of a policy show, to itself and to the policies that follow it.
@@ -83,7 +85,7 @@ func Decide(s Series, now time.Time) Decision {
 	only := c.versionStep(v)
 	return Decision{
 		Staging: c.staging(v.Staging), Rollbacks: c.rollbacks(v.Rollbacks), Next: c.steps(selection, v),
-		Current: only.Current, Behind: only.Behind, Withheld: only.Withheld,
+		Current: only.Current, Behind: only.Behind, Withheld: only.Withheld, Yielding: v.Yielding,
 	}
 }
 

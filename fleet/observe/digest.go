@@ -44,7 +44,7 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	s.ByCluster = slices.Sorted(slices.Values(spec.CalendarsByCluster))
 	s.Calendars, s.Checks = calendarSettings(h, f), checkSettings(h)
 	if f.Trials.Enabled && !f.HasCanaries && !value(h.Rollout.Status.Plan).Migrated {
-		s.Trials = &plan.TrialSettings{Soak: f.Trials.Soak, Approvals: f.Trials.Approvals}
+		s.Trials = &plan.TrialSettings{Soak: f.Expedite.Shorten(f.Trials.Soak), Approvals: f.Trials.Approvals}
 	}
 	frozen := planned(h)
 	s.Order, s.MachinesAtOnce = policy.Order(frozen.Order), int(frozen.MaxConcurrentMachines)

@@ -128,6 +128,7 @@ func Fleet(h Hub) policy.Fleet {
 		LastWaiting:     lastWaiting(ro),
 		RequestedBefore: requesters(h),
 		Unreachable:     policy.Unreachable{Grace: fleetv1.DefaultUnreachableGrace, MaxUnknown: -1},
+		Expedite:        h.expedite(),
 		CatchUpFor:      fleetv1.DefaultCatchUpUntil,
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
@@ -313,6 +314,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		if !c.ByRevision {
 			c.ChannelMoved = channel.Moved(func() []string { return snapArchitecturesOf(wc) })
 		}
+		c.LeftMinor = b.hasLeftMinor(cu)
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
@@ -367,6 +369,7 @@ func clusterOf(cu *fleetv1.ClusterUpgrade, wave int) policy.Cluster {
 		EndedAt: fleetv1.Instant(cu.Status.EndedAt), Settled: cu.Status.Settled, PendingCommit: PendingCommit(cu),
 		NotAfter: fleetv1.Instant(cu.Spec.NotAfter), LastProgressAt: fleetv1.Instant(cu.Status.LastProgressAt),
 		Retries: int(cu.Spec.Retries), Skip: cu.Spec.Skip, Action: cu.Spec.Action, Urgent: urgent(cu.Spec.Urgent),
+		AnyTime:           cu.Spec.AnyTime,
 		RolledBack:        cu.Spec.RolledBackBy != "",
 		LocalFailureSince: value(cu.Status.LocalFailure).Since.Time,
 	}

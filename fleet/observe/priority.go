@@ -5,17 +5,21 @@ package observe
 
 import (
 	"cmp"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// contender is a rollout of another policy that may start clusters now and has priority over this one.
+// contender is a rollout that may start clusters now and has priority over this one.
 type contender struct {
 	policy  *fleetv1.RolloutPolicy
 	rollout *fleetv1.Rollout
+	// needsSlots means that it waits for slots which it shares with this rollout. Frequent patches would otherwise starve it.
+	needsSlots bool
 }
 
 // competitors returns, for each cluster, the rollout with a higher priority that currently competes for it.
@@ -60,10 +64,24 @@ func (b *builder) contenders() map[types.UID]contender {
 	found := map[types.UID]contender{}
 	for _, ro := range b.hub.Rollouts {
 		if p := before[ro.Spec.Policy.UID]; p != nil && ro.DeletionTimestamp.IsZero() && canStartClusters(ro) {
-			found[ro.UID] = contender{p, ro}
+			found[ro.UID] = contender{policy: p, rollout: ro}
+		}
+		if b.isMinorUpgradeAbove(ro) && canStartClusters(ro) {
+			found[ro.UID] = contender{policy: own, rollout: ro, needsSlots: value(ro.Status.Waiting).Reason == policy.ReasonMaxConcurrency}
 		}
 	}
 	return found
+}
+
+// isMinorUpgradeAbove reports whether a Rollout of the same policy takes clusters past the minor version of this one. Only an expedited
+// patch does not let it go first.
+func (b *builder) isMinorUpgradeAbove(ro *fleetv1.Rollout) bool {
+	h := b.hub
+	if !h.Siblings[ro.UID] || !h.Rollout.Spec.Step || value(ro.Status.Plan).Minor == 0 {
+		return false
+	}
+	_, expedited := Expedited(h.Policy, h.Rollout)
+	return !expedited && release.MinorNumber(ro.Spec.Target.Version) > release.MinorNumber(h.Rollout.Spec.Target.Version)
 }
 
 // comparePriority sorts policies that compete for the same cluster: by priority, then age, then name.
@@ -87,5 +105,17 @@ func canStartClusters(ro *fleetv1.Rollout) bool {
 func (c contender) wants(cu *fleetv1.ClusterUpgrade) bool {
 	wave := c.rollout.Status.Wave
 	return cu.Spec.Ineligible == nil && !policy.ClusterPhase(cu.Status.Phase).Ended() &&
-		(cu.Spec.Wave == wave || wave == fleetv1.WaveCatchUp)
+		(c.needsSlots || cu.Spec.Wave == wave || wave == fleetv1.WaveCatchUp)
+}
+
+// hasLeftMinor returns policy.Cluster.LeftMinor. It matters only for the canary of a policy that patches each minor version.
+func (b *builder) hasLeftMinor(cu *fleetv1.ClusterUpgrade) bool {
+	spec := &b.hub.Rollout.Spec
+	if !spec.Step || !cu.Spec.Canary || cu.Status.Reason != policy.ReasonDowngrade {
+		return false
+	}
+	return slices.ContainsFunc(b.hub.Upgrades, func(other *fleetv1.ClusterUpgrade) bool {
+		hasStarted := other.Spec.WorkloadCluster == cu.Spec.WorkloadCluster && other.Status.StartedAt != nil
+		return hasStarted && len(other.Spec.Owners) > 0 && release.MinorNumber(other.Spec.Owners[0].Version) > release.MinorNumber(spec.Target.Version)
+	})
 }

@@ -131,5 +131,8 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	if urgent := cu.Spec.Urgent; urgent != nil && s.StartedAt.Before(&urgent.Until) {
 		c.Bypass = urgent.Bypass
 	}
+	if cu.Spec.AnyTime && !slices.Contains(c.Bypass, fleetv1.BypassCalendar) {
+		c.Bypass = append(slices.Clip(c.Bypass), fleetv1.BypassCalendar)
+	}
 	return c
 }

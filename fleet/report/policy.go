@@ -26,6 +26,8 @@ func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.Ro
 	if series.Policy.Spec.Target.HasSteps() {
 		s := Steps(series, d.Next, now)
 		s.Lag = series.LagStatus(now)
+		s.Expedited = series.Policy.Status.Expedited
+		s.Yielding = d.Yielding
 		return s
 	}
 	p, ro := series.Policy, d.Current
@@ -40,6 +42,7 @@ func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.Ro
 	s := withReady(series, ready, now)
 	setEffectiveValues(&s, ro)
 	s.Behind = d.Behind
+	s.Yielding = d.Yielding
 	s.Verified = series.VerifiedForFollowers(now)
 	s.Unverified = observe.Unverified(p, series.Rollouts)
 	s.Artifacts = observe.Artifacts(p, series.Rollouts)

@@ -208,7 +208,7 @@ func (r actionRunner) actOnClusters(ctx context.Context, h observe.Hub, a *fleet
 			spec.Skip = true
 		case fleetv1.VerbUpgradeNow:
 			spec.Urgent = &fleetv1.Urgent{Until: metav1.NewTime(urgentUntil(a).Truncate(time.Second)), Bypass: a.Spec.Bypass}
-		case fleetv1.VerbResume, fleetv1.VerbCancel, fleetv1.VerbPromote, fleetv1.VerbRestart, fleetv1.VerbRollback:
+		case fleetv1.VerbResume, fleetv1.VerbCancel, fleetv1.VerbPromote, fleetv1.VerbRestart, fleetv1.VerbRollback, fleetv1.VerbExpedite:
 		}
 		wants = append(wants, desiredSpec{cu, spec})
 	}

@@ -88,6 +88,7 @@ func (in inputs) readControls(ctx context.Context, h *observe.Hub) (err error) {
 	}
 	if h.Relate(); err == nil && h.Policy != nil {
 		h.Catalog, err = getOptional[fleetv1.VersionCatalog](ctx, in.hub, namespace, h.Policy.Spec.Target.Catalog())
+		err = cmp.Or(err, in.dropDeletedExpedites(ctx, h.Policy))
 	}
 	return err
 }

@@ -46,6 +46,8 @@ type PolicyReconciler struct {
 	Events events.EventRecorder
 	// HubNamespace is the hub's own namespace: its Freezes apply to every namespace. It may be empty.
 	HubNamespace string
+	// UnverifiedAction is that of Reconciler, for Expedite actions.
+	UnverifiedAction func(context.Context, *fleetv1.RolloutAction) (string, error)
 
 	compiled observe.Calendars
 	// runningSince is the time of the first reconcile.
@@ -57,11 +59,15 @@ type PolicyReconciler struct {
 func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	r.started.Do(func() { r.runningSince = r.Clock.Now() })
 	p := &fleetv1.RolloutPolicy{}
-	if err := r.Hub.Get(ctx, req.NamespacedName, p); err != nil || !p.DeletionTimestamp.IsZero() {
-		return reconcile.Result{}, client.IgnoreNotFound(err)
+	switch err := r.Hub.Get(ctx, req.NamespacedName, p); {
+	case apierrors.IsNotFound(err):
+		return reconcile.Result{}, r.refuseOrphanedExpedites(ctx, req.NamespacedName)
+	case err != nil, !p.DeletionTimestamp.IsZero():
+		return reconcile.Result{}, err
 	}
 	if why := p.Spec.WhyUnknown(); why != "" {
-		return reconcile.Result{}, r.reportProblem(ctx, p, policy.Waiting{Reason: fleetv1.UnknownFieldReason, Message: why})
+		return reconcile.Result{}, cmp.Or(r.reportProblem(ctx, p, policy.Waiting{Reason: fleetv1.UnknownFieldReason, Message: why}),
+			r.refuseExpedites(ctx, req.NamespacedName, "is invalid: "+why))
 	}
 	result, err := r.decide(ctx, p)
 	if apierrors.IsConflict(err) {
@@ -77,6 +83,9 @@ func (r *PolicyReconciler) decide(ctx context.Context, p *fleetv1.RolloutPolicy)
 		return reconcile.Result{}, err
 	}
 	now := r.Clock.Now()
+	if err := r.storeExpedited(ctx, s, now); err != nil {
+		return reconcile.Result{}, err
+	}
 	d := observe.Decide(s, now)
 	if err := r.storeStaging(ctx, s, d.Staging); err != nil {
 		return reconcile.Result{}, err

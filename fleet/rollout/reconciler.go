@@ -17,7 +17,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -199,7 +198,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	ro, now, f := h.Rollout, r.Clock.Now(), observe.Fleet(h)
 	r.startedAt = cmp.Or(r.startedAt, now)
 	d := policy.Decide(f, now)
-	stops, others := intents(h, d, windowEnds(f, now))
+	stops, others := intents(h, f, d, now)
 	if len(d.Intents) > 0 {
 		log.FromContext(ctx).Info("deciding", "reason", d.Reason, "decision", d.String())
 	}
@@ -215,6 +214,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	d = withRecovery(h, f, d, now)
 	status := r.status(h, f, d, now)
 	h.RecordRecoveries(&status, now)
+	expedited := h.RecordExpedite(&status, now)
 	status.Waits = report.TimedWaits(clocks)
 	next := policy.Earlier(policy.Earlier(d.Recheck, r.confirmHealth(ctx, ro, d, now)), report.AnnounceWave(&status, f, d, now))
 	if err := cmp.Or(r.writer().markRolledBack(ctx, h, d, now), r.writer().markUnchecked(ctx, h, d, &status)); err != nil {
@@ -223,7 +223,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := r.finalizer().record(ctx, h, status); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
-	if report.Closes(ro.Status, status) || evidenceChanged(&ro.Status, &status) {
+	if expedited || report.Closes(ro.Status, status) || evidenceChanged(&ro.Status, &status) {
 		if err := r.reportStatus(ctx, ro, status, f, d); err != nil {
 			return reconcile.Result{}, err
 		}
@@ -278,7 +278,8 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 
 // intents returns the specs that change: those that stop a cluster, and the others. A start is written on the hub
 // before anything is written to a management cluster (invariant "Intent before effect").
-func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUpgrade) *metav1.Time) (stops, others []desiredSpec) {
+func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (stops, others []desiredSpec) {
+	windowEnd, anyTime := windowEnds(f, now), calendarBypasses(f, now)
 	held := map[string]*fleetv1.Waiting{}
 	for _, hold := range d.Held {
 		held[hold.ID] = report.Hold(hold.Waiting)
@@ -294,6 +295,7 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
 		spec.WindowEnd = windowEnd(cu)
 		spec.Trial = isTrial(cu, d)
+		spec.AnyTime = anyTime(cu, spec.Intent)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.Upgrades {
@@ -304,8 +306,8 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
 		spec.Hold, spec.WindowEnd = held[cu.Name], windowEnd(cu)
 		spec.Trial = isTrial(cu, d)
-		if spec.Trial != cu.Spec.Trial || spec.Hold != cu.Spec.Hold || spec.NotAfterFor != cu.Spec.NotAfterFor || spec.NotAfterPool != cu.Spec.NotAfterPool ||
-			spec.WindowEnd != cu.Spec.WindowEnd { // Most upgrades have no hold, and need no deep comparison.
+		spec.AnyTime = anyTime(cu, spec.Intent)
+		if mayDiffer(&spec, &cu.Spec) {
 			wants = append(wants, desiredSpec{cu, spec})
 		}
 	}
@@ -319,6 +321,12 @@ func intents(h observe.Hub, d policy.Decision, windowEnd func(*fleetv1.ClusterUp
 		}
 	}
 	return stops, others
+}
+
+// mayDiffer compares the fields that change without the intent. Most upgrades have no hold, and need no deep comparison.
+func mayDiffer(a, b *fleetv1.ClusterUpgradeSpec) bool {
+	return a.Trial != b.Trial || a.AnyTime != b.AnyTime || a.Hold != b.Hold || a.NotAfterFor != b.NotAfterFor || a.NotAfterPool != b.NotAfterPool ||
+		a.WindowEnd != b.WindowEnd
 }
 
 func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {

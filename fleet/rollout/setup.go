@@ -30,6 +30,7 @@ func (r *PolicyReconciler) Setup(mgr ctrl.Manager) error {
 	return objects.NewController(mgr, "rolloutpolicy", "policy", 4).
 		For(&fleetv1.RolloutPolicy{}, edited).
 		Watches(&fleetv1.Rollout{}, enqueueReferenced(func(ro *fleetv1.Rollout) string { return ro.Spec.Policy.Name }), builder.WithPredicates(shownOnPolicy())).
+		Watches(&fleetv1.RolloutAction{}, enqueueReferenced(func(a *fleetv1.RolloutAction) string { return a.Spec.Policy })).
 		Watches(&fleetv1.MaintenanceCalendar{}, handler.EnqueueRequestsFromMapFunc(r.policiesOfCalendar), edited).
 		Watches(&fleetv1.VersionCatalog{}, handler.EnqueueRequestsFromMapFunc(r.followers)).
 		Watches(&fleetv1.RolloutPolicy{}, handler.EnqueueRequestsFromMapFunc(r.followers)).

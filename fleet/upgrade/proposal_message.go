@@ -52,6 +52,9 @@ func nextWindows(h hubobserve.Hub, now time.Time) (texts []string) {
 	if len(f.Clusters) == 0 || len(f.Clusters[0].Calendars) == 0 {
 		return nil
 	}
+	if e := f.Expedite; e.AnyTime && now.Before(e.Until) {
+		texts = append(texts, "any time until "+e.Until.UTC().Format("Mon 2006-01-02 15:04 MST")+", since the release is expedited")
+	}
 	names := f.Clusters[0].Calendars
 	var calendars []*window.Calendar
 	for _, name := range names {

@@ -42,6 +42,8 @@ type Release struct {
 	// NewValues means that its values are newer than the last rollout, although its version is not. Restored means that an earlier one has verified
 	// the current ones, or that a user has accepted them, so that the release does not wait.
 	NewValues, Restored bool
+	// ExpeditedUntil is how long minAge is waived for it.
+	ExpeditedUntil time.Time
 }
 
 // follows reports whether the release is a new target after a rollout of a version.
@@ -165,6 +167,9 @@ func (f Following) ageOf(r Release) (since time.Time, event string) {
 }
 
 func (f Following) waitExceptForValues(r Release, now time.Time) policy.Waiting {
+	if now.Before(r.ExpeditedUntil) {
+		f.MinAge = 0
+	}
 	since, event := f.ageOf(r)
 	switch until := since.Add(f.MinAge); {
 	case r.BlockedValue != "":

@@ -109,7 +109,7 @@ func SettingsOf(f policy.Fleet) Settings {
 			continue // its limits are those of the last wave
 		}
 		s.Waves = append(s.Waves, WaveSettings{
-			Name: w.Name, MaxConcurrency: w.MaxConcurrency, MaxFailures: w.MaxFailures, Soak: w.Soak, Approvals: w.Approvals,
+			Name: w.Name, MaxConcurrency: w.MaxConcurrency, MaxFailures: w.MaxFailures, Soak: f.Expedite.Shorten(w.Soak), Approvals: w.Approvals,
 			Deadline: w.Deadline, DeadlineContinue: w.DeadlineContinue,
 		})
 	}

@@ -28,6 +28,8 @@ type Verdict struct {
 	Rollbacks []Rollback
 	// Start is the rollout to create now, if any. Others may follow once it exists.
 	Start *NewRollout
+	// Yielding has each Outcome.Yielding.
+	Yielding []string
 
 	// Steps are the relevant ones of a policy with several versions, in ascending order. Ineligible describes the clusters that none
 	// includes. Recheck is when the verdict changes without an event; zero if it does not.
@@ -79,7 +81,9 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		p.Steps[0].Inherited = s.inheritedOffer(&p.Steps[0], now)
 		v.Withheld = cmp.Or(v.Withheld, p.Steps[0].Inherited.Waiting)
 		v.Behind = s.leftBehind(v.Current)
-		v.Start = s.proposed(Next(p, now).Start)
+		d := Next(p, now)
+		v.Start = s.proposed(d.Start)
+		v.Yielding = d.yielding()
 		return v
 	}
 
@@ -99,7 +103,7 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 		p.Steps = append(p.Steps, step)
 	}
 	d := Next(p, now)
-	v = Verdict{Start: s.proposed(d.Start), Ineligible: d.Ineligible, Recheck: policy.Earlier(d.Recheck, s.nextFreezeChange(now))}
+	v = Verdict{Start: s.proposed(d.Start), Yielding: d.yielding(), Ineligible: d.Ineligible, Recheck: policy.Earlier(d.Recheck, s.nextFreezeChange(now))}
 	for i, outcome := range d.Steps {
 		if outcome.Relevant {
 			statuses[i].Outcome = outcome
@@ -180,6 +184,7 @@ func (s *State) preview(proposal Proposal) Preview {
 	planned, err := plan.Make(in)
 	return Preview{
 		Upgrades:    planned.Patch + planned.Minor,
+		RaisesMinor: planned.Minor > 0,
 		AtTarget:    len(planned.AtTarget) > 0 && planned.CheckUseful() == nil,
 		Unplannable: err != nil && len(in.Candidates) > 0,
 		Ineligible:  planned.Ineligible,

@@ -69,6 +69,8 @@ type Offer struct {
 	// Retained has the same meaning as in plan.Release.
 	Retained string
 	Waiting  policy.Waiting
+	// ExpeditedUntil has the same meaning as in plan.Release.
+	ExpeditedUntil time.Time
 }
 
 func (o Offer) qualifies() bool { return o.Version != "" && o.Waiting.Reason == "" }
@@ -86,6 +88,8 @@ type Rollout struct {
 	Planned, Deleting bool
 	// Finishes means that it was started by the action Finish.
 	Finishes bool
+	// RaisesMinor means that its plan takes a cluster to another minor version.
+	RaisesMinor bool
 	// Reason is why it waits. RequiresAction means that this does not clear by itself.
 	Reason         string
 	RequiresAction bool
@@ -114,6 +118,8 @@ func (r Rollout) completed() bool {
 type Preview struct {
 	// Upgrades counts the clusters that it would upgrade.
 	Upgrades int
+	// RaisesMinor has the same meaning as in Rollout.
+	RaisesMinor bool
 	// AtTarget means that its clusters already have the release.
 	AtTarget bool
 	// Unplannable means that it has clusters, and would report why they cannot be planned.

@@ -68,6 +68,8 @@ type Outcome struct {
 	Reason, Message string
 	// Relevant means that the step belongs in the status of the policy.
 	Relevant bool
+	// Yielding names the rollout that has to make way for an expedited release, if one does.
+	Yielding string
 }
 
 // waitingFor returns the outcome with another reason.
@@ -125,7 +127,7 @@ func (s *step) nextOffer() Offer {
 		return Offer{Waiting: policy.Waiting{Reason: policy.ReasonNoVersion, Message: message}}
 	case following != nil:
 		next, waiting := following.Choose(s.Releases, s.Last.Version, s.now)
-		return Offer{Version: next.Version, Retained: next.Retained, Waiting: waiting}
+		return Offer{Version: next.Version, Retained: next.Retained, Waiting: waiting, ExpeditedUntil: next.ExpeditedUntil}
 	case s.Last.Name == "", s.Last.NewValues:
 		return s.Named
 	}

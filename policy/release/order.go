@@ -71,7 +71,7 @@ func (s *step) lacksClusters() bool { return s.Next != "" && s.Reason == policy.
 
 // awaitTurn returns the outcome of a step that does not start now.
 func (s *step) awaitTurn(turn *step, steps []*step) (outcome Outcome, waits bool) {
-	if s.comesAfter(turn) {
+	if s.comesAfter(turn) && !s.patchesMeanwhile(steps) {
 		return s.waitingFor(policy.ReasonWaitingForStep, "the step to "+MinorName(turn.Minor)+" must end first"), true
 	}
 	if lower := s.cancelledBelow(steps); lower != nil {
@@ -98,6 +98,17 @@ func (s *step) comesAfter(turn *step) bool {
 	}
 	receivesClusters := s.Minor > turn.Minor && s.TakesMinorUpgrades
 	return s.Proposal != nil || receivesClusters
+}
+
+// patchesMeanwhile reports whether a step only patches clusters that a running minor upgrade has not reached, which may take weeks.
+func (s *step) patchesMeanwhile(steps []*step) bool {
+	raisesMinor := func(higher *step) bool {
+		return higher.Minor > s.Minor && higher.Last.Running && higher.Last.RaisesMinor
+	}
+	if s.policy.Following == nil || s.Proposal == nil || !slices.ContainsFunc(steps, raisesMinor) {
+		return false
+	}
+	return !s.policy.Preview(*s.Proposal).RaisesMinor
 }
 
 // cancelledBelow returns a cancelled step whose clusters this one would receive, or nil.

@@ -97,3 +97,14 @@ func (o *Outlook) isAbandoned(w *Workload, t Target) bool {
 	isStuck := last != nil && last.Artifact == artifact && !last.succeeded() && last.RolledBackBy == ""
 	return !isStuck && !found.Allows(finding.CountAsBehind, artifact, w.Path)
 }
+
+// ReleaseNames returns each Target.Name of a version, the current one first. It is empty if the policy does not have the version.
+func (s *State) ReleaseNames(v string) (names []string) {
+	isFollowed := s.follows() && s.Catalog.has(v)
+	if isFollowed || slices.Contains(s.Settings.Versions, v) {
+		for _, t := range s.Outlook().releasesOf(v) {
+			names = append(names, t.Name())
+		}
+	}
+	return names
+}

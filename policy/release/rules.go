@@ -26,6 +26,7 @@ var rules = []rule{
 	{"an edited target starts at once", isEdited, startOffer},
 	{"an upgrade that a lost hub has left broken is resumed", mayResume, resume},
 	{"a cluster finishes its version before it gets a newer one", mayFinish, finish},
+	{"an expedited release overtakes a patch rollout", mayOvertake, overtake},
 	{"a release supersedes a rollout that cannot continue", canSupersede, supersede},
 	{"a release continues after a failure has lapsed", mayRepeat, repeat},
 	{"a running rollout finishes first", isBusy, awaitRollout},

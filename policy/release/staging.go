@@ -48,7 +48,7 @@ func (s *State) IsObserved(r *Record) bool {
 
 // ReviewStaging reviews the clusters of the policy. With neither automatic recovery nor followers, nothing depends on them.
 func (s *State) ReviewStaging(now time.Time) Staging {
-	if !s.Policy.Recovers && !s.isStaging() {
+	if !s.Policy.Recovers && !s.isStaging() && !slices.ContainsFunc(s.Rollouts, (*Record).makesUpForSoaks) {
 		return Staging{Suspensions: s.Status.otherSuspensions()}
 	}
 	o := s.newObserver(now)

@@ -80,6 +80,8 @@ type Status struct {
 	// Lag returns the recorded lag of a cluster. It is nil if the policy has no records. Lags are the distinct ones.
 	Lag  func(cluster string) Lag
 	Lags []Lag
+	// Expedited has until when releases are expedited, by Target.Name.
+	Expedited map[string]time.Time
 }
 
 // StepStatus is the state of one minor version.

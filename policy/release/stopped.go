@@ -17,6 +17,8 @@ func (p *Policy) WhyStopped(r Rollout) string {
 		return ""
 	case r.lostChannel(): // Nothing has failed, so that needs no recovery.
 		return "could not continue (" + r.Reason + ")"
+	case r.hasYielded():
+		return "has made way for an expedited release"
 	case !p.Recovers:
 		return ""
 	}
@@ -72,7 +74,7 @@ func (r Rollout) supersedableFrom() time.Time {
 	switch {
 	case r.Reason == policy.ReasonVersionSuspended && !r.WaitingUntil.IsZero():
 		return r.WaitingUntil
-	case r.Phase == policy.PhaseHalted, r.Reason == policy.ReasonVersionWithdrawn, r.lostChannel(), onlyWindows:
+	case r.Phase == policy.PhaseHalted, r.Reason == policy.ReasonVersionWithdrawn, r.lostChannel(), r.hasYielded(), onlyWindows:
 		return time.Time{}
 	case r.Done == 0, r.StartedAt.IsZero(), r.WaitingSince.IsZero():
 		return time.Time{}

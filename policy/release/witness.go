@@ -107,7 +107,7 @@ func (u *Upgrade) isStoppedMidway() bool {
 func (o *observer) observesWitness(u *Upgrade) bool {
 	r := o.rollout(u.Rollout)
 	switch {
-	case o.IsObserved(r), o.Policy.Recovers && r.isTrying(u):
+	case o.IsObserved(r), o.Policy.Recovers && r.isTrying(u), r.WasExpedited && o.now.Sub(u.EndedAt) < ObservationPeriod:
 		return true
 	case u.changedAt().Before(o.since):
 		return false

@@ -43,6 +43,7 @@ func (rc *rolloutCluster) observe() cluster.Observation {
 	o.Method, o.Replacement.StableHealth = rc.fleet.Method, o.Health
 	o.StartBefore, o.Owners, o.Checks = rc.startBefore, rc.owners(), rc.upgradeChecks()
 	rc.observeReview(&o)
+	rc.observeLaterMinor(&o)
 	return o
 }
 

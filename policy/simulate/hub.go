@@ -159,6 +159,9 @@ func (r *rollout) writeIntents(d policy.Decision) {
 			r.waves[c.Wave].Began = r.now
 			r.fleet.Waves[c.Wave].StartedAt = r.now
 		}
+		if change.Intent == policy.Run {
+			c.AnyTime = r.fleet.Expedite.BypassesCalendars(c, r.now)
+		}
 		started := c.Intent != policy.Wait && c.Intent != ""
 		c.ReleasingSlot = change.Intent == policy.Wait && (started || c.ReleasingSlot)
 		c.Intent, c.NotAfter = change.Intent, change.NotAfter

@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -232,6 +233,10 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 	was := *c
 	*c = status
 	c.Trial = was.Trial
+	c.AnyTime = was.AnyTime
+	if c.Phase == policy.Ineligible {
+		c.LeftMinor = was.LeftMinor || version.LaterMinor(rc.startedTarget, rc.in.Target)
+	}
 	c.Wave, c.Intent, c.NotAfter, c.Rival, c.Groups = was.Wave, was.Intent, was.NotAfter, was.Rival, was.Groups
 	c.ReleasingSlot = was.ReleasingSlot && !released
 	rc.changed(rc.index)

@@ -34,6 +34,8 @@ type sharedCluster struct {
 	failing bool
 	// holder is the cluster in the rollout that claimed it.
 	holder *rolloutCluster
+	// startedTarget is the target of the last rollout that has started one of its machines.
+	startedTarget string
 }
 
 // newSharedCluster returns a cluster in its initial state. An initial wait lasts until an event clears it. Unreachable

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -64,4 +65,16 @@ func oldestVersion(versions map[string]string) (oldest string) {
 		}
 	}
 	return oldest
+}
+
+// observeLaterMinor shows a patch that another rollout has taken its cluster to a later minor version first.
+func (rc *rolloutCluster) observeLaterMinor(o *cluster.Observation) {
+	switch {
+	case rc.holder == rc && !rc.result.Began.IsZero():
+		rc.startedTarget = rc.in.Target
+	case rc.startedTarget == "", !rc.result.Began.IsZero(), len(o.Owners) == 0, len(o.Owners[0].Machines) == 0:
+	case version.LaterMinor(rc.startedTarget, rc.in.Target):
+		o.Owners[0].Version = rc.in.Target
+		o.Owners[0].Machines[0].Kubelet = rc.startedTarget
+	}
 }

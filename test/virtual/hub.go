@@ -95,6 +95,9 @@ func (h *Hub) trigger(k key, o client.Object) {
 	switch o := o.(type) {
 	case *fleetv1.RolloutAction:
 		k.kind, k.name = "Rollout", o.Spec.Rollout
+		if o.Spec.Policy != "" {
+			k.kind, k.name = "RolloutPolicy", o.Spec.Policy
+		}
 	case *fleetv1.WorkloadCluster:
 		k = key{o.Spec.ManagementCluster, "Cluster", o.Spec.Cluster.Namespace, o.Spec.Cluster.Name}
 	case *fleetv1.ClusterUpgrade:

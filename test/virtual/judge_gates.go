@@ -6,6 +6,7 @@ package virtual
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -296,7 +297,7 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 	}
 	var duration time.Duration
 	if soak := waveOf(h.policyOf(u), wave).SoakDuration; soak != nil && !h.isRollback(u) {
-		duration = soak.Duration
+		duration = h.expeditedSoak(u, soak.Duration)
 	}
 	end := h.env.Clock.Now()
 	if ended := h.rollouts[u.rollout].Status.EndedAt; ended != nil {
@@ -319,4 +320,17 @@ func (h *history) whyNotSoaked(u *seenUpgrade, wave string, checked []string) st
 // hasLeftItsWave reports whether the others soak without a cluster, since it was reverted and did not go first.
 func (u *seenUpgrade) hasLeftItsWave() bool {
 	return !u.revertedAt.IsZero() && !u.isCanary() && !u.trial
+}
+
+// expeditedSoak returns the soak that a user has asked for, if that could end before the request expired.
+func (h *history) expeditedSoak(u *seenUpgrade, soak time.Duration) time.Duration {
+	ro := h.rollouts[u.rollout]
+	namesVersion := func(release string) bool { return strings.HasPrefix(release+"@", ro.Spec.Target.Version+"@") }
+	for _, a := range h.actions {
+		applies := a.Status.Result == fleetv1.ActionDone && a.Spec.Policy == ro.Spec.Policy.Name && slices.ContainsFunc(a.Spec.Releases, namesVersion)
+		if applies && a.Spec.Until.After(u.succeededAt.Add(a.Spec.Soak.Duration-timeTolerance)) {
+			soak = min(soak, a.Spec.Soak.Duration)
+		}
+	}
+	return soak
 }

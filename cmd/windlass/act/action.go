@@ -47,7 +47,7 @@ func (p *Commands) Do(ctx context.Context, a Action) error {
 	if a.Verb == fleetv1.VerbRollback {
 		return p.rollBack(ctx, a)
 	}
-	return p.actOnRollout(ctx, a)
+	return p.withExpediteHint(ctx, a, p.actOnRollout(ctx, a))
 }
 
 func (p *Commands) actOnRollout(ctx context.Context, a Action) error {

@@ -21,8 +21,9 @@ const overviewEntries = 3
 
 // overview is the first page.
 type overview struct {
-	Figures figures
-	Actions truncatedList[requiredAction]
+	Expedited []string
+	Figures   figures
+	Actions   truncatedList[requiredAction]
 	// Rollouts have not ended.
 	Rollouts, Ended truncatedList[rolloutSummary]
 	Next            truncatedList[nextVersion]
@@ -59,6 +60,7 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 		Figures: figuresOf(s), Actions: truncatedList[requiredAction]{s.requiredActions(needs.List, 2), needs.More}, ByVersion: colour == "version",
 		Rollouts: s.summaries(running, overviewEntries), Ended: s.summaries(ended, max(1, overviewEntries-len(running))),
 		Next:      first(slices.DeleteFunc(s.nextVersions(), nextVersion.isNone), overviewEntries),
+		Expedited: first(s.report.Expedited(), overviewEntries).List,
 		Proposals: s.proposals(nil, 2*overviewEntries),
 		Fields: []field{
 			f.groupField(q.Get("group"), true),

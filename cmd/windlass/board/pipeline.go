@@ -116,11 +116,12 @@ func stagesOf(ro *fleetv1.Rollout, reported *report.Rollout, clusters []*cluster
 }
 
 // addGates adds soaks and checks to the stages of a rollout.
-func addGates(stages []stage, ro *fleetv1.Rollout, planned []policy.Wave, results map[checkKey]checkTally, now time.Time) {
+func addGates(stages []stage, ro *fleetv1.Rollout, f policy.Fleet, results map[checkKey]checkTally, now time.Time) {
+	planned := f.Waves
 	for i := range stages {
 		s, w := &stages[i], &ro.Status.Waves[i]
 		if k := slices.IndexFunc(planned, func(p policy.Wave) bool { return p.Name == w.Name }); k >= 0 && (planned[k].Soak > 0 || w.Soak != nil) {
-			s.Soak = soakOf(w, planned[k].Soak, now)
+			s.Soak = soakOf(w, f.Expedite.Shorten(planned[k].Soak), now)
 			if s.Soak.State == soakDone && waitsForSoak(&ro.Status, i) {
 				s.Soak.State = soakPending // its time has passed, but health or checks have not confirmed it
 			}

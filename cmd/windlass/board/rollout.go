@@ -62,7 +62,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Unread.add(err)
 	page.Proposals = s.proposals(reported, pageSize)
 	page.Stages = stagesOf(ro, reported, clusters)
-	addGates(page.Stages, ro, f.Waves, results, b.Now())
+	addGates(page.Stages, ro, f, results, b.Now())
 	page.Timeline, page.Chart = b.timelineAndChart(ro, f, s.UpgradesIn(ro))
 	records, err := audit.Rollouts(r.Context(), s.hub, ro.Namespace, ro.Spec.Policy.Name)
 	page.Unread.add(err)

@@ -5,6 +5,7 @@ package forecast
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -61,7 +62,19 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 			reviews++
 		default:
 			p.Status = report.Policy(series, d, s.now)
+			s.makeWay(p)
 			return policy.Earlier(d.Next.Recheck, d.Staging.Recheck), problemOf(p, d)
+		}
+	}
+}
+
+// makeWay has the steps that now yield to an expedited release simulated again.
+func (s *Series) makeWay(p *fleetv1.RolloutPolicy) {
+	for _, step := range s.overlapping {
+		if step.Fleet.Expedite.YieldTo == "" && slices.Contains(p.Status.Yielding, step.Hub.Rollout.Name) {
+			step.Fleet.Expedite = observe.Fleet(step.Hub).Expedite
+			step.Fleet.Expedite.From = s.now.Add(time.Second) // The series has already passed this instant.
+			step.simulation = nil
 		}
 	}
 }

@@ -139,7 +139,8 @@ func (s *Series) updateInventory(step *seriesStep) {
 	}
 	s.inv.Clusters = slices.Clone(s.inv.Clusters)
 	for i, wc := range s.inv.Clusters {
-		if n, changed := positions[wc.Name]; changed {
+		// A patch may end after a minor upgrade that has run beside it.
+		if n, changed := positions[wc.Name]; changed && !version.LaterMinor(observe.OldestKubelet(wc), step.Hub.Rollout.Spec.Target.Version) {
 			s.inv.Clusters[i] = step.afterUpgrade(n, wc, s.now)
 			s.inv.Clusters[i].Status.ClaimedBy = "" // The forecast may have begun during the upgrade.
 		}

@@ -146,7 +146,7 @@ func (r *Rollout) Overview() Overview {
 		h.Terms = append(h.Terms, Terms{
 			Name: w.Name, Canary: w.Canary, Planned: w.Planned, Selected: w.Selected, TakenBefore: w.TakenBefore,
 			MaxConcurrency: w.MaxConcurrency, MaxFailures: w.MaxFailures, Approvals: rules.ApprovalsNeeded(),
-			Soak: format.Duration(rules.Soak), Deadline: format.Duration(rules.Deadline),
+			Soak: format.Duration(r.Fleet.Expedite.Shorten(rules.Soak)), Deadline: format.Duration(rules.Deadline),
 		})
 	}
 	for _, l := range r.Fleet.Limits {

@@ -71,7 +71,7 @@ func (s *seriesStep) watchStandstills(in simulate.Input, events bool) simulate.I
 	mayStand := events || blocked || in.Fleet.HasRareWindows(s.At)
 	recovers := s.Policy.RecoversAutomatically() && mayStand
 	moves := len(in.ChannelMoves) > 0 || slices.ContainsFunc(in.Fleet.Clusters, func(c policy.Cluster) bool { return c.ChannelMoved != "" })
-	if !recovers && !moves && !s.awaited {
+	if !recovers && !moves && !s.awaited && in.Fleet.Expedite.YieldTo == "" {
 		return in
 	}
 	others := in.Watch
@@ -93,7 +93,7 @@ func standsStill(d policy.Decision) bool {
 	supersedable := !d.SupersedableUntil.IsZero()
 	requiresAction := d.Waiting != nil && d.Waiting.NeedsPerson
 	stands := !active && (deferred || supersedable || requiresAction)
-	return stands || d.Reason == policy.ReasonChannelMoved
+	return stands || d.Reason == policy.ReasonChannelMoved || d.Reason == policy.ReasonYieldsToExpedited
 }
 
 func (s *seriesStep) noteStandstill(step simulate.Step) {

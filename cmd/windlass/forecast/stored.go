@@ -71,7 +71,7 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 	}
 	if len(own.rollouts) == 0 {
 		p.UID = cmp.Or(p.UID, types.UID(p.Name))
-		p.Status = fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified, Unverified: p.Status.Unverified}
+		p.Status = fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified, Unverified: p.Status.Unverified, Expedited: p.Status.Expedited}
 		return nil
 	}
 	p.UID = own.rollouts[len(own.rollouts)-1].Spec.Policy.UID

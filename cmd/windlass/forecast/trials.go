@@ -34,7 +34,7 @@ func (r *Rollout) trials(t *Simulation) (all []Trial) {
 		if wave := &r.Fleet.Waves[c.Wave]; result.Trial || wave.Canary {
 			all = append(all, Trial{
 				Artifact: c.Artifact, Cluster: c.Path, Wave: wave.Name,
-				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: format.Duration(r.Fleet.Trials.Soak),
+				Approvals: max(wave.ApprovalsNeeded(), r.Fleet.Trials.Approvals), Soak: format.Duration(r.Fleet.Expedite.Shorten(r.Fleet.Trials.Soak)),
 			})
 		}
 	}

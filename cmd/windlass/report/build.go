@@ -46,6 +46,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
 	r.Warnings = append(r.Warnings, advice.DoubtfulNames(s, policyName)...)
+	r.Warnings = append(r.Warnings, x.unmatchedAcceptances()...)
 	proposals, unheld := x.openInGit(r.Rollouts, now)
 	r.Proposals = proposals
 	r.Warnings = append(r.Warnings, unheld...)
@@ -164,6 +165,7 @@ func (x *index) policies(now time.Time) []Policy {
 			continue
 		}
 		entry := policyOf(p, cmp.Or(x.Latest(p.Namespace, p.Name), &fleetv1.Rollout{}).Name)
+		entry.Expedited = slices.DeleteFunc(slices.Clone(p.Status.Expedited), func(e fleetv1.ExpeditedRelease) bool { return !now.Before(e.Until.Time) })
 		if p.Spec.Target.Follow != nil {
 			entry.LackingSince = fleetv1.WholeSeconds(x.Series(p).LackingSince(now))
 		}

@@ -34,6 +34,9 @@ const (
 func (r Report) Text(w io.Writer, all bool) error {
 	p := &page{Report: r}
 	p.head()
+	for _, line := range r.Expedited() {
+		p.wrap("\n", "  ", line)
+	}
 	p.requiredActions()
 	p.incidents(all)
 	if all {

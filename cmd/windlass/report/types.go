@@ -187,6 +187,8 @@ type Policy struct {
 	Ineligible *fleetv1.IneligibleClusters `json:"ineligible,omitempty"`
 	// Catalog is the VersionCatalog that it follows, if any.
 	Catalog string `json:"catalog,omitempty"`
+	// Expedited are the releases that a user has expedited.
+	Expedited []fleetv1.ExpeditedRelease `json:"expedited,omitempty"`
 	// LackingSince is the start of the longest patch lag among its clusters, with target.follow.
 	LackingSince *metav1.Time `json:"lackingSince,omitempty"`
 }

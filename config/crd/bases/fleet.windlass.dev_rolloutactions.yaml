@@ -50,7 +50,7 @@ spec:
       openAPIV3Schema:
         description: |-
           RolloutAction is a request to a Rollout, such as to retry or skip clusters. The hub carries it out once and reports the result
-          in the status.
+          in the status. Expedite is a request to a RolloutPolicy instead, and applies until it expires or is deleted.
         properties:
           apiVersion:
             description: |-
@@ -83,7 +83,7 @@ spec:
               bypass:
                 description: |-
                   bypass lists the restrictions that UpgradeNow ignores: Calendar, Freeze, Deferral (the cluster owner's request to wait),
-                  Checks, Health (except for the quorum of etcd) or Obstacles (the reason KnownObstacle).
+                  Checks, Health (except for the quorum of etcd) or Obstacles (the reason KnownObstacle). Expedite can only bypass Calendar.
                 items:
                   description: Bypass is a restriction that UpgradeNow can ignore.
                   enum:
@@ -123,6 +123,15 @@ spec:
                   countAsVerified lets the version count as verified for follow.after, although this action overrides checks that have not passed.
                   Approvers of later policies see that. Only with Promote, Skip and UpgradeNow.
                 type: boolean
+              policy:
+                description: policy is the name of the RolloutPolicy, in this namespace.
+                  Only with Expedite.
+                maxLength: 63
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.policy: must be the name of a RolloutPolicy, for
+                    example production'
+                  rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
               reason:
                 description: reason is shown to other users.
                 maxLength: 1024
@@ -139,6 +148,19 @@ spec:
                 - message: 'spec.reference: must not be empty, for example INC4711;
                     or omit it'
                   rule: self.trim() != ''
+              releases:
+                description: |-
+                  releases are those to expedite. A version with images or snap revisions is followed by their fingerprint, which windlass expedite
+                  looks up. Only with Expedite.
+                items:
+                  maxLength: 1024
+                  type: string
+                maxItems: 8
+                type: array
+                x-kubernetes-list-type: set
+                x-kubernetes-validations:
+                - message: 'spec.releases: must not be empty, for example [v1.36.5]'
+                  rule: size(self) > 0
               rollout:
                 description: rollout is the name of the Rollout, in this namespace.
                 maxLength: 63
@@ -147,10 +169,20 @@ spec:
                 - message: 'spec.rollout: must be the name of a Rollout, for example
                     k8s-1-33-7c2f1'
                   rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+              soak:
+                description: soak is the longest that the canaries and each wave soak.
+                  Only with Expedite.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.soak: must be a duration from 1s to 72h, for example
+                    30m'
+                  rule: self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$')
+                    && duration(self) >= duration('1s') && duration(self) <= duration('72h')
               until:
                 description: |-
                   until is when UpgradeNow expires for clusters that have not started, at most 24 hours after the action was created. Default:
-                  after 24h.
+                  after 24h. Expedite requires it, and allows 72 hours.
                 maxLength: 40
                 type: string
                 x-kubernetes-validations:
@@ -160,7 +192,8 @@ spec:
               verb:
                 description: |-
                   verb is Retry (failed clusters), Skip (clusters), Resume (after a halt), Cancel, Promote (end the current soak), Restart (create
-                  a new Rollout of the same target), UpgradeNow (upgrade clusters next) or Rollback (undo the last upgrade of a cluster).
+                  a new Rollout of the same target), UpgradeNow (upgrade clusters next), Rollback (undo the last upgrade of a cluster) or
+                  Expedite (hasten releases of a policy).
                 enum:
                 - Retry
                 - Skip
@@ -170,6 +203,7 @@ spec:
                 - Restart
                 - UpgradeNow
                 - Rollback
+                - Expedite
                 type: string
             type: object
             x-kubernetes-preserve-unknown-fields: true
@@ -177,10 +211,10 @@ spec:
             - fieldPath: .rollout
               message: 'spec.rollout: is required, for example k8s-1-33-7c2f1'
               reason: FieldValueRequired
-              rule: has(self.rollout)
+              rule: has(self.rollout) || has(self.verb) && self.verb == 'Expedite'
             - fieldPath: .verb
               message: 'spec.verb: is required: Retry, Skip, Resume, Cancel, Promote,
-                Restart, UpgradeNow or Rollback'
+                Restart, UpgradeNow, Rollback or Expedite'
               reason: FieldValueRequired
               rule: has(self.verb)
             - fieldPath: .by
@@ -210,19 +244,45 @@ spec:
               rule: '!has(self.verb) || self.verb in [''Retry'', ''Skip'', ''UpgradeNow'',
                 ''Rollback''] || !has(self.clusters)'
             - fieldPath: .until
-              message: 'spec.until: can only be set with UpgradeNow'
+              message: 'spec.until: can only be set with UpgradeNow and Expedite'
               reason: FieldValueForbidden
-              rule: '!has(self.verb) || self.verb == ''UpgradeNow'' || !has(self.until)'
+              rule: '!has(self.verb) || self.verb in [''UpgradeNow'', ''Expedite'']
+                || !has(self.until)'
             - fieldPath: .bypass
-              message: 'spec.bypass: can only be set with UpgradeNow'
+              message: 'spec.bypass: can only be set with UpgradeNow and Expedite'
               reason: FieldValueForbidden
-              rule: '!has(self.verb) || self.verb == ''UpgradeNow'' || !has(self.bypass)'
+              rule: '!has(self.verb) || self.verb in [''UpgradeNow'', ''Expedite'']
+                || !has(self.bypass)'
             - fieldPath: .countAsVerified
               message: 'spec.countAsVerified: can only be set with Promote, Skip and
                 UpgradeNow'
               reason: FieldValueForbidden
               rule: '!has(self.verb) || self.verb in [''Promote'', ''Skip'', ''UpgradeNow'']
                 || !has(self.countAsVerified)'
+            - fieldPath: .policy
+              message: 'spec.policy: is required with Expedite, for example production,
+                and cannot be set with other verbs'
+              rule: '!has(self.verb) || (self.verb == ''Expedite'') == has(self.policy)'
+            - fieldPath: .releases
+              message: 'spec.releases: is required with Expedite, for example [v1.36.5],
+                and cannot be set with other verbs'
+              rule: '!has(self.verb) || (self.verb == ''Expedite'') == has(self.releases)'
+            - fieldPath: .soak
+              message: 'spec.soak: is required with Expedite, for example 30m, and
+                cannot be set with other verbs'
+              rule: '!has(self.verb) || (self.verb == ''Expedite'') == has(self.soak)'
+            - fieldPath: .until
+              message: 'spec.until: is required with Expedite, for example 2026-12-01T06:00:00Z'
+              reason: FieldValueRequired
+              rule: '!has(self.verb) || self.verb != ''Expedite'' || has(self.until)'
+            - fieldPath: .rollout
+              message: 'spec.rollout: cannot be set with Expedite; set spec.policy'
+              reason: FieldValueForbidden
+              rule: '!has(self.verb) || self.verb != ''Expedite'' || !has(self.rollout)'
+            - fieldPath: .bypass
+              message: 'spec.bypass: can only be [Calendar] with Expedite'
+              rule: '!has(self.verb) || self.verb != ''Expedite'' || !has(self.bypass)
+                || self.bypass.all(b, b == ''Calendar'')'
             - message: a RolloutAction cannot be changed, since it is applied once;
                 create another one
               rule: (has(self.countAsVerified) && self.countAsVerified) == (has(oldSelf.countAsVerified)
@@ -236,7 +296,11 @@ spec:
                 && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by ==
                 oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason)
                 || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference)
-                && (!has(self.reference) || self.reference == oldSelf.reference)
+                && (!has(self.reference) || self.reference == oldSelf.reference) &&
+                has(self.policy) == has(oldSelf.policy) && (!has(self.policy) || self.policy
+                == oldSelf.policy) && has(self.releases) == has(oldSelf.releases)
+                && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.soak)
+                == has(oldSelf.soak) && (!has(self.soak) || self.soak == oldSelf.soak)
           status:
             description: status is the result. It is absent until the action is carried
               out.

@@ -1915,6 +1915,52 @@ spec:
                 maxItems: 600
                 type: array
                 x-kubernetes-list-type: atomic
+              expedited:
+                description: expedited are the releases to which an Expedite action
+                  applies now, the newest action first.
+                items:
+                  description: ExpeditedRelease is a release to which an Expedite
+                    action applies.
+                  properties:
+                    action:
+                      description: action is the name of the RolloutAction.
+                      maxLength: 253
+                      type: string
+                    anyTime:
+                      description: anyTime means that it bypasses the calendars.
+                      type: boolean
+                    by:
+                      description: by is its author.
+                      maxLength: 256
+                      type: string
+                    reason:
+                      description: reason that its author gave.
+                      maxLength: 1024
+                      type: string
+                    reference:
+                      description: reference identifies a related change request or
+                        incident.
+                      maxLength: 256
+                      type: string
+                    release:
+                      description: release is a version, followed by the fingerprint
+                        of its values if it has any.
+                      maxLength: 1024
+                      type: string
+                    soakSeconds:
+                      description: soakSeconds is the longest soak.
+                      format: int64
+                      type: integer
+                    until:
+                      description: until is when it expires.
+                      format: date-time
+                      type: string
+                  required:
+                  - until
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               incidents:
                 description: incidents are the clusters that have broken after their
                   upgrade, and what has followed from that.
@@ -2410,6 +2456,15 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              yielding:
+                description: yielding names the Rollouts that start no further cluster,
+                  so that an expedited release can supersede them.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
             type: object
         required:
         - spec

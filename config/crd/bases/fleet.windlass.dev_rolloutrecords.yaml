@@ -140,6 +140,7 @@ spec:
                       - Restart
                       - UpgradeNow
                       - Rollback
+                      - Expedite
                       type: string
                   required:
                   - at

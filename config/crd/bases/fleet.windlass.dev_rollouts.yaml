@@ -900,6 +900,7 @@ spec:
                       - Restart
                       - UpgradeNow
                       - Rollback
+                      - Expedite
                       type: string
                   required:
                   - at

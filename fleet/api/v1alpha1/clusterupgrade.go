@@ -270,6 +270,9 @@ type ClusterUpgradeSpec struct {
 	// urgent is set by an UpgradeNow action.
 	// +optional
 	Urgent *Urgent `json:"urgent,omitempty"`
+	// anyTime means that an Expedite action has let it work outside its maintenance windows. That lasts while it is in progress.
+	// +optional
+	AnyTime bool `json:"anyTime,omitempty"`
 	// action is the name of the last RolloutAction about the cluster.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

@@ -9,7 +9,7 @@ import (
 )
 
 // RolloutAction is a request to a Rollout, such as to retry or skip clusters. The hub carries it out once and reports the result
-// in the status.
+// in the status. Expedite is a request to a RolloutPolicy instead, and applies until it expires or is deleted.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -50,7 +50,7 @@ type RolloutActionList struct {
 }
 
 // Verb is the type of an action.
-// +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow;Rollback
+// +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow;Rollback;Expedite
 type Verb string
 
 // Values of spec.verb.
@@ -71,6 +71,8 @@ const (
 	VerbUpgradeNow Verb = "UpgradeNow"
 	// VerbRollback undoes the last upgrade of one cluster, in a Rollout of its own.
 	VerbRollback Verb = "Rollback"
+	// VerbExpedite waives minAge and shortens the soaks for some releases of a policy.
+	VerbExpedite Verb = "Expedite"
 )
 
 // Bypass is a restriction that UpgradeNow can ignore.
@@ -95,17 +97,23 @@ const (
 
 // RolloutActionSpec is a request and its author.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.rollout)`,message="spec.rollout: is required, for example k8s-1-33-7c2f1",fieldPath=".rollout",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.verb)`,message="spec.verb: is required: Retry, Skip, Resume, Cancel, Promote, Restart, UpgradeNow or Rollback",fieldPath=".verb",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.rollout) || has(self.verb) && self.verb == 'Expedite'`,message="spec.rollout: is required, for example k8s-1-33-7c2f1",fieldPath=".rollout",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.verb)`,message="spec.verb: is required: Retry, Skip, Resume, Cancel, Promote, Restart, UpgradeNow, Rollback or Expedite",fieldPath=".verb",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.by)`,message="spec.by: is required: your own user name, as kubectl auth whoami prints it",fieldPath=".by",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.reason)`,message="spec.reason: is required, for example disk replaced",fieldPath=".reason",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || !(self.verb in ['Retry', 'Skip', 'UpgradeNow']) || has(self.clusters)`,message="spec.clusters: is required with Retry, Skip and UpgradeNow, for example [mgmt-a/shop/eu-1]",fieldPath=".clusters",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb != 'Rollback' || has(self.clusters) && size(self.clusters) == 1`,message="spec.clusters: must be one cluster with Rollback, for example [mgmt-a/shop/eu-1]",fieldPath=".clusters"
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Retry', 'Skip', 'UpgradeNow', 'Rollback'] || !has(self.clusters)`,message="spec.clusters: can only be set with Retry, Skip, UpgradeNow and Rollback: other verbs apply to the whole rollout",fieldPath=".clusters",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.until)`,message="spec.until: can only be set with UpgradeNow",fieldPath=".until",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb == 'UpgradeNow' || !has(self.bypass)`,message="spec.bypass: can only be set with UpgradeNow",fieldPath=".bypass",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['UpgradeNow', 'Expedite'] || !has(self.until)`,message="spec.until: can only be set with UpgradeNow and Expedite",fieldPath=".until",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['UpgradeNow', 'Expedite'] || !has(self.bypass)`,message="spec.bypass: can only be set with UpgradeNow and Expedite",fieldPath=".bypass",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb in ['Promote', 'Skip', 'UpgradeNow'] || !has(self.countAsVerified)`,message="spec.countAsVerified: can only be set with Promote, Skip and UpgradeNow",fieldPath=".countAsVerified",reason=FieldValueForbidden
-// +kubebuilder:validation:XValidation:rule=`(has(self.countAsVerified) && self.countAsVerified) == (has(oldSelf.countAsVerified) && oldSelf.countAsVerified) && has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference)`,message="a RolloutAction cannot be changed, since it is applied once; create another one"
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || (self.verb == 'Expedite') == has(self.policy)`,message="spec.policy: is required with Expedite, for example production, and cannot be set with other verbs",fieldPath=".policy"
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || (self.verb == 'Expedite') == has(self.releases)`,message="spec.releases: is required with Expedite, for example [v1.36.5], and cannot be set with other verbs",fieldPath=".releases"
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || (self.verb == 'Expedite') == has(self.soak)`,message="spec.soak: is required with Expedite, for example 30m, and cannot be set with other verbs",fieldPath=".soak"
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb != 'Expedite' || has(self.until)`,message="spec.until: is required with Expedite, for example 2026-12-01T06:00:00Z",fieldPath=".until",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb != 'Expedite' || !has(self.rollout)`,message="spec.rollout: cannot be set with Expedite; set spec.policy",fieldPath=".rollout",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`!has(self.verb) || self.verb != 'Expedite' || !has(self.bypass) || self.bypass.all(b, b == 'Calendar')`,message="spec.bypass: can only be [Calendar] with Expedite",fieldPath=".bypass"
+// +kubebuilder:validation:XValidation:rule=`(has(self.countAsVerified) && self.countAsVerified) == (has(oldSelf.countAsVerified) && oldSelf.countAsVerified) && has(self.rollout) == has(oldSelf.rollout) && (!has(self.rollout) || self.rollout == oldSelf.rollout) && has(self.verb) == has(oldSelf.verb) && (!has(self.verb) || self.verb == oldSelf.verb) && has(self.clusters) == has(oldSelf.clusters) && (!has(self.clusters) || self.clusters == oldSelf.clusters) && has(self.until) == has(oldSelf.until) && (!has(self.until) || self.until == oldSelf.until) && has(self.bypass) == has(oldSelf.bypass) && (!has(self.bypass) || self.bypass == oldSelf.bypass) && has(self.by) == has(oldSelf.by) && (!has(self.by) || self.by == oldSelf.by) && has(self.reason) == has(oldSelf.reason) && (!has(self.reason) || self.reason == oldSelf.reason) && has(self.reference) == has(oldSelf.reference) && (!has(self.reference) || self.reference == oldSelf.reference) && has(self.policy) == has(oldSelf.policy) && (!has(self.policy) || self.policy == oldSelf.policy) && has(self.releases) == has(oldSelf.releases) && (!has(self.releases) || self.releases == oldSelf.releases) && has(self.soak) == has(oldSelf.soak) && (!has(self.soak) || self.soak == oldSelf.soak)`,message="a RolloutAction cannot be changed, since it is applied once; create another one"
 type RolloutActionSpec struct {
 	// rollout is the name of the Rollout, in this namespace.
 	// +optional
@@ -113,7 +121,8 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.rollout: must be the name of a Rollout, for example k8s-1-33-7c2f1"
 	Rollout string `json:"rollout,omitempty"`
 	// verb is Retry (failed clusters), Skip (clusters), Resume (after a halt), Cancel, Promote (end the current soak), Restart (create
-	// a new Rollout of the same target), UpgradeNow (upgrade clusters next) or Rollback (undo the last upgrade of a cluster).
+	// a new Rollout of the same target), UpgradeNow (upgrade clusters next), Rollback (undo the last upgrade of a cluster) or
+	// Expedite (hasten releases of a policy).
 	// +optional
 	Verb Verb `json:"verb,omitempty"`
 	// clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip,
@@ -125,8 +134,27 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.clusters: must not be empty, for example [mgmt-a/shop/eu-1]"
 	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')`,message="spec.clusters: each must be <management cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1"
 	Clusters []string `json:"clusters,omitempty"`
+	// policy is the name of the RolloutPolicy, in this namespace. Only with Expedite.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.policy: must be the name of a RolloutPolicy, for example production"
+	Policy string `json:"policy,omitempty"`
+	// releases are those to expedite. A version with images or snap revisions is followed by their fingerprint, which windlass expedite
+	// looks up. Only with Expedite.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:items:MaxLength=1024
+	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.releases: must not be empty, for example [v1.36.5]"
+	Releases []string `json:"releases,omitempty"`
+	// soak is the longest that the canaries and each wave soak. Only with Expedite.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches('^([0-9]{1,5}([.][0-9]{1,9})?(h|m|s|ms))+$') && duration(self) >= duration('1s') && duration(self) <= duration('72h')`,message="spec.soak: must be a duration from 1s to 72h, for example 30m"
+	Soak *metav1.Duration `json:"soak,omitempty"`
 	// until is when UpgradeNow expires for clusters that have not started, at most 24 hours after the action was created. Default:
-	// after 24h.
+	// after 24h. Expedite requires it, and allows 72 hours.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -134,7 +162,7 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^((19|20|21)[0-9]{2}-((0[13578]|1[02])-(0[1-9]|[12][0-9]|3[01])|(0[469]|11)-(0[1-9]|[12][0-9]|30)|02-(0[1-9]|1[0-9]|2[0-8]))|((19|20|21)(0[48]|[2468][048]|[13579][26])|2000)-02-29)T([01][0-9]|2[0-3])(:[0-5][0-9]){2}([.][0-9]{1,9})?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$')`,message="spec.until: must be an RFC 3339 time, for example 2026-12-01T06:00:00Z or 2026-12-01T02:00:00+01:00"
 	Until *metav1.Time `json:"until,omitempty"`
 	// bypass lists the restrictions that UpgradeNow ignores: Calendar, Freeze, Deferral (the cluster owner's request to wait),
-	// Checks, Health (except for the quorum of etcd) or Obstacles (the reason KnownObstacle).
+	// Checks, Health (except for the quorum of etcd) or Obstacles (the reason KnownObstacle). Expedite can only bypass Calendar.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=6

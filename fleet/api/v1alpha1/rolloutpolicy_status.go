@@ -104,6 +104,17 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=10
 	Unverified []VerifiedVersion `json:"unverified,omitempty"`
 
+	// expedited are the releases to which an Expedite action applies now, the newest action first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Expedited []ExpeditedRelease `json:"expedited,omitempty"`
+	// yielding names the Rollouts that start no further cluster, so that an expedited release can supersede them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=63
+	Yielding []string `json:"yielding,omitempty"`
 	// clusterNames tells the name of a deleted cluster in the spec from one that has never matched.
 	// +optional
 	ClusterNames *ClusterNames `json:"clusterNames,omitempty"`

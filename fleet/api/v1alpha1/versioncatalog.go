@@ -185,6 +185,10 @@ type VersionCatalogStatus struct {
 	// nextReadAt is when the sources are read again.
 	// +optional
 	NextReadAt *metav1.Time `json:"nextReadAt,omitempty"`
+	// lastReadRequest is the value that the annotation fleet.windlass.dev/read-request had at the last attempt to read the source.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	LastReadRequest string `json:"lastReadRequest,omitempty"`
 	// readAt is when source was last read successfully.
 	// +optional
 	ReadAt *metav1.Time `json:"readAt,omitempty"`
@@ -262,3 +266,7 @@ func (c *VersionCatalog) EndOfLife(minor string) string {
 	}
 	return ""
 }
+
+// ReadRequestAnnotation holds any text, such as the current time; the hub reads the source whenever that changes.
+// +windlass:annotation=users;VersionCatalog
+const ReadRequestAnnotation = "fleet.windlass.dev/read-request"

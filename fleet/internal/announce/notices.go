@@ -42,9 +42,10 @@ type topic struct {
 type Notice struct {
 	topic
 	// movedUp means that a cluster was announced for a later window.
-	movedUp  bool
-	deferral time.Duration
-	entries  []entry
+	movedUp   bool
+	expedited string
+	deferral  time.Duration
+	entries   []entry
 }
 
 // entry is a cluster with its next upgrade, which is nil unless its policy announces it.
@@ -82,6 +83,9 @@ func (n *Notice) For(selector labels.Selector) string {
 	if n.movedUp {
 		message += ". That is earlier than announced"
 	}
+	if n.expedited != "" {
+		message += ". It is expedited " + n.expedited
+	}
 	if n.deferral == 0 {
 		return message + ". The policy allows no deferral"
 	}
@@ -106,7 +110,7 @@ func (h history) due(entries []entry, now time.Time) (notices []*Notice, after h
 				continue
 			}
 			if byTopic[t] == nil {
-				byTopic[t] = &Notice{topic: t}
+				byTopic[t] = &Notice{topic: t, expedited: e.upgrade.Expedited}
 				notices = append(notices, byTopic[t])
 			}
 			n := byTopic[t]

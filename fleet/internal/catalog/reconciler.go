@@ -69,7 +69,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 func nextRead(c *fleetv1.VersionCatalog, policies []*fleetv1.RolloutPolicy, now time.Time) time.Time {
 	s := &c.Status
 	switch {
-	case s.ObservedGeneration != c.Generation:
+	case s.ObservedGeneration != c.Generation, s.LastReadRequest != readRequest(c):
 		return now
 	case c.Spec.Source == "" || c.Spec.WhyUnknown() != "" || s.Failures > 0:
 		return fleetv1.Instant(s.NextReadAt)
@@ -83,6 +83,11 @@ func nextRead(c *fleetv1.VersionCatalog, policies []*fleetv1.RolloutPolicy, now 
 		}
 	}
 	return next
+}
+
+func readRequest(c *fleetv1.VersionCatalog) string {
+	const maxLength = 64
+	return fleetv1.BoundTo(maxLength, c.Annotations[fleetv1.ReadRequestAnnotation])
 }
 
 // maxAge returns how old the last read of a policy's catalog may be. A withdrawal matters most just before and during a rollout.

@@ -22,6 +22,7 @@ import (
 // status returns the status of a catalog after a read.
 func (read readResult) status(c *fleetv1.VersionCatalog, started, now time.Time) fleetv1.VersionCatalogStatus {
 	s := *c.Status.DeepCopy()
+	s.LastReadRequest = readRequest(c)
 	if s.ObservedGeneration != c.Generation {
 		s.ObservedGeneration, s.Failures = c.Generation, 0
 	}

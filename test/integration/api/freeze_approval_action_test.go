@@ -82,7 +82,7 @@ var _ = DescribeTable("a Freeze, Approval or RolloutAction is refused with the f
 	Entry("an action with an invalid Rollout name", "RolloutAction", `rollout: K8S`, "spec.rollout",
 		"must be the name of a Rollout, for example k8s-1-33-7c2f1"),
 	Entry("an action without a verb", "RolloutAction", `verb: null`, "spec.verb",
-		"is required: Retry, Skip, Resume, Cancel, Promote, Restart, UpgradeNow or Rollback"),
+		"is required: Retry, Skip, Resume, Cancel, Promote, Restart, UpgradeNow, Rollback or Expedite"),
 	Entry("an unknown verb", "RolloutAction", `verb: Pause`, "spec.verb", `supported values: "Retry", "Skip", "Resume"`),
 	Entry("a Retry of no clusters", "RolloutAction", `clusters: null`, "spec.clusters",
 		"is required with Retry, Skip and UpgradeNow, for example [mgmt-a/shop/eu-1]"),
@@ -101,6 +101,9 @@ var _ = DescribeTable("a Freeze, Approval or RolloutAction is refused with the f
 	Entry("a Retry with an end", "RolloutAction", `until: "2026-12-01T06:00:00Z"`, "spec.until", "can only be set with UpgradeNow"),
 	Entry("an end that is a date", "RolloutAction", `{verb: UpgradeNow, until: "2026-12-01"}`, "spec.until", "must be an RFC 3339 time"),
 	Entry("a Retry that bypasses a Freeze", "RolloutAction", `bypass: [Freeze]`, "spec.bypass", "can only be set with UpgradeNow"),
+	Entry("a Retry with a soak", "RolloutAction", `soak: 1m`, "spec.soak", "is required with Expedite, for example 30m, and cannot be set with other verbs"),
+	Entry("an Expedite that bypasses a Freeze", "RolloutAction", `{verb: Expedite, clusters: null, bypass: [Freeze], `+expediteFields+`}`, "spec.bypass",
+		"can only be [Calendar] with Expedite"),
 	Entry("an empty bypass", "RolloutAction", `{verb: UpgradeNow, bypass: []}`, "spec.bypass",
 		"must not be empty, for example [Calendar]; omit it to bypass nothing"),
 	Entry("a bypass of the quorum", "RolloutAction", `{verb: UpgradeNow, bypass: [Quorum]}`, "spec.bypass[0]",
@@ -296,3 +299,6 @@ var _ = DescribeTable("an accepted timestamp can be decoded", func(ctx SpecConte
 	Entry(nil, "2000-02-29T00:00:00Z"),
 	Entry(nil, "2199-12-31T23:59:59Z"),
 )
+
+// expediteFields are those that an Expedite needs in place of a rollout.
+const expediteFields = `rollout: null, policy: production, releases: [v1.36.5], soak: 30m, until: "2026-12-01T06:00:00Z"`

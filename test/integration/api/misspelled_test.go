@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
 )
 
@@ -142,7 +143,14 @@ until: "2026-12-01T06:00:00Z"
 bypass: [Calendar, Freeze]
 reason: CVE-2026-1234
 by: ` + admin + `
-reference: INC4711`},
+reference: INC4711`, `
+verb: Expedite
+policy: production
+releases: [v1.36.5]
+soak: 30m
+until: "2026-12-01T06:00:00Z"
+reason: CVE-2026-1234
+by: ` + admin},
 	}
 }
 

@@ -162,6 +162,9 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		if !act.AboutClusters(fleetv1.Verb(verb)) {
 			change += `, clusters: null`
 		}
+		if verb == "Expedite" {
+			change += ", " + expediteFields
+		}
 		err := dryRunCreate(ctx, as(user), object("RolloutAction", minimalAction, change+`}`))
 		if denied == "" {
 			Expect(err).NotTo(HaveOccurred())
@@ -182,6 +185,9 @@ var _ = Describe("the shipped roles", Ordered, func() {
 		Entry(nil, "edith", "UpgradeNow",
 			"upgradenow on rolloutactions in namespace "+env.HubNamespace+", as in the ClusterRole windlass-emergency"),
 		Entry(nil, "erika", "UpgradeNow", ""),
+		Entry(nil, "edith", "Expedite",
+			"expedite on rolloutactions in namespace "+env.HubNamespace+", as in the ClusterRole windlass-emergency"),
+		Entry(nil, "erika", "Expedite", ""),
 		Entry(nil, "erika", "Retry",
 			"retry on rolloutactions in namespace "+env.HubNamespace+", as in the ClusterRole windlass-editor"),
 	)

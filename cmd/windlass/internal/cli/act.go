@@ -118,7 +118,7 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 		command.Flags().StringSliceVar(&a.Bypass, "bypass", nil, "Restrictions to ignore: calendar, freeze, deferral, checks, health, obstacles")
 	case fleetv1.VerbResume, fleetv1.VerbPromote:
 		digestFlag(command.Flags())
-	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart, fleetv1.VerbRollback:
+	case fleetv1.VerbSkip, fleetv1.VerbCancel, fleetv1.VerbRestart, fleetv1.VerbRollback, fleetv1.VerbExpedite:
 	}
 	if verb == fleetv1.VerbPromote || verb == fleetv1.VerbSkip || verb == fleetv1.VerbUpgradeNow {
 		command.Flags().BoolVar(&a.CountAsVerified, "count-as-verified", false, "Let the version count for follow.after although checks have not passed")

@@ -120,7 +120,7 @@ func root(name string, w Dependencies) *cobra.Command {
 	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o),
 		versionsCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",
-		append(actionCommands(o), rollbackCommand(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
+		append(actionCommands(o), expediteCommand(o), rollbackCommand(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
 	addGroup(command, "setup", "Setup Commands:",
 		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o), uninstallCommand(o), cleanupCommand(o))
 	addGroup(command, "other", "Other Commands:", versionCommand())

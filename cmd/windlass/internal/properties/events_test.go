@@ -152,6 +152,7 @@ func (f *randomFleet) operatorEvents() []fleetEvent {
 		{"resume", 1, verb("resume")},
 		{"cancel", 2, verb("cancel")},
 		{"restart", 1, verb("restart")},
+		{"expedite", 3, f.with(f.versions, func(v string) { f.command("expedite", v, "--soak=2m", "--for="+oneOf(f, "for", "10m", "48h")) })},
 	}
 }
 

@@ -5,6 +5,8 @@
 package warnings
 
 import (
+	"strings"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -27,10 +29,17 @@ func (w *ByText) Add(cluster string, texts ...string) {
 	}
 }
 
-// Lines returns each text once, after the names of its clusters.
-func (w *ByText) Lines() (lines []string) {
+// Lines returns each text once, after the names of its first clusters.
+func (w *ByText) Lines() []string { return w.lines(policy.JoinNames) }
+
+// FullLines is Lines with all names.
+func (w *ByText) FullLines() []string {
+	return w.lines(func(names []string) string { return strings.Join(names, ", ") })
+}
+
+func (w *ByText) lines(join func([]string) string) (lines []string) {
 	for _, text := range w.texts {
-		lines = append(lines, policy.JoinNames(w.clusters[text])+": "+format.Line(text))
+		lines = append(lines, join(w.clusters[text])+": "+format.Line(text))
 	}
 	return lines
 }

@@ -400,11 +400,12 @@ spec:
   validations:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
-      by, bypass, clusters, countAsVerified, reason, reference, rollout, until, verb"'
+      by, bypass, clusters, countAsVerified, policy, reason, reference, releases,
+      rollout, soak, until, verb"'
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["by", "bypass", "clusters", "countAsVerified",
-      "reason", "reference", "rollout", "until", "verb"]), "\"" + k + "\"").join(",
-      ")
+      "policy", "reason", "reference", "releases", "rollout", "soak", "until", "verb"]),
+      "\"" + k + "\"").join(", ")
     name: spec
 ---
 apiVersion: admissionregistration.k8s.io/v1

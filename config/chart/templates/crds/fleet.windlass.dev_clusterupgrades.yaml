@@ -91,6 +91,10 @@ spec:
                   may be used again.
                 maxLength: 128
                 type: string
+              anyTime:
+                description: anyTime means that an Expedite action has let it work
+                  outside its maintenance windows. That lasts while it is in progress.
+                type: boolean
               artifact:
                 description: artifact is the version with the values that the cluster
                   installs; see status.artifacts of the Rollout.

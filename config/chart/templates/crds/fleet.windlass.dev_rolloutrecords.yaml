@@ -136,6 +136,7 @@ spec:
                       - Restart
                       - UpgradeNow
                       - Rollback
+                      - Expedite
                       type: string
                   required:
                   - at

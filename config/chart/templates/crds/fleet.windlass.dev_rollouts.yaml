@@ -896,6 +896,7 @@ spec:
                       - Restart
                       - UpgradeNow
                       - Rollback
+                      - Expedite
                       type: string
                   required:
                   - at

@@ -354,6 +354,11 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              lastReadRequest:
+                description: lastReadRequest is the value that the annotation fleet.windlass.dev/read-request
+                  had at the last attempt to read the source.
+                maxLength: 64
+                type: string
               minors:
                 description: minors are those of endOfLifeURL.
                 items:

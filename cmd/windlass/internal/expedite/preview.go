@@ -1,0 +1,223 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package expedite
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+const timeLayout, cellLayout = "Mon 2006-01-02 15:04 MST", "2006-01-02 15:04Z"
+
+// preview is the forecast of a Plan.
+type preview struct {
+	*Plan
+	rows []format.Row
+	// fixedAt has when each cluster will have its release, and whyNot the cause for those that will not. Both are by path.
+	fixedAt map[string]time.Time
+	whyNot  map[string]string
+	delays  []delay
+}
+
+// Preview returns when the clusters get the releases, what delays them, and which do not get them. Its commands have the hubFlags.
+func (p *Plan) Preview(hubFlags string) string {
+	v := &preview{Plan: p, fixedAt: map[string]time.Time{}, whyNot: map[string]string{}}
+	accepted, forecasts := p.accepted(), map[string]policyForecast{}
+	for _, s := range p.scopes {
+		name := s.series.Policy.Name
+		if len(s.toExpedite()) == 0 {
+			continue
+		}
+		if _, found := forecasts[name]; !found {
+			forecasts[name] = p.simulate(accepted, name)
+		}
+		v.add(s, forecasts[name])
+	}
+	for _, s := range p.scopes {
+		if s.obstacle != "" && v.explain(s, s.obstacle) && len(s.steps) > 0 {
+			v.addDelay(s.obstacle, s.steps...)
+		}
+	}
+	return v.schedule() + v.leftOut() + v.delaysText(hubFlags)
+}
+
+// accepted returns the objects as they are once the hub has accepted the actions.
+func (p *Plan) accepted() *files.Objects {
+	all := *p.objects
+	all.Policies = slices.Clone(all.Policies)
+	for _, spec := range p.Actions {
+		i := slices.IndexFunc(all.Policies, func(own *fleetv1.RolloutPolicy) bool { return own.Name == spec.Policy })
+		own := all.Policies[i].DeepCopy()
+		others := slices.DeleteFunc(own.Status.Expedited, func(e fleetv1.ExpeditedRelease) bool { return slices.Contains(spec.Releases, e.Release) })
+		own.Status.Expedited = append((&fleetv1.RolloutAction{Spec: spec}).Expedites(), others...)
+		all.Policies[i] = own
+	}
+	return &all
+}
+
+type policyForecast struct {
+	forecast.SeriesSummary
+	err error
+}
+
+// simulate assumes that approvals are given and pull requests are merged at once.
+func (p *Plan) simulate(all *files.Objects, name string) (f policyForecast) {
+	series, err := forecast.NewSeries(all, name, p.request.HubNamespace, p.now)
+	if err != nil {
+		return policyForecast{err: err}
+	}
+	f.SeriesSummary, f.err = series.Simulate(simulate.Input{Approved: true, Quiet: true}, time.UTC)
+	return f
+}
+
+func (v *preview) add(s *scope, f policyForecast) {
+	p := s.series.Policy
+	v.addPolicyDelays(s)
+	if f.err != nil {
+		v.explain(s, f.err.Error())
+		return
+	}
+	why := "policy " + p.Name + " starts no rollout of " + s.version
+	for _, line := range f.Waiting {
+		if wait, found := strings.CutPrefix(line, p.Name+", "+s.version+": "); found {
+			why = "policy " + p.Name + " waits with " + wait
+		}
+	}
+	for _, step := range f.Steps {
+		if step.Policy == p.Name && s.isFixedBy(step.Rollout.Hub.Rollout) {
+			v.addRollout(step)
+			why = "its rollout does not include it"
+		}
+	}
+	v.explain(s, why)
+}
+
+// isFixedBy reports whether a rollout installs the release or a later patch.
+func (s *scope) isFixedBy(ro *fleetv1.Rollout) bool {
+	t := ro.Spec.Target
+	isAssumedRestart := ro.Spec.Action != "" && ro.ResourceVersion == "" // A forecast adds one to a policy with a fixed version.
+	if ro.IsRollback() || isAssumedRestart || !release.SameMinor(t.Version, s.version) {
+		return false
+	}
+	return version.Newer(t.Version, s.version) || slices.Contains(s.toExpedite(), observe.ReleaseID(t))
+}
+
+func (v *preview) addRollout(step forecast.StepSummary) {
+	var first, last time.Time
+	fixed := 0
+	for i, c := range step.Result.Clusters {
+		switch _, isFixed := v.fixedAt[c.Path]; {
+		case isFixed, step.Rollout.Fleet.Clusters[i].Phase == policy.Succeeded:
+		case c.Phase == policy.Succeeded:
+			fixed++
+			first = policy.Earlier(first, c.Began)
+			last = policy.Later(last, c.Ended)
+			v.fixedAt[c.Path] = c.Ended
+		case c.Message != "" && !policy.ReasonIs(c.Reason, policy.Routine):
+			v.whyNot[c.Path] = c.Reason + ": " + c.Message
+		default:
+			v.whyNot[c.Path] = "its rollout stops: " + step.Message
+		}
+	}
+	for _, c := range step.Rollout.Plan.Ineligible {
+		v.whyNot[c.Path] = c.Reason + ": " + strings.TrimPrefix(c.Message, c.Path+": ")
+	}
+	if fixed > 0 {
+		v.rows = append(v.rows, format.Row{Cells: []string{
+			step.Policy, step.Version, strconv.Itoa(fixed), policy.Later(first, v.now).UTC().Format(cellLayout), last.UTC().Format(cellLayout),
+		}})
+	}
+	v.addRolloutDelays(step)
+}
+
+// explain gives a cause to the clusters that lack the release and have no result yet. It reports whether there are any.
+func (v *preview) explain(s *scope, why string) (found bool) {
+	target := s.series.Target(s.version)
+	for _, wc := range s.clusters {
+		kubelet, declared := observe.OldestKubelet(wc), observe.RepositoryOf(v.objects.Repositories, wc) != nil
+		lacksImage := version.Same(kubelet, s.version) && len(target.Values) > 0 && !observe.HasImages(target, wc, declared)
+		lacks := lacksImage || version.Downgrades(s.version, kubelet)
+		if _, isFixed := v.fixedAt[wc.Path()]; lacks && !isFixed && v.whyNot[wc.Path()] == "" {
+			v.whyNot[wc.Path()] = why
+			found = true
+		}
+	}
+	return found
+}
+
+func (v *preview) schedule() string {
+	if len(v.rows) == 0 {
+		return ""
+	}
+	var last time.Time
+	var late []string
+	for _, path := range slices.Sorted(maps.Keys(v.fixedAt)) {
+		last = policy.Later(last, v.fixedAt[path])
+		if v.fixedAt[path].After(v.request.Until) {
+			late = append(late, path)
+		}
+	}
+	summary := fmt.Sprintf("%s will have the fix by about %s.", format.Plural(len(v.fixedAt), "more cluster"), last.UTC().Format(timeLayout))
+	if len(late) > 0 {
+		summary += " The action expires before these have it: " + policy.JoinNames(late) + "."
+	}
+	return format.Table("", "POLICY VERSION CLUSTERS START END", v.rows) + format.Wrap(format.Width, "\n", "", summary) + "\n"
+}
+
+// leftOut lists every cluster of the namespace that neither has a requested release nor gets one.
+func (v *preview) leftOut() string {
+	var found warnings.ByText
+	count := 0
+	for _, wc := range slices.SortedFunc(slices.Values(v.objects.Clusters), func(a, b *fleetv1.WorkloadCluster) int { return cmp.Compare(a.Path(), b.Path()) }) {
+		if why := v.whyLeftOut(wc); why != "" {
+			found.Add(wc.Path(), why)
+			count++
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	var b strings.Builder
+	b.WriteString(format.Plural(count, "cluster") + " will not get it this way:\n")
+	for _, line := range found.FullLines() {
+		b.WriteString(format.Wrap(format.Width, "  ", "    ", line))
+	}
+	return b.String() + "\n"
+}
+
+func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
+	kubelet := observe.OldestKubelet(wc)
+	wanted := v.request.versionFor(kubelet)
+	switch _, isFixed := v.fixedAt[wc.Path()]; {
+	case isFixed:
+		return ""
+	case v.whyNot[wc.Path()] != "":
+		return v.whyNot[wc.Path()]
+	case kubelet == "":
+		return "its version is not known"
+	case wanted == "":
+		return "you have named no release of " + version.MinorOf(kubelet)
+	case version.Fits(kubelet, wanted):
+		return ""
+	case slices.ContainsFunc(v.scopes, func(s *scope) bool { return slices.Contains(s.clusters, wc) }):
+		return "its policy cannot upgrade it; windlass explain shows why"
+	}
+	return "no policy selects it"
+}

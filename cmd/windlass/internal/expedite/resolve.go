@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package expedite
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// Plan is a request that is resolved against the objects of a namespace.
+type Plan struct {
+	// Actions has one for each policy that has something to expedite.
+	Actions []fleetv1.RolloutActionSpec
+
+	request Request
+	now     time.Time
+	objects *files.Objects
+	scopes  []*scope
+}
+
+// scope is one requested version in one policy that has clusters of its minor version.
+type scope struct {
+	series   observe.Series
+	clusters []*fleetv1.WorkloadCluster
+	// version has the build that the policy installs. releases are empty if the policy does not have it.
+	version  string
+	releases []string
+	// obstacle is why it cannot be expedited there, and steps remove that.
+	obstacle string
+	steps    []advice.Step
+}
+
+// Resolve looks up the releases in each policy.
+func Resolve(r Request, all *files.Objects, now time.Time) (*Plan, error) {
+	for _, name := range r.Policies {
+		if known := observe.ByName(all.Policies); known[name] == nil {
+			return nil, fmt.Errorf("--policy: there is no RolloutPolicy %q; available: %s", name, policy.JoinNames(slices.Sorted(maps.Keys(known))))
+		}
+	}
+	result := &Plan{request: r, now: now, objects: all}
+	for _, p := range slices.SortedFunc(slices.Values(all.Policies), stagingFirst) {
+		var releases []string
+		for _, v := range r.Versions {
+			s := newScope(result.seriesOf(p), v)
+			if !r.Includes(p) {
+				s.obstacle = "--policy omits policy " + p.Name
+				s.steps = nil
+			}
+			if len(s.clusters) > 0 {
+				result.scopes = append(result.scopes, s)
+				releases = append(releases, s.toExpedite()...)
+			}
+		}
+		if len(releases) > 0 {
+			result.Actions = append(result.Actions, r.spec(p.Name, releases))
+		}
+	}
+	return result, nil
+}
+
+func after(p *fleetv1.RolloutPolicy) string {
+	return ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).After
+}
+
+func stagingFirst(a, b *fleetv1.RolloutPolicy) int {
+	return cmp.Or(cmp.Compare(after(a), after(b)), cmp.Compare(a.Name, b.Name))
+}
+
+func (p *Plan) seriesOf(of *fleetv1.RolloutPolicy) observe.Series {
+	o := p.objects
+	inv := observe.Inventory{Members: observe.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories, Upgrades: o.Upgrades}
+	return observe.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs, Rollouts: o.Rollouts}.Series(of)
+}
+
+func newScope(series observe.Series, requested string) *scope {
+	s := &scope{series: series, version: buildOf(series, requested), clusters: clustersOf(series, requested)}
+	s.releases = series.ReleaseIDs(s.version)
+	s.obstacle, s.steps = s.findObstacle()
+	return s
+}
+
+// clustersOf returns the clusters of a policy that run the minor version of v.
+func clustersOf(series observe.Series, v string) []*fleetv1.WorkloadCluster {
+	return slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return !release.SameMinor(observe.OldestKubelet(wc), v) })
+}
+
+// buildOf returns the newest build of a version that the clusters of a policy need, such as v1.36.5+rke2r1.
+func buildOf(series observe.Series, requested string) string {
+	t := series.Policy.Spec.Target
+	known := append([]string{t.Version}, t.Versions...)
+	if t.Follow != nil && series.Catalog != nil {
+		for _, v := range series.Catalog.Status.Versions {
+			known = append(known, v.Version)
+		}
+	}
+	known = slices.DeleteFunc(known, func(v string) bool { return v != requested && !strings.HasPrefix(v, requested+"+") })
+	if i := slices.IndexFunc(known, series.Needs); i >= 0 {
+		return known[i]
+	}
+	return cmp.Or(append(known, requested)...)
+}
+
+func (s *scope) findObstacle() (string, []advice.Step) {
+	p := s.series.Policy
+	add := advice.Step{When: "Add it, and expedite again:", Verb: "catalog", Args: []string{"add", p.Spec.Target.Catalog(), s.version}, Namespace: p.Namespace}
+	names, missing := s.series.MissingValues(s.version)
+	for _, name := range names {
+		add.Flags = append(add.Flags, "--value="+name+"=…")
+	}
+	switch blocked := observe.ReleasesOf(s.series.Catalog).Block(s.version); {
+	case len(s.releases) == 0 && p.Spec.Target.Follow == nil:
+		return "policy " + p.Name + " has another fixed version", edit("Set the version, and expedite again:", "rolloutpolicy", p.Name, p.Namespace)
+	case len(s.releases) == 0:
+		return "VersionCatalog " + p.Spec.Target.Catalog() + " does not have " + s.version, []advice.Step{add}
+	case blocked != "":
+		return blocked, edit("Remove the block, and expedite again:", "versioncatalog", p.Spec.Target.Catalog(), p.Namespace)
+	case missing.Reason != "":
+		return missing.Message, []advice.Step{add}
+	case s.raisesMinor():
+		return "policy " + p.Name + " installs " + s.version + " as a minor upgrade, which is never expedited", nil
+	}
+	return "", nil
+}
+
+func (s *scope) raisesMinor() bool {
+	previous := release.MinorName(release.MinorNumber(s.version) - 1)
+	return s.series.Target(s.version).MinorUpgrade == fleetv1.MinorUpgradeAllow && len(clustersOf(s.series, previous)) > 0
+}
+
+func edit(when, kind, name, namespace string) []advice.Step {
+	return []advice.Step{{When: when, Tool: advice.Kubectl, Verb: "edit", Args: []string{kind, name}, Namespace: namespace}}
+}
+
+// toExpedite returns the current release, and that of a running rollout if it differs only for the clusters of other policies.
+func (s *scope) toExpedite() (releases []string) {
+	if s.obstacle != "" {
+		return nil
+	}
+	for _, ro := range s.series.Rollouts {
+		if t := ro.Spec.Target; ro.Status.EndedAt == nil && !ro.IsRollback() && t.Version == s.version && !s.series.ValuesChanged(t) {
+			releases = append(releases, observe.ReleaseID(t))
+		}
+	}
+	if s.series.Needs(s.version) {
+		releases = append(releases, s.releases[0])
+	}
+	return releases
+}
