@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -27,6 +28,7 @@ func policyCommand(o *options) *cobra.Command {
 	command := &cobra.Command{Use: "policy", Short: "Generate a RolloutPolicy"}
 	var paths, windows []string
 	var request draft.Request
+	var upgrade minor.Request
 	generate := &cobra.Command{
 		Use: "new [name]", Short: "Generate a starter policy for your clusters",
 		Long: "new prints a RolloutPolicy with a comment for each field and with the names of your clusters: one canary, then\n" +
@@ -35,12 +37,17 @@ func policyCommand(o *options) *cobra.Command {
 			"If releases need node images, a comment at the end has a ServiceAccount with which a pipeline can only publish them.\n" +
 			"With --follow it installs each patch release, in staging first if the labels suggest that. With --version it installs that\n" +
 			"version. Otherwise it targets the current snap channel, or the newest known patch of the next minor version.\n" +
+			"With --minor it drafts a temporary policy that takes a fleet which follows patches to the next minor version.\n" +
 			"It reads the hub, or the inventory in -f. Review the plan of the policy, then apply it.\n" +
 			"With workload access, temporary CheckRuns test whether the hub reaches each cluster. Nothing else is created.",
 		Example: "  windlass policy new --follow > policy.yaml\n  windlass policy new -f fleet.yaml --version v1.34.2 > policy.yaml\n" +
-			"  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
+			"  windlass policy new --minor v1.36 --except team=bank > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args: onePolicy,
 		RunE: func(c *cobra.Command, args []string) error {
+			if upgrade.Version+upgrade.Except != "" {
+				upgrade.Name = strings.Join(args, "")
+				return o.draftMinor(c, upgrade, paths)
+			}
 			if err := checkDraftFlags(request); err != nil {
 				return err
 			}
@@ -79,6 +86,7 @@ func policyCommand(o *options) *cobra.Command {
 	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
 	generate.Flags().StringArrayVar(&windows, "window", nil, "Upgrade only in this weekly window, such as 'Sat 22:00-04:00' or 'Mon-Fri 01:00-05:00'; can be repeated")
 	generate.Flags().StringVar(&request.Zone, "zone", "", "Time zone of the windows, such as Europe/Berlin, or cluster for that of each cluster. Default: UTC")
+	minorFlags(generate.Flags(), &upgrade)
 	command.AddCommand(generate)
 	return command
 }
