@@ -49,13 +49,15 @@ var _ = Describe("A user", Ordered, func() {
 	It("exempts a cluster", exemptACluster, timeout)
 	It("gives each region its window", useRegionalWindows, timeout)
 	It("finds out when a cluster is next", findTheNextUpgrade, timeout)
+	It("expedites an urgent patch", expediteAPatch, timeout)
+	It("moves to the next minor version", upgradeTheMinorVersion, timeout)
 
 	AfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {
 			status, _ := output(ctx, "windlass status --all")
 			GinkgoWriter.Println(status)
 		}
-		run(ctx, "kubectl delete rolloutpolicies,maintenancecalendars,rollouts --all")
+		run(ctx, "kubectl delete rolloutpolicies,maintenancecalendars,rollouts,rolloutactions --all")
 	}, NodeTimeout(3*time.Minute))
 })
 
