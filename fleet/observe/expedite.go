@@ -87,4 +87,4 @@ func (h Hub) RecordExpedite(s *fleetv1.RolloutStatus, now time.Time) (added bool
 }
 
 // ReleaseIDs returns each ReleaseID that the policy has for a version, the current one first.
-func (s Series) ReleaseIDs(v string) []string { return s.state().ReleaseNames(v) }
+func (s Series) ReleaseIDs(v string) []string { return release.Names(s.state(), v) }

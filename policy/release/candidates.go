@@ -142,7 +142,7 @@ func (s *State) withEachValues(base plan.Release, current Target, in plan.Input,
 // withVerification adds the result of the policy in follow.after to a release.
 func (s *State) withVerification(r plan.Release, t Target) plan.Release {
 	r.Restored = r.Restored || s.Accepted(t)
-	r.ExpeditedUntil = s.expeditedUntil(t)
+	r.ExpeditedUntil = expeditedUntil(s, t)
 	if s.After == nil {
 		return r
 	}

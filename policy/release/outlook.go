@@ -98,8 +98,8 @@ func (o *Outlook) isAbandoned(w *Workload, t Target) bool {
 	return !isStuck && !found.Allows(finding.CountAsBehind, artifact, w.Path)
 }
 
-// ReleaseNames returns each Target.Name of a version, the current one first. It is empty if the policy does not have the version.
-func (s *State) ReleaseNames(v string) (names []string) {
+// Names returns each Target.Name of a version, the current one first. It is empty if the policy does not have the version.
+func Names(s *State, v string) (names []string) {
 	isFollowed := s.follows() && s.Catalog.has(v)
 	if isFollowed || slices.Contains(s.Settings.Versions, v) {
 		for _, t := range s.Outlook().releasesOf(v) {

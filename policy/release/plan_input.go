@@ -105,7 +105,7 @@ func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) 
 	}
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(&c, in.Target) })
 	in.Candidates = slices.DeleteFunc(in.Candidates, s.hasLaterImage(r.Target))
-	s.omitLeavingMinor(&in, r)
+	omitLeavingMinor(s, &in, r)
 	s.omitMoved(&in, r)
 	s.finishFirst(&in, r)
 	s.refuseUnfinishedStep(&in, r)
@@ -114,7 +114,7 @@ func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) 
 }
 
 // omitLeavingMinor removes the clusters in which any policy has started a later minor version, although no kubelet may show that yet.
-func (s *State) omitLeavingMinor(in *plan.Input, r *Record) {
+func omitLeavingMinor(s *State, in *plan.Input, r *Record) {
 	leaving := map[string]bool{}
 	for _, u := range s.Fleet.Upgrades() {
 		if u.Phase == policy.Progressing && version.LaterMinor(u.Version, r.Version) {
