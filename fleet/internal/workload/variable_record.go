@@ -5,6 +5,7 @@ package workload
 
 import (
 	"encoding/json"
+	"maps"
 	"slices"
 	"time"
 
@@ -111,7 +112,13 @@ func (w *ClusterState) RecordVariables(changes []fleetv1.VariableChange) string 
 	for _, g := range w.Owners {
 		switch was, recorded := earlier[g.ID()]; {
 		case len(w.changesOf(g, changes)) > 0:
-			next[g.ID()] = w.recordGroup(g, w.previousValues(earlier, g, changes))
+			r := w.recordGroup(g, w.previousValues(earlier, g, changes))
+			if maps.Equal(r.Values, was.Values) {
+				// The findings hold until the changes arrive. Before a commit, the hub would otherwise remove and add them for ever.
+				r.Found = was.Found
+				r.FoundIn = was.FoundIn
+			}
+			next[g.ID()] = r
 		case recorded && slices.ContainsFunc(w.Owners, NodeGroup.LacksValues): // The earlier write is not verified yet.
 			next[g.ID()] = was
 		case earlier.rotated(g), earlier.reconfigured(g): // Its machines may still have to be replaced.

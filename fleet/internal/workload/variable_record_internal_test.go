@@ -79,3 +79,15 @@ func TestTheRecordOfVariablesShowsWhatIsLeft(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRecordForACommitIsStableAfterAnIgnoredVariable(t *testing.T) {
+	w := afterWrite("")
+	w.applyVariableRecord()
+	searched := w.RecordFindings(nil)
+	w.Cluster.Annotations[PreviousVariablesKey] = searched
+	w.applyVariableRecord()
+	announced := w.RecordVariables([]fleetv1.VariableChange{{VariableRef: fleetv1.VariableRef{Name: "ami"}, From: "new", To: "newer"}})
+	if diff := cmp.Diff(searched, announced); diff != "" {
+		t.Errorf("(-searched +announced):\n%s", diff)
+	}
+}
