@@ -59,8 +59,8 @@ func (e Expedite) BypassesCalendars(c *Cluster, now time.Time) bool {
 	return e.AnyTime && e.appliesAt(now)
 }
 
-func (s *rolloutSnapshot) yielding(*Cluster) *Waiting {
-	return wait(ReasonYieldsToExpedited, "%s is expedited, and supersedes this rollout once its clusters in progress have finished", s.Expedite.YieldTo)
+func (e Expedite) yielding(*Cluster) *Waiting {
+	return wait(ReasonYieldsToExpedited, "%s is expedited, and supersedes this rollout once its clusters in progress have finished", e.YieldTo)
 }
 
 // yielded pauses a rollout that an expedited release may now supersede. Its policy waits for this state instead of counting clusters

@@ -109,7 +109,7 @@ func (s *rolloutSnapshot) startChecks() []check {
 		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsFailingCheck, sameLimit})
 	}
 	if s.Expedite.YieldTo != "" {
-		all = slices.Insert(all, 0, check{"no expedited release takes over", s.yielding, wholeWave})
+		all = slices.Insert(all, 0, check{"no expedited release takes over", s.Expedite.yielding, wholeWave})
 	}
 	if s.hasMoved || !s.ChannelKnownUntil.IsZero() {
 		all = append(all, check{"its snap channel still has the release", s.schedules.channelWait, sameLimit})

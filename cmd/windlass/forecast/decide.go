@@ -62,14 +62,14 @@ func (s *Series) reconcile(p *fleetv1.RolloutPolicy) (recheck time.Time, err err
 			reviews++
 		default:
 			p.Status = report.Policy(series, d, s.now)
-			s.makeWay(p)
+			makeWay(s, p)
 			return policy.Earlier(d.Next.Recheck, d.Staging.Recheck), problemOf(p, d)
 		}
 	}
 }
 
 // makeWay has the steps that now yield to an expedited release simulated again.
-func (s *Series) makeWay(p *fleetv1.RolloutPolicy) {
+func makeWay(s *Series, p *fleetv1.RolloutPolicy) {
 	for _, step := range s.overlapping {
 		if step.Fleet.Expedite.YieldTo == "" && slices.Contains(p.Status.Yielding, step.Hub.Rollout.Name) {
 			step.Fleet.Expedite = observe.Fleet(step.Hub).Expedite

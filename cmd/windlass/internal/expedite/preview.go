@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/simulate"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -137,7 +138,7 @@ func (v *preview) addRollout(step forecast.StepSummary) {
 		}
 	}
 	for _, c := range step.Rollout.Plan.Ineligible {
-		v.whyNot[c.Path] = c.Reason + ": " + strings.TrimPrefix(c.Message, c.Path+": ")
+		v.whyNot[c.Path] = c.Reason + ": " + text.WithoutSubject(c.Message, c.Path)
 	}
 	if fixed > 0 {
 		v.rows = append(v.rows, format.Row{Cells: []string{
