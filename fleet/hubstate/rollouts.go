@@ -112,12 +112,14 @@ func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) b
 }
 
 // Series returns the objects that the next Rollout of a policy depends on.
-func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series {
-	ns := p.Namespace
+func (s *State) Series(p *fleetv1.RolloutPolicy) observe.Series { return s.In(p.Namespace).Series(p) }
+
+// In returns the objects of a namespace.
+func (s *State) In(ns string) observe.Namespace {
 	return observe.Namespace{
 		Inventory: s.Inventory(ns), Policies: in(s.Policies, ns), Catalogs: in(s.Catalogs, ns), Rollouts: in(s.Rollouts, ns),
 		Checks: in(s.Checks, ns), CheckRuns: in(s.CheckRuns, ns), Freezes: in(s.Freezes, ns, s.hubNamespace),
-	}.Series(p)
+	}
 }
 
 // Outlooks returns that of each policy, in the order of Policies.

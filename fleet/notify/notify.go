@@ -22,6 +22,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/report"
 )
 
 // SecretName is the Secret with the webhook URLs of a namespace, one per line. A URL often contains a token, so it is never logged.
@@ -91,6 +92,9 @@ func (r *Recorder) Metrics() []prometheus.Collector {
 func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, action, note string, args ...any) {
 	note = fmt.Sprintf(note, args...)
 	r.EventRecorder.Eventf(regarding, related, kind, reason, action, "%s", eventNote(note))
+	if action == report.ProgressAction {
+		return
+	}
 	var about, in string
 	switch o := regarding.(type) {
 	case *fleetv1.Rollout:

@@ -30,6 +30,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/outbound"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/panics"
+	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 )
 
@@ -87,6 +88,7 @@ func TestAChatGetsItsMessagesInOrderWhileAnotherHangs(t *testing.T) {
 	}, "/silent", "/hook")
 	notes := strings.Split("abcdefghijklmnopqrstuvwxyz", "")
 	halted(r, "nobody", "not for this namespace")
+	r.Eventf(&fleetv1.Rollout{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet"}}, nil, "Normal", "WaveStarted", report.ProgressAction, "not for webhooks")
 	for _, note := range notes {
 		halted(r, "fleet", note)
 	}

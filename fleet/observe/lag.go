@@ -11,6 +11,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -47,14 +48,36 @@ func (s Series) Lags(now time.Time) (all []ClusterLag) {
 }
 
 // LagStatus returns status.lag. Only a policy that follows a catalog has one, and an invalid policy keeps it.
-func (s Series) LagStatus(now time.Time) *fleetv1.PolicyLag {
+func (s Series) LagStatus(now time.Time) *fleetv1.PolicyLag { return s.lagStatus(s.Lags(now)) }
+
+// RecordLags sets lag and outdated in the next status of the policy.
+func (s Series) RecordLags(status *fleetv1.RolloutPolicyStatus, now time.Time) {
+	lags := s.Lags(now)
+	status.Lag = s.lagStatus(lags)
+	outdated := sets.New[string]()
+	for _, l := range lags {
+		outdated.Insert(l.Cluster.Name)
+	}
+	// A lag is within one minor version.
+	if t := s.Policy.Spec.Target; t.Follow == nil || t.MinorUpgrade == fleetv1.MinorUpgradeAllow {
+		targets := []string{t.Version}
+		for _, step := range status.Steps {
+			if t.MinorUpgrade == fleetv1.MinorUpgradeAllow {
+				targets = append(targets, step.Version, step.Next)
+			}
+		}
+		outdated.Insert(release.OnEarlierMinor(s.state(), targets)...)
+	}
+	status.Outdated = new(int32(outdated.Len()))
+}
+
+func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 	if s.Policy.Spec.Target.Follow == nil {
 		return nil
 	}
 	if _, err := newMatcher(&s.Policy.Spec); err != nil {
 		return s.Policy.Status.Lag
 	}
-	lags := s.Lags(now)
 	var distinct []release.Lag
 	keys := map[release.Lag][]string{}
 	for _, l := range lags[:min(len(lags), maxLagClusters)] {

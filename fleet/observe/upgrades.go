@@ -9,11 +9,13 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/text"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -24,6 +26,8 @@ const (
 	// RolloutLabel and WaveLabel name the Rollout and the wave of a ClusterUpgrade.
 	RolloutLabel = "fleet.windlass.dev/rollout"
 	WaveLabel    = "fleet.windlass.dev/wave"
+	// ClusterLabel of a ClusterUpgrade is the name of its Cluster, cut to 63 characters.
+	ClusterLabel = "fleet.windlass.dev/cluster"
 )
 
 const (
@@ -104,6 +108,7 @@ func upgradeOf(h Hub, inv Inventory, repos repositoryIndex, wc *fleetv1.Workload
 			Namespace: ro.Namespace, Name: ro.Name + "-" + wc.Name[strings.LastIndex(wc.Name, "-")+1:],
 			Labels: map[string]string{
 				RolloutLabel: ro.Name, WaveLabel: wave, PolicyLabel: ro.Spec.Policy.Name,
+				ClusterLabel: strings.TrimRight(text.Truncate(wc.Spec.Cluster.Name, validation.LabelValueMaxLength, ""), ".-"),
 			},
 			Annotations: fleetv1.NotPruned(),
 		},

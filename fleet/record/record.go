@@ -101,7 +101,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	c := fleetv1.RecordedCluster{
 		Name: cu.Path(), UID: cu.Spec.Cluster.UID, Wave: cu.Spec.Wave, From: cu.Spec.From, Action: cu.Spec.Action,
 		Result: cmp.Or(s.Phase, fleetv1.UpgradePending), Reason: s.Reason, Message: fleetv1.BoundTo(fleetv1.MaxText, s.Message),
-		StartedAt: s.StartedAt, EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
+		BehindSince: cu.Spec.BehindSince, StartedAt: s.StartedAt, EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
 	}
 	if why := cu.Spec.Ineligible; why != nil {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)

@@ -23,6 +23,9 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 	r.Policy, r.Target, r.Version = ro.Spec.Policy.Name, observe.Text(ro.Spec.Target), ro.Spec.Target.Version
 	r.Values = boundValues(ro.Spec.Target.Values)
 	r.Repair = ro.Spec.Rollback.Summary()
+	if undo := ro.Spec.Rollback; undo != nil && !undo.Correction {
+		r.Undoes = undo.Rollout
+	}
 	r.Settings, r.Digest, r.Action = s.Settings, s.Digest, ro.Spec.Action
 	r.Phase, r.Plan, r.Waves, r.Actions = s.Phase, s.Plan, s.Waves, s.Actions
 	r.CheckHistory, r.Caveat = s.CheckHistory, s.Caveat

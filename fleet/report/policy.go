@@ -25,7 +25,7 @@ import (
 func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.RolloutPolicyStatus {
 	if series.Policy.Spec.Target.HasSteps() {
 		s := Steps(series, d.Next, now)
-		s.Lag = series.LagStatus(now)
+		series.RecordLags(&s, now)
 		s.Expedited = series.Policy.Status.Expedited
 		s.Yielding = d.Yielding
 		return s
@@ -48,7 +48,7 @@ func Policy(series observe.Series, d observe.Decision, now time.Time) fleetv1.Ro
 	s.Artifacts = observe.Artifacts(p, series.Rollouts)
 	s.Steps = nil
 	s.Ineligible = nil
-	s.Lag = nil
+	series.RecordLags(&s, now)
 	return s
 }
 

@@ -26,7 +26,7 @@ func (r *Reconciler) reportStatus(
 	if err := r.writer().writeStatus(ctx, ro, next); err != nil {
 		return err
 	}
-	for _, e := range report.Changes(before, ro.Status, r.Clock.Now()) {
+	for _, e := range append(report.WaveEvents(before.Waves, ro.Status.Waves), report.Changes(before, ro.Status, r.Clock.Now())...) {
 		if e.What == "Halted" || e.What == "Stalled" {
 			e.Message += ". For the next steps, run windlass status " + ro.Spec.Policy.Name + " -n " + ro.Namespace
 		}

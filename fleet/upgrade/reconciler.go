@@ -213,9 +213,12 @@ func (r *Reconciler) report(
 	if err := s.recordValues(ctx, r.Hub, step, isMerge(&stored.Status, &status)); err != nil {
 		return err
 	}
-	before := stored.Status.Commit.DeepCopy()
+	before, phase := stored.Status.Commit.DeepCopy(), stored.Status.Phase
 	if err := r.statusWriter(known).write(ctx, stored, status); err != nil {
 		return err
+	}
+	if e, due := report.ClusterEvent(phase, stored); due && r.Events != nil {
+		r.Events.Eventf(stored, nil, e.Type, e.What, e.Action, "%s", e.Message)
 	}
 	announceProposal(ctx, r.Hub, r.Events, before, stored)
 	return r.requestChecks(ctx, s, stored, step, r.Clock.Now())

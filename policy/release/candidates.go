@@ -90,7 +90,7 @@ func (s *State) publishedAfter(r plan.Release, current Target, last Rollout, val
 // an older one. The images of that version start if they are published after the returned time.
 func (s *State) abandonedAt(last Rollout) (at time.Time, abandoned bool) {
 	r := cmp.Or(s.rollout(last.Name), &Record{})
-	if s.Catalog.excludes(last.Version) || !s.Catalog.has(last.Version) || s.isAborted(r) {
+	if s.Catalog.Excludes(last.Version) || !s.Catalog.has(last.Version) || s.isAborted(r) {
 		return r.CreatedAt, true
 	}
 	cancelled := len(r.Artifacts) > 0 && lists.Every(r.Artifacts, func(a policy.ArtifactState) bool { return a.Cancelled })

@@ -131,8 +131,8 @@ func (c *Catalog) withdrawal(v string) string {
 	return ""
 }
 
-// excludes reports whether a version with some values is blocked or withdrawn.
-func (c *Catalog) excludes(v string, pairs ...string) bool {
+// Excludes reports whether a version with some values is blocked or withdrawn.
+func (c *Catalog) Excludes(v string, pairs ...string) bool {
 	return c.Block(v, pairs...) != "" || c.withdrawal(v) != ""
 }
 
@@ -233,7 +233,7 @@ func (c *Catalog) OpenWithdrawals() (all []string) {
 
 // HasMinor reports whether a minor version has a release that is neither blocked nor withdrawn.
 func (c *Catalog) HasMinor(minor int) bool {
-	return slices.ContainsFunc(c.ofMinor(minor), func(v Seen) bool { return !c.excludes(v.Version) })
+	return slices.ContainsFunc(c.ofMinor(minor), func(v Seen) bool { return !c.Excludes(v.Version) })
 }
 
 // Overrides reports whether the catalog accepts an inherited exclusion, or repeats it.

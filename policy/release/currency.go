@@ -73,7 +73,7 @@ func patchNumber(text string) (patch int) {
 
 // NewestRevisions returns the newest snap revisions of a version that are neither blocked nor withdrawn, or nil.
 func (c *Catalog) NewestRevisions(v string) Revisions {
-	newest, _ := lists.Last(c.revisions(v), func(set RevisionSet) bool { return !c.excludes(v, set.Pairs...) })
+	newest, _ := lists.Last(c.revisions(v), func(set RevisionSet) bool { return !c.Excludes(v, set.Pairs...) })
 	return newest.Revisions
 }
 

@@ -49,7 +49,7 @@ func (s *State) published(minor int) (all []plan.Release) {
 		versions = c.ofMinor(minor)
 	}
 	for _, v := range versions {
-		r := plan.Release{Version: v.Version, FirstSeen: v.FirstSeen, Ahead: c.isAhead(v), Blocked: c.excludes(v.Version)}
+		r := plan.Release{Version: v.Version, FirstSeen: v.FirstSeen, Ahead: c.isAhead(v), Blocked: c.Excludes(v.Version)}
 		if v.Published && !c.accepts(v.Version) {
 			r.Confirmed = c.ReadAt
 		}

@@ -77,7 +77,7 @@ func (s *State) listedPublications(minor int, now time.Time) (all []publication)
 	for _, v := range s.ofOwnDistribution(versions) {
 		current := Edition{Target: s.Target(v.Version), Since: s.KnownSince(v.Version, now)}
 		for _, e := range slices.Insert(s.retained(current.Target), 0, current) {
-			blocked := s.Catalog.excludes(v.Version, e.Target.Pairs...)
+			blocked := s.Catalog.Excludes(v.Version, e.Target.Pairs...)
 			published := Published{Version: v.Version, VersionSince: v.FirstSeen, Since: e.Since, Blocked: blocked}
 			all = append(all, publication{Published: published, target: e.Target})
 		}
@@ -159,6 +159,17 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 		return cmp.Or(a.Lag.Since.Compare(b.Lag.Since), cmp.Compare(a.Cluster.ID, b.Cluster.ID))
 	})
 	return all
+}
+
+// OnEarlierMinor returns the IDs of the policy's clusters that have not reached the minor version of each target.
+func OnEarlierMinor(s *State, targets []string) (ids []string) {
+	for _, w := range s.Fleet.Selected() {
+		kubelet := OldestKubelet(w.Included(s.Settings.Order))
+		if slices.ContainsFunc(targets, func(v string) bool { return version.LaterMinor(v, kubelet) }) {
+			ids = append(ids, w.ID)
+		}
+	}
+	return ids
 }
 
 // ReleaseTimes returns when the catalog got each release that the policy could give a cluster within the minor version of v, the

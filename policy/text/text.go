@@ -43,7 +43,7 @@ func Duration(d time.Duration) string {
 	return fmt.Sprintf("%dd%s", d/day, Setting(d%day))
 }
 
-// Setting formats a duration as it is written in a field or flag, where days are not accepted: "168h".
+// Setting formats a duration as it is written in a field, where days are not accepted: "168h".
 func Setting(d time.Duration) string {
 	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
 }

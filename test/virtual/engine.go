@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/orchestrate"
 	"github.com/windlass-dev/windlass/engine/provider"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/report"
 )
 
 // Engine is one run of the engine for one management cluster.
@@ -123,6 +124,10 @@ type recorder struct{ *Process }
 // Eventf implements events.EventRecorder.
 func (r recorder) Eventf(about, _ runtime.Object, _, reason, action, note string, args ...any) {
 	if o, is := about.(client.Object); is && !r.killed {
-		r.env.Events[o.GetName()] = append(r.env.Events[o.GetName()], reason+" "+action+" "+fmt.Sprintf(note, args...))
+		events := r.env.Events
+		if action == report.ProgressAction {
+			events = r.env.Progress
+		}
+		events[o.GetName()] = append(events[o.GetName()], reason+" "+action+" "+fmt.Sprintf(note, args...))
 	}
 }

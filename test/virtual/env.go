@@ -99,6 +99,8 @@ type Env struct {
 	Created []string
 	// Events of engines, rollouts and checks, by the name of the object that they are about.
 	Events map[string][]string
+	// Progress has the events about waves and single clusters instead, which no webhook gets.
+	Progress map[string][]string
 
 	t T
 	// objects are those of the API servers, and cached the trimmed copies of Cluster API objects that the hub reads.
@@ -142,7 +144,7 @@ func New(t T, now time.Time) *Env {
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
 			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, User: "oncall@example.com",
 		},
-		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Reads: map[string]int{},
+		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Progress: map[string][]string{}, Reads: map[string]int{},
 		Git:     Git{applied: map[key]string{}, branches: map[string]GitBranch{}, deleted: map[string]GitBranch{}},
 		AtPoint: func(Point) {}, OnChange: func(_, _ client.Object) {}, OnRefresh: func(_, _ string) {},
 		t: t, objects: store{}, cached: store{}, incarnations: map[key]int{}, members: map[string]ManagementCluster{}, nodes: map[string]Node{},

@@ -217,6 +217,9 @@ type ClusterUpgradeSpec struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
+	// behindSince is when the cluster first lacked a patch, as of planning. It is absent if it lacked none, or if that is unknown.
+	// +optional
+	BehindSince *metav1.Time `json:"behindSince,omitempty"`
 	// variables are the changes of variables that were planned. Without a ClusterClass, they are those of image fields in machine
 	// templates, and name is the field.
 	// +optional

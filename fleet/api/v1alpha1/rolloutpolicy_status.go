@@ -43,6 +43,11 @@ type RolloutPolicyStatus struct {
 	// need another rollout. At most a minute old.
 	// +optional
 	Behind *ClustersBehind `json:"behind,omitempty"`
+	// outdated counts the selected clusters that lack the policy's target or a release of its catalog. Unlike behind, it includes
+	// those that a rollout is going to upgrade. At most a minute old.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Outdated *int32 `json:"outdated,omitempty"`
 	// waves are the effective values of each wave, in order.
 	// +optional
 	// +listType=map

@@ -124,6 +124,10 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Repair string `json:"repair,omitempty"`
+	// undoes is the name of the Rollout whose upgrade a rollback undoes. It is absent for a correction.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Undoes string `json:"undoes,omitempty"`
 	// action is the name of the Restart or Rollback action that created the Rollout, if any.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -307,6 +311,9 @@ type RecordedCluster struct {
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=64
 	From []string `json:"from,omitempty"`
+	// behindSince is when it first lacked a patch, as in the ClusterUpgrade.
+	// +optional
+	BehindSince *metav1.Time `json:"behindSince,omitempty"`
 	// variables are the first planned changes of its variables or of the image fields in its machine templates.
 	// +optional
 	// +listType=atomic

@@ -1150,6 +1150,10 @@ func (in *ClusterUpgradeSpec) DeepCopyInto(out *ClusterUpgradeSpec) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.BehindSince != nil {
+		in, out := &in.BehindSince, &out.BehindSince
+		*out = (*in).DeepCopy()
+	}
 	if in.Variables != nil {
 		in, out := &in.Variables, &out.Variables
 		*out = make([]VariableChange, len(*in))
@@ -3038,6 +3042,10 @@ func (in *RecordedCluster) DeepCopyInto(out *RecordedCluster) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.BehindSince != nil {
+		in, out := &in.BehindSince, &out.BehindSince
+		*out = (*in).DeepCopy()
+	}
 	if in.Variables != nil {
 		in, out := &in.Variables, &out.Variables
 		*out = make([]VariableChange, len(*in))
@@ -3626,6 +3634,11 @@ func (in *RolloutPolicyStatus) DeepCopyInto(out *RolloutPolicyStatus) {
 		in, out := &in.Behind, &out.Behind
 		*out = new(ClustersBehind)
 		(*in).DeepCopyInto(*out)
+	}
+	if in.Outdated != nil {
+		in, out := &in.Outdated, &out.Outdated
+		*out = new(int32)
+		**out = **in
 	}
 	if in.Waves != nil {
 		in, out := &in.Waves, &out.Waves

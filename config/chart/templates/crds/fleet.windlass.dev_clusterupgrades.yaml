@@ -100,6 +100,11 @@ spec:
                   installs; see status.artifacts of the Rollout.
                 maxLength: 512
                 type: string
+              behindSince:
+                description: behindSince is when the cluster first lacked a patch,
+                  as of planning. It is absent if it lacked none, or if that is unknown.
+                format: date-time
+                type: string
               canary:
                 description: canary is true if the cluster is a canary.
                 type: boolean

@@ -50,6 +50,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.outdated
+      name: Outdated
+      type: integer
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2166,6 +2169,13 @@ spec:
                   An earlier upgrade is not observed after its soak, except for followers.
                 format: date-time
                 type: string
+              outdated:
+                description: |-
+                  outdated counts the selected clusters that lack the policy's target or a release of its catalog. Unlike behind, it includes
+                  those that a rollout is going to upgrade. At most a minute old.
+                format: int32
+                minimum: 0
+                type: integer
               rollout:
                 description: rollout is the name of the latest Rollout, which may
                   have been deleted.

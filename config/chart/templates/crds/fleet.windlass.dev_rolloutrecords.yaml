@@ -341,6 +341,11 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    behindSince:
+                      description: behindSince is when it first lacked a patch, as
+                        in the ClusterUpgrade.
+                      format: date-time
+                      type: string
                     branch:
                       description: branch on which the hub has proposed that change,
                         if the ClusterRepository has pushBranch.
@@ -752,6 +757,11 @@ spec:
                 description: target is in the format of the upgrade annotation, such
                   as channel=1.33-classic/stable.
                 maxLength: 330
+                type: string
+              undoes:
+                description: undoes is the name of the Rollout whose upgrade a rollback
+                  undoes. It is absent for a correction.
+                maxLength: 253
                 type: string
               values:
                 description: values are those of the release that the rollout used.
