@@ -176,7 +176,7 @@ tour: ## Take releases through staging to 500 clusters in virtual time; needs no
 .PHONY: bench
 bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/operations/benchmarks.md).
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
-	go test -run '^$$' -bench . -benchtime 1x ./cmd/windlass/dryrun
+	go test -run '^$$' -bench . -benchtime 1x -p 1 ./cmd/windlass/dryrun ./cmd/windlass/internal/properties
 	go test -run '^$$' -bench . ./cmd/windlass/board
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 

@@ -32,14 +32,20 @@ const Release = "windlass"
 // Chart returns the Helm chart that installs a hub. version is that of a release, such as v0.1.0, and image that of the hub, as
 // <repository>@<digest>. Without an image the user must name one.
 func Chart(version, image string) (*chart.Chart, error) {
+	return ChartWithDashboard(version, image, "")
+}
+
+// ChartWithDashboard is Chart with a default for the image of the dashboard.
+func ChartWithDashboard(version, image, dashboardImage string) (*chart.Chart, error) {
 	root, err := fs.Sub(Files, "chart")
 	if err != nil {
 		return nil, err
 	}
 	repository, digest, _ := strings.Cut(image, "@")
 	released := map[string]*strings.Replacer{
-		"Chart.yaml":  strings.NewReplacer("ersion: 0.0.0", "ersion: "+cmp.Or(strings.TrimPrefix(version, "v"), "0.0.0")),
-		"values.yaml": strings.NewReplacer(`repository: ""`, "repository: "+strconv.Quote(repository), `digest: ""`, "digest: "+strconv.Quote(digest)),
+		"Chart.yaml": strings.NewReplacer("ersion: 0.0.0", "ersion: "+cmp.Or(strings.TrimPrefix(version, "v"), "0.0.0")),
+		"values.yaml": strings.NewReplacer(`repository: ""`, "repository: "+strconv.Quote(repository), `digest: ""`, "digest: "+strconv.Quote(digest),
+			`image: ""`, "image: "+strconv.Quote(dashboardImage)),
 	}
 	var files []*archive.BufferedFile
 	err = fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {

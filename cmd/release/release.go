@@ -20,6 +20,8 @@ var (
 	HubImage string
 	// EngineImage is the image of the engine with its digest.
 	EngineImage string
+	// DashboardImage is the image of the dashboard with its digest.
+	DashboardImage string
 )
 
 // Describe names the version and the commit, as far as the build recorded them.

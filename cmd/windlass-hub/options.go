@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/engine/outbound"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -81,7 +82,7 @@ func command() *cobra.Command {
 		"maximum number of clusters to manage per management cluster, oldest first; a condition reports when there are more")
 	f.StringSliceVar(&o.controlPlanes, "control-plane-kinds", []string{"CK8sControlPlane.controlplane.cluster.x-k8s.io"},
 		"control plane kinds to upgrade in place, as Kind.group")
-	f.DurationVar(&o.keepRecords, "keep-records", 400*24*time.Hour,
+	f.Var(days.NewFlag(&o.keepRecords, 400*24*time.Hour), "keep-records",
 		"how long RolloutRecords are kept; the last one of each policy is always kept")
 	f.StringSliceVar(&o.snapFolders, "snap-folders", nil,
 		"directories on the nodes from which a target.localPath may be installed, unsigned and as root, for example /var/snaps (default none)")

@@ -4,7 +4,6 @@
 package audit
 
 import (
-	"encoding/csv"
 	"fmt"
 	"io"
 	"slices"
@@ -13,8 +12,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -22,7 +21,6 @@ import (
 // CSV writes a row for each cluster, under a header with the names of the fields. A rollout with values or variables has two more columns,
 // and so has one with clusters in Git. One with proposals also has their branches.
 func (r Report) CSV(w io.Writer) error {
-	out := csv.NewWriter(w)
 	rows := [][]string{{
 		"rollout", "cluster", "uid", "wave", "result", "reason", "from", "to", "startedAt", "endedAt", "attempts", "windows",
 		"outsideWindow", "action", "bypass", "message",
@@ -55,22 +53,9 @@ func (r Report) CSV(w io.Writer) error {
 		if proposed {
 			row = append(row, c.Branch)
 		}
-		for i := range row {
-			row[i] = cell(row[i])
-		}
 		rows = append(rows, row)
 	}
-	return out.WriteAll(rows)
-}
-
-// cell returns text as a single line that a spreadsheet cannot evaluate as a formula. Messages and versions come from
-// management clusters and are untrusted.
-func cell(text string) string {
-	text = format.Line(text)
-	if strings.ContainsAny(text[:min(len(text), 1)], "=+-@") {
-		return "'" + text
-	}
-	return text
+	return sheet.Write(w, rows)
 }
 
 func stamp(t *metav1.Time) string {

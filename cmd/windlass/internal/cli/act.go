@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
@@ -33,7 +34,7 @@ func withActionFlags(o *options, command *cobra.Command, reason string, do actio
 	flags.StringVar(&given.Reference, "reference", "", "Reference to an incident, change or commit")
 	flags.StringVar(&given.DryRun, "dry-run", "none", "With \"server\", validate the request without persisting it")
 	flags.StringVarP(&given.Output, "output", "o", "text", "With yaml or json print the object instead of creating it")
-	flags.DurationVar(&given.Timeout, "timeout", 30*time.Second, "How long to wait for the result")
+	flags.Var(days.NewFlag(&given.Timeout, 30*time.Second), "timeout", "How long to wait for the result")
 	command.RunE = func(c *cobra.Command, args []string) error {
 		given.Digest, _ = flags.GetString("digest") // not all commands have it
 		if err := given.Check(reason); err != nil {
@@ -251,7 +252,7 @@ type expiryFlags struct {
 
 func (e *expiryFlags) flags(flags *pflag.FlagSet, usage string) {
 	flags.StringVar(&e.until, "until", "", usage)
-	flags.DurationVar(&e.after, "for", 0, "Duration instead of --until, for example 4h")
+	flags.Var(days.NewFlag(&e.after, 0), "for", "Duration instead of --until, for example 4h")
 }
 
 // from returns the expiry for the given start time, or the zero time if neither flag is set.

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
@@ -33,7 +34,7 @@ type checkFlags struct {
 func (t *checkFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&t.cluster, "cluster", "", "The cluster: its name, or <management cluster>/<namespace>/<name>")
 	flags.StringVarP(&t.output, "output", "o", "text", "Output format: text, json or yaml")
-	flags.DurationVar(&t.timeout, "timeout", 15*time.Minute, "How long to wait for the hub's results")
+	flags.Var(days.NewFlag(&t.timeout, 15*time.Minute), "timeout", "How long to wait for the hub's results")
 }
 
 func (t *checkFlags) validate() error {

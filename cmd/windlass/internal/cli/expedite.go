@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/expedite"
@@ -39,7 +40,7 @@ func expediteCommand(o *options) *cobra.Command {
 	}
 	flags := command.Flags()
 	ends.flags(flags, "When it expires, at most 72h from now. Default: after 48h")
-	flags.DurationVar(&r.Soak, "soak", 30*time.Minute, "Longest soak of the canaries and of each wave")
+	flags.Var(days.NewFlag(&r.Soak, 30*time.Minute), "soak", "Longest soak of the canaries and of each wave")
 	flags.StringSliceVar(&r.Bypass, "bypass", nil, "With calendar, also upgrade outside maintenance windows")
 	flags.StringSliceVar(&r.Policies, "policy", nil, "Only in this policy; can be repeated. Default: all")
 	hubNamespaceFlag(flags, &r.HubNamespace)

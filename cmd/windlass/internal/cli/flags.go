@@ -88,7 +88,7 @@ func helpTopicArgs(c *cobra.Command, args []string) error {
 }
 
 // outputFlag adds --output to a command, and validates it before the command runs. plain is the default format.
-func outputFlag(command *cobra.Command, output *string, plain string) {
-	command.Flags().StringVarP(output, "output", "o", plain, "Output format: "+plain+", json or yaml")
-	command.PreRunE = func(*cobra.Command, []string) error { return format.Check(*output, plain) }
+func outputFlag(command *cobra.Command, output *string, plain string, more ...string) {
+	command.Flags().StringVarP(output, "output", "o", plain, "Output format: "+strings.Join(append([]string{plain}, more...), ", ")+", json or yaml")
+	command.PreRunE = func(*cobra.Command, []string) error { return format.Check(*output, plain, more...) }
 }

@@ -16,6 +16,7 @@ import (
 	"helm.sh/helm/v4/pkg/strvals"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/install"
@@ -40,7 +41,7 @@ func initCommand(o *options) *cobra.Command {
 			"  windlass init --out hub.yaml    # for Git: write the objects instead",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			chart, err := config.Chart(release.Version, release.HubImage)
+			chart, err := config.ChartWithDashboard(release.Version, release.HubImage, release.DashboardImage)
 			if err != nil {
 				return err
 			}
@@ -78,7 +79,7 @@ func initCommand(o *options) *cobra.Command {
 	flags.StringVarP(&file, "values", "f", "", "File with chart values")
 	flags.StringArrayVar(&set, "set", nil, "Chart value, as name=value")
 	flags.StringVar(&out, "out", "", "Write the objects to this file instead of applying them")
-	flags.DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the hub is running")
+	flags.Var(days.NewFlag(&timeout, 5*time.Minute), "timeout", "How long to wait until the hub is running")
 	return command
 }
 

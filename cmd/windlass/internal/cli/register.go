@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/util/cert"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/register"
@@ -116,8 +117,8 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 			given.EngineValues, err = register.ReadAgentValues(file)
 			return err
 		})
-	flags.DurationVar(&given.TokenDuration, "token-duration", 365*24*time.Hour, "Lifetime of the hub's token")
-	flags.DurationVar(&given.Timeout, "timeout", time.Minute, "How long to wait until the hub has connected, and then until the agent is running")
+	flags.Var(days.NewFlag(&given.TokenDuration, 365*24*time.Hour), "token-duration", "Lifetime of the hub's token")
+	flags.Var(days.NewFlag(&given.Timeout, time.Minute), "timeout", "How long to wait until the hub has connected, and then until the agent is running")
 	flags.StringVar(&given.MemberOut, "member-out", "", "Write the objects of the management cluster to this file instead of applying them")
 	flags.StringVar(&given.HubOut, "hub-out", "", "Write the objects of the hub to this file instead of applying them")
 }

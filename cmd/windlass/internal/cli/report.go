@@ -5,54 +5,112 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
 )
 
-// reportCommand prints the record of a rollout that has ended.
+// reportOptions holds the options of the report command.
+type reportOptions struct {
+	*options
+	period.Request
+	output, hubNamespace string
+}
+
 func reportCommand(o *options) *cobra.Command {
-	output := ""
+	r := &reportOptions{options: o}
 	command := &cobra.Command{
-		Use:   "report <rollout>",
-		Short: "Print the audit record of a rollout that has ended",
-		Long: "report prints the record of a rollout: its approvals and actions, when each cluster was upgraded, and\n" +
-			"any upgrade outside a maintenance window. It also works after the rollout and its policy were deleted.",
-		Example: "  windlass report k8s-1-33-7c2f1\n  windlass report k8s-1-33-7c2f1 -o csv > clusters.csv",
-		Args: func(c *cobra.Command, args []string) error {
-			if len(args) != 1 {
-				return errors.New("specify one rollout; " + hint.ForHub("kubectl get", hubFlags(c)) + " rolloutrecords -n " + namespaceHint(c) +
-					" lists those that have ended")
-			}
-			return nil
-		},
+		Use:   "report (<rollout> | --since <period>)",
+		Short: "Report how quickly the fleet was patched, or print the record of a rollout",
+		Long: "With --since, report shows the share of patches within an objective, the times to patch, who is behind now and why,\n" +
+			"failures, rollbacks, and exceptions with their authors. -o html prints one file to mail or to print.\n\n" +
+			"With a rollout, it prints its audit record: its approvals and actions, when each cluster was upgraded, and\n" +
+			"any upgrade outside a maintenance window. That also works after the rollout and its policy were deleted.",
+		Example: "  windlass report --since 30d --objective 14d\n  windlass report --since 90d --group-by region -o html > report.html\n" +
+			"  windlass report production-7c2f1 -o csv > clusters.csv",
+		Args:              checkReportArgs,
 		ValidArgsFunction: o.completeRecords,
 		RunE: func(c *cobra.Command, args []string) error {
-			if err := format.Check(output, "text", "csv"); err != nil {
-				return err
+			if len(args) == 0 {
+				return r.printPeriod(c)
 			}
-			hub, namespace, err := o.hub()
-			if err != nil {
-				return err
-			}
-			if o.allNamespaces {
-				return errors.New("a rollout is in one namespace: use --namespace instead of --all-namespaces")
-			}
-			r, err := audit.Load(c.Context(), hub, namespace, args[0])
-			if err != nil {
-				return withAdvice(err)
-			}
-			if output == "csv" {
-				return r.CSV(c.OutOrStdout())
-			}
-			return format.Print(c.OutOrStdout(), output, r, r.Text)
+			return r.printRecord(c, args[0])
 		},
 	}
-	command.Flags().StringVarP(&output, "output", "o", "text", "Output format: text, json, yaml or csv")
+	flags := command.Flags()
+	flags.StringVar(&r.Since, "since", "", "Start of the period, as a duration such as 30d or a date in UTC")
+	flags.StringVar(&r.Objective, "objective", period.DefaultObjective, "How long a cluster may lack a patch")
+	flags.StringVar(&r.Policy, "policy", "", "Include only the clusters of this policy")
+	flags.StringVarP(&r.Selector, "selector", "l", "", "Include only the clusters with these labels")
+	flags.StringVar(&r.GroupBy, "group-by", "", "Add the figures for each value of this label")
+	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, and html with --since")
+	hubNamespaceFlag(flags, &r.hubNamespace)
 	return command
+}
+
+func checkReportArgs(c *cobra.Command, args []string) error {
+	if len(args) == 0 && c.Flags().Changed("since") {
+		return nil
+	}
+	if len(args) != 1 {
+		return errors.New("specify one rollout; " + hint.ForHub("kubectl get", hubFlags(c)) + " rolloutrecords -n " + namespaceHint(c) +
+			" lists those that have ended. For a period, use --since 30d")
+	}
+	for _, name := range []string{"since", "objective", "policy", "selector", "group-by"} {
+		if c.Flags().Changed(name) {
+			return fmt.Errorf("--%s is for a period, but %q names one rollout; for a policy, use --since 30d --policy %[2]s", name, args[0])
+		}
+	}
+	return nil
+}
+
+func (r *reportOptions) printPeriod(c *cobra.Command) error {
+	if err := format.Check(r.output, "text", "csv", "html"); err != nil {
+		return err
+	}
+	request, err := r.Parse(r.Now())
+	if err != nil {
+		return fmt.Errorf("--%w", err)
+	}
+	hub, namespace, err := r.oneNamespace(c)
+	if err != nil {
+		return err
+	}
+	s, err := period.Read(c.Context(), hub, namespace, r.hubNamespace)
+	if err != nil {
+		return withAdvice(err)
+	}
+	result, err := period.Build(s, request)
+	if err != nil {
+		return fmt.Errorf("--%w", err)
+	}
+	return result.Print(c.OutOrStdout(), r.output)
+}
+
+func (r *reportOptions) printRecord(c *cobra.Command, rollout string) error {
+	if err := format.Check(r.output, "text", "csv"); err != nil {
+		return err
+	}
+	hub, namespace, err := r.hub()
+	if err != nil {
+		return err
+	}
+	if r.allNamespaces {
+		return errors.New("a rollout is in one namespace: use --namespace instead of --all-namespaces")
+	}
+	record, err := audit.Load(c.Context(), hub, namespace, rollout)
+	if err != nil {
+		return withAdvice(err)
+	}
+	if r.output == "csv" {
+		return record.CSV(c.OutOrStdout())
+	}
+	return format.Print(c.OutOrStdout(), r.output, record, record.Text)
 }
 
 // completeRecords returns the names of rollouts that have a record, for shell completion.

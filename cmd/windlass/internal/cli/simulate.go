@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 )
 
@@ -44,7 +45,7 @@ func simulateCommand() *cobra.Command {
 	flags.Var(singleValueFlag{&s.Events}, "events", "File with events to simulate: failures, approvals, unreachable management clusters")
 	flags.StringVar(&s.Until, "until", "", "When the simulation stops at the latest. Default: one year after --from")
 	flags.BoolVar(&s.Approve, "approve", false, "Approve every wave automatically")
-	flags.DurationVar(&s.ReviewTime, "review-time", 24*time.Hour, "How long each proposal of a ClusterRepository with pushBranch awaits its merge")
+	flags.Var(days.NewFlag(&s.ReviewTime, 24*time.Hour), "review-time", "How long each proposal of a ClusterRepository with pushBranch awaits its merge")
 	flags.StringVar(&s.SVG, "svg", "", "Also write the timeline as a picture to this file")
 	flags.BoolVar(&s.MustSucceed, "must-succeed", false, "Exit with code 2 if a rollout is blocked or does not succeed, or a Check is missing")
 	flags.BoolVar(&s.Log, "log", false, "Print every change before the summary")

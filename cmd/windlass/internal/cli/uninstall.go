@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"k8s.io/client-go/discovery"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/windlass/install"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cleanup"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
@@ -41,7 +42,7 @@ func uninstallCommand(o *options) *cobra.Command {
 	}
 	command.Flags().BoolVar(&force, "force", false, "Proceed even while clusters are being upgraded; windlass cleanup removes the "+
 		"remaining annotations")
-	command.Flags().DurationVar(&timeout, "timeout", 5*time.Minute, "How long to wait until the objects are deleted")
+	command.Flags().Var(days.NewFlag(&timeout, 5*time.Minute), "timeout", "How long to wait until the objects are deleted")
 	return command
 }
 

@@ -17,18 +17,19 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// version describes this build.
-type version struct {
-	Windlass    string `json:"windlass"`
-	HubImage    string `json:"hubImage,omitempty"`
-	EngineImage string `json:"engineImage,omitempty"`
-	HubAPI      string `json:"hubAPI"`
-	Report      string `json:"report"`
-	Go          string `json:"go"`
-	Platform    string `json:"platform"`
+// buildInfo describes this build.
+type buildInfo struct {
+	Windlass       string `json:"windlass"`
+	HubImage       string `json:"hubImage,omitempty"`
+	EngineImage    string `json:"engineImage,omitempty"`
+	DashboardImage string `json:"dashboardImage,omitempty"`
+	HubAPI         string `json:"hubAPI"`
+	Report         string `json:"report"`
+	Go             string `json:"go"`
+	Platform       string `json:"platform"`
 }
 
-func (v version) text(out io.Writer) error {
+func (v buildInfo) text(out io.Writer) error {
 	const none = "(no embedded image: this is not a release)"
 	_, err := fmt.Fprintf(out, "windlass %s\nhub     %s\nengine  %s\nhub API %s\nreport  %s\nbuilt   %s %s\n", v.Windlass,
 		cmp.Or(v.HubImage, none), cmp.Or(v.EngineImage, none), v.HubAPI, v.Report, v.Go, v.Platform)
@@ -43,8 +44,8 @@ func versionCommand() *cobra.Command {
 		Short: "Print the version of this CLI and its API",
 		Args:  flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
-			v := version{
-				release.Describe(), release.HubImage, release.EngineImage, fleetv1.GroupVersion.String(), report.APIVersion,
+			v := buildInfo{
+				release.Describe(), release.HubImage, release.EngineImage, release.DashboardImage, fleetv1.GroupVersion.String(), report.APIVersion,
 				runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH,
 			}
 			return format.Print(c.OutOrStdout(), output, v, v.text)

@@ -34,6 +34,7 @@ type versionsOptions struct {
 
 	output, catalog, kubeconfig string
 	paths, contexts, namespaces []string
+	below                       []string
 }
 
 func versionsCommand(o *options) *cobra.Command {
@@ -46,7 +47,7 @@ func versionsCommand(o *options) *cobra.Command {
 			"For the policies on the hub that follow a catalog, it shows how far each release has come, and the patch lag.\n" +
 			"With --member-context, or files that contain an inventory, no hub is used. If a management cluster cannot be read,\n" +
 			"it prints the others and exits with code 1.",
-		Example: "  windlass versions\n  windlass versions --catalog upstream -o json\n" +
+		Example: "  windlass versions\n  windlass versions --catalog upstream -o json\n  windlass versions --below v1.35.9,v1.36.5 -o csv\n" +
 			"  windlass versions -f fleet.yaml -f catalog.yaml\n  windlass versions --member-context mgmt-eu -f catalog.yaml",
 		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error { return v.run(c) },
@@ -57,13 +58,17 @@ func versionsCommand(o *options) *cobra.Command {
 	flags.StringArrayVar(&v.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
 	flags.StringVar(&v.kubeconfig, "member-kubeconfig", "", "The kubeconfig with these contexts. Default: as for kubectl")
 	flags.StringSliceVar(&v.namespaces, "namespaces", nil, "Namespaces to read in each context. Default: all")
-	outputFlag(command, &v.output, "table")
+	flags.StringSliceVar(&v.below, "below", nil, "List the clusters below this version by name. With several, each applies to its minor version")
+	outputFlag(command, &v.output, "table", "csv")
 	return command
 }
 
 func (v *versionsOptions) run(c *cobra.Command) error {
 	if len(v.contexts) == 0 && (len(v.namespaces) > 0 || v.kubeconfig != "") {
 		return errors.New("--namespaces and --member-kubeconfig require --member-context")
+	}
+	if err := checkBelow(v.below); err != nil {
+		return err
 	}
 	objects, err := files.Read(c.InOrStdin(), v.paths...)
 	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
@@ -136,7 +141,18 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 		Versions []fleetVersion `json:"versions"`
 	}{onHub, fleetVersions(objects, v.Now())}
 	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs), unmaintained(catalogs, all.Versions, v.Now())...))
+	if len(v.below) > 0 {
+		all.Versions = slices.DeleteFunc(all.Versions, func(f fleetVersion) bool { return !mayBeBelow(f.Version, v.below) })
+		warn(c.ErrOrStderr(), unreachableWarnings(objects.Members))
+	}
+	if v.output == "csv" {
+		return versionsCSV(c.OutOrStdout(), all.Versions)
+	}
 	return format.Print(c.OutOrStdout(), v.output, all, func(out io.Writer) error {
+		if len(v.below) > 0 {
+			_, err := io.WriteString(out, belowTable(all.Versions, v.below))
+			return err
+		}
 		_, err := io.WriteString(out, versionsTable(all.Versions, v.Now())+imagesTable(all.Versions)+onHub.releasesText(v.Now())+onHub.lagsTable(v.Now()))
 		return err
 	})

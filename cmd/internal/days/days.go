@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package days reads durations that may have days, as Windlass prints them.
+package days
+
+import (
+	"errors"
+	"math"
+	"strings"
+	"time"
+)
+
+var errSyntax = errors.New("it is not a duration such as 90m, 36h, 14d or 2d12h")
+
+// Parse accepts what time.ParseDuration does, and a number of days before it. A day has 24 hours.
+func Parse(text string) (time.Duration, error) {
+	count, rest, hasDays := strings.Cut(text, "d")
+	if !hasDays {
+		d, err := time.ParseDuration(text)
+		if err != nil {
+			return 0, errSyntax
+		}
+		return d, nil
+	}
+	hours, daysErr := time.ParseDuration(count + "h")
+	remainder, restErr := time.ParseDuration("0s" + rest)
+	if daysErr != nil || restErr != nil || strings.Trim(count, "0123456789.") != "" || hours > (math.MaxInt64-remainder)/24 {
+		return 0, errSyntax
+	}
+	return 24*hours + remainder, nil
+}
+
+// Flag is a duration for the packages flag and pflag.
+type Flag time.Duration
+
+// NewFlag sets a variable to its default, and returns it as a Flag.
+func NewFlag(variable *time.Duration, initial time.Duration) *Flag {
+	*variable = initial
+	return (*Flag)(variable)
+}
+
+// Set implements flag.Value.
+func (f *Flag) Set(text string) error {
+	d, err := Parse(text)
+	*f = Flag(d)
+	return err
+}
+
+// String implements flag.Value. pflag omits a default of "0".
+func (f *Flag) String() string {
+	if *f == 0 {
+		return "0"
+	}
+	return time.Duration(*f).String()
+}
+
+// Type implements pflag.Value.
+func (*Flag) Type() string { return "duration" }

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+func checkBelow(limits []string) error {
+	for _, limit := range limits {
+		if _, err := version.Parse(limit); err != nil {
+			return fmt.Errorf("--below %q is not a Kubernetes version; write, for example, v1.35.9 or v1.36", limit)
+		}
+	}
+	return nil
+}
+
+// mayBeBelow compares a kubelet with the limit of its minor version, or else with the highest one. An unknown version may be below any.
+func mayBeBelow(kubelet string, limits []string) bool {
+	if _, err := version.Parse(kubelet); err != nil {
+		return true
+	}
+	for _, limit := range limits {
+		if version.MinorOf(limit) != version.MinorOf(kubelet) {
+			continue
+		}
+		if version.OnlyMinor(limit) {
+			return false
+		}
+		return version.OnlyMinor(kubelet) || version.Downgrades(limit, kubelet)
+	}
+	return slices.ContainsFunc(limits, func(limit string) bool { return version.LaterMinor(limit, kubelet) })
+}
+
+func unreachableWarnings(members []*fleetv1.ManagementCluster) (all []string) {
+	for _, mc := range members {
+		if meta.IsStatusConditionFalse(mc.Status.Conditions, fleetv1.ReachableCondition) {
+			all = append(all, "management cluster "+mc.Name+" is unreachable, so the versions of its clusters may be out of date")
+		}
+	}
+	return all
+}
+
+func belowTable(versions []fleetVersion, limits []string) string {
+	var rows []format.Row
+	for _, v := range versions {
+		for _, path := range v.Clusters {
+			rows = append(rows, format.Row{Cells: []string{path, format.Line(v.Version), cmp.Or(v.Newest, "-")}})
+		}
+	}
+	if len(rows) == 0 {
+		return "No cluster is below " + strings.Join(limits, " or ") + ".\n"
+	}
+	return format.Table("", "CLUSTER VERSION NEWEST", rows)
+}
+
+// versionsCSV writes a row for each cluster.
+func versionsCSV(w io.Writer, versions []fleetVersion) error {
+	rows := [][]string{{"cluster", "version", "newest", "behind", "blocked", "endOfLife", "image"}}
+	for _, v := range versions {
+		endOfLife := ""
+		if !v.EndOfLife.IsZero() {
+			endOfLife = v.EndOfLife.Format(time.DateOnly)
+		}
+		for _, path := range v.Clusters {
+			own, image := v.only(path), ""
+			if len(own.Images) > 0 {
+				image = own.Images[0].Image
+			}
+			rows = append(rows, []string{path, v.Version, v.Newest, own.behind(), strconv.FormatBool(v.Blocked), endOfLife, image})
+		}
+	}
+	return sheet.Write(w, rows)
+}
+
+// only omits the images and revisions of all clusters but one.
+func (v fleetVersion) only(path string) fleetVersion {
+	v.Images = slices.DeleteFunc(slices.Clone(v.Images), func(g imageGroup) bool { return !slices.Contains(g.Clusters, path) })
+	if !slices.Contains(v.OldRevision, path) {
+		v.OldRevision = nil
+	}
+	if !slices.Contains(v.UnknownRevision, path) {
+		v.UnknownRevision = nil
+	}
+	return v
+}

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import "slices"
+
+// Figures summarize rows.
+type Figures struct {
+	// Clusters counts those that exist now.
+	Clusters int `json:"clusters"`
+	// Met, Late, Open and Unknown count the rows by result. Overdue counts the open ones that have missed the objective.
+	Met     int `json:"met"`
+	Late    int `json:"late"`
+	Open    int `json:"open"`
+	Overdue int `json:"overdue"`
+	Unknown int `json:"unknown"`
+	// Percent is the share of Met in Met, Late and Overdue, rounded down. It is nil without any.
+	Percent *int `json:"percentWithinObjective,omitempty"`
+	// Median and Worst are times to patch. They are zero if none was measured.
+	Median Seconds `json:"medianSeconds,omitempty"`
+	Worst  Seconds `json:"worstSeconds,omitempty"`
+}
+
+// isMeasured reports whether Behind is a time to patch.
+func (r Row) isMeasured() bool { return !r.Since.IsZero() && !r.PatchedAt.IsZero() }
+
+// judged sets the result. A cluster that was seen behind after the objective has missed it, whatever happened afterwards.
+func (r Row) judged(objective Seconds) Row {
+	r.Missed = r.Behind > objective
+	switch {
+	case r.Result == Open:
+	case r.Missed:
+		r.Result = Late
+	case r.isMeasured():
+		r.Result = Met
+	default:
+		r.Result = Unknown
+	}
+	return r
+}
+
+func figuresOf(clusters int, rows []Row) Figures {
+	f := Figures{Clusters: clusters}
+	var times []Seconds
+	for _, r := range rows {
+		switch r.Result {
+		case Met:
+			f.Met++
+		case Late:
+			f.Late++
+		case Unknown:
+			f.Unknown++
+		case Open:
+			f.Open++
+			if r.Missed {
+				f.Overdue++
+			}
+		}
+		if r.isMeasured() {
+			times = append(times, r.Behind)
+		}
+	}
+	if f.decided() > 0 {
+		f.Percent = new(100 * f.Met / f.decided())
+	}
+	if n := len(times); n > 0 {
+		slices.Sort(times)
+		f.Median = (times[(n-1)/2] + times[n/2]) / 2
+		f.Worst = times[n-1]
+	}
+	return f
+}
+
+// decided counts the rows that have met or missed the objective.
+func (f Figures) decided() int { return f.Met + f.Late + f.Overdue }

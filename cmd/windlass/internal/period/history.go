@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/record"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// rollout is a record with the clusters of all its parts. That of a running rollout has no end.
+type rollout struct {
+	fleetv1.RolloutRecordSpec
+	missingParts int32
+	// recalled means that its version is blocked or withdrawn. valuesRecalled also covers a block of only its images.
+	recalled, valuesRecalled bool
+}
+
+// rolloutsOf returns the recorded and the running rollouts, the oldest first.
+func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
+	parts, recorded := slices.Clone(s.Records), observe.ByName(s.Records)
+	for _, ro := range s.Rollouts {
+		if recorded[record.Name(ro.Name, 1)] == nil {
+			// The hub writes part 1 last, so the others may exist already.
+			parts = slices.DeleteFunc(parts, func(r *fleetv1.RolloutRecord) bool { return r.Spec.Rollout.Name == ro.Name })
+			parts = append(parts, provisionalRecord(s, ro, now)...)
+		}
+	}
+	slices.SortFunc(parts, func(a, b *fleetv1.RolloutRecord) int { return cmp.Compare(a.Spec.Part, b.Spec.Part) })
+	byName, namespace := map[string]*rollout{}, s.In(s.Namespace)
+	for _, part := range parts {
+		spec := &part.Spec
+		r := byName[spec.Rollout.Name]
+		if r == nil {
+			r = &rollout{RolloutRecordSpec: *spec, missingParts: spec.Parts}
+			r.recalled = namespace.Recalls(spec.Version, nil)
+			r.valuesRecalled = namespace.Recalls(spec.Version, spec.Values)
+			r.Clusters = nil
+			byName[spec.Rollout.Name] = r
+			all = append(all, r)
+		}
+		r.Clusters = append(r.Clusters, spec.Clusters...)
+		r.missingParts--
+	}
+	slices.SortFunc(all, func(a, b *rollout) int {
+		return cmp.Or(a.plannedAt().Compare(b.plannedAt()), cmp.Compare(a.Rollout.Name, b.Rollout.Name))
+	})
+	return all
+}
+
+// provisionalRecord returns the record that a rollout would get now.
+func provisionalRecord(s *hubstate.State, ro *fleetv1.Rollout, now time.Time) []*fleetv1.RolloutRecord {
+	status := ro.Status
+	status.EndedAt = cmp.Or(status.EndedAt, fleetv1.WholeSeconds(now)) // It has the Freezes up to that time.
+	parts := record.Parts(s.Hub(ro), status)
+	parts[0].Spec.EndedAt = ro.Status.EndedAt
+	return parts
+}
+
+func (r *rollout) plannedAt() time.Time { return fleetv1.Instant(r.CreatedAt) }
+
+// upgrade is one cluster in one rollout.
+type upgrade struct {
+	*fleetv1.RecordedCluster
+	in *rollout
+}
+
+func (u upgrade) succeeded() bool { return u.Result == fleetv1.UpgradeSucceeded }
+
+// started includes a retry that has only repeated the checks.
+func (u upgrade) started() bool { return u.StartedAt != nil || len(u.To) > 0 }
+
+func (u upgrade) isRunning() bool {
+	return u.started() && u.in.EndedAt == nil && !policy.ClusterPhase(u.Result).Ended()
+}
+
+// at orders the upgrades of a cluster. Rollouts of two policies may reach it in another order than they were planned.
+func (u upgrade) at() time.Time {
+	if u.succeeded() {
+		return fleetv1.Instant(cmp.Or(u.StartedAt, u.EndedAt))
+	}
+	return policy.Later(fleetv1.Instant(u.StartedAt), u.in.plannedAt())
+}
+
+// cluster is one that exists, or that a rollout lists.
+type cluster struct {
+	path string
+	// object is nil if it was deleted, even if another cluster has its name now.
+	object *fleetv1.WorkloadCluster
+	// upgrades has the oldest first.
+	upgrades []upgrade
+}
+
+func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*rollout) (all []*cluster) {
+	type identity struct {
+		path string
+		uid  types.UID
+	}
+	known := map[identity]*cluster{}
+	find := func(id identity) *cluster {
+		if known[id] == nil {
+			known[id] = &cluster{path: id.path}
+			all = append(all, known[id])
+		}
+		return known[id]
+	}
+	for _, wc := range existing {
+		find(identity{wc.Path(), wc.Spec.Cluster.UID}).object = wc
+	}
+	for _, r := range rollouts {
+		for i := range r.Clusters {
+			c := find(identity{r.Clusters[i].Name, r.Clusters[i].UID})
+			c.upgrades = append(c.upgrades, upgrade{&r.Clusters[i], r})
+		}
+	}
+	for _, c := range all {
+		slices.SortStableFunc(c.upgrades, func(a, b upgrade) int { return a.at().Compare(b.at()) })
+	}
+	slices.SortStableFunc(all, func(a, b *cluster) int { return cmp.Compare(a.path, b.path) })
+	return all
+}

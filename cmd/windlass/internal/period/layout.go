@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+const timeLayout = "2006-01-02 15:04 MST"
+
+// layout is the wording of a report, which text and HTML share.
+type layout struct {
+	Scope     string
+	Headlines []headline
+	Chart     []bar
+	Sections  []section
+	Limits    []string
+}
+
+// headline is a figure at the top. Tone is a class of report.css, or empty.
+type headline struct{ Label, Value, Detail, Tone string }
+
+// section is a table, a text, or both.
+type section struct {
+	Title  string
+	Header []string
+	Rows   [][]string
+	Text   string
+	// Prose means that each row has names, a short fact and an explanation.
+	Prose bool
+}
+
+// layoutOf limits the rows of each table and the names in each list.
+func layoutOf(r Report, maxRows, maxNames int) layout {
+	l := layout{Scope: r.scope(), Headlines: r.headlines(), Chart: r.chart(), Limits: r.Limits}
+	for _, s := range []section{
+		r.groupSection(),
+		r.rowSection("Behind now", Open, maxNames),
+		r.rowSection("Late", Late, maxNames),
+		r.rowSection("Unknown", Unknown, maxNames),
+		eventSection("Failures and rollbacks", r.Failures),
+		eventSection("Exceptions", r.Exceptions),
+		{Title: "Not covered by any policy", Text: text.Abbreviate(r.Uncovered, maxRows)},
+		{Title: "Unreachable, and counted as last seen", Text: text.Abbreviate(r.Unreachable, maxRows)},
+	} {
+		if more := len(s.Rows) - maxRows; more > 0 {
+			s.Rows = s.Rows[:maxRows]
+			s.Text = "The HTML file has " + text.Count(more, "more row") + "."
+		}
+		if len(s.Rows) > 0 || s.Text != "" {
+			l.Sections = append(l.Sections, s)
+		}
+	}
+	return l
+}
+
+func (r Report) scope() string {
+	scope := text.Count(r.Figures.Clusters, "cluster") + " in namespace " + r.Namespace
+	if r.Policy != "" {
+		scope += ", of policy " + r.Policy
+	}
+	if r.Selector != "" {
+		scope += ", with " + r.Selector
+	}
+	return scope + ", from " + r.From.Format(timeLayout) + " to " + r.To.Format(timeLayout)
+}
+
+func (s Seconds) exact() string { return text.Duration(time.Duration(s) * time.Second) }
+
+func (s Seconds) rounded() string {
+	switch d := time.Duration(s) * time.Second; {
+	case s == 0:
+		return "-"
+	case s >= 2*day: // HumanDuration would show a late patch as 14d.
+		return text.Duration(d.Truncate(time.Hour))
+	default:
+		return duration.HumanDuration(d)
+	}
+}
+
+func (f Figures) share() string {
+	if f.Percent == nil {
+		return "-"
+	}
+	return strconv.Itoa(*f.Percent) + "%"
+}
+
+func (r Report) headlines() []headline {
+	f := r.Figures
+	share := headline{Label: "Patched within " + r.Objective.exact(), Value: f.share(), Detail: "none is measured or overdue"}
+	if f.decided() > 0 {
+		share.Detail = fmt.Sprintf("%d of %d; %d late, %d overdue", f.Met, f.decided(), f.Late, f.Overdue)
+	}
+	if f.Unknown > 0 {
+		share.Detail += fmt.Sprintf("; %d more unknown", f.Unknown)
+	}
+	behind := headline{Label: "Clusters behind now", Value: strconv.Itoa(f.Open), Detail: fmt.Sprintf("%d overdue", f.Overdue)}
+	if f.Overdue > 0 {
+		behind.Tone = missed
+	}
+	return []headline{
+		share,
+		{Label: "Median time to patch", Value: f.Median.rounded(), Detail: "of finished patches"},
+		{Label: "Worst time to patch", Value: f.Worst.rounded(), Detail: "of finished patches"},
+		behind,
+	}
+}
+
+func (r Report) groupSection() section {
+	s := section{Title: "By " + r.GroupBy, Header: []string{"Value", "Clusters", "Within", "Met", "Late", "Overdue", "Unknown", "Median", "Worst"}}
+	for _, name := range slices.Sorted(maps.Keys(r.Groups)) {
+		f := r.Groups[name]
+		s.Rows = append(s.Rows, []string{
+			name, strconv.Itoa(f.Clusters), f.share(), strconv.Itoa(f.Met), strconv.Itoa(f.Late), strconv.Itoa(f.Overdue), strconv.Itoa(f.Unknown),
+			f.Median.rounded(), f.Worst.rounded(),
+		})
+	}
+	return s
+}
+
+// rowSection lists the rows with a result, the longest first. Clusters with the same facts share a line.
+func (r Report) rowSection(title string, result Result, maxNames int) section {
+	type facts struct{ behind, details string }
+	var order []facts
+	names := map[facts][]string{}
+	rows := slices.DeleteFunc(slices.Clone(r.Rows), func(row Row) bool { return row.Result != result })
+	slices.SortStableFunc(rows, func(a, b Row) int { return cmp.Compare(b.Behind, a.Behind) })
+	for _, row := range rows {
+		f := facts{row.Behind.rounded(), cmp.Or(row.To, row.From) + ": " + row.Why}
+		switch {
+		case row.isMeasured():
+			f.details = "patched to " + row.To + " on " + row.PatchedAt.Format(time.DateOnly)
+		case result == Unknown:
+			f.behind = "unknown"
+		case result == Late:
+			f.behind = "at least " + f.behind
+		case row.Missed:
+			f = facts{f.behind + ", overdue", row.Why}
+		default:
+			f.details = row.Why
+		}
+		if names[f] == nil {
+			order = append(order, f)
+		}
+		names[f] = append(names[f], row.Cluster)
+	}
+	s := section{Title: title, Prose: true, Header: []string{"Clusters", "Behind", "Details"}}
+	for _, f := range order {
+		s.Rows = append(s.Rows, []string{text.Abbreviate(names[f], maxNames), f.behind, f.details})
+	}
+	return s
+}
+
+func eventSection(title string, events []Event) section {
+	if len(events) == 0 {
+		return section{Title: title, Text: "None are recorded."}
+	}
+	s := section{Title: title, Prose: true, Header: []string{"Subject", "Date", "Details"}}
+	for _, e := range events {
+		date, details := "now", e.Kind
+		if !e.At.IsZero() {
+			date = e.At.Format(time.DateOnly)
+		}
+		if e.By != "" {
+			details += " by " + e.By
+		}
+		details += ": " + e.Message
+		if e.Reason != "" {
+			details += ". Reason: " + e.Reason
+		}
+		if e.Reference != "" {
+			details += ". Reference: " + e.Reference
+		}
+		s.Rows = append(s.Rows, []string{e.Subject, date, details})
+	}
+	return s
+}

@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// limits returns what the report cannot know: first what is wrong with this hub, then what holds for any.
+func (b *builder) limits() (all []string) {
+	status, _ := report.Of(&hubstate.State{Objects: hubstate.Objects{Leader: b.state.Leader}}, "", b.now) // It fails only for a named policy.
+	if problem := status.Hub.Problem(); problem != "" {
+		all = append(all, "The hub is not running, so the state of the clusters may be out of date: "+problem+".")
+	}
+	for _, warning := range b.state.Warnings() {
+		all = append(all, "Some objects are missing: "+warning)
+	}
+	if len(b.rollouts) == 0 {
+		all = append(all, "The hub has no record of any rollout.")
+	} else if first := b.rollouts[0].plannedAt(); first.After(b.from) {
+		all = append(all, "The hub has no records from before "+first.UTC().Format(time.DateOnly)+".")
+	}
+	for _, r := range b.rollouts {
+		if r.missingParts > 0 {
+			all = append(all, "The record of rollout "+r.Rollout.Name+" is incomplete.")
+		}
+	}
+	all = append(all, b.catalogLimits()...)
+	if b.groupBy != "" || !b.selector.Empty() {
+		all = append(all, "Labels are those of today. A deleted cluster has none, and matches no selector.")
+	}
+	return append(all,
+		"A cluster counts as behind from when the hub learned of a release for it. The release may have been published earlier.",
+		"Upgrades by other tools have no times, and may be missing.",
+		"Edits of policies, catalogs and Clusters, such as pauses, blocks and holds, have no recorded author. See Git or the audit log of the API server.")
+}
+
+func (b *builder) catalogLimits() (all []string) {
+	for _, c := range b.state.Catalogs {
+		if !observe.StaleSince(c, b.now).IsZero() || meta.IsStatusConditionFalse(c.Status.Conditions, fleetv1.ReadyCondition) {
+			all = append(all, "VersionCatalog "+c.Name+" is out of date, so newer releases may exist.")
+		}
+	}
+	var existing []*fleetv1.WorkloadCluster
+	for _, c := range b.clusters {
+		if c.object != nil {
+			existing = append(existing, c.object)
+		}
+	}
+	var uncompared []string
+	for _, v := range observe.FleetVersionsAt(existing, b.state.Catalogs, b.now) {
+		if v.Catalog == "" {
+			uncompared = append(uncompared, v.Clusters...)
+		}
+	}
+	if len(uncompared) > 0 {
+		all = append(all, "No VersionCatalog has releases for "+policy.JoinNames(uncompared)+". Such a cluster counts as behind only once a policy has a newer target.")
+	}
+	return all
+}

@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import (
+	"embed"
+	"html/template"
+	"io"
+	"math"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/sheet"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
+)
+
+// Assets has report.css, which a page with a Fragment needs.
+//
+//go:embed report.html report.css
+var Assets embed.FS
+
+var templates = sync.OnceValue(func() *template.Template {
+	return template.Must(template.New("report.html").Funcs(template.FuncMap{"line": format.Line}).ParseFS(Assets, "*"))
+})
+
+// Print writes the report as text, csv, html, json or yaml. The HTML file has all rows, and loads nothing.
+func (r Report) Print(w io.Writer, output string) error {
+	switch output {
+	case "csv":
+		return r.csv(w)
+	case "html":
+		return templates().Execute(visible.Writer{Writer: w}, layoutOf(r, math.MaxInt, math.MaxInt))
+	}
+	return format.Print(w, output, r, r.text)
+}
+
+// Fragment returns the report as a part of another page, with the first rows of each table.
+func (r Report) Fragment() (template.HTML, error) {
+	var b strings.Builder
+	err := templates().ExecuteTemplate(&b, "report", layoutOf(r, 25, 6))
+	return template.HTML(b.String()), err //nolint:gosec // html/template has escaped it.
+}
+
+func (r Report) text(w io.Writer) error {
+	l := layoutOf(r, 15, 3)
+	var b strings.Builder
+	b.WriteString(format.Wrap(format.Width, "", "", "Patch report for "+l.Scope) + "\n")
+	for _, h := range l.Headlines {
+		b.WriteString(format.Wrap(format.Width, "", "  ", h.Label+": "+h.Value+" ("+h.Detail+")"))
+	}
+	for _, s := range l.Sections {
+		b.WriteString("\n" + strings.ToUpper(s.Title) + "\n")
+		b.WriteString(s.rowsText())
+		if s.Text != "" {
+			b.WriteString(format.Wrap(format.Width, "  ", "  ", s.Text))
+		}
+	}
+	b.WriteString("\nWHAT THIS REPORT CANNOT KNOW\n")
+	for _, limit := range l.Limits {
+		b.WriteString(format.Wrap(format.Width, "  - ", "    ", format.Line(limit)))
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+func (s section) rowsText() string {
+	var paragraphs []string
+	var rows []format.Row
+	for _, cells := range s.Rows {
+		if s.Prose {
+			paragraphs = append(paragraphs, format.Wrap(format.Width, "  ", "    ", format.Line(cells[0]+" ("+cells[1]+"): "+cells[2])))
+		} else {
+			rows = append(rows, format.Row{Cells: cells})
+		}
+	}
+	if len(rows) > 0 {
+		return format.Table("  ", strings.ToUpper(strings.Join(s.Header, " ")), rows)
+	}
+	return strings.Join(paragraphs, "")
+}
+
+func (r Report) csv(w io.Writer) error {
+	stamp := func(t time.Time) string {
+		if t.IsZero() {
+			return ""
+		}
+		return t.Format(time.RFC3339)
+	}
+	lines := [][]string{{"cluster", "group", "policy", "rollout", "from", "to", "behindSince", "patchedAt", "behindSeconds", "result", "missed", "why"}}
+	for _, row := range r.Rows {
+		behind := strconv.FormatInt(int64(row.Behind), 10)
+		if row.Result == Unknown {
+			behind = ""
+		}
+		lines = append(lines, []string{
+			row.Cluster, row.Group, row.Policy, row.Rollout, row.From, row.To, stamp(row.Since), stamp(row.PatchedAt), behind,
+			string(row.Result), strconv.FormatBool(row.Missed), row.Why,
+		})
+	}
+	return sheet.Write(w, lines)
+}

@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// on returns the start of a day of the year, or the zero time for 0.
+func on(n int) time.Time {
+	if n == 0 {
+		return time.Time{}
+	}
+	return time.Date(2026, 1, n, 0, 0, 0, 0, time.UTC)
+}
+
+// attempt is an upgrade from v1.<from> to v1.<to>, with its times in days.
+type attempt struct {
+	from, to              string
+	since, planned, ended int
+	result                fleetv1.UpgradePhase
+	unstarted, recalled   bool
+	repair, undoes        string
+}
+
+func (a attempt) upgrade(name string) upgrade {
+	r := &rollout{recalled: a.recalled, RolloutRecordSpec: fleetv1.RolloutRecordSpec{
+		Rollout: fleetv1.LocalRef{Name: name}, Version: "v1." + a.to, Repair: a.repair, Undoes: a.undoes,
+		CreatedAt: fleetv1.WholeSeconds(on(a.planned)), EndedAt: fleetv1.WholeSeconds(on(a.ended)),
+	}}
+	c := &fleetv1.RecordedCluster{From: []string{"v1." + a.from}, Result: a.result, BehindSince: fleetv1.WholeSeconds(on(a.since)), EndedAt: r.EndedAt}
+	if !a.unstarted {
+		c.StartedAt = r.CreatedAt
+		c.To = []string{r.Version}
+	}
+	return upgrade{c, r}
+}
+
+func TestUpgradesMergeIntoRows(t *testing.T) {
+	const ok = fleetv1.UpgradeSucceeded
+	runs := func(v string, since int) *sighting {
+		return &sighting{at: on(50), version: "v1." + v, since: on(since)}
+	}
+	patch := attempt{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 5, result: ok}
+	with := func(edit func(*attempt)) attempt {
+		a := patch
+		edit(&a)
+		return a
+	}
+	failed := with(func(a *attempt) { a.result = fleetv1.UpgradeFailed })
+	waited := attempt{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 5, result: fleetv1.UpgradePending, unstarted: true}
+	blocked := waited
+	blocked.recalled = true
+	rollback := attempt{from: "33.2", to: "33.1", planned: 6, ended: 7, result: ok, repair: "rollback", undoes: "0"}
+	later := attempt{from: "33.1", to: "33.3", since: 18, planned: 19, ended: 21, result: ok}
+	for name, c := range map[string]struct {
+		attempts []attempt
+		present  *sighting
+		want     []string
+	}{
+		"exactly in time":               {[]attempt{with(func(a *attempt) { a.ended = 15 })}, runs("33.2", 0), []string{"Met 14d"}},
+		"behind again":                  {[]attempt{patch}, runs("33.2", 45), []string{"Met 4d", "Open 5d"}},
+		"never planned":                 {nil, runs("33.1", 1), []string{"Open 49d missed"}},
+		"a new policy counts anew":      {[]attempt{failed, later}, runs("33.3", 0), []string{"Late 20d missed"}},
+		"a rollback is no patch":        {[]attempt{patch, rollback}, runs("33.1", 7), []string{"Open 49d missed"}},
+		"patched after a rollback":      {[]attempt{patch, rollback, later}, runs("33.3", 0), []string{"Late 20d missed"}},
+		"corrected":                     {[]attempt{failed, {from: "33.1", to: "33.2", planned: 6, ended: 7, result: ok, repair: "correction"}}, runs("33.2", 0), []string{"Met 6d"}},
+		"a blocked release is not due":  {[]attempt{blocked, later}, runs("33.3", 0), []string{"Met 3d"}},
+		"an old record":                 {[]attempt{with(func(a *attempt) { a.since = 0 })}, runs("33.2", 0), []string{"Unknown -"}},
+		"another tool during a rollout": {[]attempt{with(func(a *attempt) { a.unstarted = true })}, runs("33.2", 0), []string{"Unknown 24h"}},
+		"another tool after a wait":     {[]attempt{waited}, runs("33.2", 0), []string{"Unknown 24h"}},
+		"another tool after a patch":    {[]attempt{patch}, runs("33.3", 0), []string{"Met 4d", "Unknown -"}},
+		"a failed check":                {[]attempt{failed}, runs("33.2", 0), []string{"Unknown 24h"}},
+		"being verified":                {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 0), []string{"Open 5d"}},
+		"deleted in time":               {[]attempt{with(func(a *attempt) { a.result = fleetv1.UpgradeRemoved })}, nil, []string{"Unknown 4d"}},
+		"deleted when overdue":          {[]attempt{{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 31, result: fleetv1.UpgradeRemoved}}, nil, []string{"Late 30d missed"}},
+		"a minor upgrade is no patch":   {[]attempt{patch, {from: "33.2", to: "34.1", planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
+		"a minor upgrade ends a lag":    {[]attempt{waited, {from: "33.1", to: "34.1", since: 1, planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 8d"}},
+		"a plan from before the patch":  {[]attempt{patch, {from: "33.1", to: "34.1", since: 1, planned: 3, ended: 30, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var upgrades []upgrade
+			for i, a := range c.attempts {
+				upgrades = append(upgrades, a.upgrade(fmt.Sprint(i)))
+			}
+			var got []string
+			for _, row := range rowsOf(upgrades, c.present, on(50)) {
+				row = row.judged(14 * day)
+				line := string(row.Result) + " " + row.Behind.rounded()
+				if row.Missed {
+					line += " missed"
+				}
+				got = append(got, line)
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package sheet writes CSV for spreadsheets.
+package sheet
+
+import (
+	"encoding/csv"
+	"io"
+	"strings"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+)
+
+// Write escapes the cells in place, and writes the rows.
+func Write(w io.Writer, rows [][]string) error {
+	for _, row := range rows {
+		for i := range row {
+			row[i] = cell(row[i])
+		}
+	}
+	return csv.NewWriter(w).WriteAll(rows)
+}
+
+// cell returns text as a single line that a spreadsheet cannot evaluate as a formula. Messages and versions come from
+// management clusters and are untrusted.
+func cell(text string) string {
+	text = format.Line(text)
+	if strings.ContainsAny(text[:min(len(text), 1)], "=+-@") {
+		return "'" + text
+	}
+	return text
+}
