@@ -37,7 +37,7 @@ jobs:
         REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
       run: |
         docker login "${IMAGES%%/*}" --username "$REGISTRY_USER" --password-stdin <<< "$REGISTRY_PASSWORD"
-        for image in $(dist/bin/linux_amd64/windlass version -o json | jq -r '.hubImage, .engineImage'); do
+        for image in $(dist/bin/linux_amd64/windlass version -o json | jq -r '.hubImage, .engineImage, .dashboardImage'); do
           name=$(basename "${image%@*}")
           skopeo copy --all --preserve-digests "oci:dist/images:$name" "docker://$IMAGES/$name:$VERSION"
           cosign sign --yes "$image"

@@ -6,13 +6,17 @@
 package e2e_test
 
 import (
+	"net/http"
 	"os"
+	"os/exec"
 	"regexp"
 	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
+	"github.com/onsi/gomega/gexec"
 
 	"github.com/windlass-dev/windlass/test/e2e/sandbox"
 )
@@ -38,7 +42,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	})
 
 	It("runs the hub as a Pod, and registers its own cluster", func() {
-		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass"))
+		words := strings.Fields(run("make deploy IMAGES=" + sandbox.Registry + "/windlass ARGS='--set=dashboard.namespaces={fleet}'"))
 		engineImage = words[len(words)-1]
 		canary, other = connect("eu-1", beAt(sandbox.Initial)), connect("eu-2", beAt(sandbox.Initial))
 		Expect(run(register + " --access Upgrade --cluster-api --variables image --copy-templates SandboxMachineTemplate" +
@@ -77,6 +81,20 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		for _, c := range []*cluster{canary, other} {
 			Expect(run(c.kubectl + "get events --field-selector involvedObject.kind=Job,reason=Completed -o name")).NotTo(BeEmpty())
 		}
+	})
+
+	It("serves the dashboard from its Pod through a port-forward", func() {
+		forward, err := gexec.Start(exec.Command("kubectl", "port-forward", "-n", "fleet", "deployment/windlass-dashboard", ":8765"), GinkgoWriter, GinkgoWriter)
+		Expect(err).NotTo(HaveOccurred())
+		defer forward.Kill()
+		const listening = `127\.0\.0\.1:\d+`
+		Eventually(forward).Should(gbytes.Say(listening + " "))
+		address := "http://" + string(regexp.MustCompile(listening).Find(forward.Out.Contents()))
+		for path, want := range map[string]string{"/policy/fleet/minor": "Succeeded", "/report": "2 clusters in namespace fleet", "/fleet": "read-only"} {
+			Eventually(http.Get).WithArguments(address + path).WithTimeout(time.Minute).
+				Should(HaveHTTPBody(And(ContainSubstring(want), Not(MatchRegexp("is incomplete|are missing")))))
+		}
+		Expect(run("kubectl events -n fleet")).To(And(ContainSubstring("WaveCompleted"), ContainSubstring("ClusterSucceeded")))
 	})
 
 	It("has copied the template of the cluster without a ClusterClass once for each image", func() {

@@ -79,9 +79,9 @@ func pack(path string, files fstest.MapFS) error {
 	return errors.Join(archive.AddFS(files), archive.Close(), compressed.Close(), out.Close())
 }
 
-// chart packs the Helm chart that installs a hub with an image, and writes the objects that it makes by default.
-func (r Release) chart(hub string) error {
-	chart, err := config.Chart(r.Version, hub)
+// chart packs the Helm chart that installs a hub with these images, and writes the objects that it makes by default.
+func (r Release) chart(images References) error {
+	chart, err := config.ChartWithDashboard(r.Version, images.Hub, images.Dashboard)
 	if err != nil {
 		return err
 	}

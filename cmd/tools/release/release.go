@@ -49,17 +49,17 @@ func (r Release) Make(ctx context.Context, platforms []v1.Platform) error {
 	if len(linux) == 0 {
 		return fmt.Errorf("the platforms %v have none for the images; add linux/amd64", platforms)
 	}
-	hub, engine, err := r.MakeImages(ctx, linux)
+	images, err := r.MakeImages(ctx, linux)
 	if err != nil {
 		return err
 	}
-	if err := r.chart(hub); err != nil {
+	if err := r.chart(images); err != nil {
 		return err
 	}
 	plugin := strings.Builder{}
 	fmt.Fprintf(&plugin, krewPlugin, r.Version)
 	for _, p := range platforms {
-		archive, err := r.program(ctx, "windlass", p, "HubImage="+hub, "EngineImage="+engine)
+		archive, err := r.program(ctx, "windlass", p, "HubImage="+images.Hub, "EngineImage="+images.Engine, "DashboardImage="+images.Dashboard)
 		if err != nil {
 			return err
 		}
@@ -72,17 +72,23 @@ func (r Release) Make(ctx context.Context, platforms []v1.Platform) error {
 	return os.WriteFile(filepath.Join(r.Dist, "krew.yaml"), []byte(plugin.String()), 0o644)
 }
 
-// MakeImages builds the images of hub and engine into the OCI layout Dist/images, and returns their references.
-func (r Release) MakeImages(ctx context.Context, platforms []v1.Platform) (hub, engine string, err error) {
+// References name the images of a release by digest.
+type References struct{ Hub, Engine, Dashboard string }
+
+// MakeImages builds the images into the OCI layout Dist/images.
+func (r Release) MakeImages(ctx context.Context, platforms []v1.Platform) (all References, err error) {
 	images, err := layout.Write(filepath.Join(r.Dist, "images"), empty.Index)
 	if err != nil {
-		return "", "", err
+		return all, err
 	}
-	if hub, err = r.images(ctx, images, "windlass-hub", platforms); err != nil {
-		return "", "", err
+	if all.Hub, err = r.images(ctx, images, "windlass-hub", platforms); err != nil {
+		return all, err
 	}
-	engine, err = r.images(ctx, images, "windlass-engine", platforms)
-	return hub, engine, err
+	if all.Engine, err = r.images(ctx, images, "windlass-engine", platforms); err != nil {
+		return all, err
+	}
+	all.Dashboard, err = r.images(ctx, images, "windlass-dashboard", platforms)
+	return all, err
 }
 
 func ending(p v1.Platform) string {
@@ -103,8 +109,9 @@ func (r Release) program(ctx context.Context, name string, p v1.Platform, variab
 	for _, v := range append(variables, "Version="+r.Version, "commit="+r.Commit) {
 		link = append(link, "-X", "github.com/windlass-dev/windlass/cmd/release."+v)
 	}
+	// The dashboard is a build of the CLI without the digests, since no image can contain its own.
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", strings.Join(link, " "),
-		"-o", path, "./cmd/"+name)
+		"-o", path, "./cmd/"+strings.TrimSuffix(name, "-dashboard"))
 	cmd.Dir = r.Root
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOFLAGS=", "GOOS="+p.OS, "GOARCH="+p.Architecture)
 	if out, err := cmd.CombinedOutput(); err != nil {

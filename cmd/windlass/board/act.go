@@ -152,6 +152,9 @@ func capitalize(verb string) string {
 }
 
 func (b *board) writable() error {
+	if b.sharing != nil {
+		return &requestError{http.StatusForbidden, "This dashboard is read-only. Run the command with the CLI."}
+	}
 	if b.simulation != nil {
 		return &requestError{http.StatusForbidden, "A simulation is read-only. Add approvals, freezes and failures with --events."}
 	}

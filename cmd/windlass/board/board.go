@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package board serves the dashboard: required actions, a map of the fleet, rollouts, clusters, versions and maintenance windows. It runs
-// on the user's machine, with the RBAC permissions of their kubeconfig.
+// on the user's machine, with the RBAC permissions of their kubeconfig, or read-only for a team.
 package board
 
 import (
@@ -44,6 +44,9 @@ type Options struct {
 	Run func(ctx context.Context, args []string) (string, error)
 	// Preview is like Run, for a dry run. It also returns the arguments, if any, that apply exactly the previewed change.
 	Preview func(ctx context.Context, args []string) (text string, exact []string, err error)
+
+	// sharing is nil for the dashboard of one user.
+	sharing *Sharing
 }
 
 // Serve serves the dashboard of a hub until the context ends.
@@ -61,7 +64,8 @@ func Serve(ctx context.Context, o Options) error {
 
 // serve opens the port, calls start, and serves requests until the context ends.
 func serve(ctx context.Context, o Options, start func(*board)) error {
-	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(o.Port)))
+	address := cmp.Or(o.sharing, &Sharing{Address: "127.0.0.1"}).Address
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort(address, strconv.Itoa(o.Port)))
 	if err != nil {
 		return fmt.Errorf("opening the port: %w; choose another with --port", err)
 	}
@@ -73,7 +77,11 @@ func serve(ctx context.Context, o Options, start func(*board)) error {
 	}
 	stopped := context.AfterFunc(ctx, func() { _ = server.Close() })
 	defer stopped()
-	if _, err := fmt.Fprintf(o.Out, "Open http://localhost:%s/?token=%s\nKeep this URL secret. Press Ctrl-C to stop.\n", port, b.secret); err != nil {
+	greeting := "Open http://localhost:" + port + "/?token=" + b.secret + "\nKeep this URL secret. Press Ctrl-C to stop."
+	if o.sharing != nil {
+		greeting = "Serving namespace " + o.Namespace + " read-only and without a login at http://" + listener.Addr().String()
+	}
+	if _, err := fmt.Fprintln(o.Out, greeting); err != nil {
 		return err
 	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {

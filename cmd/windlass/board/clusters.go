@@ -21,6 +21,8 @@ const pageSize = 50
 const (
 	noRollout                = "none"
 	nearEndOfLife patchLevel = "near-end-of-life"
+	onSchedule    patchLevel = "on-schedule"
+	overdue       patchLevel = "overdue"
 )
 
 // clusters is the page with the table of clusters.
@@ -93,7 +95,7 @@ func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	wanted, stateErr := oneOf(q, "state", fleetStates)
 	progress, progressErr := oneOf(q, "progress", progressStates)
-	patch, patchErr := oneOf(q, "patch", []patchLevel{upToDate, behind, nearEndOfLife, patchUnknown})
+	patch, patchErr := oneOf(q, "patch", []patchLevel{upToDate, behind, nearEndOfLife, patchUnknown, onSchedule, overdue})
 	_, healthErr := oneOf(q, "health", []health{healthy, unhealthy, healthUnknown})
 	selector, labelErr := labels.Parse(q.Get("label"))
 	if labelErr != nil {
@@ -109,7 +111,7 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 		return slices.Contains([]bool{
 			wanted == "" || c.State == wanted,
 			progress == "" || c.Progress == progress,
-			patch == "" || c.Patch == patch || patch == nearEndOfLife && c.NearEndOfLife,
+			patch == "" || c.Patch == patch || c.Schedule == patch || patch == nearEndOfLife && c.NearEndOfLife,
 			is("health", string(c.Health)),
 			is("version", c.Release.Version),
 			is("wave", c.Report.Wave),
@@ -201,6 +203,8 @@ func (s *hubView) filterFields(q url.Values) []field {
 		filter("patch", "Patch level", []option{
 			{Value: string(upToDate), Label: "Up to date"},
 			{Value: string(behind), Label: "Behind"},
+			{Value: string(onSchedule), Label: "On schedule"},
+			{Value: string(overdue), Label: "Overdue"},
 			{Value: string(nearEndOfLife), Label: "Near end of life"},
 			{Value: string(patchUnknown), Label: "Unknown"},
 		}),

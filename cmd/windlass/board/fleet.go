@@ -56,6 +56,8 @@ type cluster struct {
 	Image         images.Status
 	Patch         patchLevel
 	NearEndOfLife bool
+	// Schedule is onSchedule, overdue or empty.
+	Schedule patchLevel
 	// Next is set only if it is behind outside a rollout.
 	Lag  lag
 	Next *nextVersion
@@ -114,7 +116,6 @@ func newFleet(s *hubView, now time.Time) *fleet {
 		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key], Image: compared[wc]}
 	}
 	f.addReports(&s.report)
-	lags := s.lags(f, now)
 	hubRuns := s.report.Hub.Problem() == ""
 	for _, c := range f.byKey {
 		if c.Report == nil {
@@ -126,13 +127,13 @@ func newFleet(s *hubView, now time.Time) *fleet {
 		}
 		c.Patch = patchLevelOf(c, s.awaitsRollout(c, outlooks), hubRuns && c.Report.Reachable == string(metav1.ConditionTrue))
 		c.State = stateOf(c.Progress, c.Health, c.Patch)
-		s.addLag(c, lags[c.Object])
 		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
 		f.clusters = append(f.clusters, c)
 	}
 	slices.SortFunc(f.clusters, func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Namespace, b.Namespace))
 	})
+	s.addLags(f, now)
 	f.addProblems(&s.report)
 	f.rankVersions()
 	return f

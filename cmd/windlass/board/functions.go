@@ -50,6 +50,8 @@ func (b *board) functions() template.FuncMap {
 		"button":    b.button,
 		"namespace": func() string { return cmp.Or(b.Namespace, "<namespace>") },
 		"mood":      phaseClass,
+		"policy":    policyLink,
+		"shared":    func() bool { return b.sharing != nil },
 		"rollout":   rolloutLink,
 		"share":     func(x float64) string { return strconv.FormatFloat(100*x/width, 'f', 2, 64) + "%" },
 		"percent":   func(part, whole int) int { return 100 * part / max(1, whole) },

@@ -20,7 +20,7 @@ func TestAClusterWithAnOldImageIsBehind(t *testing.T) {
 	listed.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Values: &values}}
 	b, _ := newTest(t, in, append(others, listed)...)
 	for _, c := range [][2]string{
-		{"/", "Behind 6"},
+		{"/clusters?patch=behind", "6 clusters"},
 		{"/", "prod v1.33.9 ami-1"},
 		{"/rollouts", "v1.33.9 ami-1"},
 		{rolloutPath, "Values image=ami-1"},

@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -21,45 +23,70 @@ type lag time.Duration
 
 func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
 
-func (s *hubView) addLag(c *cluster, l lag) {
-	c.Lag = l
-	if c.State != stateBehind {
-		return
-	}
-	if c.Next = s.nextOf(c); c.Next != nil {
-		c.State = stateWaiting
+// addLags adds how long each cluster has been behind, and whether that is on schedule.
+func (s *hubView) addLags(f *fleet, now time.Time) {
+	byNamespace := map[string]map[string]release.Lag{}
+	for _, c := range f.clusters {
+		if byNamespace[c.Namespace] == nil {
+			byNamespace[c.Namespace] = s.In(c.Namespace).Lags(now)
+		}
+		if l, found := byNamespace[c.Namespace][c.Path]; found {
+			c.Lag = lag(max(0, now.Sub(l.Since)))
+		}
+		if c.State == stateBehind {
+			c.Next = s.nextOf(c)
+		}
+		switch {
+		case c.Next == nil:
+		case c.Progress == stateUpgraded, c.Progress == "":
+			c.State = stateAwaitingRelease
+		default: // It has missed the current release too.
+			c.State = stateWaiting
+		}
+		switch {
+		case s.isOnSchedule(c):
+			c.Schedule = onSchedule
+		case c.Patch == behind && time.Duration(c.Lag) >= release.LagGrace:
+			c.Schedule = overdue
+		}
 	}
 }
 
-// lags returns the lag of each cluster in its policies. One without a following policy also lags behind the catalog that it is compared with.
-func (s *hubView) lags(f *fleet, now time.Time) map[*fleetv1.WorkloadCluster]lag {
-	all, followed := map[*fleetv1.WorkloadCluster]lag{}, map[*fleetv1.WorkloadCluster]bool{}
-	add := func(series observe.Series) {
-		for _, l := range series.Lags(now) {
-			all[l.Cluster] = max(all[l.Cluster], lag(now.Sub(l.Since)))
-		}
+// isOnSchedule reports whether a cluster is up to date, or only waits for its turn.
+func (s *hubView) isOnSchedule(c *cluster) bool {
+	switch {
+	case c.Patch != behind:
+		return c.Patch == upToDate
+	case c.Health == healthUnknown:
+		return false
+	case c.State == stateAwaitingRelease:
+		return time.Duration(c.Lag) < release.LagGrace || !s.holdsReleases(s.Policy(c.Namespace, c.Next.Policy))
+	case c.Progress == stateUpgrading:
+		return true
+	case c.Progress == stateWaiting, c.Progress == stateHolding:
+		return !hasStopped(s.Rollout(c.Namespace, c.Rollout.Name))
 	}
-	for _, p := range s.Policies {
-		series := s.Series(p)
-		add(series)
-		if p.Spec.Target.Follow != nil {
-			for _, wc := range series.Selected() {
-				followed[wc] = true
-			}
-		}
-	}
-	for _, catalog := range s.Catalogs {
-		p := &fleetv1.RolloutPolicy{}
-		p.Namespace = catalog.Namespace
-		p.Spec.Clusters.All = new(true)
-		p.Spec.Target.Follow = &fleetv1.Follow{Catalog: catalog.Name}
-		series := s.Series(p)
-		series.Inventory.Clusters = slices.DeleteFunc(series.Inventory.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
-			return followed[wc] || f.byKey[clusterKey{wc.Namespace, wc.Path()}].Release.Catalog != catalog.Name
+	return false
+}
+
+func hasStopped(ro *fleetv1.Rollout) bool {
+	return ro.Status.Until == fleetv1.UntilAct || ro.Status.Phase == fleetv1.RolloutHalted || ro.Status.Phase == fleetv1.RolloutPaused
+}
+
+// holdsReleases reports whether a policy, or one that it follows, is paused or requires action. follow.after may form a cycle.
+func (s *hubView) holdsReleases(p *fleetv1.RolloutPolicy) bool {
+	for range s.Policies {
+		requiresAction := slices.ContainsFunc(s.report.Required, func(item advice.Item) bool {
+			return item.Namespace == p.Namespace && item.Policy == p.Name && !policy.ReasonIs(item.Reason, policy.ReleasesSlot)
 		})
-		add(series)
+		if requiresAction || p.Spec.Paused {
+			return true
+		}
+		if p = s.Policy(p.Namespace, ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).After); p == nil {
+			break
+		}
 	}
-	return all
+	return false
 }
 
 // isUpcoming reports whether a next version with this reason starts without an action.

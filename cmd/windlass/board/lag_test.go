@@ -47,6 +47,15 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{clusterPath("done"), "v1.33.22 ami-2 starts in 3 days"},
 		{clusterPath("done"), "!not planned"},
 		{"/clusters?sort=lag", "20d"},
+		{"/clusters?patch=on-schedule&state=awaiting-release", "shop/done"},
+		{"/clusters?patch=on-schedule", "shop/waiting"},
+		{"/clusters?patch=overdue", "shop/failed"},
+		{"/clusters?patch=overdue", "!shop/waiting"},
+		{"/policies", "next Catalog images 9"},
+		{"/policy/fleet/next", "Catalog Published just now Canaries and waves Not started"},
+		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest Progressing 0 of 4 upgraded, 1 failed"},
+		{"/report", "20d, overdue"},
+		{"/report?objective=soon", `objective "soon" must be`},
 		{"/", "lag up to 20d"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
@@ -68,4 +77,11 @@ func TestATenantIsToldOfUnreadFreezesOnlyWhereTheyAreListed(t *testing.T) {
 	b, _ := newTest(t, in)
 	b.show(hubViewOf(t, in, forbidding{readerOf(in, others), func(_ client.ObjectList, namespace string) bool { return namespace != "fleet" }}))
 	wantTexts(t, b, [][2]string{{"/", "!may not list"}, {rolloutPath, "!may not list"}, {clusterPath("waiting"), "!may not list"}}...)
+}
+
+func TestARolloutShowsThatItWasExpedited(t *testing.T) {
+	in, others := sample()
+	in.Rollouts[0].Status.Actions = []fleetv1.RecordedAction{{Verb: fleetv1.VerbExpedite, Message: "v1.33.9 is expedited by on-call"}}
+	b, _ := newTest(t, in, others...)
+	wantTexts(t, b, [2]string{rolloutPath, "is expedited by on-call"})
 }

@@ -37,9 +37,8 @@ type overview struct {
 
 // figures holds the totals at the top of the overview.
 type figures struct {
-	Clusters, UpToDate, Behind, Unknown int
-	// Planned counts the clusters that are behind and that a rollout is going to upgrade.
-	Planned int
+	// OnSchedule includes UpToDate. Delayed counts the clusters that are behind, and neither on schedule nor overdue yet.
+	Clusters, UpToDate, OnSchedule, Delayed, Overdue, Unknown int
 	// WithDates counts the clusters whose end of life is known.
 	NearEndOfLife, PastEndOfLife, WithDates, WithoutDates int
 	// Lag is the longest of any cluster.
@@ -90,9 +89,10 @@ func figuresOf(s *hubView) figures {
 		f.Clusters++
 		f.Lag = max(f.Lag, c.Lag)
 		count(&f.UpToDate, c.Patch == upToDate)
-		count(&f.Behind, c.Patch == behind)
+		count(&f.OnSchedule, c.Schedule == onSchedule)
+		count(&f.Overdue, c.Schedule == overdue)
 		count(&f.Unknown, c.Patch == patchUnknown)
-		count(&f.Planned, c.Patch == behind && c.Progress.planned())
+		count(&f.Delayed, c.Patch == behind && c.Schedule == "")
 		count(&f.WithDates, !c.Release.EndOfLife.IsZero())
 		count(&f.WithoutDates, c.Release.EndOfLife.IsZero())
 		count(&f.NearEndOfLife, c.NearEndOfLife)
@@ -175,8 +175,8 @@ func withoutDryRun(steps []advice.Step) []advice.Step {
 	return steps
 }
 
-// listPage is the page of all required actions, or of all Rollouts.
-type listPage[T requiredAction | *fleetv1.Rollout] struct {
+// listPage is the page of all required actions, policies or Rollouts.
+type listPage[T requiredAction | policyRow | *fleetv1.Rollout] struct {
 	List  []T
 	Pager pager
 }

@@ -25,7 +25,7 @@ func TestPages(t *testing.T) {
 	for path, want := range map[string]map[string][]string{
 		"/": {
 			".figures li": {
-				"Up to date 2 22% of 9, 2 unknown", "Behind 5 2 in a rollout", "Near end of life 1 within 90 days, 1 unknown", "Upgrading 1 1 active rollout",
+				"On schedule 4 44% of 9; 2 up to date, 2 unknown", "Overdue 0 3 delayed", "Near end of life 1 within 90 days, 1 unknown", "Upgrading 1 1 active rollout",
 				"Action required 3 see the next steps",
 			},
 			".action h3":      {"management cluster mgmt-b is not ready, and its 0 clusters wait", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},

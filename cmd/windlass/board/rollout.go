@@ -41,6 +41,9 @@ type rollout struct {
 	Earlier   truncatedList[string]
 	HasRecord bool
 	Unread    unread
+	Actions   []fleetv1.RecordedAction
+	// HasPolicy is false once that is deleted.
+	HasPolicy bool
 }
 
 func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
@@ -50,6 +53,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	clusters, q := s.fleet().in(reported), url.Values{"rollout": {ro.Namespace + "/" + ro.Name}}
 	page := rollout{
+		Actions: ro.Status.Actions, HasPolicy: s.Policy(ro.Namespace, ro.Spec.Policy.Name) != nil,
 		Rollout: reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.ReadErrors(),
 		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: plainTable(unfinished(clusters)),
 		All: link("/clusters", q, "sort", "progress"), HasRecord: ro.Status.EndedAt != nil && s.simulated == nil,

@@ -5,6 +5,7 @@ package board
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/subtle"
 	"embed"
 	"errors"
@@ -16,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
@@ -33,6 +35,12 @@ func (b *board) newRoutes() http.Handler {
 	routes.HandleFunc("GET /rollouts", b.page("rollouts.html", b.rolloutsPage))
 	routes.HandleFunc("GET /clusters", b.page("clusters.html", b.clustersPage))
 	routes.HandleFunc("GET /versions", b.page("versions.html", b.versionsPage))
+	routes.HandleFunc("GET /policies", b.page("policies.html", policiesPage))
+	routes.HandleFunc("GET /policy/{namespace}/{name}", b.page("policy.html", policyPage))
+	routes.HandleFunc("GET /report", b.page("report.html", b.reportPage))
+	routes.HandleFunc("GET /report.html", b.reportFile("html"))
+	routes.HandleFunc("GET /report.csv", b.reportFile("csv"))
+	routes.Handle("GET /report.css", http.FileServerFS(period.Assets))
 	routes.HandleFunc("GET /fleet", b.page("fleet.html", b.fleetPage))
 	routes.HandleFunc("GET /rollout/{namespace}/{name}", b.page("rollout.html", b.rolloutPage))
 	routes.HandleFunc("GET /record/{namespace}/{name}", b.page("record.html", b.recordPage))
@@ -51,12 +59,29 @@ func (b *board) newRoutes() http.Handler {
 	return routes
 }
 
-// ServeHTTP rejects requests of other web pages, which must not read the fleet through the user's browser.
+// ServeHTTP implements http.Handler.
 func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	admit := b.admitUser
+	if b.sharing != nil {
+		admit = b.sharing.admit
+	}
+	if !admit(w, r) {
+		return
+	}
+	h := w.Header()
+	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "same-origin") // with no-referrer a form that is sent without the script has no Origin
+	h.Set("Cache-Control", "no-store")
+	b.routes.ServeHTTP(w, r)
+}
+
+// admitUser rejects requests of other web pages, which must not read the fleet through the user's browser.
+func (b *board) admitUser(w http.ResponseWriter, r *http.Request) bool {
 	host, port, err := net.SplitHostPort(r.Host)
 	if err != nil || port != b.port || host != "localhost" && host != "127.0.0.1" {
 		http.Error(w, "the dashboard is served at http://localhost:"+b.port+" only", http.StatusForbidden)
-		return
+		return false
 	}
 	origin := r.Header.Get("Origin")
 	foreign := origin != "" && origin != "http://"+r.Host
@@ -66,18 +91,13 @@ func (b *board) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if foreign {
 		http.Error(w, "cross-origin requests are not allowed", http.StatusForbidden)
-		return
+		return false
 	}
 	if !b.authenticate(w, r) {
 		http.Error(w, "open the URL that windlass board printed when it started; it contains a token", http.StatusUnauthorized)
-		return
+		return false
 	}
-	h := w.Header()
-	h.Set("Content-Security-Policy", contentPolicy)
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "same-origin") // with no-referrer a form that is sent without the script has no Origin
-	h.Set("Cache-Control", "no-store")
-	b.routes.ServeHTTP(w, r)
+	return true
 }
 
 // authenticate reports whether a request has the secret. One that has it in its URL gets a cookie for the next ones.
@@ -109,7 +129,7 @@ type frame struct {
 }
 
 // sections are the entries of the navigation by the first element of a path, where they differ.
-var sections = map[string]string{"actions": "", "rollout": "rollouts", "record": "rollouts", "cluster": "clusters"}
+var sections = map[string]string{"actions": "", "rollout": "rollouts", "record": "rollouts", "cluster": "clusters", "policy": "policies"}
 
 func (b *board) newFrame(r *http.Request, l latest) frame {
 	section, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
@@ -135,7 +155,7 @@ func (b *board) page(name string, body func(*http.Request, *hubView) (title stri
 			return // the client has gone
 		}
 		use, status, f := page, http.StatusOK, b.newFrame(r, l)
-		if err == nil {
+		if err = cmp.Or(err, b.checkNamespace(r)); err == nil {
 			err = b.guard(func() (err error) { f.Title, f.Body, err = body(r, l.hubView); return err })
 		}
 		if err != nil {
@@ -172,6 +192,7 @@ func (b *board) readForm(r *http.Request) error {
 func (b *board) changes(w http.ResponseWriter, r *http.Request) {
 	const alive = 5 * time.Second // board.js reports a longer silence
 	w.Header().Set("Content-Type", "text/event-stream")
+	w.Header().Set("X-Accel-Buffering", "no") // NGINX would hold the events back.
 	response := http.NewResponseController(w)
 	again := time.NewTicker(alive)
 	defer again.Stop()

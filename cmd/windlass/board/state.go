@@ -19,33 +19,34 @@ import (
 type state string
 
 const (
-	stateFailed      state = "failed"
-	stateAction      state = "action-required"
-	stateUnhealthy   state = "unhealthy"
-	stateUnknown     state = "unknown"
-	stateUpgrading   state = "upgrading"
-	stateHolding     state = "holding"
-	stateDeferred    state = "deferred"
-	stateWaiting     state = "waiting"
-	stateBehind      state = "behind"
-	stateSkipped     state = "skipped"
-	stateNotFinished state = "not-finished"
-	stateIneligible  state = "ineligible"
-	stateRemoved     state = "removed"
-	stateNotCompared state = "not-compared"
-	stateUpgraded    state = "upgraded"
-	stateUpToDate    state = "up-to-date"
+	stateFailed          state = "failed"
+	stateAction          state = "action-required"
+	stateUnhealthy       state = "unhealthy"
+	stateUnknown         state = "unknown"
+	stateUpgrading       state = "upgrading"
+	stateHolding         state = "holding"
+	stateDeferred        state = "deferred"
+	stateWaiting         state = "waiting"
+	stateBehind          state = "behind"
+	stateSkipped         state = "skipped"
+	stateNotFinished     state = "not-finished"
+	stateIneligible      state = "ineligible"
+	stateRemoved         state = "removed"
+	stateNotCompared     state = "not-compared"
+	stateUpgraded        state = "upgraded"
+	stateAwaitingRelease state = "awaiting-release"
+	stateUpToDate        state = "up-to-date"
 )
 
 // states are ordered by urgency.
 var states = []state{
 	stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateBehind, stateSkipped,
-	stateNotFinished, stateIneligible, stateRemoved, stateNotCompared, stateUpgraded, stateUpToDate,
+	stateNotFinished, stateIneligible, stateRemoved, stateNotCompared, stateUpgraded, stateAwaitingRelease, stateUpToDate,
 }
 
 // fleetStates are the results of stateOf, and progressStates those of progressOf.
 var (
-	fleetStates    = []state{stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateWaiting, stateBehind, stateNotCompared, stateUpToDate}
+	fleetStates    = []state{stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateWaiting, stateBehind, stateNotCompared, stateAwaitingRelease, stateUpToDate}
 	progressStates = []state{
 		stateFailed, stateAction, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateSkipped, stateNotFinished, stateIneligible, stateRemoved, stateUpgraded,
 	}
@@ -55,6 +56,7 @@ var stateLabels = map[state]string{
 	stateFailed: "Failed", stateAction: "Action required", stateUnhealthy: "Unhealthy", stateUnknown: "Health unknown", stateUpgrading: "Upgrading",
 	stateHolding: "Holding", stateDeferred: "Deferred", stateWaiting: "Waiting", stateBehind: "Behind, not planned", stateSkipped: "Skipped", stateIneligible: "Ineligible",
 	stateNotFinished: "Not finished", stateRemoved: "Removed", stateNotCompared: "Not compared", stateUpgraded: "Upgraded", stateUpToDate: "Up to date",
+	stateAwaitingRelease: "Awaiting the next release",
 }
 
 // Label is the state in words.

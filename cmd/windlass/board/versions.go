@@ -65,7 +65,7 @@ type patch struct {
 // nextVersion is the next step of a policy. A policy with several versions has one for each minor version.
 type nextVersion struct {
 	fleetv1.PolicyStep
-	Policy, Link, Image, NextImage string
+	Policy, PolicyLink, Link, Image, NextImage string
 }
 
 func (n nextVersion) isNone() bool { return n.Next == "" && n.Reason != policy.ReasonStepCancelled }
@@ -105,7 +105,10 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 // releaseRow is an artifact in one policy.
 type releaseRow struct {
 	releases.Progress
-	Values, Tone string
+	// Name is that of the policy, without its namespace.
+	Name, Values, Tone string
+	// Verified means that the policy has verified the version for its followers. Only a way has it.
+	Verified bool
 	// Link is empty if the cluster that tried it no longer exists.
 	Link string
 }
@@ -115,7 +118,7 @@ var releaseTones = map[string]string{"OnTrial": "busy", "Passed": "good", "Suspe
 
 func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
 	for _, p := range releases.List(s.State, "", now) {
-		row := releaseRow{Progress: p, Tone: releaseTones[p.State]}
+		row := releaseRow{Progress: p, Name: p.Policy, Tone: releaseTones[p.State]}
 		row.Policy = s.Qualify(p.Namespace, p.Policy)
 		_, row.Values = release.SplitArtifact(p.Artifact)
 		if c := s.fleet().byKey[clusterKey{p.Namespace, p.TriedIn}]; c != nil {
@@ -181,6 +184,7 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 		}
 		for _, step := range steps {
 			next := nextVersion{PolicyStep: step, Policy: s.Qualify(p.Namespace, p.Name), NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next)}
+			next.PolicyLink = policyLink(p.Namespace, p.Name)
 			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
 				next.Link, next.Phase, next.Image = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase, images.Label(ro.Spec.Target)
 			}

@@ -173,6 +173,9 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		inspect("6-rollouts", "/rollouts", someScreens, "Halted 1 of 4")
 		inspect("6-clusters", "/clusters", someScreens, "6 clusters", hostile)
 		inspect("6-versions", "/versions", someScreens, "catalog vendor", "Near end of life")
+		inspect("6-policies", "/policies", someScreens, policy+" "+version+" 4")
+		inspect("6-policy", "/policy/"+env.HubNamespace+"/"+policy, someScreens, "1 of 1 upgraded")
+		inspect("6-report", "/report?group-by=tier", someScreens, "Promote by vera@example.com", "Not covered by any policy mgmt-eu/shop/lab-1", hostile)
 		inspect("6-error", "/clusters?state="+url.QueryEscape("<script>"), someScreens, `The parameter state is "<script>"`)
 	})
 
@@ -218,6 +221,8 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Eventually(text("body")).WithTimeout(2 * time.Minute).Should(And(ContainSubstring("holidays"), Not(ContainSubstring(away)), Not(ContainSubstring("berlin-nights"))))
 		Expect(get[bool](`document.activeElement.matches('nav a')`)).To(BeTrue())
 	})
+
+	It("is shared with one group through oauth2-proxy", func(ctx SpecContext) { testSharing(ctx, f) })
 
 	It("does nothing for another web page", func() {
 		do(chromedp.Navigate("data:text/html,<title>elsewhere</title>"))

@@ -52,6 +52,8 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 	})
 
 	It("shows one release in production, and the next one in staging", func() {
+		inspect("releases-states", "/", someScreens, "On schedule", "Overdue 0", "Awaiting the next release")
+		inspect("releases-policy", "/policy/fleet/production", someScreens, "Not started: policy staging has not verified v1.36.10", "v1.36.9 on 203 of 476")
 		inspect("releases-overview", "/?color=version", someScreens, "202 of 476", "Waiting: Soaking", "policy staging has not verified v1.36.10")
 		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
 		Expect(text(".summaries")()).NotTo(ContainSubstring(" ago"), "a rollout that only soaks is not overdue")
@@ -127,8 +129,11 @@ var _ = Describe("a simulation of 500 clusters", Ordered, func() {
 
 	It("searches, filters, sorts and pages the table", func() {
 		open("/")
-		click(".figures a", "Behind")
+		click(".figures a", "On schedule")
+		Eventually(address).Should(Equal("/clusters?patch=on-schedule"))
+		press("[name=patch]", kb.ArrowUp)
 		Eventually(address).Should(Equal("/clusters?patch=behind"))
+		Eventually(text("h2")).Should(Equal("255 clusters"))
 		click(".pager a", "Next")
 		Eventually(text(".pager span")).Should(Equal("51–100 of 255"))
 		Eventually(address).Should(Equal("/clusters?page=2&patch=behind"))

@@ -47,6 +47,7 @@ var _ = BeforeSuite(func() {
 	Expect(os.MkdirAll(os.Getenv("PICTURES"), 0o755)).To(Succeed())
 
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.Flag("disable-quic", true), chromedp.Flag("disable-gpu", true))
+	options = append(options, chromedp.Flag("ignore-certificate-errors", true)) // The Gitea of the tests has a self-signed one.
 	if os.Geteuid() == 0 {
 		options = append(options, chromedp.Flag("no-sandbox", true)) // Chromium does not start as root without this
 	}

@@ -54,22 +54,22 @@ func run(ctx context.Context, r release.Release, names string, install []string)
 		return err
 	}
 	defer func() { _ = os.RemoveAll(r.Dist) }()
-	hub, engine, err := r.MakeImages(ctx, platforms)
+	images, err := r.MakeImages(ctx, platforms)
 	if err != nil {
 		return err
 	}
-	for _, image := range []string{hub, engine} {
+	for _, image := range []string{images.Hub, images.Engine, images.Dashboard} {
 		if err := push(ctx, r, image); err != nil {
 			return fmt.Errorf("pushing %s: %w; the credentials are those of docker login or podman login", image, err)
 		}
 	}
-	repository, digest, _ := strings.Cut(hub, "@")
-	cmd := exec.CommandContext(ctx, install[0], append(install[1:], "--set=image.repository="+repository, "--set=image.digest="+digest)...)
+	repository, digest, _ := strings.Cut(images.Hub, "@")
+	cmd := exec.CommandContext(ctx, install[0], append(install[1:], "--set=image.repository="+repository, "--set=image.digest="+digest, "--set=dashboard.image="+images.Dashboard)...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("installing the hub: %w", err)
 	}
-	fmt.Printf("With --engine Agent, add:\n  --engine-image %s\n", engine)
+	fmt.Printf("With --engine Agent, add:\n  --engine-image %s\n", images.Engine)
 	return nil
 }
 

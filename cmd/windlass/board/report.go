@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package board
+
+import (
+	"cmp"
+	"errors"
+	"html/template"
+	"net/http"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/objects"
+)
+
+// reportView is the page of windlass report --since.
+type reportView struct {
+	period.Request
+	Fields []field
+	// Problem replaces Report if a parameter is invalid, so that the form stays.
+	Problem           string
+	Report            template.HTML
+	HTMLLink, CSVLink string
+}
+
+func reportRequest(r *http.Request) period.Request {
+	q := r.URL.Query()
+	return period.Request{
+		Since: cmp.Or(q.Get("since"), "30d"), Objective: cmp.Or(q.Get("objective"), period.DefaultObjective),
+		Policy: q.Get("policy"), Selector: q.Get("selector"), GroupBy: q.Get("group-by"),
+	}
+}
+
+func (s *hubView) namespaces() sets.Set[string] {
+	all := sets.New[string]()
+	for _, mc := range s.ManagementClusters {
+		all.Insert(mc.Namespace)
+	}
+	return all
+}
+
+// reportNamespace is a parameter only for a dashboard of all namespaces.
+func (s *hubView) reportNamespace(r *http.Request) string {
+	return cmp.Or(s.Namespace, r.URL.Query().Get("namespace"), cmp.Or(sets.List(s.namespaces())...), config.FleetNamespace)
+}
+
+func (o Options) buildReport(r *http.Request, s *hubView) (result period.Report, err error) {
+	if s.simulated != nil {
+		return result, notFound("A simulation has no records.")
+	}
+	state := &hubstate.State{Objects: s.Objects}
+	if s.Namespace == "" {
+		scope := hubstate.Scope{Namespace: s.reportNamespace(r), HubNamespace: o.HubNamespace, With: hubstate.Rollouts}
+		if state, err = hubstate.Read(r.Context(), s.hub, scope); err != nil {
+			return result, err
+		}
+		state.Leader = s.Leader
+	}
+	state.Records, err = objects.Shared[fleetv1.RolloutRecord](r.Context(), s.hub, state.Namespace)
+	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
+		return result, err
+	}
+	options, err := reportRequest(r).Parse(o.Now())
+	if err == nil {
+		result, err = period.Build(state, options)
+	}
+	if err != nil {
+		return result, &requestError{http.StatusBadRequest, "Invalid parameter: " + err.Error() + "."}
+	}
+	return result, nil
+}
+
+func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
+	const title = "Patch report"
+	page := reportView{Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()), CSVLink: link("/report.csv", r.URL.Query())}
+	policies, keys := sets.New[string](), sets.New[string]()
+	for _, p := range s.Policies {
+		policies.Insert(p.Name)
+	}
+	for _, wc := range s.WorkloadClusters {
+		for key := range wc.Labels {
+			keys.Insert(key)
+		}
+	}
+	page.Fields = []field{newField("policy", "Policy", page.Policy, optionsOf("All", policies)), newField("group-by", "Group by", page.GroupBy, optionsOf("Nothing", keys))}
+	if s.Namespace == "" {
+		page.Fields = append(page.Fields, newField("namespace", "Namespace", s.reportNamespace(r), optionsOf("", s.namespaces())[1:]))
+	}
+	result, err := b.buildReport(r, s)
+	if invalid, is := errors.AsType[*requestError](err); is && invalid.status == http.StatusBadRequest {
+		page.Problem = invalid.message
+		return title, page, nil
+	}
+	if err == nil {
+		page.Report, err = result.Fragment()
+	}
+	return title, page, err
+}
+
+func optionsOf(none string, values sets.Set[string]) []option {
+	all := []option{{Label: none}}
+	for _, value := range first(sets.List(values), maxOptions).List {
+		all = append(all, option{Value: value, Label: value})
+	}
+	return all
+}
+
+// reportFile serves the report as a download. A file has no banner, so it requires a reachable hub.
+func (b *board) reportFile(output string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		l, err := b.await(r.Context())
+		if err != nil || l.broken != "" {
+			http.Error(w, "the hub is unreachable: "+l.broken, http.StatusBadGateway)
+			return
+		}
+		result, err := b.buildReport(r, l.hubView)
+		if err != nil {
+			status := http.StatusBadGateway
+			if known, is := errors.AsType[*requestError](err); is {
+				status = known.status
+			}
+			http.Error(w, err.Error(), status)
+			return
+		}
+		w.Header().Set("Content-Type", "text/"+output+"; charset=utf-8")
+		w.Header().Set("Content-Disposition", "attachment; filename=patch-report-"+result.To.Format("2006-01-02")+"."+output)
+		_ = result.Print(w, output) // It fails only if the client has gone.
+	}
+}
