@@ -101,7 +101,8 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 			if canary.inProgress && !h.hasPassed(u) {
 				return "canary " + canary.cluster + " is in progress too"
 			}
-		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary): // It does not get this release, so needsTrial applies.
+		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary), h.runsLaterMinor(canary):
+			// It does not get this release, so needsTrial applies.
 		case !h.isPassedOver(canary) && !h.isDismissed(canary):
 			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
 		}
@@ -136,6 +137,15 @@ func (h *history) cannotTakeVersion(canary *seenUpgrade) bool {
 	started := specVersion(cluster)
 	unfinished := func(g *group) bool { return g.version() != started || g.upgrading() }
 	return started != h.rollouts[canary.rollout].Spec.Target.Version && slices.ContainsFunc(h.env.groupsOf(keyOf(canary.server, cluster)), unfinished)
+}
+
+// runsLaterMinor reports whether the target would downgrade a node of a canary to an earlier minor version.
+func (h *history) runsLaterMinor(canary *seenUpgrade) bool {
+	if canary.changed || h.env.Object(canary.server, "Cluster", canary.cluster) == nil {
+		return false
+	}
+	_, newest := h.env.VersionRange(canary.server, canary.cluster)
+	return newest != "" && MinorsAhead(newest, h.rollouts[canary.rollout].Spec.Target.Version) > 0
 }
 
 // hasMissedPreviousStep reports whether the step to the previous minor version has rightly continued without a canary.

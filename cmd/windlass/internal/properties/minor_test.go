@@ -97,6 +97,7 @@ func TestOnePolicyPatchesTheClustersThatAwaitItsMinorUpgrade(t *testing.T) {
 func TestAnExpediteNeitherHastensNorSupersedesAMinorUpgrade(t *testing.T) {
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.startMinorInOnePolicy()
+		f.Run(5 * time.Minute)
 		f.publish(urgentPatch)
 		f.publish("v1.34.3")
 		f.want(expedite+" v1.34.3 --policy=production", "2 more clusters", "p1: policy production installs v1.34.3 as a minor upgrade")
