@@ -101,7 +101,7 @@ func TestAChatGetsItsMessagesInOrderWhileAnotherHangs(t *testing.T) {
 	if diff := cmp.Diff(`{"text":"MemberBack: management cluster eu in namespace fleet: back (2026-12-01T12:00:00Z)"}`, <-told); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	if n := len(r.EventRecorder.(*events.FakeRecorder).Events); n != len(notes)+2 {
+	if n := len(r.EventRecorder.(*events.FakeRecorder).Events); n != len(notes)+3 {
 		t.Errorf("%d events", n)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -68,6 +69,7 @@ func (s Series) RecordLags(status *fleetv1.RolloutPolicyStatus, now time.Time) {
 		}
 		outdated.Insert(release.OnEarlierMinor(s.state(), targets)...)
 	}
+	outdated.Insert(s.unfinishedIn(status.Rollout)...)
 	status.Outdated = new(int32(outdated.Len()))
 }
 
@@ -128,4 +130,18 @@ func lagOf(g fleetv1.LagGroup) release.Lag {
 func lagKey(workloadCluster string) string {
 	hash := sha256.Sum256([]byte(workloadCluster))
 	return base64.RawURLEncoding.EncodeToString(hash[:6])
+}
+
+// unfinishedIn names the WorkloadClusters that a running rollout has yet to upgrade. No lag shows a target such as a new machine template.
+func (s Series) unfinishedIn(rollout string) (names []string) {
+	ro := ByName(s.Rollouts)[rollout]
+	if ro == nil || ro.Status.EndedAt != nil || s.Policy.Spec.Target.Follow != nil {
+		return nil
+	}
+	for _, cu := range s.Inventory.Upgrades {
+		if cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil && !policy.ClusterPhase(cu.Status.Phase).Ended() {
+			names = append(names, cu.Spec.WorkloadCluster.Name)
+		}
+	}
+	return names
 }

@@ -84,7 +84,11 @@ func (h *hub) newEvents() []string {
 	for {
 		select {
 		case e := <-h.events.Events:
-			all = append(all, e)
+			if reason := strings.Fields(e)[1]; reason == "WaveStarted" || reason == "WaveCompleted" {
+				h.waveEvents++
+			} else {
+				all = append(all, e)
+			}
 		default:
 			return all
 		}

@@ -30,6 +30,9 @@ func TestEventsGrowNeitherWithClustersNorWithTime(t *testing.T) {
 		if got := h.newEvents(); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 			t.Errorf("events of an hour: %q, want one %s", got, want)
 		}
+		if h.waveEvents > 2 {
+			t.Errorf("one wave has %d events", h.waveEvents)
+		}
 	}
 }
 

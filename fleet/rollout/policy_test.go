@@ -201,7 +201,7 @@ func TestThePolicyReportsItsState(t *testing.T) {
 		h.get("k8s", p)
 		want := fleetv1.RolloutPolicyStatus{
 			ObservedGeneration: 1, Target: "channel=1.33-classic/stable", Rollout: ro.Name, Number: 1, Selected: 6,
-			Canaries: 1, Behind: &fleetv1.ClustersBehind{}, ClusterNames: &fleetv1.ClusterNames{},
+			Canaries: 1, Behind: &fleetv1.ClustersBehind{}, Outdated: new(int32(0)), ClusterNames: &fleetv1.ClusterNames{},
 			Waves: []fleetv1.EffectiveWave{
 				{Name: "canaries", Clusters: 1, MaxConcurrency: 1}, {Name: "rest", Clusters: 2, MaxConcurrency: 2},
 			},
