@@ -218,7 +218,7 @@ func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
 	case version.Fits(kubelet, wanted):
 		return ""
 	case slices.ContainsFunc(v.scopes, func(s *scope) bool { return slices.Contains(s.clusters, wc) }):
-		return "its policy cannot upgrade it; windlass explain shows why"
+		return "its policy cannot upgrade it"
 	}
 	return "no policy selects it"
 }

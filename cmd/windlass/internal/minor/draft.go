@@ -123,18 +123,22 @@ func (d *drafter) add(name string, stages []*stage) error {
 }
 
 func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, waves []*wave) {
-	add := func(reason, start, rest string) {
-		d.result.Steps = append(d.result.Steps, draft.Step{Reason: reason, Command: hint.ForHub(start, d.HubFlags) + " " + rest + " -n " + d.Namespace})
+	add := func(reason, command string) {
+		d.result.Steps = append(d.result.Steps, draft.Step{Reason: reason, Command: command})
 	}
 	t := p.Spec.Target
-	add("Before you apply it, find removed APIs and whatever else would obstruct the upgrade", "windlass preflight", "--to "+t.Version)
+	add("Before you apply it, find removed APIs and whatever else would obstruct the upgrade",
+		hint.ForHub("windlass preflight", d.HubFlags)+" --to "+t.Version+" -n "+d.Namespace)
 	if names, _ := d.namespace.Series(p).MissingValues(t.Version); len(names) > 0 {
-		add("Publish its node images", "windlass catalog add", t.ValuesFrom+" "+t.Version+" --value "+strings.Join(names, "=… --value ")+"=…")
+		add("Publish its node images",
+			hint.ForHub("windlass catalog add", d.HubFlags)+" "+t.ValuesFrom+" "+t.Version+" --value "+strings.Join(names, "=… --value ")+"=…"+" -n "+d.Namespace)
 	}
 	for _, w := range waves {
 		if w.Approval != nil {
-			add("Another user approves these waves, one by one or all at once", "windlass approve", p.Name+" "+w.Name+` --reason="…"`)
+			add("Another user approves these waves, one by one or all at once",
+				hint.ForHub("windlass approve", d.HubFlags)+" "+p.Name+" "+w.Name+` --reason="…"`+" -n "+d.Namespace)
 		}
 	}
-	add("When it has finished, delete it", "kubectl delete", "rolloutpolicy "+p.Name)
+	add("When it has finished, delete it",
+		hint.ForHub("kubectl delete", d.HubFlags)+" rolloutpolicy "+p.Name+" -n "+d.Namespace)
 }

@@ -196,7 +196,7 @@ func (b *builder) outlook(u *next.Upgrade, row Row) string {
 			return none + ": " + step.Message
 		}
 	}
-	if p.Spec.Target.Version != "" {
+	if isNewer(row.To, p.Spec.Target.Version) {
 		return none + ": policy " + p.Name + " has the fixed target " + p.Spec.Target.Version
 	}
 	return none
