@@ -103,7 +103,9 @@ func (s *step) comesAfter(turn *step) bool {
 // patchesMeanwhile reports whether a step only patches clusters that a running minor upgrade has not reached, which may take weeks.
 func (s *step) patchesMeanwhile(steps []*step) bool {
 	raisesMinor := func(higher *step) bool {
-		return higher.Minor > s.Minor && higher.Last.Running && higher.Last.RaisesMinor
+		last := higher.Last
+		hasDecided := last.Done+last.Active > 0 || last.Reason != "" // Until then, its first clusters seem to wait too.
+		return higher.Minor > s.Minor && last.Running && last.RaisesMinor && hasDecided && last.Pending+last.Deferred > 0
 	}
 	if s.policy.Following == nil || s.Proposal == nil || !slices.ContainsFunc(steps, raisesMinor) {
 		return false

@@ -121,7 +121,10 @@ func omitLeavingMinor(s *State, in *plan.Input, r *Record) {
 			leaving[u.Cluster] = true
 		}
 	}
-	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return leaving[c.ID] })
+	staying := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return leaving[c.ID] })
+	if r.draft || len(staying) > 0 { // A rollout that exists needs a plan, with which it ends once its clusters have left.
+		in.Candidates = staying
+	}
 }
 
 func inStep(c *plan.Candidate, t plan.Target) bool {

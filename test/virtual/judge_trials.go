@@ -101,9 +101,8 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 			if canary.inProgress && !h.hasPassed(u) {
 				return "canary " + canary.cluster + " is in progress too"
 			}
-		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary), h.runsLaterMinor(canary):
-			// It does not get this release, so needsTrial applies.
-		case !h.isPassedOver(canary) && !h.isDismissed(canary):
+		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary): // It does not get this release, so needsTrial applies.
+		case !h.isPassedOver(canary) && !h.isDismissed(canary) && !h.runsLaterMinor(canary):
 			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
 		}
 	}
