@@ -53,8 +53,8 @@ func cloneLimits(limits []policy.Limit) []policy.Limit {
 func (r *rollout) countActiveElsewhere() {
 	v := r.views[slices.Index(r.rollouts, r)]
 	for _, other := range r.rollouts {
-		if other != r && v.waves[other] != other.startingWave() {
-			v.waves[other], v.changed = other.startingWave(), append(v.changed, other.clusters...)
+		if other != r && v.waves[other] != other.contestedWave() {
+			v.waves[other], v.changed = other.contestedWave(), append(v.changed, other.clusters...)
 		}
 	}
 	// Other rollouts only affect which clusters start.
@@ -176,7 +176,7 @@ func hasPrecedence(r, other *rollout) bool {
 
 // isAboutToUpgrade reports whether the rollout is at the wave of this cluster, and the cluster is not done.
 func (r *rollout) isAboutToUpgrade(rc *rolloutCluster) bool {
-	c, wave := &r.fleet.Clusters[rc.index], r.startingWave()
+	c, wave := &r.fleet.Clusters[rc.index], r.contestedWave()
 	return wave != "" && !cluster.Final(c.Phase) && c.Wave >= 0 && c.Wave < len(r.fleet.Waves) && r.fleet.Waves[c.Wave].Name == wave
 }
 
@@ -186,4 +186,12 @@ func (r *rollout) startingWave() string {
 		return d.Current
 	}
 	return ""
+}
+
+// contestedWave is startingWave, unless a step of a policy waits for a time or a user. As on the hub, others may then take its clusters.
+func (r *rollout) contestedWave() string {
+	if why := r.lastDecision.Waiting; r.in.Step != "" && why != nil && policy.ReasonIs(why.Reason, policy.Idle) {
+		return ""
+	}
+	return r.startingWave()
 }

@@ -96,6 +96,14 @@ func (r *rollout) addCluster(i int) {
 		shared = newSharedCluster(*c, r.now)
 		r.sharedClusters[c.Path] = shared
 	}
+	if c.Phase == policy.Progressing || c.Phase == policy.Verifying {
+		// Another rollout may have taken this upgrade for a foreign claim, and for a fault.
+		shared.claimedBy = ""
+		if c.Health == policy.Healthy {
+			shared.health = c.Health
+			shared.healthSince = c.HealthSince
+		}
+	}
 	c.Health, c.HealthSince, c.Checks = shared.health, shared.healthSince, nil
 	rc := newRolloutCluster(r, i, shared)
 	r.clusters = append(r.clusters, rc)

@@ -95,7 +95,8 @@ func TestOnePolicyPatchesTheClustersThatAwaitItsMinorUpgrade(t *testing.T) {
 }
 
 func TestAnExpediteNeitherHastensNorSupersedesAMinorUpgrade(t *testing.T) {
-	onRoutes(t, routes[:2], func(f *stagedFleet) {
+	// In place, a minor upgrade follows its channel to each new patch, expedited or not.
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.startMinorInOnePolicy()
 		f.Run(5 * time.Minute)
 		f.publish(urgentPatch)
