@@ -9,6 +9,7 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // view is the state of all rollouts that the fleet of one rollout reflects.
@@ -53,8 +54,8 @@ func cloneLimits(limits []policy.Limit) []policy.Limit {
 func (r *rollout) countActiveElsewhere() {
 	v := r.views[slices.Index(r.rollouts, r)]
 	for _, other := range r.rollouts {
-		if other != r && v.waves[other] != other.contestedWave() {
-			v.waves[other], v.changed = other.contestedWave(), append(v.changed, other.clusters...)
+		if other != r && v.waves[other] != other.contestedWave(r) {
+			v.waves[other], v.changed = other.contestedWave(r), append(v.changed, other.clusters...)
 		}
 	}
 	// Other rollouts only affect which clusters start.
@@ -159,7 +160,7 @@ func (r *rollout) updateRival(path string) bool {
 func (r *rollout) competingRollout(path string) *policy.Rival {
 	for _, other := range r.rollouts {
 		rc := other.byPath[path]
-		if other != r && rc != nil && hasPrecedence(other, r) && other.isAboutToUpgrade(rc) {
+		if other != r && rc != nil && hasPrecedence(other, r) && other.contestedWave(r) != "" && other.isAboutToUpgrade(rc) {
 			return &policy.Rival{Rollout: other.in.Name, Priority: other.in.Priority}
 		}
 	}
@@ -176,7 +177,7 @@ func hasPrecedence(r, other *rollout) bool {
 
 // isAboutToUpgrade reports whether the rollout is at the wave of this cluster, and the cluster is not done.
 func (r *rollout) isAboutToUpgrade(rc *rolloutCluster) bool {
-	c, wave := &r.fleet.Clusters[rc.index], r.contestedWave()
+	c, wave := &r.fleet.Clusters[rc.index], r.startingWave()
 	return wave != "" && !cluster.Final(c.Phase) && c.Wave >= 0 && c.Wave < len(r.fleet.Waves) && r.fleet.Waves[c.Wave].Name == wave
 }
 
@@ -188,9 +189,10 @@ func (r *rollout) startingWave() string {
 	return ""
 }
 
-// contestedWave is startingWave, unless a step of a policy waits for a time or a user. As on the hub, others may then take its clusters.
-func (r *rollout) contestedWave() string {
-	if why := r.lastDecision.Waiting; r.in.Step != "" && why != nil && policy.ReasonIs(why.Reason, policy.Idle) {
+// contestedWave is startingWave as another rollout sees it. While a minor upgrade waits for a time or a user, a patch may take its clusters.
+func (r *rollout) contestedWave(other *rollout) string {
+	why := r.lastDecision.Waiting
+	if why != nil && policy.ReasonIs(why.Reason, policy.Idle) && version.LaterMinor(r.in.Target, other.in.Target) {
 		return ""
 	}
 	return r.startingWave()
