@@ -46,7 +46,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if c.Urgent != nil || s.Expedite != (Expedite{}) || s.hasMoved || s.usesRareWindow(c) {
+		if isHastened(c, s.Expedite) || s.hasMoved || s.usesRareWindow(c) {
 			return nil
 		}
 		if c.InFlight() || s.reportsWait(i, true) {
@@ -62,6 +62,9 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	s.schedules.recheckAll()
 	return n
 }
+
+// isHastened reports whether an UpgradeNow or an Expedite action applies to a cluster.
+func isHastened(c *Cluster, e Expedite) bool { return c.Urgent != nil || e != (Expedite{}) }
 
 // hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.
 func (s *rolloutSnapshot) hasStableEvidence() bool {

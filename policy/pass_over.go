@@ -33,7 +33,7 @@ func (s *rolloutSnapshot) passedOverAt(c *Cluster) time.Time {
 	}
 	gone := c.Phase == Removed || c.Phase == Ineligible
 	switch {
-	case c.Phase == Ineligible && c.LeftMinor: // That is no fault, so it needs no recovery.
+	case c.hasLeftMinor(): // That is no fault, so it needs no recovery.
 		return s.now
 	case !s.Recovers, s.artifacts.of(c).reached(c) && !c.deferredLocally():
 	case gone && s.findCluster(func(other *Cluster) bool { return other.Phase != Removed }) != nil:
@@ -197,3 +197,5 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 	}
 	return w.deferred > 0 && s.findCluster(s.isAvailable) != nil
 }
+
+func (c *Cluster) hasLeftMinor() bool { return c.Phase == Ineligible && c.LeftMinor }

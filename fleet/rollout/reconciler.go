@@ -223,7 +223,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 	if err := r.finalizer().record(ctx, h, status); err != nil {
 		return reconcile.Result{}, r.reportDenial(ctx, ro, policy.ReasonRequestFailed, err)
 	}
-	if expedited || report.Closes(ro.Status, status) || evidenceChanged(&ro.Status, &status) {
+	if expedited || precedesStarts(&ro.Status, &status) {
 		if err := r.reportStatus(ctx, ro, status, f, d); err != nil {
 			return reconcile.Result{}, err
 		}
@@ -249,6 +249,11 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 func onlyDetailsChanged(was, is *fleetv1.RolloutStatus) bool {
 	return is.Phase == was.Phase && is.Wave == was.Wave && is.EndedAt == nil && slices.Equal(is.RequestedBy, was.RequestedBy) &&
 		len(is.CheckHistory.Failures) == len(was.CheckHistory.Failures)
+}
+
+// precedesStarts reports whether a status has to be stored before the starts that follow from it.
+func precedesStarts(was, is *fleetv1.RolloutStatus) bool {
+	return report.Closes(*was, *is) || evidenceChanged(was, is)
 }
 
 // evidenceChanged reports whether an artifact has a new result, which is written before the starts that follow from it.

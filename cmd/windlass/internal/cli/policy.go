@@ -82,10 +82,7 @@ func policyCommand(o *options) *cobra.Command {
 		},
 	}
 	generate.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File with the output of windlass inventory -o yaml, or - for standard input")
-	generate.Flags().BoolVar(&request.Follow, "follow", false, "Install each patch release of a cluster's minor version")
-	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
-	generate.Flags().StringArrayVar(&windows, "window", nil, "Upgrade only in this weekly window, such as 'Sat 22:00-04:00' or 'Mon-Fri 01:00-05:00'; can be repeated")
-	generate.Flags().StringVar(&request.Zone, "zone", "", "Time zone of the windows, such as Europe/Berlin, or cluster for that of each cluster. Default: UTC")
+	draftFlags(generate, &request, &windows)
 	minorFlags(generate.Flags(), &upgrade)
 	command.AddCommand(generate)
 	return command
@@ -169,4 +166,11 @@ func (o *options) draftInput(c *cobra.Command, paths []string) (*files.Objects, 
 			objects.Clusters[i].Path(), objects.Clusters[i].Namespace, namespace)
 	}
 	return objects, namespace, nil
+}
+
+func draftFlags(generate *cobra.Command, request *draft.Request, windows *[]string) {
+	generate.Flags().BoolVar(&request.Follow, "follow", false, "Install each patch release of a cluster's minor version")
+	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
+	generate.Flags().StringArrayVar(windows, "window", nil, "Upgrade only in this weekly window, such as 'Sat 22:00-04:00' or 'Mon-Fri 01:00-05:00'; can be repeated")
+	generate.Flags().StringVar(&request.Zone, "zone", "", "Time zone of the windows, such as Europe/Berlin, or cluster for that of each cluster. Default: UTC")
 }

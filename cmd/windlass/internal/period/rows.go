@@ -123,7 +123,7 @@ func (l *ledger) see(s sighting) {
 		}
 	case s.since.Equal(l.open.Since):
 	case s.since.IsZero() && l.last.isRunning():
-	case l.last.in.recalled, l.last.in.valuesRecalled && l.open.From == l.open.To:
+	case l.last.in.recalled, l.lackedOnlyRecalledImage():
 		l.open = nil // The cluster was not due to get that release.
 	case isNewer(s.version, l.open.From) && !l.touched:
 		l.abandon(elsewhere, s.at)
@@ -142,6 +142,10 @@ func (l *ledger) see(s sighting) {
 	}
 	l.open.To = cmp.Or(s.wants, l.open.To)
 	l.knownBehindUntil(s.at)
+}
+
+func (l *ledger) lackedOnlyRecalledImage() bool {
+	return l.last.in.valuesRecalled && l.open.From == l.open.To
 }
 
 func (l *ledger) knownBehindUntil(at time.Time) {
