@@ -16,7 +16,7 @@ import (
 const (
 	noStart    = "its rollout has not recorded since when it was behind"
 	elsewhere  = "it was upgraded by another tool, or the record is missing"
-	unverified = "it is no longer behind, but no rollout has verified that"
+	unverified = "the hub no longer counts that lag, but no rollout has verified a patch"
 	deleted    = "it was deleted, moved or unregistered before it was patched"
 )
 
@@ -122,7 +122,8 @@ func (l *ledger) see(s sighting) {
 			l.abandon(elsewhere, s.at)
 		}
 	case s.since.Equal(l.open.Since):
-	case s.since.IsZero() && l.last.isRunning():
+	case l.last.isRunning():
+		// After its last machine, the lag is already that of the next release, if there is one.
 	case l.last.in.recalled, l.lackedOnlyRecalledImage():
 		l.open = nil // The cluster was not due to get that release.
 	case isNewer(s.version, l.open.From) && !l.touched:

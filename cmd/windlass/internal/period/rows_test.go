@@ -79,6 +79,7 @@ func TestUpgradesMergeIntoRows(t *testing.T) {
 		"another tool after a patch":    {[]attempt{patch}, runs("33.3", 0), []string{"Met 4d", "Unknown -"}},
 		"a failed check":                {[]attempt{failed}, runs("33.2", 0), []string{"Unknown 24h"}},
 		"being verified":                {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 0), []string{"Open 5d"}},
+		"verifying, and behind again":   {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 48), []string{"Open 5d"}},
 		"deleted in time":               {[]attempt{with(func(a *attempt) { a.result = fleetv1.UpgradeRemoved })}, nil, []string{"Unknown 4d"}},
 		"deleted when overdue":          {[]attempt{{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 31, result: fleetv1.UpgradeRemoved}}, nil, []string{"Late 30d missed"}},
 		"a minor upgrade is no patch":   {[]attempt{patch, {from: "33.2", to: "34.1", planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
