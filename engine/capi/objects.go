@@ -237,6 +237,8 @@ type Machine struct {
 	Version, KubeletVersion, Architecture string
 	NodeName, Phase                       string
 	NodeReady, NodeHealthy, HealthCheck   Status
+	// AwaitsRemediation means that a MachineHealthCheck has given it up, and that its node group has yet to delete or keep it.
+	AwaitsRemediation bool
 	// SpecUpToDate means that the machine has its node group's current spec. If it is False, the machine will be replaced. It
 	// is Unknown if not reported. After an in-place upgrade the node's version differs from spec.version; that alone does not
 	// make it False.
@@ -362,6 +364,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		OSImage:        o.text("status", "nodeInfo", "osImage"),
 		Kernel:         o.text("status", "nodeInfo", "kernelVersion"),
 
+		AwaitsRemediation:  o.findCondition("OwnerRemediated").text("reason") == reasonAwaitsRemediation,
 		CertificatesExpire: parseTime(o.text("status", "certificatesExpiryDate")),
 	}
 }

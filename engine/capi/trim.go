@@ -263,6 +263,10 @@ func trimConditions(all []any) []any {
 			})
 			continue
 		}
+		if reason == reasonAwaitsRemediation {
+			trimmed = append(trimmed, map[string]any{"type": kind, "status": status, "reason": reason})
+			continue
+		}
 		if reason != reasonUpdating {
 			reason = "" // no other reason is read
 		}
@@ -274,6 +278,8 @@ func trimConditions(all []any) []any {
 	}
 	return trimmed
 }
+
+const reasonAwaitsRemediation = "WaitingForRemediation"
 
 type condition struct{ kind, status, reason string }
 

@@ -63,7 +63,7 @@ func (g group) checkAbort() undoCheck {
 		switch isNew := !g.isTarget(m.Version); {
 		case isNew:
 			mayBeMember = mayBeMember || m.ProviderID != ""
-			if !m.Deleting {
+			if !m.Deleting && !m.AwaitsRemediation { // The provider remediates before it reads the version.
 				stuck++
 			}
 		case !m.Deleting && m.Health().Good() && m.Etcd().Status != capi.False:
