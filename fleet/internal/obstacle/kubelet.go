@@ -61,13 +61,14 @@ func unknownKubelet(s subject) []match {
 	return nil
 }
 
-// needsNewKubelet reports whether the version is still to be written, and nothing shows that the current image has it.
+// needsNewKubelet reports whether the version is still to be written, and nothing shows that the current image has it. The
+// image of a rollback has run that version before.
 func (s subject) needsNewKubelet() bool {
 	written := s.group.Version
 	if s.Cluster.ClusterClass != "" && s.Cluster.ControlPlane != nil { // A deferred pool has the templates of the previous topology.
 		written = s.Cluster.ControlPlane.Version
 	}
-	if s.InPlace || s.Target == "" || version.Fits(written, s.Target) || version.LaterMinor(written, s.Target) {
+	if s.InPlace || s.Restores || s.Target == "" || version.Fits(written, s.Target) || version.LaterMinor(written, s.Target) {
 		return false
 	}
 	return !version.Fits(s.versionInImage(), s.Target) && !slices.ContainsFunc(s.sameImage(), s.runsTarget)

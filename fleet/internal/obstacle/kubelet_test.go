@@ -59,6 +59,7 @@ func TestAFixedKubeletStopsOnlyWhatCannotWork(t *testing.T) {
 		"a new image":                  {edits{getsImage("ami-2")}, ""},
 		"a value to be published":      {edits{getsImage("${values.image}")}, ""},
 		"the same image":               {edits{getsImage("ami-1")}, "certain"},
+		"a rollback to the same image": {edits{getsImage("ami-1"), func(u *Upgrade) { u.Restores = true }}, ""},
 		"a new template":               {edits{func(u *Upgrade) { u.ClusterAPI.Templates.ControlPlane = "${cluster}-new" }}, ""},
 		"the same template":            {edits{func(u *Upgrade) { u.ClusterAPI.Templates.ControlPlane = "${cluster}-cp" }}, "certain"},
 		"the same version":             {edits{func(u *Upgrade) { u.Target = "v1.33.4" }}, ""},
