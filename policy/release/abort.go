@@ -34,6 +34,8 @@ type way struct {
 	upgrades  []*Upgrade
 	details   []Details
 	requested bool
+	// newVersion means that one of them has installed a version.
+	newVersion bool
 }
 
 // restoreGroups is restoration for single node groups.
@@ -99,7 +101,7 @@ func (back way) predatesVersion(g NodeGroup, details []Details, v string) bool {
 // undoneIn returns the upgrades that are undone in a node group: those after the last one that has verified it with a new version.
 func (back way) undoneIn(g NodeGroup) []Details {
 	returnsRunning := back.requested && g.Kind == "MachineDeployment"
-	if returnsRunning || !slices.ContainsFunc(back.upgrades, (*Upgrade).changesVersion) {
+	if returnsRunning || !back.newVersion {
 		return back.details
 	}
 	if i := slices.IndexFunc(back.details, func(d Details) bool { return slices.Contains(d.Verified, g.id()) }); i >= 0 {

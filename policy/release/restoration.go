@@ -80,7 +80,7 @@ func (s *State) restoration(history []*Upgrade, w *Workload, requested bool) (r 
 	case changesVersion && slices.ContainsFunc(history[slices.Index(history, first)+1:], first.wasPlannedWithout):
 		return r, "another rollout has changed its version since its upgrade was planned, so what it had then is not recorded"
 	case changesVersion, slices.ContainsFunc(details, Details.namesTemplates):
-		r, whyNot = s.restoreGroups(way{w, upgrades, details, requested})
+		r, whyNot = s.restoreGroups(way{w, upgrades, details, requested, changesVersion && !foundItsVersion(history, first)})
 	default:
 		r = restoreImages(w, details, last.Declared)
 	}
@@ -131,6 +131,14 @@ func (u *Upgrade) changesVersion() bool {
 func (u *Upgrade) wasPlannedWithout(earlier *Upgrade) bool {
 	isOlder := func(kubelet string) bool { return version.Newer(earlier.Version, kubelet) }
 	return earlier.succeeded() && earlier.EndedAt.After(u.CreatedAt) && lists.Every(u.From, isOlder)
+}
+
+// foundItsVersion reports whether the last upgrades of a cluster, from first on, have only the version that an earlier one had verified.
+// The plan of first does not show that if the earlier one was still running.
+func foundItsVersion(history []*Upgrade, first *Upgrade) bool {
+	return slices.ContainsFunc(history[slices.Index(history, first)+1:], func(earlier *Upgrade) bool {
+		return earlier.succeeded() && earlier.EndedAt.After(first.CreatedAt) && earlier.Version == history[0].Version
+	})
 }
 
 // before follows a field back through some upgrades, and reports whether any of them has changed it in any pool.

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -77,4 +78,20 @@ func TestASuspensionRequiresActionOnceItsUpgradeIsDeleted(t *testing.T) {
 	f.request("resume", fleetv1.VerbResume)
 	f.Run(time.Hour)
 	f.wantStatus("^2 actions required", "VersionSuspended.* kubectl edit rolloutpolicy .* windlass cancel", "eu-md is paused", "!accept-unverified")
+}
+
+func TestTemplatesThatWerePlannedDuringAPatchOfAnotherPolicyAreAllUndone(t *testing.T) {
+	t.Parallel()
+	f := newTemplateFleet(t)
+	f.apply(to(newVersion))
+	f.RunUntil(time.Hour, func() bool { return f.specVersion("eu-md") == newVersion })
+	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other.Spec.Target = withBadWorkers()
+	other.Spec.Target.ClusterAPI.Templates.ControlPlane = "good"
+	rollsBackPatches(&other.Spec)
+	f.Create(other)
+	f.awaitRollback(fleetv1.RolloutSucceeded)
+	if diff := cmp.Diff(map[string]string{"cp": newVersion + ": " + initial, "md": newVersion + ": " + initial}, f.groups("eu")); diff != "" {
+		t.Errorf("node groups (-want +got):\n%s", diff)
+	}
 }
