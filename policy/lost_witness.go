@@ -19,7 +19,7 @@ func (c *Cluster) isDeleted() bool { return c.Phase == Removed || c.Phase == Suc
 // removal describes a cluster for which isDeleted is true.
 func (c *Cluster) removal() string {
 	if c.Reverted {
-		return "was reverted by another client"
+		return "was reverted by another client or policy"
 	}
 	return "was deleted, moved or unregistered"
 }

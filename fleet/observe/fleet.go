@@ -325,7 +325,8 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		c.Health, c.HealthSince = health(wc, b.hub.Members[cu.Spec.ManagementCluster])
 		c.PausedSince, c.UnpausedAt = pause(wc)
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
-		if artifact := b.hub.Rollout.Status.Artifact(cu.Spec.Artifact); artifact.Evidence != fleetv1.ArtifactFailed && revert.Since(wc, cu) {
+		hasLostArtifact := revert.Since(wc, cu) || b.isOverwritten(cu)
+		if hasLostArtifact && b.hub.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence != fleetv1.ArtifactFailed {
 			c.Reverted = true
 			c.Removed = true
 			c.Health = policy.HealthUnknown

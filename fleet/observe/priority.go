@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -117,5 +118,21 @@ func (b *builder) hasLeftMinor(cu *fleetv1.ClusterUpgrade) bool {
 	return slices.ContainsFunc(b.hub.Upgrades, func(other *fleetv1.ClusterUpgrade) bool {
 		hasStarted := other.Spec.WorkloadCluster == cu.Spec.WorkloadCluster && other.Status.StartedAt != nil
 		return hasStarted && len(other.Spec.Owners) > 0 && release.MinorNumber(other.Spec.Owners[0].Version) > release.MinorNumber(spec.Target.Version)
+	})
+}
+
+// isOverwritten reports whether another policy has given a witness other images of the same version. Its soak would then test those.
+func (b *builder) isOverwritten(cu *fleetv1.ClusterUpgrade) bool {
+	isWitness := cu.Spec.Trial || cu.Spec.Wave == fleetv1.WaveCanaries
+	if !isWitness || !b.hub.Policy.RecoversAutomatically() || cu.Status.Phase != fleetv1.UpgradeSucceeded || cu.Spec.ClusterAPI == nil {
+		return false
+	}
+	return slices.ContainsFunc(b.hub.Upgrades, func(later *fleetv1.ClusterUpgrade) bool {
+		if later.Spec.WorkloadCluster != cu.Spec.WorkloadCluster || later.Spec.Artifact == cu.Spec.Artifact {
+			return false
+		}
+		ro, own := ByName(b.hub.Rollouts)[later.Spec.Rollout.Name], b.hub.Rollout.Spec
+		isRival := ro != nil && !ro.IsRollback() && ro.Spec.Policy.UID != own.Policy.UID && ro.Spec.Target.Version == own.Target.Version
+		return isRival && write.First(&later.Status).Started() && !later.Status.StartedAt.Before(cu.Status.EndedAt)
 	})
 }

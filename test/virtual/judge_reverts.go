@@ -54,3 +54,19 @@ func (h *history) hasGoneBack(u *seenUpgrade) bool {
 		return CompareVersions(now.version, after.version) < 0 || now.image != after.image && slices.Contains(u.imagesBefore, now.image)
 	})
 }
+
+// observeOverwrite ends the soak of the witnesses of other policies, whose image an upgrade replaces with another of the same version.
+func (h *history) observeOverwrite(later *seenUpgrade) {
+	rival := h.rollouts[later.rollout]
+	for _, u := range h.upgrades {
+		own := h.rollouts[u.rollout]
+		if own == nil || rival == nil || own.Status.EndedAt != nil || u.clusterUID != later.clusterUID || u.artifact == later.artifact {
+			continue
+		}
+		isRival := own.Spec.Policy.UID != rival.Spec.Policy.UID && own.Spec.Target.Version == rival.Spec.Target.Version && !h.isRollback(later)
+		soaks := h.isWitness(u) && u.phase == fleetv1.UpgradeSucceeded && u.revertedAt.IsZero()
+		if isRival && soaks && own.Spec.Target.ClusterAPI != nil {
+			u.revertedAt = h.env.Clock.Now()
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
@@ -240,6 +241,24 @@ func TestACanaryThatIsRevertedInItsSoakNeitherPassesNorFails(t *testing.T) {
 	f.wantActions("WriteReverted: restart annotate")
 }
 
+func TestACanaryWhoseImageAnotherPolicyReplacesInItsSoakDoesNotPass(t *testing.T) {
+	t.Parallel()
+	f := trialFleet(t, "eu1", "eu2", "eu3")
+	f.setImages("a")
+	f.await(2*time.Hour, "eu1", "^Succeeded")
+	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
+	other.Spec.Priority = new(int32(1))
+	other.Spec.Clusters = fleetv1.ClusterSelection{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"special": "true"}}}
+	other.Spec.Target.Follow = nil
+	other.Spec.Target.Version = virtual.InitialVersion
+	(*other.Spec.Target.ClusterAPI.Variables)[0].Value = "special"
+	f.Owner(mgmt, "eu1").SetLabel("special", "true")
+	f.Run(time.Minute)
+	f.Create(other)
+	f.wantFleet(time.Hour, 2, "special", "a", initial)
+	f.wantNoFailedArtifact()
+}
+
 func TestARevertedCanaryStopsItsSoakWithoutAutomaticRecovery(t *testing.T) {
 	t.Parallel()
 	f := plainFleet(t, virtual.Kubeadm)
@@ -250,7 +269,7 @@ func TestARevertedCanaryStopsItsSoakWithoutAutomaticRecovery(t *testing.T) {
 	applyOriginal()
 	f.Run(2 * time.Hour)
 	f.wantActions("SoakStopped: register describe promote cancel")
-	f.wantAdvice(`was reverted by another client after its upgrade.*"kubectl"`)
+	f.wantAdvice(`was reverted by another client or policy after its upgrade.*"kubectl"`)
 	f.request("without", fleetv1.VerbPromote)
 	f.await(time.Hour, "us", "^Succeeded")
 	f.Run(10 * time.Minute)
