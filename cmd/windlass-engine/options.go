@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
+	"github.com/windlass-dev/windlass/cmd/internal/days"
 	"github.com/windlass-dev/windlass/cmd/release"
 	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -52,11 +53,11 @@ func command() *cobra.Command {
 	f := c.Flags()
 	f.StringVar(&o.engine.LeaseNamespace, "lease-namespace", engine.DefaultLeaseNamespace,
 		"namespace of the Lease "+engine.LeaseName+", which must be the same for all replicas")
-	f.DurationVar(&o.engine.LeaseDuration, "lease-duration", engine.DefaultLeaseDuration,
+	f.Var(days.NewFlag(&o.engine.LeaseDuration, engine.DefaultLeaseDuration), "lease-duration",
 		"how long other replicas wait before they take over a Lease that is not renewed")
-	f.DurationVar(&o.engine.RenewDeadline, "lease-renew-deadline", engine.DefaultRenewDeadline,
+	f.Var(days.NewFlag(&o.engine.RenewDeadline, engine.DefaultRenewDeadline), "lease-renew-deadline",
 		"how long the leader retries renewing the Lease before it stops")
-	f.DurationVar(&o.engine.RetryPeriod, "lease-retry-period", engine.DefaultRetryPeriod,
+	f.Var(days.NewFlag(&o.engine.RetryPeriod, engine.DefaultRetryPeriod), "lease-retry-period",
 		"interval between attempts to acquire or renew the Lease")
 	f.StringSliceVar(&o.controlPlanes, "control-plane-kinds", nil,
 		"control plane kinds to upgrade, as Kind.group (default CK8sControlPlane.controlplane.cluster.x-k8s.io)")

@@ -67,12 +67,12 @@ func command() *cobra.Command {
 	f.StringVar(&o.hubID, "hub-id", "",
 		"name of this hub in the claims that it writes on clusters; it must survive a restore (required)")
 	f.StringVar(&o.leaseNamespace, "leader-election-namespace", "windlass-system", "namespace of the hub's leader Lease")
-	f.DurationVar(&o.leaseDuration, "leader-election-lease-duration", 15*time.Second,
+	f.Var(days.NewFlag(&o.leaseDuration, 15*time.Second), "leader-election-lease-duration",
 		"how long other replicas wait before they take over a Lease that is not renewed")
-	f.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", 10*time.Second,
+	f.Var(days.NewFlag(&o.renewDeadline, 10*time.Second), "leader-election-renew-deadline",
 		"how long after its last renewal the leader may still write to management clusters")
-	f.DurationVar(&o.retryPeriod, "leader-election-retry-period", 2*time.Second, "interval between attempts to acquire or renew the Lease")
-	f.DurationVar(&o.probeInterval, "probe-interval", 30*time.Second,
+	f.Var(days.NewFlag(&o.retryPeriod, 2*time.Second), "leader-election-retry-period", "interval between attempts to acquire or renew the Lease")
+	f.Var(days.NewFlag(&o.probeInterval, 30*time.Second), "probe-interval",
 		"interval between probes of each management cluster; one that is not ready is probed every 10s, until it has been unreachable for 15m")
 	f.StringVar(&o.metricsAddress, "metrics-bind-address", ":8443", "address of the TLS metrics endpoint; 0 disables it")
 	f.StringVar(&o.healthAddress, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 disables them")
