@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -139,7 +138,8 @@ func (s Series) unfinishedIn(rollout string) (names []string) {
 		return nil
 	}
 	for _, cu := range s.Inventory.Upgrades {
-		if cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil && !policy.ClusterPhase(cu.Status.Phase).Ended() {
+		isDone := cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Status.Phase == fleetv1.UpgradeRemoved
+		if cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil && !isDone {
 			names = append(names, cu.Spec.WorkloadCluster.Name)
 		}
 	}

@@ -108,10 +108,11 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	is := func(name, value string) bool { return cmp.Or(q.Get(name), value) == value }
 	words := strings.Fields(strings.ToLower(q.Get("search")))
 	return slices.DeleteFunc(all, func(c *cluster) bool {
+		endsSoon := patch == nearEndOfLife && c.NearEndOfLife
 		return slices.Contains([]bool{
 			wanted == "" || c.State == wanted,
 			progress == "" || c.Progress == progress,
-			patch == "" || c.Patch == patch || c.Schedule == patch || patch == nearEndOfLife && c.NearEndOfLife,
+			patch == "" || c.Patch == patch || c.Schedule == patch || endsSoon,
 			is("health", string(c.Health)),
 			is("version", c.Release.Version),
 			is("wave", c.Report.Wave),
