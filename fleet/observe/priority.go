@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -128,11 +129,14 @@ func (b *builder) isOverwritten(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	}
 	return slices.ContainsFunc(b.hub.Upgrades, func(later *fleetv1.ClusterUpgrade) bool {
-		if later.Spec.WorkloadCluster != cu.Spec.WorkloadCluster || later.Spec.Artifact == cu.Spec.Artifact {
+		if later.Spec.WorkloadCluster != cu.Spec.WorkloadCluster {
 			return false
 		}
 		ro, own := ByName(b.hub.Rollouts)[later.Spec.Rollout.Name], b.hub.Rollout.Spec
 		isRival := ro != nil && !ro.IsRollback() && ro.Spec.Policy.UID != own.Policy.UID && ro.Spec.Target.Version == own.Target.Version
-		return isRival && write.First(&later.Status).Started() && !later.Status.StartedAt.Before(cu.Status.EndedAt)
+		if !isRival || !write.First(&later.Status).Started() || later.Status.StartedAt.Before(cu.Status.EndedAt) {
+			return false
+		}
+		return later.Spec.Artifact != cu.Spec.Artifact || !equality.Semantic.DeepEqual(ro.Spec.Target.ClusterAPI, own.Target.ClusterAPI)
 	})
 }

@@ -83,11 +83,12 @@ func TestASuspensionRequiresActionOnceItsUpgradeIsDeleted(t *testing.T) {
 func TestTemplatesThatWerePlannedDuringAPatchOfAnotherPolicyAreAllUndone(t *testing.T) {
 	t.Parallel()
 	f := newTemplateFleet(t)
-	f.apply(to(newVersion))
+	f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) { s.Priority = new(int32(1)) })
 	f.RunUntil(time.Hour, func() bool { return f.specVersion("eu-md") == newVersion })
 	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
 	other.Spec.Target = withBadWorkers()
 	other.Spec.Target.ClusterAPI.Templates.ControlPlane = "good"
+	other.Spec.Priority = nil
 	rollsBackPatches(&other.Spec)
 	f.Create(other)
 	f.awaitRollback(fleetv1.RolloutSucceeded)
