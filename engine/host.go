@@ -46,7 +46,7 @@ func Host(ctx context.Context, cl cluster.Cluster, opts Options) error {
 	}
 	held := lease.NewLock(&resourcelock.LeaseLock{
 		LeaseMeta: metav1.ObjectMeta{Namespace: opts.LeaseNamespace, Name: LeaseName}, Client: leases,
-		Labels: map[string]string{protocol.FormatLabel: protocol.Format},
+		Labels: map[string]string{protocol.FormatLabel: protocol.Format, protocol.BatchesLabel: "true"},
 		// Each call needs its own identity, even on the same host.
 		LockConfig: resourcelock.ResourceLockConfig{Identity: hostname() + "_" + string(uuid.NewUUID())},
 	}, opts.RenewDeadline, opts.Clock)

@@ -81,7 +81,7 @@ func wait(r Reason, format string, args ...any) Step {
 func startMachine(o Observation, now time.Time) Step {
 	var firstBlocker Step
 	for _, m := range o.Machines {
-		if m.Busy || m.Deleting || m.Paused || o.atTarget(m) || !o.lockAllows(m) {
+		if !isCandidate(o, m) {
 			continue
 		}
 		step := o.startBlocker(m, now)
@@ -102,6 +102,10 @@ func startMachine(o Observation, now time.Time) Step {
 		return wait(Locked, "machine %s holds the lock", o.Holder.Name)
 	}
 	return o.unfinished()
+}
+
+func isCandidate(o Observation, m Machine) bool {
+	return o.Plan.Includes(m.Name) && !m.Busy && !m.Deleting && !m.Paused && !o.atTarget(m) && o.lockAllows(m)
 }
 
 // startBlocker returns a wait if this machine cannot start, though its node group allows it.
@@ -126,7 +130,7 @@ func (o Observation) unfinished() Step {
 		return step
 	}
 	for _, m := range o.Machines {
-		if v := o.verify(m); !m.Deleting && !v.Good() {
+		if v := o.verify(m); !m.Deleting && !v.Good() && o.Plan.Includes(m.Name) {
 			return wait(MachineNotProven, "%s", v.Message)
 		}
 	}
@@ -164,7 +168,8 @@ func failed(o Observation, now time.Time) (Step, bool) {
 func done(o Observation, _ time.Time) (Step, bool) {
 	machines := int32(0)
 	for _, m := range o.Machines {
-		if m.Deleting {
+		isOmitted := !o.Plan.Includes(m.Name) && !m.Marked()
+		if m.Deleting || isOmitted {
 			continue
 		}
 		if m.Busy || !o.verify(m).Good() {
@@ -172,7 +177,8 @@ func done(o Observation, _ time.Time) (Step, bool) {
 		}
 		machines++
 	}
-	if o.Subject.Replicas == nil || machines < *o.Subject.Replicas {
+	lacksMachines := o.Subject.Replicas == nil || machines < *o.Subject.Replicas
+	if lacksMachines && o.Plan.Only == "" {
 		return Step{}, false
 	}
 	return o.finish(), true

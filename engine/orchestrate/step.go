@@ -191,6 +191,12 @@ func (o Observation) fail(note, machine string, why Step, now time.Time) Step {
 }
 
 func (o Observation) finish() Step {
+	if o.Plan.Only != "" { // Other machines may lack the release.
+		return Step{
+			Action: WriteOwner,
+			Patch:  member.Patch{onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: nil, protocol.WaitingKey: nil},
+		}
+	}
 	return Step{
 		Action: WriteOwner,
 		Patch: member.Patch{

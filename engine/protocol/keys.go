@@ -14,7 +14,7 @@ const (
 // Windlass adds these annotations to those of the protocol. They never have the providers' prefix.
 const (
 	// PlanKey holds JSON: `expectedVersion`, `timeout`, `maxAttempts`, `backoff`, `maxConcurrentMachines`,
-	// `allowSingleControlPlane`, `drain`, `byRevision`, and `hub`, which is empty for an agent.
+	// `allowSingleControlPlane`, `drain`, `byRevision`, `only`, and `hub`, which is empty for an agent.
 	// +windlass:annotation=Windlass;Node group, Machine
 	PlanKey = "windlass.dev/plan"
 	// HolderKey holds `<hub ID>/<ClusterUpgrade UID>`, beside every annotation that Windlass writes.

@@ -11,6 +11,9 @@ const ProviderFresh = time.Minute
 // AgentLease is the name of the leader election Lease of windlass-engine.
 const AgentLease = "windlass-engine"
 
+// BatchesLabel on that Lease means that the agent knows Plan.Only.
+const BatchesLabel = "windlass.dev/batches"
+
 // ProviderLeases returns the names of the providers' leader election Leases. The providers count as running if one of
 // these, in any namespace, was renewed within ProviderFresh.
 func ProviderLeases() []string {

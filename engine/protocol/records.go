@@ -6,6 +6,7 @@ package protocol
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 )
@@ -31,8 +32,15 @@ type Plan struct {
 	// ByRevision refreshes machines to the revisions of the Goal instead of to the channel, except across minor versions. An agent
 	// that does not know the field refuses the plan, rather than install what the channel offers.
 	ByRevision bool `json:"byRevision,omitzero"`
+	// Only limits the request to some machines, whose names are separated by commas. It is done when those are verified.
+	Only string `json:"only,omitempty"`
 	// Hub is the ID of the hub whose engine executes the plan. If it is empty, the agent executes it.
 	Hub string `json:"hub,omitempty"`
+}
+
+// Includes reports whether the request applies to a machine of its node group.
+func (p Plan) Includes(machine string) bool {
+	return p.Only == "" || slices.Contains(strings.Split(p.Only, ","), machine)
 }
 
 // Drain configures how a node is drained.
