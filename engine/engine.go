@@ -4,7 +4,7 @@
 // Package engine runs in-place upgrades in management clusters. Two controllers with shared workers serve any number of
 // them: one orders the machines of each node group, the other upgrades single machines. The hub's engine serves the
 // registered management clusters (New, Run, Serve); an agent serves the cluster that it runs in, while it holds a Lease
-// there (Host).
+// there (Host). An agent has a third controller for requests under Canonical's key.
 package engine
 
 import (
@@ -36,6 +36,7 @@ import (
 const (
 	machineController = "windlass-machine"
 	ownerController   = "windlass-owner"
+	adapterController = "windlass-canonical"
 )
 
 // Options configures New and Host. The zero value is valid.
@@ -69,6 +70,8 @@ type Options struct {
 
 	// ControlPlaneKinds are the control plane kinds to upgrade. Defaults to capi.DefaultControlPlanes.
 	ControlPlaneKinds []schema.GroupKind
+	// WithoutCanonicalControllers declares that those are not installed, so that the engine answers their annotation.
+	WithoutCanonicalControllers bool
 	// LeaseNamespace is the namespace of the Lease. Defaults to kube-system.
 	LeaseNamespace string
 	// LeaseDuration, RenewDeadline and RetryPeriod configure leader election. They default to 15s, 10s and 2s.
@@ -131,29 +134,38 @@ func (o Options) forSite(s Site) Options {
 	return o
 }
 
-// Engine is the pair of controllers that serves all sites.
+// Engine is the set of controllers that serves all sites.
 type Engine struct {
 	opts     Options
 	machines *controller[reconcile.Request]
 	owners   *controller[orchestrate.Request]
+	// adapter is nil in a hub.
+	adapter *controller[reconcile.Request]
 }
 
 // New returns an engine that serves nothing yet.
 func New(opts Options) *Engine {
 	opts = opts.withDefaults()
-	return &Engine{
+	e := &Engine{
 		opts:     opts,
 		machines: newController[reconcile.Request](machineController, opts),
 		owners:   newController[orchestrate.Request](ownerController, opts),
 	}
+	if opts.Hub == "" {
+		e.adapter = newController[reconcile.Request](adapterController, opts)
+	}
+	return e
 }
 
 // Run runs the controllers until ctx is canceled, and waits for running reconciles. It must be called only once.
 func (e *Engine) Run(ctx context.Context) error {
-	both, ctx := errgroup.WithContext(ctx)
-	both.Go(func() error { return e.machines.run(ctx) })
-	both.Go(func() error { return e.owners.run(ctx) })
-	return both.Wait()
+	all, ctx := errgroup.WithContext(ctx)
+	all.Go(func() error { return e.machines.run(ctx) })
+	all.Go(func() error { return e.owners.run(ctx) })
+	if e.adapter != nil {
+		all.Go(func() error { return e.adapter.run(ctx) })
+	}
+	return all.Wait()
 }
 
 // hostname is the name of the machine, or pod, that the engine runs on.

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/canonical"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/machine"
@@ -70,6 +71,11 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 	}
 	defer e.machines.serve(ctx, s.Name, whileAllowed(s, machines))()
 	defer e.owners.serve(ctx, s.Name, whileAllowed(s, owners))()
+	if e.adapter != nil && !s.Provider {
+		adapter := &canonical.Reconciler{Member: machines.Member, ControllersAbsent: e.opts.WithoutCanonicalControllers}
+		watchHandlers = append(watchHandlers, e.adapter.watchHandlers(s.Name, adapter.Watches())...)
+		defer e.adapter.serve(ctx, s.Name, whileAllowed(s, adapter))()
+	}
 	for gvk, informer := range informers {
 		handler, err := informer.AddEventHandler(eventHandler(ctx, gvk, watchHandlers))
 		if err != nil {
@@ -143,7 +149,7 @@ type watchHandler struct {
 	do  func(ctx context.Context, before, after *unstructured.Unstructured)
 }
 
-// eventHandler returns the informer handler for one kind of a site. Both controllers share it.
+// eventHandler returns the informer handler for one kind of a site. All controllers share it.
 func eventHandler(ctx context.Context, gvk schema.GroupVersionKind, watchHandlers []watchHandler) toolscache.ResourceEventHandler {
 	changed := func(before, after any) {
 		old, _ := before.(*unstructured.Unstructured)

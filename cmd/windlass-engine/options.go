@@ -63,6 +63,8 @@ func command() *cobra.Command {
 		"control plane kinds to upgrade, as Kind.group (default CK8sControlPlane.controlplane.cluster.x-k8s.io)")
 	f.StringSliceVar(&o.snapFolders, "snap-folders", nil,
 		"directories on the nodes from which a localPath may be installed, unsigned and as root, for example /var/snaps (default none)")
+	f.BoolVar(&o.engine.WithoutCanonicalControllers, "without-canonical-controllers", false,
+		"declare that Canonical's controllers are not installed, and answer their annotation "+protocol.Provider.To)
 	f.IntVar(&o.engine.Workers, "workers", engine.DefaultWorkers, "number of node groups, and of machines, that are reconciled "+
 		"concurrently")
 	f.Float32Var(&o.qps, "kube-api-qps", 50, "requests per second to the API server")

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The Windlass Authors
 # SPDX-License-Identifier: Apache-2.0
 
-# This directory is for a management cluster with engine: Agent. `windlass register` applies it.
+# `windlass register` applies this directory for engine: Agent. Without a hub, use kustomize (docs/platforms/engine-alone.md).
 
 # Patches of annotations on Machines and node groups.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -21,6 +21,10 @@ rules:
 - apiGroups: [controlplane.cluster.x-k8s.io]
   resources: [ck8scontrolplanes] # windlass register --engine-control-plane-kinds adds others
   verbs: [get, list, watch, patch]
+- apiGroups: [coordination.k8s.io]
+  resources: [leases] # They show whether Canonical's controllers are installed.
+  resourceNames: [6b2b21b1.k8s.io, 148fa072.controlplane.cluster.x-k8s.io]
+  verbs: [list]
 ---
 # Namespaced permissions: binding.yaml grants them in each namespace with clusters.
 apiVersion: rbac.authorization.k8s.io/v1

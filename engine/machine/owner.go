@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/canonical"
+	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
@@ -26,7 +28,7 @@ func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.M
 		return true, nil
 	}
 	if _, marked := m.Annotations[protocol.PlanKey]; !marked {
-		return false, nil
+		return r.yields(ctx, m.Annotations, m, c)
 	}
 	gvk, name := r.ownerOf(m, c)
 	if name == "" {
@@ -40,7 +42,24 @@ func (r *Reconciler) withdrawn(ctx context.Context, from client.Reader, m capi.M
 	case err != nil:
 		return false, fmt.Errorf("reading the node group %s of machine %s: %w", name, m.Key(), err)
 	}
-	return !requests(o.GetAnnotations(), m) || o.GetDeletionTimestamp() != nil, nil
+	if !requests(o.GetAnnotations(), m) || o.GetDeletionTimestamp() != nil {
+		return true, nil
+	}
+	return r.yields(ctx, o.GetAnnotations(), m, c)
+}
+
+// yields reports whether a request is under the key of the providers, and a hub or their controllers may upgrade the machine too.
+func (r *Reconciler) yields(ctx context.Context, request map[string]string, m capi.Machine, c capi.Cluster) (bool, error) {
+	attempt, _ := member.Attempt(m)
+	marks := keys.Read(m.Annotations)
+	if _, adopted := protocol.ReadAdoption(request); !adopted || !marks.HasTo || marks.InFlight(attempt) {
+		return false, nil
+	}
+	if r.Hub != "" || canonical.IsClaimed(c) {
+		return true, nil
+	}
+	leases, err := canonical.Leases(ctx, r.Member.Live)
+	return len(leases) > 0, err
 }
 
 // requests reports whether the annotations of a node group ask for the target of a machine, directly or as the revision for its

@@ -166,7 +166,7 @@ func notPermitted(o Observation, now time.Time) (Step, bool) {
 	switch {
 	case o.StartBeforeErr != nil:
 		return wait(NotPermitted, "%s", o.StartBeforeErr), true
-	case o.StartBefore.IsZero() && planned:
+	case o.StartBefore.IsZero() && planned && !o.Subject.isAdopted():
 		return wait(NotPermitted, "the cluster has no annotation %s", protocol.StartBeforeKey), true
 	case !o.StartBefore.IsZero() && !now.Before(o.StartBefore):
 		return wait(NotPermitted, "machines may only start before %s", o.StartBefore.Format(time.RFC3339)), true

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
 // Owner abstracts the differences between the kinds of node groups.
@@ -36,6 +37,12 @@ type Subject struct {
 	Ready capi.Verdict
 	// Etcd is the part of Ready that does not depend on the number of replicas. Only a control plane has it.
 	Etcd capi.Verdict
+}
+
+// isAdopted reports whether its request stands for one under the key of the providers. Only an agent answers those.
+func (s Subject) isAdopted() bool {
+	_, active := protocol.ReadAdoption(s.Annotations)
+	return active
 }
 
 // ControlPlane implements Owner for any control plane kind that follows the Cluster API contract.

@@ -131,6 +131,9 @@ func (s observedGroup) managedBy(hub string) bool {
 	if protocol.IsFormat1(s.Subject.Annotations) || slices.ContainsFunc(s.Machines, func(m Machine) bool { return protocol.IsFormat1(m.Annotations) }) {
 		return false
 	}
+	if s.Subject.isAdopted() {
+		return hub == ""
+	}
 	if _, planned := s.Subject.Annotations[protocol.PlanKey]; planned {
 		return s.Plan.Hub == hub
 	}

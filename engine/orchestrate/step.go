@@ -27,7 +27,7 @@ func removeProviderMarks(o Observation, _ time.Time) (Step, bool) {
 	for _, key := range protocol.Provider.OnOwner() {
 		p[key] = nil
 	}
-	if len(p.Reduced(o.Subject.Annotations)) == 0 {
+	if len(p.Reduced(o.Subject.Annotations)) == 0 || o.Subject.isAdopted() {
 		return Step{}, false
 	}
 	return Step{Action: WriteOwner, Patch: p}, true
@@ -214,6 +214,9 @@ func inProgressEvent(machine string) member.Event {
 }
 
 func (o Observation) planText() string {
+	if o.Subject.isAdopted() {
+		return o.Plan.Format()
+	}
 	if text, found := o.Subject.Annotations[protocol.PlanKey]; found {
 		return text
 	}

@@ -63,5 +63,8 @@ func (g Goal) RevisionTarget(architecture string) string {
 func ReadPlan(annotations map[string]string) (Plan, Goal, error) {
 	plan, planErr := ParsePlan(annotations[PlanKey])
 	goal, goalErr := ParseGoal(annotations[GoalKey])
+	if adoption, active := ReadAdoption(annotations); active {
+		plan = adoption.Complete(plan)
+	}
 	return plan, goal, cmp.Or(planErr, goalErr)
 }

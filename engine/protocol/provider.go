@@ -54,6 +54,9 @@ func (r Request) Format() string { return format(r) }
 // than the engine.
 func Foreign(annotations map[string]string) bool {
 	marks := Provider.Read(annotations)
+	if annotations[AdoptedKey] != "" {
+		return marks.ChangeID != ""
+	}
 	text, ours := annotations[RequestKey]
 	if !ours {
 		// The providers may send a request twice, and report after the upgrade that the second one had nothing to do.
