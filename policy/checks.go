@@ -17,6 +17,7 @@ type CheckPoint string
 const (
 	BeforeWave    CheckPoint = "BeforeWave"
 	BeforeCluster CheckPoint = "BeforeCluster"
+	AfterMachine  CheckPoint = "AfterMachine"
 	AfterCluster  CheckPoint = "AfterCluster"
 	DuringSoak    CheckPoint = "Soak"
 	Finally       CheckPoint = "Finally"

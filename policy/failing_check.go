@@ -20,7 +20,7 @@ func (c Check) finalAt() time.Time { return cmp.Or(c.FinalAt, c.GraceUntil) }
 
 // failsUntil returns when a check that fails in an upgraded cluster beyond its timeout becomes final, or zero.
 func (s *rolloutSnapshot) failsUntil(c *Cluster) time.Time {
-	if c.Phase == Verifying && c.Reason == ReasonChecking {
+	if c.Reason == ReasonChecking {
 		return c.Until
 	}
 	for _, check := range c.Checks {

@@ -320,12 +320,12 @@ var (
 			"The cluster fails at its progress deadline", event("verified"), Covered, ForWorkload)
 	ReasonConfirming = declare(OfUpgrade, "Confirming", AtInstant,
 		"all machines are verified, and are checked once more")
-	ReasonChecking = declare(OfUpgrade, "Checking", ByEvent, "a check before or after the upgrade has not passed yet",
+	ReasonChecking = declare(OfUpgrade, "Checking", ByEvent, "a check before, during or after the upgrade has not passed yet",
 		event("checked"), Covered, RunsChecks)
 	ReasonCheckUnknown = declare(OfUpgrade, "CheckUnknown", ByPerson,
-		"an `AfterCluster` check has no result after its timeout; the cluster keeps its slot, and continues when it passes",
+		"an `AfterMachine` or `AfterCluster` check has no result after its timeout; the cluster keeps its slot, and continues when it passes",
 		CausedByCheck, RunsChecks)
-	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterCluster` check has failed; fix the cause, then retry",
+	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterMachine` or `AfterCluster` check has failed; fix the cause, then retry",
 		AgainstArtifact, CausedByCheck)
 	ReasonOnHold = declare(OfUpgrade, "OnHold", ByEvent,
 		"the rollout holds it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", event("unblocked"), Covered)

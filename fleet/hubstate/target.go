@@ -39,7 +39,7 @@ func hasUndoneVersion(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) b
 // inventoryDecides reports whether the versions in the inventory can show that nothing is left to do for a cluster. They show neither the
 // time of a refresh, nor the result of a check, nor a new machine template with the same version.
 func inventoryDecides(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) bool {
-	checked := slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster && c.Gates(cu) })
+	checked := slices.ContainsFunc(ro.Status.Checks, func(c fleetv1.PolicyCheck) bool { return c.RunsAt(fleetv1.AfterCluster) && c.Gates(cu) })
 	sameVersion := observe.Traits(cu).WritesVersion && slices.Contains(cu.Spec.From, ro.Spec.Target.Version)
 	switch {
 	case ro.Spec.Target.RefreshedAfter != nil, cu.Status.Reason == policy.ReasonCheckFailed:

@@ -29,6 +29,8 @@ type info struct {
 	provider, agent bool
 	// format1Agent means that the Lease of the agent lacks the label that agents set since format 2.
 	format1Agent bool
+	// agentLacksBatches means that it lacks protocol.BatchesLabel.
+	agentLacksBatches bool
 	// readAt is zero if not all of it could be read.
 	readAt time.Time
 }
@@ -58,6 +60,7 @@ func (r *Reconciler) readInfo(ctx context.Context, m Member, spec *fleetv1.Manag
 			return s, err
 		}
 		s.agent = isRenewed(leases, r.Clock.Now())
+		s.agentLacksBatches = s.agent && !slices.ContainsFunc(leases, func(l coordinationv1.Lease) bool { return l.Labels[protocol.BatchesLabel] != "" })
 		s.format1Agent = !slices.ContainsFunc(leases, func(l coordinationv1.Lease) bool { return l.Labels[protocol.FormatLabel] != "" })
 	}
 	s.readAt = r.Clock.Now()

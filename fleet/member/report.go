@@ -107,7 +107,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 
 // engineStatus keeps the key prefix that a hub of format 1 reported for as long as an agent of that format uses it.
 func engineStatus(old *fleetv1.EngineStatus, f findings) *fleetv1.EngineStatus {
-	s := &fleetv1.EngineStatus{ProviderPresent: f.provider, AgentPresent: f.agent, Drain: f.drain}
+	s := &fleetv1.EngineStatus{ProviderPresent: f.provider, AgentPresent: f.agent, AgentLacksBatches: f.agentLacksBatches, Drain: f.drain}
 	if old != nil && old.KeyPrefix == protocol.ProviderPrefix && f.format1Agent && !f.provider {
 		s.KeyPrefix = old.KeyPrefix
 	}

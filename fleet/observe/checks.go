@@ -25,8 +25,8 @@ type Checks struct {
 	// Specs are the Checks, and Runs the CheckRuns that exist, by name.
 	Specs map[string]*fleetv1.CheckSpec
 	Runs  map[string]*fleetv1.CheckRun
-	// Verified identifies the verified machines of the cluster for which OfUpgrade is called.
-	Verified string
+	// Verified identifies the verified machines of the cluster for which OfUpgrade is called, and Refreshed those with the target.
+	Verified, Refreshed string
 
 	// passed has the AfterCluster checks that were edited, and have passed in their current revision.
 	passed map[checkOfUpgrade]bool
@@ -106,7 +106,9 @@ func NoDrain(cu *fleetv1.ClusterUpgrade) bool {
 // at returns the runs of a cluster at one point.
 func (c Checks) at(point fleetv1.CheckPoint, cu *fleetv1.ClusterUpgrade, attempt string) (runs []*fleetv1.CheckRun) {
 	for _, rule := range c.Rules {
-		if rule.At == point && c.gates(rule, cu) {
+		listed := func(run *fleetv1.CheckRun) bool { return run.Spec.Check == rule.Name }
+		if rule.RunsAt(point) && c.gates(rule, cu) && !slices.ContainsFunc(runs, listed) {
+			rule.At = point
 			runs = append(runs, c.newRun(rule, cu.Spec.Wave, cu, attempt))
 		}
 	}
@@ -149,7 +151,7 @@ func (c Checks) OfUpgrade(cu *fleetv1.ClusterUpgrade, now time.Time) []*fleetv1.
 		run.Spec.RecordsBaseline, runs = true, append(runs, run)
 	}
 	attempt := fmt.Sprintf("%s %d %d %s", attemptOf(cu), granted.Unix(), fleetv1.Instant(cu.Status.LastProgressAt).Unix(), c.Verified)
-	return append(runs, c.at(fleetv1.AfterCluster, cu, attempt)...)
+	return slices.Concat(runs, c.betweenMachines(cu, !granted.IsZero()), c.at(fleetv1.AfterCluster, cu, attempt))
 }
 
 // duringSoak returns the soak runs of a cluster. They include the AfterCluster checks that were edited or added after it had succeeded.
@@ -157,7 +159,7 @@ func (c Checks) duringSoak(cu *fleetv1.ClusterUpgrade) []*fleetv1.CheckRun {
 	attempt := fmt.Sprint(fleetv1.Instant(c.Rollout.Status.ResumedAt).Unix())
 	runs := c.at(fleetv1.Soak, cu, attempt)
 	for _, rule := range c.Rules {
-		outdated := rule.At == fleetv1.AfterCluster && c.revision(rule.Name) > 0 && !c.passed[checkOfUpgrade{rule.Name, cu.Name}]
+		outdated := rule.RunsAt(fleetv1.AfterCluster) && c.revision(rule.Name) > 0 && !c.passed[checkOfUpgrade{rule.Name, cu.Name}]
 		listed := func(run *fleetv1.CheckRun) bool { return run.Spec.Check == rule.Name }
 		if outdated && c.gates(rule, cu) && !Bypasses(cu, fleetv1.BypassChecks, fleetv1.Instant(cu.Status.EndedAt)) && !slices.ContainsFunc(runs, listed) {
 			runs = append(runs, c.newRun(fleetv1.PolicyCheck{Name: rule.Name, At: fleetv1.Soak}, cu.Spec.Wave, cu, attempt))
@@ -268,12 +270,12 @@ func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.C
 		for _, run := range runs {
 			s := &run.Spec
 			belongs := concerns(s, cu)
-			if belongs && s.Check == rule.Name && s.At == rule.At && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
+			if belongs && s.Check == rule.Name && rule.RunsAt(s.At) && !s.RecordsBaseline && run.Status.ObservedAt != nil &&
 				(last == nil || supersedes(run, last)) {
 				last = run
 			}
 		}
-		if last != nil {
+		if last != nil && !slices.Contains(latest, last) {
 			latest = append(latest, last)
 		}
 	}

@@ -95,7 +95,7 @@ func overridden(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, rules []fleetv1.P
 		return nil, named && a.Spec.Verb == fleetv1.VerbSkip
 	}
 	for _, rule := range rules {
-		if rule.At == fleetv1.AfterCluster && rule.Gates(cu) {
+		if rule.RunsAt(fleetv1.AfterCluster) && rule.Gates(cu) {
 			checks = append(checks, policy.Check{Name: rule.Name, At: policy.AfterCluster, Cluster: c.Path})
 		}
 	}

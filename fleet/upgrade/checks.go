@@ -44,6 +44,8 @@ func (r *Reconciler) readChecks(ctx context.Context, s *clusterSnapshot, ro *fle
 	}
 	s.checks = hubobserve.NewChecks(ro, ro.Status.Checks, specs, s.runs)
 	s.checks.Verified = verifiedMachines(s.Observation.Owners)
+	s.checks.Refreshed = refreshedMachines(&s.Observation)
+	s.Observation.Checks = impossibleChecks(s, checksBetweenMachines(ro, cu, now))
 	for _, run := range s.checks.OfUpgrade(cu, now) {
 		s.Observation.Checks = append(s.Observation.Checks, s.checks.State(run, cu.Path()))
 	}

@@ -83,7 +83,7 @@ func (s *clusterSnapshot) observeAgain(w member.World) *clusterSnapshot {
 	state, unjoined := withoutRefusedMachines(cu, reach, s.nodes.workload.Complete(w))
 	next := &clusterSnapshot{reach: reach, method: registry.For(cu), nodes: s.nodes, whole: w, Upgrade: method.Upgrade{
 		Object: cu, Groups: owners(cu, w), State: state, Writer: s.Writer, Repository: s.Repository, Templates: s.Templates,
-		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent},
+		Engine:        method.Engine{Hub: reach.Hub, Absent: reach.EngineAbsent, ProviderAbsent: reach.ProviderAbsent, Batches: reach.batches && !reach.oldAgent},
 		NodeRevisions: s.nodes.workload.Revisions(w.Machines),
 	}}
 	next.setObservation(unjoined)

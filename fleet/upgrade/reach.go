@@ -36,6 +36,8 @@ type Reach struct {
 	ProviderAbsent bool
 	// EngineAbsent means that windlass-engine should run there, and does not.
 	EngineAbsent bool
+	// batches means that a check runs between machines, and oldAgent that windlass-engine cannot wait for it.
+	batches, oldAgent bool
 	// WorkloadAccess means that the hub may read its workload clusters.
 	WorkloadAccess bool
 	// Hub is the ID of this hub if its engine works there; empty if an agent does.

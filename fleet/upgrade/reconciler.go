@@ -285,6 +285,8 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		return nil, err
 	}
 	reach.WaveOpen = isWaveOpen(ro, cu)
+	reach.batches = len(checksBetweenMachines(ro, cu, r.Clock.Now())) > 0
+	reach.oldAgent = ptr.Deref(mc.Status.Engine, fleetv1.EngineStatus{}).AgentLacksBatches
 	reach, err := reach.withInventory(ctx, r.Hub, cu, ro)
 	if err != nil {
 		return nil, err

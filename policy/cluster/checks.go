@@ -93,12 +93,12 @@ func awaitChecks(s *clusterSnapshot) (Step, bool) {
 	return step, unpassed
 }
 
-// failedCheck returns the Failed step if an AfterCluster check has failed permanently. It requires ProvenSince: after a read
+// failedCheck returns the Failed step if a check has failed permanently. AfterCluster requires ProvenSince: after a read
 // in which a machine was not verified, the stored status still names the runs from before that machine.
 func (s *clusterSnapshot) failedCheck() (Step, bool) {
 	check, _ := policy.Unpassed(s.Checks, policy.AfterCluster)
 	if check.Result != policy.CheckFailed || !check.Done || s.ProvenSince.IsZero() {
-		return Step{}, false
+		return failedAfterBatch(s)
 	}
 	return Step{Phase: policy.Failed, Reason: policy.ReasonCheckFailed, Message: "after the upgrade: " + check.String()}, true
 }

@@ -36,12 +36,15 @@ func (s *clusterSnapshot) notVerifiedInTime(group, why string) Step {
 // workAllowed reports whether work on the cluster is allowed, so that time counts toward the progress deadline
 // (invariant "Every level has a deadline"). All other waits count too, because the deadline exists to bound them.
 func (s *clusterSnapshot) workAllowed() bool {
-	seen := s.Reachable && s.Access && s.Present && s.Claim.State != ClaimOther
 	stopped := s.Deleting || s.Paused || s.windowEnded() || s.Deferral.honored(s.now)
-	if s.awaitsChecksBefore() || s.awaitsGit() || s.awaitsDrain() {
+	if _, checking := unpassedAfterBatch(s); checking || s.awaitsChecksBefore() || s.awaitsGit() || s.awaitsDrain() {
 		return false // These waits have their own timeouts.
 	}
-	return s.Intent == policy.Run && s.started && !Final(s.Phase) && seen && !stopped
+	return s.Intent == policy.Run && s.started && !Final(s.Phase) && isWritable(&s.Observation) && !stopped
+}
+
+func isWritable(o *Observation) bool {
+	return o.Reachable && o.Access && o.Present && o.Claim.State != ClaimOther
 }
 
 // awaitsChecksBefore reports whether a BeforeCluster check has not passed, and this upgrade has no node group in progress.

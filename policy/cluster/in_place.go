@@ -61,7 +61,7 @@ func (inPlace) start(s *clusterSnapshot, o Owner) Step {
 		return o.waitFor(other, s.all.inFlight())
 	case !o.Ours && unhealthy.Reason != "":
 		return s.wait(unhealthy)
-	case o.Ours && !o.HasTo && s.now.Before(again):
+	case o.Ours && !o.HasTo && !o.BatchFinished && s.now.Before(again):
 		step := progressing(policy.ReasonMachineNotProven,
 			"%s is not verified, although the engine reported it as done: requesting the upgrade again", o.ID())
 		step.Recheck, step.WaitUntil = again, again

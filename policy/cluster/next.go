@@ -25,6 +25,7 @@
 //   - k8sd.go: k8sd has not finished its own Upgrade, or refuses a control plane machine.
 //   - template_release.go: The release of new workers is being changed.
 //   - checks.go: A check has not passed.
+//   - batches.go: A check between two machines has not passed.
 //   - confirm.go: All machines are verified, and a second read must confirm that.
 //   - failure.go: A machine has exhausted its attempts, or the progress deadline has passed.
 //   - local_failure.go: The cluster has caused a failure, and is deferred.
@@ -183,6 +184,9 @@ func (s *clusterSnapshot) upgrade() Step {
 	}
 	if w := s.deletedOrPaused(); w.Reason != "" {
 		return s.wait(w)
+	}
+	if step, waits := checkAfterBatch(s); waits {
+		return step
 	}
 	current, unfinished := s.planned.next()
 	switch {

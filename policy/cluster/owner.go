@@ -56,6 +56,8 @@ type Owner struct {
 	Ours bool
 	// Finished means that the engine reports that the target is reached.
 	Finished bool
+	// BatchFinished means that the last request had only some machines, and that others are next.
+	BatchFinished bool
 	// PlanMatches means that the plan annotation has the desired value.
 	PlanMatches bool
 	// Replicas is the desired number of machines.

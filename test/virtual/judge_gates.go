@@ -99,7 +99,7 @@ func checksOf(p *fleetv1.RolloutPolicySpec, at fleetv1.CheckPoint, waves []strin
 // requiredChecks omits those that were added to the policy when their point may have been over. Before its upgrade and in the
 // end, a rollback needs the Jobs and webhooks of the upgrade that it undoes.
 func (h *history) requiredChecks(u *seenUpgrade, at fleetv1.CheckPoint, waves []string) []string {
-	onlyEffects := h.isRollback(u) && at != fleetv1.AfterCluster && at != fleetv1.Soak
+	onlyEffects := h.isRollback(u) && at != fleetv1.AfterMachine && at != fleetv1.AfterCluster && at != fleetv1.Soak
 	if onlyEffects {
 		waves = u.undoneWaves
 	}

@@ -76,6 +76,8 @@ type draft struct {
 	Check string
 	// CheckDisabled is a comment with the reason for which the check is commented out; empty if it is not.
 	CheckDisabled string
+	// ChecksMachines means that the check also runs between machines.
+	ChecksMachines bool
 }
 
 // Request selects what is drafted. Follow and Target are mutually exclusive.
@@ -267,6 +269,7 @@ func (d *draft) addCheck(objects *files.Objects, probe Probe) {
 		return
 	}
 	d.Check, _ = workloadsCheck(objects)
+	d.ChecksMachines = d.Version == "" && !hasOldAgent(objects)
 	if err := probe(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported)); err != nil {
 		d.CheckDisabled = format.Wrap(format.Width, "  # ", "  # ", format.Line("Enable this check once the hub can run it: "+err.Error()))
 	}

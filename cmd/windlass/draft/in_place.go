@@ -6,6 +6,7 @@ package draft
 import (
 	"slices"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/snaps"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -41,4 +42,13 @@ func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
 		warnings = append(warnings, refused)
 	}
 	return append(warnings, snaps.Unheld(clusters)...)
+}
+
+// hasOldAgent reports whether the engine of any cluster cannot wait for a check between machines.
+func hasOldAgent(objects *files.Objects) bool {
+	members := observe.ByName(objects.Members)
+	return slices.ContainsFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool {
+		mc := members[wc.Spec.ManagementCluster]
+		return mc != nil && mc.Status.Engine != nil && mc.Status.Engine.AgentLacksBatches
+	})
 }

@@ -78,7 +78,7 @@ func (s *Series) recordChecks(step *seriesStep) {
 			e, _ := s.lastCheckEvent(c.Path, rule.Name, c.Ended)
 			failure := fleetv1.CheckFailure{Cluster: c.Path, RecordedCheck: fleetv1.RecordedCheck{Name: rule.Name, At: rule.At, Result: fleetv1.CheckFailed}}
 			failure.Time.Time = c.Ended
-			if rule.At == fleetv1.AfterCluster && e.Kind == simulate.CheckFails && !slices.Contains(status.CheckHistory.Failures, failure) {
+			if rule.RunsAt(fleetv1.AfterCluster) && e.Kind == simulate.CheckFails && !slices.Contains(status.CheckHistory.Failures, failure) {
 				status.CheckHistory.Failures = append(status.CheckHistory.Failures, failure)
 			}
 		}

@@ -256,6 +256,8 @@ const (
 	BeforeWave CheckPoint = "BeforeWave"
 	// BeforeCluster keeps a cluster from starting until the check passes.
 	BeforeCluster CheckPoint = "BeforeCluster"
+	// AfterMachine must pass after each batch of machines that are upgraded in place. After the last one it runs as AfterCluster.
+	AfterMachine CheckPoint = "AfterMachine"
 	// AfterCluster must pass before a cluster has succeeded.
 	AfterCluster CheckPoint = "AfterCluster"
 	// Soak must pass in each upgraded cluster of a wave throughout its soak.
@@ -275,7 +277,7 @@ type PolicyCheck struct {
 	Name string `json:"name"`
 	// at is the point of the rollout at which the check runs.
 	// +required
-	// +kubebuilder:validation:Enum=BeforeWave;BeforeCluster;AfterCluster;Soak;Finally
+	// +kubebuilder:validation:Enum=BeforeWave;BeforeCluster;AfterMachine;AfterCluster;Soak;Finally
 	At CheckPoint `json:"at"`
 	// waves limits the check to these waves, which may include canaries. Their checks also apply to any cluster that is the first
 	// with a version or image. Default: all.
@@ -285,6 +287,12 @@ type PolicyCheck struct {
 	// +kubebuilder:validation:MaxItems=21
 	// +kubebuilder:validation:items:MaxLength=63
 	Waves []string `json:"waves,omitempty"`
+}
+
+// RunsAt reports whether the check has runs at a point.
+func (c PolicyCheck) RunsAt(point CheckPoint) bool {
+	isAfterLastMachine := c.At == AfterMachine && point == AfterCluster
+	return c.At == point || isAfterLastMachine
 }
 
 // AppliesTo reports whether the check runs in a wave.

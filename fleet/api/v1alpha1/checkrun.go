@@ -61,7 +61,7 @@ type CheckRunSpec struct {
 	Builtin Builtin `json:"builtin,omitempty"`
 	// at is the point of the rollout, or Manual.
 	// +required
-	// +kubebuilder:validation:Enum=BeforeWave;BeforeCluster;AfterCluster;Soak;Finally;Manual
+	// +kubebuilder:validation:Enum=BeforeWave;BeforeCluster;AfterMachine;AfterCluster;Soak;Finally;Manual
 	At CheckPoint `json:"at"`
 	// rollout that the run belongs to.
 	// +optional
@@ -252,6 +252,11 @@ type Baseline struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3000
 	Workloads []WorkloadPods `json:"workloads,omitempty"`
+	// damaged has the present Pods of the workloads that an earlier upgrade has left worse. AfterMachine checks compare with these.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=3000
+	Damaged []WorkloadPods `json:"damaged,omitempty"`
 }
 
 // WorkloadPods counts the Pods of a Deployment, StatefulSet or DaemonSet.

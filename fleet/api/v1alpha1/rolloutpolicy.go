@@ -73,6 +73,7 @@ const (
 // +kubebuilder:validation:XValidation:rule=`has(self.canaries)`,message="spec.canaries: is required: the clusters that are upgraded first, for example {names: [mgmt-a/shop/eu-1]}, or {none: true}",fieldPath=".canaries",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.waves) && size(self.waves) > 0`,message="spec.waves: is required, for example [{name: rest, rest: true}]",fieldPath=".waves",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.checks) || self.checks.all(c, c.at != 'AfterMachine')`,message="spec.checks: AfterMachine is for in-place upgrades; with target.clusterAPI, use AfterCluster and PodDisruptionBudgets",fieldPath=".checks",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendarsByCluster) || !has(self.anyTime)`,message="spec.calendarsByCluster: cannot be combined with anyTime",fieldPath=".calendarsByCluster",reason=FieldValueForbidden
 //

@@ -71,7 +71,7 @@ func isFinal(at fleetv1.CheckPoint, s *fleetv1.CheckRunStatus, throughout bool) 
 	switch at {
 	case fleetv1.Soak:
 		return failed && throughout
-	case fleetv1.AfterCluster:
+	case fleetv1.AfterMachine, fleetv1.AfterCluster:
 		return passed || failed && s.Overdue
 	case fleetv1.Finally:
 		return passed || s.Overdue

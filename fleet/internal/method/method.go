@@ -122,6 +122,8 @@ type Engine struct {
 	Hub string
 	// Absent and ProviderAbsent mean that the agent or the provider that it needs is not running.
 	Absent, ProviderAbsent bool
+	// Batches means that each request names its machines, because a check runs between them.
+	Batches bool
 }
 
 // Planned describes a node group in the terms of a plan.

@@ -47,6 +47,13 @@ func workloads(ctx context.Context, c *Cluster, r Request) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	if r.Spec.At == fleetv1.AfterMachine && !r.Spec.RecordsBaseline { // Nodes and k8sd are still being upgraded.
+		return newBaseline(r.Baseline, subjects).withDamage().compare(subjects), nil
+	}
+	return workloadsAndNodes(ctx, c, r, subjects)
+}
+
+func workloadsAndNodes(ctx context.Context, c *Cluster, r Request, subjects []subject) (Result, error) {
 	nodes, err := readNodes(ctx, c, r.IgnoresK8sd)
 	if err != nil {
 		return Result{}, err

@@ -51,6 +51,16 @@ func newBaseline(stored *fleetv1.Baseline, subjects []subject) baseline {
 	return b
 }
 
+// withDamage compares with the state at the start of the upgrade instead of the last good one, so that only new damage holds a repair.
+func (b baseline) withDamage() baseline {
+	if b.stored != nil {
+		for _, was := range b.stored.Damaged {
+			b.pods[objectOf(was)] = was
+		}
+	}
+	return b
+}
+
 func objectOf(w fleetv1.WorkloadPods) string { return w.Kind + " " + w.Name }
 
 // regression describes how a subject is worse than before; empty if it is not. A workload is worse if it has fewer available Pods and also
@@ -113,6 +123,9 @@ func (b baseline) next(subjects []subject, unchecked bool) (Result, error) {
 		newest = policy.Later(newest, s.created)
 		switch was, known := b.pods[s.Object]; {
 		case unchecked && b.regression(s) != "":
+			if s.pods.Name != "" && len(next.Damaged) < fleetv1.MaxBaselineWorkloads {
+				next.Damaged = append(next.Damaged, s.pods)
+			}
 			if s.pods.Available = s.pods.Desired; known {
 				s.pods.Available, s.pods.Desired = was.Available, was.Desired
 			}

@@ -20,7 +20,7 @@ import (
 
 // AfterUpgrade reports whether the checks of a point evaluate the result of an upgrade.
 func AfterUpgrade(at fleetv1.CheckPoint) bool {
-	return at == fleetv1.AfterCluster || at == fleetv1.Soak
+	return at == fleetv1.AfterMachine || at == fleetv1.AfterCluster || at == fleetv1.Soak
 }
 
 // Judges reports whether a wave has a check that evaluates the result of an upgrade.

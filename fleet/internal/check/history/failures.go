@@ -18,7 +18,7 @@ import (
 // MaxMessage limits the message of a recorded check.
 const MaxMessage = 160
 
-// subject is a check in a cluster. AfterCluster and Soak count as one point.
+// subject is a check in a cluster. AfterMachine, AfterCluster and Soak count as one point.
 type subject struct {
 	check, cluster string
 	at             fleetv1.CheckPoint

@@ -40,7 +40,7 @@ func OfUpgrade(ctx context.Context, hub client.Reader, namespace, name string) (
 // IsOfUpgrade reports whether a run is requested by the ClusterUpgrade controller rather than the Rollout
 // controller.
 func IsOfUpgrade(run *fleetv1.CheckRun) bool {
-	return run.Spec.At == fleetv1.BeforeCluster || run.Spec.At == fleetv1.AfterCluster
+	return run.Spec.At == fleetv1.BeforeCluster || run.Spec.At == fleetv1.AfterMachine || run.Spec.At == fleetv1.AfterCluster
 }
 
 // IsSampled reports whether a run observes its cluster only rarely.

@@ -77,8 +77,9 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	if newest := requireSameKubelet(o.Machines, p.Version); newest != "" {
 		plan.ExpectedVersion = newest // so that the engine refreshes the older machines again
 	}
-	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format() && g.Annotations[protocol.GoalKey] == v.goal.Format()
 	refreshAgain(u.Object, &o)
+	plan.Only = observeBatch(u, g, &o, plan.MaxConcurrentMachines)
+	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format() && g.Annotations[protocol.GoalKey] == v.goal.Format()
 	o.Write = write.Next(o.Write, seeRequest(o))
 	return o, plan
 }
