@@ -163,7 +163,7 @@ func quorum(cu *fleetv1.ClusterUpgrade, w *member.World) *cluster.Verdict {
 	if !cu.Spec.Repair && !bypasses(cu, fleetv1.BypassHealth) {
 		return nil
 	}
-	if cu.Spec.UnreadyFirst {
+	if method.UnreadyFirst(cu) {
 		return new(method.Verdict(workload.RepairHealth(w)))
 	}
 	return new(method.Verdict(w.QuorumHealth()))

@@ -25,7 +25,7 @@ const (
 // brokenByRefresh returns a machine that fails a blocked upgrade after MachineTimeout. Deferring the cluster instead would hide that
 // the release may be the cause.
 func (s *clusterSnapshot) brokenByRefresh() (Machine, bool) {
-	if !s.Recovery.Automatic || !s.Access || s.Claim.State != ClaimOurs {
+	if !s.Access || s.Claim.State != ClaimOurs {
 		return Machine{}, false
 	}
 	return s.planned.findInRequestedGroups(func(m Machine) bool { return m.Unready == UnreadyWithTarget })

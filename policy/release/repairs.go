@@ -43,9 +43,9 @@ func (r Repairs) isBroken(id, path string) bool {
 	return broken || r.Failures[id] > 0 || r.state.isLeftBroken(r.state.Fleet.Workload(id))
 }
 
-// FollowsFailure reports whether automatic recovery gives a cluster this rollout after an earlier one has failed there or broken it.
+// FollowsFailure reports whether a cluster gets this rollout after an earlier one has failed there or broken it.
 func (r Repairs) FollowsFailure(id, path string) bool {
-	return r.state.Policy.Recovers && (r.rollout.isRollback() || r.isBroken(id, path))
+	return r.rollout.isRollback() || r.isBroken(id, path)
 }
 
 // MayBeCorrected reports whether a correction may bring the release to a cluster first. The rollout then only verifies it.

@@ -80,6 +80,8 @@ func (f revisionFleet) unreadyNode() string {
 	return unready[0]
 }
 
+func manualRecovery(s *fleetv1.RolloutPolicySpec) { s.Recovery = "" }
+
 func drainsNodes(s *fleetv1.RolloutPolicySpec) {
 	s.Upgrade.Drain = &fleetv1.Drain{}
 }
@@ -192,13 +194,39 @@ var unreadyScenarios = map[string]func(revisionFleet){
 		f.wantRevisions(4*time.Hour, 1, "4002 4002 4002 4003 4003 4002 4003")
 		f.wantAdvice("^$")
 	},
-	"without automatic recovery, the cluster is deferred and not repaired": func(f revisionFleet) {
-		f.breakNode(virtual.AMD64, func(s *fleetv1.RolloutPolicySpec) { s.Recovery = "" })
-		f.await(20*time.Minute, "a", "^Deferred")
+	"with manual recovery, a repair by hand does not pass the canary": func(f revisionFleet) {
+		f.breakNode(virtual.AMD64, manualRecovery)
+		f.await(time.Hour, "a", "^Failed")
+		next := f.PublishSnap(oldRelease)
+		for _, node := range f.Nodes()[:5] {
+			architecture := virtual.AMD64
+			if strings.Contains(node, "-md") {
+				architecture = virtual.ARM64
+			}
+			f.RefreshByHand(node, "revision="+next.Revisions[architecture])
+			f.Run(10 * time.Minute)
+		}
+		f.wantRevisions(3*time.Hour, 1, onlyCanaryRepaired)
+	},
+	"with manual recovery, the next release repairs it": func(f revisionFleet) {
+		f.breakNode(virtual.AMD64, manualRecovery)
+		f.await(time.Hour, "a", "^Failed")
+		f.PublishSnap(oldRelease)
+		f.request("next", fleetv1.VerbCancel)
+		f.wantRevisions(12*time.Hour, 2, allRepaired)
+		f.wantAdvice("^$")
+	},
+	"upgrade-now repairs a cluster whose rollout was cancelled before it failed": func(f revisionFleet) {
+		f.breakNode(virtual.AMD64, manualRecovery)
+		f.Run(10 * time.Minute)
+		f.request("early", fleetv1.VerbCancel)
 		f.PublishSnap(oldRelease)
 		f.Run(9 * time.Hour)
-		f.wantRefreshes("a", 1, 0, 0, 0, 0)
-		f.wantIncidentStates()
+		f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "now"}, Spec: fleetv1.RolloutActionSpec{
+			Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test", Clusters: []string{path("a")},
+			Bypass: []fleetv1.Bypass{fleetv1.BypassHealth}, ExpiresAt: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
+		}})
+		f.wantRevisions(4*time.Hour, 2, allRepaired)
 	},
 }
 

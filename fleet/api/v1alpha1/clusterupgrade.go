@@ -171,7 +171,7 @@ type ClusterUpgradeSpec struct {
 	// repair is true if the target may be what the cluster needs to become healthy, so that it starts despite unhealthy workers.
 	// +optional
 	Repair bool `json:"repair,omitempty"`
-	// unreadyFirst is true for a repair in place after a failure, with automatic recovery. A machine whose Node is NotReady after an
+	// unreadyFirst is true for a repair in place after a failure. A machine whose Node is NotReady after an
 	// earlier refresh is the first of its node group, and is not drained.
 	// +optional
 	UnreadyFirst bool `json:"unreadyFirst,omitempty"`

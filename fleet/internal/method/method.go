@@ -203,3 +203,10 @@ func (u *Upgrade) setsTopologyImage() bool {
 	t := u.Object.Spec.ClusterAPI
 	return u.State.Cluster.Class != "" && (t.ClusterClass != "" || len(t.VariableList()) > 0)
 }
+
+// UnreadyFirst reports whether an upgrade starts with a machine that an earlier refresh has left NotReady. Otherwise a user's bypass of
+// the cluster's health would have no effect on that machine.
+func UnreadyFirst(cu *fleetv1.ClusterUpgrade) bool {
+	isRequested := cu.Spec.ClusterAPI == nil && cu.Spec.Urgent != nil && slices.Contains(cu.Spec.Urgent.Bypass, fleetv1.BypassHealth)
+	return cu.Spec.UnreadyFirst || isRequested
+}

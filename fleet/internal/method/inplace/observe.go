@@ -93,7 +93,7 @@ func unreadiness(u method.Upgrade, m capi.Machine, hasTarget bool) cluster.Unrea
 	case m.NodeReady == capi.True, !m.WasRefreshed():
 	case hasTarget && (unverified || repairs || u.Observation.Quorum == nil):
 		return cluster.UnreadyWithTarget
-	case repairs:
+	case method.UnreadyFirst(u.Object):
 		return cluster.UnreadyBeforeRepair
 	}
 	return ""

@@ -46,7 +46,7 @@ func goalFor(u method.Upgrade, o fleetv1.UpgradeOwner) protocol.Goal {
 	if len(goal.Revisions) > 0 || protocol.RevisionOf(o.Target) != "" {
 		goal.ReadNodes = u.State.WorkloadAccess
 	}
-	goal.UnreadyFirst = u.Object.Spec.UnreadyFirst
+	goal.UnreadyFirst = method.UnreadyFirst(u.Object)
 	goal.SkipUnjoined = o.Role == fleetv1.RoleControlPlane && u.Observation.Unjoined != ""
 	return goal
 }
