@@ -46,6 +46,8 @@ type Input struct {
 	RevertCause string
 	// Seen means that the management cluster was read. If not, node groups and machines keep their last status.
 	Seen bool
+	// WatchedSince is when this hub has started. It does not know when a machine ended that had started before.
+	WatchedSince time.Time
 }
 
 // Upgrade returns the status of a ClusterUpgrade after a step. A time changes only when the fact that it belongs to
@@ -79,7 +81,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	var changes machineChanges
 	if in.Seen {
 		s.DeferredSince = since(step.DeferralCounts, s.DeferredSince, at)
-		changes = setProgress(&s, in, wasUnreachable(cu.Status), at)
+		changes = setProgress(&s, in, wasUnreachable(cu.Status) || cu.Status.Reason == policy.ReasonClusterPaused, at)
 	}
 	restart := len(changes.ended) > 0 || !s.LastProgressAt.Equal(cu.Status.LastProgressAt) ||
 		s.StartedAt == nil || step.Starts
@@ -179,7 +181,7 @@ type machineChanges struct {
 }
 
 // setProgress lists node groups and machines, unfinished machines first. The duration of a machine is dropped if it
-// ended while its management cluster could not be read.
+// may have ended unseen: during an outage of its management cluster or of the hub, or in a paused cluster.
 func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at metav1.Time) machineChanges {
 	before, owners := map[string]fleetv1.MachineProgress{}, map[string]fleetv1.OwnerProgress{}
 	for _, m := range s.Machines {
@@ -206,7 +208,7 @@ func setProgress(s *fleetv1.ClusterUpgradeStatus, in Input, unseen bool, at meta
 		}
 		for _, m := range o.Machines {
 			row := machineRow(o, m, in.States[m.Name], before[m.Name], at)
-			changes.note(&row, before[m.Name], unseen)
+			changes.note(&row, before[m.Name], unseen || fleetv1.Instant(row.StartedAt).Before(in.WatchedSince))
 			s.Attempts = max(s.Attempts, row.Attempts)
 			if m.Proven.Good() {
 				p.Done = min(p.Done+1, p.Total)

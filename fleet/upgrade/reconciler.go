@@ -70,6 +70,9 @@ type Reconciler struct {
 	workloads     workloadReader
 	committer     committer
 	committerOnce sync.Once
+	// runningSince is the time of the first reconcile.
+	runningSince time.Time
+	started      sync.Once
 	// stopping counts the stops that are being written, and latestStop is the last one of any upgrade.
 	stopping   atomic.Int32
 	latestStop atomic.Pointer[writtenStop]
@@ -86,6 +89,7 @@ const connectDelay = 10 * time.Second
 
 // Reconcile takes one step.
 func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
+	r.started.Do(func() { r.runningSince = r.Clock.Now().Truncate(time.Second) })
 	known, cu := r.uncachedStore.take(req.NamespacedName), &fleetv1.ClusterUpgrade{}
 	if err := r.Hub.Get(ctx, req.NamespacedName, cu); err != nil {
 		if apierrors.IsNotFound(err) {
@@ -170,6 +174,7 @@ func (r *Reconciler) act(ctx context.Context, s *clusterSnapshot, stored *fleetv
 		return reconcile.Result{RequeueAfter: retryDelay}, nil
 	}
 	l := s.decide(now)
+	l.WatchedSince = r.runningSince
 	if mayRecover(cu) && !l.Step.AllProven && cu.Status.ProvenSince == nil {
 		return reconcile.Result{RequeueAfter: s.nextWorkloadRead(l.Step)}, nil // The status keeps the failure details, which the cluster no longer shows.
 	}

@@ -40,3 +40,17 @@ func TestOnlyMachinesWhoseMeasuredDurationFitsIntoTheWindowStart(t *testing.T) {
 	f.wantSuccess()
 	f.wantRefreshes("eu", 2, 2, 2, 2)
 }
+
+func TestAnOutageOfTheHubIsNotTheDurationOfAMachine(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{}, highlyAvailable("eu"))
+	f.apply(inPlace())
+	f.await(time.Minute, "eu", "is being upgraded")
+	f.StopHub()
+	f.Run(25 * time.Minute)
+	f.StartHub()
+	f.wantSuccess()
+	if measured := virtual.List[*fleetv1.WorkloadCluster](f.Env)[0].Status.Durations[0]; measured.Samples != 2 || measured.P90.Duration > 10*time.Minute {
+		t.Errorf("the inventory has measured %+v", measured)
+	}
+}
