@@ -75,3 +75,25 @@ func HasUnjoinedControlPlane(wc *fleetv1.WorkloadCluster) bool {
 	return cp.Snap != nil && !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) &&
 		slices.ContainsFunc(cp.ByKubelet, func(c fleetv1.VersionCount) bool { return c.Name == unknown })
 }
+
+// architecturesFor returns those of the clusters of a policy, and of all policies that wait for its result.
+func architecturesFor(s Series) (all []string) {
+	policies := append([]*fleetv1.RolloutPolicy{s.Policy}, s.Followers...)
+	for i := 0; i < len(policies); i++ {
+		match, err := newMatcher(&policies[i].Spec)
+		if err != nil {
+			continue // It upgrades nothing.
+		}
+		for _, wc := range match.selected(s.Inventory) {
+			if wc.Status.ControlPlane != nil && SupportsInPlace(wc) {
+				all = append(all, architecturesOf(wc)...)
+			}
+		}
+		for _, follower := range Followers(policies[i].Name, s.Stages.Policies) {
+			if !slices.Contains(policies, follower) {
+				policies = append(policies, follower)
+			}
+		}
+	}
+	return distinct(all)
+}

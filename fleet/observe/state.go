@@ -62,6 +62,7 @@ func (s Series) convert() *converter {
 		c.state.After = new(statusOf(s.After))
 	}
 	c.state.OthersRollBack = slices.ContainsFunc(s.Stages.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && !belongsTo(ro, s.Policy) })
+	c.state.Catalog.Architectures = sync.OnceValue(func() []string { return architecturesFor(s) })
 	c.state.RunningSince = s.Stages.RunningSince
 	for _, f := range s.Followers {
 		c.state.Followers = append(c.state.Followers, followerOf(f))

@@ -145,6 +145,7 @@ func compareVersion(running string, wc *fleetv1.WorkloadCluster, catalogs []*fle
 	for _, object := range catalogs {
 		if object.Namespace == wc.Namespace {
 			c := new(catalogOf(object))
+			c.Architectures = func() []string { return snapArchitecturesOf(wc) }
 			converted = append(converted, c)
 			objects[c] = object
 		}

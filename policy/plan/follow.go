@@ -36,6 +36,8 @@ type Release struct {
 	Confirmed time.Time
 	// Ahead means that only some architectures have it. It is never a target, but a channel installs it on those.
 	Ahead bool
+	// Awaits then names the architectures whose build is late, if that is the cause.
+	Awaits string
 	// Missing describes the values that it lacks, and ValuesSince is when its values last changed.
 	Missing     string
 	ValuesSince time.Time
@@ -84,6 +86,19 @@ func (f Following) Next(releases []Release, last string, now time.Time) (next st
 // Choose is Next for releases that may have the same version, of which the one with the newest values comes first.
 func (f Following) Choose(releases []Release, last string, now time.Time) (next Release, why policy.Waiting) {
 	releases = slices.SortedStableFunc(slices.Values(releases), func(a, b Release) int { return version.CompareReleases(b.Version, a.Version) })
+	if next, why = f.chooseComplete(slices.Clone(releases), last, now); next.Version != "" {
+		return next, why
+	}
+	for _, r := range releases {
+		if r.Awaits != "" && !r.Blocked && r.follows(last) {
+			return r, policy.Waiting{Reason: policy.ReasonVersionTooNew, Message: "the snap store does not have " + r.Version + " for " + r.Awaits + " yet"}
+		}
+	}
+	return next, why
+}
+
+// chooseComplete is Choose among the releases that all architectures have. They are sorted, the newest first.
+func (f Following) chooseComplete(releases []Release, last string, now time.Time) (next Release, why policy.Waiting) {
 	var ahead []Release
 	all := releases
 	releases = slices.DeleteFunc(slices.Clone(all), func(r Release) bool { return r.Ahead })

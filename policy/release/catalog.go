@@ -13,7 +13,6 @@ import (
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/internal/lists"
-	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // staleAfter has room for three monthly patch releases.
@@ -39,6 +38,8 @@ type Catalog struct {
 	Seen   []Seen
 	// Inherited are the exclusions that a policy has kept from earlier catalogs.
 	Inherited []Exclusion
+	// Architectures returns those of the clusters for which the catalog is read. If it is nil or returns none, all count.
+	Architectures func() []string
 }
 
 // Listed is what a user has declared about a version.
@@ -171,13 +172,6 @@ func (c *Catalog) revisions(v string) []RevisionSet {
 func (c *Catalog) has(v string) bool {
 	published := c.seen(v).Published && !c.Outdated
 	return published || slices.ContainsFunc(c.Listed, func(l Listed) bool { return l.Version == v })
-}
-
-// isAhead reports whether a snap channel still has an older release for some architecture.
-func (c *Catalog) isAhead(v Seen) bool {
-	return c.FromStore && v.Published && !v.Withdrawn && slices.ContainsFunc(c.Seen, func(other Seen) bool {
-		return other.Offered && SameMinor(other.Version, v.Version) && version.CompareReleases(other.Version, v.Version) < 0
-	})
 }
 
 // isInstallable ignores inherited exclusions, which belong to one policy.

@@ -50,6 +50,7 @@ func (s *State) published(minor int) (all []plan.Release) {
 	}
 	for _, v := range versions {
 		r := plan.Release{Version: v.Version, FirstSeen: v.FirstSeen, Ahead: c.isAhead(v), Blocked: c.Excludes(v.Version)}
+		r.Awaits = strings.Join(c.awaitedArchitectures(v), " and ")
 		if v.Published && !c.accepts(v.Version) {
 			r.Confirmed = c.ReadAt
 		}
@@ -142,7 +143,7 @@ func (s *State) whyNotOffered(t Target) policy.Waiting {
 		return withdrawn(c.withdrawal(own))
 	case c.WithdrawnRevision(t) != "":
 		return withdrawn(name + " has withdrawn " + c.WithdrawnRevision(t) + " of " + own)
-	case c.isAhead(c.seen(own)):
+	case c.isPartlyWithdrawn(c.seen(own)):
 		return withdrawn("the source of " + name + " has withdrawn " + own + " for some architectures")
 	case c.has(own) && c.seen(own).Version != "":
 		return policy.Waiting{}
