@@ -41,7 +41,7 @@ func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {
 	if refused := refusedClasses(clusters); refused != "" {
 		warnings = append(warnings, refused)
 	}
-	return append(warnings, snaps.Unheld(clusters)...)
+	return slices.Concat(warnings, snaps.Unheld(clusters), snaps.OtherChannels(clusters, "${minor}-classic/stable"))
 }
 
 // hasOldAgent reports whether the engine of any cluster cannot wait for a check between machines.

@@ -82,7 +82,7 @@ func (s *Series) nextRefreshes() []string {
 			found.Add(wc.Path(), describeRefresh(observe.WhyByChannel(p.Spec.Target, wc)))
 		}
 	}
-	return found.Lines()
+	return append(found.Lines(), snaps.OtherChannels(s.seriesOf(p).Selected(), *p.Spec.Target.Channel)...)
 }
 
 func followsChannel(t fleetv1.Target) bool { return t.Follow != nil && t.Channel != nil }

@@ -4,10 +4,13 @@
 package snaps
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -58,8 +61,29 @@ func (c Cluster) Now() []string {
 		if len(group.ByRelease) == 1 {
 			r.target = group.ByRelease[0].Name
 		}
+		installs := parse(group.Snap.Installs)
+		if parse(r.target).Option != protocol.Channel && installs.Option == protocol.Channel && !r.isLaterThan(installs.Value) {
+			return release{} // No upgrade shows which channel is intended.
+		}
 		return r
 	})
+}
+
+// OtherChannels warns of the clusters whose new machines do not install from a policy's channel, which may contain ${minor}.
+func OtherChannels(clusters []*fleetv1.WorkloadCluster, channel string) []string {
+	var found warnings.ByText
+	for _, wc := range clusters {
+		c := Cluster{WorkloadCluster: wc}
+		r := release{version: c.version()}
+		r.target = "channel=" + strings.ReplaceAll(channel, "${minor}", strings.TrimPrefix(version.MinorOf(r.version), "v"))
+		found.Add(wc.Path(), c.newMachines("%s", func(group fleetv1.OwnerStatus) release {
+			if installs := parse(group.Snap.Installs); installs.Option == protocol.Channel && r.hasOtherRisk(installs.Value) {
+				return r
+			}
+			return release{}
+		})...)
+	}
+	return found.Lines()
 }
 
 // NewerPatch warns if the channel of a new control plane machine has a later patch than the cluster.
@@ -132,8 +156,8 @@ func (c Cluster) newMachines(layout string, releaseOf func(fleetv1.OwnerStatus) 
 
 func controlPlaneWarning(cp fleetv1.OwnerStatus, r release) string {
 	const subject, effect = "a replacement control plane machine ", ", which replaces the machines unless you make it a paused edit"
-	problem := subject + "would install " + cp.Snap.Installs + ", although the cluster runs " + r.describe(cp) + ". In the CK8sControlPlane, "
-	setChannel := "set spec.spec.channel to " + stableChannel(r.version)
+	problem := subject + "would install " + cp.Snap.Installs + ", although the cluster " + r.describe(cp) + ". In the CK8sControlPlane, "
+	setChannel := "set spec.spec.channel to " + r.channel()
 	annotated := cp.Snap.Source == fleetv1.SnapFromAnnotation
 	switch differs := r.differsFrom(cp); {
 	case differs && annotated:
@@ -153,11 +177,11 @@ func (c Cluster) workerWarning(pool fleetv1.OwnerStatus, r release) string {
 	if !r.differsFrom(pool) {
 		return ""
 	}
-	fix := "Set spec.template.spec.channel of their CK8sConfigTemplate to " + stableChannel(r.version) + insteadOfPin(pool)
+	fix := "Set spec.template.spec.channel of their CK8sConfigTemplate to " + r.channel() + insteadOfPin(pool)
 	if pool.Snap.Source == fleetv1.SnapFromAnnotation {
-		fix = "Set the annotation " + protocol.Provider.Release + " in spec.template of their MachineDeployment to channel=" + stableChannel(r.version)
+		fix = "Set the annotation " + protocol.Provider.Release + " in spec.template of their MachineDeployment to channel=" + r.channel()
 	}
-	text := "new workers would install " + pool.Snap.Installs + ", although the cluster runs " + r.describe(pool) +
+	text := "new workers would install " + pool.Snap.Installs + ", although the cluster " + r.describe(pool) +
 		". " + fix + ", which replaces no machine"
 	switch {
 	case c.templatesAreManaged():
@@ -182,13 +206,13 @@ func (c Cluster) hubSetsTemplate(o fleetv1.UpgradeOwner) bool {
 
 var trackMinor = regexp.MustCompile(`^\d+\.\d+`)
 
-// differsFrom reports whether a new machine of a node group gets an earlier minor version, or a fixed build other than the release.
+// differsFrom reports whether a new machine of a node group gets an earlier minor version, another channel, or a fixed build other than the release.
 func (r release) differsFrom(group fleetv1.OwnerStatus) bool {
 	installs := parse(group.Snap.Installs)
 	known := slices.DeleteFunc(slices.Clone(r.revisions), func(revision string) bool { return revision == "" })
 	switch {
 	case installs.Option == protocol.Channel:
-		return version.LaterMinor(r.version, "v"+trackMinor.FindString(installs.Value))
+		return r.isLaterThan(installs.Value) || r.hasOtherRisk(installs.Value)
 	case installs.Option == protocol.Revision && len(known) > 0:
 		return slices.ContainsFunc(known, func(revision string) bool { return revision != installs.Value })
 	case installs.Option == "", group.Snap.Installs == r.target:
@@ -198,12 +222,34 @@ func (r release) differsFrom(group fleetv1.OwnerStatus) bool {
 	return !version.Same(group.Version, r.version)
 }
 
+// channel returns that of the target, or else the stable one.
+func (r release) channel() string {
+	if t := parse(r.target); t.Option == protocol.Channel {
+		return t.Value
+	}
+	return stableChannel(r.version)
+}
+
+func (r release) isLaterThan(channel string) bool {
+	return version.LaterMinor(r.version, "v"+trackMinor.FindString(channel))
+}
+
+// hasOtherRisk compares what follows the track, which is stable if it is omitted.
+func (r release) hasOtherRisk(channel string) bool {
+	_, risk, _ := strings.Cut(channel, "/")
+	_, own, _ := strings.Cut(r.channel(), "/")
+	return cmp.Or(risk, "stable") != cmp.Or(own, "stable")
+}
+
 // describe omits the patch, so that more clusters share a warning.
 func (r release) describe(group fleetv1.OwnerStatus) string {
-	if parse(group.Snap.Installs).Option == protocol.Channel {
-		return version.MinorOf(r.version)
+	switch installs := parse(group.Snap.Installs); {
+	case installs.Option != protocol.Channel:
+		return "runs another build"
+	case r.isLaterThan(installs.Value):
+		return "runs " + version.MinorOf(r.version)
 	}
-	return "another build"
+	return "is upgraded from " + r.channel()
 }
 
 // insteadOfPin names the field of a bootstrap configuration that excludes a channel.
