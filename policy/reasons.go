@@ -213,7 +213,9 @@ var (
 
 // These reasons explain why a policy with several versions has not started the next one.
 var (
-	ReasonVersionTooNew      = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
+	ReasonVersionTooNew    = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
+	ReasonArchitectureLate = declare(OfStep, "ArchitectureLate", ByEvent,
+		"the snap store lacks it for an architecture of the policy or its followers", event("published"))
 	ReasonVersionNotVerified = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it",
 		event("verified"), Brief)
 	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent,

@@ -22,7 +22,7 @@ import (
 
 // selfClearing are the waits that never require action. A new wait must be added here or to the table.
 const selfClearing = `Progressing CatchingUp WaitingForWave WaitingForTrial MaxConcurrency BudgetReserved ReleasingSlot HigherPriorityRollout MaxUnknown HubIsolated WindowClosed
-NotEnoughTimeLeft VersionTooNew VersionNotConfirmed WaitingForStep Waiting Upgrading NotVerified Confirming Checking OnHold WindowEnded WaitingForMerge WaitingForSync RolledBack
+NotEnoughTimeLeft VersionTooNew ArchitectureLate VersionNotConfirmed WaitingForStep Waiting Upgrading NotVerified Confirming Checking OnHold WindowEnded WaitingForMerge WaitingForSync RolledBack
 ChannelMoved YieldsToExpedited`
 
 func TestEveryWaitThatCanRequireActionHasARow(t *testing.T) {

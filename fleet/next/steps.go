@@ -88,6 +88,8 @@ func (f *Finder) startOf(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) (fro
 			from = verified
 		}
 		return from, "policy " + follow.After + " to verify that release"
+	case policy.ReasonArchitectureLate:
+		return f.now, "the snap store to have that release for each architecture"
 	case policy.ReasonWaitingForStep:
 		return f.now, "the end of an earlier rollout"
 	}

@@ -112,13 +112,15 @@ type versionComparison struct {
 type versionKind struct {
 	namespace, version, controlPlane, abandoned string
 	snap                                        bool
+	architectures                               string
 }
 
 // of compares a cluster with the newest version that is not abandoned for it.
 func (c versionComparison) of(wc *fleetv1.WorkloadCluster, running string) comparedVersion {
 	var abandoned []string
+	architectures := strings.Join(snapArchitecturesOf(wc), ",")
 	for {
-		k := versionKind{wc.Namespace, running, value(wc.Status.ControlPlane).Kind, strings.Join(abandoned, ","), SupportsInPlace(wc)}
+		k := versionKind{wc.Namespace, running, value(wc.Status.ControlPlane).Kind, strings.Join(abandoned, ","), SupportsInPlace(wc), architectures}
 		v, found := c.known[k]
 		if !found {
 			v = compareVersion(running, wc, c.catalogs, abandoned, c.now)

@@ -91,7 +91,7 @@ func (f Following) Choose(releases []Release, last string, now time.Time) (next 
 	}
 	for _, r := range releases {
 		if r.Awaits != "" && !r.Blocked && r.follows(last) {
-			return r, policy.Waiting{Reason: policy.ReasonVersionTooNew, Message: "the snap store does not have " + r.Version + " for " + r.Awaits + " yet"}
+			return r, policy.Waiting{Reason: policy.ReasonArchitectureLate, Message: "the snap store does not have " + r.Version + " for " + r.Awaits + " yet"}
 		}
 	}
 	return next, why

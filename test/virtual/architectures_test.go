@@ -55,3 +55,40 @@ func TestANewerKubeletDoesNotMeanThatARevisionHasMoved(t *testing.T) {
 	f.Releases["revision=4002"] = "v1.33.10" // The model's way to give a machine a newer kubelet.
 	f.wantPhase(fleetv1.RolloutSucceeded, "3/3")
 }
+
+func TestALateBuildDelaysOnlyPoliciesThatNeedItsArchitecture(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		own, followers []string
+		waits          bool
+	}{
+		"only amd64":           {own: []string{"c"}},
+		"both":                 {own: []string{"c", "b"}, waits: true},
+		"a follower has arm64": {own: []string{"c"}, followers: []string{"b"}, waits: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := unreadyFleet(t, virtual.ManagementCluster{}, 1)
+			f.AddCluster(mgmt, virtual.Cluster{Name: "c", Version: oldRelease, Kind: virtual.Canonical, ControlPlane: 1, Snap: &virtual.Snap{Held: true}})
+			f.SetWorkloads(mgmt, "c", virtual.WorkloadsAvailable)
+			f.followSnap(policyName, fleetv1.Follow{Revisions: true}, test.own...)
+			if test.followers != nil {
+				f.followSnap("production", fleetv1.Follow{Revisions: true, After: policyName}, test.followers...)
+			}
+			f.Run(time.Hour)
+			next := oldRelease + "0"
+			f.PublishSnap(next, virtual.AMD64)
+			f.Run(30 * time.Hour)
+			if test.waits {
+				f.wantRefreshes("c", 0)
+				f.wantStatus("^No action required", "does not have "+next+" for arm64 yet")
+			} else {
+				f.wantRefreshes("c", 1)
+			}
+			f.PublishSnap(next, virtual.ARM64)
+			f.Run(6 * time.Hour)
+			f.wantRefreshes("c", 1)
+			f.wantAdvice("^$")
+		})
+	}
+}
