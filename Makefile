@@ -155,7 +155,7 @@ demo-clusterapi: demo-programs ## Publish a good and a bad node image for four c
 
 demo-programs:
 	@echo "Compiling the hub and the CLI. The first time takes some minutes."
-	@go build -o "$(BIN)/" ./test/demo ./cmd/windlass ./cmd/windlass-hub
+	@go build -o "$(BIN)/" ./test/demo ./cmd/windlass ./cmd/windlass-hub ./cmd/windlass-engine
 	@$(MAKE) --no-print-directory apiservers
 
 .PHONY: test-ui pictures

@@ -147,7 +147,7 @@ func (f *Fleet) populate(ctx context.Context, m Member) error {
 	}
 	_, err = f.World.Run("engine-"+m.Name, engine, "--kubeconfig="+kubeconfig, "--allow-member-addresses=127.0.0.0/8",
 		"--lease-duration="+lease.String(), "--lease-renew-deadline="+renewal.String(),
-		"--metrics-bind-address=0", "--health-probe-bind-address=0")
+		"--metrics-bind-address=0", "--health-probe-bind-address=0", "--without-canonical-controllers")
 	return err
 }
 

@@ -40,18 +40,19 @@ const (
 // region has the management cluster mgmt-<name>, with the clusters <name>-1, <name>-2 and so on.
 type region struct {
 	name, zone string
+	engine     fleetv1.Engine
 	refresh    fleetv1.Refresh
 }
 
 var regions = []region{
-	{"eu", "Europe/Berlin", fleetv1.RefreshK8sd},
-	{"us", "America/New_York", fleetv1.RefreshProvider},
-	{LateRegion, "Asia/Tokyo", fleetv1.RefreshK8sd},
+	{"eu", "Europe/Berlin", fleetv1.EngineHub, fleetv1.RefreshK8sd},
+	{"us", "America/New_York", fleetv1.EngineHub, fleetv1.RefreshProvider},
+	{LateRegion, "Asia/Tokyo", fleetv1.EngineAgent, fleetv1.RefreshK8sd},
 }
 
 func (r region) member() fleet.Member {
 	m := fleet.Member{
-		Name: "mgmt-" + r.name, Labels: map[string]string{"region": r.name}, Refresh: r.refresh,
+		Name: "mgmt-" + r.name, Labels: map[string]string{"region": r.name}, Engine: r.engine, Refresh: r.refresh,
 		Namespaces: []string{Namespace}, WorkloadAccess: fleetv1.WorkloadAccessRead,
 	}
 	for i := range clustersPerRegion {

@@ -115,6 +115,9 @@ func apply(t testing.TB, m *env.Management, file string) {
 		} else if err != nil {
 			t.Fatal(err)
 		}
+		if o.GetKind() == "" {
+			continue
+		}
 		if o.GetKind() == "RoleBinding" && o.GetNamespace() == "" {
 			o.SetNamespace("shop")
 		}
