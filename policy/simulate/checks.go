@@ -49,6 +49,9 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 	applies := func(wave string) bool { return slices.Contains(waves, wave) }
 	for _, rule := range rc.fleet.CheckRules {
 		state, changed := rc.checks[rule.Name]
+		if rule.At == policy.AfterMachine { // Only its run after the last machine is simulated.
+			rule.At = policy.AfterCluster
+		}
 		if !changed || rule.At != at || len(rule.Waves) > 0 && !slices.ContainsFunc(rule.Waves, applies) {
 			continue
 		}

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	admissionv1 "k8s.io/api/admissionregistration/v1"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -138,6 +139,7 @@ var restMapper = sync.OnceValue(func() meta.RESTMapper {
 	for _, kind := range toolKinds {
 		mapper.Add(kind, meta.RESTScopeNamespace)
 	}
+	mapper.Add(schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "DaemonSet"}, meta.RESTScopeNamespace)
 	mapper.Add(K8sdUpgradeKind, meta.RESTScopeRoot)
 	return providerMapper{mapper}
 })
@@ -157,6 +159,6 @@ func (m providerMapper) RESTMapping(gk schema.GroupKind, versions ...string) (*m
 
 var scheme = sync.OnceValue(func() *runtime.Scheme {
 	s := runtime.NewScheme()
-	utilruntime.Must(errors.Join(fleetv1.AddToScheme(s), corev1.AddToScheme(s), admissionv1.AddToScheme(s)))
+	utilruntime.Must(errors.Join(fleetv1.AddToScheme(s), corev1.AddToScheme(s), appsv1.AddToScheme(s), admissionv1.AddToScheme(s)))
 	return s
 })

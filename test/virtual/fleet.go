@@ -46,6 +46,8 @@ type ManagementCluster struct {
 	Refresh fleetv1.Refresh
 	// Agent runs the engine in the management cluster, from the first start of a hub on.
 	Agent bool
+	// OldAgent reports that agent as too old for a check between machines.
+	OldAgent bool
 	// ProviderWinsRace makes the provider repeat each failed refresh, even if its request is removed at once.
 	ProviderWinsRace bool
 	// OldPermissions is a registration whose role and admission policy allow neither to annotate a MachineDeployment as paused nor to
@@ -106,6 +108,7 @@ func (e *Env) probe(name string) {
 		s.ObservedGeneration, s.ClusterID = mc.Generation, "uid-"+name
 		s.ClusterAPIRelease, s.Fingerprints = cmp.Or(e.members[name].ClusterAPI, "v1.14.2"), fingerprintsOf(name)
 		s.Engine = &fleetv1.EngineStatus{ProviderPresent: mc.Spec.Refresh == fleetv1.RefreshProvider, AgentPresent: e.members[name].Agent, Drain: true}
+		s.Engine.AgentLacksBatches = e.members[name].OldAgent
 		for _, c := range []metav1.Condition{
 			{Type: fleetv1.ReachableCondition, Reason: fleetv1.ReachableReason}, {Type: fleetv1.ReadyCondition, Reason: fleetv1.AvailableReason},
 		} {

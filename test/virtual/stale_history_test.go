@@ -91,7 +91,8 @@ func TestTemplatesThatWerePlannedDuringAPatchOfAnotherPolicyAreAllUndone(t *test
 	other.Spec.Priority = nil
 	rollsBackPatches(&other.Spec)
 	f.Create(other)
-	f.awaitRollback(fleetv1.RolloutSucceeded)
+	f.Run(3 * time.Hour)
+	f.wantStatus("was rolled back")
 	if diff := cmp.Diff(map[string]string{"cp": newVersion + ": " + initial, "md": newVersion + ": " + initial}, f.groups("eu")); diff != "" {
 		t.Errorf("node groups (-want +got):\n%s", diff)
 	}

@@ -224,7 +224,7 @@ var unreadyScenarios = map[string]func(revisionFleet){
 		f.Run(9 * time.Hour)
 		f.Create(&fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: "now"}, Spec: fleetv1.RolloutActionSpec{
 			Rollout: f.rollout().Name, Verb: fleetv1.VerbUpgradeNow, By: f.User, Reason: "test", Clusters: []string{path("a")},
-			Bypass: []fleetv1.Bypass{fleetv1.BypassHealth}, ExpiresAt: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
+			Bypass: []fleetv1.Bypass{fleetv1.BypassHealth}, Until: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
 		}})
 		f.wantRevisions(4*time.Hour, 2, allRepaired)
 	},

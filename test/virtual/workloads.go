@@ -149,3 +149,16 @@ func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 	p, found := e.objects.get(key{hubServer, "RolloutPolicy", run.Namespace, cu.Labels["fleet.windlass.dev/policy"]}).(*fleetv1.RolloutPolicy)
 	return found && p.Spec.Recovery == fleetv1.RecoveryAutomatic && e.Clock.Since(cu.Status.EndedAt.Time) < 73*time.Hour
 }
+
+// SetDaemonPods gives a workload cluster the DaemonSet shop/storage, with some of its Pods available.
+func (e *Env) SetDaemonPods(managementCluster, cluster string, available, desired int32) {
+	k := key{managementCluster + "/" + cluster, "DaemonSet", "shop", "storage"}
+	if e.objects.get(k) == nil {
+		e.create(k.server, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}})
+	}
+	daemons := e.objects.get(k).DeepCopyObject().(*appsv1.DaemonSet)
+	if daemons.Status.NumberAvailable != available || daemons.Status.DesiredNumberScheduled != desired {
+		daemons.Status = appsv1.DaemonSetStatus{NumberAvailable: available, DesiredNumberScheduled: desired}
+		e.put(k, daemons)
+	}
+}

@@ -75,6 +75,7 @@ spec:
                 enum:
                 - BeforeWave
                 - BeforeCluster
+                - AfterMachine
                 - AfterCluster
                 - Soak
                 - Finally
@@ -222,6 +223,37 @@ spec:
                 description: baseline is the state before the upgrade, if the run
                   records it.
                 properties:
+                  damaged:
+                    description: damaged has the present Pods of the workloads that
+                      an earlier upgrade has left worse. AfterMachine checks compare
+                      with these.
+                    items:
+                      description: WorkloadPods counts the Pods of a Deployment, StatefulSet
+                        or DaemonSet.
+                      properties:
+                        available:
+                          description: available Pods.
+                          format: int32
+                          type: integer
+                        desired:
+                          description: desired Pods.
+                          format: int32
+                          type: integer
+                        kind:
+                          description: kind of the workload.
+                          maxLength: 16
+                          type: string
+                        name:
+                          description: name as <namespace>/<name>.
+                          maxLength: 320
+                          type: string
+                      required:
+                      - kind
+                      - name
+                      type: object
+                    maxItems: 3000
+                    type: array
+                    x-kubernetes-list-type: atomic
                   exceptions:
                     description: exceptions are hashes of the workloads that were
                       unavailable and of the nodes that were cordoned.

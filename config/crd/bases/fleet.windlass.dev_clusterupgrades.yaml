@@ -846,7 +846,7 @@ spec:
                 type: boolean
               unreadyFirst:
                 description: |-
-                  unreadyFirst is true for a repair in place after a failure, with automatic recovery. A machine whose Node is NotReady after an
+                  unreadyFirst is true for a repair in place after a failure. A machine whose Node is NotReady after an
                   earlier refresh is the first of its node group, and is not drained.
                 type: boolean
               upgrade:

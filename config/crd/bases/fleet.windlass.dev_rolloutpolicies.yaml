@@ -334,6 +334,7 @@ spec:
                       enum:
                       - BeforeWave
                       - BeforeCluster
+                      - AfterMachine
                       - AfterCluster
                       - Soak
                       - Finally
@@ -1654,6 +1655,12 @@ spec:
                 at any time, write anyTime: true instead'
               reason: FieldValueRequired
               rule: has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime)
+            - fieldPath: .checks
+              message: 'spec.checks: AfterMachine is for in-place upgrades; with target.clusterAPI,
+                use AfterCluster and PodDisruptionBudgets'
+              reason: FieldValueForbidden
+              rule: '!has(self.target) || !has(self.target.clusterAPI) || !has(self.checks)
+                || self.checks.all(c, c.at != ''AfterMachine'')'
             - fieldPath: .calendars
               message: 'spec.calendars: cannot be combined with anyTime'
               reason: FieldValueForbidden

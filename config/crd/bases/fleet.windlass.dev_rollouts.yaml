@@ -1116,6 +1116,7 @@ spec:
                       enum:
                       - BeforeWave
                       - BeforeCluster
+                      - AfterMachine
                       - AfterCluster
                       - Soak
                       - Finally

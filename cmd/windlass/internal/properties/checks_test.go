@@ -29,6 +29,9 @@ func (f *randomFleet) drawChecks() {
 		if name := rapid.SampledFrom([]string{"", "workloads", "smoke"}).Draw(f.t, string(point)); name != "" {
 			f.checks = append(f.checks, fleetv1.PolicyCheck{Name: name, At: point})
 			f.note("check %s at %s", name, point)
+			if !f.replace && name == "workloads" && point == fleetv1.AfterCluster { // as in a draft
+				f.checks = append(f.checks, fleetv1.PolicyCheck{Name: name, At: fleetv1.AfterMachine})
+			}
 		}
 	}
 }

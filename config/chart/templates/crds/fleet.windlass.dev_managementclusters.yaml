@@ -393,6 +393,10 @@ spec:
               engine:
                 description: engine reports which in-place upgrade features are available.
                 properties:
+                  agentLacksBatches:
+                    description: agentLacksBatches is true if windlass-engine is too
+                      old to wait for an AfterMachine check.
+                    type: boolean
                   agentPresent:
                     description: 'agentPresent is true if windlass-engine is running,
                       which engine: Agent requires.'

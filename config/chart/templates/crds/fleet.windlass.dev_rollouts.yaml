@@ -1112,6 +1112,7 @@ spec:
                       enum:
                       - BeforeWave
                       - BeforeCluster
+                      - AfterMachine
                       - AfterCluster
                       - Soak
                       - Finally
