@@ -219,3 +219,16 @@ func allowCopies(s subject) []Step {
 	}
 	return nil
 }
+
+// correctNamespaces removes the namespaces that the hub may not read from a registration, or grants access to them again.
+func correctNamespaces(s subject) []Step {
+	mc := s.ManagementCluster(s.namespace, s.member)
+	if mc == nil {
+		return nil
+	}
+	forbidden := mc.Status.ForbiddenNamespaces
+	others := slices.DeleteFunc(slices.Clone(mc.Spec.Namespaces), func(namespace string) bool { return slices.Contains(forbidden, namespace) })
+	return slices.Concat(
+		register("if it was deleted, register the management cluster without it", "--namespaces="+strings.Join(others, ","))(s),
+		register("if it exists and belongs to this registration, grant access again", "--add-namespaces="+strings.Join(forbidden, ","))(s))
+}

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -72,7 +73,8 @@ func (a advisor) lastProbe() (last time.Time) {
 func Problem(mc *fleetv1.ManagementCluster) *Why {
 	all := mc.Status.Conditions
 	why := cmp.Or(conditionProblem(all, fleetv1.ReadyCondition, metav1.ConditionTrue), conditionProblem(all, fleetv1.AuthorizedCondition, metav1.ConditionTrue))
-	if ready := conditionProblem(all, fleetv1.ReadyCondition, metav1.ConditionFalse); ready != nil && ready.Reason == fleetv1.TooManyClustersReason {
+	partial := []string{fleetv1.TooManyClustersReason, fleetv1.NamespaceForbiddenReason}
+	if ready := conditionProblem(all, fleetv1.ReadyCondition, metav1.ConditionFalse); ready != nil && slices.Contains(partial, ready.Reason) {
 		why = cmp.Or(why, ready)
 	}
 	if why != nil && (why.Reason == fleetv1.UnreachableReason || why.Reason == fleetv1.ConnectingReason) {
@@ -92,6 +94,9 @@ func (a advisor) managementCluster(mc *fleetv1.ManagementCluster) (items []Item)
 	case mayClear(why.Reason) && !a.outlasted(policy.ReasonMemberUnreachable, why.Since.Time):
 	case why.Reason == fleetv1.TooManyClustersReason:
 		items = s.itemsFor(why, name+" has more clusters than the "+fmt.Sprint(ptr.Deref(mc.Status.Clusters, 0))+" that the hub manages")
+	case why.Reason == fleetv1.NamespaceForbiddenReason:
+		why.Since = nil // The condition has stayed True.
+		items = s.itemsFor(why, name+" continues without the clusters of namespace "+strings.Join(mc.Status.ForbiddenNamespaces, ", "))
 	case ready && why.Reason == fleetv1.NotObservedReason:
 		items = s.itemsFor(why, name+" continues with the hub's permissions as last checked")
 	case ready:

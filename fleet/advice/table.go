@@ -36,6 +36,7 @@ var table = byReason(
 	on(fleetv1.KubeconfigInvalidReason, fleetv1.UnauthorizedReason, fleetv1.UpgradeNotPermittedReason, fleetv1.NotConfinedReason, poolsUnread, policy.ReasonEngineAbsent).offer(
 		renew),
 	on(fleetv1.ExpiresSoonReason, fleetv1.RenewalFailedReason).offer(renew),
+	on(fleetv1.NamespaceForbiddenReason).offer(correctNamespaces),
 	on(fleetv1.MigrationRequiredReason).offer(migrate),
 	on(fleetv1.TooManyClustersReason, fleetv1.NotAManagementClusterReason, fleetv1.DuplicateReason, fleetv1.IdentityChangedReason, fleetv1.NotObservedReason).offer(describe),
 	on(policy.ReasonProviderAbsent).offer(register("start the providers, or let the hub call k8sd directly", "--refresh=K8sd", "--namespaces=…"), skip),

@@ -19,9 +19,8 @@ func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool 
 	if cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Contradicted() || observe.PendingCommit(cu) && ro.Status.EndedAt == nil {
 		return false
 	}
-	wc, mc := s.ClusterOf(cu), s.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster)
-	return wc != nil && mc != nil && inventoryDecides(ro, cu, wc) && !hasUndoneVersion(cu, wc) &&
-		meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition) &&
+	wc := s.ClusterOf(cu)
+	return wc != nil && s.IsReachable(wc) && inventoryDecides(ro, cu, wc) && !hasUndoneVersion(cu, wc) &&
 		meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) && observe.Completed(ro.Spec.Target, cu, wc)
 }
 
@@ -64,4 +63,11 @@ func Kubelets(wc *fleetv1.WorkloadCluster, order policy.Order) (all []string) {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
+}
+
+// IsReachable reports whether the hub can read a cluster.
+func (s *State) IsReachable(wc *fleetv1.WorkloadCluster) bool {
+	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
+	return mc != nil && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition) &&
+		!slices.Contains(mc.Status.ForbiddenNamespaces, wc.Spec.Cluster.Namespace)
 }

@@ -91,6 +91,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req mcreconcile.Request) (re
 	if mc.Status.ClusterID == "" || !member.Accepted(mc) {
 		return reconcile.Result{}, nil // The ManagementCluster reports the reason, and its next status update triggers a reconcile.
 	}
+	if slices.Contains(mc.Status.ForbiddenNamespaces, req.Namespace) {
+		return reconcile.Result{}, r.recordForbidden(ctx, mc, req.NamespacedName)
+	}
+	return r.update(ctx, req, m, mc)
+}
+
+// update reads a Cluster, and creates, updates or deletes its WorkloadCluster.
+func (r *Reconciler) update(ctx context.Context, req mcreconcile.Request, m member.Member, mc *fleetv1.ManagementCluster) (reconcile.Result, error) {
 	if overLimit, err := r.isOverLimit(ctx, m, mc, req.NamespacedName); err != nil || overLimit {
 		return reconcile.Result{}, err
 	}

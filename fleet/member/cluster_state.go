@@ -6,6 +6,7 @@ package member
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
@@ -23,8 +24,11 @@ type Owner = workload.NodeGroup
 
 // Read reads a workload cluster from the cache. A cluster with another UID counts as missing (invariant
 // "Identity"), and an empty uid matches any cluster with this name. Before it is reported as missing it is read
-// live, because the cache may be stale.
+// live, because the cache may be stale. A cluster outside the registered namespaces is missing too.
 func (m Member) Read(ctx context.Context, key types.NamespacedName, uid types.UID) (World, error) {
+	if len(m.namespaces) > 0 && !slices.Contains(m.namespaces, key.Namespace) {
+		return World{}, nil
+	}
 	object := capi.Object(m.Kinds.Cluster)
 	another := func() bool { return uid != "" && object.GetUID() != uid }
 	err := m.Cluster.GetClient().Get(ctx, key, object, client.UnsafeDisableDeepCopy)

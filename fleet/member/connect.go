@@ -72,7 +72,7 @@ func (p *Provider) Connect(ctx context.Context, name multicluster.ClusterName, c
 		return errNotStarted
 	}
 	old := p.entry(name)
-	if old != nil && old.hash == c.Hash && old.run.Err() == nil && !p.outdated(ctx, old) {
+	if old != nil && old.hash == c.Hash && old.run.Err() == nil && !p.namespacesChanged(ctx, old, c.Urgent) && !p.outdated(ctx, old) {
 		return nil
 	}
 	e, version, err := p.dial(ctx, name, c)
@@ -131,10 +131,10 @@ func (p *Provider) dial(ctx context.Context, name multicluster.ClusterName, c Co
 		_, err := p.discover(ctx, again, cfg, requests, probe, &c.Spec)
 		return again.Kinds, err
 	}
-	if e.Cluster, err = p.newCluster(e, cfg, requests, mapper, c.Spec.Namespaces); err != nil {
+	if e.Cluster, err = p.newCluster(e, cfg, requests, mapper, e.readableNamespaces()); err != nil {
 		return nil, "", err
 	}
-	if e.permissions, err = newPermissions(&c.Spec, reviewer{p, e.Cluster.GetClient(), e.probe, c.Spec.Namespaces}, e.Kinds, mapper); err != nil {
+	if e.permissions, err = newPermissions(&c.Spec, reviewer{p, e.Cluster.GetClient(), e.probe, e.readableNamespaces()}, e.Kinds, mapper); err != nil {
 		return nil, "", err
 	}
 	if err := e.permissions.checkFirst(reviewing, p.opts.Clock.Now()); err != nil {
@@ -160,7 +160,7 @@ func (p *Provider) newCluster(e *entry, cfg *rest.Config, requests *http.Client,
 	})
 }
 
-// discover finds the Cluster API kinds that a management cluster serves. The returned mapper holds only these and
+// discover finds the readable namespaces and the Cluster API kinds of a management cluster. The returned mapper holds only these and
 // discovers others on demand, because most management clusters serve a hundred kinds that the hub never uses.
 func (p *Provider) discover(
 	ctx context.Context, e *entry, cfg *rest.Config, requests *http.Client, d discovery.DiscoveryInterface, spec *fleetv1.ManagementClusterSpec,
@@ -179,7 +179,13 @@ func (p *Provider) discover(
 	if err != nil {
 		return nil, err
 	}
-	if err := e.chooseOptionalKinds(ctx, reviewer{p, reviews, d.RESTClient(), spec.Namespaces}, all, spec); err != nil {
+	e.namespaces = spec.Namespaces
+	r := reviewer{p, reviews, d.RESTClient(), e.namespaces}
+	if e.forbidden, err = r.forbiddenNamespaces(ctx); err != nil {
+		return nil, err
+	}
+	r.namespaces = e.readableNamespaces()
+	if err := e.chooseOptionalKinds(ctx, r, all, spec); err != nil {
 		return nil, err
 	}
 	known := meta.NewDefaultRESTMapper(nil)

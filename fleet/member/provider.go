@@ -80,6 +80,9 @@ type Member struct {
 	Kinds capi.Kinds
 	// MachinePoolsUnread means that it serves MachinePools, and the hub may not list them.
 	MachinePoolsUnread bool
+
+	// namespaces are those of its registration; empty for all.
+	namespaces []string
 }
 
 // Members gives controllers access to the connected management clusters. Provider and test fakes implement it.
@@ -94,6 +97,8 @@ type Members interface {
 type entry struct {
 	Member
 	hash string
+	// forbidden are the registered namespaces that are not watched, because the hub may not read them.
+	forbidden []string
 	// run is the context of its caches and watches; cancel stops them.
 	run    context.Context //nolint:containedctx // it ends with the provider or with cancel
 	cancel context.CancelFunc

@@ -271,6 +271,7 @@ func (r *Reconciler) readDetails(
 		return nil
 	}
 	f.served, f.machinePoolsUnread = []string{e.Kinds.Cluster.Version}, e.MachinePoolsUnread
+	f.forbidden = e.forbidden
 	now := r.Clock.Now()
 	if f.readPermissions(ctx, e.permissions, now); f.readError != nil {
 		return nil //nolint:nilerr // it is part of the findings

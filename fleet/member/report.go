@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -35,6 +36,8 @@ type findings struct {
 	health                Health
 	// notUpgraded describes the missing permissions for upgrades.
 	notUpgraded string
+	// forbidden are the registered namespaces that the hub may not read.
+	forbidden []string
 	// unreviewed is why the permissions of a connected management cluster could not be checked again.
 	unreviewed string
 	// drain reports whether nodes can be drained.
@@ -98,6 +101,7 @@ func report(s *fleetv1.ManagementClusterStatus, generation int64, f findings, no
 	s.ServerVersion, s.ClusterAPIVersions, s.MachinePoolsUnread = f.health.ServerVersion, f.served, f.machinePoolsUnread
 	s.ClusterAPIRelease, s.Fingerprints = f.installation.release, f.installation.fingerprints
 	s.ClusterAPIReleases = f.installation.conflicting
+	s.ForbiddenNamespaces = f.forbidden
 	s.Engine = engineStatus(s.Engine, f)
 	s.Clusters, s.Machines, s.ClustersUntil = &f.clusters, &f.machines, f.clustersUntil
 	if s.LastProbeTime == nil || now.Sub(s.LastProbeTime.Time) >= probeTimeInterval {
@@ -229,6 +233,9 @@ func ready(f findings) metav1.Condition {
 		c.Message = "ManagementCluster " + f.duplicateOf + " is the same management cluster and covers the same namespaces"
 	case f.notUpgraded != "":
 		c.Reason, c.Message = fleetv1.UpgradeNotPermittedReason, f.notUpgraded
+	case len(f.forbidden) > 0:
+		c.Reason = fleetv1.NamespaceForbiddenReason
+		c.Message = "the hub may not read namespace " + strings.Join(f.forbidden, ", ") + ", which may have been deleted"
 	case f.overLimit > 0:
 		c.Reason = fleetv1.TooManyClustersReason
 		c.Message = fmt.Sprintf("it has %d clusters, and the hub manages only the oldest %d per management cluster: limit "+

@@ -11,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -279,6 +280,10 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 	name := member.Name(cu.Namespace, cu.Spec.ManagementCluster)
 	m, engaged := r.Members.Member(name)
 	reach := reachOf(mc, engaged, r.Members.Health(name), cu.Spec.ClusterAPI)
+	if reach.Ready && slices.Contains(mc.Status.ForbiddenNamespaces, cu.Spec.Cluster.Namespace) {
+		reach.Ready = false
+		reach.Message = "management cluster " + mc.Name + ": the hub may not read namespace " + cu.Spec.Cluster.Namespace
+	}
 	reach.SilentSince = unreachableSince(mc, cu)
 	reach.ProviderAbsent, reach.EngineAbsent = providerAbsent(mc), engineAbsent(mc)
 	if mc.Spec.Engine != fleetv1.EngineAgent {

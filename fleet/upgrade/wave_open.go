@@ -29,9 +29,9 @@ func isWaveOpen(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 }
 
 // unreachableSince returns when a management cluster became unreachable or stopped being accepted, and zero
-// otherwise. If its ManagementCluster was deleted, it returns when that was first reported.
+// otherwise. If its ManagementCluster was deleted, or the cluster's namespace is forbidden, it returns when that was first reported.
 func unreachableSince(mc *fleetv1.ManagementCluster, cu *fleetv1.ClusterUpgrade) time.Time {
-	if mc.UID == "" {
+	if mc.UID == "" || slices.Contains(mc.Status.ForbiddenNamespaces, cu.Spec.Cluster.Namespace) {
 		if cu.Status.Reason == policy.ReasonMemberUnreachable {
 			return fleetv1.Instant(cu.Status.Since)
 		}

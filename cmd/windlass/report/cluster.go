@@ -97,6 +97,9 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	}
 	if mc := x.ManagementCluster(member.namespace, member.name); mc != nil {
 		c.Reachable, _ = condition(mc.Status.Conditions, fleetv1.ReachableCondition)
+		if wc != nil && slices.Contains(mc.Status.ForbiddenNamespaces, wc.Spec.Cluster.Namespace) {
+			c.Reachable = string(metav1.ConditionFalse)
+		}
 	}
 	if wc == nil {
 		return c

@@ -72,6 +72,10 @@ const (
 	// UpgradeNotPermittedReason means that it is ready, but an RBAC permission for upgrades is missing.
 	// +windlass:reason=ManagementCluster;act
 	UpgradeNotPermittedReason = "UpgradeNotPermitted"
+	// NamespaceForbiddenReason means that it is ready, but the hub may not read some of its namespaces, for example because they were
+	// deleted. Only their clusters are unreachable.
+	// +windlass:reason=ManagementCluster;act
+	NamespaceForbiddenReason = "NamespaceForbidden"
 	// TooManyClustersReason means that it is ready, but clusters beyond `--max-clusters-per-member` (default 2000) are ignored,
 	// newest first.
 	// +windlass:reason=ManagementCluster;act

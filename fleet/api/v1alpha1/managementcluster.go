@@ -303,6 +303,13 @@ type ManagementClusterStatus struct {
 	// they were already known.
 	// +optional
 	ClustersUntil *metav1.Time `json:"clustersUntil,omitempty"`
+	// forbiddenNamespaces are those of spec.namespaces that the hub may not read, while it can read the others. Their clusters are
+	// unreachable.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=63
+	ForbiddenNamespaces []string `json:"forbiddenNamespaces,omitempty"`
 	// machinePoolsUnread means that the hub may not list MachinePools, and infers them from the worker counts of each Cluster. Run
 	// windlass register again to grant the permission.
 	// +optional

@@ -2461,6 +2461,11 @@ func (in *ManagementClusterStatus) DeepCopyInto(out *ManagementClusterStatus) {
 		in, out := &in.ClustersUntil, &out.ClustersUntil
 		*out = (*in).DeepCopy()
 	}
+	if in.ForbiddenNamespaces != nil {
+		in, out := &in.ForbiddenNamespaces, &out.ForbiddenNamespaces
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Machines != nil {
 		in, out := &in.Machines, &out.Machines
 		*out = new(int32)

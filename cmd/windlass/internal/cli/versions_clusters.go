@@ -51,6 +51,9 @@ func unreachableWarnings(members []*fleetv1.ManagementCluster) (all []string) {
 		if meta.IsStatusConditionFalse(mc.Status.Conditions, fleetv1.ReachableCondition) {
 			all = append(all, "management cluster "+mc.Name+" is unreachable, so the versions of its clusters may be out of date")
 		}
+		for _, namespace := range mc.Status.ForbiddenNamespaces {
+			all = append(all, "namespace "+namespace+" of "+mc.Name+" is unreachable, so the versions of its clusters may be out of date")
+		}
 	}
 	return all
 }

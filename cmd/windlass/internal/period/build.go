@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -97,7 +96,7 @@ func (b *builder) report() Report {
 		if len(b.policies[c.object]) == 0 {
 			r.Uncovered = append(r.Uncovered, c.path)
 		}
-		if !b.isReachable(c.object) {
+		if !b.state.IsReachable(c.object) {
 			r.Unreachable = append(r.Unreachable, c.path)
 		}
 	}
@@ -121,11 +120,6 @@ func (b *builder) groupOf(c *cluster) string {
 		return "(deleted)"
 	}
 	return cmp.Or(c.object.Labels[b.groupBy], "(none)")
-}
-
-func (b *builder) isReachable(wc *fleetv1.WorkloadCluster) bool {
-	mc := b.state.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
-	return mc != nil && meta.IsStatusConditionTrue(mc.Status.Conditions, fleetv1.ReachableCondition)
 }
 
 // rows returns those of a cluster that are in the period. Of a cluster that has left the requested policy, they are those in it.
@@ -153,7 +147,7 @@ func (b *builder) rows(c *cluster) (all []Row) {
 
 // whyBehind explains an open row.
 func (b *builder) whyBehind(c *cluster, row Row) string {
-	if !b.isReachable(c.object) {
+	if !b.state.IsReachable(c.object) {
 		return "its management cluster is unreachable"
 	}
 	u := b.finder.Of(c.object)
