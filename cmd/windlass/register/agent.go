@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
@@ -109,12 +110,12 @@ func (r Registration) agent() ([]*unstructured.Unstructured, error) {
 func edit[T any](o *unstructured.Unstructured, change func(*T)) error {
 	typed := new(T)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed); err != nil {
-		return fmt.Errorf("decoding %s: %w", key(o), err)
+		return fmt.Errorf("decoding %s: %w", registered.Key(o), err)
 	}
 	change(typed)
 	fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
 	if err != nil {
-		return fmt.Errorf("encoding %s: %w", key(o), err)
+		return fmt.Errorf("encoding %s: %w", registered.Key(o), err)
 	}
 	delete(fields, "status")
 	o.Object = fields

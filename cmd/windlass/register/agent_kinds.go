@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	"github.com/windlass-dev/windlass/engine/capi"
 )
 
@@ -62,8 +63,8 @@ func allowResource(o *unstructured.Unstructured, resource schema.GroupResource) 
 			role.Rules = append(role.Rules, rbacv1.PolicyRule{APIGroups: groups, Resources: resources, Verbs: verbs})
 		})
 	}
-	switch name := key(o); {
-	case name == "ClusterRole "+agentAccount:
+	switch name := registered.Key(o); {
+	case name == "ClusterRole "+registered.AgentAccount:
 		return grant("get", "list", "watch", "patch")
 	case name == "ClusterRole windlass-member-upgrade":
 		return grant("get", "patch")

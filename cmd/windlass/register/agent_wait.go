@@ -15,11 +15,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/pods"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-var agentKey = client.ObjectKey{Namespace: system, Name: agentAccount}
+var agentKey = client.ObjectKey{Namespace: system, Name: registered.AgentAccount}
 
 // awaitAgent waits until an agent that was applied is running, and updates the status of the ManagementCluster.
 func (p *Registrar) awaitAgent(ctx context.Context, r Registration, o Options, mc *fleetv1.ManagementCluster) error {

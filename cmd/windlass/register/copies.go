@@ -15,6 +15,8 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 )
 
 const (
@@ -56,7 +58,7 @@ func (s Settings) checkCopyTemplates(r Registration) error {
 
 // allowCopies writes the kinds into the role and the admission policy. It runs after personalize, which could rename their groups.
 func (r Registration) allowCopies(o *unstructured.Unstructured) error {
-	switch name := copiesRole + r.Identity.Suffix; key(o) {
+	switch name := copiesRole + r.Identity.Suffix; registered.Key(o) {
 	case "ClusterRole " + name:
 		return edit(o, func(role *rbacv1.ClusterRole) {
 			for _, kind := range r.Spec.CopyTemplates {

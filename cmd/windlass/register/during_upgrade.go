@@ -22,7 +22,7 @@ func (p *Registrar) checkUpgrades(ctx context.Context, old *fleetv1.ManagementCl
 	}
 	continues := func(cu *fleetv1.ClusterUpgrade) bool {
 		if len(r.Spec.Namespaces) > 0 && !slices.Contains(r.Spec.Namespaces, cu.Spec.Cluster.Namespace) {
-			return false
+			return p.isDeleted(ctx, cu.Spec.Cluster.Namespace) // Nothing is left to clean up then.
 		}
 		return keeps || r.unblocks(cu)
 	}

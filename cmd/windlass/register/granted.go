@@ -19,6 +19,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -41,7 +42,7 @@ func (m Member) readGrants(ctx context.Context, r Registration) (grants, error) 
 	all := grants{}
 	add := func(namespace string, role rbacv1.RoleRef, subjects []rbacv1.Subject) {
 		for _, s := range subjects {
-			if name := strings.TrimSuffix(role.Name, r.Identity.Suffix); s.Namespace == system && (s.Name == r.Identity.account() || s.Name == agentAccount) {
+			if name := strings.TrimSuffix(role.Name, r.Identity.Suffix); s.Namespace == system && (s.Name == r.Identity.account() || s.Name == registered.AgentAccount) {
 				for _, included := range append([]string{name}, formerRoles[name]...) {
 					all[included] = append(all[included], namespace)
 				}
@@ -69,18 +70,19 @@ func (g grants) covers(role string, namespaces []string) bool {
 func (g grants) missingFlags(r Registration, given Settings) (flags []string) {
 	// A role counts if it is bound wherever the hub may read. Further namespaces have their own flag.
 	has := func(role string) bool { return g.covers(role, g[readRole]) }
+	coversKept := grants{readRole: slices.Concat(g[readRole], given.AddNamespaces)}.covers(readRole, r.Spec.Namespaces)
 	reads := r.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead)
 	for _, s := range []struct {
 		flag                   string
 		wanted, given, granted bool
 	}{
-		{"--namespaces=" + cmp.Or(strings.Join(r.Spec.Namespaces, ","), "'*'"), true, len(given.Namespaces) > 0, g.covers(readRole, r.Spec.Namespaces)},
+		{"--namespaces=" + cmp.Or(strings.Join(r.Spec.Namespaces, ","), "'*'"), true, len(given.Namespaces) > 0, coversKept},
 		{"--access=Upgrade", r.Spec.Access == fleetv1.AccessUpgrade, given.Access != "", has(upgradeRole)},
 		{"--cluster-api", r.replacesMachines(), given.ClusterAPI != nil, has(clusterAPIRole)},
 		{"--rollback-patches", r.Spec.RollbackPatches, given.RollbackPatches != nil, has(rollbackRole)},
 		{"--set-worker-release", r.Spec.SetWorkerRelease, given.SetWorkerRelease != nil, has(releaseRole)},
-		{"--engine=Agent", r.hasAgent(), given.Engine != "", has(agentAccount)},
-		{"--refresh=K8sd", r.callsK8sd(), given.Refresh != "", has(k8sdRole) || given.Engine != "" && has(agentAccount)},
+		{"--engine=Agent", r.hasAgent(), given.Engine != "", has(registered.AgentAccount)},
+		{"--refresh=K8sd", r.callsK8sd(), given.Refresh != "", has(k8sdRole) || given.Engine != "" && has(registered.AgentAccount)},
 		{"--refresh=Provider", slices.Contains(r.roles(), providerRole), given.Refresh != "" || given.Access != "", has(providerRole)},
 		{"--drain", r.engineRunsInHub() && r.Drain, given.Drain != nil, has(secretsRole)},
 		{"--workload-access=" + string(r.Spec.WorkloadAccess), reads, given.WorkloadAccess != "", has(secretsRole)},
@@ -151,6 +153,9 @@ func (p *Registrar) checkGranted(ctx context.Context, old *fleetv1.ManagementClu
 			"not read. Before you apply %s, check what it changes with kubectl diff.", r.Name, o.MemberOut)
 		return nil
 	case err != nil, len(flags) == 0:
+		return err
+	}
+	if err := p.refuseDeleted(ctx, r); err != nil {
 		return err
 	}
 	return fmt.Errorf("ManagementCluster %s has settings that the management cluster does not grant, so nothing was changed. Find out who "+

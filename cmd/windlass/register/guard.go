@@ -16,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 )
 
 // guardPolicy is the name of each object in config/member/guard.yaml.
@@ -33,7 +35,7 @@ func checkGuardVersions(r Registration) error {
 
 // limitGuard limits the guard to the namespaces of the registration. It runs after personalize, which could rename them.
 func (r Registration) limitGuard(o *unstructured.Unstructured) error {
-	if len(r.Spec.Namespaces) == 0 || key(o) != "ValidatingAdmissionPolicyBinding "+guardPolicy+r.Identity.Suffix {
+	if len(r.Spec.Namespaces) == 0 || registered.Key(o) != "ValidatingAdmissionPolicyBinding "+guardPolicy+r.Identity.Suffix {
 		return nil
 	}
 	return edit(o, func(b *admissionv1.ValidatingAdmissionPolicyBinding) {

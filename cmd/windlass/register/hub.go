@@ -100,7 +100,8 @@ func (h Hub) read(ctx context.Context, mc *fleetv1.ManagementCluster) ([]fleetv1
 		return nil, false, err
 	}
 	clusters := slices.DeleteFunc(all.Items, func(wc fleetv1.WorkloadCluster) bool {
-		return wc.Spec.ManagementCluster != mc.Name || wc.Status.ObservedTime == nil
+		covered := overlap(mc.Spec.Namespaces, []string{wc.Spec.Cluster.Namespace})
+		return wc.Spec.ManagementCluster != mc.Name || !covered || wc.Status.ObservedTime == nil
 	})
 	// The admission policies that confine the hub's writes take a few seconds to become effective.
 	confined := !meta.IsStatusConditionFalse(mc.Status.Conditions, fleetv1.WriteConfinedCondition)

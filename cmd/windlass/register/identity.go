@@ -4,25 +4,19 @@
 package register
 
 import (
-	"crypto/sha256"
-	"fmt"
 	"regexp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
 const (
-	// ownerAnnotation holds the ManagementCluster that a ServiceAccount belongs to, with its namespace.
-	// +windlass:annotation=Windlass;ServiceAccount
-	ownerAnnotation = "fleet.windlass.dev/registered-as"
 	// hubAnnotation holds the address of the hub that a ServiceAccount belongs to.
 	// +windlass:annotation=Windlass;ServiceAccount
 	hubAnnotation = "fleet.windlass.dev/registered-on"
-
-	agentAccount = "windlass-engine"
 )
 
 // Identity distinguishes the objects of a registration from those of others in the same management cluster.
@@ -37,12 +31,12 @@ type Identity struct {
 // identityFor returns the identity of a new registration. It is not random, so that an interrupted command can be repeated.
 func identityFor(mc *fleetv1.ManagementCluster, hub string) Identity {
 	owner := mc.Namespace + "/" + mc.Name
-	return Identity{Suffix: fmt.Sprintf("-%.8x", sha256.Sum256([]byte(owner))), Owner: owner, Hub: hub}
+	return Identity{Suffix: registered.Suffix(owner), Owner: owner, Hub: hub}
 }
 
 func (id Identity) account() string { return account + id.Suffix }
 
-// label is the value of registrationLabel. Only the legacy identity uses the name, by which the CLI of an earlier release deletes objects.
+// label is the value of registered.Label. Only the legacy identity uses the name, by which the CLI of an earlier release deletes objects.
 func (id Identity) label(name string) string {
 	if id.Suffix == "" {
 		return name
@@ -64,17 +58,17 @@ func (r Registration) personalize(o *unstructured.Unstructured) error {
 		}
 		text := memberName.ReplaceAllString(string(data), "${0}"+id.Suffix)
 		if !r.hasAgent() { // its admission policies must not apply to another tenant's agent
-			text = strings.ReplaceAll(text, agentAccount, id.account())
+			text = strings.ReplaceAll(text, registered.AgentAccount, id.account())
 		}
 		if err := o.UnmarshalJSON([]byte(text)); err != nil {
 			return err
 		}
 	}
 	if o.GetKind() != "Namespace" { // others may use it
-		o.SetLabels(map[string]string{registrationLabel: id.label(r.Name)})
+		o.SetLabels(map[string]string{registered.Label: id.label(r.Name)})
 	}
 	if o.GetKind() == "ServiceAccount" && id.Owner != "" {
-		o.SetAnnotations(map[string]string{ownerAnnotation: id.Owner, hubAnnotation: id.Hub})
+		o.SetAnnotations(map[string]string{registered.OwnerAnnotation: id.Owner, hubAnnotation: id.Hub})
 	}
 	return nil
 }

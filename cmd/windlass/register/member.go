@@ -9,25 +9,17 @@ import (
 	"fmt"
 	"net/netip"
 	"net/url"
-	"strings"
-	"sync"
+	"slices"
 	"time"
 
-	admissionv1 "k8s.io/api/admissionregistration/v1"
-	appsv1 "k8s.io/api/apps/v1"
 	authenticationv1 "k8s.io/api/authentication/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	networkingv1 "k8s.io/api/networking/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -75,12 +67,12 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 		needed["Deployment "+system+"/windlass-engine"] = true
 	}
 	for _, o := range objects {
-		needed[key(o)] = true
+		needed[registered.Key(o)] = true
 	}
-	err = forEach(objects, func(o *unstructured.Unstructured) error {
+	err = registered.ForEach(objects, func(o *unstructured.Unstructured) error {
 		err := m.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), fieldOwner, client.ForceOwnership)
-		if err != nil && !lacksPolicies(o.GroupVersionKind(), err) {
-			return fmt.Errorf("applying %s: %w", key(o), err)
+		if err != nil && !registered.LacksPolicies(o.GroupVersionKind(), err) {
+			return fmt.Errorf("applying %s: %w", registered.Key(o), err)
 		}
 		return nil
 	})
@@ -88,91 +80,6 @@ func (m Member) Allow(ctx context.Context, r Registration) error {
 		return err
 	}
 	return m.remove(ctx, r.Identity.label(r.Name), needed)
-}
-
-// forEach calls do for the objects in order, and stops after an error. Consecutive RoleBindings are handled concurrently, because
-// a registration can have 900.
-func forEach(objects []*unstructured.Unstructured, do func(*unstructured.Unstructured) error) error {
-	const maxRequests = 16
-	isBinding := func(i int) bool { return i < len(objects) && objects[i].GetKind() == "RoleBinding" }
-	for len(objects) > 0 {
-		n := 1
-		for n < maxRequests && isBinding(0) && isBinding(n) {
-			n++
-		}
-		errs := make([]error, n)
-		var requests sync.WaitGroup
-		for i, o := range objects[:n] {
-			requests.Go(func() { errs[i] = do(o) })
-		}
-		requests.Wait()
-		if err := cmp.Or(errs...); err != nil {
-			return err
-		}
-		objects = objects[n:]
-	}
-	return nil
-}
-
-// lacksPolicies reports whether an error means that the management cluster predates the admission policies of Kubernetes
-// 1.30. The hub then reports that its writes are not confined.
-func lacksPolicies(kind schema.GroupVersionKind, err error) bool {
-	return kind.Group == admissionv1.GroupName && meta.IsNoMatchError(err)
-}
-
-func key(o *unstructured.Unstructured) string {
-	return strings.TrimSpace(o.GetKind() + " " + strings.TrimPrefix(o.GetNamespace()+"/"+o.GetName(), "/"))
-}
-
-// remove deletes the objects with a value of the label registrationLabel, except the given ones.
-func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
-	for _, kind := range []schema.GroupVersionKind{ // in this order the hub's writes stay confined until it has no access
-		appsv1.SchemeGroupVersion.WithKind("Deployment"),
-		networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy"),
-		rbacv1.SchemeGroupVersion.WithKind("RoleBinding"),
-		rbacv1.SchemeGroupVersion.WithKind("ClusterRoleBinding"),
-		rbacv1.SchemeGroupVersion.WithKind("ClusterRole"),
-		rbacv1.SchemeGroupVersion.WithKind("Role"),
-		corev1.SchemeGroupVersion.WithKind("ServiceAccount"),
-		admissionv1.SchemeGroupVersion.WithKind("ValidatingAdmissionPolicyBinding"),
-		admissionv1.SchemeGroupVersion.WithKind("ValidatingAdmissionPolicy"),
-	} {
-		made := &unstructured.UnstructuredList{}
-		made.SetGroupVersionKind(kind)
-		if err := m.List(ctx, made, client.MatchingLabels{registrationLabel: label}); lacksPolicies(kind, err) {
-			continue
-		} else if err != nil {
-			return fmt.Errorf("listing the objects that were created for %s: %w", label, err)
-		}
-		var obsolete []*unstructured.Unstructured
-		for i := range made.Items {
-			if o := &made.Items[i]; !except[key(o)] {
-				obsolete = append(obsolete, o)
-			}
-		}
-		err := forEach(obsolete, func(o *unstructured.Unstructured) error {
-			if err := m.deleteObject(ctx, o); err != nil {
-				return fmt.Errorf("deleting %s: %w", key(o), err)
-			}
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// deleteObject deletes the agent's Lease just before its ServiceAccount. By then terminating Pods have no permission to create it
-// again, and an interrupted command still finds the ServiceAccount.
-func (m Member) deleteObject(ctx context.Context, o *unstructured.Unstructured) error {
-	if o.GetKind() == "ServiceAccount" && client.ObjectKeyFromObject(o) == agentKey {
-		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: protocol.AgentLease}}
-		if err := client.IgnoreNotFound(m.Delete(ctx, lease)); err != nil {
-			return fmt.Errorf("deleting its Lease: %w", err)
-		}
-	}
-	return client.IgnoreNotFound(m.Delete(ctx, o))
 }
 
 // Credential returns a kubeconfig with a new token of the hub's ServiceAccount, and the token's expiry. The API server may
@@ -191,4 +98,13 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 	}
 	text, err := e.kubeconfig(name, token.Status.Token)
 	return text, token.Status.ExpirationTimestamp.Time, err
+}
+
+// remove deletes the objects with a value of registered.Label, except the given ones.
+func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
+	made, err := registered.Objects(ctx, m, client.MatchingLabels{registered.Label: label})
+	if err != nil {
+		return err
+	}
+	return registered.Delete(ctx, m, slices.DeleteFunc(made, func(o *unstructured.Unstructured) bool { return except[registered.Key(o)] }))
 }

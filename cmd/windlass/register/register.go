@@ -192,7 +192,7 @@ func (p *Registrar) warnIfShortened(r Registration, o Options, expires time.Time
 	}
 }
 
-// check verifies that a registration can be applied, before anything is changed.
+// check verifies that a registration can be applied, and prints what it loses, before anything is changed.
 func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r Registration, o Options) error {
 	if o.HubOut != "" {
 		return nil
@@ -205,7 +205,10 @@ func (p *Registrar) check(ctx context.Context, old *fleetv1.ManagementCluster, r
 	}
 	secret, mc := r.HubObjects(p.Hub.Namespace, p.Suffix, nil)
 	trying := Hub{Client: client.NewDryRunClient(p.Hub), Namespace: p.Hub.Namespace}
-	return trying.write(ctx, old, secret, mc)
+	if err := trying.write(ctx, old, secret, mc); err != nil {
+		return err
+	}
+	return p.printRemoved(ctx, old, r)
 }
 
 // refuseWhileUpgrading returns an error while clusters of a management cluster are being upgraded. exempt may be nil.

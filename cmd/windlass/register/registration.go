@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -25,8 +26,6 @@ import (
 const (
 	// system and account are the namespace and name of the hub's ServiceAccount in a management cluster. Its base role has the same name.
 	system, account = "windlass-system", "windlass-member"
-	// registrationLabel is set on the objects that are created for a registration; see Identity.label.
-	registrationLabel = "fleet.windlass.dev/registration"
 	// readRole is bound in every namespace of a registration.
 	readRole = "windlass-member-read"
 	// The other roles are bound as its settings require.
@@ -213,7 +212,7 @@ func (r Registration) HubObjects(namespace, suffix string, kubeconfig []byte) (*
 	secret := &corev1.Secret{
 		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{registrationLabel: r.Name, fleetv1.CredentialLabel: "true"},
+			Namespace: namespace, Name: r.secretPrefix() + suffix, Labels: map[string]string{registered.Label: r.Name, fleetv1.CredentialLabel: "true"},
 		},
 		Data: map[string][]byte{"kubeconfig": kubeconfig},
 	}

@@ -21,7 +21,9 @@ type Settings struct {
 	WorkloadAccess string
 	// Namespaces lists the namespaces with clusters. "*" selects all namespaces.
 	Namespaces []string
-	Drain      *bool
+	// AddNamespaces are registered in addition to the current ones.
+	AddNamespaces []string
+	Drain         *bool
 	// ClusterAPI lets the hub have Cluster API replace machines.
 	ClusterAPI *bool
 	// Variables are the strings in the variables of Clusters that the hub may change. Nil keeps them, and an empty list removes them.
@@ -71,12 +73,7 @@ func (s Settings) Registration(old *fleetv1.ManagementCluster) (Registration, er
 		refresh = string(fleetv1.RefreshK8sd) // the agent supports nothing else
 	}
 	r.Spec.Refresh = fleetv1.Refresh(cmp.Or(s.Refresh, refresh))
-	switch {
-	case slices.Contains(s.Namespaces, allNamespaces):
-		r.Spec.Namespaces = nil
-	case len(s.Namespaces) > 0:
-		r.Spec.Namespaces = s.Namespaces
-	}
+	r.Spec.Namespaces = s.namespaces(old)
 	r.Spec.ClusterAPI = ptr.Deref(s.ClusterAPI, r.Spec.ClusterAPI)
 	r.Spec.Variables = givenOr(s.Variables, old.Spec.Variables)
 	r.Spec.WebhookFields = givenOr(s.WebhookFields, old.Spec.WebhookFields)
@@ -170,6 +167,9 @@ func (s Settings) checkCompatible(r Registration, drains bool) error {
 
 // check rejects settings with invalid values.
 func (s Settings) check() error {
+	if slices.Contains(s.AddNamespaces, allNamespaces) {
+		return errors.New("--add-namespaces '*' is not a namespace; use --namespaces '*' for all")
+	}
 	for _, flag := range []struct {
 		name, value string
 		known       [2]string

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
@@ -75,7 +76,7 @@ func (p *Registrar) revoke(ctx context.Context, mc *fleetv1.ManagementCluster) e
 			return err
 		}
 	}
-	if o.own.Name != "" || o.legacy.Labels[registrationLabel] == id.label(mc.Name) {
+	if o.own.Name != "" || o.legacy.Labels[registered.Label] == id.label(mc.Name) {
 		p.printf("Removed the hub's ServiceAccount and RBAC permissions from the management cluster; the namespace %s is kept.", system)
 		if mc.Spec.GuardVersions {
 			p.printf("Removed the admission policy of --guard-versions, so a manifest or chart with an earlier version can downgrade its cluster.")

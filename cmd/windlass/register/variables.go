@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/registered"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -78,7 +79,7 @@ func (s Settings) checkVariables(r Registration) error {
 
 // allowVariables writes the variables and the fields of webhooks into the admission policy. It runs after personalize, which could rename them.
 func (r Registration) allowVariables(o *unstructured.Unstructured) error {
-	if len(r.Spec.Variables)+len(r.Spec.WebhookFields) == 0 || key(o) != "ValidatingAdmissionPolicy "+writesPolicy+r.Identity.Suffix {
+	if len(r.Spec.Variables)+len(r.Spec.WebhookFields) == 0 || registered.Key(o) != "ValidatingAdmissionPolicy "+writesPolicy+r.Identity.Suffix {
 		return nil
 	}
 	return edit(o, func(p *admissionv1.ValidatingAdmissionPolicy) {

@@ -151,7 +151,7 @@ type Proposal struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Edits string `json:"edits,omitempty"`
-	// values has a hash of each marker with its value before the proposal. Another value shows that an edited proposal was merged.
+	// values has a hash of each marker with its value before the proposal. One that has changed to its target shows the merge.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128

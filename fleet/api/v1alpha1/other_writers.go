@@ -158,3 +158,8 @@ type Revert struct {
 func (v *VerifiedUpgrade) WentBack() bool {
 	return v != nil && v.Revert != nil && v.Revert.State != RevertRestored
 }
+
+// VerifiedVersionAnnotation holds the version that the hub has last verified after a commit. The guard of `windlass register
+// --guard-versions` refuses a lower one.
+// +windlass:annotation=Windlass;Node group
+const VerifiedVersionAnnotation = "windlass.dev/verified-version"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package cleanup removes the leftovers of upgrades from a management cluster. It does not need a hub.
+// Package cleanup removes the leftovers of upgrades, and registrations, from a management cluster. It does not need a hub.
 package cleanup
 
 import (
@@ -36,19 +36,27 @@ type Cleaner struct {
 	// DryRun has the API server check each change without storing it.
 	DryRun bool
 	Out    io.Writer
+	// Command is this command in printed text, with the flags that select the management cluster.
+	Command string
 }
 
-// Run removes the leftovers. Node groups come first and claims last, so that an agent starts no further machine, and an interrupted
-// run can be repeated. An object that fails does not stop the others of its kind, but keeps the claims.
+// Run removes the leftovers, and names the registrations that stay.
 func (c Cleaner) Run(ctx context.Context) error {
 	if c.DryRun {
 		c.Client = client.NewDryRunClient(c.Client)
 	}
-	kinds, err := c.kinds()
-	if err != nil {
-		return err
-	}
 	namespaces, err := c.namespaces(ctx)
+	if err == nil {
+		err = c.clean(ctx, namespaces)
+	}
+	c.printRegistrations(ctx)
+	return err
+}
+
+// clean removes the leftovers. Node groups come first and claims last, so that an agent starts no further machine, and an interrupted
+// run can be repeated. An object that fails does not stop the others of its kind, but keeps the claims.
+func (c Cleaner) clean(ctx context.Context, namespaces []string) error {
+	kinds, err := c.kinds()
 	if err != nil {
 		return err
 	}
@@ -63,9 +71,9 @@ func (c Cleaner) Run(ctx context.Context) error {
 	}
 	switch {
 	case cleaned == 0 && namespaces[0] != corev1.NamespaceAll:
-		_, err = fmt.Fprintf(c.Out, "Windlass has left nothing in %s.\n", strings.Join(namespaces, ", "))
+		_, err = fmt.Fprintf(c.Out, "Upgrades have left nothing in %s.\n", strings.Join(namespaces, ", "))
 	case cleaned == 0:
-		_, err = fmt.Fprintln(c.Out, "Windlass has left nothing in this management cluster.")
+		_, err = fmt.Fprintln(c.Out, "Upgrades have left nothing in this management cluster.")
 	case c.DryRun:
 		_, err = fmt.Fprintf(c.Out, "Would clean %s. Nothing was changed.\n", format.Plural(cleaned, "object"))
 	default:

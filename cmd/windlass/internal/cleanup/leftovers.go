@@ -61,8 +61,8 @@ func isOurs(key string, annotations map[string]string) bool {
 	switch theirs := protocol.Provider; key {
 	case drive.ClaimKey:
 		return true
-	case fleetv1.FailedArtifactsAnnotation:
-		return false // a restored hub needs it
+	case fleetv1.FailedArtifactsAnnotation, fleetv1.VerifiedVersionAnnotation:
+		return false // a restored hub and the guard need them
 	case capi.SkipRemediationAnnotation:
 		return protected && annotations[key] == "" // a user has set any other value
 	case theirs.To, theirs.Status, theirs.ChangeID, theirs.LastFailed:

@@ -22,27 +22,36 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+const registerHelp = `register creates a ServiceAccount in the management cluster, with the RBAC permissions that the flags require. On
+the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has
+connected and any agent is running, and prints what it found.
+
+--preset patches grants what unattended patches need, and uses the context with the management cluster's name. It
+always stands for the following flags, and a flag that you give takes precedence:
+
+  ` + patchesPreset + `
+
+Run it again to renew the token. Omitted flags keep their values, but grant nothing new.
+
+With --member-out and --hub-out the objects are written to files, for Git. The hub's objects contain a token, so they
+can only be written after the management cluster's objects have been applied. Encrypt the Secret
+before you commit it. With --hub-out nothing is read from the hub, so specify every flag each time.`
+
 func registerCommand(o *options) *cobra.Command {
 	var given register.Options
 	var there memberFlags
 	var drain, clusterAPI, rollbackPatches, guardVersions, renewToken, skipVerify, workerRelease, k8sdUpgrades bool
 	var engineImage string
+	var chosen preset
 	command := &cobra.Command{
 		Use:   "register <name> --member-context <context>",
 		Short: "Register a management cluster, change its registration, or renew the hub's token for it",
-		Long: "register creates a ServiceAccount in the management cluster, with the RBAC permissions that the flags require. On\n" +
-			"the hub it creates a ManagementCluster and a Secret with a token. Then it waits until the hub has\n" +
-			"connected and any agent is running, and prints what it found.\n" +
-			"\n" +
-			"Run it again to renew the token. Omitted flags keep their values, but grant nothing new.\n" +
-			"\n" +
-			"With --member-out and --hub-out the objects are written to files, for Git. The hub's objects contain a token, so they\n" +
-			"can only be written after the management cluster's objects have been applied. Encrypt the Secret\n" +
-			"before you commit it. With --hub-out nothing is read from the hub, so specify every flag each time.",
-		Example: "  windlass register mgmt-eu --member-context mgmt-eu\n" +
-			"  windlass register mgmt-eu --member-context mgmt-eu --access Upgrade --namespaces shop,bank\n" +
+		Long:  registerHelp,
+		Example: "  windlass register mgmt-eu --preset patches --namespaces shop\n" +
+			"  windlass register mgmt-eu --member-context mgmt-eu --add-namespaces bank\n" +
 			"  windlass register mgmt-eu --member-context mgmt-eu --member-out member.yaml --hub-out hub.yaml",
-		Args: oneManagementCluster,
+		Args:    oneManagementCluster,
+		PreRunE: chosen.expand,
 		RunE: func(c *cobra.Command, args []string) error {
 			given.Drain, given.ClusterAPI = ifSet(c, "drain", &drain), ifSet(c, "cluster-api", &clusterAPI)
 			given.RenewToken, given.EngineImage = ifSet(c, "renew-token", &renewToken), ifSet(c, "engine-image", &engineImage)
@@ -61,6 +70,8 @@ func registerCommand(o *options) *cobra.Command {
 			if !skipVerify {
 				p.Connect = o.Connect
 			}
+			chosen.keepJobs(&given.Settings, mc)
+			chosen.describe(c.OutOrStdout())
 			return p.Register(c.Context(), mc, given)
 		},
 	}
@@ -80,7 +91,9 @@ func registerCommand(o *options) *cobra.Command {
 	flags.BoolVar(&guardVersions, "guard-versions", false, "Keep other clients, such as kubectl and Helm, from undoing the hub's upgrades; requires --cluster-api")
 	flags.BoolVar(&workerRelease, "set-worker-release", false, "Let the hub set the snap of new workers in their MachineDeployment after an in-place upgrade")
 	flags.BoolVar(&k8sdUpgrades, "complete-k8sd-upgrades", false, "Let the hub complete and delete k8sd's Upgrade objects in workload clusters; requires --workload-access")
+	flags.StringVar(&chosen.name, "preset", "", "A set of flags: patches")
 	registrationFlags(flags, &given)
+	command.MarkFlagsMutuallyExclusive("add-namespaces", "hub-out")
 	return command
 }
 
@@ -98,7 +111,8 @@ func registrationFlags(flags *pflag.FlagSet, given *register.Options) {
 	flags.StringVar(&given.Engine, "engine", "", "Where the engine runs: Hub or Agent. Default: Hub")
 	flags.StringVar(&given.Refresh, "refresh", "",
 		"Component that refreshes machines: Provider or K8sd. Default: Provider; with --engine Agent K8sd")
-	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "The namespaces with clusters, or '*'. Default: all")
+	flags.StringSliceVar(&given.Namespaces, "namespaces", nil, "All namespaces with clusters, or '*'. Default: all")
+	flags.StringSliceVar(&given.AddNamespaces, "add-namespaces", nil, "Namespaces to register in addition to the current ones")
 	flags.StringSliceVar(&given.WebhookFields, "webhook-fields", nil,
 		"All fields that a mutating webhook changes with a version, as label:KEY, annotation:KEY or variable:NAME, or '' for none. Default: none")
 	flags.StringSliceVar(&given.Variables, "variables", nil,

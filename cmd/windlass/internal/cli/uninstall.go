@@ -51,15 +51,19 @@ func cleanupCommand(o *options) *cobra.Command {
 	var there memberFlags
 	var dryRun bool
 	var namespaces []string
-	var hold string
+	var hold, registration string
 	command := &cobra.Command{
 		Use:   "cleanup --member-context <context>",
-		Short: "Remove all claims, holds, locks and annotations of Windlass from a management cluster",
+		Short: "Remove the leftovers of upgrades, or a whole registration, from a management cluster",
 		Long: "cleanup removes what interrupted upgrades have left in a management cluster. It needs no hub, and no hub may be\n" +
 			"upgrading clusters there. Cluster API continues to replace the machines of a MachineDeployment whose hold is\n" +
-			"removed, so try --dry-run first.",
-		Example: "  windlass cleanup --member-context mgmt-eu --dry-run\n  windlass cleanup --member-context mgmt-eu",
-		Args:    flagsOnly,
+			"removed, so try --dry-run first.\n" +
+			"\n" +
+			"It also names the registrations of the management cluster. If a hub is gone, --registration removes its\n" +
+			"ServiceAccount, RBAC permissions, admission policies and agent.",
+		Example: "  windlass cleanup --member-context mgmt-eu --dry-run\n  windlass cleanup --member-context mgmt-eu\n" +
+			"  windlass cleanup --member-context mgmt-eu --registration fleet/mgmt-eu",
+		Args: flagsOnly,
 		RunE: func(c *cobra.Command, _ []string) error {
 			config, err := there.config(*o.flags.KubeConfig)
 			if err != nil {
@@ -79,13 +83,19 @@ func cleanupCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return cleanup.Cleaner{Client: client, Discovery: served, Namespaces: namespaces, DryRun: dryRun, Out: c.OutOrStdout()}.Run(c.Context())
+			cleaner := cleanup.Cleaner{Client: client, Discovery: served, Namespaces: namespaces, DryRun: dryRun, Out: c.OutOrStdout()}
+			cleaner.Command = program(c) + " cleanup " + hint.Flags(c.Flags(), "member-kubeconfig", "member-context")
+			if c.Flags().Changed("registration") {
+				return cleaner.RemoveRegistration(c.Context(), registration)
+			}
+			return cleaner.Run(c.Context())
 		},
 	}
 	there.flags(command.Flags())
 	command.Flags().StringSliceVar(&namespaces, "namespaces", nil, "The namespaces to clean, or '*'. Default: all, unless the management cluster has several registrations")
 	command.Flags().StringVar(&hold, "hold", "", "Release only the hold on this `kind/namespace/name`, as windlass status prints it. The hub may be running")
 	command.Flags().BoolVar(&dryRun, "dry-run", false, "Print what would be removed, and change nothing")
-	command.MarkFlagsMutuallyExclusive("hold", "namespaces")
+	command.Flags().StringVar(&registration, "registration", "", "Also remove the registration with this `namespace/name`, and clean only its namespaces")
+	command.MarkFlagsMutuallyExclusive("hold", "namespaces", "registration")
 	return command
 }
