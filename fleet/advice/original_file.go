@@ -8,9 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 // FileEdit has the values that one object needs in the manifest, chart or code that declares a cluster.
@@ -30,36 +32,47 @@ type FileField struct {
 	Integer bool   `json:"integer,omitempty"`
 }
 
-// FileEdits returns what the file that declares a cluster needs after the hub has written to its objects. They are the present values,
-// so applying them replaces no machine. It returns nil while those are changing, or are the earlier ones.
+// FileEdits returns the present values of each node group, with which the file that declares a cluster replaces no machine. It does not
+// depend on the record of an upgrade, which an abort or clusterctl move does not leave.
 func FileEdits(s *hubstate.State, wc *fleetv1.WorkloadCluster) (edits []FileEdit) {
-	status := &wc.Status
-	v, d := status.Verified, status.DeclaredBy
-	switch {
-	case v == nil, v.Committed, v.WentBack(), status.ClaimedBy != "", status.ControlPlane == nil:
+	if !mayOutdateFile(s, wc) {
 		return nil
-	case d == nil, d.IgnoresVersion, s.RepositoryOf(wc) != nil:
-		return nil
-	case status.ClusterClass != "":
+	}
+	if wc.Status.ClusterClass != "" {
 		return []FileEdit{topologyEdit(wc)}
 	}
 	var templates []FileEdit
-	for _, o := range append([]fleetv1.OwnerStatus{*status.ControlPlane}, status.Pools...) {
-		i := slices.IndexFunc(v.Objects, func(verified fleetv1.VerifiedObject) bool { return verified.Kind == o.Kind && verified.Name == o.Name })
-		if i < 0 {
+	for _, o := range append([]fleetv1.OwnerStatus{*wc.Status.ControlPlane}, wc.Status.Pools...) {
+		edit := FileEdit{Kind: o.Kind, Name: o.Name}
+		if o.Version != "" {
+			edit.Fields = append(edit.Fields, FileField{Field: "version", Value: o.Version})
+		}
+		if paths := capi.ProviderOf(o.Kind).Templates; o.MachineTemplate != "" && len(paths) > 0 {
+			edit.Fields = append(edit.Fields, FileField{Field: paths[0][len(paths[0])-1] + ".name", Value: o.MachineTemplate})
+		}
+		if len(edit.Fields) == 0 {
 			continue
 		}
-		edit := FileEdit{Kind: o.Kind, Name: o.Name, Fields: []FileField{{Field: "version", Value: o.Version}}}
 		template, isCopy := templateEdit(o)
-		if isCopy || len(v.Objects[i].Earlier) > 0 {
-			edit.Fields = append(edit.Fields, FileField{Field: "infrastructureRef.name", Value: o.MachineTemplate})
-		}
 		edits = append(edits, edit)
 		if isCopy && !slices.ContainsFunc(templates, func(other FileEdit) bool { return other.Fields[0] == template.Fields[0] }) {
 			templates = append(templates, template)
 		}
 	}
 	return append(edits, templates...)
+}
+
+// mayOutdateFile reports whether the hub may have written to the specs of a cluster, and they have not been set back since.
+func mayOutdateFile(s *hubstate.State, wc *fleetv1.WorkloadCluster) bool {
+	v, d := wc.Status.Verified, wc.Status.DeclaredBy
+	switch {
+	case wc.Status.ControlPlane == nil, s.RepositoryOf(wc) != nil, d != nil && d.IgnoresVersion:
+		return false
+	case v != nil:
+		return !v.Committed && !v.WentBack()
+	}
+	mc := s.ManagementCluster(wc.Namespace, wc.Spec.ManagementCluster)
+	return mc != nil && mc.Spec.ClusterAPI && !observe.SupportsInPlace(wc) && !d.UndoesWrites()
 }
 
 var copyName = regexp.MustCompile(`^(.+)-wl-[0-9a-f]{10}$`)
@@ -91,12 +104,7 @@ func topologyEdit(wc *fleetv1.WorkloadCluster) FileEdit {
 		{Field: "spec.topology.version", Value: s.ControlPlane.Version}, {Field: "ClusterClass", Value: s.ClusterClass},
 	}}
 	for _, v := range s.Variables {
-		isChanged := slices.ContainsFunc(s.Verified.Objects, func(o fleetv1.VerifiedObject) bool {
-			return slices.ContainsFunc(o.Earlier, func(earlier fleetv1.EarlierValue) bool { return earlier.Field == v.Label() })
-		})
-		if isChanged {
-			edit.Fields = append(edit.Fields, FileField{Field: "variable " + v.Label(), Value: v.Value})
-		}
+		edit.Fields = append(edit.Fields, FileField{Field: "variable " + v.Label(), Value: v.Value})
 	}
 	return edit
 }

@@ -4,6 +4,7 @@
 package why
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strconv"
@@ -11,18 +12,26 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/ownerfile"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
 )
 
 // originalFile prints the lines that the file of the declarer needs.
-func (p *page) originalFile(d *fleetv1.Declarer, edits []advice.FileEdit) {
-	if d == nil || len(edits) == 0 {
+func (p *page) originalFile(c Cluster, program string) {
+	d, edits := cmp.Or(c.summary.DeclaredBy, &fleetv1.Declarer{}), c.summary.File
+	if len(edits) == 0 {
 		return
 	}
 	p.printf("")
-	p.printf("The file that created it needs these values, which replace no machine:")
+	upgrading := c.object.Status.ClaimedBy != ""
+	if upgrading {
+		p.printf("The upgrade is still changing these values. When it has ended, put them into the file that created the cluster:")
+	} else {
+		p.printf("The file that created it needs these values, which replace no machine:")
+	}
 	renames := false
 	for _, edit := range edits {
 		fmt.Fprintf(&p.b, "  # %s %s\n", edit.Kind, format.Line(edit.Name))
@@ -35,6 +44,24 @@ func (p *page) originalFile(d *fleetv1.Declarer, edits []advice.FileEdit) {
 		p.printf("Keep the renamed templates in the file, since the hub deletes its old copies. If other clusters use one, rename a duplicate.%s",
 			adoption[d.Tool])
 	}
+	if !upgrading && adoption[d.Tool] == "" {
+		p.printf("To print a plain manifest with these values, run:")
+		p.b.WriteString(format.Command("  ", hint.ForHub(program+" explain", c.HubFlags)+" "+c.Path+" -n "+c.Namespace+" --manifest=…"))
+	}
+}
+
+// Manifest returns a plain manifest with the present values of the cluster, and warnings about the objects that it lacks.
+func (c Cluster) Manifest(content string) (updated string, warnings []string, err error) {
+	switch {
+	case c.object.Status.ClaimedBy != "":
+		return "", nil, fmt.Errorf("%s is being upgraded, so its values are still changing; run this command again when that has ended", c.Path)
+	case !c.reachable:
+		return "", nil, fmt.Errorf("%s is unreachable, so its values may be out of date", c.Path)
+	case len(c.summary.File) == 0:
+		return "", nil, fmt.Errorf("the hub has no values for %s: it commits them to Git, does not write them, or they were reverted; "+
+			"omit --manifest for details", c.Path)
+	}
+	return ownerfile.Update(content, c.object, c.summary.File)
 }
 
 // adoption says how a tool takes over a machine template that exists already.

@@ -70,7 +70,7 @@ func (c Cluster) Text(w io.Writer, program string) error {
 	p.declaration(c)
 	p.b.WriteString(c.sources)
 	if c.repository == "" {
-		p.originalFile(c.summary.DeclaredBy, c.summary.File)
+		p.originalFile(c, program)
 	}
 	p.items("Action required", c.required, program, c.HubFlags)
 	p.items("Warning", c.suspected, program, c.HubFlags)

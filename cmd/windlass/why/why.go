@@ -60,6 +60,8 @@ type Cluster struct {
 	// incidents are its faults since an upgrade.
 	incidents []report.Incident
 	summary   Summary
+	object    *fleetv1.WorkloadCluster
+	reachable bool
 	now       time.Time
 }
 
@@ -104,6 +106,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	c := Cluster{
 		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
 		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc), sources: images.Sources(wc), now: now,
+		object: wc, reachable: s.IsReachable(wc),
 	}
 	image := images.Compare(&files.Objects{
 		Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,

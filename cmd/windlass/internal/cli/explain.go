@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 
 	"github.com/spf13/cobra"
 
@@ -19,18 +20,20 @@ import (
 )
 
 func explainCommand(o *options) *cobra.Command {
-	var hubNamespace, output string
+	var hubNamespace, output, manifest string
 	var paths []string
 	command := &cobra.Command{
 		Use: "explain <cluster>", Short: "Explain why a cluster is waiting",
 		Long: "explain repeats the decision of the hub and prints each start condition with yes, no, or until when it is\n" +
 			"not met. For a cluster that has started, it prints the progress or the result.\n" +
 			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by a unique suffix.\n" +
-			"After an upgrade, it prints the values that the manifest, chart or code of the cluster needs.\n" +
+			"It prints the values that the manifest, chart or code of the cluster needs. With --manifest, it prints that file\n" +
+			"with those values, and keeps its comments and layout.\n" +
 			"JSON and YAML have those values and the required actions.\n" +
 			"It also shows where each node group gets its kubelet. With -f, it shows only that, and needs no hub.",
-		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1\n  windlass explain eu-1 -f fleet.yaml",
-		Args:    oneCluster, ValidArgsFunction: o.completeClusters,
+		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1\n  windlass explain eu-1 -f fleet.yaml\n" +
+			"  windlass explain eu-1 --manifest eu-1.yaml > eu-1.new.yaml",
+		Args: oneCluster, ValidArgsFunction: o.completeClusters,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(paths) > 0 && output != "text" {
 				return errors.New("--output " + output + " needs a hub; omit it, or omit --filename")
@@ -47,6 +50,9 @@ func explainCommand(o *options) *cobra.Command {
 			if err != nil {
 				return withAdvice(err)
 			}
+			if c.Flags().Changed("manifest") {
+				return printManifest(c, found, manifest)
+			}
 			found.HubFlags = hubFlags(c)
 			return format.Print(c.OutOrStdout(), output, found.Summary(), func(w io.Writer) error { return found.Text(w, c.Root().CommandPath()) })
 		},
@@ -54,7 +60,24 @@ func explainCommand(o *options) *cobra.Command {
 	outputFlag(command, &output, "text")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	command.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File or directory with an inventory, or - for standard input; can be repeated")
+	command.Flags().StringVar(&manifest, "manifest", "", "Print this `file` with the present versions and machine templates of the cluster")
+	command.MarkFlagsMutuallyExclusive("manifest", "filename")
+	command.MarkFlagsMutuallyExclusive("manifest", "output")
 	return command
+}
+
+func printManifest(c *cobra.Command, cluster why.Cluster, path string) error {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return fmt.Errorf("--manifest: %w", err)
+	}
+	updated, warnings, err := cluster.Manifest(string(content))
+	if err != nil {
+		return fmt.Errorf("--manifest %s: %w", path, err)
+	}
+	warn(c.ErrOrStderr(), warnings)
+	_, err = io.WriteString(c.OutOrStdout(), updated)
+	return err
 }
 
 func explainOffline(c *cobra.Command, paths []string, name string) error {

@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package ownerfile_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/ownerfile"
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func pool(name, version, template string) string {
+	return "---\nkind: MachineDeployment\nmetadata: {name: " + name + "}\n\nspec:\n    template:\n        spec:\n" +
+		"            version:   " + version + "  # für alle\n" +
+		"            infrastructureRef: {note: größer, kind: VMTemplate, name: '" + template + "'}\n" +
+		"            command: 'echo ${HOME} {{ ds.meta_data.hostname }}'\n"
+}
+
+func template(name, image string) string {
+	return "--- # The nodes\nkind: VMTemplate\nmetadata:\n  name: " + name + "\nspec: {template: {spec: {disks: [{image: " + image + "}]}}}\n"
+}
+
+// upgraded returns the edits of a pool whose template node was copied.
+func upgraded(name, copyName, image string) []advice.FileEdit {
+	return []advice.FileEdit{
+		{Kind: "MachineDeployment", Name: name, Fields: []advice.FileField{{Field: "version", Value: "v2"}, {Field: "infrastructureRef.name", Value: copyName}}},
+		{Kind: "VMTemplate", Name: "node", Fields: []advice.FileField{
+			{Field: "metadata.name", Value: copyName}, {Field: "spec.template.spec.disks[0].image", Value: image},
+		}},
+	}
+}
+
+func TestUpdateChangesOnlyTheValues(t *testing.T) {
+	a, old, updated := upgraded("a", "node-wl-1", "feb"), pool("a", "v1", "node")+template("node", "jan"), pool("a", "v2", "node-wl-1")+template("node-wl-1", "feb")
+	windows := func(text string) string { return "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n") }
+	for name, c := range map[string]struct {
+		file     string
+		edits    []advice.FileEdit
+		want     string
+		warnings int
+	}{
+		"an original":     {file: "# Shop\n" + old, edits: a, want: "# Shop\n" + updated},
+		"an earlier copy": {file: pool("a", "v1", "node-wl-0") + template("node-wl-0", "jan"), edits: a, want: updated},
+		"a current file":  {file: updated, edits: a, want: updated},
+		"from Windows":    {file: windows(old), edits: a, want: windows(updated)},
+		"an integer":      {file: strings.Replace(old, "jan", "100", 1), edits: upgraded("a", "node-wl-1", "101"), want: strings.Replace(updated, "feb", "101", 1)},
+		"a numeric name":  {file: old, edits: upgraded("a", "node-wl-1", "1.30"), want: strings.Replace(updated, "feb", `"1.30"`, 1)},
+		"one copy for two pools": {
+			file: old + pool("b", "v1", "node"), edits: append(upgraded("b", "node-wl-1", "feb"), a...), want: updated + pool("b", "v2", "node-wl-1"),
+		},
+		"two copies of one template": {
+			file: old + pool("b", "v1", "node"), edits: append(upgraded("a", "node-wl-1", "feb"), upgraded("b", "node-wl-2", "gpu")...),
+			want: updated + template("node-wl-2", "gpu") + pool("b", "v2", "node-wl-2"),
+		},
+		"a template that another cluster uses": {
+			file: old + pool("b", "v1", "node"), edits: a,
+			want: pool("a", "v2", "node-wl-1") + template("node", "jan") + template("node-wl-1", "feb") + pool("b", "v1", "node"),
+		},
+		"a template in another file": {file: pool("a", "v1", "node"), edits: a, want: pool("a", "v2", "node-wl-1"), warnings: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got, warnings, err := ownerfile.Update(c.file, &fleetv1.WorkloadCluster{}, c.edits)
+			if diff := cmp.Diff(c.want, got); diff != "" || len(warnings) != c.warnings {
+				t.Errorf("error %v, warnings %q (-want +got):\n%s", err, warnings, diff)
+			}
+		})
+	}
+}
+
+func TestUpdateSetsTheVariablesOfATopology(t *testing.T) {
+	const file = `{kind: Cluster, metadata: {name: eu}, spec: {topology: {class: basic, version: v1, variables: [{name: node, value: {image: jan}}],
+  workers: {machineDeployments: [{name: gpu, variables: {overrides: [{name: node, value: {image: jan-gpu}}]}}]}}}}`
+	wc := &fleetv1.WorkloadCluster{Status: fleetv1.WorkloadClusterStatus{
+		ClusterClass: "basic", ControlPlane: &fleetv1.OwnerStatus{Version: "v2"}, Variables: []fleetv1.ClusterVariable{
+			{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image"}, Value: "feb"},
+			{VariableRef: fleetv1.VariableRef{Name: "node", Path: "image", Pool: "gpu"}, Value: "feb-gpu"},
+		},
+	}}
+	got, _, err := ownerfile.Update(file, wc, []advice.FileEdit{{Kind: "Cluster", Name: "eu", Fields: []advice.FileField{{Field: "spec.topology.version"}}}})
+	if diff := cmp.Diff(strings.NewReplacer("v1", "v2", "jan", "feb").Replace(file), got); diff != "" {
+		t.Errorf("error %v (-want +got):\n%s", err, diff)
+	}
+}
+
+func TestUpdateRefusesWhatItCannotWrite(t *testing.T) {
+	for name, c := range map[string]struct{ file, image, want string }{
+		"a variable":      {pool("a", "${KUBERNETES_VERSION}", "node"), "feb", "it is a template"},
+		"a chart's value": {pool("a", "{{ .Values.version }}", "node"), "feb", "it is a template"},
+		"a chart's block": {"{{- if .Values.pool }}\n" + pool("a", "v1", "node"), "feb", "it is a template"},
+		"a variable name": {pool(`"${CLUSTER_NAME}"`, "v1", "node"), "feb", "it is a template"},
+		"a hidden value":  {pool("a", "v1", "node") + template("node", "jan"), "", "may contain a credential"},
+		"an anchor":       {pool("a", "&v v1", "node"), "feb", "line 8: version must be a value on one line"},
+		"another cluster": {pool("b", "v1", "node"), "feb", "such as MachineDeployment a"},
+		"an empty file":   {"", "feb", "such as MachineDeployment a"},
+		"UTF-16":          {"\xff\xfek\x00", "feb", "not UTF-8"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, _, err := ownerfile.Update(c.file, &fleetv1.WorkloadCluster{}, upgraded("a", "node-wl-1", c.image))
+			if err == nil || !strings.Contains(err.Error(), c.want) {
+				t.Errorf("got %v, want %q", err, c.want)
+			}
+		})
+	}
+}
