@@ -47,27 +47,34 @@ spec:
   # Versions are ordered as in writes.yaml.
   - name: comparable
     expression: 'variables.versions.all(v, v.matches("^v?[0-9]+[.][0-9]+([.][0-9]+)?([-+].*)?$") && !v.matches("[0-9]{21}"))'
+  - name: verified # after a commit; empty if there is none
+    expression: >-
+      string(oldObject.?metadata.?annotations[?"windlass.dev/verified-version"].orValue("")).find("^v?[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}([-+].*)?$")
+  - name: compared # the old, the new and the verified version
+    expression: 'variables.versions + [variables.verified == "" ? variables.versions[1] : variables.verified]'
   - name: releases
-    expression: 'variables.versions.map(v, v.find("^v?[0-9.]+"))'
+    expression: 'variables.compared.map(v, v.find("^v?[0-9.]+"))'
   - name: preReleases
-    expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size()).find("^-(alpha|beta|rc)[0-9A-Za-z.-]*"))'
+    expression: '[0, 1, 2].map(i, variables.compared[i].substring(variables.releases[i].size()).find("^-(alpha|beta|rc)[0-9A-Za-z.-]*"))'
   - name: builds
-    expression: '[0, 1].map(i, variables.versions[i].substring(variables.releases[i].size() + variables.preReleases[i].size()))'
+    expression: '[0, 1, 2].map(i, variables.compared[i].substring(variables.releases[i].size() + variables.preReleases[i].size()))'
   - name: distributions
     expression: 'variables.builds.map(b, b.findAll("[A-Za-z]+"))'
   - name: ranks
     expression: >-
-      [0, 1].map(i, [variables.releases[i].replace("v", "") + (variables.releases[i].split(".").size() == 2 ? ".0" : ""),
+      [0, 1, 2].map(i, [variables.releases[i].replace("v", "") + (variables.releases[i].split(".").size() == 2 ? ".0" : ""),
       variables.preReleases[i] == "" ? "stable" : variables.preReleases[i], variables.builds[i]].map(part,
       part.findAll("[0-9]+|[A-Za-z]+").map(t, t.matches("^[0-9]") ? ("00000000000000000000" + t).substring(t.size()) : t).join(".")))
-  - name: downgrades
+  - name: downgrades # from the old version, and from the verified one
     expression: >-
-      variables.ranks[0][0] != variables.ranks[1][0] ? variables.ranks[1][0] < variables.ranks[0][0] :
-      variables.ranks[0][1] != variables.ranks[1][1] ? variables.ranks[1][1] < variables.ranks[0][1] :
-      variables.ranks[1][2] < variables.ranks[0][2] &&
-      (variables.builds[1] == "" || variables.distributions[0] == variables.distributions[1])
+      [0, 2].map(i, variables.ranks[i][0] != variables.ranks[1][0] ? variables.ranks[1][0] < variables.ranks[i][0] :
+      variables.ranks[i][1] != variables.ranks[1][1] ? variables.ranks[1][1] < variables.ranks[i][1] :
+      variables.ranks[1][2] < variables.ranks[i][2] &&
+      (variables.builds[1] == "" || variables.distributions[i] == variables.distributions[1]))
   - name: versionGoesBack # kubectl apply removes a version that was deleted from the manifest
-    expression: 'variables.versions[0] != variables.versions[1] && (variables.versions[1] == "" || variables.comparable && variables.downgrades)'
+    expression: 'variables.versions[0] != variables.versions[1] && (variables.versions[1] == "" || variables.comparable && variables.downgrades[0])'
+  - name: undoesCommit # A commit that is not verified can be reverted.
+    expression: 'variables.verified != "" && variables.versionGoesBack && (variables.versions[1] == "" || variables.downgrades[1])'
   - name: templateGoesBack
     expression: >-
       variables.originals[0] != "" && variables.templates[0] != variables.templates[1] &&
@@ -93,13 +100,14 @@ spec:
     expression: >-
       string(oldObject.?spec.?clusterName.or(oldObject.?metadata.?labels[?"cluster.x-k8s.io/cluster-name"]).orValue("<cluster>"))
   validations:
-  - expression: '!(variables.versionGoesBack || variables.templateGoesBack) || !variables.upgraded || variables.overruled'
+  - expression: '!((variables.versionGoesBack || variables.templateGoesBack) && variables.upgraded || variables.undoesCommit) || variables.overruled'
     reason: Forbidden # After Invalid, kubectl apply --force and Flux's force delete the object to create it again.
     message: Windlass has upgraded this node group, and this change would undo that. To overrule this, set the annotation fleet.windlass.dev/allow-version
     messageExpression: >-
       "Windlass has upgraded this " + request.kind.kind + ", and this change would undo that: it has " + variables.values[0] + ", and would get " +
-      variables.values[1] + ". Update the manifest, chart values or code that you apply; 'windlass explain " + variables.cluster +
-      "' prints the lines. To go back on purpose, which replaces machines, first run: kubectl annotate " + request.kind.kind.lowerAscii() + " " +
+      variables.values[1] + (!variables.upgraded ? ". Restore that version in Git" :
+      ". Update the manifest, chart values or code that you apply; 'windlass explain " + variables.cluster + "' prints the lines") +
+      ". To go back on purpose, which replaces machines, first run: kubectl annotate " + request.kind.kind.lowerAscii() + " " +
       request.name + " -n " + request.namespace + " --overwrite fleet.windlass.dev/allow-version=" + variables.versions[1]
 ---
 apiVersion: admissionregistration.k8s.io/v1

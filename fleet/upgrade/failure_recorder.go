@@ -29,8 +29,8 @@ import (
 // recordRetryInterval is how often a record is retried while its management cluster is unreachable or read-only, or denies it.
 const recordRetryInterval = 10 * time.Minute
 
-// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation current. No upgrade or rollback waits for it. Its requests name a
-// WorkloadCluster.
+// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation and fleetv1.VerifiedVersionAnnotation current. No upgrade or rollback waits
+// for it. Its requests name a WorkloadCluster.
 type FailureRecorder struct {
 	// Upgrades has the clients.
 	Upgrades *Reconciler
@@ -44,6 +44,7 @@ func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
 	}
 	cache := mgr.GetLocalManager().GetCache()
 	return objects.Join(
+		c.Watch(member.Changes(cache, f.guardedClusters)),
 		c.Watch(member.Local(cache, &fleetv1.RolloutPolicy{}, func(ctx context.Context, p *fleetv1.RolloutPolicy) []mcreconcile.Request {
 			clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, p.Namespace) // A cached read fails only when the hub stops.
 			return failureRequests(p, clusters...)
@@ -54,18 +55,18 @@ func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
 	)
 }
 
-// failureRequests returns requests for the clusters that have a record, or an incident in a policy.
+// failureRequests returns requests for the clusters that have a record, a verified commit, or an incident in a policy.
 func failureRequests(p *fleetv1.RolloutPolicy, clusters ...*fleetv1.WorkloadCluster) (requests []mcreconcile.Request) {
 	for _, wc := range clusters {
 		hasIncident := slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path })
-		if hasIncident || len(wc.Status.FailedArtifacts) > 0 {
+		if hasIncident || len(wc.Status.FailedArtifacts) > 0 || hasVerifiedCommit(wc) {
 			requests = append(requests, member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc)))
 		}
 	}
 	return requests
 }
 
-// Reconcile updates the annotation of one cluster.
+// Reconcile updates the annotations of one cluster.
 func (f *FailureRecorder) Reconcile(ctx context.Context, req mcreconcile.Request) (reconcile.Result, error) {
 	r, wc, mc := f.Upgrades, &fleetv1.WorkloadCluster{}, &fleetv1.ManagementCluster{}
 	if err := errors.Join(r.Hub.Get(ctx, req.NamespacedName, wc), r.Hub.Get(ctx, member.Key(req.ClusterName), mc)); err != nil {
@@ -80,25 +81,32 @@ func (f *FailureRecorder) Reconcile(ctx context.Context, req mcreconcile.Request
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
 	cluster := capi.ParseCluster(o)
-	stored := workload.FailedArtifacts(cluster)
-	failed, err := failedArtifacts(ctx, r.Hub, wc, stored)
-	if err != nil || equality.Semantic.DeepEqual(failed, stored) {
-		return reconcile.Result{}, err
-	}
 	if cluster.IsPaused() {
 		return reconcile.Result{RequeueAfter: recordRetryInterval}, nil
 	}
-	writer := drive.Member{Client: m.Cluster.GetClient(), Kinds: m.Kinds, MayWrite: r.MayWrite}
-	switch err := writer.RecordFailures(ctx, cluster, failed); {
+	switch err := f.record(ctx, m, mc, wc, cluster); {
 	case errors.Is(err, drive.ErrStale):
 		return reconcile.Result{RequeueAfter: retryDelay}, nil
 	case objects.IsDenied(err):
-		log.FromContext(ctx).Info("the record of failed artifacts was denied, so a restored hub would not know them", "error", err.Error())
+		log.FromContext(ctx).Info("a record of failed artifacts or of a verified version was denied, so a restored hub or the guard would lack it", "error", err.Error())
 		return reconcile.Result{RequeueAfter: recordRetryInterval}, nil
 	case err != nil:
-		return reconcile.Result{}, fmt.Errorf("recording failed artifacts: %w", err)
+		return reconcile.Result{}, fmt.Errorf("recording the results of upgrades: %w", err)
 	}
 	return reconcile.Result{}, nil
+}
+
+func (f *FailureRecorder) record(ctx context.Context, m member.Member, mc *fleetv1.ManagementCluster, wc *fleetv1.WorkloadCluster, cluster capi.Cluster) error {
+	writer := drive.Member{Client: m.Cluster.GetClient(), Kinds: m.Kinds, MayWrite: f.Upgrades.MayWrite}
+	stored := workload.FailedArtifacts(cluster)
+	failed, err := failedArtifacts(ctx, f.Upgrades.Hub, wc, stored)
+	if err == nil && !equality.Semantic.DeepEqual(failed, stored) {
+		err = writer.RecordFailures(ctx, cluster, failed)
+	}
+	if err != nil || !mc.Spec.GuardVersions || !hasVerifiedCommit(wc) {
+		return err
+	}
+	return recordVerified(ctx, writer, cluster, wc.Status.Verified)
 }
 
 // failedArtifacts returns the stored record of a cluster with what each policy has found since.

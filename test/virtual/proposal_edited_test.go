@@ -4,6 +4,7 @@
 package virtual_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -30,4 +31,20 @@ func TestThePoolsStayHeldUntilAnEditedProposalIsApplied(t *testing.T) {
 	t.Run("only the image", func(t *testing.T) {
 		edited(newVersion[1:]+" ", virtual.InitialVersion[1:]+" ")(newGitShape(t, "chart version"))
 	})
+}
+
+func TestAnOwnersEditOfAMarkedValueIsNoMerge(t *testing.T) {
+	runGitScenarios(t, map[string]func(gitFixture){"another image": func(f gitFixture) {
+		f.requireReviews()
+		f.awaitProposal("eu")
+		before := f.Git.File(virtual.FileOf("eu"))
+		edited := strings.ReplaceAll(before, `"`+virtual.InitialImage+`"`, `"other"`)
+		if edited == before {
+			f.t.Fatalf("no image in %s", before)
+		}
+		f.CommitFile(virtual.FileOf("eu"), edited)
+		f.wantAfter(2*time.Hour, "WaitingForMerge")
+		f.mergeOpen(virtual.Squash)
+		f.wantAfter(2*time.Hour, "^Succeeded")
+	}})
 }

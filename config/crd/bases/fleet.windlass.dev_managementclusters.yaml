@@ -429,6 +429,16 @@ spec:
                 maxItems: 21
                 type: array
                 x-kubernetes-list-type: atomic
+              forbiddenNamespaces:
+                description: |-
+                  forbiddenNamespaces are those of spec.namespaces that the hub may not read, while it can read the others. Their clusters are
+                  unreachable.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: set
               lastProbeTime:
                 description: lastProbeTime is the last response. It is updated when
                   the state changes, and otherwise at most every 5 minutes.

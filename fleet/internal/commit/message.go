@@ -20,7 +20,16 @@ import (
 // Message returns the commit message of an upgrade. The approvers are those of its wave and of the waves before it. change may be nil.
 func Message(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, waves []fleetv1.WaveStatus, change *fleetv1.Change) string {
 	reference := ptr.Deref(change, fleetv1.Change{}).Reference
-	return oneLine(subject(repo, cu, reference)) + "\n\n" + trailers(repo, cu, waves, reference, oneLine)
+	return oneLine(subject(repo, cu, reference)) + "\n\n" + wayBack(cu) + trailers(repo, cu, waves, reference, oneLine)
+}
+
+// wayBack is a paragraph with its separator. A rollback has none.
+func wayBack(cu *fleetv1.ClusterUpgrade) string {
+	if len(cu.Spec.Repository.Restore) > 0 {
+		return ""
+	}
+	return wrap("", "To undo a node image, use windlass rollback. Reverting a new version downgrades the control plane, so prefer a "+
+		"newer patch. With the guard of Windlass, that revert also needs the annotation "+fleetv1.AllowVersionAnnotation+" on each node group.") + "\n\n"
 }
 
 func subject(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpgrade, reference string) string {

@@ -38,7 +38,7 @@ func ProposalMessage(repo *fleetv1.ClusterRepositorySpec, cu *fleetv1.ClusterUpg
 	if !r.Rollout.IsRollback() {
 		paragraphs = append(paragraphs, "Where this release has passed:", list(r.evidence(cu)))
 	}
-	paragraphs = append(paragraphs, "What merging starts:", list(r.effects(cu)), wrap("", decline), trailers(repo, cu, r.Rollout.Status.Waves, reference, inert))
+	paragraphs = append(paragraphs, "What merging starts:", list(r.effects(cu)), wrap("", decline), wayBack(cu)+trailers(repo, cu, r.Rollout.Status.Waves, reference, inert))
 	return strings.Join(paragraphs, "\n\n")
 }
 

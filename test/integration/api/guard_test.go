@@ -172,6 +172,18 @@ func guardSpecs() {
 		Entry("allows a lower version that the hub has not written", declared, groupValues{version: "v1.33.3"}, Succeed()),
 	)
 
+	DescribeTable("after a commit", func(ctx SpecContext, verified, allowed, byTool string, want OmegaMatcher) {
+		g := createGroup(ctx, kubeadmShape, "annotations: {"+fleetv1.VerifiedVersionAnnotation+": '"+verified+"', "+fleetv1.AllowVersionAnnotation+": '"+allowed+"'}")
+		Expect(g.apply(ctx, groupValues{version: "v1.33.10"})).To(Succeed())
+		Expect(g.apply(ctx, groupValues{version: byTool})).To(want)
+	},
+		Entry("rejects the revert of a verified one", "v1.33.10", "", "v1.33.9", And(beGuarded, MatchError(ContainSubstring("in Git")))),
+		Entry("allows the revert of an unverified one", "v1.33.9", "", "v1.33.9", Succeed()),
+		Entry("rejects a revert past the verified one", "v1.33.9", "", "v1.33.4", beGuarded),
+		Entry("allows an intended revert", "v1.33.10", "v1.33.9", "v1.33.9", Succeed()),
+		Entry("ignores a record that is no version", "latest", "", "v1.33.9", Succeed()),
+	)
+
 	DescribeTable("orders versions", func(ctx SpecContext, byHub, byOwner string, want OmegaMatcher) {
 		Expect(upgraded(ctx, kubeadmShape, groupValues{version: byHub}).try(ctx, groupValues{version: byOwner})).To(want)
 	},

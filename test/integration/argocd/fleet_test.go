@@ -27,10 +27,12 @@ const (
 syncPolicy: {automated: {selfHeal: true}, syncOptions: [RespectIgnoreDifferences=true, ServerSideApply=true]}`
 )
 
-// The order is fixed, because the draft of the first container would include the clusters of the second.
+// The order is fixed, because the draft of the first container would include the clusters of the second, and the last one
+// stops the hub.
 var _ = Describe("A fleet", Ordered, ContinueOnFailure, func() {
 	Context("with other writers", withOtherWriters)
 	Context("with reviews and sync windows", withLateCommits)
+	Context("from its registration to the loss of its hub", withANewRegistration)
 })
 
 func withOtherWriters() {

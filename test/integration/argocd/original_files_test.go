@@ -8,6 +8,8 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -35,6 +37,12 @@ func (w writer) isStoppedByTheGuard(ctx context.Context) {
 	patched := w.patch(ctx)
 	Expect(w.applyAgain(ctx)).To(MatchError(And(
 		ContainSubstring("Windlass has upgraded this KubeadmControlPlane"), ContainSubstring("Windlass has upgraded this MachineDeployment"))))
+	outdated := filepath.Join(hub.World.Dir(), w.Name+".yaml")
+	Expect(os.WriteFile(outdated, []byte(w.manifest()), 0o600)).To(Succeed())
+	Eventually(ctx, func() ([]byte, error) {
+		return windlassCommand(ctx, "explain", w.Name, "--manifest="+outdated).Output()
+	}).Should(
+		BeEquivalentTo(strings.ReplaceAll(w.manifest(), before, after)))
 	Consistently(ctx, w.kubelets).Should(Equal(patched))
 	Expect(w.pausedPools(ctx)).To(BeEmpty())
 }

@@ -1294,8 +1294,8 @@ spec:
                         type: boolean
                       values:
                         description: values has a hash of each marker with its value
-                          before the proposal. Another value shows that an edited
-                          proposal was merged.
+                          before the proposal. One that has changed to its target
+                          shows the merge.
                         items:
                           maxLength: 32
                           type: string

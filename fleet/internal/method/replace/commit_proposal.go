@@ -60,7 +60,7 @@ func observeProposal(u method.Upgrade, c *cluster.Commit) {
 // observeConflict finds out whether the main branch has changed so that an open proposal must be rewritten.
 func observeConflict(u method.Upgrade, c *cluster.Commit) {
 	p, r := u.Object.Status.Commit.Proposal, u.Repository
-	if !wasRead(u) || r.Changed(p.Values) {
+	if !wasRead(u) || hasProposedValue(u, p) {
 		return
 	}
 	if edits, err := (Method{}).PlannedEdits(u); err == nil && len(edits) > 0 {
@@ -125,10 +125,22 @@ func hasArrived(u method.Upgrade) bool {
 // than the target are no longer its result.
 func isMerged(u method.Upgrade, p *fleetv1.Proposal) bool {
 	if p.Hash != "" && p.DeletedAt == nil {
-		return hasTarget(u) || hasArrived(u) || u.Repository.Changed(p.Values)
+		return hasTarget(u) || hasArrived(u) || hasProposedValue(u, p)
 	}
 	newer := func(m marker.Marker) bool { return version.Downgrades(m.Version(), u.Groups[0].Version) }
 	return hasTarget(u) && !slices.ContainsFunc(u.Repository.Markers, newer)
+}
+
+// hasProposedValue reports whether a value that a proposal changes has its target. Another version counts too, since that starts an upgrade
+// for which the pools must be held. Any other edit only outdates the proposal.
+func hasProposedValue(u method.Upgrade, p *fleetv1.Proposal) bool {
+	r := u.Repository.Reading
+	pending, _ := fill(r.Markers, u.Object, declaredStatus(u)) // Without a known target, any change may be the merge.
+	r.Markers = slices.DeleteFunc(slices.Clone(r.Markers), func(m marker.Marker) bool {
+		isVersion := m.Version() != "" && !m.UsesValues()
+		return !isVersion && slices.ContainsFunc(pending, func(e marker.Edit) bool { return e.Marker == m })
+	})
+	return r.Changed(p.Values)
 }
 
 // confirmedProposal is ConfirmedCommit for a proposal that is not known to be merged. c is a copy of status.commit.

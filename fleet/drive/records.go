@@ -20,3 +20,12 @@ func (m Member) RecordFailures(ctx context.Context, seen capi.Cluster, artifacts
 	}
 	return m.patch(ctx, m.Kinds.Cluster, seen.Meta, write)
 }
+
+// RecordVerified sets the verified version of a node group, or removes it if that is empty. It needs no claim either.
+func (m Member) RecordVerified(ctx context.Context, o Owner, version string) error {
+	write := remove(fleetv1.VerifiedVersionAnnotation)
+	if version != "" {
+		write = set(fleetv1.VerifiedVersionAnnotation, version)
+	}
+	return m.patch(ctx, o.GVK, o.Meta, write)
+}
