@@ -27,6 +27,8 @@ type Infrastructure struct {
 	ByClass bool
 	// PlainImages means that the provider's own images have no Kubernetes.
 	PlainImages bool
+	// LateProviderID means that the provider reports the providerID of an instance only after a successful bootstrap.
+	LateProviderID bool
 }
 
 const kindImages = "kindest/node:"
@@ -45,11 +47,11 @@ var infrastructures = []Infrastructure{
 	{Name: "GCP", Kind: "GCPMachineTemplate", Images: []string{"image", "imageFamily"}, Lookup: true, PrivateLookup: true},
 	{Name: "GCP", Kind: "GCPManagedMachinePool", Lookup: true},
 	{Name: "Hetzner", Kind: "HCloudMachineTemplate", Images: []string{"imageName"}, PlainImages: true},
-	{Name: "KubeVirt", Kind: "KubevirtMachineTemplate", Images: []string{"virtualMachineTemplate.spec.template.spec.volumes[].containerDisk.image"}},
+	{Name: "KubeVirt", Kind: "KubevirtMachineTemplate", Images: []string{"virtualMachineTemplate.spec.template.spec.volumes[].containerDisk.image"}, LateProviderID: true},
 	{Name: "Metal3", Kind: "Metal3MachineTemplate", Images: []string{"image.url"}, Checksum: "image.checksum"},
 	{Name: "Nutanix", Kind: "NutanixMachineTemplate", Images: []string{"image.name", "image.uuid"}, Lookup: true, PrivateLookup: true},
 	{Name: "OpenStack", Kind: "OpenStackMachineTemplate", Images: []string{"image.filter.name", "image.id", "image.imageRef.name", "image"}},
-	{Name: "Proxmox", Kind: "ProxmoxMachineTemplate", Images: []string{"templateID", "templateSelector.matchTags[]"}},
+	{Name: "Proxmox", Kind: "ProxmoxMachineTemplate", Images: []string{"templateID", "templateSelector.matchTags[]"}, LateProviderID: true},
 	{Name: "vSphere", Kind: "VSphereMachineTemplate", Images: []string{"template"}},
 	{Name: "vSphere", Kind: "VSphereMachineTemplate.vmware." + InfrastructureGroup, Images: []string{"imageName"}},
 }

@@ -52,3 +52,12 @@ func (o object) keepMachineProblem(trimmed object) {
 		setField(trimmed.fields, p.Failure, problemField, "failure")
 	}
 }
+
+// earlyAddresses returns the path of the addresses of a Machine without a providerID, or nil. The cache keeps no others.
+func (o object) earlyAddresses() []string {
+	path := []string{"status", "addresses"}
+	if addresses, _ := sliceAt(o.fields, path...); len(addresses) == 0 || o.text("spec", "providerID") != "" {
+		return nil
+	}
+	return path
+}

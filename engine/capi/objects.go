@@ -179,6 +179,8 @@ type ControlPlane struct {
 	UpdatesInPlace, Recreates bool
 	// Preinstalled means that new machines take k0s from their image.
 	Preinstalled bool
+	// AirGapped means that they take RKE2 or k3s from their image.
+	AirGapped bool
 	// ConfigHash changes with its MachineConfig. It is empty if there is none.
 	ConfigHash string
 	// Flags are those that its spec gives to the components, if ReadsFlags is true for its kind.
@@ -258,6 +260,8 @@ type Machine struct {
 	Problem Problem
 	// ProviderID is also that of its Node. OSImage and Kernel are reported by that.
 	ProviderID, OSImage, Kernel string
+	// HasAddress is true if it has no providerID yet, but an address, which also shows an instance.
+	HasAddress bool
 	// CertificatesExpire is zero if it is not reported.
 	CertificatesExpire time.Time
 }
@@ -297,7 +301,7 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 		Updating: provider.Updating != "" && o.condition(provider.Updating) == True,
 		OnDelete: o.onDelete(), Pinned: PinnedVersion(u), Problem: o.problem(provider),
 		UpdatesInPlace: o.text(k0sStrategy...) == "InPlace", Recreates: strings.HasPrefix(o.text(k0sStrategy...), "Recreate"),
-		Preinstalled: Preinstalled(u), ConfigHash: configHash(u), Flags: Flags(u),
+		Preinstalled: Preinstalled(u), AirGapped: AirGapped(u), ConfigHash: configHash(u), Flags: Flags(u),
 		RenewsCertificates: o.has(renewalFields[0]...) || o.has(renewalFields[1]...),
 	}
 }
@@ -361,6 +365,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		DrainTimeout:   o.drainTimeout(),
 		Problem:        o.machineProblem(),
 		ProviderID:     o.text("spec", "providerID"),
+		HasAddress:     o.earlyAddresses() != nil,
 		OSImage:        o.text("status", "nodeInfo", "osImage"),
 		Kernel:         o.text("status", "nodeInfo", "kernelVersion"),
 

@@ -80,3 +80,15 @@ func Preinstalled(u *unstructured.Unstructured) bool {
 		return object{u.Object}.is(true, append(config, "preInstalledK0s")...)
 	})
 }
+
+// airGappedFields are those of the control planes of RKE2 and k3s, and of their bootstrap templates.
+var airGappedFields = [...][]string{
+	{"spec", "agentConfig", "airGapped"},
+	{"spec", "kthreesConfigSpec", "agentConfig", "airGapped"},
+	{"spec", "template", "spec", "agentConfig", "airGapped"},
+}
+
+// AirGapped reports whether a control plane or bootstrap template of RKE2 or k3s takes its binary from the node image.
+func AirGapped(u *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(airGappedFields[:], func(path []string) bool { return object{u.Object}.is(true, path...) })
+}

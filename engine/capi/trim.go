@@ -57,6 +57,8 @@ var keptControlPlaneFields = [...][]string{
 	k0sStrategy,
 	renewalFields[0],
 	renewalFields[1],
+	airGappedFields[0],
+	airGappedFields[1],
 	{"spec", "controlPlaneVersion"},
 	{"spec", "k0sConfigSpec", "downloadURL"},
 	{"spec", "k0sConfigSpec", "preInstalledK0s"},
@@ -174,6 +176,9 @@ func fieldsToKeep(u *unstructured.Unstructured) [][]string {
 		kept = append(kept, []string{"status", "versions"})
 	case strings.HasSuffix(kind, "ControlPlane"):
 		kept = append(kept, keptControlPlaneFields[:]...)
+	}
+	if path := o.earlyAddresses(); path != nil {
+		kept = append(kept, path)
 	}
 	if path, _ := o.withoutSurge(); path != nil {
 		kept = append(kept, path)

@@ -18,7 +18,7 @@ import (
 // replacementRules detect configurations in which replacing a cluster's machines would fail or do harm. The first match
 // wins.
 var replacementRules = [...]func(replacement) policy.Waiting{
-	otherDistribution, pinnedVersion, ignoredPatch, unverifiableBuild, mergedTemplates,
+	otherDistribution, pinnedVersion, ignoredPatch, unorderedBuild, unverifiableBuild, mergedTemplates,
 }
 
 type replacement struct {
@@ -99,6 +99,18 @@ func ignoredPatch(r replacement) policy.Waiting {
 	}
 	return refusal(policy.ReasonPatchIgnored, "it runs %s already, and the %s provider ignores the patch number of %s: %s",
 		release.MinorName(release.MinorNumber(r.target.Version)), r.provider.Name, r.target.Version, r.provider.PatchAdvice)
+}
+
+// unorderedBuild finds a rebuild that would leave a topology stuck after its control plane. Cluster API v1.14 orders two builds only if
+// their number is a separate identifier, as in +k0s.1.
+func unorderedBuild(r replacement) policy.Waiting {
+	_, build, _ := strings.Cut(r.target.Version, "+")
+	if r.ClusterClass == "" || len(r.Pools) == 0 || build == "" || strings.Contains(build, ".") ||
+		!release.ChangesOnlyBuild(r.ControlPlane.Version, r.target.Version) {
+		return policy.Waiting{}
+	}
+	return refusal(policy.ReasonPatchIgnored, "with a ClusterClass, Cluster API cannot upgrade workers from %s to the rebuild %s, so the cluster "+
+		"waits for the next patch", r.ControlPlane.Version, r.target.Version)
 }
 
 // unverifiableBuild finds a MachinePool whose kubelets would look the same before and after its upgrade.

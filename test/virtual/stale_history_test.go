@@ -21,7 +21,7 @@ func withBadWorkers() fleetv1.Target {
 
 func newTemplateFleet(t *testing.T) *fixture {
 	t.Helper()
-	eu := virtual.Cluster{Name: "eu", Version: virtual.InitialVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{1}}
+	eu := virtual.Cluster{Name: "eu", Version: virtual.InitialVersion, Kind: virtual.Kubeadm, ControlPlane: 3, Pools: []int{3}}
 	us := eu
 	us.Name = "us"
 	return newFixture(t, virtual.ManagementCluster{RollbackPatches: true}, eu, us)
@@ -85,6 +85,7 @@ func TestTemplatesThatWerePlannedDuringAPatchOfAnotherPolicyAreAllUndone(t *test
 	f := newTemplateFleet(t)
 	f.apply(to(newVersion), func(s *fleetv1.RolloutPolicySpec) { s.Priority = new(int32(1)) })
 	f.RunUntil(time.Hour, func() bool { return f.specVersion("eu-md") == newVersion })
+	f.Run(3 * time.Minute) // until the inventory has that version
 	other := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: "other"}, Spec: *f.policy(policyName).Spec.DeepCopy()}
 	other.Spec.Target = withBadWorkers()
 	other.Spec.Target.ClusterAPI.Templates.ControlPlane = "good"

@@ -26,6 +26,8 @@ type Facts struct {
 	Images []fleetv1.ImageField
 	// Snap is set for a bootstrap template of Canonical Kubernetes.
 	Snap *capi.SnapConfig
+	// AirGapped is set for a bootstrap template that takes RKE2 or k3s from the node image.
+	AirGapped bool
 
 	// previousVersion is KubeletSource.PreviousVersion.
 	previousVersion string
@@ -55,6 +57,8 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 		return Facts{Found: true, versioned: versionedKinds(o), inputs: patchInputs(o), apiVersions: apiVersions(o)}
 	case o.GetKind() == capi.SnapConfigKind:
 		return Facts{Found: true, Snap: capi.ParseSnapConfig(o)}
+	case MayBeAirGapped(o.GetKind()):
+		return Facts{Found: true, AirGapped: capi.AirGapped(o)}
 	case capi.HasFlags(o.GetKind()):
 		return Facts{Found: true, Flags: capi.Flags(o), script: readScript(o)}
 	}
@@ -66,6 +70,11 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 		previousVersion: fleetv1.BoundTo(maxVersion, recordOf(o).PreviousVersion),
 		hasLookupOwner:  slices.ContainsFunc(leaves, func(l capi.Leaf) bool { return l.Path() == owner && l.Value != "" }),
 	}
+}
+
+// MayBeAirGapped reports whether a kind is the bootstrap template of RKE2 or k3s.
+func MayBeAirGapped(kind string) bool {
+	return kind == "RKE2ConfigTemplate" || kind == "KThreesConfigTemplate"
 }
 
 func apiVersions(class *unstructured.Unstructured) map[string]string {

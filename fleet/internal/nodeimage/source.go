@@ -30,6 +30,8 @@ type NodeGroup struct {
 	Kubelets []string
 	// Stated is the value of fleetv1.KubeletSourceAnnotation.
 	Stated string
+	// AirGapped means that its distribution downloads nothing.
+	AirGapped bool
 
 	Template, Kubeadm, Class Object
 	// Variables are the strings in the variables and overrides that apply to the node group.
@@ -116,6 +118,7 @@ func (g NodeGroup) sourceType(s *fleetv1.KubeletSource) fleetv1.KubeletSourceTyp
 	needsScript := provider.PlainImages && g.Kubeadm.script.mayInstall
 	installs := g.Kubeadm.script.installs || needsScript
 	switch {
+	case g.AirGapped:
 	case g.Kubeadm.Name == "" && slices.Contains(downloading, g.Distribution):
 		return fleetv1.KubeletDownload
 	case installs && g.Class.DependsOnVersion(g.Kubeadm.Kind):
@@ -181,7 +184,7 @@ func (g NodeGroup) doubt(s *fleetv1.KubeletSource) string {
 		return "its machine template, whose image is not known, finds one for that version"
 	case g.Kubeadm.script.mayInstall, g.Kubeadm.Name != "" && !g.Kubeadm.Found:
 		return "its bootstrap commands install the kubelet"
-	case g.Kubeadm.Name == "" && g.Distribution != "kubeadm":
+	case g.Kubeadm.Name == "" && g.Distribution != "kubeadm" && !g.AirGapped:
 		return "its bootstrap provider installs the kubelet"
 	case IsMoving(s):
 		return "that name now stands for an image with that version"

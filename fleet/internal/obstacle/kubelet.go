@@ -148,6 +148,8 @@ func (s subject) mayFollowVersion() string {
 
 func (s subject) kubeletFix() string {
 	switch source := s.group.KubeletSource; {
+	case source.Type == fleetv1.KubeletScript && s.Cluster.ClusterClass != "":
+		return "add a patch to ClusterClass " + s.Cluster.ClusterClass + " that takes it from builtin.controlPlane.version and builtin.machineDeployment.version"
 	case s.Declared:
 		return "check that a marker in Git changes it"
 	case source.Type == fleetv1.KubeletScript:

@@ -78,7 +78,7 @@ func (w *ClusterState) addControlPlane(gvk schema.GroupVersionKind, cp capi.Cont
 		Meta: cp.Meta, GVK: gvk, ControlPlane: true, InPlace: inPlace, Version: cp.Version, Replicas: cp.Replicas,
 		ReadyReplicas: cp.ReadyReplicas, Health: cp.Health(), Template: cp.Template, SpecNotObserved: cp.SpecNotObserved,
 		GitOpsManager: cp.GitOpsManager, Etcd: cp.Etcd(), OnDelete: cp.OnDelete, Pinned: cp.Pinned,
-		Unavailable: cp.Available == capi.False, StatusReplicas: cp.StatusReplicas,
+		Unavailable: cp.Available == capi.False, StatusReplicas: cp.StatusReplicas, AirGapped: cp.AirGapped,
 		Problem: cp.Problem, StatusVersion: cp.StatusVersion, Pending: pendingControlPlane(cp), Recreates: cp.Recreates,
 		Preinstalled: cp.Preinstalled, ConfigHash: cp.ConfigHash, RestartsInPlace: cp.UpdatesInPlace && ptr.Deref(cp.Replicas, 1) <= 2,
 		Kubeadm: kubeadmOnly(w.Cluster.ControlPlaneRef), Flags: cp.Flags, FlagsRead: true, RenewsCertificates: cp.RenewsCertificates,

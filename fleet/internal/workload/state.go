@@ -108,8 +108,8 @@ type NodeGroup struct {
 	Configs []capi.Ref
 	// RestartsInPlace means that the provider upgrades a control plane of one or two machines without a surge.
 	RestartsInPlace bool
-	// Recreates and Preinstalled have the same meaning as in capi.ControlPlane.
-	Recreates, Preinstalled bool
+	// Recreates, Preinstalled and AirGapped have the same meaning as in capi.ControlPlane.
+	Recreates, Preinstalled, AirGapped bool
 	// StatusVersion is the version that the provider of a control plane reports.
 	StatusVersion string
 	// Pending is how the counters or conditions of the group show that not all its machines are up to date and ready; empty if they do not.

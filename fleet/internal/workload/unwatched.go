@@ -65,6 +65,10 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 			Kubeadm:  object(g.Namespace, g.Kubeadm),
 			Class:    class(),
 		}
+		in.AirGapped = w.Owners[0].AirGapped // Workers whose template cannot be read are assumed to be like the control plane.
+		if nodeimage.MayBeAirGapped(g.BootstrapRef.Kind) && object(g.Namespace, g.BootstrapRef).Found {
+			in.AirGapped = object(g.Namespace, g.BootstrapRef).AirGapped
+		}
 		for _, m := range w.MachinesOf(*g) {
 			in.Kubelets = append(in.Kubelets, m.KubeletVersion)
 		}

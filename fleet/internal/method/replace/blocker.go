@@ -29,6 +29,9 @@ var machineRules = [...]func(group, capi.Machine) cluster.Blocker{
 // blocking hook or for a PodDisruptionBudget, so these are recognized by their messages.
 func findBlocker(state *workload.ClusterState, rolling []group) cluster.Blocker {
 	c := state.Cluster
+	if b := stuckRebuild(state); b.Cause != "" {
+		return b
+	}
 	if c.Topology.Failed() {
 		return cluster.Blocker{
 			Cause:  "Cluster API cannot reconcile the topology: " + oneLine(c.Topology.Message),
@@ -186,10 +189,13 @@ func missingNode(g group, m capi.Machine) cluster.Blocker {
 	if m.NodeName != "" || m.Deleting {
 		return cluster.Blocker{}
 	}
-	reported := startingMachine(g, m)
+	reported, advice := startingMachine(g, m), missingNodeAdvice(g)
+	if g.ControlPlane {
+		advice += ". A machine does not repeat a failed download, so before a retry, " + g.deletionStep(m.Name)
+	}
 	return cluster.Blocker{
 		Cause: cmp.Or(reported.Cause, "machine "+m.Name+" has no Node"), Routine: true, Quoted: reported.Quoted,
-		Advice: missingNodeAdvice(g),
+		Advice: advice,
 	}
 }
 
@@ -237,20 +243,6 @@ func pendingDeletion(_ group, m capi.Machine) cluster.Blocker {
 		Cause:  strings.TrimSuffix("machine "+m.Name+" is still being deleted: "+oneLine(m.Deletion), ": "),
 		Advice: "Resolve the cause in its Deleting condition", Routine: true,
 	}
-}
-
-// obstruction returns an outdated control plane machine without a Node. A control plane does not scale while it has one, so it would
-// never get to the corrected spec. Not all providers report which machines are outdated; one from before the last write is, too.
-func (g group) obstruction() string {
-	for _, m := range g.machines {
-		if m.SpecUpToDate == capi.Unknown && m.Created.Add(clockSkew).Before(g.observed.GrantedAt) {
-			m.SpecUpToDate = capi.False
-		}
-		if g.ControlPlane && !g.SpecNotObserved && m.NodeName == "" && !m.Deleting && g.Outdated(m) {
-			return m.Name
-		}
-	}
-	return ""
 }
 
 // lineWith returns the first line of a message that contains a phrase, without its bullet.

@@ -54,14 +54,15 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 		}
 	}
 	undo := checkUndo(u, o.Owners)
-	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners))
+	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners), rebuildRefusal(u))
 	o.Replacement.UndoWaits = undo.wait
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
 	o.Replacement.LastHooksPending = awaitsLastHooks(&u.State)
 	o.Replacement.TopologyStale = c.Class != "" && c.Topology.Stale
 	o.Replacement.Blocker, o.Replacement.MissingNode = withMissingNode(findBlocker(&u.State, rolling), rolling, u.Object.Status.MissingNode)
 	if len(rolling) > 0 {
-		o.Replacement.Obstruction = rolling[0].obstruction()
+		o.Replacement.Blocker = rolling[0].withAutopilot(o.Replacement.Blocker)
+		rolling[0].observeObstruction(&o.Replacement)
 	}
 	return o
 }
@@ -304,7 +305,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
 	case current:
 		is.Release, is.Created = o.Target, m.Created
-		is.NoInstance = m.ProviderID == "" && m.NodeName == ""
+		is.NoInstance = !g.mayHaveInstance(m)
 	case waits && !m.Deleting && health.Status == capi.False:
 		is.LastError = health.Message
 	}

@@ -57,24 +57,13 @@ func checkUndo(u method.Upgrade, groups []cluster.Owner) undoCheck {
 
 // checkAbort applies to a control plane. Its provider resets kubeadm-config only while an outdated machine exists.
 func (g group) checkAbort() undoCheck {
-	var healthy, stuck int
-	mayBeMember := false
-	for _, m := range g.machines {
-		switch isNew := !g.isTarget(m.Version); {
-		case isNew:
-			mayBeMember = mayBeMember || m.ProviderID != ""
-			if !m.Deleting && !m.AwaitsRemediation { // The provider remediates before it reads the version.
-				stuck++
-			}
-		case !m.Deleting && m.Health().Good() && m.Etcd().Status != capi.False:
-			healthy++
-		}
-	}
+	// The provider remediates before it reads the version.
+	isStuck := func(m capi.Machine) bool { return !g.isTarget(m.Version) && !m.Deleting && !m.AwaitsRemediation }
 	switch {
-	case mayBeMember && healthy < releases.MinOldMachines:
-		return undoCheck{refusal: fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one has an instance, so it may be an etcd "+
+	case !g.keepsQuorum():
+		return undoCheck{refusal: fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one may be an etcd "+
 			"member. Publish a correction, or see docs/on-call.md#go-back-by-hand", g.ID(), releases.MinOldMachines)}
-	case stuck == 0:
+	case !slices.ContainsFunc(g.machines, isStuck):
 		return undoCheck{wait: fmt.Sprintf("waiting for %s to create its next machine, without which kubeadm-config would keep %s", g.ID(), g.Version)}
 	}
 	return undoCheck{}
