@@ -61,18 +61,14 @@ func withoutHosts(clusters []*fleetv1.WorkloadCluster, objects *files.Objects) [
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return hosts.Role(wc) != "" })
 }
 
-// leastCritical prefers a cluster that the draft can upgrade, then a healthy one, and then one that is labeled as a canary or as staging.
+// leastCritical prefers a cluster that the draft can upgrade, then a healthy one, and then the least important one.
 func leastCritical(clusters []*fleetv1.WorkloadCluster) *fleetv1.WorkloadCluster {
 	healthy := func(wc *fleetv1.WorkloadCluster) bool {
 		return meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 	}
-	early := func(wc *fleetv1.WorkloadCluster) bool {
-		return wc.Labels["canary"] == "true" ||
-			slices.ContainsFunc(slices.Collect(maps.Values(wc.Labels)), func(v string) bool { return v == "canary" || slices.Contains(stagingValues, v) })
-	}
 	return slices.MaxFunc(clusters, func(a, b *fleetv1.WorkloadCluster) int {
 		return cmp.Or(policy.CompareBools(hasFixedKubelet(b), hasFixedKubelet(a)), policy.CompareBools(healthy(a), healthy(b)),
-			policy.CompareBools(early(a), early(b)))
+			cmp.Compare(importance(b), importance(a)))
 	})
 }
 

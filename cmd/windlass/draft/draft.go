@@ -50,6 +50,8 @@ type draft struct {
 	Following *following
 	// SingleControlPlane means that an in-place upgrade interrupts the API of some clusters.
 	SingleControlPlane bool
+	// Aborts means that the hub can abort a patch of some control plane.
+	Aborts bool
 	// Images are set together with the version, and TargetComment explains them.
 	Images        nodeImages
 	TargetComment string
@@ -172,6 +174,7 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	if err != nil {
 		return result, err
 	}
+	result.Warnings = append(result.Warnings, guessedCanaries(drafted.Policies, objects.Clusters)...)
 	selection := declarers.Select(registeredInventory(objects), drafted.Policies...)
 	result.OtherClients = r.otherClients(selection)
 	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), slices.Concat(objects.Checks, drafted.Checks)), result.Steps)
@@ -214,6 +217,7 @@ func policyFor(objects *files.Objects, provider capi.Provider, d *draft, now tim
 	}
 	d.Windows = d.windowsField(objects)
 	d.SingleControlPlane = len(withSingleControlPlane(objects.Clusters)) > 0
+	d.Aborts = provider.Name == "kubeadm" && slices.ContainsFunc(objects.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.ClusterClass == "" })
 	choose := d.chooseTarget
 	if d.Following != nil {
 		choose = d.chooseCanaries

@@ -103,6 +103,7 @@ func sourceOf(provider capi.Provider, inPlace bool) fleetv1.VersionSource {
 		return fleetv1.SourceRKE2
 	case provider.Name == "k3s":
 		return fleetv1.SourceK3s
+	case provider.Name == "Kamaji": // It limits only the minor version.
 	case provider.LimitedVersions, provider.Build.First != "":
 		return ""
 	}

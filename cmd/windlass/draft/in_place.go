@@ -17,7 +17,10 @@ func withSingleControlPlane(clusters []*fleetv1.WorkloadCluster) []*fleetv1.Work
 	const smallestWithQuorum = 3
 	return slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
 		cp := wc.Status.ControlPlane
-		return !observe.SupportsInPlace(wc) || cp == nil || cp.Replicas >= smallestWithQuorum
+		if cp == nil || cp.Replicas >= smallestWithQuorum {
+			return true
+		}
+		return !observe.SupportsInPlace(wc) && !cp.RestartsInPlace
 	})
 }
 

@@ -116,7 +116,7 @@ func whyFixed(wc *fleetv1.WorkloadCluster) string {
 		switch {
 		case s.Type == fleetv1.KubeletScript:
 			problem = "the Kubernetes version is fixed in " + place
-			fix = "let the hub commit it to Git with a marker, or change it together with the version yourself"
+			fix = scriptFix(wc.Status.ClusterClass)
 		case s.Type != fleetv1.KubeletTemplate, s.Variable != "", kubeletSource(wc) == fromScript:
 			continue
 		case listedVariable(wc) != "":
@@ -148,4 +148,11 @@ func listedVariable(wc *fleetv1.WorkloadCluster) string {
 		}
 	}
 	return ""
+}
+
+func scriptFix(class string) string {
+	if class == "" {
+		return "let the hub commit it to Git with a marker, or change it together with the version yourself"
+	}
+	return "add a patch to ClusterClass " + class + " that takes it from builtin.controlPlane.version and builtin.machineDeployment.version"
 }

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package draft_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/draft"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+func generate(t *testing.T, clusters ...*fleetv1.WorkloadCluster) draft.Result {
+	t.Helper()
+	result, err := draft.Request{Namespace: "fleet", Follow: true}.Generate(hub(clusters...), now, func([]*fleetv1.WorkloadCluster) error { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+func TestWithoutLabelsTheNamesChooseTheCanary(t *testing.T) {
+	unlabeled := func(wc *fleetv1.WorkloadCluster) { delete(wc.Labels, "tier") }
+	for _, c := range []struct {
+		first, second, canary string
+		isGuess               bool
+	}{
+		{"shop-prod", "shop-test", "shop-test", false},
+		{"shop", "shop-qa2", "shop-qa2", false},
+		{"eu", "non-prod", "non-prod", false},
+		{"prod", "tools", "tools", true},
+		{"eu", "latest", "eu", true},
+	} {
+		t.Run(c.first+" and "+c.second, func(t *testing.T) {
+			result := generate(t, replaced(c.first, unlabeled), replaced(c.second, unlabeled))
+			got := []bool{strings.Contains(result.YAML, "/"+c.canary+"]"), strings.Contains(strings.Join(result.Warnings, ""), "is a guess")}
+			if diff := cmp.Diff([]bool{true, c.isGuess}, got); diff != "" {
+				t.Errorf("%q\n%s\n%s", result.Warnings, result.YAML, diff)
+			}
+		})
+	}
+}
+
+func TestADraftFitsItsControlPlaneProvider(t *testing.T) {
+	for kind, want := range map[string]string{
+		"Kubeadm": "or a patch that its control plane",
+		"Talos":   "cannot return to an earlier patch",
+		"Kamaji":  "source: Kubernetes",
+		"K0s":     "singleControlPlane: Allow",
+	} {
+		t.Run(kind, func(t *testing.T) {
+			wc := replaced("eu")
+			cp := wc.Status.ControlPlane
+			cp.Kind, cp.Replicas, cp.RestartsInPlace = kind+"ControlPlane", 1, kind == "K0s"
+			if got := generate(t, wc).YAML; !strings.Contains(got, want) {
+				t.Errorf("%q is missing in\n%s", want, got)
+			}
+		})
+	}
+}
