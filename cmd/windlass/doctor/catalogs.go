@@ -11,7 +11,7 @@ import (
 
 // catalogValues warns of the entries of catalogs and policies that do not have their intended effect.
 func (d *Diagnosis) catalogValues(in *hubstate.State) {
-	objects := &files.Objects{Policies: in.Policies, Members: in.ManagementClusters, Clusters: in.WorkloadClusters, Rollouts: in.Rollouts}
+	objects := &files.Objects{Policies: in.Policies, Members: in.ManagementClusters, Clusters: in.WorkloadClusters, Rollouts: in.Rollouts, Repositories: in.Repositories}
 	var warnings []string
 	for _, c := range in.Catalogs {
 		warnings = append(warnings, images.Unreached(c, objects)...)

@@ -64,6 +64,7 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 		if r.Spec.PushBranch != "" && r.Spec.OnSyncTimeout == fleetv1.OnSyncTimeoutRevert {
 			d.Warnings = append(d.Warnings, name+" has onSyncTimeout: Revert, which has no effect with pushBranch: the hub never reverts a merge")
 		}
+		d.Warnings = append(d.Warnings, warnings.Unreviewed(name, r.ClusterRepository)...)
 		problems, total := r.problems(in, clusters, declared[r.Namespace])
 		switch {
 		case r.content.Refused != "":

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/upgrade"
@@ -139,6 +140,7 @@ func (c committer) add(plan *Preview, cu *fleetv1.ClusterUpgrade, wc *fleetv1.Wo
 	if warning != "" {
 		commit.Warnings = append(commit.Warnings, warning)
 	}
+	commit.Warnings = append(commit.Warnings, warnings.Unreviewed("its ClusterRepository", d.Repository)...)
 	repo.Commits = append(repo.Commits, commit)
 	return nil
 }

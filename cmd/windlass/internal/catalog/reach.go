@@ -29,7 +29,7 @@ func (r Release) reach(ctx context.Context, hub client.Reader, c *fleetv1.Versio
 	fleet, err := readFleet(ctx, hub, r.Catalog.Namespace)
 	switch {
 	case apierrors.IsForbidden(err):
-		return "The clusters were not counted: that needs list on rolloutpolicies,\nmanagementclusters and workloadclusters.\n", nil
+		return "The clusters were not counted: that needs list on rolloutpolicies,\nmanagementclusters, workloadclusters and clusterrepositories.\n", nil
 	case err != nil:
 		return "", []string{"the clusters were not counted: " + err.Error()}
 	}
@@ -62,6 +62,12 @@ func readFleet(ctx context.Context, hub client.Reader, namespace string) (fleet 
 	if fleet.Members, err = objects.List[fleetv1.ManagementCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
 		return nil, err
 	}
-	fleet.Clusters, err = objects.List[fleetv1.WorkloadCluster](ctx, hub, client.InNamespace(namespace))
+	if fleet.Clusters, err = objects.List[fleetv1.WorkloadCluster](ctx, hub, client.InNamespace(namespace)); err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(fleet.Clusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Status.DeclaredBy.UndoesWrites() }) {
+		// A policy may select those only through their ClusterRepository.
+		fleet.Repositories, err = objects.List[fleetv1.ClusterRepository](ctx, hub, client.InNamespace(namespace))
+	}
 	return fleet, err
 }

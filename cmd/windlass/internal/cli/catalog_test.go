@@ -164,7 +164,7 @@ func TestCatalogAddSucceedsIfItCannotCountClusters(t *testing.T) {
 		"no policy yet": {nil, "Warning: image=a applies to no cluster: no policy uses this catalog yet\n"},
 		"access only to the catalog": {
 			apierrors.NewForbidden(fleetv1.GroupVersion.WithResource("rolloutpolicies").GroupResource(), "", errors.New("denied")),
-			"The clusters were not counted: that needs list on rolloutpolicies,\nmanagementclusters and workloadclusters.\n",
+			"The clusters were not counted: that needs list on rolloutpolicies,\nmanagementclusters, workloadclusters and clusterrepositories.\n",
 		},
 		"a failed request": {errors.New("timeout"), "Warning: the clusters were not counted: listing RolloutPolicy objects: timeout\n"},
 	} {
