@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-const firstBuild, rebuild, nextPatch = "v1.33.4+rke2r1", "v1.33.4+rke2r2", "v1.33.5+rke2r1"
+const firstBuild, secondBuild, nextPatch = "v1.33.4+rke2r1", "v1.33.4+rke2r2", "v1.33.5+rke2r1"
 
 func TestAClusterWithAClassSkipsARebuildWithoutRequiringAction(t *testing.T) {
 	t.Parallel()
@@ -22,15 +22,15 @@ func TestAClusterWithAClassSkipsARebuildWithoutRequiringAction(t *testing.T) {
 		want                          []string
 	}{
 		"both":       {true, true, []string{firstBuild}},
-		"the canary": {true, false, []string{firstBuild, rebuild}},
-		"the other":  {false, true, []string{firstBuild, rebuild}},
+		"the canary": {true, false, []string{firstBuild, secondBuild}},
+		"the other":  {false, true, []string{firstBuild, secondBuild}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			eu := virtual.Cluster{Name: "eu", Kind: virtual.RKE2, Version: firstBuild, ControlPlane: 1, Pools: []int{1}, Class: c.canaryHasClass}
 			us := eu
 			us.Name, us.Class = "us", c.otherHasClass
 			f := newFixture(t, virtual.ManagementCluster{}, eu, us)
-			f.publish(rebuild)
+			f.publish(secondBuild)
 			f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}, ClusterAPI: &fleetv1.ClusterAPITarget{}}, rollsBackPatches)
 			f.runUnattended(3 * time.Hour)
 			f.Run(20 * 24 * time.Hour)
