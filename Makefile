@@ -52,12 +52,19 @@ install: ## Build the windlass CLI and put it on the PATH, or into BINDIR.
 
 # ARGS are passed to windlass init by deploy, and to windlass-hub by run.
 ARGS ?=
+REQUIRE_IMAGES = if [ '$(origin IMAGES)' = file ]; then echo 'IMAGES is required, for example: make $@ IMAGES=registry.example.com/windlass' >&2; exit 1; fi
+PUSH = go run ./cmd/tools/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))'
+
 .PHONY: deploy
 deploy: ## Build the images, push them to IMAGES=<registry>, and install the hub in the current context.
-	@if [ '$(origin IMAGES)' = file ]; then echo 'IMAGES is required, for example: make deploy IMAGES=registry.example.com/windlass' >&2; exit 1; fi
+	@$(REQUIRE_IMAGES)
 	@go build -o $(BIN)/ ./cmd/windlass
-	@go run ./cmd/tools/release/cmd/deploy -images '$(IMAGES)' -platforms '$(if $(filter file,$(origin PLATFORMS)),,$(PLATFORMS))' \
-		$(BIN)/windlass init $(ARGS)
+	@$(PUSH) $(BIN)/windlass init $(ARGS)
+
+.PHONY: push
+push: ## Only build the images and push them to IMAGES=<registry>, for the engine without a hub.
+	@$(REQUIRE_IMAGES)
+	@$(PUSH)
 
 .PHONY: run
 run: ## Run a hub on this machine against the current context, without an image. For evaluation; Ctrl-C stops it.
@@ -144,7 +151,7 @@ unit: ## Run the tests that need neither an API server nor a virtual fleet.
 .PHONY: sandbox demo demo-clusterapi demo-programs
 sandbox demo demo-clusterapi: export KUBERNETES_VERSION ?= any
 sandbox demo demo-clusterapi: export WINDLASS_BUILT := true
-sandbox: demo-programs ## Start a real hub with nine simulated clusters, to try Windlass by hand (docs/sandbox.md). Ctrl-C stops it.
+sandbox: demo-programs ## Start a real hub with nine simulated clusters, to try Windlass by hand (docs/start/sandbox.md). Ctrl-C stops it.
 	@exec "$(BIN)/demo" -sandbox
 
 demo: demo-programs ## Take a patch through a canary, waves and regional windows, and stop a bad one. BOARD=1: in a browser, too.
@@ -174,24 +181,24 @@ tour: ## Take releases through staging to 500 clusters in virtual time; needs no
 	@go run ./test/tour
 
 .PHONY: bench
-bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/operations/benchmarks.md).
+bench: apiservers ## Run the benchmarks of the decisions, the dashboard and the engine: some minutes (docs/reference/benchmarks.md).
 	go test -run '^$$' -bench . -benchmem ./policy/... ./fleet/...
 	go test -run '^$$' -bench . -benchtime 1x -p 1 ./cmd/windlass/dryrun ./cmd/windlass/internal/properties
 	go test -run '^$$' -bench . ./cmd/windlass/board
 	go test -run '^$$' -bench . -benchtime 1x -timeout 30m ./test/integration/host/
 
 .PHONY: bench-season
-bench-season: ## Run fleets for three to six months in virtual time, with images and in place (docs/operations/benchmarks.md).
+bench-season: ## Run fleets for three to six months in virtual time, with images and in place (docs/reference/benchmarks.md).
 	GOGC=800 go test -v -run '^$$' -bench Season -benchtime 1x -timeout 2h ./test/virtual
 
 # BENCH selects the parts of bench-scale, as go test -bench does.
 BENCH := Members|ChangedMachine|Freeze|Plan|Commits
 .PHONY: bench-scale
-bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: about an hour (docs/scale.md).
+bench-scale: apiservers ## Measure what management clusters cost a hub, with 50 to 1,000 of them: about an hour (docs/operations/sizing.md).
 	go test -run '^$$' -bench '$(BENCH)' -benchtime 1x -timeout 2h ./test/integration/scale/
 
 .PHONY: bench-idle
-bench-idle: apiservers ## Measure the CPU and memory of an idle hub, beside the binaries in WINDLASS_BENCH_HUBS: some minutes (docs/scale.md).
+bench-idle: apiservers ## Measure the CPU and memory of an idle hub, beside the binaries in WINDLASS_BENCH_HUBS: some minutes (docs/operations/sizing.md).
 	go test -run '^$$' -bench Idle -benchtime 1x -timeout 1h -v ./test/integration/scale/
 
 # fuzz and search look for new inputs that break a test. They are for people and not part of CI, since two runs may differ.

@@ -31,7 +31,7 @@ func inPhases() map[policy.Phase]policy.Fleet {
 	}
 }
 
-// This test mirrors the table of verbs and phases in docs/spec/rolloutactions.md.
+// This test mirrors the table of verbs and phases in docs/reference/api/rolloutactions.md.
 func TestActionsAreAcceptedOnlyInTheirPhases(t *testing.T) {
 	const planning, awaiting, progressing, paused, halted, succeeded, cancelled = policy.PhasePlanning,
 		policy.PhaseAwaitingApproval, policy.PhaseProgressing, policy.PhasePaused, policy.PhaseHalted, policy.PhaseSucceeded,

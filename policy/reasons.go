@@ -58,7 +58,7 @@ var (
 		"Halted: a wave ended, and this rollout has upgraded none of its clusters. If another client upgraded them, `windlass resume` accepts that",
 		EndsByRetry)
 	ReasonRolledBack = declare(OfRollout, "RolledBack", ByEvent,
-		"a cluster has broken, and its [rollback](guides/automatic-recovery.md#a-bad-image-is-undone) is due or done; the next release, or a repetition of this one, supersedes the rollout",
+		"a cluster has broken, and its [rollback](concepts/failures.md#a-bad-image-is-undone) is due or done; the next release, or a repetition of this one, supersedes the rollout",
 		event("new image"), Covered, Idle)
 	ReasonRetrying = declare(OfRollout, "Retrying", ByEvent,
 		"Halted: only retried clusters run; the rollout continues when they succeed", Covered, CausedByCluster, EndsByRetry)
@@ -103,7 +103,7 @@ var (
 		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
 		event("release"), Idle, Covered)
 	ReasonYieldsToExpedited = declare(OfRollout, "YieldsToExpedited", ByEvent,
-		"no further cluster starts, because an [expedited release](guides/urgent-patch.md) supersedes the rollout", event("release"), Idle, Covered)
+		"no further cluster starts, because an [expedited release](tasks/urgent-patch.md) supersedes the rollout", event("release"), Idle, Covered)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
 		"paused, or not started: the release [has broken a canary or a staging cluster](reference/recovery-rules.md#when-a-cluster-breaks), or was cancelled in staging. "+
 			"With automatic recovery, only the broken cluster requires action",
@@ -330,7 +330,7 @@ var (
 	ReasonCheckFailed = declare(OfUpgrade, "CheckFailed", ByPerson, "an `AfterMachine` or `AfterCluster` check has failed; fix the cause, then retry",
 		AgainstArtifact, CausedByCheck)
 	ReasonOnHold = declare(OfUpgrade, "OnHold", ByEvent,
-		"the rollout holds it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", event("unblocked"), Covered)
+		"the rollout has stopped it. Usually the cause appears instead, such as `WindowClosed`, `Frozen` or `Paused`", event("unblocked"), Covered)
 	ReasonWindowEnded = declare(OfUpgrade, "WindowEnded", ByEvent,
 		"the time in which machines may start is over", event("window"), Covered, ForWindow)
 	ReasonCleaningUp = declare(OfUpgrade, "CleaningUp", ByEvent,

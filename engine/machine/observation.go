@@ -3,7 +3,7 @@
 
 // Package machine upgrades one machine in place: it requests one refresh, waits until it ends, and retries a limited
 // number of times. It never sends a refresh while another may be running: each attempt is recorded on the Machine before
-// it is sent, and if the response is lost, the node's version decides (docs/engine.md).
+// it is sent, and if the response is lost, the node's version decides (docs/reference/in-place-upgrades.md).
 package machine
 
 import (

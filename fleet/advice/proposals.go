@@ -71,7 +71,7 @@ func proposeInstead(s subject) []Step {
 	if strings.HasPrefix(repo.Spec.Branch+"/", prefix+"/") {
 		prefix = "proposals"
 	}
-	return kubectl("if the branch requires pull requests, let the hub propose its commits from the next attempt on (docs/guides/pull-requests.md)",
+	return kubectl("if the branch requires pull requests, let the hub propose its commits from the next attempt on (docs/platforms/pull-requests.md)",
 		"patch", []string{"clusterrepository", name}, "--type=merge", "-p", `{"spec":{"pushBranch":"`+prefix+`"}}`)
 }
 

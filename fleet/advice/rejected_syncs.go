@@ -38,7 +38,7 @@ func (a advisor) rejectedSync(wc *fleetv1.WorkloadCluster, listed []Item) []Item
 			When: "commit its current values: " + topologyValues(wc.Status) + ". See its whole topology", Tool: MemberKubectl, Verb: "get",
 			Args: []string{"clusters.cluster.x-k8s.io/" + wc.Spec.Cluster.Name}, Namespace: wc.Spec.Cluster.Namespace, Flags: []string{"-o", "yaml"}, ReadOnly: true,
 		}
-		draft := Step{When: "Then add a ClusterRepository, so that the hub commits its upgrades (docs/gitops.md). A draft has one", Verb: "policy new", ReadOnly: true}
+		draft := Step{When: "Then add a ClusterRepository, so that the hub commits its upgrades (docs/platforms/gitops.md). A draft has one", Verb: "policy new", ReadOnly: true}
 		return append([]Step{commit}, stepsIf(!declared, draft)...)
 	})
 	return []Item{item}

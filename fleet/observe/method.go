@@ -29,7 +29,7 @@ func GitOpsWarning(wc *fleetv1.WorkloadCluster) string {
 	if wc.Status.GitOpsManager == "" {
 		owner = value(wc.Status.DeclaredBy).Name + " keeps applying"
 	}
-	return fmt.Sprintf("%s: %s its version, and %s: declare the cluster in a ClusterRepository (docs/gitops.md)", wc.Path(), owner, effect)
+	return fmt.Sprintf("%s: %s its version, and %s: declare the cluster in a ClusterRepository (docs/platforms/gitops.md)", wc.Path(), owner, effect)
 }
 
 // ToolFindings returns why the GitOps tool of a cluster rules out a commit, and a warning about it. Both may be empty.
@@ -42,19 +42,19 @@ func ToolFindings(wc *fleetv1.WorkloadCluster) (refusal, warning string) {
 	case s.Read:
 	case byArgo && s.ForbiddenKind != "":
 		return "", "Argo CD applies it, but the hub is forbidden to read its Application; check that it syncs the branch automatically " +
-			"(docs/gitops.md#argo-cd)"
+			"(docs/platforms/gitops.md#argo-cd)"
 	case byArgo && s.URL != "":
 		return "", "the hub checks its Application only after you have applied the ClusterRepository; check again then"
 	case byArgo: // It only renders charts.
 		return "", "Argo CD applies it, but the hub has not found its Application; check that it syncs the branch automatically " +
-			"(docs/gitops.md#argo-cd)"
+			"(docs/platforms/gitops.md#argo-cd)"
 	case byHelm:
 		check := "check that it neither waits nor rolls back"
 		if wc.Status.ClusterClass != "" {
 			check += ", and that it uses server-side apply"
 		}
 		return "", "the hub has not read the settings with which Helm applies it. A rollback would downgrade the control plane; " +
-			check + " (docs/gitops.md#helm-must-not-wait)"
+			check + " (docs/platforms/gitops.md#helm-must-not-wait)"
 	}
 	return s.Refusal, s.Warning
 }

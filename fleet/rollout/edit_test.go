@@ -32,7 +32,7 @@ func halfDone(t *testing.T) (h *hub, name string) {
 }
 
 // Each case edits the policy during a rollout, and checks the running clusters and, after a has succeeded, the next
-// ones. docs/concepts/rollouts.md has the table.
+// ones. docs/reference/rollout-rules.md has the table.
 func TestPolicyEditsApplyImmediatelyOrToTheNextRollout(t *testing.T) {
 	type intents = map[string]fleetv1.Intent
 	inProgress := intents{"a": "Run", "b": "Run", "c": "Run"}

@@ -44,7 +44,7 @@ In another terminal:
      windlass catalog add snap %[9]s
      windlass watch
 
-docs/sandbox.md has more, such as a minor upgrade. Ctrl-C stops the sandbox and deletes its clusters.
+docs/start/sandbox.md has more, such as a minor upgrade. Ctrl-C stops the sandbox and deletes its clusters.
 `
 
 // try runs the sandbox until ctx is done.

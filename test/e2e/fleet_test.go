@@ -176,7 +176,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 	})
 
 	It("leaves only the templates in use after the documented removal", func() {
-		guide, err := os.ReadFile("docs/install.md")
+		guide, err := os.ReadFile("docs/start/install.md")
 		Expect(err).NotTo(HaveOccurred())
 		run(string(regexp.MustCompile("(?m)^windlass unregister [^`]+").Find(guide)))
 

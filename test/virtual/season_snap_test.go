@@ -38,7 +38,7 @@ func TestAFleetStaysPatchedInPlaceForASeason(t *testing.T) {
 	}
 }
 
-// BenchmarkSeasonInPlace reports the figures of docs/operations/benchmarks.md.
+// BenchmarkSeasonInPlace reports the figures of docs/reference/benchmarks.md.
 func BenchmarkSeasonInPlace(b *testing.B) {
 	badBuilds := map[int]flaw{
 		2:  {damage: breaksApplication, tier: "production"},

@@ -268,7 +268,7 @@ func shortSeason(t *testing.T, spec seasonSpec) *season {
 	return s
 }
 
-// BenchmarkSeason reports the figures of docs/operations/benchmarks.md.
+// BenchmarkSeason reports the figures of docs/reference/benchmarks.md.
 func BenchmarkSeason(b *testing.B) {
 	for _, spec := range []seasonSpec{
 		{seed: 1, weeks: 13, staging: 2, cadence: week, delivery: byVariable},

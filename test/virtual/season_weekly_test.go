@@ -156,7 +156,7 @@ func TestNoClusterStartsEarlierThanAnnouncedInWeeklyWindows(t *testing.T) {
 	}
 }
 
-// BenchmarkSeasonOfWeeklyWindows reports the figures of docs/operations/benchmarks.md.
+// BenchmarkSeasonOfWeeklyWindows reports the figures of docs/reference/benchmarks.md.
 func BenchmarkSeasonOfWeeklyWindows(b *testing.B) {
 	s := newWeeklySeason(b, 1, 8, 4)
 	s.run()

@@ -21,8 +21,8 @@ import (
 )
 
 func main() {
-	err := errors.Join(run("config/chart/templates/crds", "docs/spec"), writeReasons("docs/status.md"), writeValues("docs/values.md"),
-		writeConstants("docs/status.md", "docs/reference/annotations.md"), writeMetrics("docs/operations/monitoring.md"), writeProviders("docs/control-planes.md"))
+	err := errors.Join(run("config/chart/templates/crds", "docs/reference/api"), writeReasons("docs/status.md"), writeValues("docs/reference/values.md"),
+		writeConstants("docs/status.md", "docs/reference/annotations.md"), writeMetrics("docs/operations/monitoring.md"), writeProviders("docs/reference/control-planes.md"))
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -51,7 +51,7 @@ func writeReasons(file string) error {
 	for of, rows := range tables {
 		header := "| Reason | Until | Meaning |\n|---|---|---|\n"
 		if hasFailures(of) {
-			header = "| Reason | Until | Meaning | [Failure](guides/automatic-recovery.md#a-fault-of-one-cluster) |\n|---|---|---|---|\n"
+			header = "| Reason | Until | Meaning | [Failure](concepts/failures.md#a-fault-of-one-cluster) |\n|---|---|---|---|\n"
 		}
 		table := header + strings.ReplaceAll(rows, "|  |", "| |")
 		if page, err = replaceSection(page, "reasons", string(of), table); err != nil {

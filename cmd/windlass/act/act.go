@@ -127,7 +127,7 @@ func (p *Commands) userName(ctx context.Context) (string, error) {
 	return review.Status.UserInfo.Username, nil
 }
 
-// meta names a new object after its verb and its subject, such as retry-k8s-1-33-7c2f1-x7k2p.
+// meta names a new object after its verb and its subject, such as retry-production-7c2f1-x7k2p.
 func (p *Commands) meta(does, about string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: p.Namespace, Name: does + "-" + about + "-" + p.Suffix}
 }

@@ -243,7 +243,7 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 		add(s.Hold != "", fleetv1.Finding{Problem: "its owner holds upgrades: " + s.Hold, Fix: "remove the annotation " + fleetv1.HoldAnnotation})
 		add(declarers.Undone(c.Object) != "" && !inGit, fleetv1.Finding{
 			Problem: "a tool keeps applying its version, and may revert an upgrade",
-			Fix:     "create a ClusterRepository for it (docs/gitops.md)", Warning: true,
+			Fix:     "create a ClusterRepository for it (docs/platforms/gitops.md)", Warning: true,
 		})
 		for _, o := range observe.OwnersOf(c.Object, policy.ControlPlaneFirst) {
 			add(o.Pinned != "", fleetv1.Finding{Object: o.Kind + " " + o.Name, Problem: "new machines ignore the version because of " + o.Pinned, Warning: true})

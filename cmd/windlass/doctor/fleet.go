@@ -95,7 +95,7 @@ func (d *Diagnosis) externalChanges(in *hubstate.State) {
 	}
 	if len(paths) > 0 {
 		d.Warnings = append(d.Warnings, "machines of "+policy.JoinNames(paths)+" changed their version outside a rollout. snapd installs "+
-			"patches automatically unless each node has run: snap refresh k8s --hold (docs/engine.md)")
+			"patches automatically unless each node has run: snap refresh k8s --hold (docs/reference/in-place-upgrades.md)")
 	}
 }
 

@@ -89,7 +89,7 @@ func (d *Diagnosis) repositories(in *hubstate.State, all []fetchedRepository, hu
 func uncheckedPushes(all []fetchedRepository) (lines []string) {
 	if slices.ContainsFunc(all, func(r fetchedRepository) bool { return r.Spec.PushBranch == "" }) {
 		lines = append(lines, "whether Git accepts the hub's commits: requests from this machine do not detect branch protection or a "+
-			"firewall in front of the hub. If the branch requires pull requests, set pushBranch (docs/guides/pull-requests.md)")
+			"firewall in front of the hub. If the branch requires pull requests, set pushBranch (docs/platforms/pull-requests.md)")
 	}
 	if slices.ContainsFunc(all, func(r fetchedRepository) bool { return r.Spec.PushBranch != "" }) {
 		lines = append(lines, "whether the hub can create and delete branches below pushBranch, and whether your CI opens their pull requests: "+

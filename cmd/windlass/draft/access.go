@@ -31,7 +31,7 @@ func (r Request) registrations(policies []*fleetv1.RolloutPolicy, inv observe.In
 		steps = append(steps, Step{"Allow rollbacks to the previous patch in " + step.Args[0], step.Command("", r.HubFlags)})
 	}
 	for _, step := range advice.OptionalAccess(policies, inv) {
-		steps = append(steps, Step{"Optionally, " + step.When + " (docs/guides/canonical-kubernetes.md)", step.Command("", r.HubFlags)})
+		steps = append(steps, Step{"Optionally, " + step.When + " (docs/platforms/canonical-kubernetes.md)", step.Command("", r.HubFlags)})
 	}
 	return steps
 }

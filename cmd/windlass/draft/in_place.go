@@ -33,7 +33,7 @@ func refusedClasses(clusters []*fleetv1.WorkloadCluster) string {
 		return ""
 	}
 	return paths(refused) + ": a cluster with a ClusterClass is patched in place only with upgrade.managedTopology: Allow, " +
-		"which no draft sets (docs/guides/canonical-kubernetes.md#clusterclasses)"
+		"which no draft sets (docs/platforms/canonical-kubernetes.md#clusterclasses)"
 }
 
 func inPlaceRisks(clusters []*fleetv1.WorkloadCluster) (warnings []string) {

@@ -51,7 +51,7 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 	case len(imagesFor(clusters).Values) > 0:
 		text += "They would keep their old node image. To set a new one, draft again with --version or --follow."
 	case slices.ContainsFunc(clusters, hasFixedKubelet):
-		text += "This policy cannot change the image or the script that has their kubelet (docs/guides/node-images.md#troubleshooting)."
+		text += "This policy cannot change the image or the script that has their kubelet (docs/platforms/node-images.md#troubleshooting)."
 	case slices.ContainsFunc(clusters, awaitsOwnImage):
 		text += "The version selects one of your own node images. If that does not exist yet, the first cluster fails."
 	case source == fromDownload:
@@ -59,7 +59,7 @@ func (d draft) explainTarget(clusters []*fleetv1.WorkloadCluster) string {
 	case source == fromLookup:
 		text += "Their provider or ClusterClass looks up the image of the version. If there is none, the first cluster fails."
 	default:
-		text += "If Kubernetes is part of your node images, name them here first (docs/guides/node-images.md)."
+		text += "If Kubernetes is part of your node images, name them here first (docs/platforms/node-images.md)."
 	}
 	return strings.TrimSuffix(format.Wrap(format.Width, "    # ", "    # ", text), "\n")
 }
@@ -98,7 +98,7 @@ func (r *Result) addNotes(d *draft, g group) {
 	}
 	fixed := slices.DeleteFunc(slices.Clone(g.clusters), func(wc *fleetv1.WorkloadCluster) bool { return !hasFixedKubelet(wc) })
 	if len(fixed) > 0 {
-		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/guides/node-images.md#troubleshooting)")
+		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/platforms/node-images.md#troubleshooting)")
 	}
 }
 

@@ -18,7 +18,7 @@ const accountMarker = "#| "
 
 const accountsComment = `
 # With the account below, an image pipeline can only add values to its catalog
-# (docs/guides/node-images.md#give-the-pipeline-an-account). The admission
+# (docs/platforms/node-images.md#give-the-pipeline-an-account). The admission
 # policy windlass-pipelines enforces that. Without it, the account could change
 # the whole catalog, so this command checks for it first:
 #   %s

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// effect is when the edit of a field applies (docs/concepts/rollouts.md).
+// effect is when the edit of a field applies (docs/reference/rollout-rules.md).
 type effect string
 
 const (

@@ -53,7 +53,7 @@ func ReadAgentValues(file string) (*AgentValues, error) {
 	}
 	if err := yaml.UnmarshalStrict(text, v); err != nil {
 		return nil, fmt.Errorf("--engine-values %s: %w; use tolerations, nodeSelector, affinity, topologySpreadConstraints, priorityClassName, "+
-			"podAnnotations, podLabels, extraEnv, extraVolumes, extraVolumeMounts or startupProbe, as in docs/values.md", file, err)
+			"podAnnotations, podLabels, extraEnv, extraVolumes, extraVolumeMounts or startupProbe, as in docs/reference/values.md", file, err)
 	}
 	return v, nil
 }

@@ -5,5 +5,5 @@
 // reason, start and end of each wait.
 //
 // A Report is a value that can be printed as a table, JSON or YAML, and compared with Changes. Building one reads neither
-// a management cluster nor a clock. Its JSON form is documented in docs/guides/cli.md, and fields are only ever added.
+// a management cluster nor a clock. Its JSON form is documented in docs/reference/cli.md, and fields are only ever added.
 package report

@@ -64,7 +64,7 @@ const (
 	RolloutProgressing RolloutPhase = "Progressing"
 	// RolloutPaused means that the policy is paused: machines in progress finish, and nothing starts.
 	RolloutPaused RolloutPhase = "Paused"
-	// RolloutHalted means that the rollout has stopped until a user takes action, for example because a canary failed.
+	// RolloutHalted means that the rollout has stopped, for example because a canary failed, until a user acts or the hub recovers.
 	RolloutHalted RolloutPhase = "Halted"
 	// RolloutCatchingUp means that all waves are complete, and that deferred clusters are being upgraded.
 	RolloutCatchingUp RolloutPhase = "CatchingUp"

@@ -143,7 +143,8 @@ type RolloutPolicySpec struct {
 	// +optional
 	Announce bool `json:"announce,omitempty"`
 
-	// anyTime allows upgrades without a calendar of the policy. It cannot be combined with calendars or calendarsByCluster.
+	// anyTime allows upgrades without a calendar of the policy. One whose clusterSelector matches a cluster still applies.
+	// It cannot be combined with calendars or calendarsByCluster.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="spec.anyTime: can only be true; otherwise omit it"
 	AnyTime *bool `json:"anyTime,omitempty"`
@@ -248,7 +249,7 @@ type Target struct {
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^/[^=[:space:]]+$')`,message="target.localPath: must be an absolute path, without spaces and =, for example /var/snaps/k8s.snap"
 	LocalPath *string `json:"localPath,omitempty"`
-	// clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/control-planes.md lists the supported
+	// clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/reference/control-planes.md lists the supported
 	// providers and their limits. Use {} to keep the ClusterClass and the machine templates.
 	// +optional
 	ClusterAPI *ClusterAPITarget `json:"clusterAPI,omitempty"`

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// difference is a setting in which an object differs from the configurations in docs/gitops.md.
+// difference is a setting in which an object differs from the configurations in docs/platforms/gitops.md.
 type difference struct {
 	// text continues the name of the object.
 	text string

@@ -50,7 +50,7 @@ func (t Tool) Warning() string {
 	all := t.differences(func(d difference) bool { return !d.certain })
 	if t.unread != (Ref{}) {
 		all = append(all, t.unread.String()+" was not read, so the hub cannot tell whether it gets commits to branch "+t.repository.Branch+
-			" (docs/gitops.md#prepare-the-gitops-tool)")
+			" (docs/platforms/gitops.md#prepare-the-gitops-tool)")
 	}
 	return strings.Join(all, ". ")
 }

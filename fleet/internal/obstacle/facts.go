@@ -31,7 +31,7 @@ type match struct {
 	onRequest bool
 }
 
-const seeUnknownFacts = "see docs/obstacles.md#unknown-facts"
+const seeUnknownFacts = "see docs/reference/obstacles.md#unknown-facts"
 
 func withKubeadm(f fact) fact {
 	return func(s subject) []match {

@@ -55,7 +55,7 @@ func unknownKubelet(s subject) []match {
 	default:
 		return []match{{
 			object: "its " + source.TemplateKind, text: "has no known image field, so new machines may keep the old kubelet",
-			unknown: "give the policy a node image (docs/guides/node-images.md), or " + stateSource,
+			unknown: "give the policy a node image (docs/platforms/node-images.md), or " + stateSource,
 		}}
 	}
 	return nil
@@ -153,7 +153,7 @@ func (s subject) kubeletFix() string {
 	case s.Declared:
 		return "check that a marker in Git changes it"
 	case source.Type == fleetv1.KubeletScript:
-		return "let the hub commit it to Git with a marker (docs/gitops.md), or change it together with the version yourself"
+		return "let the hub commit it to Git with a marker (docs/platforms/gitops.md), or change it together with the version yourself"
 	case source.Variable != "":
 		return "give variable " + source.Variable + " a new value in target.clusterAPI.variables"
 	case s.Cluster.ClusterClass != "" && slices.ContainsFunc(s.Cluster.Variables, isInList):

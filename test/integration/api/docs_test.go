@@ -22,7 +22,7 @@ var yamlBlock = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 var _ = It("accepts each YAML example of the documentation", func(ctx SpecContext) {
 	Expect(hub.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "argocd"}})).To(Succeed())
 	objects := 0
-	for _, pattern := range []string{"README.md", "docs/*.md", "docs/*/*.md"} {
+	for _, pattern := range []string{"README.md", "docs/*.md", "docs/*/*.md", "docs/*/*/*.md"} {
 		pages, err := filepath.Glob("../../../" + pattern)
 		Expect(err).NotTo(HaveOccurred())
 		for _, page := range pages {

@@ -137,7 +137,7 @@ func (d *pipelineDraft) applyCatalog(ctx context.Context) {
 // apply to its own manager, and then applies again.
 func publishWithKubectl(ctx context.Context, version, image string) error {
 	GinkgoHelper()
-	text := strings.NewReplacer("$VERSION", version, "$IMAGE", image).Replace(readPage("docs/guides/node-images.md"))
+	text := strings.NewReplacer("$VERSION", version, "$IMAGE", image).Replace(readPage("docs/platforms/node-images.md"))
 	command := submatches(text, `(?s)kubectl apply --server-side --force-conflicts --field-manager="(\S+)" -f - <<EOF\n(.*?)EOF`)
 	manager, pipeline := command[1], as(pipelineUser)
 	c := &unstructured.Unstructured{}

@@ -61,8 +61,9 @@ var _ = Describe("the account of an image pipeline", Ordered, ContinueOnFailure,
 		return out
 	}
 
-	It("runs the command of the README, also for some clusters and for a new image", func(ctx SpecContext) {
-		arguments := submatches(readPage("README.md"), `(?m)^windlass catalog add (images (\S+) .*--value image=(\S+).*)$`)
+	It("runs the command of the guide, also for some clusters and for a new image", func(ctx SpecContext) {
+		guide := strings.ReplaceAll(readPage("docs/platforms/node-images.md"), "\\\n    ", "")
+		arguments := submatches(guide, `(?m)^\$ windlass catalog add (images (\S+) .*--value image=(\S+).*)$`)
 		version, image := arguments[2], arguments[3]
 		Expect(publish(ctx, arguments[1])).To(And(ContainSubstring("updated"), ContainSubstring("The clusters were not counted"), Not(ContainSubstring("Warning"))))
 		Expect(publish(ctx, arguments[1])).To(ContainSubstring("unchanged"))
@@ -145,8 +146,8 @@ var _ = Describe("the account of an image pipeline", Ordered, ContinueOnFailure,
 		other.Spec.Source = fleetv1.SourceKubernetes
 		create(ctx, other)
 		for line, advice := range map[string]string{
-			submatches(readPage("docs/guides/node-images.md"), `windlass (catalog block .* --as=.*)`)[1]: "cannot change blocked of v1.0.0; that requires the ClusterRole windlass-editor\n",
-			"catalog add other v1.36.3 --value image=a --as=" + pipelineUser:                             "or the Role of its pipeline\n",
+			submatches(readPage("docs/platforms/node-images.md"), `windlass (catalog block .* --as=.*)`)[1]: "cannot change blocked of v1.0.0; that requires the ClusterRole windlass-editor\n",
+			"catalog add other v1.36.3 --value image=a --as=" + pipelineUser:                                "or the Role of its pipeline\n",
 		} {
 			out, err := d.windlass(ctx, line)
 			Expect(err).To(HaveOccurred(), line)

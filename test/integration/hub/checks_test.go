@@ -126,7 +126,7 @@ func (c checkedCluster) startPrometheus(ctx context.Context) {
 	c.secret(ctx, "prometheus", "http://"+address)
 }
 
-// guide upgrades the cluster with the objects of docs/guides/checks.md.
+// guide upgrades the cluster with the objects of docs/reference/check-rules.md.
 func (c checkedCluster) guide(ctx context.Context) {
 	requests, approved := make(chan string, 1000), atomic.Bool{}
 	c.secret(ctx, "change-system", serve(ctx, func(w http.ResponseWriter, r *http.Request) {
@@ -134,7 +134,7 @@ func (c checkedCluster) guide(ctx context.Context) {
 		requests <- string(body)
 		_, _ = io.WriteString(w, map[bool]string{false: `{"result": "Failed", "message": "CHG42 is not approved"}`, true: `{"result": "Passed"}`}[approved.Load()])
 	}).URL)
-	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "guides", "checks.md"))
+	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "reference", "check-rules.md"))
 	c.Expect(err).NotTo(HaveOccurred())
 	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s",
 		"1.36", "1.33").Replace(string(page)))

@@ -47,8 +47,8 @@ func run(ctx context.Context, dir, line string) string {
 var _ = Describe("A hub", Ordered, func() {
 	BeforeAll(startClusters, NodeTimeout(30*time.Minute)) // the binaries may have to be built
 
-	It("is installed, and plans for a registered management cluster, with at most five commands of docs/install.md", func(ctx SpecContext) {
-		page := filepath.Join(testEnv.Root(), "docs", "install.md")
+	It("is installed, and plans for a registered management cluster, with at most five commands of docs/start/install.md", func(ctx SpecContext) {
+		page := filepath.Join(testEnv.Root(), "docs", "start", "install.md")
 		text, err := os.ReadFile(page)
 		Expect(err).NotTo(HaveOccurred())
 		dir := GinkgoT().TempDir()

@@ -83,7 +83,7 @@ func quickStart() []string {
 	GinkgoHelper()
 	readme, err := os.ReadFile(filepath.Join(testEnv.Root(), "README.md"))
 	Expect(string(readme), err).To(ContainSubstring("\nmake install "))
-	guide, err := os.ReadFile(filepath.Join(testEnv.Root(), "docs", "install.md"))
+	guide, err := os.ReadFile(filepath.Join(testEnv.Root(), "docs", "start", "install.md"))
 	Expect(err).NotTo(HaveOccurred())
 	commands := slices.Concat(sectionCommands(readme, "Quick start"),
 		sectionCommands(guide, "Try an upgrade now"), sectionCommands(guide, "Uninstalling"))
@@ -117,6 +117,7 @@ var _ = It("The README leads from a checkout to a finished rollout, and back to 
 	Expect(strings.Join(strings.Fields(out), " ")).To(MatchRegexp(
 		`^Error: this build of windlass has no embedded hub image: run make deploy .* make run .* image.tag=<tag>$`))
 
+	Expect(s.try(ctx, "make push IMAGES="+memory.Listener.Addr().String()+"/windlass")).To(ContainSubstring("/windlass/windlass-engine@sha256:"))
 	for _, line := range quickStart() {
 		if strings.HasPrefix(line, "windlass promote ") {
 			Eventually(ctx, s.rollouts).Should(ConsistOf(HaveField("Status.Waiting.Reason", "Soaking")))

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package install_test verifies that a new user gets from an empty cluster to a plan for a fleet with a release
-// and the page docs/install.md, and that the installation can be upgraded, rolled back and removed without a loss.
+// and the page docs/start/install.md, and that the installation can be upgraded, rolled back and removed without a loss.
 // It also follows the README from a checkout to a finished rollout, and back to an empty cluster.
 package install_test
 

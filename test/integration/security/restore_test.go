@@ -26,7 +26,7 @@ var _ = DescribeTable("The runbook restores objects that name other users", func
 	Expect(err).NotTo(HaveOccurred())
 	Expect(testEnv.Hub.Create(ctx, o, client.DryRunAll)).To(MatchError(ContainSubstring("ValidatingAdmissionPolicy")))
 
-	runbook, err := os.ReadFile(filepath.Join(testEnv.World.Root(), "docs", "on-call.md"))
+	runbook, err := os.ReadFile(filepath.Join(testEnv.World.Root(), "docs", "operations", "backup.md"))
 	Expect(err).NotTo(HaveOccurred())
 	command := regexp.MustCompile(`kubectl patch --local -f ` + file + ` --type=merge -p '(.*)'`).FindSubmatch(runbook)
 	Expect(command).To(HaveLen(2))

@@ -11,7 +11,7 @@ import (
 )
 
 func exemptACluster(ctx SpecContext) {
-	page := readPage("guides/pause-or-exempt.md", "Exempt a cluster")
+	page := readPage("tasks/pause-or-exempt.md", "Exempt a cluster")
 	const version, soak = "v1.35.7", time.Hour
 	start := time.Now()
 

@@ -11,7 +11,7 @@ import (
 )
 
 func upgradeTheMinorVersion(ctx SpecContext) {
-	page := readPage("guides/minor-upgrade.md", "Add a temporary policy")
+	page := readPage("tasks/minor-upgrade.md", "Add a temporary policy")
 	start := time.Now()
 	applyStages(ctx, "72h", "4h", "v1.35.10", "v1.36.2")
 	awaitStatus(ctx, "v1.35.10")

@@ -13,7 +13,7 @@ import (
 )
 
 func findTheNextUpgrade(ctx SpecContext) {
-	page := readPage("guides/next-upgrade.md", "Look it up")
+	page := readPage("tasks/application-teams.md", "Look it up")
 	start := time.Now()
 	opens := start.Add(3 * time.Hour).Truncate(time.Minute)
 	Expect(fleet.WritePolicy(sandbox.Times{Soak: time.Minute, MachineTimeout: 15 * time.Minute, LateWindow: opens})).To(Succeed())

@@ -16,7 +16,11 @@ import (
 )
 
 // page has the examples of a section of the manual that a spec has yet to run.
-type page struct{ examples []example }
+type page struct {
+	examples []example
+	// manifests are its YAML blocks.
+	manifests []string
+}
 
 // example is a line that starts with "$ ", and the output below it. An ellipsis there stands for any text.
 type example struct{ command, shown string }
@@ -30,6 +34,10 @@ func readPage(file, heading string) *page {
 	Expect(found).To(BeTrue(), "%s has no section %q", file, heading)
 	section, _, _ = strings.Cut(section, "\n## ")
 	p := &page{}
+	for _, part := range strings.Split(section, "```yaml\n")[1:] {
+		manifest, _, _ := strings.Cut(part, "```")
+		p.manifests = append(p.manifests, manifest)
+	}
 	for _, part := range strings.Split(section, "\n$ ")[1:] {
 		part, _, _ = strings.Cut(part, "```")
 		command, shown, _ := strings.Cut(part, "\n")

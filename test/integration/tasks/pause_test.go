@@ -14,7 +14,7 @@ import (
 )
 
 func pauseEverything(ctx SpecContext) {
-	page := readPage("guides/pause-or-exempt.md", "Pause everything")
+	page := readPage("tasks/pause-or-exempt.md", "Pause everything")
 	const version = "v1.35.6"
 	start := time.Now()
 

@@ -49,8 +49,12 @@ var _ = Describe("A user", Ordered, func() {
 	It("exempts a cluster", exemptACluster, timeout)
 	It("gives each region its window", useRegionalWindows, timeout)
 	It("finds out when a cluster is next", findTheNextUpgrade, timeout)
+	It("sets up automatic patches", setUpAutomaticPatches, timeout)
 	It("expedites an urgent patch", expediteAPatch, timeout)
 	It("moves to the next minor version", upgradeTheMinorVersion, timeout)
+	It("adds a check and an approval, and reports the patch", checkApproveAndReport, timeout)
+	It("stops a bad release", stopARelease, timeout)
+	It("upgrades a control plane with one annotation", annotateAControlPlane, timeout)
 
 	AfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {

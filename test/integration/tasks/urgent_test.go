@@ -53,7 +53,7 @@ func expectOrder(since time.Time, clusters ...string) {
 }
 
 func expediteAPatch(ctx SpecContext) {
-	page := readPage("guides/urgent-patch.md", "Expedite the release")
+	page := readPage("tasks/urgent-patch.md", "Expedite the release")
 	start := time.Now()
 	applyStages(ctx, "72h", "4h", "v1.35.10")
 	awaitStatus(ctx, "minAge")

@@ -13,7 +13,7 @@ import (
 )
 
 func rollOutInWaves(ctx SpecContext) {
-	page := readPage("sandbox.md", "Roll out a patch in waves")
+	page := readPage("start/sandbox.md", "Roll out a patch in waves")
 	start := time.Now()
 	// None of these passes during the spec, however busy the machine is.
 	times := sandbox.Times{Soak: 15 * time.Minute, MachineTimeout: 15 * time.Minute, LateWindow: start.Add(3 * time.Hour)}

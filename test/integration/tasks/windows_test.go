@@ -13,7 +13,7 @@ import (
 )
 
 func useRegionalWindows(ctx SpecContext) {
-	page := readPage("guides/maintenance-windows.md", "A window for each region")
+	page := readPage("tasks/regional-windows.md", "A window for each region")
 	start := time.Now()
 	Expect(fleet.WritePolicy(sandbox.Times{Soak: time.Hour, MachineTimeout: 15 * time.Minute, LateWindow: start.Add(3 * time.Hour)})).To(Succeed())
 

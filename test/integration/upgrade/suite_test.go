@@ -89,7 +89,7 @@ func (in installation) withHelm(ctx context.Context) {
 	Expect(err).NotTo(HaveOccurred())
 }
 
-// helmUpgrade upgrades to the chart of this version with the image tag "helm", as the command in docs/install.md does.
+// helmUpgrade upgrades to the chart of this version with the image tag "helm", as the command in docs/start/install.md does.
 func (in installation) helmUpgrade(ctx context.Context) {
 	GinkgoHelper()
 	current, err := loader.Load(filepath.Join(in.World.Root(), "config", "chart"))

@@ -8,7 +8,7 @@ metadata:
 spec:
   target:
     # Cluster API replaces the machines. If Kubernetes is part of your node
-    # images, name them here first (docs/guides/node-images.md).
+    # images, name them here first (docs/platforms/node-images.md).
     clusterAPI: {}
     # No catalog or cluster has this minor version, so no patch of it is known.
     # Choose one with --version, or stay on patches with --follow.
@@ -19,7 +19,7 @@ spec:
     # Every cluster; or names: [mgmt-eu/shop/eu-1]
     all: true
     # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
-    # a ClusterRepository (docs/gitops.md). Include upgrades them without one.
+    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them without one.
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.

@@ -107,14 +107,14 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 	if act.AboutClusters(verb) {
 		command.Use, command.Args, about = command.Use+" <cluster>…", rolloutAndMoreArgs, " eu-1"
 	}
-	command.Example = fmt.Sprintf("  windlass %s k8s-1-33%s --reason %q", name, about, reason)
+	command.Example = fmt.Sprintf("  windlass %s production%s --reason %q", name, about, reason)
 	command.ValidArgsFunction = o.completePolicies
 	switch verb {
 	case fleetv1.VerbRetry:
-		command.Example += fmt.Sprintf("\n  windlass retry k8s-1-33 --failed --reason %q --reference INC4711", reason)
+		command.Example += fmt.Sprintf("\n  windlass retry production --failed --reason %q --reference INC4711", reason)
 		command.Flags().BoolVar(&a.Failed, "failed", false, "All clusters that have failed")
 	case fleetv1.VerbUpgradeNow:
-		command.Example += "\n  windlass upgrade-now k8s-1-33 eu-1 --for 4h --bypass calendar --reason " + strconv.Quote(reason)
+		command.Example += "\n  windlass upgrade-now production eu-1 --for 4h --bypass calendar --reason " + strconv.Quote(reason)
 		ends.flags(command.Flags(), "When it expires for clusters that have not started. Default: after 24h")
 		command.Flags().StringSliceVar(&a.Bypass, "bypass", nil, "Restrictions to ignore: calendar, freeze, deferral, checks, health, obstacles")
 	case fleetv1.VerbResume, fleetv1.VerbPromote:
@@ -161,8 +161,8 @@ func approveCommand(o *options) *cobra.Command {
 		Long: "approve shows the clusters, images and settings of the wave, and approves them as they are now. If the\n" +
 			"plan changes so that it allows more, the approval becomes invalid. The default wave is the one waiting for approval.\n" +
 			"To preview it, use --dry-run=server.",
-		Example: "  windlass approve k8s-1-33 --dry-run=server --reason preview\n" +
-			"  windlass approve k8s-1-33 rest --reason \"canaries checked, no alerts\"",
+		Example: "  windlass approve production --dry-run=server --reason preview\n" +
+			"  windlass approve production rest --reason \"canaries checked, no alerts\"",
 	})
 }
 
@@ -171,7 +171,7 @@ func rejectCommand(o *options) *cobra.Command {
 		Use: "reject <rollout or policy> [wave]", Short: "Reject a wave of a rollout",
 		Long: "No cluster of the wave starts until you approve it. Clusters in progress continue; freeze stops them.\n" +
 			"The default wave is the one waiting for approval.",
-		Example: "  windlass reject k8s-1-33 rest --reason \"alerts in eu-1 since the upgrade\"",
+		Example: "  windlass reject production rest --reason \"alerts in eu-1 since the upgrade\"",
 	})
 }
 

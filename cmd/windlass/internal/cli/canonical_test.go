@@ -17,7 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-const canonicalGuide = "docs/guides/canonical-kubernetes.md"
+const canonicalGuide = "docs/platforms/canonical-kubernetes.md"
 
 // snapSituation has clusters with workload access, whose nodes run the snap.
 func snapSituation(t *testing.T, clusters ...virtual.Cluster) *situation {

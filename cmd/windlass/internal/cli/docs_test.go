@@ -18,12 +18,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/cobra"
-	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const repository = "../../../.."
@@ -138,7 +137,7 @@ func TestEveryStateOfAMachineIsExplained(t *testing.T) {
 }
 
 func TestEveryFieldOfTheReportIsDocumented(t *testing.T) {
-	text := page(t, "docs/spec/output.md")
+	text := page(t, "docs/reference/api/output.md")
 	seen := map[reflect.Type]bool{}
 	var visit func(reflect.Type)
 	visit = func(kind reflect.Type) {
@@ -155,7 +154,7 @@ func TestEveryFieldOfTheReportIsDocumented(t *testing.T) {
 				continue
 			}
 			if !strings.Contains(text, "`"+name+"`") && !strings.Contains(text, "`"+name+":") {
-				t.Errorf("docs/spec/output.md does not say what %s.%s is", kind.Name(), name)
+				t.Errorf("docs/reference/api/output.md does not say what %s.%s is", kind.Name(), name)
 			}
 			visit(field.Type)
 		}
@@ -163,12 +162,14 @@ func TestEveryFieldOfTheReportIsDocumented(t *testing.T) {
 	visit(reflect.TypeFor[report.Report]())
 }
 
-func TestTheReadmePolicyIsValid(t *testing.T) {
-	_, text, _ := strings.Cut(page(t, "README.md"), "```yaml\n")
-	text, _, _ = strings.Cut(text, "```")
-	var p fleetv1.RolloutPolicy
-	if err := yaml.UnmarshalStrict([]byte(text), &p); err != nil || p.Name == "" || len(p.Spec.Waves) == 0 {
-		t.Errorf("%v in\n%s", err, text)
+func TestTheReadmeShowsThePlanOfItsPolicy(t *testing.T) {
+	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
+	s := newSituation(t)
+	s.useTutorialFleet(virtual.Kubeadm)
+	plan := s.windlass("plan", "-f", s.saveDraft(codeBlocks(t, "README.md", "yaml")[0]))
+	waves := regexp.MustCompile(`(?m)^\w+: \d+ clusters?, from .*\n`).FindAllString(plan, -1)
+	if diff := cmp.Diff(codeBlocks(t, "README.md", "text")[1], strings.Join(waves, "")); diff != "" {
+		t.Errorf("(-README +printed):\n%s\n%s", diff, plan)
 	}
 }
 
@@ -176,7 +177,7 @@ func TestTheReadmePolicyIsValid(t *testing.T) {
 func pages(t *testing.T) []string {
 	t.Helper()
 	all := []string{"README.md"}
-	for _, pattern := range []string{"docs/*.md", "docs/*/*.md"} {
+	for _, pattern := range []string{"docs/*.md", "docs/*/*.md", "docs/*/*/*.md"} {
 		found, err := filepath.Glob(filepath.Join(repository, pattern))
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%s: %v", pattern, err)
@@ -224,8 +225,8 @@ func TestEveryPageIsInAnIndex(t *testing.T) {
 			continue
 		}
 		folder := "docs/"
-		if strings.HasPrefix(name, "docs/spec/") {
-			folder = "docs/spec/"
+		if strings.HasPrefix(name, "docs/reference/api/") {
+			folder = "docs/reference/api/"
 		}
 		base := strings.TrimPrefix(name, folder)
 		if !strings.Contains(page(t, folder+"README.md"), "]("+base+")") {
@@ -236,14 +237,14 @@ func TestEveryPageIsInAnIndex(t *testing.T) {
 
 func TestCommandExamplesMatchTheOutput(t *testing.T) {
 	const example = "cmd/windlass/internal/cli/testdata/inventory.txt"
-	if !strings.Contains(page(t, "docs/guides/cli.md"), page(t, example)) {
-		t.Errorf("docs/guides/cli.md does not show %s as it is", example)
+	if !strings.Contains(page(t, "docs/reference/cli.md"), page(t, example)) {
+		t.Errorf("docs/reference/cli.md does not show %s as it is", example)
 	}
 }
 
 func TestTheCommandReferenceIsCurrent(t *testing.T) {
-	header, _, _ := strings.Cut(page(t, "docs/guides/cli.md"), "# ")
-	text := header + "# Command reference\n\nGenerated from `--help`. The [CLI guide](../guides/cli.md) has examples.\n"
+	header, _, _ := strings.Cut(page(t, "docs/reference/cli.md"), "# ")
+	text := header + "# Command reference\n\nGenerated from `--help`. The [CLI guide](cli.md) has examples.\n"
 	var add func(c *cobra.Command)
 	add = func(c *cobra.Command) {
 		var help strings.Builder

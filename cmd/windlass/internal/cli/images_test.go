@@ -41,7 +41,7 @@ func imageSession(t *testing.T) *session {
 // shortWaits replaces the durations of the guide, because idle days are slow to run.
 var shortWaits = strings.NewReplacer("72h", "2h", "12h", "1h")
 
-const patchingGuide = "docs/guides/keep-a-fleet-patched.md"
+const patchingGuide = "docs/platforms/image-staging.md"
 
 func TestThePatchingGuideWorks(t *testing.T) {
 	s := imageSession(t)

@@ -34,7 +34,7 @@ func initCommand(o *options) *cobra.Command {
 		Long: "init installs its embedded Helm chart as release windlass in namespace windlass-system, and waits\n" +
 			"until a replica is the leader. Run it again to upgrade the hub or to change a value; other values are kept.\n" +
 			"\n" +
-			"The values are described in docs/values.md.",
+			"The values are described in docs/reference/values.md.",
 		Example: "  windlass init\n" +
 			"  windlass init --set 'namespaces={fleet,bank}' --set monitoring.alerts=true\n" +
 			"  windlass init --set image.repository=registry.example.com/windlass-hub --set image.tag=v0.1.0\n" +
@@ -71,7 +71,7 @@ func initCommand(o *options) *cobra.Command {
 			if client.List(c.Context(), &registered) == nil && len(registered.Items) > 0 {
 				return printParagraph(c, "Next: %s doctor -A checks the hub and its management clusters.", program(c))
 			}
-			return printParagraph(c, "Next: %s register <name> -n %s --member-context <context> registers a management cluster (docs/register.md).",
+			return printParagraph(c, "Next: %s register <name> -n %s --member-context <context> registers a management cluster (docs/start/register.md).",
 				program(c), config.FleetNamespace)
 		},
 	}

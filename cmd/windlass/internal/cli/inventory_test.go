@@ -24,8 +24,8 @@ func TestInventoryPrintsHowEachClusterCanBeUpgraded(t *testing.T) {
 	golden.Equal(t, "testdata/inventory.txt", out)
 }
 
-func TestTheReadmePlansWithoutAHub(t *testing.T) {
-	_, section, _ := strings.Cut(page(t, "README.md"), "## Plan without installing")
+func TestTheManualPlansWithoutAHub(t *testing.T) {
+	_, section, _ := strings.Cut(page(t, "docs/start/install.md"), "## Plan without installing")
 	source, err := filepath.Abs(dump)
 	if err != nil {
 		t.Fatal(err)

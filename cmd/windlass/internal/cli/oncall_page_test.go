@@ -26,7 +26,7 @@ import (
 
 const (
 	onCallPage = "docs/on-call.md"
-	firstPage  = "docs/first-policy.md"
+	firstPage  = "docs/start/first-rollout.md"
 )
 
 // maxColumns is the maximum width of the output in columns. Plans are exempt, since they are not read during an incident.

@@ -51,7 +51,7 @@ func planCommand(o *options) *cobra.Command {
 			"A running rollout of the policy is continued. Upgrades of other policies are not counted.\n" +
 			"For a cluster that a ClusterRepository declares, it prints the changes in Git, or why the hub would refuse them. It fetches\n" +
 			"the branch with the repository's Secret if you may read that. With --checkout it connects to no Git server.",
-		Example: "  windlass plan k8s-1-33\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json\n" +
+		Example: "  windlass plan production\n  windlass plan -f policy.yaml\n  windlass plan -f policy.yaml -f inventory.yaml -o json\n" +
 			"  windlass plan -f policy.yaml -f repository.yaml --member-context mgmt-eu --checkout ./clusters\n" +
 			"  windlass plan -f hub -f inventory.yaml --checkout . --fail-on refused",
 		Args: onePolicy, ValidArgsFunction: o.completePolicies,

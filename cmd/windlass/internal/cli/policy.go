@@ -116,7 +116,7 @@ func warnOfWorkloadAccess(c *cobra.Command, members []string) {
 		return
 	}
 	warning := "Warning: the hub has no workload access in " + policy.JoinNames(members) + ", so the draft does not stop a release " +
-		"that breaks workloads. Register with --workload-access Read and --namespaces, and draft again (docs/guides/checks.md)."
+		"that breaks workloads. Register with --workload-access Read and --namespaces, and draft again (docs/tasks/checks.md)."
 	c.PrintErr(format.Wrap(format.Width, "# ", "# ", warning))
 }
 

@@ -38,7 +38,7 @@ func statusFields(t *testing.T, object []byte) map[string]string {
 }
 
 func TestThePolicyReferenceShowsARealStatus(t *testing.T) {
-	blocks := codeBlocks(t, "docs/spec/rolloutpolicies.md", "yaml")
+	blocks := codeBlocks(t, "docs/reference/api/rolloutpolicies.md", "yaml")
 	cluster := func(name string) virtual.Cluster {
 		return virtual.Cluster{Name: name, Version: guideVersion, Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}}
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestThePullRequestGuideShowsRealOutput(t *testing.T) {
-	wantExcerpts(t, "docs/guides/pull-requests.md", goldenOutput(t, "proposals.txt"))
+	wantExcerpts(t, "docs/platforms/pull-requests.md", goldenOutput(t, "proposals.txt"))
 }
 
 func TestDoctorChecksARepositoryWithPushBranch(t *testing.T) {

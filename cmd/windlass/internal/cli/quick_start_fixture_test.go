@@ -236,7 +236,7 @@ func (q *quickStart) wantText(out, want string) {
 // generatedInGuide compares a marked part of the guide to node images like a golden file.
 func generatedInGuide(t *testing.T, name, text string) {
 	t.Helper()
-	const guide = "docs/guides/node-images.md"
+	const guide = "docs/platforms/node-images.md"
 	start, end := "<!-- "+name+", generated -->\n", "<!-- end of "+name+" -->\n"
 	before, rest, _ := strings.Cut(page(t, guide), start)
 	_, after, found := strings.Cut(rest, end)

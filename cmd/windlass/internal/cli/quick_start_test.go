@@ -203,7 +203,7 @@ func TestTheGuideToNodeImagesWorks(t *testing.T) {
 	q.awaitRollout()
 	q.wantNodes("eu", guidePatch, image)
 	show("versions", "$ windlass versions\n"+q.windlass("versions"))
-	wantExcerpts(t, "docs/guides/node-images.md", q.transcript.String())
+	wantExcerpts(t, "docs/platforms/node-images.md", q.transcript.String())
 }
 
 // awsClusters have the default machine templates of that provider.

@@ -15,7 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-const recoveryGuide = "docs/guides/automatic-recovery.md"
+const recoveryGuide = "docs/concepts/failures.md"
 
 func TestTheCommandsShowEachRecovery(t *testing.T) {
 	s := imageSession(t)

@@ -5,6 +5,7 @@ package cli
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,11 +13,11 @@ import (
 )
 
 func TestTheRegisterPageMatchesTheCommand(t *testing.T) {
-	text := page(t, "docs/register.md")
+	text := page(t, "docs/start/register.md")
 	if !strings.Contains(text, page(t, "cmd/windlass/register/testdata/register.txt")) {
-		t.Error("docs/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
+		t.Error("docs/start/register.md does not show cmd/windlass/register/testdata/register.txt as it is")
 	}
-	text += page(t, "docs/gitops.md") + page(t, "docs/operations/keep-windlass-in-git.md")
+	text += page(t, "docs/reference/registration.md") + page(t, "docs/platforms/gitops.md") + page(t, "docs/operations/keep-windlass-in-git.md")
 	commands := regexp.MustCompile(`(?m)^(?:\$ )?windlass (.*)$`).FindAllStringSubmatch(text, -1)
 	if len(commands) < 4 {
 		t.Fatalf("only %d commands found", len(commands))
@@ -40,6 +41,8 @@ func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
 	h := newHub(t)
 	for args, says := range map[string]string{
 		"register mgmt-a":                                  "--member-context is required",
+		"register mgmt-a --preset=patches":                 `context "mgmt-a" does not exist`,
+		"register mgmt-a --preset=all":                     `--preset "all" is unknown; use patches`,
 		"register --member-context=hub":                    "specify one management cluster: windlass register <name>",
 		"register mgmt-a --member-context=nowhere":         `loading the management cluster's kubeconfig: context "nowhere" does not exist`,
 		"register mgmt-a --member-context=hub":             "; specify the address",
@@ -59,5 +62,18 @@ func TestAManagementClusterIsChosenByFlagsOfItsOwn(t *testing.T) {
 	}
 	if _, err := (&memberFlags{kubeconfig: "/nowhere"}).config(clientcmd.RecommendedHomeFile); err == nil {
 		t.Error("a kubeconfig that does not exist is accepted")
+	}
+}
+
+func TestAReleasedPresetNeverGrows(t *testing.T) {
+	newHub(t)
+	_, out, _ := windlass(t, "register", "hub", "--preset=patches", "--namespaces=shop")
+	var got []string
+	for _, match := range regexp.MustCompile(`(?m)^  (--\S+) +\w`).FindAllStringSubmatch(out, -1) {
+		got = append(got, match[1])
+	}
+	want := []string{"--access=Upgrade", "--cluster-api", "--rollback-patches", "--guard-versions", "--workload-access=Read", "--renew-token"}
+	if !slices.Equal(want, got) {
+		t.Errorf("the preset grants %q, want %q", got, want)
 	}
 }

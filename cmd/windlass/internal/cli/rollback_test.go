@@ -134,7 +134,7 @@ func TestAUserRollsBackRunningWorkers(t *testing.T) {
 	e.Run(time.Hour)
 	s.show("the workers have returned", "status", "status prod", "explain eu-1", "versions", "report "+name, "rollback eu-1 --reason=again")
 	golden.Equal(t, "testdata/rollback-requested.txt", s.transcript.String())
-	wantExcerpts(t, "docs/guides/cli.md", s.transcript.String())
+	wantExcerpts(t, "docs/tasks/roll-back.md", s.transcript.String())
 }
 
 func TestTheCommandsShowAnAbort(t *testing.T) {

@@ -31,7 +31,7 @@ func statusCommand(o *options) *cobra.Command {
 		Long: "status lists required actions with their commands, then running upgrades, then waiting clusters.\n" +
 			"With a policy it lists every cluster and machine of its rollout.\n" +
 			"UNTIL is a time in UTC, \"event\" if another event ends the wait, or \"act\" if action is required.",
-		Example: "  windlass status\n  windlass status k8s-1-33 -o json\n  windlass status --fail-on=halted,unreachable",
+		Example: "  windlass status\n  windlass status production -o json\n  windlass status --fail-on=halted,unreachable",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			troubles, err := parseTroubles(failOn)

@@ -160,7 +160,7 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 
 func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 	if len(catalogs) == 0 {
-		return []string{"there is no VersionCatalog to compare with; see docs/releases.md"}
+		return []string{"there is no VersionCatalog to compare with; see docs/reference/release-rules.md"}
 	}
 	for _, c := range catalogs {
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
@@ -180,7 +180,7 @@ func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {
 
 // unmaintained warns of the catalogs without a source that cannot show that a cluster is current.
 func unmaintained(catalogs []*fleetv1.VersionCatalog, fleet []fleetVersion, now time.Time) (warnings []string) {
-	const consequence = ", so newer patches are unknown; see docs/releases.md#catalogs-without-a-source"
+	const consequence = ", so newer patches are unknown; see docs/reference/release-rules.md#catalogs-without-a-source"
 	for _, c := range catalogs {
 		isBehind := func(v fleetVersion) bool { return v.Catalog == c.Name && v.PatchesBehind > 0 }
 		switch since := observe.StaleSince(c, now); {

@@ -21,7 +21,7 @@ func watchCommand(o *options) *cobra.Command {
 		Long: "watch shows progress bars on a terminal, and elsewhere the changes: time, cluster or wave, phase, reason.\n" +
 			"It ends with Ctrl-C. With --until-done it ends when the rollouts end, prints the report, and exits with\n" +
 			"code 2 if one did not succeed. A release that waits for minAge or for staging has no rollout yet: name it with --release.",
-		Example: "  windlass watch k8s-1-33\n  windlass watch k8s-1-33 --until-done | tee rollout.log",
+		Example: "  windlass watch production\n  windlass watch production --until-done | tee rollout.log",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
 			hub, namespace, err := o.hub()

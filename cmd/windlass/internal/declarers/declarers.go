@@ -111,7 +111,7 @@ func (s Selection) Omission() []Note {
 		return nil
 	}
 	return []Note{{Warning: true, Message: "clusters.continuouslyApplied omits " + byTool(s.Omitted) + ". A tool that keeps applying a " +
-		"version would undo an upgrade, so such a cluster needs a ClusterRepository (docs/gitops.md)"}}
+		"version would undo an upgrade, so such a cluster needs a ClusterRepository (docs/platforms/gitops.md)"}}
 }
 
 // Files describes the selected clusters that are written directly, and whose files are applied again only on a command.
@@ -129,10 +129,10 @@ func (s Selection) Files() (notes []Note) {
 	}
 	if len(unknown) > 0 {
 		notes = append(notes, Note{Warning: true, Message: "an unknown client declares the version of " + byTool(unknown) +
-			". If it applies that again, it undoes an upgrade (docs/guides/original-files.md)"})
+			". If it applies that again, it undoes an upgrade (docs/platforms/original-files.md)"})
 	}
 	if len(known) > 0 {
-		notes = append(notes, Note{Message: "Update the files of " + byTool(known) + " after each upgrade (docs/guides/original-files.md). " + s.guard(known)})
+		notes = append(notes, Note{Message: "Update the files of " + byTool(known) + " after each upgrade (docs/platforms/original-files.md). " + s.guard(known)})
 	}
 	return notes
 }

@@ -37,7 +37,7 @@ spec:
   secretRef: {name: %[1]s-git}
   clusters: {matchLabels: {` + label + `: %[1]s}}
   onSyncTimeout: Revert
-  # pushBranch: windlass   # to upgrade by pull requests (docs/guides/pull-requests.md)
+  # pushBranch: windlass   # to upgrade by pull requests (docs/platforms/pull-requests.md)
 `
 
 // place is where a ClusterRepository has its clusters. Unknown parts are empty.
@@ -135,7 +135,7 @@ func (s Selection) Repositories(namespace, hubFlags string) (notes []Note) {
 			verb = "complete and apply"
 		}
 		notes = append(notes,
-			Note{Message: "To upgrade " + byTool(r.clusters) + " by commits, mark the versions in Git (docs/gitops.md), and " + verb + " this on the hub", Manifest: text},
+			Note{Message: "To upgrade " + byTool(r.clusters) + " by commits, mark the versions in Git (docs/platforms/gitops.md), and " + verb + " this on the hub", Manifest: text},
 			Note{Message: "Create its Secret, with a credential that may push", Commands: r.secretCommands(namespace, hubFlags)})
 		notes = append(notes, r.labelNotes()...)
 	}

@@ -20,7 +20,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// Limits of the input of one command (docs/guides/cli.md).
+// Limits of the input of one command (docs/reference/cli.md).
 const (
 	MaxBytes       = 128 << 20
 	MaxObjectBytes = 4 << 20

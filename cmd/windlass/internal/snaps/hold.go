@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	guide    = " (docs/guides/canonical-kubernetes.md)"
+	guide    = " (docs/platforms/canonical-kubernetes.md)"
 	holdSnap = "snap refresh k8s --hold"
 )
 

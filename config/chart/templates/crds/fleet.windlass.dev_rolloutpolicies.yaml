@@ -86,7 +86,8 @@ spec:
                   about a day ahead. Default: false.
                 type: boolean
               anyTime:
-                description: anyTime allows upgrades without a calendar of the policy.
+                description: |-
+                  anyTime allows upgrades without a calendar of the policy. One whose clusterSelector matches a cluster still applies.
                   It cannot be combined with calendars or calendarsByCluster.
                 type: boolean
                 x-kubernetes-validations:
@@ -669,7 +670,7 @@ spec:
                         'v1').matches('^[A-Za-z0-9][-A-Za-z0-9._]*(/[A-Za-z0-9][-A-Za-z0-9._]*){0,2}$')
                   clusterAPI:
                     description: |-
-                      clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/control-planes.md lists the supported
+                      clusterAPI upgrades clusters by setting version in their Cluster API objects. docs/reference/control-planes.md lists the supported
                       providers and their limits. Use {} to keep the ClusterClass and the machine templates.
                     properties:
                       clusterClass:

@@ -103,7 +103,7 @@ spec:
             path: /readyz
             port: health
         resources:
-          {{- /* In MiB; see docs/scale.md. The limit allows for the largest accepted response of a cluster. */}}
+          {{- /* In MiB; see docs/operations/sizing.md. The limit allows for the largest accepted response of a cluster. */}}
           {{- $need := add 128 .Values.fleet.managementClusters (div .Values.fleet.machines 32) }}
           {{- $request := dict "memory" (printf "%dMi" $need) }}
           {{- $limit := dict "memory" (printf "%dMi" (max 4096 (mul 2 $need))) }}

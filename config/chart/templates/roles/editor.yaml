@@ -3,7 +3,7 @@
 
 # For fleet operators. ManagementClusters and ClusterRepositories require windlass-registrar. Only the hub writes WorkloadClusters, Rollouts,
 # ClusterUpgrades and RolloutRecords; to end a Rollout, create a Cancel action. Approvals and RolloutActions are immutable. No
-# shipped role has the verb attest, which allows acting on behalf of another user (docs/guides/approvals.md).
+# shipped role has the verb attest, which allows acting on behalf of another user (docs/tasks/approvals.md).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command deploy builds the images of the checkout, pushes them, and runs the windlass init that its arguments name with the hub's image.
+// Without arguments, it only pushes.
 package main
 
 import (
@@ -62,6 +63,10 @@ func run(ctx context.Context, r release.Release, names string, install []string)
 		if err := push(ctx, r, image); err != nil {
 			return fmt.Errorf("pushing %s: %w; the credentials are those of docker login or podman login", image, err)
 		}
+	}
+	if len(install) == 0 {
+		fmt.Println("The image of the engine is", images.Engine)
+		return nil
 	}
 	repository, digest, _ := strings.Cut(images.Hub, "@")
 	cmd := exec.CommandContext(ctx, install[0], append(install[1:], "--set=image.repository="+repository, "--set=image.digest="+digest, "--set=dashboard.image="+images.Dashboard)...)

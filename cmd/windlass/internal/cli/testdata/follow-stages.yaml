@@ -1,6 +1,6 @@
 # Warning: the hub has no workload access in mgmt-eu, mgmt-us, so the draft does
 # not stop a release that breaks workloads. Register with --workload-access Read
-# and --namespaces, and draft again (docs/guides/checks.md).
+# and --namespaces, and draft again (docs/tasks/checks.md).
 # Allow rollbacks to the previous patch in mgmt-eu:
 #   windlass register mgmt-eu -n fleet --member-context=… --rollback-patches
 # Allow rollbacks to the previous patch in mgmt-us:
@@ -29,7 +29,7 @@ spec:
       matchExpressions:
       - {key: "env", operator: In, values: [staging]}
     # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
-    # a ClusterRepository (docs/gitops.md). Include upgrades them without one.
+    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them without one.
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
@@ -47,7 +47,7 @@ spec:
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
   # Only nodes are checked. To stop a release that breaks workloads, register
-  # with --workload-access Read, and draft again (docs/guides/checks.md).
+  # with --workload-access Read, and draft again (docs/tasks/checks.md).
   upgrade:
     # A cluster that fits into a window does not start in the rest of one.
     finishInWindow: true
@@ -94,7 +94,7 @@ spec:
       matchExpressions:
       - {key: "env", operator: NotIn, values: [staging]}
     # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
-    # a ClusterRepository (docs/gitops.md). Include upgrades them without one.
+    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them without one.
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
@@ -112,7 +112,7 @@ spec:
     maxFailures: 0
     # To require approval: approval: {count: 1}, and change.requestedBy.
   # Only nodes are checked. To stop a release that breaks workloads, register
-  # with --workload-access Read, and draft again (docs/guides/checks.md).
+  # with --workload-access Read, and draft again (docs/tasks/checks.md).
   upgrade:
     # A cluster that fits into a window does not start in the rest of one.
     finishInWindow: true

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package tasks_test
+
+import (
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+)
+
+func setUpAutomaticPatches(ctx SpecContext) {
+	page := readPage("tasks/automatic-patches.md", "Draft the policies")
+	start := time.Now()
+	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "v1.35.4"}]}}'`)
+	page.next("kubectl label").run(ctx)
+	page.next("kubectl label").run(ctx)
+	Eventually(ctx, output).WithArguments("kubectl get workloadclusters -l tier -o name | wc -l").Should(ContainSubstring("6"))
+	page.next("windlass policy new").run(ctx)
+	page.next("windlass plan").run(ctx)
+	page.next("kubectl apply").run(ctx)
+	page.next("windlass catalog add").run(ctx)
+	page.next("windlass status").await(ctx)
+	Eventually(ctx, output).WithArguments("windlass explain eu-2").Should(HavePrefix("Next upgrade: v1.35.10, by policy staging, not before Sat"))
+	Expect(refreshesSince(start)).To(BeEmpty())
+}
