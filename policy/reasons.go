@@ -250,7 +250,9 @@ var (
 		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it")
 	ReasonOtherDistribution = declare(OfIneligible, "OtherDistribution", NoWait,
 		"`target.version` is not in the form of its distribution; the message has the right one")
-	ReasonPatchIgnored  = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch that its provider would ignore, or a rebuild that its ClusterClass cannot finish")
+	ReasonPatchIgnored   = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch upgrade, which its provider would ignore")
+	ReasonRebuildSkipped = declare(OfIneligible, "RebuildSkipped", NoWait,
+		"with a ClusterClass, Cluster API cannot finish a rebuild such as `+rke2r2`; the cluster gets the next patch")
 	ReasonVersionPinned = declare(OfIneligible, "VersionPinned", ByPerson,
 		"a field of its configuration takes precedence over the version, or conflicts with it; the message names the field")
 	ReasonTemplatesDiffer = declare(OfIneligible, "TemplatesDiffer", ByPerson,

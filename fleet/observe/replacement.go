@@ -101,15 +101,15 @@ func ignoredPatch(r replacement) policy.Waiting {
 		release.MinorName(release.MinorNumber(r.target.Version)), r.provider.Name, r.target.Version, r.provider.PatchAdvice)
 }
 
-// unorderedBuild finds a rebuild that would leave a topology stuck after its control plane. Cluster API v1.14 orders two builds only if
-// their number is a separate identifier, as in +k0s.1.
 func unorderedBuild(r replacement) policy.Waiting {
-	_, build, _ := strings.Cut(r.target.Version, "+")
-	if r.ClusterClass == "" || len(r.Pools) == 0 || build == "" || strings.Contains(build, ".") ||
-		!release.ChangesOnlyBuild(r.ControlPlane.Version, r.target.Version) {
+	if !strings.Contains(r.target.Version, "+") {
 		return policy.Waiting{}
 	}
-	return refusal(policy.ReasonPatchIgnored, "with a ClusterClass, Cluster API cannot upgrade workers from %s to the rebuild %s, so the cluster "+
+	w := release.Workload{HasClass: r.ClusterClass != "", Groups: groupsOf(append([]fleetv1.OwnerStatus{*r.ControlPlane}, r.Pools...))}
+	if !w.SkipsRebuild(r.target.Version) {
+		return policy.Waiting{}
+	}
+	return refusal(policy.ReasonRebuildSkipped, "with a ClusterClass, Cluster API cannot upgrade workers from %s to the rebuild %s, so the cluster "+
 		"waits for the next patch", r.ControlPlane.Version, r.target.Version)
 }
 

@@ -187,7 +187,7 @@ func (p *planner) addCanaries(canaries []*entry) error {
 	var refused []string
 	why := ""
 	for _, e := range inPlanOrder(canaries) {
-		if e.eligibility.reason != "" && e.eligibility.reason != policy.ReasonFailedBefore {
+		if !slices.Contains([]string{"", policy.ReasonFailedBefore, policy.ReasonRebuildSkipped}, e.eligibility.reason) {
 			refused, why = append(refused, fmt.Sprintf("%s (%s)", e.Path, e.eligibility.reason)), cmp.Or(why, e.Path+": "+e.eligibility.message)
 		}
 	}

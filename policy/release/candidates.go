@@ -19,7 +19,8 @@ import (
 // candidateReleases returns the releases that may follow the last rollout of a step, the newest first. It omits older versions
 // that no cluster needs, since they would hide why a newer one waits. values is the Target.Fingerprint of that rollout.
 func (s *State) candidateReleases(versions []plan.Release, last Rollout, values string, now time.Time) (all []plan.Release) {
-	for _, r := range versions {
+	isSkipped := func(r plan.Release) bool { return r.Version != last.Version && isSkippedRebuild(s, r.Version) }
+	for _, r := range slices.DeleteFunc(slices.Clone(versions), isSkipped) {
 		target := s.Target(r.Version)
 		if !s.Settings.UsesValues {
 			all = append(all, s.withoutValues(r, target, last)...)

@@ -5,6 +5,7 @@ package release
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -45,4 +46,16 @@ func (g NodeGroup) HidesBuild(want string) bool {
 		return version.Same(kubelet, want) && !version.SameDistribution(kubelet, want)
 	}
 	return ChangesOnlyBuild(g.Version, want) && slices.ContainsFunc(g.Kubelets, withoutBuild)
+}
+
+// SkipsRebuild reports whether a version would leave the topology of a cluster stuck after its control plane. Cluster API v1.14 orders
+// two builds only if their number is a separate identifier, as in +k0s.1.
+func (w *Workload) SkipsRebuild(v string) bool {
+	_, build, _ := strings.Cut(v, "+")
+	return w.HasClass && len(w.Groups) > 1 && build != "" && !strings.Contains(build, ".") && ChangesOnlyBuild(w.Groups[0].Version, v)
+}
+
+// isSkippedRebuild reports whether each cluster that lacks a version skips it.
+func isSkippedRebuild(s *State, v string) bool {
+	return slices.ContainsFunc(s.Fleet.Selected(), func(w *Workload) bool { return w.SkipsRebuild(v) }) && !s.Needs(v)
 }

@@ -38,6 +38,8 @@ type LagInput struct {
 	// and is empty if a value is missing. Both are costly, so LagOf asks only about the releases that matter.
 	Installed func(release int) bool
 	Artifact  func(release int) string
+	// skips reports whether the cluster cannot get a version. It may be nil.
+	skips func(version string) bool
 	// CreatedAt is the earliest time at which the policy can have selected the cluster.
 	CreatedAt time.Time
 	// Recorded is the previous result. It is nil if the policy has no records, and zero if the cluster lacked nothing or was
@@ -84,6 +86,8 @@ func (in LagInput) compare() (lag Lag, blocked []time.Time) {
 		switch {
 		case version.Downgrades(in.Kubelet, r.Version): // Unlike Newer, it compares builds such as +rke2r2.
 			return lag, blocked
+		case in.skips != nil && in.skips(r.Version):
+			continue
 		case version.Downgrades(r.Version, in.Kubelet):
 			since = r.VersionSince
 		case in.Installed(i):

@@ -140,6 +140,7 @@ func (s *State) Lags(now time.Time) (all []ClusterLag) {
 				Kubelet: OldestKubelet(w.Included(s.Settings.Order)), Releases: releases, CreatedAt: policy.Later(w.CreatedAt, s.Settings.CreatedAt),
 				Installed: func(i int) bool { return group.publications[i].isInstalled(w, timelines[w.ID], s.Settings.Order) },
 				Artifact:  func(i int) string { return group.publications[i].target.completeArtifact(w) },
+				skips:     w.SkipsRebuild,
 			}
 			var lag Lag
 			if s.Status.Lag != nil {

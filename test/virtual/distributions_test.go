@@ -33,7 +33,8 @@ func TestAClusterWithAClassSkipsARebuildWithoutRequiringAction(t *testing.T) {
 			f.publish(secondBuild)
 			f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}, ClusterAPI: &fleetv1.ClusterAPITarget{}}, rollsBackPatches)
 			f.runUnattended(3 * time.Hour)
-			f.Run(20 * 24 * time.Hour)
+			f.Jump(20 * 24 * time.Hour)
+			f.Run(time.Hour)
 			f.wantAdvice("^$")
 			if diff := cmp.Diff(c.want, f.versions()); diff != "" {
 				t.Errorf("kubelets after the rebuild (-want +got):\n%s", diff)

@@ -132,9 +132,12 @@ func isMerged(u method.Upgrade, p *fleetv1.Proposal) bool {
 }
 
 // hasProposedValue reports whether a value that a proposal changes has its target. Another version counts too, since that starts an upgrade
-// for which the pools must be held. Any other edit only outdates the proposal.
+// for which the pools must be held. Any other edit only outdates the proposal, unless its branch has gone with it.
 func hasProposedValue(u method.Upgrade, p *fleetv1.Proposal) bool {
 	r := u.Repository.Reading
+	if r.Tip == "" {
+		return r.Changed(p.Values)
+	}
 	pending, _ := fill(r.Markers, u.Object, declaredStatus(u)) // Without a known target, any change may be the merge.
 	r.Markers = slices.DeleteFunc(slices.Clone(r.Markers), func(m marker.Marker) bool {
 		isVersion := m.Version() != "" && !m.UsesValues()
