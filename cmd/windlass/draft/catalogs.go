@@ -5,6 +5,9 @@ package draft
 
 import (
 	"cmp"
+	"errors"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -56,6 +59,9 @@ func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
 // catalog returns one with a source, or a new one with a free name. Clusters with other images need other values, and so a catalog
 // of their own. A drafted catalog is shared only by distributions with the same end-of-life dates.
 func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provider, d *draft) (c *fleetv1.VersionCatalog, exists bool) {
+	if named := observe.ByName(f.existing)[d.FromCatalog]; named != nil {
+		return named, true
+	}
 	all := slices.Concat(f.existing, f.drafted)
 	fits := func(c *fleetv1.VersionCatalog) bool {
 		otherDates := slices.Contains(f.drafted, c) && c.Spec.EndOfLifeURL != spec.EndOfLifeURL
@@ -76,4 +82,16 @@ func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provid
 		name += "-releases"
 	}
 	return &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: spec}, false
+}
+
+func (r Request) checkCatalog(existing []*fleetv1.VersionCatalog) error {
+	switch byName := observe.ByName(existing); {
+	case r.FromCatalog == "":
+	case !r.Follow:
+		return errors.New("--catalog requires --follow")
+	case byName[r.FromCatalog] == nil:
+		return fmt.Errorf("--catalog %q is not a VersionCatalog of namespace %s, which has %s", r.FromCatalog, r.Namespace,
+			cmp.Or(strings.Join(slices.Sorted(maps.Keys(byName)), ", "), "none"))
+	}
+	return nil
 }

@@ -87,6 +87,8 @@ type Request struct {
 	Name, Namespace string
 	// Follow drafts policies that install each patch release.
 	Follow bool
+	// FromCatalog is an existing VersionCatalog that they follow in place of a drafted one, or empty.
+	FromCatalog string
 	// Target is a fixed version, or empty.
 	Target string
 	// HubFlags select the hub in the commands of Steps. They may be empty.
@@ -145,7 +147,7 @@ type Step struct{ Reason, Command string }
 // Generate is Draft with its warnings.
 func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (Result, error) {
 	manifest, calendars, err := r.calendar(objects.Calendars)
-	if err != nil {
+	if err := cmp.Or(err, r.checkCatalog(objects.Catalogs)); err != nil {
 		return Result{}, err
 	}
 	if len(calendars) > 0 {
@@ -174,7 +176,7 @@ func (r Request) Generate(objects *files.Objects, now time.Time, probe Probe) (R
 	if err != nil {
 		return result, err
 	}
-	result.Warnings = append(result.Warnings, guessedCanaries(drafted.Policies, objects.Clusters)...)
+	result.Risks = append(result.Risks, guessedCanaries(drafted.Policies, objects.Clusters)...)
 	selection := declarers.Select(registeredInventory(objects), drafted.Policies...)
 	result.OtherClients = r.otherClients(selection)
 	result.Steps = slices.Concat(r.registrations(drafted.Policies, selection.Declared(), slices.Concat(objects.Checks, drafted.Checks)), result.Steps)

@@ -57,5 +57,5 @@ func guessedCanaries(policies []*fleetv1.RolloutPolicy, clusters []*fleetv1.Work
 	if len(guessed) == 0 || len(names) == len(clusters) {
 		return nil
 	}
-	return []string{paths(guessed) + ": the choice as a canary is a guess, since no label or name says test, staging or canary; review canaries.names"}
+	return []string{paths(guessed) + ": the choice as a canary is a guess, since no label or name marks it as less important; review canaries.names"}
 }

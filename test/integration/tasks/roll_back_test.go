@@ -17,6 +17,7 @@ func stopARelease(ctx SpecContext) {
 	awaitStatus(ctx, "Soaking")
 	page.next("windlass catalog block").run(ctx)
 	page.next("windlass status").await(ctx)
+	page.next("windlass cancel").run(ctx)
 	page.next("windlass catalog add").run(ctx)
 	Eventually(ctx, fleet.Running).WithArguments("v1.35.15").Should(ConsistOf("eu-3"))
 	Expect(refreshesSince(start)).NotTo(HaveKey("us-3"))

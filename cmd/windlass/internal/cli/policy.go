@@ -170,6 +170,7 @@ func (o *options) draftInput(c *cobra.Command, paths []string) (*files.Objects, 
 
 func draftFlags(generate *cobra.Command, request *draft.Request, windows *[]string) {
 	generate.Flags().BoolVar(&request.Follow, "follow", false, "Install each patch release of a cluster's minor version")
+	generate.Flags().StringVar(&request.FromCatalog, "catalog", "", "With --follow, take the releases from this existing VersionCatalog")
 	generate.Flags().StringVar(&request.Target, "version", "", "Install this version, such as v1.34.2")
 	generate.Flags().StringArrayVar(windows, "window", nil, "Upgrade only in this weekly window, such as 'Sat 22:00-04:00' or 'Mon-Fri 01:00-05:00'; can be repeated")
 	generate.Flags().StringVar(&request.Zone, "zone", "", "Time zone of the windows, such as Europe/Berlin, or cluster for that of each cluster. Default: UTC")

@@ -26,7 +26,7 @@ func (o *options) draftMinor(c *cobra.Command, r minor.Request, paths []string) 
 	if r.Version == "" {
 		return errors.New("--except requires --minor")
 	}
-	for _, flag := range []string{"follow", "version", "window", "zone"} {
+	for _, flag := range []string{"follow", "catalog", "version", "window", "zone"} {
 		if c.Flags().Changed(flag) {
 			return fmt.Errorf("--minor and --%s are mutually exclusive: the draft takes its settings from the policies that follow patches", flag)
 		}
