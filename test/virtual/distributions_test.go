@@ -33,7 +33,7 @@ func TestAClusterWithAClassSkipsARebuildWithoutRequiringAction(t *testing.T) {
 			f.publish(secondBuild)
 			f.apply(fleetv1.Target{Follow: &fleetv1.Follow{Catalog: "upstream"}, ClusterAPI: &fleetv1.ClusterAPITarget{}}, rollsBackPatches)
 			f.runUnattended(3 * time.Hour)
-			f.Jump(20 * 24 * time.Hour)
+			f.Jump(f.Clock.Now().Add(20 * 24 * time.Hour))
 			f.Run(time.Hour)
 			f.wantAdvice("^$")
 			if diff := cmp.Diff(c.want, f.versions()); diff != "" {
