@@ -82,7 +82,7 @@ func (a advisor) awaitsOtherImage(cu *fleetv1.ClusterUpgrade) bool {
 	}
 	u := observe.UpgradeOf(wc, a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
 	checked := observe.FindObstacles(u).Certain()
-	u.Restores = true
+	u.SkipsImageNames = true
 	return observe.FindObstacles(u).Certain() != checked
 }
 
@@ -99,7 +99,7 @@ func (a advisor) keepsImage(cu *fleetv1.ClusterUpgrade) bool {
 		return false
 	}
 	u := observe.UpgradeOf(wc.DeepCopy(), a.ManagementCluster(cu.Namespace, cu.Spec.ManagementCluster), cu, a.now)
-	u.Restores = true // The names of new images are the concern of replaceValues.
+	u.SkipsImageNames = true // The names of new images are the concern of replaceValues.
 	withImages := observe.FindObstacles(u).Certain()
 	for i, group := range u.Groups {
 		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript && group.MachineTemplate != "" {

@@ -60,7 +60,7 @@ func otherImageFamily(s subject) (all []match) {
 
 // imageChanges returns the values that the target replaces in the node group.
 func (s subject) imageChanges() (all []fleetv1.VariableChange) {
-	if s.InPlace || s.Restores || s.Target == "" {
+	if s.InPlace || s.Restores || s.SkipsImageNames || s.Target == "" {
 		return nil
 	}
 	if s.Cluster.ClusterClass != "" {

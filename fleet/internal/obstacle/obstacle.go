@@ -32,6 +32,8 @@ type Upgrade struct {
 	ImageCheck   fleetv1.ImageCheck
 	Restores     bool
 	UsualChanges []fleetv1.VariableChange
+	// SkipsImageNames omits the rules on the names of new images, so that advice can tell their obstacles from the others.
+	SkipsImageNames bool
 	// InPlace means that the machines are kept. Declared means that the target is committed to Git.
 	InPlace, Declared bool
 	// MachineTimeout is upgrade.machine.timeout, or zero if the policy has the default.
