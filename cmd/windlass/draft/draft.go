@@ -275,7 +275,7 @@ func (d *draft) addCheck(objects *files.Objects, probe Probe) {
 		return
 	}
 	d.Check, _ = workloadsCheck(objects)
-	d.ChecksMachines = d.Version == "" && !hasOldAgent(objects)
+	d.ChecksMachines = !d.ReplacesMachines() && !hasOldAgent(objects)
 	if err := probe(slices.DeleteFunc(slices.Clone(objects.Clusters), unsupported)); err != nil {
 		d.CheckDisabled = format.Wrap(format.Width, "  # ", "  # ", format.Line("Enable this check once the hub can run it: "+err.Error()))
 	}

@@ -19,7 +19,8 @@ spec:
     # Every cluster; or names: [mgmt-eu/shop/eu-1]
     all: true
     # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
-    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them without one.
+    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them
+    # without one.
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
