@@ -191,7 +191,7 @@ func missingNode(g group, m capi.Machine) cluster.Blocker {
 	}
 	reported, advice := startingMachine(g, m), missingNodeAdvice(g)
 	if g.ControlPlane {
-		advice += ". A machine does not repeat a failed download, so before a retry, " + g.deletionStep(m.Name)
+		advice += ". A machine does not repeat a failed download, so before a retry, " + deletionStep(g, m.Name)
 	}
 	return cluster.Blocker{
 		Cause: cmp.Or(reported.Cause, "machine "+m.Name+" has no Node"), Routine: true, Quoted: reported.Quoted,

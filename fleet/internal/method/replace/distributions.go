@@ -44,7 +44,7 @@ func rebuildRefusal(u method.Upgrade) string {
 }
 
 // withAutopilot names the Plan through which k0s updates a control plane in place. The provider does not report its failure.
-func (g group) withAutopilot(b cluster.Blocker) cluster.Blocker {
+func withAutopilot(g group, b cluster.Blocker) cluster.Blocker {
 	if g.GVK.Kind != "K0sControlPlane" || g.Recreates || b.ActionRequired {
 		return b
 	}

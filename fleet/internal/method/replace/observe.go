@@ -61,8 +61,8 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	o.Replacement.TopologyStale = c.Class != "" && c.Topology.Stale
 	o.Replacement.Blocker, o.Replacement.MissingNode = withMissingNode(findBlocker(&u.State, rolling), rolling, u.Object.Status.MissingNode)
 	if len(rolling) > 0 {
-		o.Replacement.Blocker = rolling[0].withAutopilot(o.Replacement.Blocker)
-		rolling[0].observeObstruction(&o.Replacement)
+		o.Replacement.Blocker = withAutopilot(rolling[0], o.Replacement.Blocker)
+		observeObstruction(rolling[0], &o.Replacement)
 	}
 	return o
 }
@@ -305,7 +305,7 @@ func (g group) observeMachine(m capi.Machine, written bool) cluster.Machine {
 	switch health, waits := m.Health(), !g.ControlPlane && (o.Held || !written); {
 	case current:
 		is.Release, is.Created = o.Target, m.Created
-		is.NoInstance = !g.mayHaveInstance(m)
+		is.NoInstance = m.ProviderID == "" && m.NodeName == "" // That only suggests a cause. keepsQuorum decides what is safe.
 	case waits && !m.Deleting && health.Status == capi.False:
 		is.LastError = health.Message
 	}

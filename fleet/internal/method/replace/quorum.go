@@ -20,7 +20,7 @@ func (g group) mayHaveInstance(m capi.Machine) bool {
 }
 
 // keepsQuorum reports whether etcd keeps its quorum if the control plane loses its machines without a Node.
-func (g group) keepsQuorum() bool {
+func keepsQuorum(g group) bool {
 	var healthy int
 	mayBeMember := false
 	for _, m := range g.machines {
@@ -33,7 +33,7 @@ func (g group) keepsQuorum() bool {
 	if healthy >= releases.MinOldMachines || !mayBeMember {
 		return true
 	}
-	return healthy > 0 && g.reportsNoOtherMember()
+	return healthy > 0 && reportsNoOtherMember(g)
 }
 
 func isHealthyMember(m capi.Machine) bool {
@@ -42,7 +42,7 @@ func isHealthyMember(m capi.Machine) bool {
 
 // reportsNoOtherMember is true only for kubeadm, which reports etcd as unhealthy while a member has no Machine with a Node. The
 // conditions of those Machines show that it has read the members.
-func (g group) reportsNoOtherMember() bool {
+func reportsNoOtherMember(g group) bool {
 	inDoubt := func(m capi.Machine) bool {
 		confirmed := isHealthyMember(m) && m.EtcdMember == capi.True
 		return m.NodeName != "" && !confirmed
@@ -65,25 +65,25 @@ func (g group) obstruction() string {
 }
 
 // observeObstruction leaves the deletion to a user if it could cost the quorum.
-func (g group) observeObstruction(r *cluster.Replacement) {
+func observeObstruction(g group, r *cluster.Replacement) {
 	switch name := g.obstruction(); {
 	case name == "":
-	case g.keepsQuorum():
+	case keepsQuorum(g):
 		r.Obstruction = name
 	default:
 		r.Blocker = cluster.Blocker{
 			Machine: name, ActionRequired: true,
 			Cause: fmt.Sprintf("outdated machine %s has no Node and blocks %s, which has fewer than %d healthy machines, so etcd may need it "+
 				"for its quorum", name, g.ID(), releases.MinOldMachines),
-			Advice: "To continue, " + g.deletionStep(name),
+			Advice: "To continue, " + deletionStep(g, name),
 		}
 	}
 }
 
 // deletionStep describes how to delete a control plane machine without a Node.
-func (g group) deletionStep(machine string) string {
+func deletionStep(g group, machine string) string {
 	step := fmt.Sprintf("run kubectl --context=… delete machine %s -n %s in the management cluster", machine, g.Namespace)
-	if !g.keepsQuorum() {
+	if !keepsQuorum(g) {
 		step = "remove its etcd member if it has one, and then " + step
 	}
 	return step

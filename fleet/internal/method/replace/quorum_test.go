@@ -41,7 +41,7 @@ func TestAMachineWithoutANodeGoesOnlyIfEtcdKeepsItsQuorum(t *testing.T) {
 			g.GVK.Kind = c.kind + "ControlPlane"
 			g.Template.Ref = capi.Ref{Group: capi.InfrastructureGroup, Kind: c.infrastructure + "MachineTemplate"}
 			g.Etcd = capi.ControlPlane{EtcdHealthy: c.etcd}.Etcd()
-			if diff := cmp.Diff(c.want, g.keepsQuorum()); diff != "" {
+			if diff := cmp.Diff(c.want, keepsQuorum(g)); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -52,7 +52,7 @@ func TestK0sNamesItsPlanOnlyInPlace(t *testing.T) {
 	for _, recreates := range []bool{false, true} {
 		g := group{NodeGroup: workload.NodeGroup{Recreates: recreates}}
 		g.GVK.Kind = "K0sControlPlane"
-		if got := g.withAutopilot(cluster.Blocker{}).Advice; strings.Contains(got, "Plan autopilot") == recreates {
+		if got := withAutopilot(g, cluster.Blocker{}).Advice; strings.Contains(got, "Plan autopilot") == recreates {
 			t.Errorf("with Recreate %t, the advice is %q", recreates, got)
 		}
 	}

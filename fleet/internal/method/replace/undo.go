@@ -60,7 +60,7 @@ func (g group) checkAbort() undoCheck {
 	// The provider remediates before it reads the version.
 	isStuck := func(m capi.Machine) bool { return !g.isTarget(m.Version) && !m.Deleting && !m.AwaitsRemediation }
 	switch {
-	case !g.keepsQuorum():
+	case !keepsQuorum(g):
 		return undoCheck{refusal: fmt.Sprintf("%s has fewer than %d healthy machines, and its stuck one may be an etcd "+
 			"member. Publish a correction, or see docs/on-call.md#go-back-by-hand", g.ID(), releases.MinOldMachines)}
 	case !slices.ContainsFunc(g.machines, isStuck):
