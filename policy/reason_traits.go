@@ -113,6 +113,8 @@ const (
 	LostRelease
 	// Transient means that a cluster that has missed a rollout for the reason can join the next one once it is healthy and not paused.
 	Transient
+	// SitsOut means that an ineligible canary only misses this release, and does not prevent the plan.
+	SitsOut
 )
 
 // attribute is an optional part of a declaration.

@@ -68,7 +68,7 @@ var (
 var (
 	ReasonWaitingForWave  = declare(OfRollout, "WaitingForWave", ByEvent, "an earlier wave is not complete", event("its turn"), Routine, Covered)
 	ReasonWaitingForTrial = declare(OfRollout, "WaitingForTrial", ByEvent,
-		"another cluster [tries the version or image first](concepts/rollouts.md#whoever-goes-first-is-a-canary), or soaks again after a fault; the message names it",
+		"another cluster [tries the version or image first](reference/rollout-rules.md#whoever-goes-first-is-a-canary), or soaks again after a fault; the message names it",
 		event("trial"), Routine, Covered)
 	ReasonMaxConcurrency = declare(OfRollout, "MaxConcurrency", ByEvent,
 		"a limit is reached: `maxConcurrency`, `maxConcurrentClusters` or one of `limits`", event("free slot"), Routine, Covered)
@@ -97,10 +97,10 @@ var (
 	ReasonVersionBlocked = declare(OfRollout, "VersionBlocked", ByPerson,
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
-		"paused, or not started: the VersionCatalog [no longer offers the version](releases.md#withdrawn-releases); block it or accept it",
+		"paused, or not started: the VersionCatalog [no longer offers the version](reference/release-rules.md#withdrawn-releases); block it or accept it",
 		Idle, LostRelease)
 	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", ByEvent,
-		"paused: the snap channel [has another release](releases.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
+		"paused: the snap channel [has another release](reference/release-rules.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
 		event("release"), Idle, Covered)
 	ReasonYieldsToExpedited = declare(OfRollout, "YieldsToExpedited", ByEvent,
 		"no further cluster starts, because an [expedited release](tasks/urgent-patch.md) supersedes the rollout", event("release"), Idle, Covered)
@@ -215,7 +215,7 @@ var (
 var (
 	ReasonVersionTooNew    = declare(OfStep, "VersionTooNew", AtInstant, "it is younger than `follow.minAge`")
 	ReasonArchitectureLate = declare(OfStep, "ArchitectureLate", ByEvent,
-		"the snap store lacks it for an architecture of the policy or its followers", event("published"))
+		"the snap store lacks it for an architecture of the policy or its followers", event("published"), Covered)
 	ReasonVersionNotVerified = declare(OfStep, "VersionNotVerified", ByEvent, "the policy in `follow.after` has not verified it",
 		event("verified"), Brief)
 	ReasonVersionNotConfirmed = declare(OfStep, "VersionNotConfirmed", ByEvent,
@@ -224,7 +224,7 @@ var (
 	ReasonWaitingForStep = declare(OfStep, "WaitingForStep", ByEvent, "another rollout of the policy must end first", event("its turn"), Covered)
 	ReasonStepCancelled  = declare(OfStep, "StepCancelled", ByPerson, "a rollout was cancelled; only a restart or a newer version continues")
 	ReasonReleaseFailed  = declare(OfStep, "ReleaseFailed", ByPerson,
-		"a cluster records that it has failed there, [before the policy was created or restored](on-call.md#restore-a-hub-from-a-backup)")
+		"a cluster records that it has failed there, [before the policy was created or restored](operations/backup.md#restore-a-hub-from-a-backup)")
 	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
 	ReasonCatalogNotReady = declare(OfStep, "CatalogNotReady", ByPerson,
 		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used")
@@ -247,12 +247,12 @@ var (
 		"it failed, was skipped or was left behind in the step to its current minor version, or must finish an earlier patch", Transient)
 	ReasonNoVersion    = declare(OfIneligible, "NoVersion", NoWait, "the policy or its VersionCatalog has no release of the minor version")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
-		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it")
+		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it", SitsOut)
 	ReasonOtherDistribution = declare(OfIneligible, "OtherDistribution", NoWait,
 		"`target.version` is not in the form of its distribution; the message has the right one")
 	ReasonPatchIgnored   = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch upgrade, which its provider would ignore")
 	ReasonRebuildSkipped = declare(OfIneligible, "RebuildSkipped", NoWait,
-		"with a ClusterClass, Cluster API cannot finish a rebuild such as `+rke2r2`; the cluster gets the next patch")
+		"with a ClusterClass, Cluster API cannot finish a rebuild such as `+rke2r2`; the cluster gets the next patch", SitsOut)
 	ReasonVersionPinned = declare(OfIneligible, "VersionPinned", ByPerson,
 		"a field of its configuration takes precedence over the version, or conflicts with it; the message names the field")
 	ReasonTemplatesDiffer = declare(OfIneligible, "TemplatesDiffer", ByPerson,
@@ -308,7 +308,7 @@ var (
 		"the hub is removing a [release annotation](reference/canonical-controllers.md#annotations-on-node-groups) that would downgrade machines",
 		event("cleanup"))
 	ReasonEngineWaits = declare(OfUpgrade, "EngineWaits", ByEvent,
-		"the engine is waiting before the next machine; the message has [its reason](engine.md#order-of-machines)",
+		"the engine is waiting before the next machine; the message has [its reason](reference/in-place-upgrades.md#order-of-machines)",
 		event("its turn"), ReleasesSlot, ShowsAtWork, NormalProgress)
 	ReasonEngineError = declare(OfUpgrade, "EngineError", ByEvent,
 		"the engine reports an error for a node group", event("next try"), ReleasesSlot, ShowsAtWork)
@@ -320,7 +320,7 @@ var (
 		"a refreshed machine is not verified yet: it is unhealthy, or has an older kubelet",
 		event("verified"), ReleasesSlot, ForWorkload, NormalProgress)
 	ReasonNotVerified = declare(OfUpgrade, "NotVerified", ByEvent,
-		"the machines of a node group are upgraded, but [other evidence](concepts/overview.md#verification) contradicts the target, or none confirms it. "+
+		"the machines of a node group are upgraded, but [other evidence](concepts/architecture.md#verification) contradicts the target, or none confirms it. "+
 			"The cluster fails at its progress deadline", event("verified"), Covered, ForWorkload)
 	ReasonConfirming = declare(OfUpgrade, "Confirming", AtInstant,
 		"all machines are verified, and are checked once more")
@@ -361,7 +361,7 @@ var (
 		"Deferred: the deletion of a machine waits for volumes, a hook, or its infrastructure or bootstrap object, although the new nodes work",
 		event("unblocked"), Local, ReleasesSlot, Covered)
 	ReasonRefreshNotStarted = declare(OfUpgrade, "RefreshNotStarted", AtInstant,
-		"Deferred: snapd has [created no change](engine.md#attempts), as during an outage of the snap store; UNTIL is the next attempt",
+		"Deferred: snapd has [created no change](reference/in-place-upgrades.md#attempts), as during an outage of the snap store; UNTIL is the next attempt",
 		event("next try"), Local, ReleasesSlot)
 	ReasonStoreUnreachable = declare(OfUpgrade, "StoreUnreachable", AtInstant,
 		"Deferred: a node cannot download the snap; UNTIL is the next attempt", event("next try"), Local, ReleasesSlot)

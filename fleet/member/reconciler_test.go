@@ -183,7 +183,7 @@ func TestEngineStatus(t *testing.T) {
 		agent      bool // engine: Agent, and it is the Lease of windlass-engine
 		want       fleetv1.EngineStatus
 	}{
-		"the agent is running":                                       {renewed: minute / 2, agent: true, want: fleetv1.EngineStatus{AgentPresent: true}},
+		"an old agent is running":                                    {renewed: minute / 2, agent: true, want: fleetv1.EngineStatus{AgentPresent: true, AgentLacksBatches: true}},
 		"the agent's Lease is stale":                                 {renewed: minute, agent: true},
 		"no controllers and no permissions":                          {},
 		"the provider is running":                                    {renewed: 50 * time.Second, want: fleetv1.EngineStatus{ProviderPresent: true}},

@@ -30,8 +30,8 @@ func impossibleChecks(s *clusterSnapshot, names []string) (blocking []policy.Che
 		check := policy.Check{Name: name, At: policy.BeforeCluster, Cluster: s.Object.Path(), Result: policy.CheckUnknown, Overdue: true}
 		switch spec := s.checks.Specs[name]; {
 		case s.reach.oldAgent:
-			check.Message = "windlass-engine in " + s.Object.Spec.ManagementCluster + " is too old for at: AfterMachine; upgrade it with " +
-				"windlass register, or use AfterCluster"
+			check.Message = "windlass-engine in " + s.Object.Spec.ManagementCluster + " is too old for at: AfterMachine; register the " +
+				"management cluster again to upgrade it, or use AfterCluster"
 		case spec == nil:
 			check.Message = "Check " + name + " does not exist"
 		case !spec.IsReadOnly():

@@ -482,7 +482,7 @@ func TestReach(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, reachOf(c.mc, c.engaged, c.health, nil)); diff != "" {
+			if diff := cmp.Diff(c.want, reachOf(c.mc, c.engaged, c.health, nil), cmp.AllowUnexported(Reach{})); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})

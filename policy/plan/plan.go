@@ -187,7 +187,7 @@ func (p *planner) addCanaries(canaries []*entry) error {
 	var refused []string
 	why := ""
 	for _, e := range inPlanOrder(canaries) {
-		if !slices.Contains([]string{"", policy.ReasonFailedBefore, policy.ReasonRebuildSkipped}, e.eligibility.reason) {
+		if e.eligibility.reason != "" && !policy.ReasonIs(e.eligibility.reason, policy.SitsOut) {
 			refused, why = append(refused, fmt.Sprintf("%s (%s)", e.Path, e.eligibility.reason)), cmp.Or(why, e.Path+": "+e.eligibility.message)
 		}
 	}

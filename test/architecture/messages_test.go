@@ -30,6 +30,7 @@ var messageReaders = map[string]string{
 	"engine/capi.Upgrading":                       "Cluster API names the node groups only in a condition's message",
 	"fleet/internal/method/replace.lineWith":      "Cluster API aggregates causes into a condition's message",
 	"fleet/internal/method/replace.missingLater":  "the webhook of Cluster API reports a missing ClusterClass only as text",
+	"fleet/internal/method/replace.stuckRebuild":  "Cluster API has one reason for all errors of a topology",
 	"fleet/internal/gitops.rejectsVersion":        "Flux and Argo CD quote the error of Cluster API's webhook only as text",
 	"fleet/internal/nodeimage.runsUnknownProgram": "bootstrap commands are shell code",
 	"engine/capi.snapCommands":                    "bootstrap commands are shell code",

@@ -29,6 +29,11 @@ func TestOnePolicyCoversChartsClassesAndDirectClusters(t *testing.T) {
 	want := fmt.Sprintf(`platform@example.com
 Upgrade mgmt/shop/us to v1.33.9
 
+To undo a node image, use windlass rollback. Reverting a new version
+downgrades the control plane, so prefer a newer patch. With the guard of
+Windlass, that revert also needs the annotation
+fleet.windlass.dev/allow-version on each node group.
+
 Rollout: fleet/%s
 From: v1.33.4
 To: v1.33.9

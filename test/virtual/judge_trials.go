@@ -101,7 +101,8 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 			if canary.inProgress && !h.hasPassed(u) {
 				return "canary " + canary.cluster + " is in progress too"
 			}
-		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary): // It does not get this release, so needsTrial applies.
+		case h.isOmitted(canary), h.hasMissedPreviousStep(canary), h.cannotTakeVersion(canary), h.cannotTakeBuild(canary):
+			// It does not get this release, so needsTrial applies.
 		case !h.isPassedOver(canary) && !h.isDismissed(canary) && !h.runsLaterMinor(canary):
 			return fmt.Sprintf("canary %s has not succeeded, and is %s", canary.cluster, cmp.Or(canary.phase, fleetv1.UpgradePending))
 		}
@@ -136,6 +137,17 @@ func (h *history) cannotTakeVersion(canary *seenUpgrade) bool {
 	started := specVersion(cluster)
 	unfinished := func(g *group) bool { return g.version() != started || g.upgrading() }
 	return started != h.rollouts[canary.rollout].Spec.Target.Version && slices.ContainsFunc(h.env.groupsOf(keyOf(canary.server, cluster)), unfinished)
+}
+
+// cannotTakeBuild reports whether the target is another build of RKE2 for a canary with a ClusterClass, which Cluster API never finishes.
+func (h *history) cannotTakeBuild(canary *seenUpgrade) bool {
+	cluster := h.env.Object(canary.server, "Cluster", canary.cluster)
+	if cluster == nil || !canary.hasClass || canary.changed {
+		return false
+	}
+	has, build, _ := strings.Cut(specVersion(cluster), "+rke2")
+	wants, otherBuild, _ := strings.Cut(h.rollouts[canary.rollout].Spec.Target.Version, "+rke2")
+	return has == wants && build != otherBuild
 }
 
 // runsLaterMinor reports whether the target would downgrade a node of a canary to an earlier minor version.

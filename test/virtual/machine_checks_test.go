@@ -161,7 +161,7 @@ func TestAnAgentThatIsTooOldForACheckIsNamedBeforeTheFirstMachine(t *testing.T) 
 	f := newStorageFleet(t, virtual.ManagementCluster{Agent: true, OldAgent: true})
 	f.rollOut()
 	f.wantRevisions(time.Hour, 1, noneRefreshed)
-	f.wantAdvice("windlass-engine in mgmt is too old for at: AfterMachine; upgrade it")
+	f.wantAdvice("windlass-engine in mgmt is too old for at: AfterMachine; register the management cluster again")
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks[0].At = fleetv1.AfterCluster })
 	f.wantRevisions(4*time.Hour, 1, allRefreshed)
 }

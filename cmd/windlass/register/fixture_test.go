@@ -63,7 +63,7 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	} {
 		objects = append(objects, &fleetv1.WorkloadCluster{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: cluster},
-			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: name},
+			Spec:       fleetv1.WorkloadClusterSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop", Name: cluster}},
 			Status: fleetv1.WorkloadClusterStatus{
 				ObservedTime: &seen, ControlPlane: &fleetv1.OwnerStatus{Kind: "C", Name: "c", ByKubelet: versions},
 			},
@@ -76,9 +76,13 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		t.Fatal(err)
 	}
 	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: "cluster"}}
-	w.member = fakeapi.NewBuilder().WithScheme(scheme).WithRESTMapper(servedTemplates()).WithObjects(kubeSystem).
+	w.member = fakeapi.NewBuilder().WithScheme(scheme).WithRESTMapper(servedTemplates()).WithObjects(kubeSystem, namespaceNamed("shop"), namespaceNamed("bank")).
 		WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: issue}).Build()
 	return w
+}
+
+func namespaceNamed(name string) *corev1.Namespace {
+	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
 }
 
 // issue returns a token whose expiry is chosen by the API server.

@@ -21,7 +21,7 @@ import (
 func startUpgrade(w *fixture) error {
 	cu := &fleetv1.ClusterUpgrade{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "a"},
-		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: name, Intent: fleetv1.IntentRun},
+		Spec:       fleetv1.ClusterUpgradeSpec{ManagementCluster: name, Cluster: fleetv1.ObjectRef{Namespace: "shop"}, Intent: fleetv1.IntentRun},
 	}
 	if err := w.hub.Create(w.t.Context(), cu); err != nil {
 		return err

@@ -68,7 +68,7 @@ func (o others) mode(now time.Time) (m mode, warning string) {
 			"its release: " + o.leasesErr.Error()
 	case len(o.leases) > 0:
 		return leave, fmt.Sprintf("Canonical's controllers have an expired Lease, and may return. Use the key %s instead. Or, if they are "+
-			"uninstalled, run: kubectl delete lease %s -n %s", protocol.Own.To, o.leases[0].Name, o.leases[0].Namespace)
+			"uninstalled, run: kubectl --context=… delete lease %s -n %s", protocol.Own.To, o.leases[0].Name, o.leases[0].Namespace)
 	case o.claimed:
 		return postpone, "A hub is upgrading the cluster"
 	}

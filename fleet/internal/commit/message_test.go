@@ -22,6 +22,11 @@ func TestMessageNamesTheApproversSoFarAndKeepsTextOnOneLine(t *testing.T) {
 	}
 	want := `Upgrade mgmt/shop/eu-1 to v1.33.9
 
+To undo a node image, use windlass rollback. Reverting a new version
+downgrades the control plane, so prefer a newer patch. With the guard of
+Windlass, that revert also needs the annotation
+fleet.windlass.dev/allow-version on each node group.
+
 Rollout: fleet/patch-1
 From: v1.33.4
 To: v1.33.9
@@ -39,6 +44,11 @@ Windlass-Upgrade: uid-eu-1
 func TestMessageForPushRules(t *testing.T) {
 	repo := &fleetv1.ClusterRepositorySpec{Subject: "${change} chore(${cluster.name}): ${version}", AuthorName: "platform-bot", AuthorEmail: "bot@example.com", SignOff: true}
 	want := `CHG-1 ${version} chore(eu-1): v1.33.9
+
+To undo a node image, use windlass rollback. Reverting a new version
+downgrades the control plane, so prefer a newer patch. With the guard of
+Windlass, that revert also needs the annotation
+fleet.windlass.dev/allow-version on each node group.
 
 Rollout: fleet/patch-1
 To: v1.33.9

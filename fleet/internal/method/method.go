@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/gitops"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
@@ -207,6 +208,6 @@ func (u *Upgrade) setsTopologyImage() bool {
 // UnreadyFirst reports whether an upgrade starts with a machine that an earlier refresh has left NotReady. Otherwise a user's bypass of
 // the cluster's health would have no effect on that machine.
 func UnreadyFirst(cu *fleetv1.ClusterUpgrade) bool {
-	isRequested := cu.Spec.ClusterAPI == nil && cu.Spec.Urgent != nil && slices.Contains(cu.Spec.Urgent.Bypass, fleetv1.BypassHealth)
+	isRequested := observe.Traits(cu).InstallsSnap && cu.Spec.Urgent != nil && slices.Contains(cu.Spec.Urgent.Bypass, fleetv1.BypassHealth)
 	return cu.Spec.UnreadyFirst || isRequested
 }

@@ -41,14 +41,14 @@ func TestANewPolicyHasOnlyACheckThatCanRun(t *testing.T) {
 		flags, wantPrefix string
 		wantChecks        int
 	}{
-		"a workload is down":       {virtual.WorkloadsBroken, "", "", 1},
+		"a workload is down":       {virtual.WorkloadsBroken, "", "", 2},
 		"a cluster is unreachable": {virtual.WorkloadsUnreachable, "", warning + "mgmt/shop/eu-2: the workload cluster is unreachable\n", 0},
 		"from a file":              {virtual.WorkloadsAvailable, "-f ./fleet.yaml", warning + "files do not show whether the hub reaches the clusters; omit -f to test that\n", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text, warned := strings.CutPrefix(sessionWithWorkloads(t, c.state).windlass("policy new "+c.flags), c.wantPrefix)
 			enabled := strings.NewReplacer("# checks:", "checks:", "# - {name: workloads", "- {name: workloads").Replace(text)
-			for i, want := range []int{c.wantChecks, 1} {
+			for i, want := range []int{c.wantChecks, 2} {
 				drafted, err := files.Read(strings.NewReader([]string{text, enabled}[i]), "-")
 				if err != nil || !warned || len(drafted.Policies[0].Spec.Checks) != want || len(drafted.Checks) != 1 {
 					t.Errorf("want %d checks after %q, got %v:\n%s", want, c.wantPrefix, err, text)

@@ -102,7 +102,10 @@ func TestADraftThatFollowsChecksWorkloadsOrNamesTheMissingAccess(t *testing.T) {
 	for _, name := range []string{"us-1", "us-2", "us-3"} {
 		s.SetWorkloads("mgmt-us", name, virtual.WorkloadsAvailable)
 	}
-	s.prints("policy new --follow", "!Warning", "checks: - {name: workloads, at: AfterCluster} - {name: workloads, at: Soak, waves: [canaries]}")
+	out := s.prints("policy new --follow", "is a guess", "checks: - {name: workloads, at: AfterCluster} - {name: workloads, at: Soak, waves: [canaries]}")
+	if strings.Count(out, "Warning") != 1 {
+		t.Errorf("want only the warning about the canary:\n%s", out)
+	}
 }
 
 func TestADraftKeepsReplacedImages(t *testing.T) {

@@ -45,7 +45,7 @@ func Objects(ctx context.Context, c client.Reader, selector client.ListOption) (
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind)
 		if err := c.List(ctx, list, selector); err != nil && !LacksPolicies(kind, err) {
-			return nil, fmt.Errorf("listing the objects that windlass register has created: %w", err)
+			return nil, fmt.Errorf("listing the objects of registrations: %w", err)
 		}
 		for i := range list.Items {
 			all = append(all, &list.Items[i])

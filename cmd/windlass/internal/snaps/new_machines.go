@@ -63,7 +63,7 @@ func (c Cluster) Now() []string {
 		}
 		installs := parse(group.Snap.Installs)
 		if parse(r.target).Option != protocol.Channel && installs.Option == protocol.Channel && !r.isLaterThan(installs.Value) {
-			return release{} // No upgrade shows which channel is intended.
+			r.target = group.Snap.Installs // No upgrade shows that another channel is intended.
 		}
 		return r
 	})

@@ -86,3 +86,16 @@ func TestTheRegistrationDoesNotHelpWorkersThatGitDeclares(t *testing.T) {
 	c.Declared = true
 	wantOne(t, c.AfterUpgrade(cu), "does not change templates that Git")
 }
+
+func TestNewMachinesOfAnotherChannelAreNamed(t *testing.T) {
+	for installs, want := range map[string]string{
+		"channel=1.34-classic/stable": "",
+		"channel=1.34-classic":        "",
+		"channel=1.34-classic/edge":   "would install channel=1.34-classic/edge, although the cluster is upgraded from 1.34-classic/stable",
+	} {
+		t.Run(installs, func(t *testing.T) {
+			wc := cluster(fleetv1.SnapStatus{Source: fleetv1.SnapFromConfig, Installs: installs}, fleetv1.SnapStatus{})
+			wantOne(t, snaps.OtherChannels([]*fleetv1.WorkloadCluster{wc}, "${minor}-classic/stable"), want)
+		})
+	}
+}

@@ -1,3 +1,5 @@
+# Warning: mgmt-us/shop/us-1: the choice as a canary is a guess, since no label
+#   or name marks it as less important; review canaries.names.
 # Warning: the hub has no workload access in mgmt-eu, mgmt-us, so the draft does
 # not stop a release that breaks workloads. Register with --workload-access Read
 # and --namespaces, and draft again (docs/tasks/checks.md).
@@ -58,7 +60,8 @@ spec:
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
-  # Undo an image or a patch that breaks a cluster; Never waits for the next.
+  # Undo a node image that breaks a cluster, or a patch that its control plane
+  # has not run yet; Never waits for the next release.
   rollback: Patches
   # How long the owner of a cluster can defer its upgrade: two weeks.
   deferral: {max: 336h}
@@ -98,7 +101,7 @@ spec:
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
-    names: [mgmt-eu/shop/eu-1]
+    names: [mgmt-us/shop/us-1]
     # How long they must stay healthy before the first wave starts.
     soakDuration: 4h
   # The other clusters. Add earlier waves such as {name: early, percent: 10}.
@@ -123,7 +126,8 @@ spec:
   catchUp: {behind: Upgrade}
   # Continue after a late machine or a lost canary; Manual waits for you.
   recovery: Automatic
-  # Undo an image or a patch that breaks a cluster; Never waits for the next.
+  # Undo a node image that breaks a cluster, or a patch that its control plane
+  # has not run yet; Never waits for the next release.
   rollback: Patches
   # How long the owner of a cluster can defer its upgrade: two weeks.
   deferral: {max: 336h}
