@@ -24,7 +24,7 @@ func TestAnUnreadyNodeEndsABlockedUpgrade(t *testing.T) {
 	}{
 		"it is not deferred":                {broken, false, 29 * time.Minute, policy.Progressing, policy.ReasonEngineWaits},
 		"it fails at machine.timeout":       {broken, false, 30 * time.Minute, policy.Failed, policy.ReasonProgressDeadlineExceeded},
-		"manual recovery defers it":         {broken, true, 30 * time.Minute, policy.Holding, policy.ReasonEngineWaits},
+		"also with manual recovery":         {broken, true, 30 * time.Minute, policy.Failed, policy.ReasonProgressDeadlineExceeded},
 		"another cause defers it":           {"", false, 30 * time.Minute, policy.Holding, policy.ReasonEngineWaits},
 		"the engine has time for a repair":  {unrepaired, false, 9 * time.Minute, policy.Progressing, policy.ReasonEngineWaits},
 		"an earlier agent starts no repair": {unrepaired, false, 10 * time.Minute, policy.Holding, policy.ReasonRefreshNotStarted},
