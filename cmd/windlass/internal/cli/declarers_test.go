@@ -135,3 +135,25 @@ func TestAnApplicationThatIgnoresTheVersionIsSelectedAlsoWhileItCannotBeRead(t *
 	s.env.Run(2 * time.Minute)
 	s.expect("doctor", "!forbidden")
 }
+
+func TestCatalogAddCountsAClusterThatOnlyItsRepositorySelects(t *testing.T) {
+	s := newDeclaredSession(t)
+	s.create(&fleetv1.VersionCatalog{}, "{metadata: {name: images}, spec: {keepValuesFor: 720h}}")
+	s.addPolicy("prod", "target: {follow: {catalog: images}, clusterAPI: {values: [image]}}", "clusters: {all: true, continuouslyApplied: Omit}", oneWave)
+	s.expect("catalog add images "+guidePatch+" --value image=a", "applies to no cluster")
+	s.env.AddRepository()
+	s.expect("catalog add images "+guidePatch+" --value image=b", "applies to 1 cluster")
+	s.expect("policy new --follow --catalog image", `--catalog "image" is not a VersionCatalog of namespace fleet, which has images`)
+}
+
+func TestExplainHasThePresentValuesWithoutARecordOfAnUpgrade(t *testing.T) {
+	s := &gitSession{session: sessionWithClusters(t, virtual.Cluster{Name: "eu", Kind: virtual.Kamaji, ControlPlane: 1, Pools: []int{1}})}
+	s.env.Run(time.Minute)
+	s.expect("explain eu", "# KamajiControlPlane eu-cp version: v1.33.4 # MachineDeployment eu-md version: v1.33.4 infrastructureRef.name:")
+	s.write("eu.yaml", "{kind: KamajiControlPlane, metadata: {name: eu-cp}, spec: {version: v1.33.1}} # Shop")
+	s.expect("explain eu --manifest ./eu.yaml", "{version: v1.33.4}} # Shop", "MachineDeployment eu-md is not in this file")
+	s.addPolicy("prod", replaceTarget, "clusters: {all: true}", oneWave)
+	s.env.Run(time.Minute)
+	s.expect("explain eu", "still changing these values")
+	s.expect("explain eu --manifest ./eu.yaml", "is being upgraded", "!# Shop")
+}

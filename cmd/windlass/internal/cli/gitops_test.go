@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -223,4 +225,13 @@ func TestAVersionThatArrivesBeforeTheCommitIsALocalFailureWithAWayOut(t *testing
 	s.env.Run(3 * time.Hour)
 	s.expect("versions", "v1.36.7 3 ami-0b7")
 	s.expect("status", "No action required")
+}
+
+func TestAReviewTimeoutWithoutABranchIsWarnedOf(t *testing.T) {
+	s := newGitSession(t)
+	s.serve()
+	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.ReviewTimeout = &metav1.Duration{Duration: time.Hour} })
+	s.expect("doctor", "without a review")
+	s.editRepository(func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
+	s.expect("doctor", "!without a review")
 }
