@@ -109,6 +109,8 @@ var situations = map[string]func(*situation){
 	},
 	"Put a fleet on automatic patches": func(s *situation) {
 		s.useTutorialFleet(virtual.Kubeadm)
+		s.RegisterRollbackPatches("mgmt-eu", true)
+		s.RegisterRollbackPatches("mgmt-us", true)
 		wantDraft(s.t, firstPage, s.windlass("policy", "new", "--follow"))
 		s.record("policy new --follow")
 		s.run("policy", "plan", "apply")
