@@ -21,6 +21,9 @@ func (p *Registrar) checkUpgrades(ctx context.Context, old *fleetv1.ManagementCl
 		return nil
 	}
 	continues := func(cu *fleetv1.ClusterUpgrade) bool {
+		if !overlap(old.Spec.Namespaces, []string{cu.Spec.Cluster.Namespace}) {
+			return true // It is left from an earlier registration, and has no access to lose.
+		}
 		if len(r.Spec.Namespaces) > 0 && !slices.Contains(r.Spec.Namespaces, cu.Spec.Cluster.Namespace) {
 			return p.isDeleted(ctx, cu.Spec.Cluster.Namespace) // Nothing is left to clean up then.
 		}
