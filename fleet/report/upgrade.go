@@ -81,7 +81,7 @@ func Upgrade(cu *fleetv1.ClusterUpgrade, in Input, now time.Time) fleetv1.Cluste
 	var changes machineChanges
 	if in.Seen {
 		s.DeferredSince = since(step.DeferralCounts, s.DeferredSince, at)
-		changes = setProgress(&s, in, wasUnreachable(cu.Status) || cu.Status.Reason == policy.ReasonClusterPaused, at)
+		changes = setProgress(&s, in, wasInterrupted(cu.Status), at)
 	}
 	restart := len(changes.ended) > 0 || !s.LastProgressAt.Equal(cu.Status.LastProgressAt) ||
 		s.StartedAt == nil || step.Starts
@@ -384,4 +384,9 @@ func setConditions(conditions *[]metav1.Condition, c metav1.Condition, ready, re
 // setNoInstance records that the new machines get no instance, until another machine is upgraded.
 func setNoInstance(cu *fleetv1.ClusterUpgrade, s *fleetv1.ClusterUpgradeStatus, step cluster.Step) {
 	s.NoInstance = step.NoInstance && (step.Phase == policy.Failed || s.LastProgressAt.Equal(cu.Status.LastProgressAt))
+}
+
+// wasInterrupted reports whether the time since a status says nothing about the duration of a machine.
+func wasInterrupted(s fleetv1.ClusterUpgradeStatus) bool {
+	return wasUnreachable(s) || s.Reason == policy.ReasonClusterPaused
 }

@@ -49,10 +49,7 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 	applies := func(wave string) bool { return slices.Contains(waves, wave) }
 	for _, rule := range rc.fleet.CheckRules {
 		state, changed := rc.checks[rule.Name]
-		if rule.At == policy.AfterMachine { // Only its run after the last machine is simulated.
-			rule.At = policy.AfterCluster
-		}
-		if !changed || rule.At != at || len(rule.Waves) > 0 && !slices.ContainsFunc(rule.Waves, applies) {
+		if !changed || simulatedPoint(rule.At) != at || len(rule.Waves) > 0 && !slices.ContainsFunc(rule.Waves, applies) {
 			continue
 		}
 		c := policy.Check{Name: rule.Name, At: at, Cluster: rc.path, Result: policy.CheckPassed, Since: state.transitionTime, ObservedAt: rc.now, Done: true}
@@ -70,6 +67,14 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 		all = append(all, c)
 	}
 	return all
+}
+
+// simulatedPoint runs a check between machines only after the last one.
+func simulatedPoint(at policy.CheckPoint) policy.CheckPoint {
+	if at == policy.AfterMachine {
+		return policy.AfterCluster
+	}
+	return at
 }
 
 // withRecoveryPeriod keeps a check that has failed since a time from being final, while automatic recovery waits for it.

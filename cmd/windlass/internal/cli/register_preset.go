@@ -20,7 +20,7 @@ import (
 const patchesPreset = "--access=Upgrade --cluster-api --rollback-patches --guard-versions --workload-access=Read --renew-token"
 
 // presetGrants explains the flags of presets.
-var presetGrants = map[string]string{
+var presetGrants = map[string]string{ //nolint:gosec // --renew-token is a flag, not a credential
 	"--access=Upgrade":       "read clusters, and upgrade them in place",
 	"--cluster-api":          "change versions, which replaces machines",
 	"--rollback-patches":     "return a node group to an earlier patch",
