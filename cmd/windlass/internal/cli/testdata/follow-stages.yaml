@@ -31,7 +31,8 @@ spec:
       matchExpressions:
       - {key: "env", operator: In, values: [staging]}
     # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
-    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them without one.
+    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them
+    # without one.
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
@@ -97,7 +98,8 @@ spec:
       matchExpressions:
       - {key: "env", operator: NotIn, values: [staging]}
     # Flux, Argo CD or an operator would undo an upgrade, so their clusters need
-    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them without one.
+    # a ClusterRepository (docs/platforms/gitops.md). Include upgrades them
+    # without one.
     continuouslyApplied: Omit
   canaries:
     # Upgraded before all others; by names or selector, or none: true.
