@@ -76,13 +76,15 @@ func (c *cluster) losesItsNamespace(ctx context.Context) {
 	Expect(err).To(HaveOccurred())
 	Expect(refusal).To(ContainSubstring("being upgraded"))
 
-	Expect(kubectl(ctx, "", "delete", "namespace", c.Name, "--wait=false")).Error().NotTo(HaveOccurred())
+	// The contents of a namespace are deleted in any order. If the Cluster went first, the hub would see that and end the upgrade.
+	Expect(kubectl(ctx, "", "delete", "rolebindings", "--all", "--namespace="+c.Name)).Error().NotTo(HaveOccurred())
 	Eventually(ctx, c.required).Should(ContainElement(ContainSubstring(fleetv1.NamespaceForbiddenReason)))
 	Eventually(ctx, c.upgrades).Should(ContainElement(ContainSubstring(policy.ReasonMemberUnreachable)))
 	Eventually(ctx, func() (string, error) {
 		return kubectl(ctx, "", "get", "workloadclusters", "--namespace="+env.HubNamespace, "--kubeconfig="+kubeconfig(hub.Server),
 			`--output=jsonpath={range .items[*]}{.spec.cluster.name}={.status.conditions[?(@.type=="Healthy")].status} {end}`)
 	}).Should(Equal("doomed=Unknown drafted=True"))
+	Expect(kubectl(ctx, "", "delete", "namespace", c.Name, "--wait=false")).Error().NotTo(HaveOccurred())
 
 	status := windlass(ctx, "status")
 	Expect(inMember(ctx, "register", member, printedFlag(status, "--namespaces"), "--timeout=5m")).To(ContainSubstring("the deleted namespace " + c.Name))
