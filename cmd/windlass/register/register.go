@@ -218,8 +218,8 @@ func (p *Registrar) refuseWhileUpgrading(ctx context.Context, name, because stri
 		return err
 	}
 	const shown = 3
-	return fmt.Errorf("%s of %s being upgraded (%s), with annotations that only the hub removes: %s. Wait until the upgrades "+
-		"finish, or cancel their rollouts with %s cancel <rollout> -n %s", format.Plural(len(clusters), "cluster"), name,
+	return fmt.Errorf("%s has %s being upgraded (%s), with annotations that only the hub removes: %s. Wait until the upgrades "+
+		"finish, or cancel their rollouts with %s cancel <rollout> -n %s", name, format.Plural(len(clusters), "cluster"),
 		text.Abbreviate(clusters, shown), because, p.Program, p.Hub.Namespace)
 }
 

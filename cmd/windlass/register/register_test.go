@@ -230,7 +230,7 @@ func TestClustersThatAreBeingUpgradedKeepTheRegistration(t *testing.T) {
 	if _, err := w.register(register.Options{}); err != nil {
 		t.Errorf("a new token: %v", err)
 	}
-	const says = "1 cluster of mgmt-eu being upgraded (shop/eu-1 by rollout k8s-1-33-7c2f1)"
+	const says = "mgmt-eu has 1 cluster being upgraded (shop/eu-1 by rollout k8s-1-33-7c2f1)"
 	if _, err := w.register(register.Options{Settings: register.Settings{Namespaces: []string{"bank"}}}); err == nil || !strings.Contains(err.Error(), says) {
 		t.Errorf("without the namespace of that cluster: %v", err)
 	}
