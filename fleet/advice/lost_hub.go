@@ -66,7 +66,9 @@ func (a advisor) leftBroken(p *fleetv1.RolloutPolicy, listed []Item) (items []It
 		if c := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.HealthyCondition); c != nil && c.Status == metav1.ConditionFalse {
 			why = action(clusterBroken, c.Message, &c.LastTransitionTime)
 		}
-		item := s.item(clusterBroken, "cluster "+s.label()+" is broken after an upgrade that the hub has no record of, and its repair has not started", Cause{l.Cluster, why})
+		// Another policy may have a record of that upgrade.
+		what := "cluster " + s.label() + " is broken after an upgrade that policy " + p.Name + " has no record of, and its repair has not started"
+		item := s.item(clusterBroken, what, Cause{l.Cluster, why})
 		item.Steps = s.repairSteps(wc)
 		items = append(items, item)
 	}
@@ -140,10 +142,14 @@ func startWaitingRelease(s subject) []Step {
 	return nil
 }
 
-// publishImage does not apply to a blocked version, which no rollout would install.
+// publishImage applies only to a version that a rollout would install: one that the policy has, and that is not blocked.
 func publishImage(s subject) []Step {
+	target := s.ownPolicy().Spec.Target
+	if target.Follow == nil && target.Version != s.version && !slices.Contains(target.Versions, s.version) {
+		return nil
+	}
 	step := Step{When: "publish the previous image or a corrected one", Verb: "catalog add", Args: []string{s.catalogName(), s.version}}
-	for _, name := range s.ownPolicy().Spec.Target.ClusterAPI.ValueNames() {
+	for _, name := range target.ClusterAPI.ValueNames() {
 		step.Flags = append(step.Flags, "--value", name+"=…")
 	}
 	isBlocked := observe.ReleasesOf(s.Series(s.ownPolicy()).Catalog).Block(s.version) != ""

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -337,5 +338,26 @@ func TestAFailureInGitRequiresActionAfterARestore(t *testing.T) {
 			f.wantFleet(2*time.Hour, 1, initial)
 			f.wantAdvice("^$")
 		})
+	}
+}
+
+func TestAPolicyAsksForNoImageOfAVersionThatItDoesNotInstall(t *testing.T) {
+	t.Parallel()
+	f := copiedFleet(t)
+	f.edit(func(s *fleetv1.RolloutPolicySpec) {
+		s.Target = fleetv1.Target{Version: newVersion, ValuesFrom: "upstream", ClusterAPI: s.Target.ClusterAPI}
+	})
+	f.forgeFailure("eu1", "eu1", firstImage)
+
+	type advised struct{ What, FirstStep string }
+	var got []advised
+	for _, item := range f.wantAdvice("ClusterBroken") {
+		if item.Reason == "ClusterBroken" {
+			got = append(got, advised{item.What, item.Steps[0].Verb})
+		}
+	}
+	want := []advised{{"cluster mgmt/shop/eu1 is broken after an upgrade that policy k8s has no record of, and its repair has not started", "describe"}}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("required actions (-want +got):\n%s", diff)
 	}
 }
