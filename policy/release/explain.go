@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/internal/lists"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -16,6 +17,9 @@ import (
 // explained returns the outcome of a step for the status. If it has nothing to start, that names a release which needs a user.
 func (s *step) explained() Outcome {
 	o := s.withLaterRelease()
+	if newest, found := s.installedByOthers(o); found {
+		o = Outcome{Rule: o.Rule, Reason: policy.ReasonNoNewerVersion, Message: "no cluster needs " + newest}
+	}
 	hasNamedRollout := s.policy.Following == nil && s.Last.Name != ""
 	o.Relevant = s.needed || hasNamedRollout
 	if !s.needed && o.Reason == policy.ReasonStepCancelled {
@@ -47,6 +51,19 @@ func (s *step) withLaterRelease() Outcome {
 	}
 	o.NotBefore = waiting.Until
 	return o.showing(Offer{Version: next.Version, Waiting: waiting})
+}
+
+// installedByOthers returns the newest release of a step if its clusters have that without a rollout, as after the minor upgrade of
+// another policy. A wait for minAge or for staging then delays nothing, and the latter would never end.
+func (s *step) installedByOthers(o Outcome) (newest string, found bool) {
+	waits := o.Reason == policy.ReasonVersionTooNew || o.Reason == policy.ReasonVersionNotVerified
+	unblocked := lists.Filter(s.Releases, func(r plan.Release) bool { return !r.Blocked })
+	if !waits || s.Last.Name != "" || s.TakesMinorUpgrades || len(unblocked) == 0 {
+		return "", false
+	}
+	r := slices.MaxFunc(unblocked, func(a, b plan.Release) int { return version.CompareReleases(a.Version, b.Version) })
+	preview := s.policy.Preview(Proposal{Action: Start, Version: r.Version, Retained: r.Retained})
+	return r.Version, preview.AtTarget && !s.isUseful(preview) && len(preview.Ineligible) == 0
 }
 
 func (o Outcome) showing(offer Offer) Outcome {

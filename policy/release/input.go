@@ -27,7 +27,8 @@ type Policy struct {
 	Clusters []Cluster
 	// InventoryLags means that a cluster that was upgraded a moment ago is not yet recorded as such.
 	InventoryLags bool
-	// Preview plans a rollout without creating it. That reads the whole fleet, so Next asks only about one that it would start.
+	// Preview plans a rollout without creating it. That reads the whole fleet, so Next asks only about one that it would start,
+	// and about the first of a step.
 	Preview func(Proposal) Preview
 }
 

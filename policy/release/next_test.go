@@ -229,9 +229,20 @@ func TestClustersWithoutAStepAreIneligible(t *testing.T) {
 func TestAReleaseThatNoClusterNeedsHidesNoNewerOne(t *testing.T) {
 	patched := func(p *release.Policy) {
 		p.Steps[0] = release.Step{Minor: 33, Releases: []plan.Release{{Version: "v1.33.7"}}}
-		previews(release.Preview{AtTarget: true})(p)
+		p.Preview = func(proposal release.Proposal) release.Preview {
+			if proposal.Version == "v1.33.7" {
+				return release.Preview{AtTarget: true}
+			}
+			return release.Preview{Upgrades: 1}
+		}
 	}
 	firstImage := func(p *release.Policy) {
+		p.Preview = func(proposal release.Proposal) release.Preview {
+			if proposal.Retained == "installed" {
+				return release.Preview{AtTarget: true}
+			}
+			return release.Preview{Upgrades: 1}
+		}
 		p.Steps[0].Releases = []plan.Release{{Version: "v1.33.7", ValuesSince: noon}, {Version: "v1.33.7", Retained: "installed"}}
 	}
 	cases{
@@ -242,4 +253,20 @@ func TestAReleaseThatNoClusterNeedsHidesNoNewerOne(t *testing.T) {
 	if diff := cmp.Diff(noon.Add(71*time.Hour), release.Next(following(patched, minAge, newPatch), noon).Recheck); diff != "" {
 		t.Errorf("the next decision (-want +got):\n%s", diff)
 	}
+}
+
+func TestAReleaseThatAnotherPolicyHasInstalledDoesNotWait(t *testing.T) {
+	first := func(p *release.Policy) {
+		p.Steps[0] = release.Step{Minor: 33, Releases: []plan.Release{{Version: "v1.33.7", FirstSeen: noon}}}
+	}
+	afterStaging := func(p *release.Policy) { p.Following.After = "staging" }
+	installed := previews(release.Preview{AtTarget: true})
+	besideIneligible := previews(release.Preview{AtTarget: true, Ineligible: []plan.Ineligible{{Path: "us"}}})
+	cases{
+		"for minAge":                   {following(first, minAge, installed), "NoNewerVersion"},
+		"for staging":                  {following(first, afterStaging, installed), "NoNewerVersion"},
+		"unless a cluster lacks it":    {following(first, afterStaging), "VersionNotVerified v1.33.7"},
+		"or may lack it":               {following(first, minAge, besideIneligible), "VersionTooNew v1.33.7"},
+		"or may get it from its minor": {following(first, minAge, installed, func(p *release.Policy) { p.Steps[0].TakesMinorUpgrades = true }), "VersionTooNew v1.33.7"},
+	}.run(t)
 }

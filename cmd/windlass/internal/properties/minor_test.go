@@ -49,6 +49,19 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 	})
 }
 
+func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
+	onRoutes(t, routes, func(f *stagedFleet) {
+		f.applyMinor("")
+		f.Run(time.Minute)
+		f.approveMinor()
+		f.wantOnly(3*time.Hour, nextMinor, f.clusters...)
+		f.want("status", "^No action required", "!NEXT VERSIONS")
+		f.publish("v1.34.3")
+		f.Run(61 * time.Minute)
+		f.want("status", "production v1.34.3 - policy staging has not verified", "staging v1.34.3 .*minAge")
+	})
+}
+
 func TestATeamThatStaysBehindKeepsItsPatchesAndAllKeepTheirWindows(t *testing.T) {
 	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
 		f.editBoth(atOnce)
