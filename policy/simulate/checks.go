@@ -49,7 +49,8 @@ func (rc *rolloutCluster) checksOfWaves(at policy.CheckPoint, reached time.Time,
 	applies := func(wave string) bool { return slices.Contains(waves, wave) }
 	for _, rule := range rc.fleet.CheckRules {
 		state, changed := rc.checks[rule.Name]
-		if !changed || simulatedPoint(rule.At) != at || len(rule.Waves) > 0 && !slices.ContainsFunc(rule.Waves, applies) {
+		inWaves := len(rule.Waves) == 0 || slices.ContainsFunc(rule.Waves, applies)
+		if !changed || simulatedPoint(rule.At) != at || !inWaves {
 			continue
 		}
 		c := policy.Check{Name: rule.Name, At: at, Cluster: rc.path, Result: policy.CheckPassed, Since: state.transitionTime, ObservedAt: rc.now, Done: true}

@@ -42,7 +42,9 @@ func (m Member) readGrants(ctx context.Context, r Registration) (grants, error) 
 	all := grants{}
 	add := func(namespace string, role rbacv1.RoleRef, subjects []rbacv1.Subject) {
 		for _, s := range subjects {
-			if name := strings.TrimSuffix(role.Name, r.Identity.Suffix); s.Namespace == system && (s.Name == r.Identity.account() || s.Name == registered.AgentAccount) {
+			isOwn := s.Name == r.Identity.account() || s.Name == registered.AgentAccount
+			if s.Namespace == system && isOwn {
+				name := strings.TrimSuffix(role.Name, r.Identity.Suffix)
 				for _, included := range append([]string{name}, formerRoles[name]...) {
 					all[included] = append(all[included], namespace)
 				}

@@ -48,37 +48,9 @@ func policyCommand(o *options) *cobra.Command {
 				upgrade.Name = strings.Join(args, "")
 				return o.draftMinor(c, upgrade, paths)
 			}
-			if err := checkDraftFlags(request); err != nil {
-				return err
-			}
-			objects, namespace, err := o.draftInput(c, paths)
-			if err != nil {
-				return err
-			}
-			request.Namespace, request.Name = namespace, strings.Join(args, "")
+			request.Name = strings.Join(args, "")
 			request.Window = strings.Join(windows, ";")
-			request.HubFlags = hubFlags(c)
-			result, err := request.Generate(objects, o.Now(), func(clusters []*fleetv1.WorkloadCluster) error {
-				err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
-				if len(paths) == 0 {
-					err = o.probeWorkloads(c, clusters)
-				}
-				if err != nil {
-					// A comment keeps the YAML valid if both streams are redirected.
-					c.PrintErrln("# Warning: the check of workloads is commented out:", format.Line(err.Error()))
-				}
-				return err
-			})
-			if err := cmp.Or(err, c.Context().Err()); err != nil {
-				return err
-			}
-			printWarnings(c, result)
-			if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
-				warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
-			}
-			printSteps(c, result.Steps)
-			_, err = io.WriteString(c.OutOrStdout(), result.YAML)
-			return err
+			return o.draftPolicy(c, request, paths)
 		},
 	}
 	generate.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File with the output of windlass inventory -o yaml, or - for standard input")
@@ -86,6 +58,40 @@ func policyCommand(o *options) *cobra.Command {
 	minorFlags(generate.Flags(), &upgrade)
 	command.AddCommand(generate)
 	return command
+}
+
+// draftPolicy prints a policy, and on standard error its warnings and further steps.
+func (o *options) draftPolicy(c *cobra.Command, request draft.Request, paths []string) error {
+	if err := checkDraftFlags(request); err != nil {
+		return err
+	}
+	objects, namespace, err := o.draftInput(c, paths)
+	if err != nil {
+		return err
+	}
+	request.Namespace = namespace
+	request.HubFlags = hubFlags(c)
+	result, err := request.Generate(objects, o.Now(), func(clusters []*fleetv1.WorkloadCluster) error {
+		err := errors.New("files do not show whether the hub reaches the clusters; omit -f to test that")
+		if len(paths) == 0 {
+			err = o.probeWorkloads(c, clusters)
+		}
+		if err != nil {
+			// A comment keeps the YAML valid if both streams are redirected.
+			c.PrintErrln("# Warning: the check of workloads is commented out:", format.Line(err.Error()))
+		}
+		return err
+	})
+	if err := cmp.Or(err, c.Context().Err()); err != nil {
+		return err
+	}
+	printWarnings(c, result)
+	if request.Follow && len(paths) == 0 { // The clusters in a file may not be registered at all.
+		warnOfWorkloadAccess(c, result.WithoutWorkloadAccess)
+	}
+	printSteps(c, result.Steps)
+	_, err = io.WriteString(c.OutOrStdout(), result.YAML)
+	return err
 }
 
 // printWarnings prints those of a draft as comments.
