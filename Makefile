@@ -109,8 +109,8 @@ test-scenarios: ## Run all scenarios and property tests in virtual time, each wi
 test-suites: build binaries ## Run the integration suites that make test omits.
 	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
 
-# Packages whose tests leave variants to test-sweeps.
-SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / {print $$NF}')
+# Packages whose tests leave variants to test-sweeps. The property tests run separately, with another seed.
+SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / && !/\/properties$$/ {print $$NF}')
 test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test-long omits.
 	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
 	@go test -vet=off -timeout 80m $(SAMPLED)
