@@ -9,8 +9,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 )
@@ -141,5 +144,28 @@ func TestTheChartHasAllRolloutsOfAPolicy(t *testing.T) {
 		if err != nil || !bytes.Contains(svg, []byte(want)) {
 			t.Errorf("the chart lacks %q: %v", want, err)
 		}
+	}
+}
+
+func TestPlanPrintsTheRolloutOfStagingOnce(t *testing.T) {
+	path := file(t, "fleet.yaml", twoClusters()+staged)
+	for name, c := range map[string]struct {
+		policy string
+		want   []string
+	}{
+		"for all policies of a file": {"", []string{"p", "staging"}},
+		"for production alone":       {"p", []string{"staging", "p"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			plan := dryrun.Plan{Common: common(path)}
+			plan.Policy = c.policy
+			var got []string
+			for _, match := range regexp.MustCompile(`(?m)^RolloutPolicy fleet/(\w+): upgrade to`).FindAllStringSubmatch(planned(t, plan), -1) {
+				got = append(got, match[1])
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("plans (-want +got):\n%s", diff)
+			}
+		})
 	}
 }

@@ -58,7 +58,7 @@ func (p Plan) Run(out io.Writer, now time.Time, hub func(namespace string) (*fil
 			_, _ = io.WriteString(out, "\n")
 		}
 		r := request{objects: objects, fromFiles: &fromFiles, in: simulate.Input{From: from, Approved: true, Quiet: true}, zone: zone, repositories: p.Repositories}
-		commands, err := p.print(out, r, observe.ByName(stored.Policies)[name])
+		commands, err := p.print(out, r, observe.ByName(stored.Policies)[name], names)
 		// A policy also fails with the error of the one that it follows.
 		if err != nil && !slices.ContainsFunc(errs, func(earlier error) bool { return earlier.Error() == err.Error() }) {
 			errs = append(errs, err)
@@ -137,8 +137,8 @@ func (p Plan) policies(fromFiles *files.Objects) []string {
 }
 
 // print omits the register commands from text and returns them, so that they are printed once for all policies.
-// stored is the policy on the hub, or nil.
-func (p Plan) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy) (register []string, err error) {
+// stored is the policy on the hub, or nil. planned are the names of all policies that are printed.
+func (p Plan) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy, planned []string) (register []string, err error) {
 	if cmp.Or(p.Output, "text") == "text" && len(p.Files) > 0 {
 		r.stored = stored
 		r.edits = out
@@ -155,8 +155,11 @@ func (p Plan) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy) (re
 	if cmp.Or(p.Output, "text") == "text" {
 		register = o.Register
 		o.Register = nil
-		for _, step := range o.Steps {
+		for i, step := range o.Steps {
 			step.Plan.Register = nil
+			if step.Policy != o.Policy && slices.Contains(planned, step.Policy) { // The plan of staging is printed once, as its own.
+				o.Steps[i].Plan = nil
+			}
 		}
 	}
 	return register, p.printForecast(out, r, o)

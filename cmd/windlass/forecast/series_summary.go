@@ -228,11 +228,14 @@ func (s StepSummary) Text(w io.Writer, zone *time.Location) error {
 	return nil
 }
 
-// Text writes the plan or the simulation of each step, and then one line for each step.
+// Text writes the plan or the simulation of each step that has one, and then one line for each step.
 func (o SeriesSummary) Text(w io.Writer, zone *time.Location) error {
 	p, rows := &printer{zone: zone}, [][]any{{"STEP", "POLICY", "VERSION", "UPGRADED", "START", "END", "RESULT"}}
 	for i, s := range o.Steps {
 		rows = append(rows, []any{i + 1, s.Policy, s.release(), fmt.Sprintf("%d of %d", s.Succeeded, s.Planned), p.formatTime(s.StartedAt), p.formatTime(s.EndedAt), s.Phase})
+		if s.Plan == nil && s.Simulation == nil {
+			continue
+		}
 		p.line("STEP %d: %s", i+1, s.release())
 		step := s.with(registrations{}) // They are printed once, below.
 		if step.Plan != nil && slices.ContainsFunc(o.Steps[:i], StepSummary.hasReviews) {
