@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -101,7 +102,7 @@ func (s *hubView) nextOf(c *cluster) *nextVersion {
 		for _, step := range observe.NextReleases(p, c.Release.Version) {
 			starts := step.NotBefore != nil || isUpcoming(step.Reason)
 			if starts && !p.Spec.Paused && step.Gain != release.GainsMinor && s.Selects(p, c.Object) {
-				return &nextVersion{PolicyStep: step.PolicyStep, Policy: p.Name, NextImage: s.imageOf(p, step.Next)}
+				return &nextVersion{PolicyStep: releases.WithEarliestStart(step.PolicyStep), Policy: p.Name, NextImage: s.imageOf(p, step.Next)}
 			}
 		}
 	}

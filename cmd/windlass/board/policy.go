@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -136,7 +137,7 @@ func (s *hubView) wayOf(p *fleetv1.RolloutPolicy, row releaseRow, ro *fleetv1.Ro
 	}
 	isNext := func(step fleetv1.PolicyStep) bool { return step.Next == row.Version }
 	if i := slices.IndexFunc(p.Status.Steps, isNext); i >= 0 && row.Installed == 0 {
-		w.Next = &p.Status.Steps[i]
+		w.Next = new(releases.WithEarliestStart(p.Status.Steps[i]))
 	}
 	return w
 }

@@ -183,8 +183,10 @@ func (s *hubView) nextVersions() (all []nextVersion) {
 			steps = []fleetv1.PolicyStep{s.onlyStep(p)}
 		}
 		for _, step := range steps {
-			next := nextVersion{PolicyStep: step, Policy: s.Qualify(p.Namespace, p.Name), NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next)}
-			next.PolicyLink = policyLink(p.Namespace, p.Name)
+			next := nextVersion{
+				PolicyStep: releases.WithEarliestStart(step), Policy: s.Qualify(p.Namespace, p.Name), PolicyLink: policyLink(p.Namespace, p.Name),
+				NextImage: s.imageOf(s.Policy(p.Namespace, p.Name), step.Next),
+			}
 			if ro := s.Rollout(p.Namespace, step.Rollout); ro != nil {
 				next.Link, next.Phase, next.Image = rolloutLink(p.Namespace, step.Rollout), ro.Status.Phase, images.Label(ro.Spec.Target)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -26,7 +27,7 @@ func (r Report) NextVersions() (all []NextVersion) {
 	for _, p := range r.Policies {
 		for _, step := range p.Steps {
 			if step.Next != "" || step.Reason == policy.ReasonStepCancelled {
-				all = append(all, NextVersion{r.name(p.Namespace, p.Name), step})
+				all = append(all, NextVersion{r.name(p.Namespace, p.Name), releases.WithEarliestStart(step)})
 			}
 		}
 	}

@@ -114,7 +114,8 @@ type PolicyStep struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Withdrawn string `json:"withdrawn,omitempty"`
-	// notBefore is the earliest start of next, if that is known.
+	// notBefore is when the wait of next ends, if that is known. With the reason VersionNotVerified it is the time of
+	// follow.afterTimeout, and a verification ends the wait sooner.
 	// +optional
 	NotBefore *metav1.Time `json:"notBefore,omitempty"`
 	// reason explains why the next version is waiting, or why there is none.

@@ -2259,8 +2259,9 @@ spec:
                       maxLength: 64
                       type: string
                     notBefore:
-                      description: notBefore is the earliest start of next, if that
-                        is known.
+                      description: |-
+                        notBefore is when the wait of next ends, if that is known. With the reason VersionNotVerified it is the time of
+                        follow.afterTimeout, and a verification ends the wait sooner.
                       format: date-time
                       type: string
                     phase:
