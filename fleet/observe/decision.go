@@ -57,6 +57,8 @@ type Steps struct {
 	// Selected counts the clusters of the policy, and Ineligible names those that no step includes.
 	Selected   int
 	Ineligible []string
+	// Canaries counts the selected clusters that the policy names or selects as canaries.
+	Canaries int
 	// Problem is why the policy is not ready.
 	Problem policy.Waiting
 	// Recheck is when the decision changes without an event; zero if it does not.
@@ -133,6 +135,11 @@ func (c *converter) steps(selection release.Selection, v release.Verdict) Steps 
 		return Steps{Steps: c.series.Policy.Status.Steps, Problem: selection.Problem}
 	}
 	steps := Steps{Selected: len(selection.Candidates), Start: c.specOf(v.Start), Ineligible: v.Ineligible, Recheck: v.Recheck}
+	for i := range selection.Candidates {
+		if selection.Candidates[i].CanaryMatch {
+			steps.Canaries++
+		}
+	}
 	for _, s := range v.Steps[:min(len(v.Steps), fleetv1.MaxSteps)] {
 		steps.Steps = append(steps.Steps, fleetv1.PolicyStep{
 			Minor: release.MinorName(s.Minor), Rollout: s.Rollout, Version: s.Version, Values: s.Values, Phase: fleetv1.RolloutPhase(s.Phase),

@@ -28,7 +28,8 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 	p := series.Policy
 	s := fleetv1.RolloutPolicyStatus{
 		Conditions: slices.Clone(p.Status.Conditions), ObservedGeneration: p.Generation, Target: "versions=" + strings.Join(p.Spec.Target.Versions, ","),
-		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Steps: d.Steps, Verified: series.VerifiedForFollowers(now),
+		Number: observe.NextNumber(p, series.Rollouts) - 1, Selected: int32(d.Selected), Canaries: int32(d.Canaries), Steps: d.Steps,
+		Verified:       series.VerifiedForFollowers(now),
 		Unverified:     observe.Unverified(p, series.Rollouts),
 		Artifacts:      observe.Artifacts(p, series.Rollouts),
 		Suspensions:    p.Status.Suspensions,
