@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
@@ -19,7 +18,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
-	"github.com/windlass-dev/windlass/policy"
 )
 
 const (
@@ -166,118 +164,12 @@ func (p *page) formatReason(why *Why) string {
 	return strings.TrimSuffix(text+": "+format.Line(why.Message), ": ")
 }
 
-// overview shows the rollouts that have not ended, and the clusters that run or wait for a reason of their own. It reports
-// whether there are any that wait.
-func (p *page) overview() (waits bool) {
-	var rollouts, running, waiting []format.Row
-	for _, ro := range p.Rollouts {
-		waiting = append(waiting, p.behindRows(ro)...)
-		if ro.ended() && !ro.stopping() {
-			continue
-		}
-		why := ro.Why.line()
-		if ro.Why.requiresAction() {
-			why = ro.Why.Reason // its message is printed above
-		}
-		done := Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
-		rollouts = append(rollouts, format.Row{Cells: []string{
-			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(ro.Why), p.until(p.withVerdict(ro)), why,
-		}})
-		running = append(running, p.rows(ro, Cluster.running, func(c Cluster) []string {
-			return []string{c.Done().String(), p.since(c.Why)}
-		})...)
-		waits := func(c Cluster) bool { return c.waiting() || c.isHolding() && c.Why.same(ro.Why) }
-		waiting = append(waiting, p.rows(ro, waits, func(c Cluster) []string {
-			return []string{p.since(c.Why), p.until(c.Why)}
-		})...)
-	}
-	p.table("ROLLOUTS", "ROLLOUT DONE SINCE UNTIL WHY", rollouts)
-	p.table("RUNNING", "CLUSTER MACHINES SINCE WHY", running)
-	p.table("WAITING", "CLUSTER SINCE UNTIL WHY", waiting)
-	p.partiallyUpgraded()
-	return len(waiting) > 0
-}
-
-func (p *page) partiallyUpgraded() {
-	var names []string
-	for _, ro := range p.Rollouts {
-		for c := range ro.Clusters {
-			if c.PartiallyUpgraded && c.isHolding() {
-				names = append(names, p.name(c.Namespace, c.Name))
-			}
-		}
-	}
-	if len(names) > 0 {
-		p.wrap("\n", "", "Partially upgraded: "+policy.JoinNames(names)+"; "+policy.PartialUpgradeWarning+".")
-	}
-}
-
 func (p *page) recoveries() {
 	for _, ro := range p.Rollouts {
 		for _, a := range ro.Recoveries {
 			p.wrap("\n", "  ", fmt.Sprintf("Automatic recovery in rollout %s: %s; %s.", p.name(ro.Namespace, ro.Name), a.Reason, a.Message))
 		}
 	}
-}
-
-// behindRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.
-func (p *page) behindRows(ro Rollout) []format.Row {
-	var rows []format.Row
-	for _, of := range ro.Behind {
-		until, why := eventOf(policy.ReasonWaiting), "the hub upgrades it in a separate rollout, an hour after "+ro.Name
-		switch {
-		case !ro.ended():
-			why = "rollout " + ro.Name + " does not upgrade it, and must end first"
-		case ro.Phase == string(fleetv1.RolloutCancelled):
-			until = none
-			why = "rollout " + ro.Name + " was cancelled; a restart or the next release includes it"
-		case of.Why != nil: // A catch-up omits it.
-			until = none
-			why = "rollout " + ro.Name + " has skipped it; a restart or the next release includes it"
-		}
-		rows = append(rows, format.Row{Cells: []string{of.Cluster, none, until, "behind: " + why}})
-	}
-	return rows
-}
-
-// rows returns rows for the clusters of a rollout that match a predicate, and counts the omitted clusters with the same reason.
-func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []string) []format.Row {
-	var rows []format.Row
-	var reasons []string
-	left := map[string]int{}
-	for c := range ro.Clusters {
-		if !is(*c) || c.Branch != "" { // Proposals have a list of their own.
-			continue
-		}
-		why := c.whyWithError()
-		if left[why.Reason]++; left[why.Reason] > shown {
-			continue
-		}
-		if left[why.Reason] == shown {
-			reasons = append(reasons, why.Reason)
-		}
-		name := p.name(c.Namespace, c.Name)
-		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(*c), []string{c.listReason(ro)})})
-	}
-	for _, reason := range reasons {
-		if more := left[reason] - shown; more > 0 {
-			text := fmt.Sprintf("and %d more: %s; %s lists them", more, reason, hint.ForHub("windlass status", p.HubFlags)+" "+ro.Policy+" -n "+ro.Namespace)
-			rows = append(rows, format.Row{Above: wrap("  ", "    ", text)})
-		}
-	}
-	return rows
-}
-
-// listReason formats the reason of a cluster for a list. It omits a message that is printed above.
-func (c Cluster) listReason(ro Rollout) string {
-	why := *c.whyWithError()
-	told := why.Reason == policy.ReasonMemberUnreachable || c.isHolding() && why.same(ro.Why)
-	why.Until = "" // it has a column of its own
-	text := why.brief(told).line()
-	if c.isHolding() {
-		text = fmt.Sprintf("started, %s machines done: %s", c.Done(), text)
-	}
-	return text
 }
 
 // detailHints prints the commands that show details.

@@ -23,6 +23,9 @@ func (p *page) progress() string {
 		}
 	}
 	text := u.String() + "."
+	if p.countsAClusterTwice() {
+		text = u.describe("upgrade") + "."
+	}
 	if u.Total == 0 {
 		text = "No cluster is being upgraded."
 	}
@@ -31,6 +34,24 @@ func (p *page) progress() string {
 		text += " In rollouts that ended: " + left + "."
 	}
 	return text
+}
+
+// countsAClusterTwice reports whether two rollouts that progress counts share a cluster, as a patch and a minor upgrade do.
+func (p *page) countsAClusterTwice() bool {
+	seen := map[string]bool{}
+	for _, ro := range p.Rollouts {
+		if ro.RollbackOf != "" || !p.countsInProgress(ro) {
+			continue
+		}
+		for c := range ro.Clusters {
+			name := p.name(c.Namespace, c.Name)
+			if seen[name] {
+				return true
+			}
+			seen[name] = true
+		}
+	}
+	return false
 }
 
 // repairProgress sums up the rollbacks and the corrections of the rollouts that progress counts.
@@ -72,10 +93,12 @@ func (ro Rollout) count(is func(*Cluster) bool) (n int) {
 }
 
 // String formats the progress of the upgrades as one line.
-func (u Upgrades) String() string {
+func (u Upgrades) String() string { return u.describe("cluster") }
+
+func (u Upgrades) describe(noun string) string {
 	more := counted(Count{"in progress", u.Active}, Count{"awaiting a merge", u.Proposed},
 		Count{"failed", u.Failed}, Count{"deferred", u.Deferred}, Count{"skipped", u.Skipped})
-	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, "cluster")), more)
+	return join(fmt.Sprintf("%d of %s done", u.Done, format.Plural(u.Total, noun)), more)
 }
 
 // counted lists the counts that are not zero.

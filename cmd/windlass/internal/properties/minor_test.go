@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -39,6 +41,9 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 		f.wantOnly(time.Hour, nextMinor, "s1")
 		f.want("plan minor-1-34", "!both select", "!selects it too")
 		f.publish(urgentPatch)
+		f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"p2", urgentPatch}].IsZero() })
+		f.Run(time.Minute)
+		f.want("status", `^1 action required. 2 of 8 upgrades done`, "!ClaimedByOther")
 		f.wantOnly(2*time.Hour, urgentPatch, "s2", "p1", "p2", "p3")
 		f.want("status", "^1 action required", "approve", "!Warning")
 		f.approveMinor()
@@ -51,6 +56,7 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 
 func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 	onRoutes(t, routes, func(f *stagedFleet) {
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.AfterTimeout = &metav1.Duration{Duration: 384 * time.Hour} })
 		f.applyMinor("")
 		f.Run(time.Minute)
 		f.approveMinor()
@@ -58,7 +64,8 @@ func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 		f.want("status", "^No action required", "!NEXT VERSIONS")
 		f.publish("v1.34.3")
 		f.Run(61 * time.Minute)
-		f.want("status", "production v1.34.3 - policy staging has not verified", "staging v1.34.3 .*minAge")
+		f.want("status", `production v1.34.3 - policy staging has not verified .* \(afterTimeout\)`, "staging v1.34.3 2026.*minAge")
+		f.want("status production -o json", `"selected": 3, "canaries": 1`)
 	})
 }
 
