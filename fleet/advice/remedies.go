@@ -292,8 +292,11 @@ func approve(s subject) []Step {
 		args = append(args, wave)
 	}
 	exact := Step{When: "Then approve it", Verb: "approve", Args: args}
-	if waitOf(ro).Reason == policy.ReasonApprovalRejected {
+	switch {
+	case waitOf(ro).Reason == policy.ReasonApprovalRejected:
 		exact.When = "Then the user who rejected it must approve it"
+	case len(ro.Status.RequestedBy) > 0:
+		exact.When += " as a user other than " + policy.JoinNames(ro.Status.RequestedBy)
 	}
 	if ro.Status.Digest != "" {
 		exact.Flags = []string{"--digest=" + policy.ShortDigest(ro.Status.Digest)}

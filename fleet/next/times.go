@@ -41,7 +41,10 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.NotBefore = r.timetable.NotBefore(c, policy.Later(r.from, r.deferralEnd(cu, wc)))
 	if u.NotBefore.IsZero() {
-		u.Delays = []string{"its calendars and Freezes to open (" + cmp.Or(r.timetable.Closed(c), &policy.Waiting{Reason: policy.ReasonFrozen}).Reason + ")"}
+		u.Delays = []string{"the end of a Freeze"}
+		if closed := r.timetable.Closed(c); closed != nil && closed.Reason != policy.ReasonFrozen {
+			u.Delays = []string{"a maintenance window (" + closed.Reason + ")"}
+		}
 		return u
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)

@@ -41,8 +41,11 @@ func (s *State) RequestedRollback(path string) (r *Rollback, refusal string) {
 		return &Rollback{Of: r.Of, Upgrade: u, Correction: &c.target, Artifact: c.artifact}, ""
 	}
 	refusal = fmt.Sprintf("%s cannot go back, because %s", path, whyNot)
-	if r.Of.Target.hasValues() && !isRepaired {
+	switch {
+	case r.Of.Target.hasValues() && !isRepaired:
 		refusal += fmt.Sprintf(". To correct it instead, add another image for %s to the catalog, and repeat this", r.Of.Version)
+	case !u.WritesVersion:
+		refusal += ". Block the release, and let the next one repair the cluster (docs/tasks/roll-back.md)"
 	}
 	if u.WritesVersion {
 		refusal += ". See docs/on-call.md#go-back-by-hand"

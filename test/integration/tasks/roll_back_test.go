@@ -18,6 +18,8 @@ func stopARelease(ctx SpecContext) {
 	page.next("windlass catalog block").run(ctx)
 	page.next("windlass status").await(ctx)
 	page.next("windlass cancel").run(ctx)
+	_, err := output(ctx, "windlass rollback eu-3 --reason test")
+	Expect(err).To(MatchError(MatchRegexp(`in-place upgrade.\s+Block\s+the\s+release`)))
 	page.next("windlass catalog add").run(ctx)
 	Eventually(ctx, fleet.Running).WithArguments("v1.35.15").Should(ConsistOf("eu-3"))
 	Expect(refreshesSince(start)).NotTo(HaveKey("us-3"))

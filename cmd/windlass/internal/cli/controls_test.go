@@ -62,7 +62,7 @@ func (s *situation) exactCommand(line string) string {
 
 func TestAnApprovalCoversThePlanThatWasShown(t *testing.T) {
 	s := started(t, 150*time.Minute)
-	listed := regexp.MustCompile(`Then approve it: windlass (.*?"…")`).FindStringSubmatch(s.expect("status", exitOK))[1]
+	listed := regexp.MustCompile(`Then approve it as a user other than \S+: windlass (.*?"…")`).FindStringSubmatch(s.expect("status", exitOK))[1]
 	offered := s.exactCommand("approve k8s-1-33")
 	virtual.Edit(s.Env, "k8s-1-33", func(p *fleetv1.RolloutPolicy) { p.Spec.Waves[1].MaxConcurrency = new(intstr.FromInt32(3)) })
 	s.Run(time.Minute)
