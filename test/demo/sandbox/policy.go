@@ -5,7 +5,7 @@ package sandbox
 
 import (
 	"bytes"
-	_ "embed" // for the policy
+	_ "embed" // for the policies
 	"os"
 	"path/filepath"
 	"text/template"
@@ -20,6 +20,9 @@ const PolicyFile = "policy.yaml"
 
 //go:embed policy.yaml.tmpl
 var policyTemplate string
+
+//go:embed stages.yaml
+var stages []byte
 
 // dailyWindow is the maintenance window of a region.
 type dailyWindow struct {
@@ -58,4 +61,9 @@ func (s *Sandbox) WritePolicy(times Times) error {
 		return err
 	}
 	return os.WriteFile(filepath.Join(s.Dir, PolicyFile), manifest.Bytes(), 0o600)
+}
+
+// writeStages writes stages.yaml, which has the policies staging and production.
+func (s *Sandbox) writeStages() error {
+	return os.WriteFile(filepath.Join(s.Dir, "stages.yaml"), stages, 0o600)
 }

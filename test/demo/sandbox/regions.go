@@ -83,8 +83,8 @@ func PathOf(cluster string) string {
 	return "mgmt-" + RegionOf(cluster) + "/" + Namespace + "/" + cluster
 }
 
-// Start returns a running hub with simulated Canonical Kubernetes clusters in three regions. It has the catalog snap, and no policy.
-// ctx bounds only the startup.
+// Start returns a running hub with simulated Canonical Kubernetes clusters in three regions. It has the catalog snap with
+// FirstVersion, and no policy. ctx bounds only the startup.
 func Start(ctx context.Context, dir string, log io.Writer) (*Sandbox, error) {
 	var members []fleet.Member
 	for _, r := range regions {
@@ -103,9 +103,12 @@ func Start(ctx context.Context, dir string, log io.Writer) (*Sandbox, error) {
 func (s *Sandbox) start(ctx context.Context) error {
 	err := s.Hub.Create(ctx, &fleetv1.VersionCatalog{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "snap"},
-		Spec:       fleetv1.VersionCatalogSpec{KeepValuesFor: &metav1.Duration{Duration: 720 * time.Hour}}, // A catalog without a source needs it.
+		Spec: fleetv1.VersionCatalogSpec{
+			Versions:      []fleetv1.ListedVersion{{Version: FirstVersion}},
+			KeepValuesFor: &metav1.Duration{Duration: 720 * time.Hour}, // A catalog without a source needs it.
+		},
 	})
-	if err != nil {
+	if err := errors.Join(err, s.writeStages()); err != nil {
 		return err
 	}
 	for _, m := range s.Members {

@@ -8,12 +8,14 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/windlass-dev/windlass/test/demo/sandbox"
 )
 
 func setUpAutomaticPatches(ctx SpecContext) {
 	page := readPage("tasks/automatic-patches.md", "Draft the policies")
 	start := time.Now()
-	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "v1.35.4"}]}}'`)
+	resetCatalog(ctx, sandbox.FirstVersion)
 	page.next("kubectl label").run(ctx)
 	page.next("kubectl label").run(ctx)
 	Eventually(ctx, output).WithArguments("kubectl get workloadclusters -l tier -o name | wc -l").Should(ContainSubstring("6"))

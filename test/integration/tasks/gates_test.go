@@ -14,7 +14,7 @@ import (
 // applyPair applies the policy patches for the canary eu-3 and for us-3, with further fields of its spec.
 func applyPair(ctx context.Context, version, soak, fields string) {
 	GinkgoHelper()
-	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "`+version+`"}]}}'`)
+	resetCatalog(ctx, version)
 	run(ctx, `kubectl apply -f - <<'EOF'
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy

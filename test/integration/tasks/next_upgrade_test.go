@@ -20,7 +20,7 @@ func findTheNextUpgrade(ctx SpecContext) {
 	const annotations = "kubectl get clusters.cluster.x-k8s.io ap-1 -n shop --context mgmt-ap -o jsonpath='{.metadata.annotations}'"
 
 	By("publishing a patch that waits for minAge")
-	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "v1.35.9"}]}}'`)
+	resetCatalog(ctx, "v1.35.9")
 	run(ctx, "sed -i 's/minAge: 2s/minAge: 1h/' policy.yaml")
 	run(ctx, "kubectl apply -f policy.yaml")
 	page.next("kubectl describe").await(ctx)

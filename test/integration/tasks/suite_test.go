@@ -88,6 +88,12 @@ func awaitStatus(ctx context.Context, text string) {
 	Eventually(ctx, output).WithArguments("windlass status").Should(ContainSubstring(text))
 }
 
+// resetCatalog leaves one version in the catalog, so that a page finds none of the releases of earlier specs.
+func resetCatalog(ctx context.Context, version string) {
+	GinkgoHelper()
+	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "`+version+`"}]}}'`)
+}
+
 // smallFleet are the clusters of startSmallRollout. The first is the canary.
 var smallFleet = []string{"eu-1", "us-2", "ap-1"}
 

@@ -4,42 +4,17 @@
 package tasks_test
 
 import (
-	"context"
-	"fmt"
-	"os"
 	"slices"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/windlass-dev/windlass/test/demo/sandbox"
 )
 
-// stagedFleet are the clusters of applyStages, in the order of a patch.
+// stagedFleet are the clusters of stages.yaml, in the order of a patch.
 var stagedFleet = []string{"eu-1", "eu-2", "us-1", "us-2"}
-
-// applyStages applies the policies staging and production, and leaves only some versions in their catalog.
-func applyStages(ctx context.Context, minAge, soak string, versions ...string) {
-	GinkgoHelper()
-	const manifest = `---
-apiVersion: fleet.windlass.dev/v1alpha1
-kind: RolloutPolicy
-metadata: {name: %s}
-spec:
-  target: {follow: {catalog: snap, minAge: %s%s}, channel: "${minor}-classic/stable", snapsHeld: true}
-  clusters: {names: [%s-1, %[4]s-2]}
-  canaries: {names: [%[4]s-1], soakDuration: %s}
-  waves: [{name: rest, rest: true}]
-  upgrade: {machine: {expected: 5s}}
-  recovery: Automatic
-  anyTime: true
-`
-	policies := fmt.Appendf(nil, manifest, "staging", minAge, "", "mgmt-eu/shop/eu", soak)
-	policies = fmt.Appendf(policies, manifest, "production", minAge, ", after: staging", "mgmt-us/shop/us", soak)
-	Expect(os.WriteFile(fleet.Dir+"/stages.yaml", policies, 0o600)).To(Succeed())
-	run(ctx, `kubectl patch versioncatalog snap --type merge -p '{"spec": {"versions": [{"version": "`+strings.Join(versions, `"}, {"version": "`)+`"}]}}'`)
-	run(ctx, "kubectl apply -f stages.yaml")
-}
 
 // expectOrder requires that each cluster has started after the last machine of the one before it.
 func expectOrder(since time.Time, clusters ...string) {
@@ -55,7 +30,9 @@ func expectOrder(since time.Time, clusters ...string) {
 func expediteAPatch(ctx SpecContext) {
 	page := readPage("tasks/urgent-patch.md", "Expedite the release")
 	start := time.Now()
-	applyStages(ctx, "72h", "4h", "v1.35.10")
+	resetCatalog(ctx, sandbox.FirstVersion)
+	page.next("kubectl apply").run(ctx)
+	page.next("windlass catalog add").run(ctx)
 	awaitStatus(ctx, "minAge")
 
 	By("lacking the role")

@@ -1,0 +1,35 @@
+# SPDX-FileCopyrightText: The Windlass Authors
+# SPDX-License-Identifier: Apache-2.0
+
+# Staging and production, with two clusters each and the waits of a real fleet: a patch takes a week.
+# The pages on an urgent patch and on a minor upgrade start from these policies.
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: staging, namespace: fleet}
+spec:
+  target:
+    follow: {catalog: snap, minAge: 72h}
+    channel: ${minor}-classic/stable
+    snapsHeld: true
+  clusters: {names: [mgmt-eu/shop/eu-1, mgmt-eu/shop/eu-2]}
+  canaries: {names: [mgmt-eu/shop/eu-1], soakDuration: 4h}
+  waves: [{name: rest, rest: true}]
+  # A simulated machine takes seconds.
+  upgrade: {machine: {expected: 5s}}
+  recovery: Automatic
+  anyTime: true
+---
+apiVersion: fleet.windlass.dev/v1alpha1
+kind: RolloutPolicy
+metadata: {name: production, namespace: fleet}
+spec:
+  target:
+    follow: {catalog: snap, after: staging, minAge: 72h}
+    channel: ${minor}-classic/stable
+    snapsHeld: true
+  clusters: {names: [mgmt-us/shop/us-1, mgmt-us/shop/us-2]}
+  canaries: {names: [mgmt-us/shop/us-1], soakDuration: 4h}
+  waves: [{name: rest, rest: true}]
+  upgrade: {machine: {expected: 5s}}
+  recovery: Automatic
+  anyTime: true
