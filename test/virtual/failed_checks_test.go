@@ -285,8 +285,11 @@ func TestCatchUpDoesNotRepeatAnOverriddenCheck(t *testing.T) {
 	f := overriddenStaging(t, fleetv1.Soak, fleetv1.RolloutActionSpec{Verb: fleetv1.VerbPromote})
 	f.SetWorkloads(mgmt, "prod", virtual.WorkloadsAvailable)
 	f.edit(func(s *fleetv1.RolloutPolicySpec) {
-		s.Clusters, s.CatchUp = fleetv1.ClusterSelection{All: new(true)}, &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade}
+		s.Clusters.Names = append(s.Clusters.Names, path("prod"))
+		s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade}
 	})
+	f.AddCluster(mgmt, virtual.Cluster{Name: "prod2", Kind: virtual.Kubeadm, ControlPlane: 1}) // Production still needs the release for it.
+	virtual.Edit(f.Env, "production", func(p *fleetv1.RolloutPolicy) { p.Spec.Clusters.Names = append(p.Spec.Clusters.Names, path("prod2")) })
 	f.Run(2 * time.Hour)
 	if ro := f.rollout(); !ro.Spec.Behind || ro.Status.Progress != "1/1" {
 		t.Errorf("the last rollout has %s, and behind is %t", ro.Status.Progress, ro.Spec.Behind)
