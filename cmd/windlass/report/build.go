@@ -45,7 +45,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	r.markBroken()
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
-	r.Warnings = slices.Concat(r.Warnings, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances())
+	r.Warnings = slices.Concat(r.Warnings, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances(), x.openEndedFreezes(required, now))
 	proposals, unheld := x.openInGit(r.Rollouts, now)
 	r.Proposals = proposals
 	r.Warnings = append(r.Warnings, unheld...)
