@@ -48,6 +48,25 @@ func TestAClusterWithAClassSkipsARebuildWithoutRequiringAction(t *testing.T) {
 	}
 }
 
+func TestATargetThatBecomesARebuildAfterItsPlanIsNotWritten(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t, virtual.ManagementCluster{},
+		virtual.Cluster{Name: "eu", Kind: virtual.RKE2, Version: firstBuild, ControlPlane: 1, Pools: []int{1}, Class: true})
+	freeze := f.freeze()
+	f.apply(to("v1.33.5+rke2r2"))
+	f.Run(time.Minute)
+	if err := f.Owner(mgmt, "eu").Upgrade(nextPatch); err != nil {
+		t.Fatal(err)
+	}
+	f.Run(time.Hour)
+	f.Delete(freeze)
+	f.Run(3 * time.Hour)
+	if diff := cmp.Diff([]string{nextPatch}, f.versions()); diff != "" {
+		t.Errorf("kubelets (-want +got):\n%s", diff)
+	}
+	f.wantAdvice("^CanaryDeferred; .*cannot upgrade workers from .* to the rebuild .*windlass cancel")
+}
+
 func TestAnAirGappedNodeGroupWaitsForAnImage(t *testing.T) {
 	t.Parallel()
 	airGapped := status{"airGapped": true}

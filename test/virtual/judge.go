@@ -89,6 +89,8 @@ func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) st
 		return "it would skip a minor version from " + oldest
 	case target.Channel != nil && CompareVersions(e.Releases["channel="+*target.Channel], target.Version) < 0:
 		return "the channel has an older version"
+	case len(c.groups) > 1 && isRKE2Rebuild(specVersion(c.object), target.Version):
+		return "with a ClusterClass, Cluster API never gives its workers that rebuild"
 	}
 	for _, g := range c.groups {
 		if problem := cmp.Or(c.obstacleIn(g, target), c.reachObstacle(g, target)); problem != "" {
@@ -96,6 +98,13 @@ func (e *Env) Obstacle(managementCluster, name string, target fleetv1.Target) st
 		}
 	}
 	return cmp.Or(c.variableObstacle(target), c.imageObstacle(target), c.gitObstacle())
+}
+
+// isRKE2Rebuild reports whether two versions differ only in their build of RKE2.
+func isRKE2Rebuild(has, wants string) bool {
+	version, build, _ := strings.Cut(has, "+rke2")
+	wantedVersion, wantedBuild, _ := strings.Cut(wants, "+rke2")
+	return version == wantedVersion && build != wantedBuild
 }
 
 func (c clusterView) obstacleIn(g *group, target fleetv1.Target) string {

@@ -145,9 +145,7 @@ func (h *history) cannotTakeBuild(canary *seenUpgrade) bool {
 	if cluster == nil || !canary.hasClass || canary.changed {
 		return false
 	}
-	has, build, _ := strings.Cut(specVersion(cluster), "+rke2")
-	wants, otherBuild, _ := strings.Cut(h.rollouts[canary.rollout].Spec.Target.Version, "+rke2")
-	return has == wants && build != otherBuild
+	return isRKE2Rebuild(specVersion(cluster), h.rollouts[canary.rollout].Spec.Target.Version)
 }
 
 // runsLaterMinor reports whether the target would downgrade a node of a canary to an earlier minor version.
