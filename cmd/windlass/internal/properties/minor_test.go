@@ -56,7 +56,9 @@ func TestPatchesContinueBesideADraftedMinorUpgrade(t *testing.T) {
 
 func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 	onRoutes(t, routes, func(f *stagedFleet) {
-		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.AfterTimeout = &metav1.Duration{Duration: 384 * time.Hour} })
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) {
+			s.Target.Follow.AfterTimeout = &metav1.Duration{Duration: 384 * time.Hour}
+		})
 		f.applyMinor("")
 		f.Run(time.Minute)
 		f.approveMinor()
