@@ -774,8 +774,8 @@ spec:
   - expression: variables.spec == ""
     messageExpression: '"spec: unknown field " + variables.spec + "; known fields:
       announce, anyTime, calendars, calendarsByCluster, canaries, catchUp, change,
-      checks, clusters, deferral, failureBudget, historyLimit, limits, paused, priority,
-      recovery, rollback, target, unreachable, upgrade, waves"'
+      checks, clusters, deferral, failureBudget, historyLimit, limits, patchedBy,
+      paused, priority, recovery, rollback, target, unreachable, upgrade, waves"'
   - expression: variables.spec_canaries == ""
     messageExpression: '"spec.canaries: unknown field " + variables.spec_canaries
       + "; known fields: approval, deadline, names, none, selector, soakDuration"'
@@ -800,8 +800,19 @@ spec:
       + "; known fields: at, name, waves"'
   - expression: variables.spec_clusters == ""
     messageExpression: '"spec.clusters: unknown field " + variables.spec_clusters
-      + "; known fields: all, continuouslyApplied, managementClusterSelector, names,
-      selector"'
+      + "; known fields: all, continuouslyApplied, except, managementClusterSelector,
+      names, selector"'
+  - expression: variables.spec_clusters_except == ""
+    messageExpression: '"spec.clusters.except: unknown field " + variables.spec_clusters_except
+      + "; known fields: names, selectors"'
+  - expression: variables.spec_clusters_except_selectors_each == ""
+    messageExpression: '"spec.clusters.except.selectors[]: unknown field " + variables.spec_clusters_except_selectors_each
+      + "; known fields: matchExpressions, matchLabels"'
+  - expression: variables.spec_clusters_except_selectors_each_matchExpressions_each
+      == ""
+    messageExpression: '"spec.clusters.except.selectors[].matchExpressions[]: unknown
+      field " + variables.spec_clusters_except_selectors_each_matchExpressions_each
+      + "; known fields: key, operator, values"'
   - expression: variables.spec_clusters_managementClusterSelector == ""
     messageExpression: '"spec.clusters.managementClusterSelector: unknown field "
       + variables.spec_clusters_managementClusterSelector + "; known fields: matchExpressions,
@@ -886,9 +897,9 @@ spec:
   variables:
   - expression: dyn(object.spec).map(k, !(k in ["announce", "anyTime", "calendars",
       "calendarsByCluster", "canaries", "catchUp", "change", "checks", "clusters",
-      "deferral", "failureBudget", "historyLimit", "limits", "paused", "priority",
-      "recovery", "rollback", "target", "unreachable", "upgrade", "waves"]), "\""
-      + k + "\"").join(", ")
+      "deferral", "failureBudget", "historyLimit", "limits", "patchedBy", "paused",
+      "priority", "recovery", "rollback", "target", "unreachable", "upgrade", "waves"]),
+      "\"" + k + "\"").join(", ")
     name: spec
   - expression: 'has(object.spec.canaries) ? dyn(object.spec.canaries).map(k, !(k
       in ["approval", "deadline", "names", "none", "selector", "soakDuration"]), "\""
@@ -919,9 +930,23 @@ spec:
       "").join(", ") : ""'
     name: spec_checks_each
   - expression: 'has(object.spec.clusters) ? dyn(object.spec.clusters).map(k, !(k
-      in ["all", "continuouslyApplied", "managementClusterSelector", "names", "selector"]),
-      "\"" + k + "\"").join(", ") : ""'
+      in ["all", "continuouslyApplied", "except", "managementClusterSelector", "names",
+      "selector"]), "\"" + k + "\"").join(", ") : ""'
     name: spec_clusters
+  - expression: 'has(object.spec.clusters) && has(object.spec.clusters.except) ? dyn(object.spec.clusters.except).map(k,
+      !(k in ["names", "selectors"]), "\"" + k + "\"").join(", ") : ""'
+    name: spec_clusters_except
+  - expression: 'has(object.spec.clusters) && has(object.spec.clusters.except) &&
+      has(object.spec.clusters.except.selectors) ? object.spec.clusters.except.selectors.map(e0,
+      dyn(e0).map(k, !(k in ["matchExpressions", "matchLabels"]), "\"" + k + "\"").join(",
+      ")).filter(s, s != "").join(", ") : ""'
+    name: spec_clusters_except_selectors_each
+  - expression: 'has(object.spec.clusters) && has(object.spec.clusters.except) &&
+      has(object.spec.clusters.except.selectors) ? object.spec.clusters.except.selectors.map(e0,
+      has(e0.matchExpressions) ? e0.matchExpressions.map(e1, dyn(e1).map(k, !(k in
+      ["key", "operator", "values"]), "\"" + k + "\"").join(", ")).filter(s, s !=
+      "").join(", ") : "").filter(s, s != "").join(", ") : ""'
+    name: spec_clusters_except_selectors_each_matchExpressions_each
   - expression: 'has(object.spec.clusters) && has(object.spec.clusters.managementClusterSelector)
       ? dyn(object.spec.clusters.managementClusterSelector).map(k, !(k in ["matchExpressions",
       "matchLabels"]), "\"" + k + "\"").join(", ") : ""'

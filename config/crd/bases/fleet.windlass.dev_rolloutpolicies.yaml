@@ -8,7 +8,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "8"
+    fleet.windlass.dev/revision: "9"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -388,6 +388,79 @@ spec:
                     - Include
                     - Omit
                     type: string
+                  except:
+                    description: except omits some of the selected clusters.
+                    properties:
+                      names:
+                        description: names of clusters, as <management cluster>/<namespace>/<name>.
+                        items:
+                          maxLength: 360
+                          type: string
+                          x-kubernetes-validations:
+                          - message: 'clusters.except.names: each must be <management
+                              cluster>/<namespace>/<name>, for example mgmt-a/shop/eu-1'
+                            rule: self.matches('^[a-z0-9-]+(/[a-z0-9.-]+){2}$')
+                        maxItems: 100
+                        type: array
+                        x-kubernetes-list-type: set
+                      selectors:
+                        description: selectors match labels of WorkloadClusters.
+                        items:
+                          description: |-
+                            A label selector is a label query over a set of resources. The result of matchLabels and
+                            matchExpressions are ANDed. An empty label selector matches all objects. A null
+                            label selector matches no objects.
+                          properties:
+                            matchExpressions:
+                              description: matchExpressions is a list of label selector
+                                requirements. The requirements are ANDed.
+                              items:
+                                description: |-
+                                  A label selector requirement is a selector that contains values, a key, and an operator that
+                                  relates the key and values.
+                                properties:
+                                  key:
+                                    description: key is the label key that the selector
+                                      applies to.
+                                    type: string
+                                  operator:
+                                    description: |-
+                                      operator represents a key's relationship to a set of values.
+                                      Valid operators are In, NotIn, Exists and DoesNotExist.
+                                    type: string
+                                  values:
+                                    description: |-
+                                      values is an array of string values. If the operator is In or NotIn,
+                                      the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                      the values array must be empty. This array is replaced during a strategic
+                                      merge patch.
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              description: |-
+                                matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                operator is "In", and the values array contains only "value". The requirements are ANDed.
+                              type: object
+                          type: object
+                          x-kubernetes-map-type: atomic
+                          x-kubernetes-preserve-unknown-fields: true
+                        maxItems: 50
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
                   managementClusterSelector:
                     description: managementClusterSelector matches labels of ManagementClusters.
                     properties:
@@ -503,10 +576,6 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
                 x-kubernetes-validations:
-                - message: 'clusters: one of selector, managementClusterSelector,
-                    names and all is required, for example all: true'
-                  rule: has(self.selector) || has(self.managementClusterSelector)
-                    || has(self.names) || has(self.all)
                 - fieldPath: .names
                   message: 'clusters.names: cannot be combined with selector, managementClusterSelector
                     or all'
@@ -614,6 +683,25 @@ spec:
                 x-kubernetes-validations:
                 - message: 'spec.limits: must not be empty, for example [{per: ManagementCluster,
                     max: 3}]; omit it for no limits'
+                  rule: size(self) > 0
+              patchedBy:
+                description: |-
+                  patchedBy makes this the policy of one minor upgrade, to target.follow.upTo, and names the policies that patch its clusters,
+                  staging first. It upgrades those of their clusters that are one minor version below, each in the windows of its patch policy.
+                  clusters and calendars can only restrict that.
+                items:
+                  maxLength: 40
+                  type: string
+                  x-kubernetes-validations:
+                  - message: 'spec.patchedBy: each must be the name of a RolloutPolicy,
+                      for example production'
+                    rule: self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')
+                maxItems: 20
+                type: array
+                x-kubernetes-list-type: set
+                x-kubernetes-validations:
+                - message: 'spec.patchedBy: must not be empty, for example [staging,
+                    production]'
                   rule: size(self) > 0
               paused:
                 description: 'paused suspends the policy: no cluster or machine starts.
@@ -1638,10 +1726,28 @@ spec:
               reason: FieldValueRequired
               rule: has(self.target)
             - fieldPath: .clusters
+              message: 'clusters: one of selector, managementClusterSelector, names
+                and all is required, for example all: true'
+              rule: '!has(self.clusters) || has(self.patchedBy) || has(self.clusters.selector)
+                || has(self.clusters.managementClusterSelector) || has(self.clusters.names)
+                || has(self.clusters.all)'
+            - fieldPath: .patchedBy
+              message: 'spec.patchedBy: requires target.follow with upTo, and without
+                after and maxMinorsBehind, for example follow: {catalog: upstream,
+                upTo: v1.36}'
+              rule: '!has(self.patchedBy) || !has(self.target) || has(self.target.follow)
+                && has(self.target.follow.upTo) && !has(self.target.follow.after)
+                && !has(self.target.follow.maxMinorsBehind)'
+            - fieldPath: .anyTime
+              message: 'spec.anyTime: cannot be combined with patchedBy, because each
+                cluster keeps the windows of its patch policy; omit it'
+              reason: FieldValueForbidden
+              rule: '!has(self.patchedBy) || !has(self.anyTime)'
+            - fieldPath: .clusters
               message: 'spec.clusters: is required, for example {selector: {matchLabels:
                 {tier: prod}}}, or {all: true}'
               reason: FieldValueRequired
-              rule: has(self.clusters)
+              rule: has(self.clusters) || has(self.patchedBy)
             - fieldPath: .canaries
               message: 'spec.canaries: is required: the clusters that are upgraded
                 first, for example {names: [mgmt-a/shop/eu-1]}, or {none: true}'
@@ -1656,6 +1762,7 @@ spec:
                 at any time, write anyTime: true instead'
               reason: FieldValueRequired
               rule: has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime)
+                || has(self.patchedBy)
             - fieldPath: .checks
               message: 'spec.checks: AfterMachine is for in-place upgrades; with target.clusterAPI,
                 use AfterCluster and PodDisruptionBudgets'
@@ -1968,6 +2075,30 @@ spec:
                       type: string
                   required:
                   - until
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
+              fixes:
+                description: fixes has the last expedited release of each minor version,
+                  also after its action has expired. A minor upgrade must not remove
+                  them.
+                items:
+                  description: ExpeditedFix is the release of a minor version that
+                    an Expedite action has last named.
+                  properties:
+                    at:
+                      description: at is when the action was created.
+                      format: date-time
+                      type: string
+                    release:
+                      description: release is a version, followed by @ and the fingerprints
+                        of its values if it has any.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - at
+                  - release
                   type: object
                 maxItems: 16
                 type: array

@@ -8,7 +8,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     controller-gen.kubebuilder.io/version: v0.21.0
-    fleet.windlass.dev/revision: "8"
+    fleet.windlass.dev/revision: "9"
     helm.sh/resource-policy: keep
   labels:
     app.kubernetes.io/part-of: windlass
@@ -866,6 +866,33 @@ spec:
                 format: int32
                 minimum: 0
                 type: integer
+              minorUpgrade:
+                description: minorUpgrade is the annotation windlass.dev/minor-upgrade
+                  of the Cluster.
+                properties:
+                  accepted:
+                    description: accepted means that a user has accepted the cluster
+                      as it is, or has finished the upgrade by hand. The other fields
+                      are then empty.
+                    type: boolean
+                  checkFailed:
+                    description: checkFailed means that a check has failed, so that
+                      upgrading the remaining machines by hand does not finish it.
+                    type: boolean
+                  policy:
+                    description: policy is the name of the RolloutPolicy that has
+                      started or adopted it.
+                    maxLength: 64
+                    type: string
+                  since:
+                    description: since is when it started.
+                    format: date-time
+                    type: string
+                  version:
+                    description: version is its target.
+                    maxLength: 64
+                    type: string
+                type: object
               notInPlace:
                 description: |-
                   notInPlace explains why the cluster can only be upgraded by replacing its machines. It is absent if in-place upgrades are

@@ -14,7 +14,7 @@ import (
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=rp,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=8"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=9"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:printcolumn:name="Target",type=string,JSONPath=`.status.target`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
@@ -66,13 +66,16 @@ const (
 )
 
 // RolloutPolicySpec is the desired state of a policy. target, clusters, canaries, waves and one of calendars,
-// calendarsByCluster and anyTime are required.
+// calendarsByCluster and anyTime are required. With patchedBy, the clusters and their calendars come from those policies.
 //
 // +kubebuilder:validation:XValidation:rule=`has(self.target)`,message="spec.target: is required, for example {channel: 1.33-classic/stable}",fieldPath=".target",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.clusters)`,message="spec.clusters: is required, for example {selector: {matchLabels: {tier: prod}}}, or {all: true}",fieldPath=".clusters",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`!has(self.clusters) || has(self.patchedBy) || has(self.clusters.selector) || has(self.clusters.managementClusterSelector) || has(self.clusters.names) || has(self.clusters.all)`,message="clusters: one of selector, managementClusterSelector, names and all is required, for example all: true",fieldPath=".clusters"
+// +kubebuilder:validation:XValidation:rule=`!has(self.patchedBy) || !has(self.target) || has(self.target.follow) && has(self.target.follow.upTo) && !has(self.target.follow.after) && !has(self.target.follow.maxMinorsBehind)`,message="spec.patchedBy: requires target.follow with upTo, and without after and maxMinorsBehind, for example follow: {catalog: upstream, upTo: v1.36}",fieldPath=".patchedBy"
+// +kubebuilder:validation:XValidation:rule=`!has(self.patchedBy) || !has(self.anyTime)`,message="spec.anyTime: cannot be combined with patchedBy, because each cluster keeps the windows of its patch policy; omit it",fieldPath=".anyTime",reason=FieldValueForbidden
+// +kubebuilder:validation:XValidation:rule=`has(self.clusters) || has(self.patchedBy)`,message="spec.clusters: is required, for example {selector: {matchLabels: {tier: prod}}}, or {all: true}",fieldPath=".clusters",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.canaries)`,message="spec.canaries: is required: the clusters that are upgraded first, for example {names: [mgmt-a/shop/eu-1]}, or {none: true}",fieldPath=".canaries",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`has(self.waves) && size(self.waves) > 0`,message="spec.waves: is required, for example [{name: rest, rest: true}]",fieldPath=".waves",reason=FieldValueRequired
-// +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
+// +kubebuilder:validation:XValidation:rule=`has(self.calendars) || has(self.calendarsByCluster) || has(self.anyTime) || has(self.patchedBy)`,message="spec.calendars: is required, for example [eu-nights]; to upgrade at any time, write anyTime: true instead",fieldPath=".calendars",reason=FieldValueRequired
 // +kubebuilder:validation:XValidation:rule=`!has(self.target) || !has(self.target.clusterAPI) || !has(self.checks) || self.checks.all(c, c.at != 'AfterMachine')`,message="spec.checks: AfterMachine is for in-place upgrades; with target.clusterAPI, use AfterCluster and PodDisruptionBudgets",fieldPath=".checks",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendars) || !has(self.anyTime)`,message="spec.calendars: cannot be combined with anyTime",fieldPath=".calendars",reason=FieldValueForbidden
 // +kubebuilder:validation:XValidation:rule=`!has(self.calendarsByCluster) || !has(self.anyTime)`,message="spec.calendarsByCluster: cannot be combined with anyTime",fieldPath=".calendarsByCluster",reason=FieldValueForbidden
@@ -87,6 +90,16 @@ type RolloutPolicySpec struct {
 	// target is the version to upgrade to.
 	// +optional
 	Target Target `json:"target"`
+	// patchedBy makes this the policy of one minor upgrade, to target.follow.upTo, and names the policies that patch its clusters,
+	// staging first. It upgrades those of their clusters that are one minor version below, each in the windows of its patch policy.
+	// clusters and calendars can only restrict that.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=20
+	// +kubebuilder:validation:XValidation:rule=`size(self) > 0`,message="spec.patchedBy: must not be empty, for example [staging, production]"
+	// +kubebuilder:validation:items:MaxLength=40
+	// +kubebuilder:validation:items:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.patchedBy: each must be the name of a RolloutPolicy, for example production"
+	PatchedBy []string `json:"patchedBy,omitempty"`
 	// clusters selects the workload clusters.
 	// +optional
 	Clusters ClusterSelection `json:"clusters"`
@@ -309,7 +322,6 @@ type Target struct {
 
 // ClusterSelection selects workload clusters: by their labels, those of their management clusters or both; by name; or all.
 //
-// +kubebuilder:validation:XValidation:rule=`has(self.selector) || has(self.managementClusterSelector) || has(self.names) || has(self.all)`,message="clusters: one of selector, managementClusterSelector, names and all is required, for example all: true"
 // +kubebuilder:validation:XValidation:rule=`!has(self.names) || !(has(self.selector) || has(self.managementClusterSelector) || has(self.all))`,message="clusters.names: cannot be combined with selector, managementClusterSelector or all",fieldPath=".names"
 // +kubebuilder:validation:XValidation:rule=`!has(self.selector) || has(self.all) || (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions) && size(self.selector.matchExpressions) > 0)`,message="clusters.selector: must not be empty, for example matchLabels: {tier: prod}; to select every cluster, write all: true instead",fieldPath=".selector"
 // +kubebuilder:validation:XValidation:rule=`!has(self.managementClusterSelector) || has(self.all) || (has(self.managementClusterSelector.matchLabels) && size(self.managementClusterSelector.matchLabels) > 0) || (has(self.managementClusterSelector.matchExpressions) && size(self.managementClusterSelector.matchExpressions) > 0)`,message="clusters.managementClusterSelector: must not be empty, for example matchLabels: {region: eu}; to select every cluster, write all: true instead",fieldPath=".managementClusterSelector"
@@ -334,6 +346,9 @@ type ClusterSelection struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`self`,message="clusters.all: can only be true; otherwise omit it"
 	All *bool `json:"all,omitempty"`
+	// except omits some of the selected clusters.
+	// +optional
+	Except *ClusterExceptions `json:"except,omitempty"`
 	// continuouslyApplied selects whether to Include (default) or Omit the clusters whose version Flux, Argo CD or an operator keeps
 	// applying, unless a ClusterRepository declares them. It has no effect on upgrades in place.
 	// +optional

@@ -114,6 +114,11 @@ type RolloutPolicyStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Expedited []ExpeditedRelease `json:"expedited,omitempty"`
+	// fixes has the last expedited release of each minor version, also after its action has expired. A minor upgrade must not remove them.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Fixes []ExpeditedFix `json:"fixes,omitempty"`
 	// yielding names the Rollouts that start no further cluster, so that an expedited release can supersede them.
 	// +optional
 	// +listType=atomic

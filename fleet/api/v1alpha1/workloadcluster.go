@@ -11,7 +11,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=wc,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=8"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=9"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.managementCluster`
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.status.path`
@@ -200,6 +200,9 @@ type WorkloadClusterStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	FailedArtifacts []FailedArtifact `json:"failedArtifacts,omitempty"`
+	// minorUpgrade is the annotation windlass.dev/minor-upgrade of the Cluster.
+	// +optional
+	MinorUpgrade MinorUpgradeRecord `json:"minorUpgrade,omitempty,omitzero"`
 	// singleControlPlaneAllowed is true if the cluster owner accepts API downtime during an upgrade.
 	// +optional
 	SingleControlPlaneAllowed bool `json:"singleControlPlaneAllowed,omitempty"`
