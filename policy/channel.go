@@ -25,6 +25,9 @@ func (sc *scheduleCache) channelWait(c *Cluster) *Waiting {
 
 // mayContinue is schedule.mayStart for the next machine of a cluster, which also needs its channel.
 func (sc *scheduleCache) mayContinue(c *Cluster) (why *Waiting, until time.Time) {
+	if why := stagePaused(c); why != nil {
+		return why, time.Time{}
+	}
 	if c.precedesMerge() { // The time of the merge is unknown, so only a Freeze applies, and there is no start deadline.
 		h := sc.of(c)
 		h.recheckFreezes()

@@ -105,7 +105,7 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 		return nil
 	}
 	want, until, why := s.schedules.nextIntent(status, c, starts)
-	if want == Hold && s.yieldsSlot(c) {
+	if givesUpSlot(s, c, want) {
 		want, until = Wait, time.Time{}
 	}
 	if want != c.intent() || want == Run && !until.Equal(c.NotAfter) {
@@ -117,6 +117,14 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 		*held = append(*held, ClusterWait{c.ID, c.Path, status.holdReason(why)})
 	}
 	return why
+}
+
+// givesUpSlot reports whether a cluster returns to the intent Wait instead of getting another one.
+func givesUpSlot(s *rolloutSnapshot, c *Cluster, next Intent) bool {
+	if next != Withdraw && s.withdrawsProposal(c) {
+		return true
+	}
+	return next == Hold && s.yieldsSlot(c)
 }
 
 // holdReason returns why a cluster is held: the wait for its schedule if there is one, and otherwise the state of the

@@ -66,12 +66,16 @@ func (e Expedite) yielding(*Cluster) *Waiting {
 // yielded pauses a rollout that an expedited release may now supersede. Its policy waits for this state instead of counting clusters
 // itself, because one might be starting at that moment.
 func yielded(s *rolloutSnapshot) *state {
-	if s.Expedite.YieldTo == "" || s.Paused {
+	why := s.LacksFix
+	if s.Expedite.YieldTo != "" {
+		why = wait(ReasonYieldsToExpedited, "%s is expedited, and supersedes this rollout", s.Expedite.YieldTo)
+	}
+	if why == nil || s.Paused {
 		return nil
 	}
 	mayFinish := func(c *Cluster) bool { return c.InFlight() && !c.precedesMerge() && s.Members[c.Member].Ready }
 	if s.CatalogHold == nil && s.findCluster(mayFinish) != nil {
 		return nil
 	}
-	return &state{PhasePaused, ReasonYieldsToExpedited, s.Expedite.YieldTo + " is expedited, and supersedes this rollout"}
+	return &state{PhasePaused, why.Reason, why.Message}
 }

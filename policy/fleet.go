@@ -102,6 +102,8 @@ type Fleet struct {
 	LastWaiting *Waiting
 	// Expedite is set if an Expedite action concerns the rollout.
 	Expedite Expedite
+	// LacksFix is set if the release of a minor upgrade may lack an expedited fix. The rollout then only finishes its clusters in progress.
+	LacksFix *Waiting
 }
 
 // NoCalendar is the key in Fleet.Calendars for the clusters that need a calendar and have none. No object can have that name.
@@ -259,8 +261,10 @@ type Cluster struct {
 	RolledBack bool
 	// Urgent is set if an UpgradeNow action named the cluster.
 	Urgent *Urgent
-	// LeftMinor means that it is Ineligible because another rollout has taken it to a later minor version.
+	// LeftMinor means that it is Ineligible or Reverted because another rollout has taken it to a later minor version.
 	LeftMinor bool
+	// Others is how other policies constrain its upgrade.
+	Others OtherPolicies
 	// AnyTime is the stored result of Expedite.BypassesCalendars.
 	AnyTime bool
 	// Action is the name of the last action that was applied to the cluster.
@@ -346,6 +350,8 @@ type Rival struct {
 	// Rollout is "<namespace>/<name>"; Priority is that of its policy.
 	Rollout  string
 	Priority int
+	// From is when its next maintenance window opens, if it waits for that.
+	From time.Time
 }
 
 // Member is one management cluster.

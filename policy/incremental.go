@@ -46,7 +46,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if isHastened(c, s.Expedite) || s.hasMoved || s.usesRareWindow(c) {
+		if isHastened(c, &s.Fleet) || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, now) {
 			return nil
 		}
 		if c.InFlight() || s.reportsWait(i, true) {
@@ -64,7 +64,9 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 }
 
 // isHastened reports whether an UpgradeNow or an Expedite action applies to a cluster.
-func isHastened(c *Cluster, e Expedite) bool { return c.Urgent != nil || e != (Expedite{}) }
+func isHastened(c *Cluster, f *Fleet) bool {
+	return c.Urgent != nil || f.Expedite != (Expedite{}) || f.LacksFix != nil
+}
 
 // hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.
 func (s *rolloutSnapshot) hasStableEvidence() bool {

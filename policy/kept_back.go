@@ -18,8 +18,11 @@ type keptBack struct {
 
 // why returns why a cluster cannot start even in its turn, or nil.
 func (b *keptBack) why(c *Cluster) *Waiting {
-	if !b.applies || c.final() || c.intent() != Wait {
+	if c.final() || c.intent() != Wait {
 		return nil
+	}
+	if why := unfinishedMinorUpgrade(c); why != nil || !b.applies {
+		return why
 	}
 	if why := b.schedules.of(c).problem; why != nil && why.Reason == ReasonNoCalendar {
 		return why

@@ -18,6 +18,9 @@ func (c *Cluster) isDeleted() bool { return c.Phase == Removed || c.Phase == Suc
 
 // removal describes a cluster for which isDeleted is true.
 func (c *Cluster) removal() string {
+	if c.LeftMinor {
+		return "was upgraded to a later minor version"
+	}
 	if c.Reverted {
 		return "was reverted by another client or policy"
 	}

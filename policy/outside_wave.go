@@ -42,7 +42,8 @@ func (s *rolloutSnapshot) bypassesWave(status state, c *Cluster) bool {
 	if status.reason == ReasonRetrying {
 		return c.Retries > 0
 	}
-	if s.usesRareWindow(c) || c.mergedLate() {
+	missedItsWave := c.Wave < s.current && s.stages.needs(c)
+	if s.usesRareWindow(c) || c.mergedLate() || missedItsWave {
 		return status.phase.continues()
 	}
 	if tries := c.Trial || s.isInterrupted(c); tries && s.resumesTrial(c) {

@@ -190,7 +190,7 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 		return w.allMatch(s.isPassedOver)
 	case w.countedFailures() > 0:
 		return false
-	case w.setAside+w.tolerated > 0, !w.allMatch(func(c *Cluster) bool { return !s.isLost(c) }):
+	case w.setAside+w.tolerated > 0, !w.allMatch(func(c *Cluster) bool { return !s.isLost(c) && !c.hasLeftMinor() }):
 		return true
 	case !s.Recovers || !s.Trials.Enabled || s.Trials.CheckMissing:
 		return false

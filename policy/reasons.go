@@ -104,6 +104,14 @@ var (
 		event("release"), Idle, Covered)
 	ReasonYieldsToExpedited = declare(OfRollout, "YieldsToExpedited", ByEvent,
 		"no further cluster starts, because an [expedited release](tasks/urgent-patch.md) supersedes the rollout", event("release"), Idle, Covered)
+	ReasonFixNotNamed = declare(OfRollout, "FixNotNamed", ByPerson,
+		"paused: a patch was expedited, and the minor upgrade could remove its fix; name the release of the new minor version that has it with `windlass expedite`", Idle)
+	ReasonNotPassedInStaging = declare(OfRollout, "NotPassedInStaging", ByPerson,
+		"the release of a minor upgrade has not passed in a staging cluster, and none is going to try it", Idle)
+	ReasonPatchPolicyPaused = declare(OfRollout, "PatchPolicyPaused", ByPerson,
+		"the policy in `patchedBy` that selects the cluster has `paused: true`", Idle, UserStop, HoldsRollout)
+	ReasonWaitingForSoak = declare(OfRollout, "WaitingForSoak", AtInstant,
+		"the cluster soaks for the rollout of another policy, which needs that result", Idle, Routine)
 	ReasonVersionSuspended = declare(OfRollout, "VersionSuspended", ByPerson,
 		"paused, or not started: the release [has broken a canary or a staging cluster](reference/recovery-rules.md#when-a-cluster-breaks), or was cancelled in staging. "+
 			"With automatic recovery, only the broken cluster requires action",
@@ -205,6 +213,8 @@ var (
 		event("k8sd"), ReleasesSlot, ForWorkload)
 	ReasonNoCalendar = declare(OfCluster, "NoCalendar", ByPerson,
 		"none of `calendarsByCluster` selects the cluster: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot)
+	ReasonMinorUpgradeUnfinished = declare(OfCluster, "MinorUpgradeUnfinished", ByEvent,
+		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut)
 	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", ByEvent,
 		"upgrades have broken as many clusters with the same label as `limits` allows in progress", event("healthy"), ReleasesSlot, Covered)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,

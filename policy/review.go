@@ -3,7 +3,10 @@
 
 package policy
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Review is the state of a cluster whose commit people merge. They decide when its control plane changes, so no maintenance window
 // applies before the merge.
@@ -46,10 +49,12 @@ func (s *rolloutSnapshot) proposalHold(status state, c *Cluster) *Waiting {
 	switch {
 	case c.Review != ReviewOpen && c.Reason != ReasonUnexpectedMerge, c.final(), c.Review == ReviewOpen && c.notStarted():
 		return nil
+	case s.withdrawsProposal(c):
+		return wait(ReasonProposalWithdrawn, "an expedited release goes first, so its proposal is withdrawn")
 	case status.phase.continues(), status.reason == ReasonRetrying && c.Retries > 0:
 		h := s.schedules.of(c)
 		h.recheckFreezes()
-		return h.noMachine
+		return cmp.Or(stagePaused(c), h.noMachine)
 	case status.withdrawal() != nil:
 		return status.withdrawal()
 	case s.CatalogHold != nil && s.CatalogHold.Reason == ReasonVersionSuspended:

@@ -17,6 +17,7 @@ type rolloutSnapshot struct {
 	schedules  *scheduleCache
 	slots      slots
 	keptBack   keptBack
+	stages     stages
 	waves      []wave
 	assignment waveAssignment
 	// catchUp is the index of the catch-up wave, or -1 if there is none.
@@ -92,6 +93,7 @@ func newRolloutSnapshot(f Fleet, now time.Time) *rolloutSnapshot {
 	s.closeWaves(func(w *wave) bool { return !w.Canary })
 	s.slots.wave = s.wave()
 	s.findFailingChecks()
+	s.stages = findStages(s)
 	s.verified = s.verifiedVersions(s.current)
 	return s
 }

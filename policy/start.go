@@ -96,7 +96,7 @@ func (s *rolloutSnapshot) startChecks() []check {
 		{"its management cluster is reachable", s.unreachable, thisCluster},
 		{"its management cluster allows upgrades", s.readOnly, thisCluster},
 		{"the cluster is ready for an upgrade", s.blocked, thisCluster}, // for example, not claimed, paused or unhealthy
-		{"no rollout of higher priority needs it", higherPriorityRollout, thisCluster},
+		{"no rollout of higher priority needs it", s.higherPriorityRollout, thisCluster},
 		{"it would finish before the next Freeze", s.schedules.unfinishedBeforeFreeze, thisCluster}, // invariant "Stop between machines"
 		{"its calendars are open for long enough", s.schedules.closed, sameLimit},                   // invariant "Windows before each start"
 		{"its management cluster has a free slot", s.slots.memberFull, sameLimit},                   // across all policies
@@ -107,6 +107,16 @@ func (s *rolloutSnapshot) startChecks() []check {
 	}
 	if len(s.failingChecks) > 0 {
 		all = slices.Insert(all, 1, check{"no check fails in a cluster that has its release", s.awaitsFailingCheck, sameLimit})
+	}
+	if s.stages.applies {
+		all = slices.Insert(all, 1,
+			check{"its patch policy is not paused", stagePaused, sameLimit},
+			check{"no minor upgrade of another policy is unfinished", unfinishedMinorUpgrade, thisCluster},
+			check{"its release has passed in staging", s.stages.unpassed, sameLimit})
+		all = append(all, check{"it does not soak for another rollout", s.soaksElsewhere, thisCluster})
+	}
+	if s.LacksFix != nil {
+		all = slices.Insert(all, 0, check{"its release has the expedited fixes", func(*Cluster) *Waiting { return s.LacksFix }, wholeWave})
 	}
 	if s.Expedite.YieldTo != "" {
 		all = slices.Insert(all, 0, check{"no expedited release takes over", s.Expedite.yielding, wholeWave})
@@ -156,8 +166,11 @@ func (m *decisionTime) blocked(c *Cluster) *Waiting {
 
 // higherPriorityRollout returns a wait if the rollout of a higher-priority or older policy upgrades the cluster first. It
 // applies only before the start, so a cluster in progress is never preempted.
-func higherPriorityRollout(c *Cluster) *Waiting {
+func (m *decisionTime) higherPriorityRollout(c *Cluster) *Waiting {
 	if c.Rival == nil {
+		return nil
+	}
+	if m.recheckAt(c.Rival.From); m.now.Before(c.Rival.From) {
 		return nil
 	}
 	return wait(ReasonHigherPriorityRollout, "waiting for rollout %s, which has priority %d", c.Rival.Rollout,

@@ -15,6 +15,8 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/protocol"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/workload"
 )
 
 // Member writes to a management cluster.
@@ -30,6 +32,8 @@ type Member struct {
 	Unclaimed bool
 	// Format1Agent means that the agent in the management cluster uses the annotation keys of storage format 1 (see View).
 	Format1Agent bool
+	// MinorUpgrade is recorded with the claim, unless it is the zero value.
+	MinorUpgrade fleetv1.MinorUpgradeRecord
 }
 
 // Owner is an observed node group, with the target and plan to write to it.
@@ -57,6 +61,11 @@ func (m Member) TakeClaim(ctx context.Context, seen capi.Cluster, now time.Time)
 		return nil
 	}
 	write := set(ClaimKey, newClaim(m.Holder, c.UID, now))
+	if record := m.MinorUpgrade; record.Version != "" {
+		record.Since = fleetv1.WholeSeconds(now)
+		record.CheckFailed = workload.MinorUpgrade(c).CheckFailed
+		write[fleetv1.MinorUpgradeAnnotation] = new(workload.RecordMinorUpgrade(c, record))
+	}
 	if protocol.CopiedClaim(c.Annotations, string(c.UID)) {
 		write[protocol.StartBeforeKey] = nil // or the new claim would make it valid
 	}

@@ -29,3 +29,12 @@ func RecordVerified(ctx context.Context, m Member, o Owner, version string) erro
 	}
 	return m.patch(ctx, o.GVK, o.Meta, write)
 }
+
+// RecordMinorUpgrade replaces the record of a minor upgrade, which outlasts the claim that it was written with.
+func RecordMinorUpgrade(ctx context.Context, m Member, seen capi.Cluster, record fleetv1.MinorUpgradeRecord) error {
+	write := remove(fleetv1.MinorUpgradeAnnotation)
+	if text := workload.RecordMinorUpgrade(seen, record); text != "" {
+		write = set(fleetv1.MinorUpgradeAnnotation, text)
+	}
+	return m.patch(ctx, m.Kinds.Cluster, seen.Meta, write)
+}

@@ -92,6 +92,7 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 
 		PreviousValues:  w.PreviousValues(),
 		FailedArtifacts: workload.FailedArtifacts(w.Cluster),
+		MinorUpgrade:    workload.MinorUpgrade(w.Cluster),
 	}
 	if claim, found, err := drive.ClaimOf(w.Cluster); found || err != nil {
 		s.ClaimedBy = fleetv1.BoundTo(fleetv1.MaxText, claim.By())

@@ -28,7 +28,7 @@ func (s Series) WithoutCalendar(calendars []*fleetv1.MaintenanceCalendar) []*fle
 		return nil
 	}
 	x := newCalendarFinder(&Hub{Policy: s.Policy, Calendars: calendars})
-	return slices.DeleteFunc(s.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return x.covers(x.selectors(wc)) })
+	return slices.DeleteFunc(s.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return covers(x.byCluster, x.selectors(wc)) })
 }
 
 // WhyNoCalendar describes the labels that such a cluster lacks.

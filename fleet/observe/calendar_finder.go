@@ -23,6 +23,10 @@ type calendarFinder struct {
 	// byCluster is calendarsByCluster of the policy.
 	byCluster []string
 	selecting []selectingCalendar
+	// stageOf returns the policy in patchedBy whose calendars a cluster keeps.
+	stageOf func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
+	// needsStage is false while patchedBy is invalid. The rollout is then paused, and must not defer its clusters past their waves.
+	needsStage bool
 	// all are the calendars that apply to at least one cluster, by key.
 	all map[string]policy.Calendar
 	// shared are the lists of keys that were returned, so that clusters with the same calendars share one list.
@@ -38,14 +42,18 @@ type selectingCalendar struct {
 
 func newCalendarFinder(h *Hub) *calendarFinder {
 	x := &calendarFinder{
-		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{},
+		hub: h, byName: ByName(h.Calendars), all: map[string]policy.Calendar{}, shared: map[string][]string{}, stageOf: h.stageFinder(),
 	}
 	if h.Policy == nil {
 		return x // The rollout is cancelled.
 	}
+	if hasPatchPolicies(h.Policy) {
+		_, err := newMatcher(&h.Policy.Spec, h.Policies)
+		x.needsStage = err == nil
+	}
 	x.namedByPolicy = h.Policy.Spec.Calendars
 	x.byCluster = h.Policy.Spec.CalendarsByCluster
-	if len(x.namedByPolicy)+len(x.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) {
+	if len(x.namedByPolicy)+len(x.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) && !hasPatchPolicies(h.Policy) {
 		// The API server rejects a policy with neither. If one exists, it never opens
 		// (invariant "No implicit widening").
 		x.namedByPolicy = []string{""}
@@ -64,11 +72,15 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 // of returns the keys of the calendars that apply to a cluster.
 func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) []string {
 	selecting := x.selectors(wc)
-	if wc != nil && !x.covers(selecting) {
-		x.all[policy.NoCalendar] = policy.Calendar{Message: WhyNoCalendar(x.hub.Policy, x.hub.Calendars)}
+	stage := x.stageOf(wc)
+	if why := x.whyNone(stage, selecting); wc != nil && why != "" {
+		x.all[policy.NoCalendar] = policy.Calendar{Message: why}
 		return []string{policy.NoCalendar}
 	}
 	names := slices.Concat(x.namedByPolicy, selecting)
+	if stage != nil {
+		names = append(names, stage.Spec.Calendars...)
+	}
 	if wc == nil { // Its labels are unknown.
 		names = append(names, x.byCluster...)
 	}
@@ -97,9 +109,22 @@ func (x *calendarFinder) selectors(wc *fleetv1.WorkloadCluster) (names []string)
 	return names
 }
 
+// whyNone returns why a cluster lacks a calendar that it needs, or an empty string. stage is its policy in patchedBy, or nil.
+func (x *calendarFinder) whyNone(stage *fleetv1.RolloutPolicy, selecting []string) string {
+	switch {
+	case !covers(x.byCluster, selecting):
+		return WhyNoCalendar(x.hub.Policy, x.hub.Calendars)
+	case stage != nil && !covers(stage.Spec.CalendarsByCluster, selecting):
+		return WhyNoCalendar(stage, x.hub.Calendars)
+	case stage == nil && x.needsStage:
+		return "no policy of patchedBy selects it any more, so it has no maintenance window"
+	}
+	return ""
+}
+
 // covers reports whether the calendars that select a cluster satisfy calendarsByCluster.
-func (x *calendarFinder) covers(selecting []string) bool {
-	return len(x.byCluster) == 0 || slices.ContainsFunc(selecting, func(name string) bool { return slices.Contains(x.byCluster, name) })
+func covers(byCluster, selecting []string) bool {
+	return len(byCluster) == 0 || slices.ContainsFunc(selecting, func(name string) bool { return slices.Contains(byCluster, name) })
 }
 
 // add adds a calendar in the time zone of a cluster, and returns its key.

@@ -110,7 +110,7 @@ func WindowSpec(s *fleetv1.MaintenanceCalendarSpec, zone string) window.Spec {
 func (c *Calendars) WrongCalendar(
 	spec *fleetv1.RolloutPolicySpec, namespace string, calendars []*fleetv1.MaintenanceCalendar,
 ) string {
-	if len(spec.Calendars)+len(spec.CalendarsByCluster) == 0 && !value(spec.AnyTime) {
+	if len(spec.Calendars)+len(spec.CalendarsByCluster) == 0 && !value(spec.AnyTime) && len(spec.PatchedBy) == 0 {
 		return noCalendar
 	}
 	byName := ByName(calendars)

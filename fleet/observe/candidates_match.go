@@ -23,11 +23,15 @@ type matcher struct {
 	canaries          labels.Selector
 	// namedWaves are the indexes of the waves that name a cluster, ascending. perWave are the selectors of the waves;
 	// nil where there is none.
-	namedWaves map[string][]int
-	perWave    []labels.Selector
+	namedWaves    map[string][]int
+	perWave       []labels.Selector
+	exceptNames   map[string]bool
+	except        []labels.Selector
+	patchPolicies []patchPolicy
 }
 
-func newMatcher(spec *fleetv1.RolloutPolicySpec) (*matcher, error) {
+// newMatcher needs the policies of the namespace only for patchedBy.
+func newMatcher(spec *fleetv1.RolloutPolicySpec, policies []*fleetv1.RolloutPolicy) (*matcher, error) {
 	m := &matcher{
 		all: spec.Clusters.All != nil && *spec.Clusters.All, names: set(spec.Clusters.Names),
 		canaryNames: set(spec.Canaries.Names), namedWaves: map[string][]int{},
@@ -54,7 +58,32 @@ func newMatcher(spec *fleetv1.RolloutPolicySpec) (*matcher, error) {
 			m.namedWaves[name] = append(m.namedWaves[name], i)
 		}
 	}
+	if m.patchPolicies, err = patchPoliciesOf(spec, policies); err != nil {
+		return nil, err
+	}
+	if err := m.addExceptions(value(spec.Clusters.Except)); err != nil {
+		return nil, err
+	}
 	return m, nil
+}
+
+func (m *matcher) addExceptions(except fleetv1.ClusterExceptions) error {
+	m.exceptNames = set(except.Names)
+	for i := range except.Selectors {
+		s, err := selectorOf(fmt.Sprintf("spec.clusters.except.selectors[%d]", i), &except.Selectors[i], false)
+		if err != nil {
+			return err
+		}
+		m.except = append(m.except, s)
+	}
+	return nil
+}
+
+// excludes reports whether a cluster is an exception, or belongs to no policy of patchedBy.
+func (m *matcher) excludes(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
+	isNamed := len(m.exceptNames) > 0 && m.exceptNames[wc.Path()]
+	isUnpatched := len(m.patchPolicies) > 0 && m.stageOf(wc, mc) == nil
+	return isNamed || isUnpatched || slices.ContainsFunc(m.except, func(s labels.Selector) bool { return s.Matches(labels.Set(wc.Labels)) })
 }
 
 // selectorOf parses a label selector, and returns nil if there is none. An empty selector would match every cluster, so
@@ -83,14 +112,16 @@ func (m *matcher) matching(inv Inventory) (clusters []*fleetv1.WorkloadCluster) 
 	return clusters
 }
 
-// selects reports whether the policy selects a cluster: by name, by all, or by its selectors. Without any of them it
+// selects reports whether the policy selects a cluster: by name, by all, by its selectors or by patchedBy. Without any of them it
 // selects nothing (invariant "No implicit widening").
 func (m *matcher) selects(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster) bool {
 	switch {
+	case m.excludes(wc, mc):
+		return false
 	case m.all, len(m.names) > 0 && m.names[wc.Path()]:
 		return true
 	case m.clusters == nil && m.members == nil:
-		return false
+		return len(m.patchPolicies) > 0 && len(m.names) == 0
 	}
 	return (m.clusters == nil || m.clusters.Matches(labels.Set(wc.Labels))) &&
 		(m.members == nil || m.members.Matches(labels.Set(mc.Labels)))

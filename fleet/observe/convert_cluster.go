@@ -51,6 +51,7 @@ func (c *converter) workload(wc *fleetv1.WorkloadCluster) *release.Workload {
 	}
 	w.Unchecked = unchecked(wc, c.series.Policy.Spec.Checks)
 	w.Failures = failuresOf(wc, wc.Status.FailedArtifacts)
+	w.MinorUpgrade = minorUpgradeOf(wc.Status.MinorUpgrade)
 	w.Interrupted = isInterrupted(wc)
 	w.CanResume = c.canResume(wc)
 	w.Images = func() []release.Image { return imagesOf(wc) }
@@ -179,10 +180,11 @@ func AffectsRollout(before, after *fleetv1.WorkloadCluster) bool {
 		!hasSameMachines(a, b)
 }
 
-// hasSameMachines compares the node groups and the measured times of their machines.
+// hasSameMachines compares the node groups, the measured times of their machines, and the record of their minor upgrade.
 func hasSameMachines(a, b *fleetv1.WorkloadClusterStatus) bool {
 	same := equality.Semantic.DeepEqual
-	return same(a.ControlPlane, b.ControlPlane) && same(a.Pools, b.Pools) && same(a.Durations, b.Durations) && same(a.Replacements, b.Replacements)
+	return same(a.ControlPlane, b.ControlPlane) && same(a.Pools, b.Pools) && same(a.Durations, b.Durations) && same(a.Replacements, b.Replacements) &&
+		same(a.MinorUpgrade, b.MinorUpgrade)
 }
 
 // healthOf returns the statuses of the conditions Healthy, Stable and Paused.

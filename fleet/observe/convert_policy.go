@@ -16,13 +16,14 @@ import (
 func policyOf(object *fleetv1.RolloutPolicy) release.Policy {
 	spec := &object.Spec
 	p := release.Policy{
-		Namespace:      object.Namespace,
-		Catalog:        spec.Target.Catalog(),
-		OneVersion:     !spec.Target.HasSteps(),
-		Sequential:     spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow,
-		Paused:         spec.Paused,
-		Recovers:       object.RecoversAutomatically(),
-		UpgradesBehind: value(spec.CatchUp).Behind == fleetv1.BehindUpgrade,
+		Namespace:        object.Namespace,
+		Catalog:          spec.Target.Catalog(),
+		OneVersion:       !spec.Target.HasSteps(),
+		Sequential:       spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow,
+		OnlyMinorUpgrade: hasPatchPolicies(object),
+		Paused:           spec.Paused,
+		Recovers:         object.RecoversAutomatically(),
+		UpgradesBehind:   value(spec.CatchUp).Behind == fleetv1.BehindUpgrade,
 	}
 	if f := spec.Target.Follow; f != nil {
 		p.Following = &plan.Following{After: f.After, MinAge: value(f.MinAge).Duration, OnlyNewest: onlyNewest(spec.Target) && !f.Revisions}
@@ -77,6 +78,7 @@ func statusOf(p *fleetv1.RolloutPolicy) release.Status {
 		Name: p.Name, Number: stored.Number, Rollout: stored.Rollout, Lag: recordedLags(p),
 		Verified: verifications(stored.Verified), Unverified: verifications(stored.Unverified),
 		Incidents: Incidents(p), ObservedSince: fleetv1.Instant(stored.ObservedSince), Lags: distinctLags(p), Expedited: expeditedUntil(p),
+		Fixes: fixesOf(p),
 	}
 	for i := range stored.Steps {
 		step := &stored.Steps[i]

@@ -72,6 +72,7 @@ func rolloutState(ro *fleetv1.Rollout) release.Rollout {
 		RaisesMinor: value(status.Plan).Minor > 0,
 		Done:        int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred),
 		StartedAt: fleetv1.Instant(status.StartedAt), SupersedableUntil: fleetv1.Instant(status.SupersedableUntil),
+		SoaksUntil:   soaksUntil(status),
 		WaitingSince: waitingSince(status), WaitingUntil: fleetv1.Instant(value(status.Waiting).Until),
 	}
 	for i := range status.Waves {

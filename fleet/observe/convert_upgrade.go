@@ -50,6 +50,13 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 	if len(spec.Owners) > 0 {
 		u.Version = spec.Owners[0].Version
 	}
+	if ro := c.rollouts()[spec.Rollout.Name]; ro != nil {
+		own := c.series.Policy
+		u.Policy = ro.Spec.Policy.Name
+		u.AllowsMinor = allowsMinor(ro)
+		u.RaisesMinor = RaisesMinor(ro, cu)
+		u.OwesSoak = hasPatchPolicies(own) && belongsTo(ro, own) && u.Phase == policy.Succeeded && clusterSoak{&own.Spec, ro, cu}.isOwed()
+	}
 	if HasRetryLeft(c.series.Policy, cu) {
 		u.RetryUntil = u.EndedAt.Add(min(spec.Upgrade.Machine.Timeout.Duration, policy.RetryPatience))
 	}

@@ -66,7 +66,8 @@ func artifactOf(e release.Entry) fleetv1.Artifact {
 
 // inheritedArtifacts returns the evidence with which the Rollout starts, for the artifacts of its ClusterUpgrades.
 func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleetv1.RolloutArtifact) {
-	known, target := h.series(Inventory{}).state().Evidence(), targetID(h.Rollout.Spec.Target)
+	state := h.series(Inventory{}).state()
+	known, target := state.Evidence(), targetID(h.Rollout.Spec.Target)
 	listed := map[string]bool{}
 	for _, cu := range upgrades {
 		if listed[cu.Spec.Artifact] || len(all) == fleetv1.MaxArtifacts {
@@ -75,6 +76,9 @@ func (h Hub) inheritedArtifacts(upgrades []*fleetv1.ClusterUpgrade) (all []fleet
 		e := known.Find(target, cu.Spec.Artifact)
 		if cu.Spec.Ineligible != nil && !e.Stopped() {
 			continue
+		}
+		if state.Policy.OnlyMinorUpgrade {
+			e = release.MinorPolicy{State: state}.InheritedEvidence(e)
 		}
 		listed[cu.Spec.Artifact] = true
 		all = append(all, fleetv1.RolloutArtifact{Artifact: artifactOf(e)})

@@ -118,7 +118,7 @@ func Fleet(h Hub) policy.Fleet {
 		ResumedAt:       fleetv1.Instant(ro.Status.ResumedAt),
 		Members:         b.members(),
 		OtherActive:     b.otherActive,
-		BesideActive:    b.otherStepsActive,
+		BesideActive:    b.otherStepsActive + b.linkedActive(),
 		Proven:          Proven(ro.Status.Proven),
 		OnMovedHalt:     ro.Spec.Target.OnMoved != fleetv1.OnMovedContinue,
 		Waves:           b.waves(),
@@ -143,7 +143,8 @@ func Fleet(h Hub) policy.Fleet {
 		f.DeferralMax = value(planned(h).DeferralMax).Duration
 	}
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
-	f.Clusters, f.Calendars = b.clusters(f.Waves, channel)
+	f.Clusters, f.Calendars = b.clusters(f.Waves, channel, newOtherPolicies(&h, state, record.Target))
+	applyLinks(&f, &h, state, record.Target)
 	for i := range f.Clusters {
 		f.Clusters[i].NoWitness = state.IsNoWitness(f.Clusters[i].Path, f.Clusters[i].Artifact)
 	}
@@ -295,7 +296,7 @@ func (b *builder) members() map[string]policy.Member {
 }
 
 // clusters returns the clusters of the rollout in plan order, and the calendars that apply to them.
-func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]policy.Cluster, map[string]policy.Calendar) {
+func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others *otherPolicies) ([]policy.Cluster, map[string]policy.Calendar) {
 	index := make(map[string]int, len(waves))
 	for i, w := range waves {
 		index[w.Name] = i
@@ -314,7 +315,6 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 		if !c.ByRevision {
 			c.ChannelMoved = channel.Moved(func() []string { return snapArchitecturesOf(wc) })
 		}
-		c.LeftMinor = b.hasLeftMinor(cu)
 		c.Calendars = calendars.of(cu, wc)
 		c.Groups, c.Manages = b.groups(cu), b.hosts.Manages(wc)
 		c.Work = estimator.work(cu, wc)
@@ -331,6 +331,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel) ([]poli
 			c.Removed = true
 			c.Health = policy.HealthUnknown
 		}
+		others.apply(&c, cu, wc)
 		list = append(list, c)
 	}
 	return list, calendars.all

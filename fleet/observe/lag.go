@@ -58,6 +58,10 @@ func (s Series) RecordLags(status *fleetv1.RolloutPolicyStatus, now time.Time) {
 	for _, l := range lags {
 		outdated.Insert(l.Cluster.Name)
 	}
+	if hasPatchPolicies(s.Policy) {
+		status.Outdated = new(int32(len(AwaitingMinorUpgrade(s))))
+		return
+	}
 	// A lag is within one minor version.
 	if t := s.Policy.Spec.Target; t.Follow == nil || t.MinorUpgrade == fleetv1.MinorUpgradeAllow {
 		targets := []string{t.Version}
@@ -76,7 +80,7 @@ func (s Series) lagStatus(lags []ClusterLag) *fleetv1.PolicyLag {
 	if s.Policy.Spec.Target.Follow == nil {
 		return nil
 	}
-	if _, err := newMatcher(&s.Policy.Spec); err != nil {
+	if _, err := newMatcher(&s.Policy.Spec, s.Stages.Policies); err != nil {
 		return s.Policy.Status.Lag
 	}
 	var distinct []release.Lag

@@ -11,7 +11,7 @@ import (
 
 // Omitted returns the clusters that the policy would select but for clusters.continuouslyApplied.
 func (s Series) Omitted() []*fleetv1.WorkloadCluster {
-	match, err := newMatcher(&s.Policy.Spec)
+	match, err := newMatcher(&s.Policy.Spec, s.Stages.Policies)
 	if err != nil || !match.omitsApplied {
 		return nil
 	}

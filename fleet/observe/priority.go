@@ -6,6 +6,7 @@ package observe
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
@@ -22,6 +23,9 @@ type contender struct {
 	rollout *fleetv1.Rollout
 	// needsSlots means that it waits for slots which it shares with this rollout. Frequent patches would otherwise starve it.
 	needsSlots bool
+	// linked means that patchedBy relates the policies. from is then policy.Rival.From.
+	linked bool
+	from   time.Time
 }
 
 // competitors returns, for each cluster, the rollout with a higher priority that currently competes for it.
@@ -44,7 +48,7 @@ func (b *builder) competitors() map[fleetv1.LocalRef]*policy.Rival {
 	competitors := make(map[fleetv1.LocalRef]*policy.Rival, len(first))
 	for at, c := range first {
 		competitors[at] = &policy.Rival{
-			Rollout: c.rollout.Namespace + "/" + c.rollout.Name, Priority: int(value(c.policy.Spec.Priority)),
+			Rollout: c.rollout.Namespace + "/" + c.rollout.Name, Priority: int(value(c.policy.Spec.Priority)), From: c.from,
 		}
 	}
 	return competitors
@@ -58,8 +62,7 @@ func (b *builder) contenders() map[types.UID]contender {
 	}
 	before := map[types.UID]*fleetv1.RolloutPolicy{}
 	for _, p := range b.hub.Policies {
-		if p.UID != own.UID && p.DeletionTimestamp.IsZero() && !p.Spec.Paused && len(p.Spec.Unknown) == 0 &&
-			comparePriority(p, own) < 0 {
+		if p.UID != own.UID && mayStartClusters(p) && !areLinked(p, own) && comparePriority(p, own) < 0 {
 			before[p.UID] = p
 		}
 	}
@@ -68,11 +71,18 @@ func (b *builder) contenders() map[types.UID]contender {
 		if p := before[ro.Spec.Policy.UID]; p != nil && ro.DeletionTimestamp.IsZero() && canStartClusters(ro) {
 			found[ro.UID] = contender{policy: p, rollout: ro}
 		}
+		if c, competes := b.linkedContender(ro); competes {
+			found[ro.UID] = c
+		}
 		if b.isMinorUpgradeAbove(ro) && canStartClusters(ro) {
 			found[ro.UID] = contender{policy: own, rollout: ro, needsSlots: value(ro.Status.Waiting).Reason == policy.ReasonMaxConcurrency}
 		}
 	}
 	return found
+}
+
+func mayStartClusters(p *fleetv1.RolloutPolicy) bool {
+	return p.DeletionTimestamp.IsZero() && !p.Spec.Paused && len(p.Spec.Unknown) == 0
 }
 
 // isMinorUpgradeAbove reports whether a Rollout of the same policy takes clusters past the minor version of this one. Only an expedited
@@ -105,21 +115,12 @@ func canStartClusters(ro *fleetv1.Rollout) bool {
 
 // wants reports whether the cluster belongs to the current wave and has not ended.
 func (c contender) wants(cu *fleetv1.ClusterUpgrade) bool {
+	if c.linked && cu.Spec.Hold != nil {
+		return false
+	}
 	wave := c.rollout.Status.Wave
 	return cu.Spec.Ineligible == nil && !policy.ClusterPhase(cu.Status.Phase).Ended() &&
 		(c.needsSlots || cu.Spec.Wave == wave || wave == fleetv1.WaveCatchUp)
-}
-
-// hasLeftMinor returns policy.Cluster.LeftMinor. It matters only for the canary of a policy that patches each minor version.
-func (b *builder) hasLeftMinor(cu *fleetv1.ClusterUpgrade) bool {
-	spec := &b.hub.Rollout.Spec
-	if !spec.Step || !cu.Spec.Canary || cu.Status.Reason != policy.ReasonDowngrade {
-		return false
-	}
-	return slices.ContainsFunc(b.hub.Upgrades, func(other *fleetv1.ClusterUpgrade) bool {
-		hasStarted := other.Spec.WorkloadCluster == cu.Spec.WorkloadCluster && other.Status.StartedAt != nil
-		return hasStarted && len(other.Spec.Owners) > 0 && release.MinorNumber(other.Spec.Owners[0].Version) > release.MinorNumber(spec.Target.Version)
-	})
 }
 
 // isOverwritten reports whether another policy has given a witness other images of the same version. Its soak would then test those.

@@ -162,7 +162,7 @@ func (h Hub) standIn() string {
 
 // AbsentCanaries returns the canaries of the policy that match no selected cluster, as written.
 func (h Hub) AbsentCanaries() []string {
-	match, err := newMatcher(&h.Policy.Spec)
+	match, err := newMatcher(&h.Policy.Spec, h.Policies)
 	if err != nil {
 		return nil
 	}

@@ -59,12 +59,16 @@ func (s Series) RestartTarget(last fleetv1.Target) (target fleetv1.Target, whyNo
 
 // ValuesReplaced returns the message that refuses the restart of a Rollout with outdated values.
 func ValuesReplaced(p *fleetv1.RolloutPolicy, v string) string {
+	if hasPatchPolicies(p) {
+		return fmt.Sprintf("VersionCatalog %s no longer has these values of %s: restart once the current ones have reached minAge, and staging has tried them where it can",
+			p.Spec.Target.Catalog(), v)
+	}
 	return fmt.Sprintf("VersionCatalog %s no longer has these values of %s: a rollout of the current ones starts automatically", p.Spec.Target.Catalog(), v)
 }
 
 // Selected returns the clusters of the policy. An invalid one has none.
 func (s Series) Selected() []*fleetv1.WorkloadCluster {
-	match, err := newMatcher(&s.Policy.Spec)
+	match, err := newMatcher(&s.Policy.Spec, s.Stages.Policies)
 	if err != nil {
 		return nil
 	}

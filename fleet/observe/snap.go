@@ -80,7 +80,7 @@ func HasUnjoinedControlPlane(wc *fleetv1.WorkloadCluster) bool {
 func architecturesFor(s Series) (all []string) {
 	policies := append([]*fleetv1.RolloutPolicy{s.Policy}, s.Followers...)
 	for i := 0; i < len(policies); i++ {
-		match, err := newMatcher(&policies[i].Spec)
+		match, err := newMatcher(&policies[i].Spec, s.Stages.Policies)
 		if err != nil {
 			continue // It upgrades nothing.
 		}

@@ -23,6 +23,7 @@ type converter struct {
 	clusters     func() map[string]*fleetv1.WorkloadCluster
 	selected     func() []*release.Workload
 	upgrades     func() []*release.Upgrade
+	rollouts     func() map[string]*fleetv1.Rollout
 	hasBaseline  func() map[string]bool
 
 	workloads map[*fleetv1.WorkloadCluster]*release.Workload
@@ -39,7 +40,7 @@ type targetKey struct {
 func (s Series) convert() *converter {
 	c := &converter{
 		series: s, workloads: map[*fleetv1.WorkloadCluster]*release.Workload{}, targets: map[targetKey]release.Target{}, checks: map[string]Checks{},
-		match:        sync.OnceValues(func() (*matcher, error) { return newMatcher(&s.Policy.Spec) }),
+		match:        sync.OnceValues(func() (*matcher, error) { return newMatcher(&s.Policy.Spec, s.Stages.Policies) }),
 		repositories: sync.OnceValue(func() repositoryIndex { return indexRepositories(s.Inventory.Repositories) }),
 		clusters:     sync.OnceValue(func() map[string]*fleetv1.WorkloadCluster { return ByName(s.Inventory.Clusters) }),
 	}
@@ -51,6 +52,7 @@ func (s Series) convert() *converter {
 		return c.workloadsOf(match.selected(s.Inventory))
 	})
 	c.upgrades = sync.OnceValue(func() []*release.Upgrade { return c.upgradesOf(s.Inventory.Upgrades) })
+	c.rollouts = sync.OnceValue(func() map[string]*fleetv1.Rollout { return ByName(slices.Concat(s.Stages.Rollouts, s.Rollouts)) })
 	c.hasBaseline = sync.OnceValue(func() map[string]bool { return upgradesWithBaseline(s.CheckRuns) })
 	c.state = &release.State{
 		Policy: policyOf(s.Policy), Settings: settingsOf(s.Policy), Catalog: policyCatalog(s.Policy, s.Catalog), Status: statusOf(s.Policy), Fleet: c,
@@ -63,6 +65,8 @@ func (s Series) convert() *converter {
 	}
 	c.state.OthersRollBack = slices.ContainsFunc(s.Stages.Rollouts, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && !belongsTo(ro, s.Policy) })
 	c.state.Catalog.Architectures = sync.OnceValue(func() []string { return architecturesFor(s) })
+	c.state.Links = c.links()
+	c.state.InMinorUpgrade = sync.OnceValue(c.inMinorUpgrade)
 	c.state.RunningSince = s.Stages.RunningSince
 	for _, f := range s.Followers {
 		c.state.Followers = append(c.state.Followers, followerOf(f))

@@ -42,8 +42,11 @@ func (b *builder) coveredBy(s *fleetv1.FreezeSpec) (all bool, some map[string]bo
 		return true, nil // An invalid scope stops everything (invariant "No implicit widening").
 	}
 	some, covers := map[string]bool{}, coverage(&s.Scope)
+	stageOf := b.hub.stageFinder()
 	for _, cu := range b.ownUpgrades {
-		if covers(cu.Spec.ManagementCluster, cu.Path(), b.recorded(cu)) {
+		stage := stageOf(b.recorded(cu))
+		ofFrozenPolicy := stage != nil && slices.Contains(s.Scope.Policies, stage.Name)
+		if ofFrozenPolicy || covers(cu.Spec.ManagementCluster, cu.Path(), b.recorded(cu)) {
 			some[cu.Name] = true
 		}
 	}

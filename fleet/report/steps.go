@@ -32,6 +32,7 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 		Verified:       series.VerifiedForFollowers(now),
 		Unverified:     observe.Unverified(p, series.Rollouts),
 		Artifacts:      observe.Artifacts(p, series.Rollouts),
+		Fixes:          p.Status.Fixes,
 		Suspensions:    p.Status.Suspensions,
 		Incidents:      p.Status.Incidents,
 		ObservedSince:  p.Status.ObservedSince,

@@ -44,6 +44,10 @@ func (r *PolicyReconciler) storeExpedited(ctx context.Context, s observe.Series,
 		return err
 	}
 	before := slices.Clone(p.Status.Expedited)
+	// The fixes come first, so that no cluster gets one that a minor upgrade does not know.
+	if _, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status.Fixes, observe.Fixes(p, actions), client.MergeFromWithOptimisticLock{}); err != nil {
+		return client.IgnoreNotFound(err)
+	}
 	if _, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status.Expedited, expeditedAt(actions, now), client.MergeFromWithOptimisticLock{}); err != nil {
 		return client.IgnoreNotFound(err)
 	}
@@ -113,6 +117,8 @@ func expediteRefusal(s observe.Series, a *fleetv1.RolloutAction, now time.Time) 
 	switch {
 	case len(a.Expedites()) == 0:
 		return "spec.releases, spec.soak and spec.until: are required with Expedite"
+	case len(s.Policy.Spec.PatchedBy) > 0:
+		return fmt.Sprintf("spec.policy: %s is a minor upgrade, which is never expedited; name one of its patch policies, for example %s", s.Policy.Name, s.Policy.Spec.PatchedBy[0])
 	case a.Spec.Until.After(latest.Add(clockSkew)):
 		return fmt.Sprintf("spec.until: must be at most %s after the action was created, for example %s", text.Setting(fleetv1.MaxExpedite), latest.UTC().Format(time.RFC3339))
 	case !now.Before(a.Spec.Until.Time):

@@ -84,7 +84,7 @@ func planWait(h *observe.Hub, inv observe.Inventory) policy.Waiting {
 		return policy.Waiting{Reason: policy.ReasonInventoryIncomplete, Message: why}
 	}
 	inv.Upgrades = h.Upgrades
-	unmatched := clusternames.Find(observe.Namespace{Inventory: inv}.Series(h.Policy))
+	unmatched := clusternames.Find(observe.Namespace{Inventory: inv, Policies: h.Policies}.Series(h.Policy))
 	if unmatched.Blocks && !h.Rollout.IsRollback() {
 		return policy.Waiting{Reason: policy.ReasonClusterNotFound, Message: strings.Join(unmatched.Never, "; ")}
 	}

@@ -368,7 +368,10 @@ func controlsFingerprint(h observe.Hub) string {
 		all = append(all, fmt.Sprint(h.Catalog.UID, h.Catalog.ResourceVersion)) // Withdrawn releases are in the status.
 	}
 	for _, p := range h.Policies {
-		all = append(all, fmt.Sprint(p.Status.Suspensions))
+		all = append(all, fmt.Sprint(p.Status.Suspensions, p.Status.Fixes))
+		if h.Policy != nil && slices.Contains(h.Policy.Spec.PatchedBy, p.Name) {
+			add(p)
+		}
 	}
 	for _, o := range h.Freezes {
 		add(o)

@@ -25,7 +25,7 @@ func (r actionRunner) restart(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 	if err != nil {
 		return "", err
 	}
-	target, whyNot := s.RestartTarget(h.Rollout.Spec.Target)
+	target, whyNot := observe.RestartTargetAt(s, h.Rollout.Spec.Target, r.clock.Now())
 	if whyNot != "" {
 		return "", refusedError(whyNot)
 	}
@@ -102,7 +102,8 @@ func (r actionRunner) restartDeleted(
 	series := n.Series(p)
 	if i := slices.IndexFunc(p.Status.Steps, func(s fleetv1.PolicyStep) bool { return s.Rollout == a.Spec.Rollout }); i >= 0 && p.Spec.Target.HasSteps() {
 		target := series.Target(p.Status.Steps[i].Version)
-		if observe.Fingerprint(target) != p.Status.Steps[i].Values {
+		// Nothing but a restart continues a minor upgrade, and its rollout still waits for staging.
+		if observe.Fingerprint(target) != p.Status.Steps[i].Values && len(p.Spec.PatchedBy) == 0 {
 			return fleetv1.ActionRefused, observe.ValuesReplaced(p, target.Version), nil
 		}
 		return r.restartStep(ctx, p, target, rollouts, a)

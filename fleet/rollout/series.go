@@ -63,10 +63,13 @@ func getOptional[T any, P object[T]](ctx context.Context, c client.Reader, names
 	return found, nil
 }
 
-// followers returns requests for the policies that use a catalog or follow another policy.
+// followers returns requests for the policies that use a catalog, or that follow or are linked to another policy.
 func (r *PolicyReconciler) followers(ctx context.Context, o client.Object) []reconcile.Request {
 	return objects.Requests(ctx, r.Hub, o.GetNamespace(), func(p *fleetv1.RolloutPolicy) bool {
+		if other, is := o.(*fleetv1.RolloutPolicy); is && slices.Contains(other.Spec.PatchedBy, p.Name) {
+			return true
+		}
 		f := p.Spec.Target.Follow
-		return p.Spec.Target.Catalog() == o.GetName() || f != nil && f.After == o.GetName()
+		return p.Spec.Target.Catalog() == o.GetName() || slices.Contains(p.Spec.PatchedBy, o.GetName()) || f != nil && f.After == o.GetName()
 	})
 }

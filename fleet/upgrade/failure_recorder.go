@@ -24,12 +24,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // recordRetryInterval is how often a record is retried while its management cluster is unreachable or read-only, or denies it.
 const recordRetryInterval = 10 * time.Minute
 
-// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation and fleetv1.VerifiedVersionAnnotation current. No upgrade or rollback waits
+// FailureRecorder keeps fleetv1.FailedArtifactsAnnotation, fleetv1.MinorUpgradeAnnotation and fleetv1.VerifiedVersionAnnotation current. No upgrade or rollback waits
 // for it. Its requests name a WorkloadCluster.
 type FailureRecorder struct {
 	// Upgrades has the clients.
@@ -45,6 +46,7 @@ func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
 	cache := mgr.GetLocalManager().GetCache()
 	return objects.Join(
 		c.Watch(member.Changes(cache, f.guardedClusters)),
+		c.Watch(member.Local(cache, &fleetv1.ClusterUpgrade{}, f.clusterInMinorUpgrade)),
 		c.Watch(member.Local(cache, &fleetv1.RolloutPolicy{}, func(ctx context.Context, p *fleetv1.RolloutPolicy) []mcreconcile.Request {
 			clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, p.Namespace) // A cached read fails only when the hub stops.
 			return failureRequests(p, clusters...)
@@ -55,11 +57,24 @@ func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
 	)
 }
 
+// clusterInMinorUpgrade returns a request for the cluster of an upgrade if that records a minor upgrade, which its result may end.
+func (f *FailureRecorder) clusterInMinorUpgrade(ctx context.Context, cu *fleetv1.ClusterUpgrade) []mcreconcile.Request {
+	if cu.Status.EndedAt == nil && cu.Status.Reason != policy.ReasonChecking {
+		return nil
+	}
+	wc := &fleetv1.WorkloadCluster{}
+	err := f.Upgrades.Hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, wc)
+	if err != nil || wc.Status.MinorUpgrade == (fleetv1.MinorUpgradeRecord{}) {
+		return nil
+	}
+	return failureRequests(&fleetv1.RolloutPolicy{}, wc)
+}
+
 // failureRequests returns requests for the clusters that have a record, a verified commit, or an incident in a policy.
 func failureRequests(p *fleetv1.RolloutPolicy, clusters ...*fleetv1.WorkloadCluster) (requests []mcreconcile.Request) {
 	for _, wc := range clusters {
 		hasIncident := slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path })
-		if hasIncident || len(wc.Status.FailedArtifacts) > 0 || hasVerifiedCommit(wc) {
+		if hasIncident || len(wc.Status.FailedArtifacts) > 0 || hasVerifiedCommit(wc) || hubobserve.MayHaveMinorUpgrade(wc) {
 			requests = append(requests, member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc)))
 		}
 	}
@@ -102,6 +117,9 @@ func (f *FailureRecorder) record(ctx context.Context, m member.Member, mc *fleet
 	failed, err := failedArtifacts(ctx, f.Upgrades.Hub, wc, stored)
 	if err == nil && !equality.Semantic.DeepEqual(failed, stored) {
 		err = writer.RecordFailures(ctx, cluster, failed)
+	}
+	if err == nil {
+		err = updateMinorRecord(ctx, f.Upgrades.Hub, writer, wc, cluster)
 	}
 	if err != nil || !mc.Spec.GuardVersions || !hasVerifiedCommit(wc) {
 		return err

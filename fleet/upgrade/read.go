@@ -52,6 +52,7 @@ func (r *Reconciler) readMember(ctx context.Context, cu *fleetv1.ClusterUpgrade)
 		Hub: r.HubID, UID: cu.UID, Rollout: types.NamespacedName{Namespace: cu.Namespace, Name: cu.Spec.Rollout.Name},
 	}}
 	d.Format1Agent = hasFormat1Agent(mc)
+	d.MinorUpgrade = minorRecordOf(ro, cu)
 	w := member.World{}
 	if reach.Ready {
 		d.Client, d.Live, d.Kinds = m.Cluster.GetClient(), m.Cluster.GetAPIReader(), m.Kinds

@@ -144,6 +144,10 @@ func (s *State) withEachValues(base plan.Release, current Target, in plan.Input,
 func (s *State) withVerification(r plan.Release, t Target) plan.Release {
 	r.Restored = r.Restored || s.Accepted(t)
 	r.ExpeditedUntil = expeditedUntil(s, t)
+	r.Suspended = linkedSuspension(s, finding.Start, t)
+	if s.Policy.OnlyMinorUpgrade && r.Suspended.Reason == "" {
+		r.Suspended = MinorPolicy{s}.whyNotYet(t)
+	}
 	if s.After == nil {
 		return r
 	}

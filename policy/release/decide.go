@@ -21,6 +21,20 @@ type Selection struct {
 	Problem policy.Waiting
 }
 
+// clustersOf returns the clusters that need a step. It omits those that are left to another policy.
+func (selection Selection) clustersOf(s *State) (all []Cluster) {
+	unfinished, upTo := LeftToMinorUpgrade(s), MinorNumber(s.Settings.UpTo)
+	for i := range selection.Candidates {
+		c := &selection.Candidates[i]
+		minor := minorOf(c)
+		outOfReach := s.Policy.OnlyMinorUpgrade && minor != upTo && minor != upTo-1
+		if !outOfReach && unfinished[c.ID] == "" {
+			all = append(all, Cluster{Path: c.Path, Minor: minor, Unsupported: c.Unsupported})
+		}
+	}
+	return all
+}
+
 // Verdict is all that a policy does now. The caller stores the suspensions before it creates a rollout, which may replace a
 // suspended artifact.
 type Verdict struct {
@@ -88,10 +102,7 @@ func (s *State) NextRollout(selection Selection, now time.Time) (v Verdict) {
 	}
 
 	p.InventoryLags = s.inventoryLags(now)
-	for i := range selection.Candidates {
-		c := &selection.Candidates[i]
-		p.Clusters = append(p.Clusters, Cluster{Path: c.Path, Minor: minorOf(c), Unsupported: c.Unsupported})
-	}
+	p.Clusters = selection.clustersOf(s)
 	var statuses []StepStatus
 	for _, minor := range s.minors(p.Clusters) {
 		status := s.lastOfMinor(minor)

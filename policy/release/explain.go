@@ -16,6 +16,10 @@ import (
 
 // explained returns the outcome of a step for the status. If it has nothing to start, that names a release which needs a user.
 func (s *step) explained() Outcome {
+	if isComplete(s) {
+		s.Relevant = true
+		return s.Outcome
+	}
 	o := s.withLaterRelease()
 	if newest, found := s.installedByOthers(o); found {
 		o = Outcome{Rule: o.Rule, Reason: policy.ReasonNoNewerVersion, Message: "no cluster needs " + newest}

@@ -92,6 +92,8 @@ func (c *collector) read(source finding.Source) finding.List { //nolint:cyclop /
 		for _, w := range s.Fleet.Selected() {
 			c.add(finding.RolledBack, w.LeftAlone, w.Path, "")
 		}
+	case finding.LinkedPolicy:
+		c.readLinked()
 	case finding.EarlierPolicy:
 		for i := range s.Stages {
 			c.readStage(&s.Stages[i])
@@ -130,6 +132,35 @@ func (c *collector) readWitnesses(status *Status) {
 			c.add(stateOfSuspension[x.suspension().State], x.Artifact, x.Cluster, "")
 		}
 	}
+}
+
+// readLinked omits the suspensions without an incident, which are cancellations and trials of the other policy.
+func (c *collector) readLinked() {
+	s := c.state
+	if s.Accepted(c.release) {
+		return
+	}
+	for _, l := range s.Links {
+		c.readWitnesses(&Status{Incidents: l.Status.Incidents})
+		c.readLedger(l.Status.Evidence)
+	}
+	if s.InMinorUpgrade == nil {
+		return
+	}
+	for _, w := range s.InMinorUpgrade() {
+		isKnown := slices.ContainsFunc(s.Links, func(l Link) bool { return l.Status.Name == w.MinorUpgrade.Policy })
+		if isKnown || !s.follows() || !w.MinorUpgrade.keepsOut(s) {
+			continue
+		}
+		for _, f := range w.Failures {
+			c.add(finding.Failed, f.Artifact, f.Cluster, "")
+		}
+	}
+}
+
+// passOf returns the entry in which a linked policy has passed an artifact, or the zero value.
+func (l Link) passOf(artifact string) Entry {
+	return lists.First(l.Status.Evidence, func(e Entry) bool { return e.Artifact == artifact && e.Cleared() })
 }
 
 func (c *collector) readLedger(l Ledger) {

@@ -20,6 +20,8 @@ type Policy struct {
 	OneVersion bool
 	// Sequential means that clusters move from one minor version to the next, so that one step runs at a time.
 	Sequential bool
+	// OnlyMinorUpgrade means that the policy has patchedBy.
+	OnlyMinorUpgrade bool
 	// Paused is spec.paused, Recovers is recovery: Automatic, and UpgradesBehind is catchUp.behind: Upgrade.
 	Paused, Recovers, UpgradesBehind bool
 	// Steps are in ascending order.
@@ -46,6 +48,8 @@ type Step struct {
 	Minor int
 	// TakesMinorUpgrades means that the clusters of the previous minor version are upgraded to this one.
 	TakesMinorUpgrades bool
+	// Complete means that a policy with patchedBy has no cluster left to upgrade.
+	Complete bool
 	// Last is its last rollout, or the zero value if it has none with the current target of the policy.
 	Last Rollout
 	// TargetEdited means that an unfinished rollout still has an earlier target of a policy with one version.
@@ -98,6 +102,8 @@ type Rollout struct {
 	Done, Active, Pending, Deferred int
 	// StartedAt is when its first cluster started. WaitingSince and WaitingUntil bound its wait, where they are known.
 	StartedAt, WaitingSince, WaitingUntil time.Time
+	// SoaksUntil is when its current soak ends, or zero unless the clock of one runs.
+	SoaksUntil time.Time
 	// SupersedableUntil has the same meaning as in policy.Decision.
 	SupersedableUntil time.Time
 

@@ -151,7 +151,8 @@ func (s *State) inheritedOffer(step *Step, now time.Time) Offer {
 	next, waiting := s.Policy.Following.Choose(step.Releases, step.Last.Version, now)
 	last := slices.IndexFunc(step.Releases, func(r plan.Release) bool { return r.Version == next.Version && r.Retained == next.Retained })
 	for i, r := range step.Releases[:last+1] {
-		if r.Blocked || r.Missing != "" {
+		isPassedOver := s.Policy.OnlyMinorUpgrade && r.Suspended.Reason != ""
+		if r.Blocked || r.Missing != "" || isPassedOver {
 			continue
 		}
 		if offer := s.offerAfterLoss(s.targetOf(&r), r.Retained, i == last && waiting.Reason == ""); offer.Version != "" {

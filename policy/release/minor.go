@@ -98,6 +98,9 @@ func (s *State) allowsMinorUpgradeTo(minor int) bool {
 
 // minors returns those of the policy's steps in ascending order.
 func (s *State) minors(clusters []Cluster) (all []int) {
+	if s.Policy.OnlyMinorUpgrade {
+		return []int{MinorPolicy{s}.minor()}
+	}
 	for _, v := range s.Settings.Versions {
 		all = append(all, MinorNumber(v))
 	}

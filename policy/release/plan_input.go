@@ -100,12 +100,20 @@ func kubeletsByArchitecture(c *plan.Candidate) map[string]string {
 // StepInput is Candidates for a rollout. For a step, it includes only the clusters that run its minor version or are upgraded to it.
 func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) (plan.Input, error) {
 	in, err := r.candidates(clusters, upgrades)
-	if err != nil || !r.Step {
+	if err != nil {
 		return in, err
+	}
+	if !r.Step {
+		leaveToOtherPolicies(s, &in, r)
+		return in, nil
 	}
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(&c, in.Target) })
 	in.Candidates = slices.DeleteFunc(in.Candidates, s.hasLaterImage(r.Target))
 	omitLeavingMinor(s, &in, r)
+	leaveToOtherPolicies(s, &in, r)
+	if s.Policy.OnlyMinorUpgrade {
+		MinorPolicy{s}.limit(&in, r)
+	}
 	s.omitMoved(&in, r)
 	s.finishFirst(&in, r)
 	s.refuseUnfinishedStep(&in, r)
@@ -117,7 +125,8 @@ func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) 
 func omitLeavingMinor(s *State, in *plan.Input, r *Record) {
 	leaving := map[string]bool{}
 	for _, u := range s.Fleet.Upgrades() {
-		if u.Phase == policy.Progressing && version.LaterMinor(u.Version, r.Version) {
+		onlyProposed := u.Declared && !u.Written
+		if u.Phase == policy.Progressing && !onlyProposed && version.LaterMinor(u.Version, r.Version) {
 			leaving[u.Cluster] = true
 		}
 	}

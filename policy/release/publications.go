@@ -129,6 +129,9 @@ type ClusterLag struct {
 
 // Lags returns LagOf for the clusters of the policy that lack a release, with the longest lag first.
 func (s *State) Lags(now time.Time) (all []ClusterLag) {
+	if s.Policy.OnlyMinorUpgrade { // The patch policies count the lag.
+		return nil
+	}
 	timelines, lostCatalog := s.timelines(), s.follows() && !s.Catalog.Exists
 	for _, group := range s.publicationsByMinor(now) {
 		var releases []Published

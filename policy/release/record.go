@@ -139,6 +139,11 @@ type Upgrade struct {
 	// Ineligible is the reason if the plan omits the cluster.
 	Ineligible                                       string
 	Canary, Trial, Repair, Skip, TriedAgain, LeftOut bool
+	// Policy is the name of its policy. AllowsMinor means that its target has minorUpgrade: Allow, and RaisesMinor that it uses that.
+	Policy                   string
+	AllowsMinor, RaisesMinor bool
+	// OwesSoak means that it has succeeded in a policy with patchedBy, and has not finished a soak that other clusters depend on.
+	OwesSoak bool
 	// Declined means that a user has deleted the branch of its proposal, and has not retried it.
 	Declined bool
 	// BypassesChecks means that a user has let it succeed without its checks.

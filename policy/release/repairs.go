@@ -21,6 +21,8 @@ type Repairs struct {
 	replaced func() map[string][]string
 	// corrected returns the result of State.corrected.
 	corrected func() []string
+	// adopts returns the unfinished minor upgrades that a policy with patchedBy continues.
+	adopts func() map[string]MinorUpgrade
 }
 
 // Repairs returns those of a rollout that is being planned.
@@ -29,7 +31,13 @@ func (s *State) Repairs(r *Record) Repairs {
 		Failures: s.earlierFailures(r), state: s, rollout: r,
 		undoes:    sync.OnceValue(func() bool { return s.returnsToVerified(r) }),
 		corrected: sync.OnceValue(func() []string { return s.corrected(r.Target) }),
-		replaced:  sync.OnceValue(func() map[string][]string { return s.replacedImages(r.Version) }),
+		adopts: sync.OnceValue(func() map[string]MinorUpgrade {
+			if !s.Policy.OnlyMinorUpgrade {
+				return nil
+			}
+			return UnfinishedMinors(s)
+		}),
+		replaced: sync.OnceValue(func() map[string][]string { return s.replacedImages(r.Version) }),
 	}
 }
 
@@ -56,6 +64,9 @@ func (r Repairs) MayBeCorrected(path string) bool {
 // Includes reports whether a planned upgrade is a repair: its cluster goes first, or gets an image back that it had before.
 func (r Repairs) Includes(u *Upgrade) bool {
 	if r.goesFirst(u.Cluster, u.Path) {
+		return true
+	}
+	if r.adopts()[u.Cluster].Version != "" {
 		return true
 	}
 	if r.undoes() && r.state.Fleet.Workload(u.Cluster).hasVersion(r.rollout.Version) {

@@ -24,6 +24,9 @@ type rule struct {
 // rules are in order of precedence. The first that applies wins.
 var rules = []rule{
 	{"an edited target starts at once", isEdited, startOffer},
+	{"a complete minor upgrade waits for new clusters", isComplete, awaitClusters},
+	{"a cancelled minor upgrade waits for a restart, whatever is published", isCancelledMinorUpgrade, stayCancelled},
+	{"a minor upgrade finishes its soak before it changes its release", isSoaking, awaitSoak},
 	{"an upgrade that a lost hub has left broken is resumed", mayResume, resume},
 	{"a cluster finishes its version before it gets a newer one", mayFinish, finish},
 	{"an expedited release overtakes a patch rollout", mayOvertake, overtake},

@@ -31,7 +31,11 @@ type State struct {
 	RunningSince time.Time
 	// Followers are the policies that name this one in follow.after.
 	Followers []Follower
-	Fleet     Fleet
+	// InMinorUpgrade returns the clusters of the namespace that record a minor upgrade. It may be nil.
+	InMinorUpgrade func() []*Workload
+	// Links are the policies in patchedBy, or for a patch policy those that name it there.
+	Links []Link
+	Fleet Fleet
 }
 
 // Settings are the fields of a policy that Policy does not have.
@@ -82,6 +86,8 @@ type Status struct {
 	Lags []Lag
 	// Expedited has until when releases are expedited, by Target.Name.
 	Expedited map[string]time.Time
+	// Fixes has the last expedited release of each minor version.
+	Fixes []Fix
 }
 
 // StepStatus is the state of one minor version.

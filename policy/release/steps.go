@@ -60,6 +60,9 @@ func (s *State) step(status StepStatus, now time.Time) Step {
 		step.Named = s.namedVersion(status.Minor)
 		return step
 	}
+	if step.Complete = s.Policy.OnlyMinorUpgrade && len(MinorPolicy{s}.Remaining()) == 0; step.Complete && !step.Last.Running {
+		return step
+	}
 	published := s.published(status.Minor)
 	step.Unpublished = len(published) == 0
 	step.Releases = s.candidateReleases(published, step.Last, status.Values, now)
@@ -73,7 +76,8 @@ func (s *State) comparedWithCatalog(r *Record) Rollout {
 	state := r.Rollout
 	state.NewValues = s.ValuesChanged(r.Target)
 	recalled := state.NewValues && !s.retains(r.Target)
-	state.Offered = !recalled && s.Block(r.Target) == "" && s.Hold(r) == nil
+	lacksFix := s.Policy.OnlyMinorUpgrade && MinorPolicy{s}.LacksFix(r.Target).Reason == policy.ReasonYieldsToExpedited
+	state.Offered = !recalled && !lacksFix && s.Block(r.Target) == "" && s.Hold(r) == nil
 	state.Lapse = cmp.Or(s.lapseOf(r), s.lossOfCanary(r))
 	return state
 }

@@ -13,7 +13,7 @@ import (
 
 // This file finds the suspension that stops a release: in the policy that it follows, or in its own.
 
-// suspension returns why the policy in follow.after stops a use of a release. The reason is empty if it does not.
+// suspension returns why the policy in follow.after or a linked one stops a use of a release. The reason is empty if it does not.
 func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 	for _, f := range s.findings(use, t, finding.StagingWitness) {
 		artifact := f.Artifact.String()
@@ -28,7 +28,21 @@ func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 			return lists.First(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes).Waiting(s.After.Name)
 		}
 	}
-	return policy.Waiting{}
+	return linkedSuspension(s, use, t)
+}
+
+// linkedSuspension returns why a fault in a minor upgrade stops the same release as a patch, or the reverse.
+func linkedSuspension(s *State, use finding.Use, t Target) policy.Waiting {
+	f, stops := s.findings(use, t, finding.LinkedPolicy).Stops(use, "", "")
+	if !stops {
+		return policy.Waiting{}
+	}
+	for _, l := range s.Links {
+		if x, found := l.Status.incidentBehind(f.Cluster, f.Artifact.String()); found {
+			return x.waiting(x.Cluster + " of policy " + l.Status.Name)
+		}
+	}
+	return refusal(policy.ReasonVersionSuspended, "%s %s, in the rollout of another policy", f.Artifact, f.Predicate())
 }
 
 // isLacking reports whether a release would bring an artifact to a machine of the policy. Otherwise waiting protects no cluster.

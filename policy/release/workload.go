@@ -46,6 +46,8 @@ type Workload struct {
 	// template or a change of variables.
 	Failures    []Failure
 	Interrupted bool
+	// MinorUpgrade is what its Cluster records. UnfinishedMinor says whether that still holds.
+	MinorUpgrade MinorUpgrade
 	// CanResume reports whether it is on its way to a target, and its previous images are known without a ClusterUpgrade. It is costly.
 	CanResume func(Target) bool
 

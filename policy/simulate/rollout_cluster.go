@@ -234,6 +234,7 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 	*c = status
 	c.Trial = was.Trial
 	c.AnyTime = was.AnyTime
+	c.Others = was.Others
 	if c.Phase == policy.Ineligible {
 		c.LeftMinor = was.LeftMinor || version.LaterMinor(rc.startedTarget, rc.in.Target)
 	}

@@ -133,6 +133,13 @@ func (h *Hub) triggerRecorder(o client.Object) {
 	switch o := o.(type) {
 	case *fleetv1.WorkloadCluster:
 		clusters = append(clusters, o)
+	case *fleetv1.ClusterUpgrade:
+		hasResult := o.Status.EndedAt != nil || o.Status.Reason == "Checking"
+		for _, stored := range h.env.objects[hubServer]["WorkloadCluster"] {
+			if wc := stored.(*fleetv1.WorkloadCluster); hasResult && wc.Name == o.Spec.WorkloadCluster.Name && wc.Status.MinorUpgrade != (fleetv1.MinorUpgradeRecord{}) {
+				clusters = append(clusters, wc)
+			}
+		}
 	case *fleetv1.RolloutPolicy:
 		incidents = o.Status.Incidents
 		for _, wc := range h.env.objects[hubServer]["WorkloadCluster"] {
@@ -140,7 +147,8 @@ func (h *Hub) triggerRecorder(o client.Object) {
 		}
 	}
 	for _, wc := range clusters {
-		if len(wc.Status.FailedArtifacts) == 0 && !slices.ContainsFunc(incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path }) {
+		hasRecord := len(wc.Status.FailedArtifacts) > 0 || observe.MayHaveMinorUpgrade(wc)
+		if !hasRecord && !slices.ContainsFunc(incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path }) {
 			continue
 		}
 		request := member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc))

@@ -33,7 +33,7 @@ func recordedFailures(o *unstructured.Unstructured) (names []string) {
 
 // onlyInforms reports whether a write adds only failed artifacts or the next upgrade to a Cluster. That needs no claim.
 func (w judgedWrite) onlyInforms() bool {
-	return w.after.GetKind() == "Cluster" && slices.Contains([]string{"sets " + failedArtifactsKey, "sets " + nextUpgradeKey}, w.additions())
+	return w.after.GetKind() == "Cluster" && slices.Contains([]string{"sets " + failedArtifactsKey, "sets " + minorUpgradeKey, "sets " + nextUpgradeKey}, w.additions())
 }
 
 // recordsFalseFailure finds a record that is unbounded, or that gets an artifact which no upgrade was allowed to install in the cluster.

@@ -26,6 +26,7 @@ const (
 	skipRemediationKey = "cluster.x-k8s.io/skip-remediation"
 	pendingCommitKey   = "windlass.dev/pending-commit"
 	failedArtifactsKey = "windlass.dev/failed-artifacts"
+	minorUpgradeKey    = "windlass.dev/minor-upgrade"
 	nextUpgradeKey     = "windlass.dev/next-upgrade"
 	requestKey         = "windlass.dev/in-place-upgrade-to"
 	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"

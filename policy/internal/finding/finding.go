@@ -41,6 +41,9 @@ const (
 	// StagingWitness and StagingLedger are Witness and Ledger of the policy in follow.after.
 	StagingWitness Source = "StagingWitness"
 	StagingLedger  Source = "StagingLedger"
+	// LinkedPolicy is a failure in a policy that patchedBy links to this one, in either direction, or one that has left a minor upgrade
+	// unfinished.
+	LinkedPolicy Source = "LinkedPolicy"
 	// EarlierPolicy is anything that a policy along follow.after has against the release.
 	EarlierPolicy Source = "EarlierPolicy"
 )

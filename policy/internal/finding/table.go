@@ -62,6 +62,11 @@ var table = []struct {
 	{StagingLedger, Failed, stops{CountAsBehind: whole}},
 	{EarlierPolicy, Suspended, stops{Overtake: whole}},
 
+	// A minor upgrade and its patch policies install the same releases. A cancellation stops only its own policy.
+	{LinkedPolicy, Failed, stops{Start: whole, Continue: whole, CorrectWith: all, CountAsBehind: whole, Recommend: all}},
+	{LinkedPolicy, Suspended, stops{Start: whole, Continue: whole, CorrectWith: all, Recommend: all}},
+	{LinkedPolicy, Undecided, stops{Start: whole, Continue: whole}},
+
 	// Only a witness condemns an artifact for other clusters. Its verdict stops new plans through the ledger, which lets a new
 	// publication have a new trial.
 	{Witness, Failed, stops{Continue: whole, Keep: all, ReturnTo: all, CorrectWith: all, Recommend: all}},

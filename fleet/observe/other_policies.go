@@ -1,0 +1,141 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// otherPolicies finds what the upgrades of other rollouts mean for the clusters of this one, where a patch and a minor upgrade meet.
+type otherPolicies struct {
+	hub      *Hub
+	rollouts map[string]*fleetv1.Rollout
+	// started has the upgrades of other Rollouts that have started, by their cluster.
+	started map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade
+	// unfinished is the result of release.LeftToMinorUpgrade.
+	unfinished map[string]string
+	stageOf    func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
+	// unpassed has the policies of patchedBy in which the release has not passed.
+	unpassed map[string]bool
+}
+
+// newOtherPolicies returns nil if the namespace has no minor upgrade.
+func newOtherPolicies(h *Hub, state *release.State, target release.Target) *otherPolicies {
+	if !allowsMinor(h.Rollout) && !slices.ContainsFunc(h.Rollouts, allowsMinor) && len(state.InMinorUpgrade()) == 0 {
+		return nil
+	}
+	o := &otherPolicies{
+		hub: h, rollouts: ByName(h.Rollouts), started: map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade{}, stageOf: h.stageFinder(), unpassed: map[string]bool{},
+	}
+	if h.Policy != nil && !state.Policy.Sequential {
+		o.unfinished = release.LeftToMinorUpgrade(state)
+	}
+	for _, cu := range h.Upgrades {
+		if cu.Spec.Rollout.UID != h.Rollout.UID && cu.Status.StartedAt != nil && o.rollouts[cu.Spec.Rollout.Name] != nil {
+			o.started[cu.Spec.WorkloadCluster] = append(o.started[cu.Spec.WorkloadCluster], cu)
+		}
+	}
+	for _, l := range state.Links {
+		if l.After != "" && !h.Rollout.IsRollback() {
+			o.unpassed[l.After] = !release.MinorPolicy{State: state}.HasPassedIn(l.After, target)
+		}
+	}
+	return o
+}
+
+// apply completes the cluster of an upgrade. wc may be nil.
+func (o *otherPolicies) apply(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
+	if o == nil {
+		return
+	}
+	c.Others.Unfinished = o.unfinished[cu.Spec.WorkloadCluster.Name]
+	if stage := o.stageOf(wc); stage != nil {
+		c.Others.Stage = stage.Name
+		c.Others.StagePaused = stage.Spec.Paused
+		if after := value(stage.Spec.Target.Follow).After; o.unpassed[after] {
+			c.Others.AwaitedStage = after
+		}
+	}
+	for _, other := range o.started[cu.Spec.WorkloadCluster] {
+		ro := o.rollouts[other.Spec.Rollout.Name]
+		switch {
+		case release.MinorNumber(ro.Spec.Target.Version) > release.MinorNumber(o.hub.Rollout.Spec.Target.Version):
+			o.leaveMinor(c, cu, other)
+		case o.hub.Siblings[ro.UID]:
+		case c.Phase == policy.Succeeded:
+			if allowsMinor(o.hub.Rollout) && write.First(&other.Status).Started() { // A patch restarts an unfinished soak.
+				c.HealthSince = policy.Later(c.HealthSince, cmp.Or(other.Status.EndedAt, other.Status.StartedAt).Time)
+			}
+		default:
+			if until := o.awaitedSoak(cu, other); until.After(c.Others.SoaksUntil) {
+				c.Others.SoaksFor = ro.Name
+				c.Others.SoaksUntil = until
+			}
+		}
+	}
+}
+
+// leaveMinor updates a cluster of a patch rollout in which a minor upgrade has started. Its soak counts only while it runs the patch.
+func (o *otherPolicies) leaveMinor(c *policy.Cluster, patch, minor *fleetv1.ClusterUpgrade) {
+	h := o.hub
+	if c.Phase != policy.Succeeded {
+		c.LeftMinor = h.Rollout.Spec.Step && c.Reason == policy.ReasonDowngrade
+		return
+	}
+	isInProgress := minor.Status.EndedAt == nil
+	isLater := isInProgress || minor.Status.EndedAt.After(c.EndedAt)
+	// Within one policy, a minor upgrade waits for no soak, and without automatic recovery no other cluster would try the patch.
+	wouldStall := h.Siblings[minor.Spec.Rollout.UID] && !h.Policy.RecoversAutomatically()
+	wentFirst := patch.Spec.Canary || patch.Spec.Trial
+	hasResult := wentFirst && h.Rollout.Status.Artifact(c.Artifact).Evidence != fleetv1.ArtifactUntested
+	if isLater && write.First(&minor.Status).Started() && !wouldStall && !hasResult {
+		c.LeftMinor = true
+		c.Reverted = true
+		c.Removed = true
+		c.Health = policy.HealthUnknown
+	}
+}
+
+// awaitedSoak returns until when an upgrade waits for the soak of another one in the same cluster, or zero. A minor upgrade waits for
+// each soak of a patch, and a patch only for the trial of a minor upgrade.
+func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Time {
+	h, ro := o.hub, o.rollouts[other.Spec.Rollout.Name]
+	p := named(h.Policies, ro.Spec.Policy.Name)
+	stopped, _, _ := stoppedPhase(ro)
+	if p == nil || other.Status.Phase != fleetv1.UpgradeSucceeded || ro.Status.EndedAt != nil || stopped != "" || ro.IsRollback() {
+		return time.Time{}
+	}
+	if _, expedited := Expedited(h.Policy, h.Rollout); expedited || own.Spec.Repair || h.Rollout.IsRollback() {
+		return time.Time{}
+	}
+	soak := clusterSoak{&p.Spec, ro, other}
+	isMinorTrial := allowsMinor(ro) && !allowsMinor(h.Rollout) && soak.isOpenTrial()
+	if isMinorTrial || RaisesMinor(h.Rollout, own) {
+		return soak.until()
+	}
+	return time.Time{}
+}
+
+// applyLinks stops the rollout of a policy with patchedBy while one of those is missing, or has expedited a fix that the release may lack.
+func applyLinks(f *policy.Fleet, h *Hub, state *release.State, target release.Target) {
+	if !hasPatchPolicies(h.Policy) {
+		return
+	}
+	if _, err := newMatcher(&h.Policy.Spec, h.Policies); err != nil {
+		f.CatalogHold = new(refusal(policy.ReasonInvalid, "%v", err))
+		return
+	}
+	// With only soaks left, it has nothing to stop.
+	hasWork := slices.ContainsFunc(f.Clusters, func(c policy.Cluster) bool { return !c.Phase.Ended() || c.Phase == policy.Deferred })
+	if why := (release.MinorPolicy{State: state}).LacksFix(target); why.Reason != "" && hasWork && !h.Rollout.IsRollback() {
+		f.LacksFix = &why
+	}
+}

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package observe
+
+import (
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// This file reads the soaks of a Rollout from its status, for the other rollouts that would change the same clusters.
+
+// soakConfirmation is the time that a rollout gets after the end of a soak, to confirm the health of its clusters and store the result.
+const soakConfirmation = time.Minute
+
+// confirmedBy returns when a soak will have a result, or zero unless its clock runs.
+func confirmedBy(soak *fleetv1.WaveSoak) time.Time {
+	if soak == nil || soak.Until == nil {
+		return time.Time{}
+	}
+	return soak.Until.Add(soakConfirmation)
+}
+
+// soaksUntil returns release.Rollout.SoaksUntil.
+func soaksUntil(status *fleetv1.RolloutStatus) (until time.Time) {
+	for i := range status.Waves {
+		until = policy.Later(until, confirmedBy(status.Waves[i].Soak))
+	}
+	for i := range status.Artifacts {
+		until = policy.Later(until, confirmedBy(status.Artifacts[i].Soak))
+	}
+	return until
+}
+
+// clusterSoak is the soak of a cluster whose upgrade has succeeded.
+type clusterSoak struct {
+	spec    *fleetv1.RolloutPolicySpec
+	rollout *fleetv1.Rollout
+	upgrade *fleetv1.ClusterUpgrade
+}
+
+// wave returns the status of the cluster's wave, and its soakDuration.
+func (s clusterSoak) wave() (status fleetv1.WaveStatus, length time.Duration) {
+	name := s.upgrade.Spec.Wave
+	if i := slices.IndexFunc(s.rollout.Status.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == name }); i >= 0 {
+		status = s.rollout.Status.Waves[i]
+	}
+	if i := slices.IndexFunc(s.spec.Waves, func(w fleetv1.Wave) bool { return w.Name == name }); i >= 0 {
+		return status, value(s.spec.Waves[i].SoakDuration).Duration
+	}
+	return status, s.trialLength()
+}
+
+func (s clusterSoak) trialLength() time.Duration { return value(s.spec.Canaries.SoakDuration).Duration }
+
+// isOpenTrial reports whether the cluster has gone first with an artifact that has not passed.
+func (s clusterSoak) isOpenTrial() bool {
+	wentFirst := s.upgrade.Spec.Canary || s.upgrade.Spec.Trial
+	return wentFirst && s.rollout.Status.Artifact(s.upgrade.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
+}
+
+// until returns how long the cluster has to stay as it is. The status of the Rollout lags behind the end of the upgrade, which is just
+// when another rollout could claim the cluster, so a soak that is not stored yet counts from that end.
+func (s clusterSoak) until() time.Time {
+	wave, length := s.wave()
+	switch {
+	case s.upgrade.Spec.Trial && s.isOpenTrial():
+		length = s.trialLength()
+	case wave.PromotedAt != nil:
+		return time.Time{}
+	case wave.ClosedAt != nil, wave.Soak != nil:
+		return confirmedBy(wave.Soak)
+	}
+	if length == 0 {
+		return time.Time{}
+	}
+	return policy.Later(soaksUntil(&s.rollout.Status), fleetv1.Instant(s.upgrade.Status.EndedAt).Add(length+soakConfirmation))
+}
+
+// isOwed implements release.Upgrade.OwesSoak. If its wave has clusters left, those soak in its place.
+func (s clusterSoak) isOwed() bool {
+	if s.rollout.IsRollback() || s.rollout.Status.Phase == fleetv1.RolloutSucceeded {
+		return false
+	}
+	wave, length := s.wave()
+	hasPassed := wave.PromotedAt != nil || time.Duration(value(wave.Soak).ElapsedSeconds)*time.Second >= length
+	isLong := length >= s.trialLength() && wave.Pending+wave.Active == 0 && s.rollout.Status.Phase != fleetv1.RolloutCompletedWithFailures
+	if isLong && !hasPassed {
+		return true
+	}
+	return s.isOpenTrial()
+}

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"cmp"
+	"time"
+)
+
+// A minor upgrade has a policy of its own, while other policies keep patching the same clusters. Without the gates in this file, it could
+// take the canary of a patch in its soak, or reach production although its staging cluster was paused.
+
+// OtherPolicies is how other policies constrain the upgrade of a cluster. The zero value constrains nothing.
+type OtherPolicies struct {
+	// Stage is the policy in patchedBy that selects the cluster. StagePaused means that this policy is paused.
+	Stage       string
+	StagePaused bool
+	// AwaitedStage is the policy that Stage follows, unless the release has passed there before this rollout.
+	AwaitedStage string
+	// SoaksFor names a rollout that needs the cluster to stay as it is until SoaksUntil.
+	SoaksFor   string
+	SoaksUntil time.Time
+	// Unfinished describes a minor upgrade that another policy has not finished in the cluster.
+	Unfinished string
+}
+
+// stages tracks in which policies of patchedBy the release has passed during this rollout.
+type stages struct {
+	// applies means that another policy constrains any cluster.
+	applies bool
+	passed  map[string]bool
+	// testers has a cluster that is trying the release, or still may, by its stage.
+	testers map[string]*Cluster
+	// awaited are the stages for which a cluster of the current wave waits.
+	awaited map[string]bool
+}
+
+// findStages requires the evidence and the current wave of the snapshot.
+func findStages(s *rolloutSnapshot) (all stages) {
+	if s.findCluster(func(c *Cluster) bool { return c.Others != OtherPolicies{} }) == nil {
+		return all
+	}
+	all = stages{applies: true, passed: map[string]bool{}, testers: map[string]*Cluster{}, awaited: map[string]bool{}}
+	for i := range s.Clusters {
+		c := &s.Clusters[i]
+		hasResult := s.countsAsEvidence(c) && s.artifacts.of(c).passed()
+		switch {
+		case hasResult:
+			all.passed[c.Others.Stage] = true
+		case c.Wave <= s.current && s.canProvideEvidence(c) && !c.Removed:
+			all.testers[c.Others.Stage] = cmp.Or(all.testers[c.Others.Stage], c)
+		}
+		if c.Others.AwaitedStage != "" && s.assignment.wave[i] == s.current {
+			all.awaited[c.Others.AwaitedStage] = true
+		}
+	}
+	return all
+}
+
+// unpassed returns a wait until the release has passed in the stage before that of a cluster.
+func (all *stages) unpassed(c *Cluster) *Waiting {
+	stage := c.Others.AwaitedStage
+	switch {
+	case stage == "", all.passed[stage]:
+		return nil
+	case all.testers[stage] != nil:
+		return wait(ReasonWaitingForTrial, "%s of policy %s tries the release first", all.testers[stage].Path, stage)
+	}
+	return wait(ReasonNotPassedInStaging, "%s has not passed in a cluster of policy %s, and no earlier wave has one left", c.Artifact, stage)
+}
+
+// needs reports whether the current wave cannot continue before a cluster of this one's stage has the release.
+func (all *stages) needs(c *Cluster) bool {
+	return all.awaited[c.Others.Stage] && !all.passed[c.Others.Stage]
+}
+
+// mayChange reports whether the progress of another cluster, or the time, can end a wait of this one.
+func (all *stages) mayChange(c *Cluster, now time.Time) bool {
+	rivalComes := c.Rival != nil && now.Before(c.Rival.From)
+	return rivalComes || all.unpassed(c) != nil || now.Before(c.Others.SoaksUntil)
+}
+
+// stagePaused returns a wait if the patch policy of a cluster is paused (invariant "Every stop counts").
+func stagePaused(c *Cluster) *Waiting {
+	if !c.Others.StagePaused {
+		return nil
+	}
+	return wait(ReasonPatchPolicyPaused, "policy %s is paused, which also stops the minor upgrade of its clusters", c.Others.Stage)
+}
+
+// soaksElsewhere returns a wait while a cluster soaks for another rollout. UpgradeNow does not wait for a soak.
+func (m *decisionTime) soaksElsewhere(c *Cluster) *Waiting {
+	until := c.Others.SoaksUntil
+	if !m.now.Before(until) || c.urgent(m.now) {
+		return nil
+	}
+	m.recheckAt(until)
+	why := wait(ReasonWaitingForSoak, "it soaks for rollout %s until %s", c.Others.SoaksFor, formatTime(until))
+	why.Until = until
+	return why
+}
+
+// unfinishedMinorUpgrade returns a wait if a patch would continue the minor upgrade of another policy.
+func unfinishedMinorUpgrade(c *Cluster) *Waiting {
+	if c.Others.Unfinished == "" {
+		return nil
+	}
+	return wait(ReasonMinorUpgradeUnfinished, "%s", c.Others.Unfinished)
+}
+
+// withdrawsProposal reports whether a minor upgrade releases a cluster that it has not changed, so that this can get an expedited patch.
+func (f *Fleet) withdrawsProposal(c *Cluster) bool {
+	return f.LacksFix != nil && c.precedesMerge() && !c.final()
+}
