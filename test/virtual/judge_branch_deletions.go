@@ -72,6 +72,8 @@ func (j *Judge) whyObsolete(b GitBranch, p seenProposal) string {
 		return "a user has ended its attempt"
 	case suspends(cu.Status.Reason):
 		return "its artifact is suspended"
+	case h.yieldsToFix(u):
+		return "an expedited patch goes first"
 	}
 	return h.whyStopped(u)
 }

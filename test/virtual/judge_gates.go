@@ -10,6 +10,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
@@ -25,8 +26,12 @@ func (u *seenUpgrade) path() string { return u.server + "/" + ClusterNamespace +
 func (u *seenUpgrade) isCanary() bool { return u.wave == canaryWave }
 
 func (u *seenUpgrade) matches(selector *metav1.LabelSelector) bool {
+	return matchesLabels(selector, u.labels)
+}
+
+func matchesLabels(selector *metav1.LabelSelector, set labels.Set) bool {
 	parsed, err := metav1.LabelSelectorAsSelector(selector)
-	return err == nil && parsed.Matches(u.labels)
+	return err == nil && parsed.Matches(set)
 }
 
 // ownWave returns the wave that the policy gives the cluster. It is empty if that depends on a percentage, and thus on the plan.
@@ -133,6 +138,7 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 		h.report(u, "starts", finding{12, h.repeatsUndoneArtifact(u)})
 		u.trial = h.needsTrial(u)
 		h.report(u, "starts", finding{7, h.overtakesCanary(u)}, finding{7, h.joinsTrial(u)}, finding{8, h.cutsSoakShort(u)})
+		h.report(u, "starts", finding{7, h.overtakesStaging(u)}, finding{21, h.isUnselected(u)})
 		h.report(u, "starts", finding{24, h.lacksCheck(u, fleetv1.BeforeWave, h.gatingWaves(u))}, finding{24, h.spreadsDespiteCheck(u)})
 	}
 	h.report(u, "starts", finding{7, h.lacksApprovals(u)})
@@ -169,6 +175,7 @@ func (h *history) judgeFirstChange(u *seenUpgrade, event string) {
 	if u.hadTarget {
 		h.report(u, event, finding{12, "a correction has already installed its target"})
 	}
+	h.report(u, event, finding{4, h.lacksMinorRecord(u)}, finding{19, h.continuesMinorUpgrade(u)})
 	h.report(u, event, finding{24, h.lacksCheck(u, fleetv1.BeforeCluster, h.gatingWaves(u))})
 }
 
@@ -323,12 +330,20 @@ func (u *seenUpgrade) hasLeftItsWave() bool {
 	return !u.revertedAt.IsZero() && !u.isCanary() && !u.trial
 }
 
-// expeditedSoak returns the soak that a user has asked for, if that could end before the request expired.
+// releaseName is how users name a version together with its images or snap revisions.
+func releaseName(t fleetv1.Target) string {
+	return strings.TrimSuffix(t.Version+"@"+strings.Join(fleetv1.Fingerprints(t.Values), ","), "@")
+}
+
+// expeditedSoak returns the soak that a user has asked for, if that could end before the request expired. It applies neither to another
+// image or revision of the same version, nor to a minor upgrade.
 func (h *history) expeditedSoak(u *seenUpgrade, soak time.Duration) time.Duration {
 	ro := h.rollouts[u.rollout]
-	namesVersion := func(release string) bool { return strings.HasPrefix(release+"@", ro.Spec.Target.Version+"@") }
+	if u.raisesMinor {
+		return soak
+	}
 	for _, a := range h.actions {
-		applies := a.Status.Result == fleetv1.ActionDone && a.Spec.Policy == ro.Spec.Policy.Name && slices.ContainsFunc(a.Spec.Releases, namesVersion)
+		applies := a.Status.Result == fleetv1.ActionDone && a.Spec.Policy == ro.Spec.Policy.Name && slices.Contains(a.Spec.Releases, releaseName(ro.Spec.Target))
 		if applies && a.Spec.Until.After(u.succeededAt.Add(a.Spec.Soak.Duration-timeTolerance)) {
 			soak = min(soak, a.Spec.Soak.Duration)
 		}

@@ -16,8 +16,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
+
+const forgedMinor = "v1.34.2"
 
 // gateForger writes the objects of the hub in place of its controllers. The clusters eu and eu2 are canaries, early is in the wave of
 // that name, and us, us2 and ap are in the wave rest. Only ap has an image of its own.
@@ -55,7 +58,7 @@ func (f gateForger) rolloutRef() fleetv1.LocalRef {
 func (f gateForger) plan(spec fleetv1.RolloutSpec, image string, clusters []string) {
 	spec.Policy = fleetv1.LocalRef{Name: policyName, UID: f.policy(policyName).UID}
 	spec.Number = f.rollout().Spec.Number + 1
-	spec.Target = fleetv1.Target{Version: newVersion, Values: []fleetv1.ReleaseValue{
+	spec.Target = fleetv1.Target{Version: cmp.Or(spec.Target.Version, newVersion), MinorUpgrade: spec.Target.MinorUpgrade, Values: []fleetv1.ReleaseValue{
 		{Name: "image", Value: "regional", Clusters: &metav1.LabelSelector{MatchLabels: map[string]string{"region": "ap"}}},
 		{Name: "image", Value: image},
 	}}
@@ -102,6 +105,25 @@ func (f gateForger) act(verb fleetv1.Verb, clusters []string, bypass ...fleetv1.
 	f.store(a)
 }
 
+// linkStages puts eu into a policy staging and us into a policy production, and names both in patchedBy.
+func (f gateForger) linkStages() {
+	const stage = `{metadata: {name: %s}, spec: {target: {follow: {catalog: upstream%s}, clusterAPI: {}}, clusters: {names: [mgmt/shop/%s]},
+		anyTime: true, canaries: {none: true}, waves: [{name: rest, rest: true}]}}`
+	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(stage, "staging", "", "eu"))
+	f.CreateFromYAML(&fleetv1.RolloutPolicy{}, fmt.Sprintf(stage, "production", ", after: staging", "us"))
+	virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) { p.Spec.PatchedBy = []string{"staging", "production"} })
+}
+
+// expediteRelease waives the soak for the release of the last Rollout.
+func (f gateForger) expediteRelease() {
+	a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{
+		Verb: fleetv1.VerbExpedite, Policy: policyName, Releases: []string{observe.ReleaseID(f.rollout().Spec.Target)},
+		Soak: &metav1.Duration{}, Until: new(metav1.NewTime(f.Clock.Now().Add(time.Hour))),
+	}}
+	f.store(a)
+	virtual.Edit(f.Env, a.Name, func(a *fleetv1.RolloutAction) { a.Status.Result = fleetv1.ActionDone })
+}
+
 // do runs one step of a script.
 func (f gateForger) do(verb string, args ...string) {
 	switch verb {
@@ -109,6 +131,14 @@ func (f gateForger) do(verb string, args ...string) {
 		f.plan(fleetv1.RolloutSpec{}, "first", args)
 	case "new-image":
 		f.plan(fleetv1.RolloutSpec{}, "second", args)
+	case "minor":
+		f.plan(fleetv1.RolloutSpec{Target: fleetv1.Target{Version: forgedMinor, MinorUpgrade: fleetv1.MinorUpgradeAllow}}, "first", args)
+	case "link":
+		f.linkStages()
+	case "record":
+		f.Annotate(mgmt, "Cluster", args[0], map[string]string{fleetv1.MinorUpgradeAnnotation: fmt.Sprintf(`{"version":%q,"policy":%q}`, forgedMinor, args[1])})
+	case "half-upgrade":
+		f.SetKubelet(args[0]+"-md-1", forgedMinor)
 	case "restart":
 		f.plan(fleetv1.RolloutSpec{Action: "restart"}, "first", args)
 	case "rollback":
@@ -148,6 +178,8 @@ func (f gateForger) do(verb string, args ...string) {
 		f.store(&fleetv1.Approval{Spec: fleetv1.ApprovalSpec{Rollout: f.rollout().Name, Wave: args[0], By: args[1], Decision: fleetv1.DecisionApproved}})
 	case "Skip", "Resume", "Promote", "UpgradeNow":
 		f.act(fleetv1.Verb(verb), args)
+	case "expedite":
+		f.expediteRelease()
 	case "bypass":
 		f.act(fleetv1.VerbUpgradeNow, args, fleetv1.BypassChecks)
 	case "end":
@@ -201,6 +233,17 @@ func TestTheJudgeFindsMissingGates(t *testing.T) {
 		"another region passed": {script: "plan ap us us2, upgrade ap, hour, start us, start us2", want: second},
 		"a wave has not soaked": {script: "plan early us, upgrade early, hour, start us", want: "early has soaked for 1h0m0s of 3h0m0s"},
 		"an end without a soak": {script: "plan us, upgrade us, end Succeeded", want: "us has soaked for 0s"},
+
+		"an expedited release": {script: "plan eu us, expedite, upgrade eu, start us"},
+		"its next image":       {script: "plan eu, expedite, new-image eu us, upgrade eu, start us", want: "eu has soaked for 0s"},
+		"its minor upgrade":    {script: "minor eu us, expedite, record eu k8s, record us k8s, upgrade eu, start us", want: "eu has soaked for 0s"},
+
+		"a recorded minor upgrade": {script: "minor eu, record eu k8s, start eu"},
+		"one without a record":     {script: "minor eu, start eu", want: "does not record the minor upgrade"},
+		"a patch continues it":     {script: "record eu other, half-upgrade eu, plan eu, start eu", want: "policy other has not finished"},
+		"a cluster has no stage":   {script: "link, minor ap, record ap k8s, start ap", want: "no policy in patchedBy selects it"},
+		"before staging":           {script: "link, minor us, record us k8s, start us", want: "has not passed in a cluster of policy staging"},
+		"after staging":            {script: "link, minor eu us, record eu k8s, record us k8s, upgrade eu, hour, start us"},
 
 		"passed in the last rollout": {script: "plan eu, upgrade eu, hour, plan us us2, start us, start us2"},
 		"another image passed":       {script: "plan eu, upgrade eu, hour, new-image us us2, start us, start us2", want: second},

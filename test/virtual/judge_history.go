@@ -57,6 +57,10 @@ type seenUpgrade struct {
 	architectures []string
 	plannedWith   *fleetv1.RolloutPolicySpec
 	targetEdits   int
+	// raisesMinor means that its policy allows minor upgrades, and that all its nodes ran an earlier minor version.
+	raisesMinor bool
+	// stage is the policy in patchedBy that selects it, and awaitedStage the one which that follows.
+	stage, awaitedStage string
 
 	// admittedWith is the policy with which the hub has last let it start; nil if it never has.
 	admittedWith *fleetv1.RolloutPolicySpec
@@ -267,6 +271,10 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	if c := h.env.view(u.server, u.cluster); c.object != nil {
 		u.hasClass = specVersion(c.object) != ""
 		u.inGit = c.owner().IsDeclared()
+		if ro.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow {
+			upgraded, earlier := c.countNodesWith(ro.Spec.Target.Version)
+			u.raisesMinor = upgraded == 0 && earlier > 0
+		}
 		for _, g := range c.groups {
 			u.imagePatterns += fmt.Sprint(c.imagePatterns(g, ro.Spec.Target))
 		}
@@ -276,7 +284,11 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	}
 	u.artifact = u.artifactOf(ro.Spec.Target)
 	u.noWitness = !cu.Spec.Canary && h.mayHaveOwnFault(u)
+	u.stage, u.awaitedStage = h.stageOf(u)
 	u.wave = u.ownWave()
+	if cu.Spec.Canary && h.mayBecomeCanary(u) {
+		u.wave = canaryWave
+	}
 	// A plan can change until it is committed.
 	h.upgrades = slices.DeleteFunc(h.upgrades, func(other *seenUpgrade) bool { return other.rollout == u.rollout && other.name == u.name })
 	h.upgrades = append(h.upgrades, u)

@@ -71,7 +71,7 @@ func (h *history) whyNotPassed(u *seenUpgrade) string {
 
 // hasPassed reports whether any cluster has passed the artifact of an upgrade.
 func (h *history) hasPassed(u *seenUpgrade) bool {
-	return slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool { return h.whyNotPassed(other) == "" })
+	return h.inheritsPass(u) || slices.ContainsFunc(h.withArtifactOf(u), func(other *seenUpgrade) bool { return h.whyNotPassed(other) == "" })
 }
 
 func (h *history) hasArtifactFromHub(u *seenUpgrade) bool {
