@@ -20,7 +20,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/simulate"
 )
 
-// Series simulates the rollouts of a policy, and of the policies that it follows. The hub's own code decides which rollout starts.
+// Series simulates the rollouts of a policy, and of the policies that it follows or that patch its clusters.
+// The hub's own code decides which rollout starts.
 type Series struct {
 	// HubFlags and Progress are those of each Rollout.
 	HubFlags string
@@ -83,12 +84,7 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 		return nil, err
 	}
 	s := &Series{objects: objects, hubNamespace: hubNamespace, inv: inventory(objects, p.Namespace), now: at}
-	for namespace := p.Namespace; p != nil && s.policy(p.Name) == nil; {
-		own := p.DeepCopy()
-		own.Namespace = namespace
-		s.policies = slices.Insert(s.policies, 0, own)
-		p = findByName(inNamespaces(objects.Policies, namespace), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
-	}
+	s.policies = withEarlierStages(p, observe.ByName(inNamespaces(objects.Policies, p.Namespace)), p.Namespace)
 	s.catalogs = catalogsAt(objects, s.policies[0].Namespace, at)
 	if err := checkInventory(s.inv); err != nil {
 		return nil, err
@@ -107,6 +103,20 @@ func NewSeries(objects *files.Objects, name, hubNamespace string, at time.Time) 
 		return nil, err
 	}
 	return s, nil
+}
+
+// withEarlierStages returns copies of the policies in follow.after and patchedBy of a policy, and then of itself. It removes them from
+// others, since they may form a cycle.
+func withEarlierStages(p *fleetv1.RolloutPolicy, others map[string]*fleetv1.RolloutPolicy, namespace string) (all []*fleetv1.RolloutPolicy) {
+	delete(others, p.Name)
+	for _, name := range append([]string{cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After}, p.Spec.PatchedBy...) {
+		if earlier := others[name]; earlier != nil {
+			all = append(all, withEarlierStages(earlier, others, namespace)...)
+		}
+	}
+	own := p.DeepCopy()
+	own.Namespace = namespace
+	return append(all, own)
 }
 
 // chosen returns the policy that the forecast is about.
@@ -235,11 +245,15 @@ func publishValues(c *fleetv1.VersionCatalog, e simulate.Event) {
 // hub returns the objects that the hub would have for a Rollout.
 func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) observe.Hub {
 	series := s.seriesOf(p)
-	return observe.Hub{
+	hub := observe.Hub{
 		Rollout: ro, Policy: p, Catalog: series.Catalog, Rollouts: series.Rollouts, Upgrades: s.inv.Upgrades,
 		Calendars: inNamespaces(s.objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
 		Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace), Checks: inNamespaces(s.objects.Checks, p.Namespace),
 	}
+	if len(p.Spec.PatchedBy) > 0 { // Its clusters and their windows come from those policies.
+		hub.Policies = s.policies
+	}
+	return hub
 }
 
 // start plans a Rollout and adds it as a step.

@@ -71,7 +71,9 @@ func (s *Series) restore(p *fleetv1.RolloutPolicy, own stored) error {
 	}
 	if len(own.rollouts) == 0 {
 		p.UID = cmp.Or(p.UID, types.UID(p.Name))
-		p.Status = fleetv1.RolloutPolicyStatus{Excluded: p.Status.Excluded, Verified: p.Status.Verified, Unverified: p.Status.Unverified, Expedited: p.Status.Expedited}
+		p.Status = fleetv1.RolloutPolicyStatus{
+			Excluded: p.Status.Excluded, Verified: p.Status.Verified, Unverified: p.Status.Unverified, Expedited: p.Status.Expedited, Fixes: p.Status.Fixes,
+		}
 		return nil
 	}
 	p.UID = own.rollouts[len(own.rollouts)-1].Spec.Policy.UID

@@ -40,8 +40,9 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 		}
 	}
 	for _, other := range inNamespaces(s.objects.Policies, p.Namespace) {
-		if other.Name != p.Name && !next.IsIntendedOverlap(p, other) {
-			shared := observe.Namespace{Inventory: series.Inventory}.Series(other).Selected()
+		areLinked := slices.Contains(p.Spec.PatchedBy, other.Name) || slices.Contains(other.Spec.PatchedBy, p.Name)
+		if other.Name != p.Name && !areLinked && !next.IsIntendedOverlap(p, other) {
+			shared := observe.Namespace{Inventory: series.Inventory, Policies: inNamespaces(s.objects.Policies, p.Namespace)}.Series(other).Selected()
 			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
 		}
 	}
