@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/policy"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 )
@@ -44,7 +45,7 @@ func policyCommand(o *options) *cobra.Command {
 			"  windlass policy new --minor v1.36 --except team=bank > policy.yaml\n  windlass plan -f policy.yaml\n  kubectl apply -f policy.yaml",
 		Args: onePolicy,
 		RunE: func(c *cobra.Command, args []string) error {
-			if upgrade.Version+upgrade.Except != "" {
+			if upgrade.Version+strings.Join(upgrade.Except, "") != "" {
 				upgrade.Name = strings.Join(args, "")
 				return o.draftMinor(c, upgrade, paths)
 			}
@@ -65,7 +66,7 @@ func (o *options) draftPolicy(c *cobra.Command, request draft.Request, paths []s
 	if err := checkDraftFlags(request); err != nil {
 		return err
 	}
-	objects, namespace, err := o.draftInput(c, paths)
+	objects, namespace, err := o.draftInput(c, paths, 0)
 	if err != nil {
 		return err
 	}
@@ -150,13 +151,13 @@ func (o *options) probeWorkloads(c *cobra.Command, clusters []*fleetv1.WorkloadC
 }
 
 // draftInput reads an inventory and its namespace from files, or else from the hub.
-func (o *options) draftInput(c *cobra.Command, paths []string) (*files.Objects, string, error) {
+func (o *options) draftInput(c *cobra.Command, paths []string, with hubstate.Kinds) (*files.Objects, string, error) {
 	if len(paths) == 0 {
 		_, namespace, err := o.oneNamespace(c)
 		if err != nil {
 			return nil, "", err
 		}
-		objects, err := o.inventory(c.Context(), c.ErrOrStderr(), namespace, namespace)
+		objects, err := o.inventoryWith(c.Context(), c.ErrOrStderr(), namespace, namespace, with)
 		return objects, namespace, err
 	}
 	objects, err := files.Read(c.InOrStdin(), paths...)

@@ -14,11 +14,12 @@ import (
 	authenticationv1 "k8s.io/api/authentication/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
 func minorFlags(flags *pflag.FlagSet, r *minor.Request) {
-	flags.StringVar(&r.Version, "minor", "", "Take the clusters of the policies that follow patches to this minor version, such as v1.36 or v1.36.5")
-	flags.StringVar(&r.Except, "except", "", "With --minor, a label selector for the clusters that stay behind, such as team=bank")
+	flags.StringVar(&r.Version, "minor", "", "Take the clusters of the policies that follow patches to this minor version, such as v1.36; v1.36.5 fixes the release")
+	flags.StringArrayVar(&r.Except, "except", nil, "With --minor, a label selector for the clusters that stay behind, such as team=bank; can be repeated")
 }
 
 // draftMinor implements policy new --minor.
@@ -31,11 +32,12 @@ func (o *options) draftMinor(c *cobra.Command, r minor.Request, paths []string) 
 			return fmt.Errorf("--minor and --%s are mutually exclusive: the draft takes its settings from the policies that follow patches", flag)
 		}
 	}
-	all, namespace, err := o.draftInput(c, paths)
+	all, namespace, err := o.draftInput(c, paths, hubstate.Rollouts)
 	if err != nil {
 		return err
 	}
 	r.Namespace = namespace
+	r.Now = o.Now()
 	r.HubFlags = hubFlags(c)
 	r.RequestedBy = "YOUR-USER-NAME"
 	if len(paths) == 0 {

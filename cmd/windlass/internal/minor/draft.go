@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package minor drafts the temporary policy that takes a fleet to the next minor version, while its own policies keep patching it.
+// Package minor drafts the policy that takes a fleet to the next minor version while its own policies keep patching it, and describes
+// what an urgent fix or a blocked release means for such a policy.
 package minor
 
 import (
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -19,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -27,13 +30,14 @@ import (
 type Request struct {
 	// Name may be empty.
 	Name, Namespace string
-	// Version is a minor version, or one of its patches.
+	// Version is a minor version, whose releases the draft follows, or a patch, which becomes its fixed version.
 	Version string
-	// Except is a label selector for the clusters that stay behind. It may be empty.
-	Except string
+	// Except has label selectors. A cluster stays behind if any of them matches.
+	Except []string
 	// RequestedBy is the user who is going to apply the policy.
 	RequestedBy string
 	HubFlags    string
+	Now         time.Time
 }
 
 // drafter has the state of one request.
@@ -41,7 +45,11 @@ type drafter struct {
 	Request
 	objects   *files.Objects
 	namespace observe.Namespace
-	except    labels.Selector
+	except    []labels.Selector
+	// unfinished has the minor upgrades that have started, by the name of their WorkloadCluster.
+	unfinished map[string]fleetv1.MinorUpgradeRecord
+	// farBehind are the clusters that need another minor upgrade first.
+	farBehind []*fleetv1.WorkloadCluster
 	result    draft.Result
 }
 
@@ -51,94 +59,155 @@ func Draft(r Request, all *files.Objects) (draft.Result, error) {
 	if err != nil {
 		return draft.Result{}, err
 	}
-	var fleets [][]*stage
+	var fleets []*fleet
 	for _, first := range d.followers("") {
-		stages, err := d.stagesFrom(first)
+		f, err := d.fleetFrom(first)
 		if err != nil {
 			return draft.Result{}, err
 		}
-		if len(stages) > 0 {
-			fleets = append(fleets, stages)
+		if len(f.active()) > 0 {
+			fleets = append(fleets, f)
 		}
 	}
 	if len(fleets) == 0 {
-		return draft.Result{}, fmt.Errorf("--minor %s: no policy in namespace %s follows only the patches of a cluster that can leave %s. "+
-			"Draft one with --follow, or a single upgrade with --version", r.Version, r.Namespace, d.previous())
+		return draft.Result{}, fmt.Errorf("--minor %s: %s", r.Version, d.whyNothing())
 	}
-	for _, stages := range fleets {
-		name := cmp.Or(r.Name, "minor-1-"+strconv.Itoa(release.MinorNumber(r.Version)))
-		if len(fleets) > 1 {
-			name += "-" + stages[len(stages)-1].Name
+	if len(d.farBehind) > 0 {
+		d.warn(d.earlierStep())
+	}
+	for _, f := range fleets {
+		name := cmp.Or(r.Name, "minor-1-"+strconv.Itoa(release.MinorNumber(d.Version)))
+		if active := f.active(); len(fleets) > 1 {
+			name += "-" + active[len(active)-1].Name
 		}
-		if err := d.add(name, stages); err != nil {
+		if err := d.add(name, f); err != nil {
 			return draft.Result{}, err
 		}
 	}
 	return d.result, nil
 }
 
-func newDrafter(r Request, all *files.Objects) (d *drafter, err error) {
+func newDrafter(r Request, all *files.Objects) (*drafter, error) {
 	if _, err := version.Parse(r.Version); err != nil {
 		return nil, fmt.Errorf("--minor %q must be a Kubernetes version, for example v1.36 or v1.36.5", r.Version)
 	}
 	r.Version = "v" + strings.TrimPrefix(r.Version, "v")
-	inv := observe.Inventory{Members: observe.ByName(all.Members), Clusters: all.Clusters, Repositories: all.Repositories}
-	d = &drafter{Request: r, objects: all, namespace: observe.Namespace{Inventory: inv, Policies: all.Policies, Catalogs: all.Catalogs}, except: labels.Nothing()}
-	if r.Except == "" {
-		return d, nil
+	d := &drafter{Request: r, objects: all, namespace: namespaceOf(all)}
+	d.namespace.Catalogs = nil
+	for _, c := range all.Catalogs { // One in a file has no status.
+		c = c.DeepCopy()
+		c.Status.Versions = observe.WithListed(c, nil, r.Now)
+		d.namespace.Catalogs = append(d.namespace.Catalogs, c)
 	}
-	if d.except, err = labels.Parse(r.Except); err != nil || !slices.ContainsFunc(all.Clusters, d.staysBehind) {
-		return nil, fmt.Errorf("--except %q must be a label selector that matches a cluster, for example team=bank", r.Except)
-	}
-	return d, nil
+	d.unfinished = d.namespace.UnfinishedMinorUpgrades()
+	return d, d.parseExceptions()
 }
 
-func (d *drafter) staysBehind(wc *fleetv1.WorkloadCluster) bool {
-	return d.except.Matches(labels.Set(wc.Labels))
+func namespaceOf(all *files.Objects) observe.Namespace {
+	inv := observe.Inventory{Members: observe.ByName(all.Members), Clusters: all.Clusters, Repositories: all.Repositories, Upgrades: all.Upgrades}
+	return observe.Namespace{Inventory: inv, Policies: all.Policies, Catalogs: all.Catalogs, Rollouts: all.Rollouts}
 }
+
+func (d *drafter) isFixed() bool { return !version.OnlyMinor(d.Version) }
 
 func (d *drafter) previous() string { return release.MinorName(release.MinorNumber(d.Version) - 1) }
 
-func (d *drafter) warn(message string) { d.result.Risks = append(d.result.Risks, message) }
-
-// add drafts the policy for some stages. It has the settings of the last one, which is production.
-func (d *drafter) add(name string, stages []*stage) error {
-	if observe.ByName(d.objects.Policies)[name] != nil {
-		return fmt.Errorf("namespace %s already has a RolloutPolicy %s; delete it if it has finished, or choose another name", d.Namespace, name)
+func (d *drafter) warn(message string) {
+	if !slices.Contains(d.result.Risks, message) {
+		d.result.Risks = append(d.result.Risks, message)
 	}
-	production := stages[len(stages)-1]
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: d.Namespace, Name: name}, Spec: *production.Spec.DeepCopy()}
-	p.Spec.Target = production.target
+}
+
+// addStep adds a command, such as "windlass approve", with its arguments.
+func (d *drafter) addStep(reason, command, args string) {
+	d.result.Steps = append(d.result.Steps, draft.Step{Reason: reason, Command: hint.ForHub(command, d.HubFlags) + " " + args + " -n " + d.Namespace})
+}
+
+// whyNothing explains why no cluster can be upgraded.
+func (d *drafter) whyNothing() string {
+	if len(d.farBehind) > 0 {
+		return d.earlierStep()
+	}
+	why := fmt.Sprintf("no policy in namespace %s follows only the patches of a cluster that can leave %s", d.Namespace, d.previous())
+	if len(d.followers("")) == 0 {
+		return why + ". Draft one with --follow, or a single upgrade with --version"
+	}
+	return strings.Join(append([]string{why}, d.result.Risks...), "; ")
+}
+
+func (d *drafter) earlierStep() string {
+	next := release.MinorNumber(d.Version)
+	for _, wc := range d.farBehind {
+		next = min(next, d.nextMinor(wc))
+	}
+	return fmt.Sprintf("%s cannot get %s yet, because Kubernetes upgrades one minor version at a time. Start with --minor %s",
+		policy.JoinNames(pathsOf(d.farBehind)), version.MinorOf(d.Version), release.MinorName(next))
+}
+
+func pathsOf(clusters []*fleetv1.WorkloadCluster) (paths []string) {
+	for _, wc := range clusters {
+		paths = append(paths, wc.Path())
+	}
+	slices.Sort(paths)
+	return paths
+}
+
+// add drafts the policy of a fleet, with the settings of production.
+func (d *drafter) add(name string, f *fleet) (err error) {
+	if observe.ByName(d.objects.Policies)[name] != nil {
+		return fmt.Errorf("namespace %s already has a RolloutPolicy %s; delete it to draft it again, or choose another name", d.Namespace, name)
+	}
+	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: d.Namespace, Name: name}, Spec: *f.production().Spec.DeepCopy()}
 	p.Spec.Paused = false
 	p.Spec.Change = &fleetv1.Change{RequestedBy: d.RequestedBy}
-	waves := d.wavesOf(stages)
+	waves := d.wavesOf(f)
 	setWaves(&p.Spec, waves)
 	p.Spec.Checks = checksOf(waves)
-	p.Spec.Clusters = d.selection(p, stages, waves)
-	calendars := d.setWindows(p, stages)
+	d.setUpgrade(&p.Spec, f)
+	p.Spec.Clusters = d.restrictions(f)
+	var calendars []*fleetv1.MaintenanceCalendar
+	if !d.isFixed() {
+		d.link(&p.Spec, f)
+	} else if calendars, err = d.fixVersion(p, f, waves); err != nil {
+		return fmt.Errorf("--minor %s: %w; use --minor %s, which needs neither names nor calendars", d.Version, err, version.MinorOf(d.Version))
+	}
 	manifests, err := render(p, waves, calendars)
 	d.result.YAML = strings.TrimPrefix(d.result.YAML+manifests, "---\n")
-	d.addSteps(p, waves)
+	d.addSteps(p, f, waves)
 	return err
 }
 
-func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, waves []*wave) {
-	add := func(reason, command string) {
-		d.result.Steps = append(d.result.Steps, draft.Step{Reason: reason, Command: command})
+// link lets a policy take its clusters, windows and releases from the patch policies.
+func (d *drafter) link(spec *fleetv1.RolloutPolicySpec, f *fleet) {
+	for _, s := range f.stages {
+		spec.PatchedBy = append(spec.PatchedBy, s.Name)
 	}
-	t := p.Spec.Target
-	add("Before you apply it, find removed APIs and whatever else would obstruct the upgrade",
-		hint.ForHub("windlass preflight", d.HubFlags)+" --to "+t.Version+" -n "+d.Namespace)
-	if names, _ := d.namespace.Series(p).MissingValues(t.Version); len(names) > 0 {
-		add("Publish its node images",
-			hint.ForHub("windlass catalog add", d.HubFlags)+" "+t.ValuesFrom+" "+t.Version+" --value "+strings.Join(names, "=… --value ")+"=…"+" -n "+d.Namespace)
+	patches := spec.Target.Follow
+	spec.Target.Follow = &fleetv1.Follow{Catalog: patches.Catalog, MinAge: f.stages[0].Spec.Target.Follow.MinAge, UpTo: d.Version, Revisions: patches.Revisions}
+	spec.Target.MinorUpgrade = fleetv1.MinorUpgradeAllow
+	spec.Calendars = nil
+	spec.CalendarsByCluster = nil
+	spec.AnyTime = nil
+	spec.CatchUp = cmp.Or(spec.CatchUp, &fleetv1.CatchUp{})
+	spec.CatchUp.Behind = fleetv1.BehindUpgrade
+}
+
+func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) {
+	series, v := d.namespace.Series(p), d.firstRelease(f)
+	d.addStep("Before you apply it, find removed APIs and whatever else would obstruct the upgrade", "windlass preflight", "--to "+cmp.Or(v, d.Version))
+	if names, _ := series.MissingValues(cmp.Or(v, f.releases[0])); len(names) > 0 && v != "" {
+		d.addStep("Publish its node images", "windlass catalog add", p.Spec.Target.Catalog()+" "+v+" --value "+strings.Join(names, "=… --value ")+"=…")
 	}
-	for _, w := range waves {
-		if w.Approval != nil {
-			add("Another user approves these waves, one by one or all at once",
-				hint.ForHub("windlass approve", d.HubFlags)+" "+p.Name+" "+w.Name+` --reason="…"`+" -n "+d.Namespace)
-		}
+	if fix := lastFixes(patchPolicies(series), d.Version); fix.isUnnamed() && !d.isFixed() {
+		d.addStep(versionOf(fix.patch)+" was expedited, so no cluster starts until you name a release of "+d.Version+" that has its fix",
+			"windlass expedite", cmp.Or(v, d.Version+".…")+` --reason="…"`)
 	}
-	add("When it has finished, delete it",
-		hint.ForHub("kubectl delete", d.HubFlags)+" rolloutpolicy "+p.Name+" -n "+d.Namespace)
+	if slices.ContainsFunc(waves, func(w *wave) bool { return w.Approval != nil && len(w.Names) > 0 }) {
+		d.addStep("Another user approves its waves, all at once or by name", "windlass approve", p.Name+` --all --reason="…"`)
+	}
+	when := "Delete it when it has finished, and no more clusters are created with " + d.previous()
+	if d.isFixed() {
+		when = "When it has finished, delete it"
+	}
+	d.addStep(when, "kubectl delete", "rolloutpolicy "+p.Name)
 }

@@ -4,6 +4,7 @@
 package minor
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -22,10 +23,16 @@ import (
 // render returns the manifests, with their fields in the order of the API and with comments.
 func render(p *fleetv1.RolloutPolicy, waves []*wave, calendars []*fleetv1.MaintenanceCalendar) (string, error) {
 	comments := map[string]string{
-		"target":   "A temporary policy. The others keep patching each cluster before and after it.",
-		"change":   "Whoever applies the policy. That user cannot approve it.",
-		"canaries": waves[0].comment,
-		"name=new": "Clusters that are selected after this draft.",
+		"target":    "A temporary policy. The others keep patching each cluster before and after it.",
+		"change":    "Whoever applies the policy. That user cannot approve it.",
+		"canaries":  waves[0].comment,
+		"patchedBy": "It upgrades their clusters, each in the windows that it has for patches.",
+		"except":    "These clusters stay behind.",
+		"drain":     "Kubernetes requires a drain before a minor upgrade of a kubelet.",
+		"catchUp":   "Also for clusters that are created meanwhile, or later.",
+	}
+	if len(p.Spec.PatchedBy) == 0 {
+		delete(comments, "catchUp")
 	}
 	for _, w := range waves[1:] {
 		comments["name="+w.Name] = w.comment
@@ -49,6 +56,7 @@ func render(p *fleetv1.RolloutPolicy, waves []*wave, calendars []*fleetv1.Mainte
 
 func writeManifest(b *strings.Builder, o client.Object, comments map[string]string) error {
 	data, err := json.Marshal(o)
+	data = bytes.Replace(data, []byte(`"clusters":{},`), nil, 1) // It is optional with patchedBy.
 	var document yamlv3.Node
 	if err := cmp.Or(err, yamlv3.Unmarshal(data, &document)); err != nil {
 		return err

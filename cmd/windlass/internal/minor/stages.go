@@ -7,12 +7,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/plan"
@@ -20,13 +17,38 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// fleet is a policy that follows patches, and all that follow it. With several stages, the first is staging, and the others are production.
+type fleet struct {
+	stages []*stage
+	// releases are the versions that the draft can install, the newest first.
+	releases []string
+	// omitted has the paths of the clusters that stay behind although no --except matches them.
+	omitted []string
+}
+
 // stage is a policy that follows patches, with the order in which it would take its clusters to the new version.
 type stage struct {
 	*fleetv1.RolloutPolicy
-	target fleetv1.Target
-	plan   plan.Plan
-	// keepsClusters means that some of them stay on the previous minor version.
-	keepsClusters bool
+	// clusters need the upgrade. So do those in staying, but --except matches them.
+	clusters, staying []*fleetv1.WorkloadCluster
+	plan              plan.Plan
+}
+
+// active returns the stages that have a cluster to upgrade.
+func (f *fleet) active() []*stage {
+	return slices.DeleteFunc(slices.Clone(f.stages), func(s *stage) bool { return s.plan.Minor+s.plan.Patch == 0 })
+}
+
+func (f *fleet) isStaging(s *stage) bool { return len(f.stages) > 1 && s == f.stages[0] }
+
+// production returns the stage whose settings the draft has.
+func (f *fleet) production() *stage {
+	for _, s := range slices.Backward(f.stages[1:]) {
+		if len(s.clusters) > 0 {
+			return s
+		}
+	}
+	return f.stages[len(f.stages)-1]
 }
 
 // followers returns the policies that follow only patches, after a policy or after none.
@@ -38,44 +60,90 @@ func (d *drafter) followers(after string) []*fleetv1.RolloutPolicy {
 	return all
 }
 
-// stagesFrom returns a policy and all that follow it, without those that have no cluster to upgrade.
-func (d *drafter) stagesFrom(first *fleetv1.RolloutPolicy) (stages []*stage, err error) {
+func (d *drafter) fleetFrom(first *fleetv1.RolloutPolicy) (*fleet, error) {
+	f := &fleet{}
 	for queue := []*fleetv1.RolloutPolicy{first}; len(queue) > 0; queue = append(queue[1:], d.followers(queue[0].Name)...) {
-		s, err := d.stageOf(queue[0])
-		if err != nil {
-			return nil, fmt.Errorf("RolloutPolicy %s: %w", queue[0].Name, err)
-		}
-		if s.plan.Minor == 0 {
+		f.stages = append(f.stages, &stage{RolloutPolicy: queue[0]})
+	}
+	d.assignClusters(f)
+	d.warnOfStaying(f)
+	production := f.production()
+	for _, s := range f.stages {
+		if len(s.clusters) == 0 {
 			continue
 		}
-		if len(stages) > 0 && !equality.Semantic.DeepEqual(s.target, stages[0].target) {
-			d.warn("policies " + stages[0].Name + " and " + s.Name + " have different targets. Check that the draft's suits the clusters of both")
+		if f.releases = d.releasesFor(production, s.clusters[0]); len(f.releases) == 0 {
+			return nil, fmt.Errorf("RolloutPolicy %s: VersionCatalog %s has no release of %s; publish one with windlass catalog add, or name the patch, "+
+				"for example --minor %[3]s.1", production.Name, production.Spec.Target.Catalog(), d.Version)
 		}
-		stages = append(stages, s)
+		if err := d.planStage(s, f.releases[0]); err != nil {
+			return nil, fmt.Errorf("RolloutPolicy %s: %w", s.Name, err)
+		}
+		if !equality.Semantic.DeepEqual(s.fixedTarget(f.releases[0]), production.fixedTarget(f.releases[0])) {
+			d.warn("policies " + s.Name + " and " + production.Name + " have different targets. Check that the draft's suits the clusters of both")
+		}
 	}
-	return stages, nil
+	return f, nil
 }
 
-func (d *drafter) stageOf(p *fleetv1.RolloutPolicy) (s *stage, err error) {
-	series, inv := d.namespace.Series(p), d.namespace.Inventory
-	s = &stage{RolloutPolicy: p, keepsClusters: slices.ContainsFunc(series.Selected(), d.staysBehind)}
-	inv.Clusters = slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool {
-		return d.staysBehind(wc) || release.MinorNumber(observe.OldestKubelet(wc)) >= release.MinorNumber(d.Version)
-	})
-	if len(inv.Clusters) == 0 {
-		return s, nil
+// assignClusters gives each cluster that needs the upgrade to the last stage that selects it, as the hub does.
+func (d *drafter) assignClusters(f *fleet) {
+	assigned, minor := map[string]bool{}, release.MinorNumber(d.Version)
+	for _, s := range slices.Backward(f.stages) {
+		series := d.namespace.Series(s.RolloutPolicy)
+		withoutCalendar := series.WithoutCalendar(d.objects.Calendars)
+		for _, wc := range series.Selected() {
+			switch next := d.nextMinor(wc); {
+			case assigned[wc.Name], next > minor:
+			case d.staysBehind(wc):
+				s.staying = append(s.staying, wc)
+			case next < minor:
+				d.farBehind = append(d.farBehind, wc)
+			case d.isFixed() && slices.Contains(withoutCalendar, wc): // A calendar of another stage could give it a window.
+				d.warn("the draft omits " + wc.Path() + ": " + observe.WhyNoCalendar(s.RolloutPolicy, d.objects.Calendars))
+			default:
+				s.clusters = append(s.clusters, wc)
+			}
+			assigned[wc.Name] = true
+		}
 	}
-	if s.target, err = d.targetOf(series, inv.Clusters[0]); err != nil {
-		return nil, err
+}
+
+// nextMinor returns the number of the minor version to which a cluster has to be upgraded next.
+func (d *drafter) nextMinor(wc *fleetv1.WorkloadCluster) int {
+	switch started, current := d.unfinished[wc.Name].Version, observe.StepMinor(wc); {
+	case started != "":
+		return release.MinorNumber(started)
+	case current == "": // The planner reports what is unknown.
+		return release.MinorNumber(d.Version)
+	default:
+		return release.MinorNumber(current) + 1
 	}
-	spec, target := p.Spec, s.target
+}
+
+// planStage orders the clusters of a stage as for a patch.
+func (d *drafter) planStage(s *stage, v string) error {
+	for _, wc := range s.clusters {
+		started := d.unfinished[wc.Name]
+		if started.Version != "" {
+			d.warn("policy " + started.Policy + " has not finished the upgrade of " + wc.Path() + " to " + started.Version + ". The draft continues it")
+		}
+		if !d.isFixed() && started.Version != "" && version.Newer(started.Version, v) { // That release is blocked now, and a later one will follow.
+			v = started.Version
+		}
+	}
+	spec, target, inv := s.Spec, s.fixedTarget(v), d.namespace.Inventory
+	inv.Clusters = s.clusters
 	spec.Recovery = fleetv1.RecoveryAutomatic // A cluster that the policy names may stay behind.
 	if observe.Target(target).Traits().WritesVersion {
 		target.ClusterAPI = &fleetv1.ClusterAPITarget{} // Its images may not be published yet.
 	}
 	in, err := observe.PlanInput(&spec, target, inv)
 	if err != nil {
-		return nil, err
+		return err
+	}
+	for i := range in.Candidates {
+		in.Candidates[i].AtTarget = false // An unfinished cluster may lack only its checks.
 	}
 	if s.plan, err = plan.Make(in); err != nil { // The canary cannot get the version, so the first other cluster takes its place.
 		in.NoCanaries = true
@@ -84,26 +152,15 @@ func (d *drafter) stageOf(p *fleetv1.RolloutPolicy) (s *stage, err error) {
 	for _, c := range s.plan.Ineligible {
 		d.warn("the draft omits " + c.Message)
 	}
-	return s, err
+	return err
 }
 
-// targetOf returns the target of a policy with the requested version, or else with the newest patch that its catalog does not exclude.
-func (d *drafter) targetOf(series observe.Series, example *fleetv1.WorkloadCluster) (fleetv1.Target, error) {
-	own, v := series.Policy.Spec.Target, d.Version
-	provider := capi.ProviderOf(ptr.Deref(example.Status.ControlPlane, fleetv1.OwnerStatus{}).Kind)
-	for _, known := range cmp.Or(series.Catalog, &fleetv1.VersionCatalog{}).Status.Versions {
-		fits := version.MinorOf(known.Version) == v || strings.HasPrefix(known.Version, v+"+")
-		if fits && provider.Version(known.Version) == known.Version && !known.Withdrawn && observe.ReleasesOf(series.Catalog).Block(known.Version) == "" {
-			v = known.Version
-			break
-		}
-	}
-	if version.OnlyMinor(v) {
-		return own, fmt.Errorf("VersionCatalog %s has no release of %s; name the patch, for example --minor %[2]s.1", own.Catalog(), v)
-	}
+// fixedTarget returns the target of a stage for a minor upgrade to one version.
+func (s *stage) fixedTarget(v string) fleetv1.Target {
+	own := s.Spec.Target
 	t := fleetv1.Target{Version: v, MinorUpgrade: fleetv1.MinorUpgradeAllow, Channel: own.ForVersion(v).Channel, OnMoved: own.OnMoved, ClusterAPI: own.ClusterAPI}
 	if len(t.ClusterAPI.ValueNames()) > 0 {
 		t.ValuesFrom = own.Catalog()
 	}
-	return t, nil
+	return t
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
 const (
@@ -32,48 +33,95 @@ type wave struct {
 }
 
 // wavesOf returns the waves of each stage in turn. They name their clusters, because a percentage would mix the stages.
-func (d *drafter) wavesOf(stages []*stage) (all []*wave) {
+func (d *drafter) wavesOf(f *fleet) (all []*wave) {
 	var last []*wave
-	unapproved := 1 // Without staging, only the canaries need no approval.
-	for i, s := range stages {
+	for _, s := range f.active() {
 		waves := s.waves()
-		if i == 0 && len(stages) > 1 {
-			waves, last = d.keepTester(waves, stages)
+		gated := waves
+		switch {
+		case f.isStaging(s):
+			waves, last = d.keepTester(waves, f)
 			waves[len(waves)-1].soakAtLeast(firstSoak)
-			unapproved = len(waves)
+			gated = nil
+		case len(f.stages) == 1 && s.hasCanary(): // Without staging, the canaries that the user has chosen take its place.
+			gated = waves[1:]
+		}
+		// One approval would not do, since a rollout passes over a wave whose clusters are unavailable.
+		for _, w := range gated {
+			w.Approval = cmp.Or(w.Approval, &fleetv1.ApprovalGate{Count: 1})
 		}
 		all = append(all, waves...)
 	}
-	// One approval would not do, since a rollout passes over a wave whose clusters are unavailable.
-	for _, w := range all[unapproved:] {
-		w.Approval = cmp.Or(w.Approval, &fleetv1.ApprovalGate{Count: 1})
-	}
 	all[0].Name = fleetv1.WaveCanaries
-	return append(all, last...)
+	return append(slices.Concat(all, last), f.newClusters())
 }
 
-// keepTester takes the last cluster out of staging, so that it keeps trying the patches of the previous minor version.
-func (d *drafter) keepTester(staging []*wave, stages []*stage) (others, last []*wave) {
-	final := staging[len(staging)-1]
-	switch {
-	case stages[0].keepsClusters:
-		return staging, nil
-	case len(staging) == 1 && len(final.Names) == 1:
-		d.warn("policy " + stages[0].Name + " has only one cluster with " + d.previous() + ". Once that is upgraded, the patches of " + d.previous() +
-			" wait for afterTimeout or accept-unverified in policy " + stages[1].Name)
-		return staging, nil
+func (s *stage) hasCanary() bool { return s.plan.Waves[0].Canary && s.plan.Waves[0].Planned > 0 }
+
+// newClusters returns the wave of the clusters that the draft does not name, whose settings catch-up uses too. Such a cluster may belong
+// to any wave of production, so it has the gates of them all.
+func (f *fleet) newClusters() *wave {
+	production := f.production()
+	w := production.waveLike(production.Spec.Waves[len(production.Spec.Waves)-1])
+	w.Name = "new"
+	w.Rest = new(true)
+	w.Approval = &fleetv1.ApprovalGate{Count: 1}
+	w.comment = "Clusters that are selected after this draft."
+	for _, s := range slices.DeleteFunc(slices.Clone(f.stages), f.isStaging) {
+		for _, own := range s.Spec.Waves {
+			w.addGates(s.waveLike(own))
+		}
 	}
-	tester := final.Names[len(final.Names)-1]
-	if final.Names = final.Names[:len(final.Names)-1]; len(final.Names) == 0 {
-		staging = staging[:len(staging)-1]
+	return w
+}
+
+// addGates adds the approval and the checks of another wave.
+func (w *wave) addGates(other *wave) {
+	if other.Approval != nil && other.Approval.Count > ptr.Deref(w.Approval, fleetv1.ApprovalGate{}).Count {
+		w.Approval = other.Approval
 	}
-	if d.Except != "" {
+	w.checks = slices.Concat(w.checks, other.checks)
+}
+
+// keepTester takes the last cluster out of staging, so that it keeps trying the patches of the previous minor version for production.
+func (d *drafter) keepTester(waves []*wave, f *fleet) (others, last []*wave) {
+	staging := f.stages[0]
+	canTest := func(wc *fleetv1.WorkloadCluster) bool {
+		return observe.StepMinor(wc) == d.previous() && d.unfinished[wc.Name].Version == ""
+	}
+	forGood := slices.ContainsFunc(f.stages[1:], func(s *stage) bool { return slices.ContainsFunc(s.staying, canTest) })
+	if isNeeded := forGood || len(f.active()) > 1; !isNeeded || slices.ContainsFunc(staging.staying, canTest) {
+		return waves, nil
+	}
+	candidates := pathsOf(slices.DeleteFunc(slices.Clone(staging.clusters), func(wc *fleetv1.WorkloadCluster) bool { return !canTest(wc) }))
+	from, tester := takeLast(waves, candidates)
+	if from == nil {
+		d.warn("policy " + staging.Name + " has no second cluster with " + d.previous() + ". After its upgrade, the patches of " + d.previous() +
+			" wait for afterTimeout or accept-unverified in policy " + f.stages[1].Name)
+		return waves, nil
+	}
+	waves = slices.DeleteFunc(waves, func(w *wave) bool { return len(w.Names) == 0 })
+	if forGood {
 		d.warn("the draft also leaves " + tester + " on " + d.previous() + ", so that it tries the patches for the clusters that stay behind")
-		return staging, nil
+		f.omitted = append(f.omitted, tester)
+		return waves, nil
 	}
-	return staging, []*wave{{
-		Wave: fleetv1.Wave{Name: "last", Names: []string{tester}}, checks: final.checks, comment: "Until the end, it tries the patches of " + d.previous() + ".",
-	}}
+	w := &wave{Wave: fleetv1.Wave{Name: "last", Names: []string{tester}}, comment: "Until the end, it tries the patches of " + d.previous() + "."}
+	w.addGates(from)
+	return waves, []*wave{w}
+}
+
+// takeLast removes the last of some clusters from its wave, and returns both. It never takes the first cluster of the first wave.
+func takeLast(waves []*wave, paths []string) (from *wave, path string) {
+	for _, w := range slices.Backward(waves) {
+		for i, name := range slices.Backward(w.Names) {
+			if name != waves[0].Names[0] && slices.Contains(paths, name) {
+				w.Names = slices.Delete(w.Names, i, i+1)
+				return w, name
+			}
+		}
+	}
+	return nil, ""
 }
 
 func (w *wave) soakAtLeast(d time.Duration) {
@@ -90,14 +138,20 @@ func (s *stage) waves() []*wave {
 	for _, planned := range s.plan.Waves {
 		var paths []string
 		for _, cluster := range planned.Clusters {
-			if planned.Canary || len(canaries.Names) == 0 {
-				canaries.Names = append(canaries.Names, cluster.Path)
-			} else {
-				paths = append(paths, cluster.Path)
-			}
+			paths = append(paths, cluster.Path)
+		}
+		if planned.Canary {
+			canaries.Names = paths
+			continue
+		}
+		own := s.Spec.Waves[slices.IndexFunc(s.Spec.Waves, func(own fleetv1.Wave) bool { return own.Name == planned.Name })]
+		if len(canaries.Names) == 0 && len(paths) > 0 { // It keeps the gates of its own wave.
+			canaries.Names = []string{paths[0]}
+			canaries.addGates(s.waveLike(own))
+			paths = paths[1:]
 		}
 		for part, names := range slices.Collect(slices.Chunk(paths, maxNames)) {
-			w := s.waveLike(s.Spec.Waves[slices.IndexFunc(s.Spec.Waves, func(own fleetv1.Wave) bool { return own.Name == planned.Name })])
+			w := s.waveLike(own)
 			w.Names = names
 			if part > 0 {
 				w.Name += "-" + strconv.Itoa(part+1)
@@ -129,7 +183,6 @@ func setWaves(spec *fleetv1.RolloutPolicySpec, waves []*wave) {
 	for _, w := range waves[1:] {
 		spec.Waves = append(spec.Waves, w.Wave)
 	}
-	spec.Waves = append(spec.Waves, fleetv1.Wave{Name: "new", Rest: new(true)})
 }
 
 // checksOf returns each check with the waves that have it.
@@ -141,7 +194,7 @@ func checksOf(waves []*wave) (all []fleetv1.PolicyCheck) {
 				i = len(all)
 				all = append(all, c)
 			}
-			all[i].Waves = append(all[i].Waves, w.Name)
+			all[i].Waves = slices.Compact(append(all[i].Waves, w.Name))
 		}
 	}
 	for i := range all {

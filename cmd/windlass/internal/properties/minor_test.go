@@ -60,7 +60,7 @@ func TestStatusHasNoWaitForWhatAMinorUpgradeHasInstalled(t *testing.T) {
 			s.Target.Follow.AfterTimeout = &metav1.Duration{Duration: 384 * time.Hour}
 		})
 		f.applyMinor("")
-		f.Run(time.Minute)
+		f.Run(stagedMinAge)
 		f.approveMinor()
 		f.wantOnly(3*time.Hour, nextMinor, f.clusters...)
 		f.want("status", "^No action required", "!NEXT VERSIONS")
