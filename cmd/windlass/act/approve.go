@@ -7,8 +7,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -19,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -44,14 +47,75 @@ func (p *Commands) Approve(ctx context.Context, decision fleetv1.Decision, rollo
 		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s -n %s", wave.Name, p.Program,
 			ro.Spec.Policy.Name, p.Namespace)
 	}
+	return p.decide(ctx, decision, ro, []*fleetv1.WaveStatus{wave})
+}
+
+// ApproveWaves is Approve for several waves. Without names, it approves all that need an approval and can still start a cluster.
+func (p *Commands) ApproveWaves(ctx context.Context, rollout string, names []string) error {
+	ro, err := p.rollout(ctx, rollout)
+	if err != nil {
+		return err
+	}
+	if len(names) == 0 {
+		names = unapprovedWaves(ro)
+	}
+	var waves []*fleetv1.WaveStatus
+	for _, name := range names {
+		wave, err := waveToApprove(ro, name)
+		if err != nil && len(unapprovedWaves(ro)) > 1 {
+			return fmt.Errorf("%w; --all approves all that need it", err)
+		}
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(waves, wave) {
+			waves = append(waves, wave)
+		}
+	}
+	if len(waves) == 0 {
+		return cmp.Or(checkPlanned(ro), fmt.Errorf("rollout %s has no wave that needs an approval and can still start a cluster", ro.Name))
+	}
+	return p.decide(ctx, fleetv1.DecisionApproved, ro, waves)
+}
+
+// unapprovedWaves returns the names of the waves that lack an approval for a cluster that can still start, or be retried.
+func unapprovedWaves(ro *fleetv1.Rollout) (names []string) {
+	for _, w := range ro.Status.Waves {
+		canStart := ro.Status.EndedAt == nil && w.Pending+w.Deferred+w.Failed > 0
+		if canStart && w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed {
+			names = append(names, w.Name)
+		}
+	}
+	return names
+}
+
+// decide shows some waves, and then creates an Approval for each. All have the same digest.
+func (p *Commands) decide(ctx context.Context, decision fleetv1.Decision, ro *fleetv1.Rollout, waves []*fleetv1.WaveStatus) error {
 	approvals, err := objects.List[fleetv1.Approval](ctx, p.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
 		return err
 	}
-	approvals = slices.DeleteFunc(approvals, func(a *fleetv1.Approval) bool { return a.Spec.Rollout != ro.Name || a.Spec.Wave != wave.Name })
-	if err := cmp.Or(p.showWave(ctx, ro, wave, approvals), p.checkDigest(ro.Status.Digest)); err != nil {
+	approvals = slices.DeleteFunc(approvals, func(a *fleetv1.Approval) bool { return a.Spec.Rollout != ro.Name })
+	for _, wave := range waves {
+		if err := p.showWave(ctx, ro, wave, approvalsOf(wave, approvals)); err != nil {
+			return err
+		}
+	}
+	if p.asText() && decision != fleetv1.DecisionRejected {
+		_, _ = io.WriteString(p.Out, minor.Text(minor.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
+	}
+	if err := p.checkDigest(ro.Status.Digest); err != nil {
 		return err
 	}
+	p.printf("")
+	return p.submitApprovals(ctx, decision, ro, waves, approvals)
+}
+
+func approvalsOf(wave *fleetv1.WaveStatus, all []*fleetv1.Approval) []*fleetv1.Approval {
+	return slices.DeleteFunc(slices.Clone(all), func(a *fleetv1.Approval) bool { return a.Spec.Wave != wave.Name })
+}
+
+func (p *Commands) submitApprovals(ctx context.Context, decision fleetv1.Decision, ro *fleetv1.Rollout, waves []*fleetv1.WaveStatus, earlier []*fleetv1.Approval) error {
 	by, err := p.userName(ctx)
 	if err != nil {
 		return err
@@ -60,26 +124,45 @@ func (p *Commands) Approve(ctx context.Context, decision fleetv1.Decision, rollo
 	if decision == fleetv1.DecisionRejected {
 		does = "reject"
 	}
-	o := &fleetv1.Approval{
-		ObjectMeta: p.meta(does, ro.Name),
-		Spec: fleetv1.ApprovalSpec{
-			Rollout: ro.Name, Wave: wave.Name, PlanDigest: ro.Status.Digest, Decision: decision,
-			Reason: p.Reason, Reference: p.Reference, By: by,
-		},
+	exact := []string{does, ro.Name}
+	for i, wave := range waves {
+		o := &fleetv1.Approval{
+			ObjectMeta: p.meta(does, ro.Name),
+			Spec: fleetv1.ApprovalSpec{
+				Rollout: ro.Name, Wave: wave.Name, PlanDigest: ro.Status.Digest, Decision: decision,
+				Reason: p.Reason, Reference: p.Reference, By: by,
+			},
+		}
+		if len(waves) > 1 {
+			o.Name += "-" + strconv.Itoa(i+1)
+			p.printf("Wave %s:", wave.Name)
+		}
+		if i > 0 && p.Output == "yaml" {
+			_, _ = io.WriteString(p.Out, "---\n")
+		}
+		result := func() (string, error) { return approvalResult(o, wave, approvalsOf(wave, earlier)) }
+		if _, err := p.submit(ctx, request{kind: "Approval", object: o, list: &fleetv1.ApprovalList{}, role: editor, result: result}); err != nil {
+			return err
+		}
+		exact = append(exact, wave.Name)
 	}
-	p.printf("")
-	_, err = p.submit(ctx, request{
-		kind: "Approval", object: o, list: &fleetv1.ApprovalList{}, role: editor,
-		exact:  []string{does, ro.Name, wave.Name, "--digest=" + ro.Status.Digest},
-		result: func() (string, error) { return approvalResult(o, wave, approvals) },
-	})
-	return err
+	if p.isDryRun() && p.asText() {
+		p.offerExactArgs(append(exact, "--digest="+ro.Status.Digest))
+	}
+	return nil
+}
+
+func checkPlanned(ro *fleetv1.Rollout) error {
+	if ro.Status.Digest == "" {
+		return fmt.Errorf("rollout %s has no plan yet, so there is nothing to approve", ro.Name)
+	}
+	return nil
 }
 
 // waveToApprove finds a wave by name. An empty name selects the first wave that needs more approvals.
 func waveToApprove(ro *fleetv1.Rollout, name string) (*fleetv1.WaveStatus, error) {
-	if ro.Status.Digest == "" {
-		return nil, fmt.Errorf("rollout %s has no plan yet, so there is nothing to approve", ro.Name)
+	if err := checkPlanned(ro); err != nil {
+		return nil, err
 	}
 	if name == "" && ro.Status.Phase == fleetv1.RolloutAwaitingApproval {
 		name = ro.Status.Wave

@@ -156,36 +156,53 @@ func rollbackCommand(o *options) *cobra.Command {
 }
 
 func approveCommand(o *options) *cobra.Command {
-	return decisionCommand(o, fleetv1.DecisionApproved, "canaries checked, no alerts", &cobra.Command{
-		Use: "approve <rollout or policy> [wave]", Short: "Approve a wave of a rollout",
-		Long: "approve shows the clusters, images and settings of the wave, and approves them as they are now. If the\n" +
+	var all bool
+	command := &cobra.Command{
+		Use: "approve <rollout or policy> [wave]…", Short: "Approve a wave of a rollout",
+		Long: "approve shows the clusters, images and settings of each wave, and approves them as they are now. If the\n" +
 			"plan changes so that it allows more, the approval becomes invalid. The default wave is the one waiting for approval.\n" +
 			"To preview it, use --dry-run=server.",
 		Example: "  windlass approve production --dry-run=server --reason preview\n" +
-			"  windlass approve production rest --reason \"canaries checked, no alerts\"",
+			"  windlass approve production rest --reason \"canaries checked, no alerts\"\n" +
+			"  windlass approve minor-1-36 --all --reason \"staging works\"",
+		ValidArgsFunction: o.completePolicies,
+		Args: func(c *cobra.Command, args []string) error {
+			switch {
+			case len(args) == 0:
+				return fmt.Errorf("specify a rollout or policy, and optionally its waves or --all: %s", usage(c))
+			case all && len(args) > 1:
+				return errors.New("--all and the names of waves are mutually exclusive")
+			}
+			return nil
+		},
+	}
+	command.Flags().BoolVar(&all, "all", false, "All waves that need an approval and can still start a cluster")
+	digestFlag(command.Flags())
+	return withActionFlags(o, command, "canaries checked, no alerts", func(ctx context.Context, p *act.Commands, args []string) error {
+		if len(args) == 1 && !all {
+			return p.Approve(ctx, fleetv1.DecisionApproved, args[0], "")
+		}
+		return p.ApproveWaves(ctx, args[0], args[1:])
 	})
 }
 
 func rejectCommand(o *options) *cobra.Command {
-	return decisionCommand(o, fleetv1.DecisionRejected, "alerts in eu-1 since the upgrade", &cobra.Command{
+	command := &cobra.Command{
 		Use: "reject <rollout or policy> [wave]", Short: "Reject a wave of a rollout",
 		Long: "No cluster of the wave starts until you approve it. Clusters in progress continue; freeze stops them.\n" +
 			"The default wave is the one waiting for approval.",
-		Example: "  windlass reject production rest --reason \"alerts in eu-1 since the upgrade\"",
-	})
-}
-
-func decisionCommand(o *options, decision fleetv1.Decision, reason string, command *cobra.Command) *cobra.Command {
-	digestFlag(command.Flags())
-	command.ValidArgsFunction = o.completePolicies
-	command.Args = func(c *cobra.Command, args []string) error {
-		if len(args) < 1 || len(args) > 2 {
-			return fmt.Errorf("specify a rollout or policy, and at most one wave: %s", usage(c))
-		}
-		return nil
+		Example:           "  windlass reject production rest --reason \"alerts in eu-1 since the upgrade\"",
+		ValidArgsFunction: o.completePolicies,
+		Args: func(c *cobra.Command, args []string) error {
+			if len(args) < 1 || len(args) > 2 {
+				return fmt.Errorf("specify a rollout or policy, and at most one wave: %s", usage(c))
+			}
+			return nil
+		},
 	}
-	return withActionFlags(o, command, reason, func(ctx context.Context, p *act.Commands, args []string) error {
-		return p.Approve(ctx, decision, args[0], strings.Join(args[1:], ""))
+	digestFlag(command.Flags())
+	return withActionFlags(o, command, "alerts in eu-1 since the upgrade", func(ctx context.Context, p *act.Commands, args []string) error {
+		return p.Approve(ctx, fleetv1.DecisionRejected, args[0], strings.Join(args[1:], ""))
 	})
 }
 
