@@ -4,11 +4,16 @@
 package catalog
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/objects"
 )
 
 // Block returns the Edit that blocks values of the form NAME=VALUE, or without any the whole version.
@@ -29,4 +34,16 @@ func (r Release) unknownValues(c *fleetv1.VersionCatalog, pairs []string) (warni
 		}
 	}
 	return warnings
+}
+
+// unstopped warns of the minor upgrades that continue despite a block.
+func unstopped(ctx context.Context, hub client.Client, edited *fleetv1.VersionCatalog, edit Edit) []minor.Notice {
+	if !edit.Block && len(edit.blockedValues) == 0 {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, countTimeout)
+	defer cancel()
+	// The edit has succeeded, and a pipeline may have access only to the catalog.
+	rollouts, _ := objects.List[fleetv1.Rollout](ctx, hub, client.InNamespace(edited.Namespace))
+	return minor.ReadRisks(ctx, hub, rollouts, edited)
 }

@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -36,6 +37,8 @@ type Result struct {
 	Report string
 	// Warnings are about values that would not be installed.
 	Warnings []string
+	// Notices are about the minor upgrades that a block does not stop.
+	Notices []minor.Notice
 }
 
 // Apply edits the release on the hub. After a concurrent change it starts again.
@@ -81,7 +84,7 @@ func (r Release) Apply(ctx context.Context, hub client.Client, edit Edit, dryRun
 	}
 	counts, warnings := r.reach(ctx, hub, edited, edit.values)
 	warnings = slices.Concat(slips, warnings, wrong, r.unknownValues(edited, edit.blockedValues))
-	return Result{Report: report + counts + note, Warnings: warnings}, nil
+	return Result{Report: report + counts + note, Warnings: warnings, Notices: unstopped(ctx, hub, edited, edit)}, nil
 }
 
 // edited returns a copy of the catalog with the edit, and describes the result.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/catalog"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 )
 
 func versionCatalogCommand(o *options) *cobra.Command {
@@ -86,6 +87,7 @@ func withCatalogEdit(o *options, command *cobra.Command, parse func() (catalog.E
 		for _, warning := range result.Warnings {
 			c.PrintErr(format.Wrap(format.Width, "", "  ", "Warning: "+format.Line(warning)))
 		}
+		c.PrintErr(minor.Text(result.Notices, hubFlags(c)))
 		return err
 	}
 	return command

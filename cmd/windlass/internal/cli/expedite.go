@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,6 +28,7 @@ func expediteCommand(o *options) *cobra.Command {
 		Long: "expedite waives minAge and shortens the soaks for some patch releases, until it expires. An older patch rollout\n" +
 			"finishes its clusters in progress, and is then superseded. Staging, canaries, waves, checks, limits, approvals,\n" +
 			"Freezes and deferrals still apply. It prints when the clusters will have the fix, and which will not.\n" +
+			"Also name the release of the next minor version that has the fix: a minor upgrade waits for it, and pauses without one.\n" +
 			"The hub first reads the sources of its catalogs, also with --dry-run=server. This requires the ClusterRole\n" +
 			"windlass-emergency.",
 		Example: "  windlass expedite v1.35.9 v1.36.5 --dry-run=server --reason preview\n" +
@@ -49,7 +51,7 @@ func expediteCommand(o *options) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		r.Versions = args
+		r.Versions = strings.Split(strings.Join(args, ","), ",")
 		r.Until = cmp.Or(until, p.Now.Add(defaultDuration))
 		return p.Expedite(ctx, r, func() (*files.Objects, error) {
 			return o.inventoryWith(ctx, command.ErrOrStderr(), p.Namespace, r.HubNamespace, hubstate.Rollouts)

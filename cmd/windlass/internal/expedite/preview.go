@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/minor"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -56,7 +57,29 @@ func (p *Plan) Preview(hubFlags string) string {
 			v.addDelay(s.obstacle, s.steps...)
 		}
 	}
-	return v.schedule() + v.leftOut() + v.delaysText(hubFlags)
+	return v.schedule() + v.leftOut() + v.delaysText(hubFlags) + p.minorUpgrades(accepted, hubFlags)
+}
+
+// minorUpgrades describes what the actions mean for present and future minor upgrades.
+func (p *Plan) minorUpgrades(accepted *files.Objects, hubFlags string) string {
+	var notices []minor.Notice
+	var named []string
+	for _, s := range p.ahead {
+		n := minor.Notice{Message: s.version + " is recorded as the release of " + version.MinorOf(s.version) + " that has the fix, for minor upgrades"}
+		if s.canBeNamed() {
+			named = append(named, s.version)
+		} else {
+			n = minor.Notice{Message: s.version + " is not recorded for minor upgrades: " + s.obstacle, Steps: s.steps}
+		}
+		isPatch := slices.ContainsFunc(p.scopes, func(other *scope) bool { return other.version == s.version && len(other.toExpedite()) > 0 })
+		if !isPatch && !slices.ContainsFunc(notices, func(other minor.Notice) bool { return other.Message == n.Message }) {
+			notices = append(notices, n)
+		}
+	}
+	if notices = append(notices, minor.AfterExpedite(accepted, named)...); len(notices) == 0 {
+		return ""
+	}
+	return minor.Text(notices, hubFlags) + "\n"
 }
 
 // accepted returns the objects as they are once the hub has accepted the actions.
@@ -67,7 +90,10 @@ func (p *Plan) accepted() *files.Objects {
 		i := slices.IndexFunc(all.Policies, func(own *fleetv1.RolloutPolicy) bool { return own.Name == spec.Policy })
 		own := all.Policies[i].DeepCopy()
 		others := slices.DeleteFunc(own.Status.Expedited, func(e fleetv1.ExpeditedRelease) bool { return slices.Contains(spec.Releases, e.Release) })
-		own.Status.Expedited = append((&fleetv1.RolloutAction{Spec: spec}).Expedites(), others...)
+		action := &fleetv1.RolloutAction{Spec: spec, Status: fleetv1.RolloutActionStatus{Result: fleetv1.ActionDone}}
+		action.CreationTimestamp.Time = p.now
+		own.Status.Expedited = append(action.Expedites(), others...)
+		own.Status.Fixes = observe.Fixes(own, []*fleetv1.RolloutAction{action})
 		all.Policies[i] = own
 	}
 	return &all
@@ -213,6 +239,8 @@ func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
 		return v.whyNot[wc.Path()]
 	case kubelet == "":
 		return "its version is not known"
+	case wanted == "" && v.hasEarlierFix(wc):
+		return ""
 	case wanted == "":
 		return "you have named no release of " + version.MinorOf(kubelet)
 	case version.Fits(kubelet, wanted):
@@ -221,4 +249,13 @@ func (v *preview) whyLeftOut(wc *fleetv1.WorkloadCluster) string {
 		return "its policy cannot upgrade it"
 	}
 	return "no policy selects it"
+}
+
+// hasEarlierFix reports whether the request adds the next minor version to a fix that is being expedited for a cluster.
+func (v *preview) hasEarlierFix(wc *fleetv1.WorkloadCluster) bool {
+	kubelet := observe.OldestKubelet(wc)
+	return slices.ContainsFunc(v.ahead, func(s *scope) bool {
+		isExpedited := func(e fleetv1.ExpeditedRelease) bool { return release.SameMinor(e.Version(), kubelet) }
+		return slices.ContainsFunc(s.series.Policy.Status.Expedited, isExpedited) && slices.Contains(s.previous, wc)
+	})
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -30,12 +31,15 @@ type Plan struct {
 	now     time.Time
 	objects *files.Objects
 	scopes  []*scope
+	// ahead has the requested versions to which clusters of a patch policy can get a minor upgrade.
+	ahead []*scope
 }
 
-// scope is one requested version in one policy that has clusters of its minor version.
+// scope is one requested version in one policy.
 type scope struct {
-	series   observe.Series
-	clusters []*fleetv1.WorkloadCluster
+	series observe.Series
+	// clusters run its minor version, and previous the one below.
+	clusters, previous []*fleetv1.WorkloadCluster
 	// version has the build that the policy installs. releases are empty if the policy does not have it.
 	version  string
 	releases []string
@@ -47,29 +51,63 @@ type scope struct {
 // Resolve looks up the releases in each policy.
 func Resolve(r Request, all *files.Objects, now time.Time) (*Plan, error) {
 	for _, name := range r.Policies {
-		if known := observe.ByName(all.Policies); known[name] == nil {
+		switch known := observe.ByName(all.Policies); {
+		case known[name] == nil:
 			return nil, fmt.Errorf("--policy: there is no RolloutPolicy %q; available: %s", name, policy.JoinNames(slices.Sorted(maps.Keys(known))))
+		case len(known[name].Spec.PatchedBy) > 0:
+			return nil, fmt.Errorf("--policy: %s is a minor upgrade, which is never expedited; use --policy %s", name, strings.Join(known[name].Spec.PatchedBy, ","))
 		}
 	}
 	result := &Plan{request: r, now: now, objects: all}
 	for _, p := range slices.SortedFunc(slices.Values(all.Policies), stagingFirst) {
-		var releases []string
-		for _, v := range r.Versions {
-			s := newScope(result.seriesOf(p), v)
-			if !r.Includes(p) {
-				s.obstacle = "--policy omits policy " + p.Name
-				s.steps = nil
-			}
-			if len(s.clusters) > 0 {
-				result.scopes = append(result.scopes, s)
-				releases = append(releases, s.toExpedite()...)
-			}
-		}
-		if len(releases) > 0 {
+		if releases := result.addScopes(p); len(releases) > 0 {
 			result.Actions = append(result.Actions, r.spec(p.Name, releases))
 		}
 	}
 	return result, nil
+}
+
+// addScopes returns the releases for the action of a policy.
+func (p *Plan) addScopes(of *fleetv1.RolloutPolicy) (releases []string) {
+	if len(of.Spec.PatchedBy) > 0 {
+		return nil
+	}
+	for _, v := range p.request.Versions {
+		s := newScope(p.seriesOf(of), v)
+		if !p.request.Includes(of) {
+			s.obstacle = "--policy omits policy " + of.Name
+			s.steps = nil
+		}
+		if len(s.clusters) > 0 {
+			p.scopes = append(p.scopes, s)
+			releases = append(releases, s.toExpedite()...)
+		}
+		// The hub counts a release as named only if no action for the previous minor version is newer, so each such action has both.
+		if p.request.Includes(of) && s.isAhead() {
+			p.ahead = append(p.ahead, s)
+			if s.canBeNamed() {
+				releases = append(releases, s.releases[0])
+			}
+		}
+	}
+	return releases
+}
+
+// isAhead reports whether another policy may take clusters of this one to the minor version of the release, now or later.
+func (s *scope) isAhead() bool {
+	t := s.series.Policy.Spec.Target
+	if t.Follow == nil || t.MinorUpgrade == fleetv1.MinorUpgradeAllow {
+		return false
+	}
+	isLinked := slices.ContainsFunc(s.series.Stages.Policies, func(p *fleetv1.RolloutPolicy) bool {
+		return slices.Contains(p.Spec.PatchedBy, s.series.Policy.Name) && release.SameMinor(ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).UpTo, s.version)
+	})
+	return isLinked || len(s.previous) > 0
+}
+
+// canBeNamed reports whether a minor upgrade can wait for the release. Its node images may follow later.
+func (s *scope) canBeNamed() bool {
+	return len(s.releases) > 0 && observe.ReleasesOf(s.series.Catalog).Block(s.version) == ""
 }
 
 func after(p *fleetv1.RolloutPolicy) string {
@@ -88,6 +126,7 @@ func (p *Plan) seriesOf(of *fleetv1.RolloutPolicy) observe.Series {
 
 func newScope(series observe.Series, requested string) *scope {
 	s := &scope{series: series, version: buildOf(series, requested), clusters: clustersOf(series, requested)}
+	s.previous = clustersOf(series, release.MinorName(release.MinorNumber(requested)-1))
 	s.releases = series.ReleaseIDs(s.version)
 	s.obstacle, s.steps = s.findObstacle()
 	return s
@@ -110,6 +149,13 @@ func buildOf(series observe.Series, requested string) string {
 	known = slices.DeleteFunc(known, func(v string) bool { return v != requested && !strings.HasPrefix(v, requested+"+") })
 	if i := slices.IndexFunc(known, series.Needs); i >= 0 {
 		return known[i]
+	}
+	// No cluster has that minor version yet, and the catalog may have the builds of several distributions.
+	for _, wc := range series.Selected() {
+		provider := capi.ProviderOf(ptr.Deref(wc.Status.ControlPlane, fleetv1.OwnerStatus{}).Kind)
+		if i := slices.IndexFunc(known, func(v string) bool { return provider.Version(v) == v }); i >= 0 {
+			return known[i]
+		}
 	}
 	return cmp.Or(append(known, requested)...)
 }
@@ -137,8 +183,7 @@ func (s *scope) findObstacle() (string, []advice.Step) {
 }
 
 func (s *scope) raisesMinor() bool {
-	previous := release.MinorName(release.MinorNumber(s.version) - 1)
-	return s.series.Target(s.version).MinorUpgrade == fleetv1.MinorUpgradeAllow && len(clustersOf(s.series, previous)) > 0
+	return s.series.Target(s.version).MinorUpgrade == fleetv1.MinorUpgradeAllow && len(s.previous) > 0
 }
 
 func edit(when, kind, name, namespace string) []advice.Step {
