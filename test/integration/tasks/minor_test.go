@@ -24,12 +24,12 @@ func upgradeTheMinorVersion(ctx SpecContext) {
 	page.next("windlass preflight").run(ctx)
 	Expect(run(ctx, "windlass plan -f minor.yaml")).NotTo(Or(ContainSubstring("both select"), ContainSubstring("selects it too")))
 	page.next("kubectl apply").run(ctx)
+	page.next("kubectl patch").run(ctx)
 	awaitStatus(ctx, "Soaking")
 	page.next("windlass promote").run(ctx)
 	page.next("windlass status").await(ctx)
 	Expect(fleet.Running("v1.36.2")).To(ConsistOf("eu-1"))
 
-	page.next("windlass approve").run(ctx)
 	page.next("windlass approve").run(ctx)
 	Eventually(ctx, output).WithArguments("windlass status").Should(MatchRegexp(`Soaking:\s+wave\s+production-canaries`))
 	page.next("windlass promote").run(ctx)
