@@ -51,7 +51,7 @@ func neededAccess(policies []*fleetv1.RolloutPolicy, inv observe.Inventory, chec
 	needed, declarations := map[string]access{}, observe.Declarations(inv.Repositories, inv.Clusters)
 	for _, p := range policies {
 		target, workloads := p.Spec.Target.ClusterAPI, workloadAccess(p, observe.ByName(checks))
-		for _, wc := range (observe.Namespace{Inventory: inv}).Series(p).Selected() {
+		for _, wc := range (observe.Namespace{Inventory: inv, Policies: policies}).Series(p).Selected() {
 			a := needed[wc.Spec.ManagementCluster].with(target)
 			a.workloads = union(a.workloads, workloads...)
 			if declarations[wc.Name].Repository == nil {
@@ -173,7 +173,7 @@ func grantAccess(s subject) []Step {
 		return nil
 	}
 	inv := s.Inventory(s.namespace)
-	needed := neededAccess([]*fleetv1.RolloutPolicy{s.ownPolicy()}, inv, s.ChecksIn(s.namespace))[mc.Name]
+	needed := neededAccess(append(linkedPolicies(s), s.ownPolicy()), inv, s.ChecksIn(s.namespace))[mc.Name]
 	checks := s.rolloutChecks()
 	for _, cu := range s.filter(s.ownRollout(), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.ManagementCluster == mc.Name }) {
 		level, _ := checks.NeededAccess(cu)

@@ -29,6 +29,8 @@ type Item struct {
 	Name      string `json:"name,omitempty"`
 	// Policy is the name of the affected policy, if any.
 	Policy string `json:"policy,omitempty"`
+	// OtherPolicies are affected too, and have no item of their own for the problem.
+	OtherPolicies []string `json:"-"`
 	// Reason selects the steps.
 	Reason string `json:"reason"`
 	// What states the problem, such as "rollout k8s-1-33-7c2f1 is Halted".
@@ -100,7 +102,10 @@ func (a advisor) problems() []Item {
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)
-	return slices.Concat(a.withCausedHolds(listed), each(s.WorkloadClusters, a.stoppedK8sd), names, overdue, each(s.Catalogs, a.staleCatalog), each(s.Policies, a.endOfLife))
+	listed = withUnfinishedMinorUpgrades(a, a.withCausedHolds(listed))
+	listed = withoutRepeats(a, slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return stalledMinorUpgrade(a, p, listed) })...)
+	return slices.Concat(listed, each(s.Catalogs, a.staleCatalog), endsOfLife(a, listed))
 }
 
 type advisor struct {
@@ -135,6 +140,8 @@ type subject struct {
 	undone *fleetv1.WorkloadCluster
 	// failures are those that the hub knows only from their clusters.
 	failures []release.Failure
+	// expiring are the clusters near their end of life.
+	expiring []expiringCluster
 }
 
 func (a advisor) subjectOf(o metav1.Object) subject {

@@ -23,7 +23,7 @@ import (
 // selfClearing are the waits that never require action. A new wait must be added here or to the table.
 const selfClearing = `Progressing CatchingUp WaitingForWave WaitingForTrial MaxConcurrency BudgetReserved ReleasingSlot HigherPriorityRollout MaxUnknown HubIsolated WindowClosed
 NotEnoughTimeLeft VersionTooNew ArchitectureLate VersionNotConfirmed WaitingForStep Waiting Upgrading NotVerified Confirming Checking OnHold WindowEnded WaitingForMerge WaitingForSync RolledBack
-ChannelMoved YieldsToExpedited`
+ChannelMoved YieldsToExpedited WaitingForSoak`
 
 func TestEveryWaitThatCanRequireActionHasARow(t *testing.T) {
 	for _, r := range policy.Reasons() {

@@ -43,27 +43,29 @@ func TestWhenAnEndOfLifeRequiresAction(t *testing.T) {
 	const (
 		canonical = "cluster: {status: {controlPlane: {kind: CK8sControlPlane}}}\n"
 		climbs    = "policy: {spec: {target: {minorUpgrade: Allow, follow: {upTo: v1.34}}}}\n"
-		to34      = `patch {"spec":{"target":{"minorUpgrade":"Allow","follow":{"upTo":"v1.34"}}}}`
+		to34      = "policy new v1.34"
+		raise     = `patch {"spec":{"target":{"follow":{"upTo":"v1.34"}}}}`
 	)
 	for name, tc := range map[string]struct {
 		today, change string
 		// want is the first step; empty if no action is required.
 		want string
 	}{
-		"31 days before":              {"2026-05-28", "{}", ""},
-		"30 days before":              {"2026-05-29", "{}", to34},
-		"the next one has ended too":  {"2026-12-30", "{}", strings.Replace(to34, "v1.34", "v1.35", 1)},
-		"no dates":                    {"2026-07-01", "catalog: {status: {minors: []}}", ""},
-		"a later date of a vendor":    {"2026-07-01", "catalog: {spec: {minors: [{minor: v1.33, endOfLife: '2030-01-01'}]}}", ""},
-		"upstream's date at a vendor": {"2026-07-01", canonical, ""},
-		"a vendor's listed date":      {"2026-07-01", canonical + "catalog: {spec: {minors: [{minor: v1.33, endOfLife: '2026-07-02'}]}}", to34},
-		"a vendor's own URL":          {"2026-07-01", canonical + "catalog: {spec: {endOfLifeURL: 'https://example.com/vendor'}}", to34},
-		"a policy that leaves it":     {"2026-07-01", climbs, ""},
-		"no release to leave it for":  {"2026-07-01", climbs + "catalog: {spec: {versions: [{version: v1.34.2, blocked: true}]}}", "catalog add v1.34.…"},
-		"a policy that stops at it":   {"2026-07-01", strings.Replace(climbs, "v1.34", "v1.33", 1), to34},
-		"a fixed version":             {"2026-07-01", "policy: {spec: {target: {follow: null, valuesFrom: upstream}}}", ""},
-		"a cluster of another policy": {"2026-07-01", "policy: {spec: {clusters: {all: null, selector: {matchLabels: {a: b}}}}}", ""},
-		"an unsupported cluster":      {"2026-07-01", "cluster: {status: {unsupported: unknown provider}}", ""},
+		"31 days before":               {"2026-05-28", "{}", ""},
+		"30 days before":               {"2026-05-29", "{}", to34},
+		"the next one has ended too":   {"2026-12-30", "{}", to34},
+		"a policy that climbs past it": {"2026-12-30", strings.Replace(climbs, "v1.34", "v1.33", 1), strings.Replace(raise, "v1.34", "v1.35", 1)},
+		"no dates":                     {"2026-07-01", "catalog: {status: {minors: []}}", ""},
+		"a later date of a vendor":     {"2026-07-01", "catalog: {spec: {minors: [{minor: v1.33, endOfLife: '2030-01-01'}]}}", ""},
+		"upstream's date at a vendor":  {"2026-07-01", canonical, ""},
+		"a vendor's listed date":       {"2026-07-01", canonical + "catalog: {spec: {minors: [{minor: v1.33, endOfLife: '2026-07-02'}]}}", to34},
+		"a vendor's own URL":           {"2026-07-01", canonical + "catalog: {spec: {endOfLifeURL: 'https://example.com/vendor'}}", to34},
+		"a policy that leaves it":      {"2026-07-01", climbs, ""},
+		"no release to leave it for":   {"2026-07-01", climbs + "catalog: {spec: {versions: [{version: v1.34.2, blocked: true}]}}", "catalog add v1.34.…"},
+		"a policy that stops at it":    {"2026-07-01", strings.Replace(climbs, "v1.34", "v1.33", 1), raise},
+		"a fixed version":              {"2026-07-01", "policy: {spec: {target: {follow: null, valuesFrom: upstream}}}", ""},
+		"a cluster of another policy":  {"2026-07-01", "policy: {spec: {clusters: {all: null, selector: {matchLabels: {a: b}}}}}", ""},
+		"an unsupported cluster":       {"2026-07-01", "cluster: {status: {unsupported: unknown provider}}", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			now, err := time.Parse(time.DateOnly, tc.today)

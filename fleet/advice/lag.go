@@ -9,7 +9,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -40,7 +39,7 @@ func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 			reasons = append(reasons, Cause{l.Cluster.Path(), why})
 			continue
 		}
-		if explained {
+		if explained || isInMinorUpgrade(a, p.Namespace, l.Cluster.Path()) {
 			continue
 		}
 		switch cause, cu := l.Overdue(s.circumstances(l), a.now), a.upgradeIn(stepOf(p, l).Rollout, l.Cluster); {
@@ -122,7 +121,7 @@ func isListed(wc *fleetv1.WorkloadCluster, items []Item) bool {
 
 func (s subject) minAges() (sum time.Duration) {
 	for _, p := range s.stages() {
-		sum += ptr.Deref(p.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration
+		sum += minAgeOf(p)
 	}
 	return sum
 }

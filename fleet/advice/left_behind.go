@@ -34,12 +34,17 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 	if reason == leftBehind {
 		left = s.withOmitted(ro, a.withFailedArtifacts(ro, left))
 	}
-	if left = slices.DeleteFunc(left, func(c Cause) bool { return a.planned(ro.Namespace, c.Cluster) || s.isListedAsHeld(c) }); len(left) == 0 {
+	if left = slices.DeleteFunc(left, func(c Cause) bool { return isTakenCareOf(s, c.Cluster) || s.isListedAsHeld(c) }); len(left) == 0 {
 		return nil
 	}
 	item := s.item(reason, fmt.Sprintf(what, s.label(), text.Count(len(left)+more, "cluster")), left...)
 	item.More = more
 	return []Item{item}
+}
+
+// isTakenCareOf reports whether another rollout is going to upgrade a cluster, or its minor upgrade has an item of its own.
+func isTakenCareOf(s subject, path string) bool {
+	return s.planned(s.namespace, path) || isInMinorUpgrade(s.advisor, s.namespace, path)
 }
 
 // awaitsNextRelease reports whether a cluster was not part of a rollout, and the next release that its policy follows includes it.

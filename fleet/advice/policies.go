@@ -55,6 +55,11 @@ func withheld(reason string) bool {
 	return reason == policy.ReasonValueMissing || reason == policy.ReasonVersionBlocked
 }
 
+// awaitsUser reports whether the reason of a step always requires action.
+func awaitsUser(reason string) bool {
+	return reason == policy.ReasonPaused || reason == policy.ReasonNotPassedInStaging || withheld(reason)
+}
+
 func (s subject) nextVersions(p *fleetv1.RolloutPolicy) (items []Item) {
 	cancelled := ""
 	for _, step := range p.Status.Steps {
@@ -68,7 +73,7 @@ func (s subject) nextVersions(p *fleetv1.RolloutPolicy) (items []Item) {
 
 // isSuspensionExplained reports whether the suspension of a version ends by itself, or its cluster requires action instead.
 func (s subject) isSuspensionExplained(version string) bool {
-	return s.awaitsRetryInStaging() || s.isUndoneInStaging(version) || s.Series(s.ownPolicy()).ExplainsSuspension(version)
+	return isSuspendedElsewhere(s, version) || s.isUndoneInStaging(version) || s.Series(s.ownPolicy()).ExplainsSuspension(version)
 }
 
 // nextVersion finds the versions of a step that never start by themselves. cancelled is the rollout of an earlier step, if any.
@@ -102,7 +107,7 @@ func (s subject) nextVersion(step fleetv1.PolicyStep, cancelled string) (items [
 		if s.isSuspensionExplained(step.Next) {
 			return items
 		}
-	case step.Reason != policy.ReasonPaused && !withheld(step.Reason):
+	case !awaitsUser(step.Reason):
 		return items
 	}
 	return append(items, s.itemsFor(action(step.Reason, step.Message, nil), what+step.Next)...)

@@ -177,8 +177,10 @@ func plan(s subject) []Step {
 	return stepsIf(s.policyName != "", Step{When: "Then check its plan", Verb: "plan", Args: []string{s.policyName}, ReadOnly: true})
 }
 
-func unpause(s subject) []Step {
-	return kubectl("unpause it", "patch", []string{"rp", s.policyName}, "--type=merge", "-p", `{"spec":{"paused":false}}`)
+func unpause(s subject) []Step { return unpausePolicy("unpause it", s.policyName) }
+
+func unpausePolicy(when, name string) []Step {
+	return kubectl(when, "patch", []string{"rp", name}, "--type=merge", "-p", `{"spec":{"paused":false}}`)
 }
 
 func cancelForNext(s subject) []Step {
@@ -292,6 +294,11 @@ func approve(s subject) []Step {
 		args = append(args, wave)
 	}
 	exact := Step{When: "Then approve it", Verb: "approve", Args: args}
+	steps := []Step{{When: "review the wave", Verb: "approve", Args: args, Flags: []string{"--dry-run=server"}, ReadOnly: true}}
+	if approvesAllWaves(s) {
+		exact = Step{When: "approve all waves of the minor upgrade to " + s.version, Verb: "approve", Args: []string{ro.Name}, Flags: []string{"--all"}}
+		steps = nil
+	}
 	switch {
 	case waitOf(ro).Reason == policy.ReasonApprovalRejected:
 		exact.When = "Then the user who rejected it must approve it"
@@ -299,9 +306,9 @@ func approve(s subject) []Step {
 		exact.When += " as a user other than " + policy.JoinNames(ro.Status.RequestedBy)
 	}
 	if ro.Status.Digest != "" {
-		exact.Flags = []string{"--digest=" + policy.ShortDigest(ro.Status.Digest)}
+		exact.Flags = append(exact.Flags, "--digest="+policy.ShortDigest(ro.Status.Digest))
 	}
-	return []Step{{When: "review the wave", Verb: "approve", Args: args, Flags: []string{"--dry-run=server"}, ReadOnly: true}, exact}
+	return append(steps, exact)
 }
 
 // thaw ends the Freeze that the rollout names, or else one without an end that covers the cluster.

@@ -21,7 +21,7 @@ import (
 // policyName is empty for all policies.
 func PossibleRollbacks(s *hubstate.State, policyName string) (warnings []string) {
 	for _, p := range s.Policies {
-		if cmp.Or(policyName, p.Name) != p.Name || len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 {
+		if cmp.Or(policyName, p.Name) != p.Name || len(p.Spec.Target.ClusterAPI.ValueNames()) == 0 || hasPatchPolicies(p) {
 			continue
 		}
 		series := s.Series(p)

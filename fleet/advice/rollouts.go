@@ -29,7 +29,7 @@ func ForCluster(state *hubstate.State, ro *fleetv1.Rollout, cu *fleetv1.ClusterU
 		return s.steps(cu.Status.Reason)
 	case no != nil, s.settled(ro, cu):
 	case report.Ended(ro.Status.Phase):
-		if s.IsCurrent(ro) && cu.Status.Phase != fleetv1.UpgradeSucceeded && !s.planned(ro.Namespace, cu.Path()) {
+		if s.IsCurrent(ro) && cu.Status.Phase != fleetv1.UpgradeSucceeded && !isTakenCareOf(s, cu.Path()) {
 			return s.steps(leftBehind)
 		}
 	case isFailed(cu):
@@ -63,7 +63,7 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	failed, stopped, covered := a.unsettled(ro, isFailed), why.Until == fleetv1.UntilAct, []string{policy.ReasonRetrying}
 	retryExpected := false
 	switch {
-	case why.Reason == policy.ReasonVersionSuspended && (!stopped || s.awaitsRetryInStaging()):
+	case why.Reason == policy.ReasonVersionSuspended && (!stopped || isSuspendedElsewhere(s, s.version)):
 		covered = append(covered, why.Reason)
 	case !stopped && ro.Status.Phase == fleetv1.RolloutHalted: // A retry is expected to end the halt.
 		retryExpected = true
@@ -147,6 +147,9 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	}
 	if s.awaitsRepair(reason, s.clusters) {
 		what = s.waitingText(reason, s.clusters)
+	}
+	if reason == policy.ReasonAwaitingApproval {
+		what += whyApproveAgain(s)
 	}
 	item := s.item(reason, what, append(all, deferred...)...)
 	item.Reason = why.Reason

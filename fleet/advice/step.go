@@ -75,7 +75,7 @@ func (s Step) Words() []string {
 }
 
 func (s Step) needsReason() bool {
-	return actions[s.Verb] != "" || slices.Contains([]string{"approve", "reject", "freeze", "thaw", "rollback"}, s.Verb)
+	return actions[s.Verb] != "" || slices.Contains([]string{"approve", "reject", "freeze", "thaw", "rollback", "expedite"}, s.Verb)
 }
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./…-]+$`)
@@ -132,6 +132,9 @@ func (a advisor) restartable(namespace, name string) bool {
 		})
 	}
 	p := a.Policy(namespace, ro.Spec.Policy.Name)
+	if restartsWithNewerRelease(a, ro) {
+		return true
+	}
 	return p != nil && p.DeletionTimestamp.IsZero() && report.Ended(ro.Status.Phase) && (a.IsCurrent(ro) || p.WaitsForRestart()) &&
 		observe.Wants(p, ro.Spec) && (p.Spec.Target.Catalog() == "" || a.Fleet(ro).Blocked == "" && !a.valuesReplaced(ro))
 }

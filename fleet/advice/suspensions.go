@@ -76,3 +76,8 @@ func skipUndone(s subject) []Step {
 	})
 	return onClusters(len(undone), "continue without the clusters in which it was rolled back", "skip")(s.with(undone...))
 }
+
+// isSuspendedElsewhere reports whether another policy is going to end the suspension of a version, or to require action for it.
+func isSuspendedElsewhere(s subject, version string) bool {
+	return s.awaitsRetryInStaging() || hasFailedInLinkedPolicy(s, version)
+}

@@ -25,6 +25,8 @@ const (
 	valuesNotVerified = "ValuesNotVerified"
 	endOfLife         = "EndOfLife"
 	catalogStale      = "CatalogStale"
+
+	minorUpgradeStalled = "MinorUpgradeStalled"
 )
 
 // table has the remedies for each reason that can require action, the best one first.
@@ -46,7 +48,7 @@ var table = byReason(
 	// Policies, catalogs and Checks.
 	on(notDecoded).offer(showManifest),
 	on(policy.ReasonInvalid, policy.ReasonUnknownField, policy.ReasonClusterNotFound, policy.ReasonCanaryIneligible, policy.ReasonClustersInNoWave).offer(
-		edit, plan),
+		applyMissingPolicies, edit, plan),
 	on(policy.ReasonNoClusters).offer(addFirstReleasesOrEdit),
 	on(fleetv1.SourceUnavailableReason, fleetv1.SourceWentBackwardsReason).offer(edit),
 	on(policy.ReasonCatalogNotReady).offer(editCatalog("correct its catalog")),
@@ -63,6 +65,13 @@ var table = byReason(
 	on(policy.ReasonValueInvalid).offer(editCatalog("correct the value"), edit),
 	on(endOfLife).offer(leaveMinorVersions, editCatalog("set a later date in spec.minors, if your vendor supports it for longer")),
 	on(policy.ReasonStepCancelled).offer(act("restart the cancelled step", "restart")),
+
+	// Minor upgrades. An unfinished one also offers a restart or a draft, and its acceptance.
+	on(policy.ReasonMinorUpgradeUnfinished).offer(undoFailure, correctValues, retry),
+	on(policy.ReasonFixNotNamed).offer(nameFix),
+	on(policy.ReasonNotPassedInStaging).offer(tryInStaging, acceptWithoutStaging),
+	on(policy.ReasonPatchPolicyPaused).offer(unpausePatchPolicies),
+	on(minorUpgradeStalled).offer(explainStall, act("cancel the minor upgrade, and restart it later", "cancel")),
 
 	// Rollouts. A stop also offers cancel, unless a user is expected to lift it.
 	on(policy.ReasonCanaryFailed).offer(cancelForSuccessor, goBack, correctTarget, retry,

@@ -107,6 +107,9 @@ func (s *State) Selects(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) b
 	if wc.Status.DeclaredBy.UndoesWrites() { // The selection of no other cluster depends on them.
 		inv.Repositories = in(s.Repositories, wc.Namespace)
 	}
+	if len(p.Spec.PatchedBy) > 0 {
+		return len(observe.Namespace{Inventory: inv, Policies: in(s.Policies, p.Namespace)}.Series(p).Selected()) > 0
+	}
 	selection, err := observe.PlanInput(&p.Spec, p.Spec.Target, inv)
 	return err == nil && len(selection.Candidates) > 0
 }

@@ -55,6 +55,7 @@ type State struct {
 	catalogs          index[*fleetv1.VersionCatalog]
 	byPolicy          groups[*fleetv1.Rollout]
 	byRollout, byPath groups[*fleetv1.ClusterUpgrade]
+	minor             minorUpgrades
 	// mu guards fleets.
 	mu     sync.Mutex
 	fleets map[*fleetv1.Rollout]policy.Fleet

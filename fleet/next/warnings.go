@@ -5,6 +5,7 @@ package next
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
@@ -105,11 +106,23 @@ func (r *rollout) poolWarnings(u *Upgrade, c *policy.Cluster) []Warning {
 	return nil
 }
 
-// IsIntendedOverlap reports whether one policy only follows patches, and the other takes its clusters to a fixed minor version.
+// IsIntendedOverlap reports whether one policy only follows patches, and the other takes its clusters to one minor version.
 func IsIntendedOverlap(a, b *fleetv1.RolloutPolicy) bool {
+	if len(a.Spec.PatchedBy)+len(b.Spec.PatchedBy) > 0 {
+		return areComplementary(a, b) || areComplementary(b, a)
+	}
 	patches, minor := a.Spec.Target, b.Spec.Target
 	if patches.Follow == nil {
 		patches, minor = minor, patches
 	}
 	return patches.Follow != nil && patches.MinorUpgrade != fleetv1.MinorUpgradeAllow && minor.Follow == nil && minor.MinorUpgrade == fleetv1.MinorUpgradeAllow
+}
+
+// areComplementary reports whether another policy patches the clusters of a minor upgrade, or takes them to another minor version.
+func areComplementary(minor, other *fleetv1.RolloutPolicy) bool {
+	own, theirs := minor.Spec.Target.Follow, other.Spec.Target.Follow
+	if len(minor.Spec.PatchedBy) > 0 && len(other.Spec.PatchedBy) > 0 && own != nil && theirs != nil {
+		return own.UpTo != theirs.UpTo
+	}
+	return slices.Contains(minor.Spec.PatchedBy, other.Name)
 }

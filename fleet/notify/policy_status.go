@@ -26,7 +26,7 @@ func (r *RequiredActions) storeInPolicies(ctx context.Context, policies []*fleet
 	pending := map[types.UID]int64{}
 	for _, cached := range policies {
 		var action *fleetv1.RequiredAction
-		if i := slices.IndexFunc(items, func(item advice.Item) bool { return item.Namespace == cached.Namespace && item.Policy == cached.Name }); i >= 0 {
+		if i := slices.IndexFunc(items, func(item advice.Item) bool { return item.Affects(cached) }); i >= 0 {
 			pending[cached.UID] = cached.Generation
 			if r.pending[cached.UID] != cached.Generation {
 				continue

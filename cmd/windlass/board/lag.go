@@ -101,7 +101,7 @@ func (s *hubView) nextOf(c *cluster) *nextVersion {
 	for _, p := range s.Policies {
 		for _, step := range observe.NextReleases(p, c.Release.Version) {
 			starts := step.NotBefore != nil || isUpcoming(step.Reason)
-			if starts && !p.Spec.Paused && step.Gain != release.GainsMinor && s.Selects(p, c.Object) {
+			if starts && !p.Spec.Paused && step.Gain != release.GainsMinor && len(p.Spec.PatchedBy) == 0 && s.Selects(p, c.Object) {
 				return &nextVersion{PolicyStep: releases.WithEarliestStart(step.PolicyStep), Policy: p.Name, NextImage: s.imageOf(p, step.Next)}
 			}
 		}

@@ -17,7 +17,9 @@ func (d *Diagnosis) catalogValues(in *hubstate.State) {
 		warnings = append(warnings, images.Unreached(c, objects)...)
 	}
 	for _, p := range in.Policies {
-		warnings = append(warnings, images.UnmatchedEntries(p, objects)...)
+		if len(p.Spec.PatchedBy) == 0 { // A minor upgrade has the entries of its patch policies.
+			warnings = append(warnings, images.UnmatchedEntries(p, objects)...)
+		}
 	}
 	d.Warnings = append(d.Warnings, shorten(warnings, "entries match nothing or omit staging")...)
 }

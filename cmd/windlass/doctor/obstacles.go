@@ -11,6 +11,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/next"
@@ -41,6 +42,9 @@ func (d *Diagnosis) obstacles(in *hubstate.State, now time.Time) {
 func (d *Diagnosis) nextReleases(in *hubstate.State, now time.Time) {
 	var found []string
 	for _, p := range in.Policies {
+		if len(p.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters and calendars.
+			continue
+		}
 		series := in.Series(p)
 		unplanned := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return nextUpgrade(in, wc) != nil })
 		found = append(found, upcoming.Windows(series, in.CalendarsIn(p.Namespace), now)...)
@@ -49,6 +53,7 @@ func (d *Diagnosis) nextReleases(in *hubstate.State, now time.Time) {
 			found = append(found, "policy "+in.Qualify(p.Namespace, p.Name)+": "+format.Line(merge))
 		}
 	}
+	d.Warnings = append(d.Warnings, advice.EndOfLifeWarnings(in, in.WorkloadClusters, now)...)
 	d.Warnings = append(d.Warnings, shorten(append(found, surprises(in, now)...), "warnings are about the next releases")...)
 }
 

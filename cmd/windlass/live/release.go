@@ -43,7 +43,7 @@ func policiesFor(s *hubstate.State, o Options) []*fleetv1.RolloutPolicy {
 			return !slices.ContainsFunc(append([]string{t.Version}, t.Versions...), func(v string) bool { return reaches(v, o.Release) })
 		}
 		c := s.Catalog(p.Namespace, t.Follow.Catalog)
-		if c == nil {
+		if c == nil || leavesToPatchPolicies(s, p, o.Release) {
 			return true
 		}
 		mayList := c.Spec.Source != "" || slices.ContainsFunc(c.Spec.Versions, func(v fleetv1.ListedVersion) bool { return reaches(v.Version, o.Release) })
@@ -53,6 +53,16 @@ func policiesFor(s *hubstate.State, o Options) []*fleetv1.RolloutPolicy {
 		})
 		return !mayList || !hasMinor
 	})
+}
+
+// leavesToPatchPolicies reports whether a policy with patchedBy has neither installed a release, nor a cluster left for it.
+func leavesToPatchPolicies(s *hubstate.State, p *fleetv1.RolloutPolicy, wanted string) bool {
+	last := s.Latest(p.Namespace, p.Name)
+	hasInstalled := last != nil && reaches(last.Spec.Target.Version, wanted)
+	if len(p.Spec.PatchedBy) == 0 || hasInstalled {
+		return false
+	}
+	return !release.SameMinor(p.Spec.Target.Follow.UpTo, wanted) || len(observe.AwaitingMinorUpgrade(s.Series(p))) == 0
 }
 
 // reaches reports whether a version is the wanted one, or a later patch of it.
@@ -75,7 +85,10 @@ func releaseResult(s *hubstate.State, r report.Report, o Options) (over bool, er
 		if err != nil { // The policies that follow it would wait for ever.
 			return true, err
 		}
-		over = over && finished
+		continues := slices.ContainsFunc(r.Policies, func(entry report.Policy) bool {
+			return entry.Namespace == p.Namespace && entry.Name == p.Name && awaitsRollout(r, entry)
+		})
+		over = over && finished && !continues
 	}
 	return over, nil
 }
@@ -138,7 +151,7 @@ func pendingReleases(s *hubstate.State, o Options) (warnings []string) {
 	for _, p := range watched(s, o) {
 		series := s.Series(p)
 		for _, step := range p.Status.Steps {
-			if pending := cmp.Or(step.Next, justPublished(series, s.Rollout(p.Namespace, step.Rollout))); pending != "" {
+			if pending := cmp.Or(step.Next, justPublished(series, s.Rollout(p.Namespace, step.Rollout))); pending != "" && !leavesToPatchPolicies(s, p, pending) {
 				warnings = append(warnings, "policy "+p.Name+" has not installed "+pending+" yet. To wait for it, add --release "+pending)
 			}
 		}

@@ -134,7 +134,7 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 			if over, err := releaseResult(state, r, o); over {
 				return r, err
 			}
-		case done(r):
+		case done(r) && !slices.ContainsFunc(r.Policies, func(p report.Policy) bool { return awaitsRollout(r, p) }):
 			r.Warnings = append(r.Warnings, pendingReleases(state, o)...)
 			return r, outcome(r)
 		}
@@ -158,6 +158,18 @@ func done(r report.Report) bool {
 		}
 	}
 	return len(r.Rollouts) > 0
+}
+
+// awaitsRollout reports whether a minor upgrade has not finished with its current rollout. While one of its patch policies is missing,
+// its remaining clusters are unknown.
+func awaitsRollout(r report.Report, p report.Policy) bool {
+	hasStopped := slices.ContainsFunc(r.Rollouts, func(ro report.Rollout) bool {
+		isFailure := ro.Phase != string(fleetv1.RolloutSucceeded) && ro.Phase != string(fleetv1.RolloutSuperseded)
+		return ro.Namespace == p.Namespace && ro.Name == p.Rollout && isFailure
+	})
+	isInvalid := len(p.PatchedBy) > 0 && p.Why != nil && p.Why.Reason == policy.ReasonInvalid
+	isUnfinished := p.Continues || isInvalid
+	return isUnfinished && !hasStopped
 }
 
 // outcome returns an error unless every current rollout succeeded.

@@ -50,7 +50,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	r.Proposals = proposals
 	r.Warnings = append(r.Warnings, unheld...)
 	selected := x.selected()
-	r.Warnings = append(r.Warnings, snaps.RefreshedOutside(selected)...)
+	r.Warnings = slices.Concat(r.Warnings, snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
 	r.Suspected = advice.Suspected(s, selected)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
 		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)
@@ -83,6 +83,9 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 // concerns reports whether an item affects the chosen policy.
 func (x *index) concerns(item advice.Item, members map[key]bool, clusters []*Cluster) bool {
 	p := cmp.Or(x.Policy(item.Namespace, x.policy), &fleetv1.RolloutPolicy{})
+	if item.Affects(p) {
+		return true
+	}
 	switch item.Kind {
 	case "ManagementCluster":
 		return members[key{item.Namespace, item.Name}]
@@ -168,6 +171,8 @@ func (x *index) policies(now time.Time) []Policy {
 		if p.Spec.Target.Follow != nil {
 			entry.LackingSince = fleetv1.WholeSeconds(x.Series(p).LackingSince(now))
 		}
+		entry.Remaining, entry.Continues = advice.RemainingInMinorUpgrade(x.State, p, now)
+		entry.PatchedBy = p.Spec.PatchedBy
 		list = append(list, entry)
 	}
 	slices.SortFunc(list, func(a, b Policy) int {

@@ -49,6 +49,7 @@ func (p *page) nextVersions() {
 		rows = append(rows, format.Row{Cells: []string{n.Policy, cmp.Or(n.Next, n.Version, n.Minor), start, format.Line(n.Message)}})
 	}
 	p.table("NEXT VERSIONS", "POLICY VERSION EARLIEST WHY", rows)
+	p.remainingClusters()
 	p.lags()
 	p.warnings()
 	for _, one := range p.Policies {

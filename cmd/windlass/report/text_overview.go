@@ -90,6 +90,9 @@ func (p *page) behindRows(ro Rollout) []format.Row {
 		case ro.Phase == string(fleetv1.RolloutCancelled):
 			until = none
 			why = "rollout " + ro.Name + " was cancelled; a restart or the next release includes it"
+			if len(p.policyWith(ro).Remaining) > 0 { // No release continues a minor upgrade.
+				why = "rollout " + ro.Name + " was cancelled; a restart includes it"
+			}
 		case of.Why != nil: // A catch-up omits it.
 			until = none
 			why = "rollout " + ro.Name + " has skipped it; a restart or the next release includes it"

@@ -18,6 +18,7 @@ func (p *page) progress() string {
 		case ro.RollbackOf != "": // Its cluster is in the rollout that it undoes.
 		case p.countsInProgress(ro):
 			u.add(ro.Upgrades)
+			u.Total += len(ro.without(p.policyWith(ro).Remaining))
 		default:
 			ended.add(ro.Upgrades)
 		}

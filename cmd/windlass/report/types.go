@@ -182,6 +182,11 @@ type Policy struct {
 	BehindClusters []string `json:"behindClusters,omitempty"`
 	// UpgradesBehind means that the hub upgrades those clusters automatically in a separate rollout.
 	UpgradesBehind bool `json:"upgradesBehind,omitempty"`
+	// PatchedBy is spec.patchedBy of a minor upgrade.
+	PatchedBy []string `json:"patchedBy,omitempty"`
+	// Remaining lists the clusters that a minor upgrade has yet to upgrade. Continues means that the hub is going to upgrade at least one.
+	Remaining []string `json:"remaining,omitempty"`
+	Continues bool     `json:"continues,omitempty"`
 	// Steps and Ineligible are those of a policy with several versions.
 	Steps      []fleetv1.PolicyStep        `json:"steps,omitempty"`
 	Ineligible *fleetv1.IneligibleClusters `json:"ineligible,omitempty"`

@@ -120,10 +120,11 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) && !slices.ContainsFunc(c.Rollouts, explained) {
 			c.Behind = append(c.Behind, p.Name)
 		}
-		if s.Selects(p, wc) {
+		if appliesTo(s, p, wc) {
 			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p, image)...)
 		}
 	}
+	c.policies = append(c.policies, minorUpgradeNotes(s, wc, now)...)
 	c.declaration = declarationOf(s, wc, len(selecting) > 0)
 	status, err := report.Of(s, "", now)
 	if err != nil {
@@ -137,6 +138,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if wc.Status.Verified != nil {
 		c.summary.Revert = wc.Status.Verified.Revert
 	}
+	status.Required = withOwnEndOfLife(status.Required, s, wc, now)
 	c.summary.Required = slices.DeleteFunc(slices.Clone(status.Required), func(item advice.Item) bool {
 		names := func(cause advice.Cause) bool { return cause.Cluster == path }
 		return !c.concerns(item, wc, selecting) && !slices.ContainsFunc(item.Causes, names)
@@ -188,7 +190,7 @@ func (c Cluster) next(p *fleetv1.RolloutPolicy, image images.Status) (lines []st
 func (c Cluster) concerns(item advice.Item, wc *fleetv1.WorkloadCluster, policies []string) bool {
 	switch item.Kind {
 	case "RolloutPolicy":
-		return slices.Contains(policies, item.Name)
+		return slices.ContainsFunc(policies, func(name string) bool { return name == item.Name || slices.Contains(item.OtherPolicies, name) })
 	case "ManagementCluster":
 		return item.Name == wc.Spec.ManagementCluster
 	}

@@ -9,13 +9,9 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/test/golden"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -32,23 +28,22 @@ func TestAnEndOfLifeIsListedUntilItsStepsResolveIt(t *testing.T) {
 	s.addPolicy("staging", "target: {follow: {catalog: upstream}, clusterAPI: {}}", "clusters: {names: [mgmt/shop/test-1]}", oneWave)
 	s.addPolicy("prod", "target: {follow: {catalog: upstream, after: staging}, clusterAPI: {}}", "clusters: {names: [mgmt/shop/eu-1]}", oneWave)
 	s.expect(11 * time.Hour)
-	s.expect(time.Hour, "EndOfLife: catalog add patch patch edit", "EndOfLife: catalog add patch edit") //nolint:dupword // both policies
+	s.expect(time.Hour, "EndOfLife: catalog add policy new edit")
 	s.windlass("explain eu-1")
 	s.windlass("catalog add upstream v1.34.2")
 	e.Run(time.Minute)
 
-	state, err := hubstate.Read(t.Context(), e.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
+	draft := s.expect(0, "EndOfLife: policy new edit")["policy new"]
+	objects, err := files.Read(strings.NewReader((&session{t: t, env: e}).windlass(strings.Join(draft.Words(), " "))), files.Stdin)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, step := range advice.Required(state, e.Clock.Now())[0].Steps[:2] {
-		patch := client.RawPatch(types.MergePatchType, []byte(step.Flags[len(step.Flags)-1]))
-		if err := e.Operator().Patch(t.Context(), state.Policy(step.Namespace, step.Args[1]).DeepCopy(), patch); err != nil {
-			t.Fatal(err)
-		}
-	}
+	e.Create(objects.Policies[0])
 	s.expect(time.Minute)
-	s.expect(3 * time.Hour)
+	s.windlass("explain eu-1")
+	e.User = "approver"
+	s.take(s.expect(25*time.Hour, "AwaitingApproval: approve")["approve"])
+	s.expect(26 * time.Hour)
 	s.windlass("versions")
 	golden.Equal(t, "testdata/stop-end-of-life.txt", s.transcript.String())
 }

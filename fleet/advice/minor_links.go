@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package advice
+
+import (
+	"cmp"
+	"slices"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// A policy with patchedBy shares its clusters, calendars and catalog with its patch policies. A fault in one of those stops both, but
+// is one required action.
+
+// sharedReasons have the same cause in a minor upgrade and in its patch policies, even if their items name no cluster.
+var sharedReasons = []string{
+	policy.ReasonCatalogUnavailable, policy.ReasonCatalogNotReady, policy.ReasonVersionWithdrawn, policy.ReasonClusterNotFound,
+	policy.ReasonAccessReadOnly, policy.ReasonCalendarInvalid, policy.ReasonNoCalendar, policy.ReasonFrozen,
+}
+
+// Affects reports whether an item requires action for a policy.
+func (item Item) Affects(p *fleetv1.RolloutPolicy) bool {
+	isNamed := item.Policy == p.Name || slices.Contains(item.OtherPolicies, p.Name)
+	return item.Namespace == p.Namespace && isNamed
+}
+
+// withoutRepeats omits the items of a minor upgrade that one of its patch policies has too.
+func withoutRepeats(a advisor, items []Item) (distinct []Item) {
+	repeated := map[int]bool{}
+	for i, item := range items {
+		p := a.Policy(item.Namespace, item.Policy)
+		if p == nil || !hasPatchPolicies(p) {
+			continue
+		}
+		for j, other := range items {
+			if other.Namespace == p.Namespace && slices.Contains(p.Spec.PatchedBy, other.Policy) && !repeated[j] && i != j && hasSameCause(a, item, other) {
+				items[j].OtherPolicies = append(items[j].OtherPolicies, p.Name)
+				repeated[i] = true
+			}
+		}
+	}
+	for i, item := range items {
+		if !repeated[i] {
+			distinct = append(distinct, item)
+		}
+	}
+	return distinct
+}
+
+func hasSameCause(a advisor, minor, patch Item) bool {
+	reason := minor.rootReason()
+	switch {
+	case reason == policy.ReasonPatchPolicyPaused:
+		return patch.Reason == policy.ReasonPaused
+	case reason != patch.rootReason(), minor.Hold != nil, len(minor.CausedHolds) > 0:
+		return false
+	case reason == policy.ReasonInvalid: // Without staging, production is invalid too.
+		return len(missingPolicies(a, a.Policy(patch.Namespace, patch.Policy))) > 0
+	case slices.Contains(sharedReasons, reason):
+		return true
+	}
+	own, theirs := minor.clusters(), patch.clusters()
+	isOfClusters := len(own) > 0 && policy.ReasonIs(reason, policy.ReleasesSlot)
+	return isOfClusters && !slices.ContainsFunc(own, func(path string) bool { return !slices.Contains(theirs, path) })
+}
+
+// rootReason returns the reason of the cluster for which a rollout waits, or else that of the item.
+func (item Item) rootReason() string {
+	for _, c := range item.Causes {
+		if c.Cluster != "" && c.Why != nil && policy.ReasonIs(item.Reason, policy.CausedByCluster) {
+			return c.Why.Reason
+		}
+	}
+	return item.Reason
+}
+
+func (item Item) clusters() (paths []string) {
+	for _, c := range item.Causes {
+		if c.Cluster != "" {
+			paths = append(paths, c.Cluster)
+		}
+	}
+	return paths
+}
+
+// missingPolicies returns the names in patchedBy and follow.after that do not exist. p may be nil.
+func missingPolicies(a advisor, p *fleetv1.RolloutPolicy) []string {
+	if p == nil {
+		return nil
+	}
+	names := append(slices.Clone(p.Spec.PatchedBy), cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
+	return slices.DeleteFunc(names, func(name string) bool { return name == "" || a.Policy(p.Namespace, name) != nil })
+}
+
+func applyMissingPolicies(s subject) []Step {
+	missing := missingPolicies(s.advisor, s.ownPolicy())
+	return stepsIf(len(missing) > 0, kubectl("apply the manifest of RolloutPolicy "+policy.JoinNames(missing), "apply", nil, "-f", "…")...)
+}
+
+// linkedPolicies returns the patch policies of a minor upgrade, or the minor upgrades of a patch policy.
+func linkedPolicies(s subject) []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(s.Policies), func(p *fleetv1.RolloutPolicy) bool {
+		isLinked := slices.Contains(p.Spec.PatchedBy, s.policyName) || slices.Contains(s.ownPolicy().Spec.PatchedBy, p.Name)
+		return p.Namespace != s.namespace || !isLinked
+	})
+}
+
+// hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
+func hasFailedInLinkedPolicy(s subject, version string) bool {
+	hasVersion := func(artifact string) bool {
+		own, _ := release.SplitArtifact(artifact)
+		return own == version
+	}
+	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
+		hasFailed := func(a fleetv1.PolicyArtifact) bool { return a.Evidence == fleetv1.ArtifactFailed && hasVersion(a.Name) }
+		hasBroken := func(x release.Incident) bool { return x.State != release.IncidentEnded && hasVersion(x.Artifact) }
+		return slices.ContainsFunc(p.Status.Artifacts, hasFailed) || slices.ContainsFunc(observe.Incidents(p), hasBroken)
+	})
+}
+
+func unpausePatchPolicies(s subject) (steps []Step) {
+	when := "unpause policy "
+	for _, name := range s.ownPolicy().Spec.PatchedBy {
+		if p := s.Policy(s.namespace, name); p != nil && p.Spec.Paused {
+			steps = append(steps, unpausePolicy(when+name, name)...)
+			when = "And policy "
+		}
+	}
+	return steps
+}
+
+// nameFix offers the present release last, since only the release notes show whether that has the fix.
+func nameFix(s subject) []Step {
+	minor := minorOf(s.version).String()
+	later := Step{When: "name the release of " + minor + " that has the fix, once it is published", Verb: "expedite", Args: []string{minor + ".…"}}
+	target, _ := s.Series(s.ownPolicy()).Outlook().Newest(s.version)
+	if newest := target.Version; version.Newer(newest, s.version) {
+		later.When = "if " + newest + " has the fix, continue with that"
+		later.Args = []string{newest}
+	}
+	return []Step{later, {When: "if " + s.version + " has the fix or does not need it, name that", Verb: "expedite", Args: []string{s.version}}}
+}
+
+// tryInStaging plans the rollout again if a staging cluster is left, which then becomes its canary.
+func tryInStaging(s subject) []Step {
+	m := asMinorPolicy(s.advisor, s.ownPolicy())
+	if m == nil || s.rollout == "" {
+		return nil
+	}
+	for _, p := range linkedPolicies(s) {
+		staging := s.Policy(s.namespace, cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After)
+		if staging != nil && slices.ContainsFunc(m.remaining(), func(wc *fleetv1.WorkloadCluster) bool { return s.Selects(staging, wc) }) {
+			return act("let another cluster of "+staging.Name+" try it: cancel the rollout, and then repeat the command with restart in place of cancel", "cancel")(s)
+		}
+	}
+	return nil
+}
+
+func acceptWithoutStaging(s subject) []Step {
+	return s.accept("if you know that it works, continue without staging")
+}
