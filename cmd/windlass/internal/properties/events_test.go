@@ -40,7 +40,7 @@ func (f *randomFleet) wait() {
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
 	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
-		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents(), f.reviewEvents()))
+		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents(), f.reviewEvents(), f.minorEvents()))
 }
 
 // happen draws one of some events.
@@ -140,7 +140,7 @@ func (f *randomFleet) operatorEvents() []fleetEvent {
 	return []fleetEvent{
 		{"add a policy", 4, f.addPolicy},
 		{"change a target", 5, f.with(f.policies, func(name string) {
-			target := f.drawTarget()
+			target := f.drawTargetOf(name)
 			f.note("  %s", targetText(target))
 			virtual.Edit(f.Env, name, func(p *fleetv1.RolloutPolicy) { p.Spec.Target = target })
 		})},

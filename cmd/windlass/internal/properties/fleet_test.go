@@ -33,6 +33,7 @@ type randomFleet struct {
 	repairs  bool
 	judge    *virtual.Judge
 	stops    stops
+	settings draftedSettings
 	pipeline imagePipeline
 	reviews  reviews
 	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
@@ -106,14 +107,18 @@ func (f *randomFleet) note(format string, args ...any) {
 	f.t.Logf("%s > %s", f.Clock.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
 }
 
-func newRandomFleet(t *rapid.T) *randomFleet {
+func newRandomFleet(t *rapid.T) *randomFleet { return drawFleet(t, func(*randomFleet) {}) }
+
+// drawFleet calls a function before it draws anything itself.
+func drawFleet(t *rapid.T, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
 		advisedAt: map[string]time.Time{},
 	}
+	prepare(f)
 	f.replace = *onlyValues || *onlyCopies || needsGit() || *onlyRepairs || !f.oneIn(3, "in place")
-	f.repairs = f.replace && (*onlyRepairs || f.oneIn(4, "a bad patch"))
+	f.repairs = f.replace && !f.settings.minorPolicy && (*onlyRepairs || f.oneIn(4, "a bad patch"))
 	f.builds = f.replace && !f.repairs && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
@@ -150,6 +155,9 @@ func newRandomFleet(t *rapid.T) *randomFleet {
 	for range oneOf(f, "policies", 1, 1, 2) {
 		f.addPolicy()
 	}
+	if f.settings.minorPolicy && !f.oneIn(3, "the minor policy comes later") {
+		f.addMinorPolicy()
+	}
 	return f
 }
 
@@ -178,6 +186,7 @@ func (f *randomFleet) drawCluster(i int) {
 		f.drawVariables(&c)
 	}
 	f.drawMarkers(&c)
+	f.addRegion(&c)
 	f.note("cluster %+v", c)
 	f.AddCluster(mgmt, c)
 	if c.Git == virtual.MarkVersionAndImage && !c.Class && f.oneIn(6, "a pool without a marker") {
@@ -276,17 +285,27 @@ func (f *randomFleet) policies() (names []string) {
 
 // addPolicy creates the first of three policies that does not exist. All select all clusters.
 func (f *randomFleet) addPolicy() {
-	free := slices.DeleteFunc([]string{"k8s", "second", "third"}, func(name string) bool { return slices.Contains(f.policies(), name) })
-	if len(free) == 0 {
-		return
+	free := slices.DeleteFunc([]string{patchPolicy, "second", "third"}, func(name string) bool { return slices.Contains(f.policies(), name) })
+	switch {
+	case len(free) == 0:
+	case f.settings.minorPolicy && free[0] == patchPolicy:
+		f.createPolicy(patchPolicy, f.drawFollowingTarget())
+	default:
+		f.createPolicy(free[0], f.drawTarget())
 	}
-	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: free[0]}, Spec: fleetv1.RolloutPolicySpec{
-		Target: f.drawTarget(), Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
+}
+
+// createPolicy draws the other settings of a policy.
+func (f *randomFleet) createPolicy(name string, target fleetv1.Target, patchedBy ...string) {
+	p := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: fleetv1.RolloutPolicySpec{
+		PatchedBy: patchedBy, Announce: f.settings.announce,
+		Target: target, Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 		Waves:  []fleetv1.Wave{{Name: "rest", Rest: new(true), MaxFailures: new(intstr.FromInt(oneOf(f, "maxFailures", 0, 1)))}},
 		Checks: f.checks, Priority: new(oneOf[int32](f, "priority", 0, 1, 2)),
 		CatchUp: &fleetv1.CatchUp{Until: &metav1.Duration{Duration: catchUp}},
 		Upgrade: &fleetv1.PolicyUpgrade{Machine: &fleetv1.PolicyMachine{Timeout: &metav1.Duration{Duration: machineTimeout}}},
 	}}
+	p.Spec.Upgrade.FinishInWindow = f.settings.finishInWindow
 	f.drawRecovery(&p.Spec)
 	soak := oneOf(f, "soak", nil, nil, &metav1.Duration{Duration: 20 * time.Minute})
 	if p.Spec.Waves[0].SoakDuration = soak; f.oneIn(2, "canary") {

@@ -32,10 +32,21 @@ const (
 // TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind mixes faults, crashes, edits, deletions, commands and what cluster owners
 // do, for both upgrade methods.
 func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
+	checkRollouts(t, newRandomFleet)
+}
+
+// TestDraftedSettingsTellTheTruthToo has the same property for fleets with a minor policy and the other settings of drafts. It has its
+// own draws, so that a seed of the other test keeps its case.
+func TestDraftedSettingsTellTheTruthToo(t *testing.T) {
+	halveChecks(t)
+	checkRollouts(t, func(t *rapid.T) *randomFleet { return drawFleet(t, (*randomFleet).drawSettings) })
+}
+
+func checkRollouts(t *testing.T, draw func(*rapid.T) *randomFleet) {
 	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
 	defer debug.SetGCPercent(debug.SetGCPercent(800)) // a case keeps little memory and throws much away
 	checkProperty(t, func(t *rapid.T) {
-		f := newRandomFleet(t)
+		f := draw(t)
 		for range oneOf(f, "events", 1, 2, 3, 4, 5, 6, 7) {
 			f.wait()
 			f.checkJudges()

@@ -27,6 +27,8 @@ type stops struct {
 	// closesAt is when the first window closes; zero if the policies have no calendar.
 	closesAt   time.Time
 	exclusions []exclusion
+	// byCluster means that the calendar selects all clusters but one, which has another.
+	byCluster bool
 	// pausedAt is by policy.
 	pausedAt map[string]time.Time
 	catalog  catalogHistory
@@ -53,16 +55,23 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 	now, ro := f.Clock.Now(), f.rollouts[s.Rollout]
 	seen := func(at time.Time) bool { return !at.IsZero() && now.Sub(at) >= noticeTime }
 	excludes := func(e exclusion) bool { return seen(e.createdAt) && !now.Before(e.from) && now.Before(e.to) }
+	closesAt, exclusions := f.stops.closesAt, f.stops.exclusions
+	if f.stops.byCluster && s.Cluster == westernCluster {
+		closesAt = closesAt.Add(westernDelay)
+		exclusions = nil
+	}
 	switch {
 	case s.Unheld && (f.Hub == nil || f.stops.unreachable || now.Sub(f.stops.disturbedAt) < time.Minute):
 	case slices.ContainsFunc(virtual.List[*fleetv1.Freeze](f.Env), func(o *fleetv1.Freeze) bool { return seen(o.CreationTimestamp.Time) }):
 		return "a Freeze is in force"
-	case !s.Proposal && !now.Before(f.stops.closesAt) && now.Before(f.stops.closesAt.Add(closedTime)):
+	case !s.Proposal && !now.Before(closesAt) && now.Before(closesAt.Add(closedTime)):
 		return "the window is closed"
-	case !s.Proposal && slices.ContainsFunc(f.stops.exclusions, excludes):
+	case !s.Proposal && slices.ContainsFunc(exclusions, excludes):
 		return "the calendar excludes this time"
 	case seen(f.stops.pausedAt[ro.policy]):
 		return "policy " + ro.policy + " is paused"
+	case ro.policy == minorPolicy && seen(f.stops.pausedAt[patchPolicy]):
+		return "its patch policy is paused"
 	case ro.rollback != nil && !ro.rollback.Correction: // It installs nothing from the catalog.
 	case ro.declared.Catalog() != "":
 		return f.catalogForbids(ro, s.Version, seen)
@@ -72,18 +81,30 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 
 // drawStops gives a third of the fleets a calendar. Its window is closed at first, or closes during the events.
 func (f *randomFleet) drawStops() {
-	f.stops = stops{pausedAt: map[string]time.Time{}, catalog: newCatalogHistory()}
-	if f.oneIn(3, "calendar") {
+	f.stops = stops{pausedAt: map[string]time.Time{}, catalog: newCatalogHistory(), byCluster: f.settings.calendarsByCluster}
+	if f.stops.byCluster || f.settings.finishInWindow || f.oneIn(3, "calendar") {
 		f.stops.closesAt = f.Clock.Now().Add(time.Duration(oneOf(f, "closes in", -25, 13, 18, 35, 600)) * time.Minute)
 		f.note("the window closes at %s for %s", f.stops.closesAt.Format(time.TimeOnly), closedTime)
 		f.Create(&fleetv1.MaintenanceCalendar{ObjectMeta: metav1.ObjectMeta{Name: calendarName}, Spec: f.stops.calendar()})
+	}
+	if f.stops.byCluster {
+		f.addWesternCalendar()
 	}
 }
 
 // restrict gives a policy the calendar, if there is one.
 func (s stops) restrict(p *fleetv1.RolloutPolicy) {
-	if p.Spec.Calendars, p.Spec.AnyTime = []string{calendarName}, nil; s.closesAt.IsZero() {
-		p.Spec.Calendars, p.Spec.AnyTime = nil, new(true)
+	p.Spec.Calendars = nil
+	p.Spec.CalendarsByCluster = nil
+	p.Spec.AnyTime = nil
+	switch {
+	case len(p.Spec.PatchedBy) > 0: // It has the windows of its patch policy.
+	case s.closesAt.IsZero():
+		p.Spec.AnyTime = new(true)
+	case s.byCluster:
+		p.Spec.CalendarsByCluster = []string{calendarName, west}
+	default:
+		p.Spec.Calendars = []string{calendarName}
 	}
 }
 
@@ -92,6 +113,9 @@ func (s stops) calendar() fleetv1.MaintenanceCalendarSpec {
 	spec := fleetv1.MaintenanceCalendarSpec{Windows: []fleetv1.CalendarWindow{{
 		Schedule: new(fleetv1.Schedule(fmt.Sprintf("%d %d * * *", opens.Minute(), opens.Hour()))), Duration: &metav1.Duration{Duration: 24*time.Hour - closedTime},
 	}}}
+	if s.byCluster {
+		spec.ClusterSelector = selectRegion(east)
+	}
 	moment := func(t time.Time) *fleetv1.CalendarMoment { return new(fleetv1.CalendarMoment(t.Format(time.RFC3339))) }
 	for _, e := range s.exclusions {
 		spec.Exclusions = append(spec.Exclusions, fleetv1.CalendarExclusion{From: moment(e.from), To: moment(e.to)})
@@ -134,5 +158,10 @@ func (f *randomFleet) endStops() {
 	for _, name := range f.policies() {
 		f.pausePolicy(name, false)
 		virtual.Edit(f.Env, name, f.stops.restrict)
+	}
+	if f.stops.byCluster { // A calendar with a selector also applies to the policies that do not name it.
+		for _, c := range virtual.List[*fleetv1.MaintenanceCalendar](f.Env) {
+			f.Delete(c)
+		}
 	}
 }
