@@ -14,6 +14,8 @@ import (
 type task struct {
 	id  taskID
 	run func() (reconcile.Result, error)
+	// number is the order of its creation.
+	number int
 	// reads are the objects and lists that its last run has read. A change of one of them runs it again.
 	reads    map[key]bool
 	queued   bool
@@ -34,6 +36,9 @@ type queue struct {
 	all   []*task
 	byID  map[taskID]*task
 	ready []*task
+	// readers has the tasks that may have each key in their reads. After months, most tasks are those of finished objects.
+	readers map[key]map[*task]bool
+	created int
 	// running is nil between two runs.
 	running *task
 }
@@ -43,8 +48,10 @@ func (q *queue) add(id taskID, run func() (reconcile.Result, error)) {
 	if t == nil {
 		if q.byID == nil {
 			q.byID = map[taskID]*task{}
+			q.readers = map[key]map[*task]bool{}
 		}
-		t = &task{id: id, run: run, reads: map[key]bool{}}
+		q.created++
+		t = &task{id: id, number: q.created, run: run, reads: map[key]bool{}}
 		q.byID[id], q.all = t, append(q.all, t)
 	}
 	q.enqueue(t)
@@ -58,17 +65,31 @@ func (q *queue) enqueue(t *task) {
 }
 
 func (q *queue) read(k key) {
-	if q.running != nil {
-		q.running.reads[k] = true
+	if q.running == nil {
+		return
 	}
+	q.running.reads[k] = true
+	if q.readers[k] == nil {
+		q.readers[k] = map[*task]bool{}
+	}
+	q.readers[k][q.running] = true
 }
 
 // wake enqueues the tasks that have read one of these keys.
 func (q *queue) wake(keys ...key) {
-	for _, t := range q.all {
-		if slices.ContainsFunc(keys, func(k key) bool { return t.reads[k] }) {
-			q.enqueue(t)
+	var woken []*task
+	for _, k := range keys {
+		for t := range q.readers[k] {
+			if t.reads[k] && q.byID[t.id] == t {
+				woken = append(woken, t)
+			} else {
+				delete(q.readers[k], t)
+			}
 		}
+	}
+	slices.SortFunc(woken, func(a, b *task) int { return a.number - b.number })
+	for _, t := range woken {
+		q.enqueue(t)
 	}
 }
 
