@@ -66,6 +66,8 @@ type Fleet struct {
 	Git *gitserver.Server
 	// Dir has the files of the release.
 	Dir string
+	// CLI is the path of the release's windlass. Only Play needs it.
+	CLI string
 
 	// held keeps the refreshes of heldNodes running, which are in progress at the time of the record.
 	held      chan struct{}

@@ -47,7 +47,10 @@ func (f *Fleet) createForClusterAPI(ctx context.Context, t gitserver.T) error {
 	if err != nil || !hasPolicy(scenario, Committed) {
 		return err
 	}
-	err = errors.Join(f.createWithValues(ctx, t), f.createForWaits(ctx, scenario), f.createForIncident(ctx, scenario), f.createForProposal(ctx, scenario))
+	err = errors.Join(
+		f.createWithValues(ctx, t), f.createForWaits(ctx, scenario), f.createForIncident(ctx, scenario), f.createForProposal(ctx, scenario),
+		f.createForMinor(ctx, scenario),
+	)
 	if err != nil || !hasPolicy(scenario, Recovered) {
 		return err
 	}

@@ -38,6 +38,9 @@ const (
 	staging = WaitPrefix + "staging"
 )
 
+// Expedited has a frozen Rollout of a release that is younger than its minAge.
+const Expedited = WaitPrefix + "expedited"
+
 const idle = "idle"
 
 // waitingPolicy brings a policy to the state that is recorded.
@@ -68,6 +71,7 @@ var waits = []waitingPolicy{
 	{WithIncident, (*Fleet).breakCanary, policy.ReasonCanaryFailed},
 	{slowStaging, nil, policy.ReasonVersionTooNew},
 	{WithTimeout, nil, policy.ReasonVersionNotVerified},
+	{Expedited, (*Fleet).expedite, policy.ReasonFrozen},
 }
 
 // createForWaits creates the clusters of the policies that wait.
@@ -203,6 +207,11 @@ func (f *Fleet) block(ctx context.Context, name string) error {
 		return err
 	}
 	return f.editCatalog(ctx, name, func(spec *fleetv1.VersionCatalogSpec) { spec.Versions[0].Blocked = true })
+}
+
+func (f *Fleet) expedite(ctx context.Context, name string) error {
+	_, err := f.windlass(ctx, "expedite", "v1.33.7", "--policy="+name, "--reason=CVE-2027-1234")
+	return err
 }
 
 func (f *Fleet) revert(ctx context.Context, name string) error {

@@ -41,6 +41,10 @@ var releases = map[string]struct {
 	incident bool
 	// proposal is set if it also has a proposal that awaits its merge.
 	proposal bool
+	// expedited is set if a policy that waits has an expedited release.
+	expedited bool
+	// minor is set if it also has running minor upgrades, as its CLI has drafted them beside patch policies.
+	minor bool
 }{
 	"5f7093c":  {install: installation.withKubectl, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
 	"2b1470d":  {install: installation.withHelm, oldCRD: "managementclusters", oldPolicy: "windlass-hub-secrets"},
@@ -49,6 +53,10 @@ var releases = map[string]struct {
 	"2f033e3a": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, recovery: true, waits: true},
 	"bc0073df": {install: installation.withHelm, oldCRD: "rollouts", clusterAPI: true, values: true, waits: true},
 	"95992b92": {install: installation.withHelm, oldCRD: "clusterupgrades", clusterAPI: true, values: true, waits: true, incident: true, proposal: true},
+	"353b06ed": {
+		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
+		expedited: true, minor: true,
+	},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
@@ -68,10 +76,11 @@ var _ = Describe("Release", func() {
 
 func upgradeSpecs(release string) {
 	var in installation
-	var recovered, substituted fleetv1.Rollout // as the release has stored them
+	var recovered, substituted, minor fleetv1.Rollout // as the release has stored them
 	var waits map[string][]string
 	var proposal *fleetv1.Proposal
 	var recorded history
+	var expedited []fleetv1.ExpeditedRelease
 	superseded := 0
 	finalizers := map[string]int{"ended": 0, "waves": 0, "canceled": 0, "rejected": 1}
 
@@ -81,7 +90,11 @@ func upgradeSpecs(release string) {
 		Expect(in.Restore(ctx)).To(Succeed())
 		recovered = in.Rollout(ctx, released.Recovered)
 		substituted = in.Rollout(ctx, released.Substituted)
+		minor = in.Rollout(ctx, released.MinorPrefix+released.Kept)
 		proposal = in.Proposal(ctx)
+		if releases[release].expedited {
+			expedited = in.expedited(ctx)
+		}
 		if releases[release].incident {
 			recorded = in.history(ctx, Default)
 		}
@@ -146,6 +159,9 @@ func upgradeSpecs(release string) {
 
 	It("finishes its rollout with the approval that it had, and refreshes no machine twice", func(ctx SpecContext) {
 		Expect(in.windlass(ctx, "cancel", "canceled", "--reason=wrong cluster")).Error().NotTo(HaveOccurred())
+		if releases[release].minor {
+			in.cancelMinor(ctx)
+		}
 		in.Continue()
 		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "waves").Status }).Should(HaveField("Phase", fleetv1.RolloutSucceeded))
 		for _, c := range [][2]string{
@@ -200,6 +216,18 @@ func upgradeSpecs(release string) {
 		}, NodeTimeout(5*time.Minute))
 	}
 
+	if releases[release].minor {
+		finalizers[released.MinorPrefix+released.Kept] = 0
+		finalizers[released.MinorPrefix+released.Stopped] = 0
+		It("finishes the minor upgrade that it has drafted, with the same Rollout and approval", func(ctx SpecContext) {
+			in.finishMinor(ctx, minor)
+		}, NodeTimeout(3*time.Minute))
+
+		It("does not let a patch policy finish a minor upgrade that it has started, and that is canceled after the upgrade", func(ctx SpecContext) {
+			in.expectCanceledMinorToHold(ctx)
+		}, NodeTimeout(time.Minute))
+	}
+
 	It("leaves nothing behind of a rollout that is canceled after the upgrade", func(ctx SpecContext) {
 		Eventually(ctx, func() fleetv1.RolloutStatus { return in.Rollout(ctx, "canceled").Status }).Should(HaveField("EndedAt", Not(BeNil())))
 		Eventually(ctx, in.leftovers).WithArguments(released.K8sd, "canceled").Should(BeEmpty())
@@ -221,6 +249,12 @@ func upgradeSpecs(release string) {
 		It("keeps an incident and its failed artifact, and continues the wait for follow.afterTimeout", func(ctx SpecContext) {
 			in.expectHistory(ctx, recorded)
 		}, NodeTimeout(time.Minute))
+	}
+
+	if releases[release].expedited {
+		It("keeps a release expedited until the same time", func(ctx SpecContext) {
+			Expect(in.expedited(ctx)).To(And(HaveLen(1), Equal(expedited)))
+		})
 	}
 
 	It("keeps each Rollout, records those that end, and removes the finalizers of all that have ended", func(ctx SpecContext) {

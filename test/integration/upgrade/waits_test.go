@@ -11,7 +11,10 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/config"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/released"
 )
 
@@ -72,4 +75,12 @@ func (in installation) expectWaits(ctx context.Context, release string, recorded
 	Consistently(ctx, in.Waits, 2*time.Second, 250*time.Millisecond).Should(Equal(want))
 	Expect(in.refreshes(released.K8sd, released.Continued)).To(Equal([]int{1, 1, 1, 1}))
 	Expect(in.refreshes(released.K8sd, released.Moved)).To(Equal([]int{1, 1, 0, 0}))
+}
+
+// expedited returns the releases that the policy released.Expedited expedites.
+func (in installation) expedited(ctx context.Context) []fleetv1.ExpeditedRelease {
+	GinkgoHelper()
+	var p fleetv1.RolloutPolicy
+	Expect(in.Hub.Client.Get(ctx, client.ObjectKey{Namespace: config.FleetNamespace, Name: released.Expedited}, &p)).To(Succeed())
+	return p.Status.Expedited
 }

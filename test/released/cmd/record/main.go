@@ -23,7 +23,7 @@ import (
 func main() {
 	ctrl.SetLogger(logr.Discard())
 	dir := flag.String("dir", "", "directory with install.yaml, member.yaml and scenario.yaml; stored.yaml is written to it")
-	bin := flag.String("bin", "", "directory with the binaries of the release; further arguments are flags for both")
+	bin := flag.String("bin", "", "directory with the binaries of the release; further arguments are flags for its hub and agent")
 	flag.Parse()
 	if err := run(*dir, *bin, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "record:", err)
@@ -53,6 +53,7 @@ func run(dir, bin string, args []string) error {
 	if _, err := f.Run(ctx, f.Hub, filepath.Join(bin, "windlass-hub"), append(args, "--hub-id="+released.HubID, "--probe-interval=1s")...); err != nil {
 		return err
 	}
+	f.CLI = filepath.Join(bin, "windlass")
 	if err := f.Play(ctx); err != nil {
 		return err
 	}
