@@ -4,6 +4,7 @@
 package advice
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -90,4 +91,21 @@ func endOwnerStop(wc *fleetv1.WorkloadCluster) remedy {
 	return func(s subject) []Step {
 		return inManagementCluster("ask the cluster owner to end the pause or the deferral. See the state of the cluster", "describe")(s.with(unplanned(wc)))
 	}
+}
+
+// isDeferredToADate reports whether the owner defers a cluster within deferral.max, so that its lag ends by itself. An owner who
+// renews the date for each release would otherwise hide the lag for ever, so that is limited too.
+func isDeferredToADate(a advisor, l observe.ClusterLag) bool {
+	wc := l.Cluster
+	if wc.Status.Hold != "" || isPaused(wc) || !observe.OwnerDefers(wc, a.now) {
+		return false
+	}
+	return slices.ContainsFunc(a.reportedUpgrades(wc), func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := a.rolloutOf(cu)
+		if cu.Status.Reason != policy.ReasonDeferredByOwner || !a.IsCurrent(ro) {
+			return false
+		}
+		limit, since := a.Fleet(ro).DeferralMax, cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), a.now)
+		return wc.Status.DeferUntil.Sub(since) <= limit && !l.Exceeds(limit+releaseInterval, a.now)
+	})
 }
