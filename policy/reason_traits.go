@@ -115,6 +115,11 @@ const (
 	Transient
 	// SitsOut means that an ineligible canary only misses this release, and does not prevent the plan.
 	SitsOut
+
+	// SharedCause means that a minor upgrade and its patch policies have the reason for the same cause, such as their catalog.
+	SharedCause
+	// NamesEffect means that an earlier stop or failure of the cluster is the cause.
+	NamesEffect
 )
 
 // attribute is an optional part of a declaration.

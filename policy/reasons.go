@@ -14,7 +14,7 @@ var (
 	ReasonNoClusters = declare(OfPlanning, "NoClusters", ByPerson,
 		"the policy selects no eligible cluster: change `clusters` or `target`")
 	ReasonClusterNotFound = declare(OfPlanning, "ClusterNotFound", ByPerson,
-		"a name in `clusters`, `canaries` or `waves` matches no selected cluster, or there is no canary: correct it, or set `canaries: {none: true}`")
+		"a name in `clusters`, `canaries` or `waves` matches no selected cluster, or there is no canary: correct it, or set `canaries: {none: true}`", SharedCause)
 	ReasonCanaryIneligible = declare(OfPlanning, "CanaryIneligible", ByPerson,
 		"a canary is ineligible: choose another canary or target")
 	ReasonClustersInNoWave = declare(OfPlanning, "ClustersInNoWave", ByPerson,
@@ -98,7 +98,7 @@ var (
 		"halted: the VersionCatalog blocks its version; cancel it, and the policy continues with the next release")
 	ReasonVersionWithdrawn = declare(OfRollout, "VersionWithdrawn", ByPerson,
 		"paused, or not started: the VersionCatalog [no longer offers the version](reference/release-rules.md#withdrawn-releases); block it or accept it",
-		Idle, LostRelease)
+		Idle, LostRelease, SharedCause)
 	ReasonChannelMoved = declare(OfRollout, "ChannelMoved", ByEvent,
 		"paused: the snap channel [has another release](reference/release-rules.md#when-the-channel-moves), which supersedes the rollout once it qualifies",
 		event("release"), Idle, Covered)
@@ -119,7 +119,7 @@ var (
 	ReasonValueMissing = declare(OfRollout, "ValueMissing", ByPerson,
 		"not started: the release lacks a value for some clusters; add it with `windlass catalog add`", Idle)
 	ReasonCatalogUnavailable = declare(OfRollout, "CatalogUnavailable", ByPerson,
-		"paused: the VersionCatalog is missing or cannot be decoded; apply it again, or cancel the rollout", Idle)
+		"paused: the VersionCatalog is missing or cannot be decoded; apply it again, or cancel the rollout", Idle, SharedCause)
 	ReasonCatalogNotRead = declare(OfRollout, "CatalogNotRead", ByEvent, "paused: the hub has not read the new or edited VersionCatalog yet",
 		event("next read"), Idle)
 	ReasonWaitingForCheck = declare(OfRollout, "WaitingForCheck", ByEvent,
@@ -147,9 +147,9 @@ var (
 		"the workers could not follow the control plane within `upgrade.workersWithin`. UNTIL is the next window that suits both, or "+
 			"`act`: make the windows or `workersWithin` longer", Idle, Routine)
 	ReasonCalendarInvalid = declare(OfRollout, "CalendarInvalid", ByPerson,
-		"a calendar is missing, invalid or lacks the cluster's time zone, so it is closed", Idle)
+		"a calendar is missing, invalid or lacks the cluster's time zone, so it is closed", Idle, SharedCause)
 	ReasonFrozen = declare(OfRollout, "Frozen", AtInstant,
-		"a Freeze stops it; the message names it and its author. UNTIL is `act` when the Freeze has no end", Idle, UserStop, HoldsRollout)
+		"a Freeze stops it; the message names it and its author. UNTIL is `act` when the Freeze has no end", Idle, UserStop, HoldsRollout, SharedCause)
 	ReasonWouldNotFinishBeforeFreeze = declare(OfRollout, "WouldNotFinishBeforeFreeze", AtInstant,
 		"the cluster would not finish before a Freeze starts", Idle, UserStop)
 	ReasonHubDown = declare(OfRollout, "HubDown", NoWait,
@@ -161,7 +161,7 @@ var (
 	ReasonMemberUnreachable = declare(OfCluster, "MemberUnreachable", ByEvent,
 		"its management cluster is unreachable or not ready", event("reachable"), ReleasesSlot, Transient)
 	ReasonAccessReadOnly = declare(OfCluster, "AccessReadOnly", ByPerson,
-		"its management cluster has `access: ReadOnly`, or the hub lacks an RBAC permission there, or the workload access for a check", ReleasesSlot)
+		"its management cluster has `access: ReadOnly`, or the hub lacks an RBAC permission there, or the workload access for a check", ReleasesSlot, SharedCause)
 	ReasonClaimedByOther = declare(OfCluster, "ClaimedByOther", ByEvent, "another rollout or hub is upgrading it",
 		event("its turn"), ReleasesSlot, Slow)
 	ReasonClusterPaused = declare(OfCluster, "ClusterPaused", ByPerson,
@@ -212,9 +212,9 @@ var (
 		"an Upgrade of k8sd in the workload cluster is open, must be deleted first, or cannot be read; if action is required, the message has the command",
 		event("k8sd"), ReleasesSlot, ForWorkload)
 	ReasonNoCalendar = declare(OfCluster, "NoCalendar", ByPerson,
-		"none of `calendarsByCluster` selects the cluster: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot)
+		"none of `calendarsByCluster` selects the cluster: correct its labels or the `clusterSelector` of a calendar", ReleasesSlot, SharedCause)
 	ReasonMinorUpgradeUnfinished = declare(OfCluster, "MinorUpgradeUnfinished", ByEvent,
-		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut)
+		"another policy has started a minor upgrade there, so it gets no patch until that is finished or accepted", event("its turn"), ReleasesSlot, Covered, SitsOut, NamesEffect)
 	ReasonPartnerBroken = declare(OfCluster, "PartnerBroken", ByEvent,
 		"upgrades have broken as many clusters with the same label as `limits` allows in progress", event("healthy"), ReleasesSlot, Covered)
 	ReasonDeferredByOwner = declare(OfCluster, "DeferredByOwner", AtInstant,
@@ -237,7 +237,7 @@ var (
 		"a cluster records that it has failed there, [before the policy was created or restored](operations/backup.md#restore-a-hub-from-a-backup)")
 	ReasonNoNewerVersion  = declare(OfStep, "NoNewerVersion", NoWait, "no cluster needs a version that the policy has")
 	ReasonCatalogNotReady = declare(OfStep, "CatalogNotReady", ByPerson,
-		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used")
+		"on the policy: its VersionCatalog has failed for a day, or has no version; confirmed versions are still used", SharedCause)
 )
 
 // These reasons explain why planning found a cluster ineligible. They do not count as failures.
@@ -257,7 +257,7 @@ var (
 		"it failed, was skipped or was left behind in the step to its current minor version, or must finish an earlier patch", Transient)
 	ReasonNoVersion    = declare(OfIneligible, "NoVersion", NoWait, "the policy or its VersionCatalog has no release of the minor version")
 	ReasonFailedBefore = declare(OfIneligible, "FailedBefore", ByPerson,
-		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it", SitsOut)
+		"it or its image failed in an earlier rollout of this target, or it was skipped; `windlass restart` includes it", SitsOut, NamesEffect)
 	ReasonOtherDistribution = declare(OfIneligible, "OtherDistribution", NoWait,
 		"`target.version` is not in the form of its distribution; the message has the right one")
 	ReasonPatchIgnored   = declare(OfIneligible, "PatchIgnored", NoWait, "the target is a patch upgrade, which its provider would ignore")
@@ -353,7 +353,7 @@ var (
 	ReasonStopFailed = declare(OfUpgrade, "StopFailed", ByPerson,
 		"the hub cannot write a stop, such as that of a Freeze, so machines may still start; the message has the error")
 	ReasonWithdrawn = declare(OfUpgrade, "Withdrawn", NoWait,
-		"the upgrade was stopped before it finished")
+		"the upgrade was stopped before it finished", NamesEffect)
 	ReasonSkipped = declare(OfUpgrade, "Skipped", NoWait,
 		"a user skipped it; the message names the action")
 	ReasonProven            = declare(OfUpgrade, "Proven", NoWait, "verified at the target in two reads")

@@ -213,3 +213,16 @@ func dismissFailures(s subject) []Step {
 	value := fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(entries, " ")
 	return stepsIf(len(s.failures) > 0, kubectl(when, "annotate", []string{"rolloutpolicy", p.Name}, "--overwrite", value)...)
 }
+
+// hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
+func hasFailedInLinkedPolicy(s subject, version string) bool {
+	hasVersion := func(artifact string) bool {
+		own, _ := release.SplitArtifact(artifact)
+		return own == version
+	}
+	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
+		hasFailed := func(a fleetv1.PolicyArtifact) bool { return a.Evidence == fleetv1.ArtifactFailed && hasVersion(a.Name) }
+		hasBroken := func(x release.Incident) bool { return x.State != release.IncidentEnded && hasVersion(x.Artifact) }
+		return slices.ContainsFunc(p.Status.Artifacts, hasFailed) || slices.ContainsFunc(observe.Incidents(p), hasBroken)
+	})
+}

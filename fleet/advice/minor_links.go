@@ -17,12 +17,6 @@ import (
 // A policy with patchedBy shares its clusters, calendars and catalog with its patch policies. A fault in one of those stops both, but
 // is one required action.
 
-// sharedReasons have the same cause in a minor upgrade and in its patch policies, even if their items name no cluster.
-var sharedReasons = []string{
-	policy.ReasonCatalogUnavailable, policy.ReasonCatalogNotReady, policy.ReasonVersionWithdrawn, policy.ReasonClusterNotFound,
-	policy.ReasonAccessReadOnly, policy.ReasonCalendarInvalid, policy.ReasonNoCalendar, policy.ReasonFrozen,
-}
-
 // Affects reports whether an item requires action for a policy.
 func (item Item) Affects(p *fleetv1.RolloutPolicy) bool {
 	isNamed := item.Policy == p.Name || slices.Contains(item.OtherPolicies, p.Name)
@@ -61,7 +55,7 @@ func hasSameCause(a advisor, minor, patch Item) bool {
 		return false
 	case reason == policy.ReasonInvalid: // Without staging, production is invalid too.
 		return len(missingPolicies(a, a.Policy(patch.Namespace, patch.Policy))) > 0
-	case slices.Contains(sharedReasons, reason):
+	case policy.ReasonIs(reason, policy.SharedCause):
 		return true
 	}
 	own, theirs := minor.clusters(), patch.clusters()
@@ -110,19 +104,6 @@ func linkedPolicies(s subject) []*fleetv1.RolloutPolicy {
 	})
 }
 
-// hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
-func hasFailedInLinkedPolicy(s subject, version string) bool {
-	hasVersion := func(artifact string) bool {
-		own, _ := release.SplitArtifact(artifact)
-		return own == version
-	}
-	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		hasFailed := func(a fleetv1.PolicyArtifact) bool { return a.Evidence == fleetv1.ArtifactFailed && hasVersion(a.Name) }
-		hasBroken := func(x release.Incident) bool { return x.State != release.IncidentEnded && hasVersion(x.Artifact) }
-		return slices.ContainsFunc(p.Status.Artifacts, hasFailed) || slices.ContainsFunc(observe.Incidents(p), hasBroken)
-	})
-}
-
 func unpausePatchPolicies(s subject) (steps []Step) {
 	when := "unpause policy "
 	for _, name := range s.ownPolicy().Spec.PatchedBy {
@@ -138,12 +119,23 @@ func unpausePatchPolicies(s subject) (steps []Step) {
 func nameFix(s subject) []Step {
 	minor := minorOf(s.version).String()
 	later := Step{When: "name the release of " + minor + " that has the fix, once it is published", Verb: "expedite", Args: []string{minor + ".…"}}
-	target, _ := s.Series(s.ownPolicy()).Outlook().Newest(s.version)
-	if newest := target.Version; version.Newer(newest, s.version) {
+	if newest := newestPatch(s); newest != s.version {
 		later.When = "if " + newest + " has the fix, continue with that"
 		later.Args = []string{newest}
 	}
 	return []Step{later, {When: "if " + s.version + " has the fix or does not need it, name that", Verb: "expedite", Args: []string{s.version}}}
+}
+
+// newestPatch returns the subject's version, or a later patch of it that its catalog offers.
+func newestPatch(s subject) string {
+	catalog := cmp.Or(s.Catalog(s.namespace, s.catalogName()), &fleetv1.VersionCatalog{})
+	newest, releases := s.version, observe.ReleasesOf(catalog)
+	for _, v := range catalog.Status.Versions {
+		if release.SameMinor(v.Version, newest) && version.Newer(v.Version, newest) && !releases.Excludes(v.Version) {
+			newest = v.Version
+		}
+	}
+	return newest
 }
 
 // tryInStaging plans the rollout again if a staging cluster is left, which then becomes its canary.

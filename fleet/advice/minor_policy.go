@@ -148,8 +148,8 @@ func (m *minorPolicy) awaitsPlan() bool {
 
 func (m *minorPolicy) hasNextRelease() bool {
 	step := m.ownStep()
-	neverStarts := []string{policy.ReasonNoNewerVersion, policy.ReasonReleaseFailed, policy.ReasonVersionSuspended, policy.ReasonVersionBlocked}
-	return step.Next != "" && !slices.Contains(neverStarts, step.Reason)
+	hasFailed := policy.RequiresAction(step.Reason) && !awaitsUser(step.Reason)
+	return step.Next != "" && step.Reason != policy.ReasonNoNewerVersion && !hasFailed
 }
 
 func (m *minorPolicy) catchesUpWith(wc *fleetv1.WorkloadCluster) bool {
@@ -174,12 +174,12 @@ func (m *minorPolicy) continuation() []Step {
 	return []Step{{When: "it can continue once a release of " + m.to.String() + " has qualified. See the releases", Verb: "versions", ReadOnly: true}}
 }
 
-// draftMinorUpgrade names the policy only if the default name is taken.
+// draftMinorUpgrade names the policy only if the default name is taken. With that of a deleted policy, it would stay cancelled.
 func draftMinorUpgrade(s subject, to minorVersion, when string) Step {
 	step := Step{When: when, Verb: "policy new", Args: []string{"--minor", to.String()}}
 	usual := fmt.Sprintf("minor-1-%d", int(to))
 	name := usual
-	for i := 2; s.Policy(s.namespace, name) != nil; i++ {
+	for i := 2; s.Policy(s.namespace, name) != nil || s.Latest(s.namespace, name) != nil; i++ {
 		name = fmt.Sprintf("%s-%d", usual, i)
 	}
 	if name != usual {
@@ -204,7 +204,7 @@ func whyApproveAgain(s subject) string {
 	switch recovery := ro.Spec.Recovery; {
 	case !approvesAllWaves(s):
 	case recovery != nil && recovery.Supersedes != "":
-		return again + "it replaces another one: " + recovery.Reason
+		return again + recovery.Reason
 	case ro.Spec.Behind:
 		return again + "it has clusters that are new, or that the previous rollout has missed"
 	case ro.Spec.Number > 1:
@@ -221,4 +221,9 @@ func restartsWithNewerRelease(a advisor, ro *fleetv1.Rollout) bool {
 	}
 	target, whyNot := observe.RestartTargetAt(a.Series(m.object), ro.Spec.Target, a.now)
 	return whyNot == "" && observe.ReleaseID(target) != observe.ReleaseID(ro.Spec.Target)
+}
+
+// inheritsCancellation reports whether a minor upgrade waits for the restart of a rollout that an earlier policy of its name has left.
+func inheritsCancellation(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
+	return hasPatchPolicies(p) && p.UID != ro.Spec.Policy.UID && slices.Contains(p.Status.CurrentRollouts(), ro.Name)
 }

@@ -135,7 +135,7 @@ func (a advisor) restartable(namespace, name string) bool {
 	if restartsWithNewerRelease(a, ro) {
 		return true
 	}
-	return p != nil && p.DeletionTimestamp.IsZero() && report.Ended(ro.Status.Phase) && (a.IsCurrent(ro) || p.WaitsForRestart()) &&
+	return p != nil && p.DeletionTimestamp.IsZero() && report.Ended(ro.Status.Phase) && (a.IsCurrent(ro) || p.WaitsForRestart() || inheritsCancellation(p, ro)) &&
 		observe.Wants(p, ro.Spec) && (p.Spec.Target.Catalog() == "" || a.Fleet(ro).Blocked == "" && !a.valuesReplaced(ro))
 }
 

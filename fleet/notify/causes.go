@@ -59,7 +59,7 @@ func isShared(reason string) bool {
 func clusterCause(reason string) string {
 	switch {
 	case reason == advice.K8sdStopped:
-	case policy.LookupReason(reason).Name == "", reason == policy.ReasonFailedBefore, reason == policy.ReasonWithdrawn, reason == policy.ReasonMinorUpgradeUnfinished:
+	case policy.LookupReason(reason).Name == "", policy.ReasonIs(reason, policy.NamesEffect):
 		return anyCause
 	case reason == policy.ReasonChangedByOther:
 		return policy.ReasonWriteReverted
