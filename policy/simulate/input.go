@@ -18,6 +18,8 @@ type Input struct {
 	Priority int
 	// Step is the version of the rollout if it is one of several of its policy, which share their Name.
 	Step string
+	// PatchedBy has the Names of the rollouts that patch the clusters of this minor upgrade.
+	PatchedBy []string
 	// Fleet is the state at From. Its plan must be committed, and its clusters must have their calendars, work and groups. A
 	// cluster with unknown health counts as healthy. A cluster without work counts as one machine that takes no time. Run does not
 	// change the fleet.

@@ -68,6 +68,7 @@ func (r *rollout) countActiveElsewhere() {
 func (r *rollout) applyChanges(v *view) (differs bool) {
 	beside, net := r.fleet.BesideActive, map[slotGroup]int{}
 	for _, rc := range v.changed {
+		r.awaitSoak(rc)
 		differs = r.updateRival(rc.path) || differs
 		if slots := v.recount(rc); slots != 0 {
 			net[slotGroup{perMember, rc.member}] += slots
@@ -169,6 +170,9 @@ func (r *rollout) competingRollout(path string) *policy.Rival {
 
 // hasPrecedence reports whether r has precedence over other, by priority and then by input order.
 func hasPrecedence(r, other *rollout) bool {
+	if areLinked(r, other) {
+		return goesFirst(r, other)
+	}
 	if r.in.Priority != other.in.Priority {
 		return r.in.Priority > other.in.Priority
 	}
@@ -191,8 +195,13 @@ func (r *rollout) startingWave() string {
 
 // contestedWave is startingWave as another rollout sees it. While a minor upgrade waits for a time or a user, a patch may take its clusters.
 func (r *rollout) contestedWave(other *rollout) string {
-	why := r.lastDecision.Waiting
-	if why != nil && policy.ReasonIs(why.Reason, policy.Idle) && version.LaterMinor(r.in.Target, other.in.Target) {
+	switch why := r.lastDecision.Waiting; {
+	case why == nil:
+	case areLinked(r, other):
+		if !r.canStartSoon(why) {
+			return ""
+		}
+	case policy.ReasonIs(why.Reason, policy.Idle) && version.LaterMinor(r.in.Target, other.in.Target):
 		return ""
 	}
 	return r.startingWave()
