@@ -118,9 +118,8 @@ func (d *drafter) warn(message string) {
 	}
 }
 
-// addStep adds a command, such as "windlass approve", with its arguments.
-func (d *drafter) addStep(reason, command, args string) {
-	d.result.Steps = append(d.result.Steps, draft.Step{Reason: reason, Command: hint.ForHub(command, d.HubFlags) + " " + args + " -n " + d.Namespace})
+func (d *drafter) addStep(reason, command string) {
+	d.result.Steps = append(d.result.Steps, draft.Step{Reason: reason, Command: command})
 }
 
 // whyNothing explains why no cluster can be upgraded.
@@ -194,20 +193,24 @@ func (d *drafter) link(spec *fleetv1.RolloutPolicySpec, f *fleet) {
 
 func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) {
 	series, v := d.namespace.Series(p), d.firstRelease(f)
-	d.addStep("Before you apply it, find removed APIs and whatever else would obstruct the upgrade", "windlass preflight", "--to "+cmp.Or(v, d.Version))
+	d.addStep("Before you apply it, find removed APIs and whatever else would obstruct the upgrade",
+		hint.ForHub("windlass preflight", d.HubFlags)+" --to "+cmp.Or(v, d.Version)+" -n "+d.Namespace)
 	if names, _ := series.MissingValues(cmp.Or(v, f.releases[0])); len(names) > 0 && v != "" {
-		d.addStep("Publish its node images", "windlass catalog add", p.Spec.Target.Catalog()+" "+v+" --value "+strings.Join(names, "=… --value ")+"=…")
+		d.addStep("Publish its node images",
+			hint.ForHub("windlass catalog add", d.HubFlags)+" "+p.Spec.Target.Catalog()+" "+v+" --value "+strings.Join(names, "=… --value ")+"=…"+" -n "+d.Namespace)
 	}
 	if fix := lastFixes(patchPolicies(series), d.Version); fix.isUnnamed() && !d.isFixed() {
 		d.addStep(versionOf(fix.patch)+" was expedited, so no cluster starts until you name a release of "+d.Version+" that has its fix",
-			"windlass expedite", cmp.Or(v, d.Version+".…")+` --reason="…"`)
+			hint.ForHub("windlass expedite", d.HubFlags)+" "+cmp.Or(v, d.Version+".…")+` --reason="…"`+" -n "+d.Namespace)
 	}
 	if slices.ContainsFunc(waves, func(w *wave) bool { return w.Approval != nil && len(w.Names) > 0 }) {
-		d.addStep("Another user approves its waves, all at once or by name", "windlass approve", p.Name+` --all --reason="…"`)
+		d.addStep("Another user approves its waves, all at once or by name",
+			hint.ForHub("windlass approve", d.HubFlags)+" "+p.Name+` --all --reason="…"`+" -n "+d.Namespace)
 	}
 	when := "Delete it when it has finished, and no more clusters are created with " + d.previous()
 	if d.isFixed() {
 		when = "When it has finished, delete it"
 	}
-	d.addStep(when, "kubectl delete", "rolloutpolicy "+p.Name)
+	d.addStep(when,
+		hint.ForHub("kubectl delete", d.HubFlags)+" rolloutpolicy "+p.Name+" -n "+d.Namespace)
 }

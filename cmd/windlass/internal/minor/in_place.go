@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -40,9 +41,11 @@ func (d *drafter) setDrain(upgrade *fleetv1.PolicyUpgrade, f *fleet) {
 		clusters = append(clusters, s.clusters...)
 	}
 	if steps := d.drainAccess(clusters); len(steps) > 0 && upgrade.Drain == nil {
-		d.warn("the draft does not drain nodes, because the hub lacks the permission. Kubernetes requires a drain before a minor upgrade of a kubelet")
+		d.warn("the draft does not drain nodes, because the inventory does not show that the hub may. " +
+			"Kubernetes requires a drain before a minor upgrade of a kubelet")
 		for _, args := range steps {
-			d.addStep("Let the hub drain nodes, and then draft again", "windlass register", args)
+			d.addStep("Let the hub drain nodes, and then draft again",
+				hint.ForHub("windlass register", d.HubFlags)+" "+args+" -n "+d.Namespace)
 		}
 		return
 	}

@@ -73,7 +73,7 @@ func (d *drafter) fleetFrom(first *fleetv1.RolloutPolicy) (*fleet, error) {
 			continue
 		}
 		if f.releases = d.releasesFor(production, s.clusters[0]); len(f.releases) == 0 {
-			return nil, fmt.Errorf("RolloutPolicy %s: VersionCatalog %s has no release of %s; publish one with windlass catalog add, or name the patch, "+
+			return nil, fmt.Errorf("RolloutPolicy %s: VersionCatalog %s has no release of %s; publish one, or name the patch, "+
 				"for example --minor %[3]s.1", production.Name, production.Spec.Target.Catalog(), d.Version)
 		}
 		if err := d.planStage(s, f.releases[0]); err != nil {
