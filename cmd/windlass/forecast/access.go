@@ -57,7 +57,7 @@ func (s *Series) registrations() (r registrations) {
 			}
 		}
 	}
-	selection := declarers.Select(s.inv, s.chosen())
+	selection := declarers.Select(s.inv, append(patchPolicies(s.chosen(), s.policies), s.chosen())...)
 	r.declarers = slices.Concat(selection.Files(), selection.Omission(), selection.Roles())
 	return r
 }

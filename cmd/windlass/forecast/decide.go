@@ -29,9 +29,9 @@ func (s *Series) reconcilePolicies() (next time.Time, err error) {
 		recheck, err := s.reconcile(p)
 		switch {
 		case err == nil:
-		case p.Spec.Target.HasSteps():
+		case p.Spec.Target.HasSteps() && !slices.Contains(s.chosen().Spec.PatchedBy, p.Name):
 			return next, err
-		default: // It is followed, or has had the rollout that the forecast is about.
+		default: // It is followed, only patches the clusters, or has had the rollout that the forecast is about.
 			s.note(err.Error())
 		}
 		if recheck.After(s.now) {

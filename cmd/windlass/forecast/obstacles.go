@@ -106,6 +106,9 @@ func (s *Series) upcoming() []string {
 		}
 	}
 	others := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return planned[wc.Name] })
+	if isMinorPolicy(s.chosen()) { // It patches nothing.
+		others = nil
+	}
 	found := upcoming.Obstacles(series, others, s.now)
 	if len(planned) == 0 {
 		found = append(found, upcoming.Merges(series)...)

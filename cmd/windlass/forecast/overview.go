@@ -192,7 +192,7 @@ func (r *Rollout) calendars() []Calendar {
 		}
 		used := r.Fleet.Calendars[key]
 		c := byName[used.Name]
-		c.Name, c.Own = used.Name, !slices.Contains(r.Policy.Spec.Calendars, used.Name)
+		c.Name, c.Own = used.Name, !slices.Contains(r.namedCalendars(), used.Name)
 		c.Clusters += clusters[key]
 		if used.Hours == nil {
 			c.Problem = used.Message

@@ -131,7 +131,7 @@ var replacementWarnings = [...]struct {
 
 func (r *Rollout) warnings() []string {
 	clusters := r.replaced()
-	all := slices.Concat(r.recoveryWarnings(), r.checkWarnings(), r.partialUpgrades(), r.snapWarnings(), unsetVariables(clusters))
+	all := slices.Concat(r.recoveryWarnings(), r.checkWarnings(), r.partialUpgrades(), r.missingDrain(), r.snapWarnings(), unsetVariables(clusters))
 	var direct []*fleetv1.WorkloadCluster
 	for _, one := range r.writtenDirectly() {
 		direct = append(direct, one.cluster)

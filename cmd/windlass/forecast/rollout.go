@@ -214,7 +214,7 @@ func (r *Rollout) prepare(in simulate.Input, zone *time.Location) (*Simulation, 
 	if spec := r.Hub.Rollout.Spec; spec.Step {
 		in.Step = spec.Target.Version
 	}
-	t := &Simulation{from: in.From, zone: zone, reviewTime: in.ReviewTime, waits: newWaitLog(r.Fleet, r.Policy.Spec.Calendars, zone)}
+	t := &Simulation{from: in.From, zone: zone, reviewTime: in.ReviewTime, waits: newWaitLog(r.Fleet, r.namedCalendars(), zone)}
 	in.Name, in.Fleet, in.Progress = r.Policy.Name, r.Fleet, r.Progress
 	if r.Hub.Rollout.IsRollback() { // It is not superseded with the other rollouts of its policy, and takes none of their slots.
 		in.Name = r.Hub.Rollout.Name

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/replay"
@@ -250,8 +251,9 @@ func (s *Series) hub(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) observe.Hub 
 		Calendars: inNamespaces(s.objects.Calendars, p.Namespace), Compiled: &observe.Calendars{},
 		Freezes: inNamespaces(s.objects.Freezes, p.Namespace, s.hubNamespace), Checks: inNamespaces(s.objects.Checks, p.Namespace),
 	}
-	if len(p.Spec.PatchedBy) > 0 { // Its clusters and their windows come from those policies.
+	if isMinorPolicy(s.chosen()) { // It and its patch policies depend on each other.
 		hub.Policies = s.policies
+		hub.Rollouts = slices.Clip(s.rollouts)
 	}
 	return hub
 }
@@ -285,6 +287,7 @@ func hasAfterTimeout(p *fleetv1.RolloutPolicy) bool {
 func (s *Series) addStep(r *Rollout) {
 	r.nameWarnings = s.nameWarnings[r.Policy.Name]
 	s.rollouts, s.inv.Upgrades = append(s.rollouts, r.Hub.Rollout), slices.Concat(s.inv.Upgrades, r.Hub.Upgrades)
+	addEarlierPasses(s, r)
 	if !slices.ContainsFunc(s.overlapping, func(step *seriesStep) bool { return !step.finished }) {
 		s.overlapping = nil
 	}
@@ -310,6 +313,10 @@ func (s *Series) simulateOverlapping() {
 			step.channelMoves = s.channelMoves(step)
 		}
 		in.ChannelMoves = step.channelMoves
+		if isMinorPolicy(s.chosen()) {
+			in.PatchedBy = step.Policy.Spec.PatchedBy
+			in.Priority = int(ptr.Deref(step.Policy.Spec.Priority, 0))
+		}
 		if step.simulation, in = step.prepare(in, s.zone); s.recording != nil {
 			in = step.simulation.record(step.Rollout, in)
 		}

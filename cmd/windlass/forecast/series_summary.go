@@ -119,7 +119,9 @@ func (s *Series) summary() SeriesSummary {
 	o.Refreshes = s.nextRefreshes()
 	o.Warnings, o.patched = s.unusableChecks(), s.isPatched(s.chosen())
 	for _, p := range s.policies {
-		o.addStatus(p)
+		if !slices.Contains(s.chosen().Spec.PatchedBy, p.Name) {
+			o.addStatus(p)
+		}
 	}
 	for _, wc := range s.inv.Clusters {
 		o.Versions[cmp.Or(observe.OldestKubelet(wc), "unknown")]++

@@ -73,7 +73,7 @@ func (r *Rollout) refreshes() []string {
 // nextRefreshes is refreshes for a policy that has no release to install.
 func (s *Series) nextRefreshes() []string {
 	p := s.chosen()
-	if !followsChannel(p.Spec.Target) || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
+	if !followsChannel(p.Spec.Target) || isMinorPolicy(p) || slices.ContainsFunc(s.steps, func(step *seriesStep) bool { return step.Policy == p }) {
 		return nil
 	}
 	var found warnings.ByText

@@ -29,10 +29,14 @@ type surprises struct {
 func (o *SeriesSummary) AddSurprises(of *Series) {
 	s := &surprises{Series: of}
 	p, calendars := s.chosen(), inNamespaces(s.objects.Calendars, s.chosen().Namespace)
-	series := observe.Namespace{Inventory: inventory(s.objects, p.Namespace), Policies: s.policies}.Series(p)
+	series := observe.Namespace{Inventory: inventory(s.objects, p.Namespace), Policies: s.policies, Catalogs: catalogsAt(s.objects, p.Namespace, o.From)}.Series(p)
 	selected := observe.ByName(series.Selected())
-	for _, wc := range series.WithoutCalendar(calendars) {
-		s.found.Add(wc.Path(), "the upgrade waits with "+policy.ReasonNoCalendar+", because "+observe.WhyNoCalendar(p, calendars))
+	for _, stage := range append(patchPolicies(p, s.policies), p) {
+		for _, wc := range s.seriesOf(stage).WithoutCalendar(calendars) {
+			if selected[wc.Name] != nil {
+				s.found.Add(wc.Path(), "the upgrade waits with "+policy.ReasonNoCalendar+", because "+observe.WhyNoCalendar(stage, calendars))
+			}
+		}
 	}
 	for _, step := range s.steps {
 		if step.Policy == p {
@@ -40,13 +44,12 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 		}
 	}
 	for _, other := range inNamespaces(s.objects.Policies, p.Namespace) {
-		areLinked := slices.Contains(p.Spec.PatchedBy, other.Name) || slices.Contains(other.Spec.PatchedBy, p.Name)
-		if other.Name != p.Name && !areLinked && !next.IsIntendedOverlap(p, other) {
+		if other.Name != p.Name && !next.IsIntendedOverlap(p, other) {
 			shared := observe.Namespace{Inventory: series.Inventory, Policies: inNamespaces(s.objects.Policies, p.Namespace)}.Series(other).Selected()
 			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
 		}
 	}
-	o.warn(p, append(upcoming.Windows(series, calendars, o.From), s.found.Lines()...))
+	o.warn(p, slices.Concat(upcoming.Windows(series, calendars, o.From), outrunByChannel(series, calendars, o.From), s.found.Lines()))
 }
 
 // warn adds warnings about a policy as a whole.

@@ -77,7 +77,7 @@ func unused(p *fleetv1.RolloutPolicy, steps []*seriesStep, objects *files.Object
 		case !slices.Contains([]string{"", namespace, hubNamespace}, f.Namespace):
 			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: it is in namespace %s, and the policy is in %s", f.Name, f.Namespace, namespace))
 		case slices.ContainsFunc(steps, func(s *seriesStep) bool { return s.covered(f.Name, f.Namespace+"/"+f.Name) }):
-		case len(scope.Policies) > 0 && !slices.Contains(scope.Policies, p.Name):
+		case len(scope.Policies) > 0 && !slices.ContainsFunc(scope.Policies, func(name string) bool { return name == p.Name || slices.Contains(p.Spec.PatchedBy, name) }):
 			notes = append(notes, fmt.Sprintf("Freeze %s does not apply: spec.scope.policies has %s, and the policy is named %s",
 				f.Name, policy.JoinNames(scope.Policies), p.Name))
 		case len(steps) > 0:

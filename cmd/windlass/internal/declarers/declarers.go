@@ -86,7 +86,7 @@ func Select(inv observe.Inventory, policies ...*fleetv1.RolloutPolicy) Selection
 		if !observe.Method(p.Spec.Target.ClusterAPI).Traits().WritesVersion {
 			continue
 		}
-		series := observe.Namespace{Inventory: inv}.Series(p)
+		series := observe.Namespace{Inventory: inv, Policies: policies}.Series(p)
 		for _, wc := range series.Selected() {
 			selected[wc] = true
 		}

@@ -26,7 +26,12 @@ func NewFleet(o *files.Objects) Fleet {
 		policies:  map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy{},
 	}
 	for _, p := range o.Policies {
-		for _, wc := range (observe.Namespace{Inventory: f.inventory}).Series(p).Selected() {
+		series := observe.Namespace{Inventory: f.inventory, Policies: o.Policies}.Series(p)
+		clusters := series.Selected()
+		if len(p.Spec.PatchedBy) > 0 {
+			clusters = observe.AwaitingMinorUpgrade(series)
+		}
+		for _, wc := range clusters {
 			if cmp.Or(p.Namespace, wc.Namespace) == wc.Namespace {
 				f.policies[wc] = append(f.policies[wc], p)
 			}

@@ -5,14 +5,23 @@ package properties_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 // onRoute runs a scenario in a fleet that has no minAge and short soaks, once its catalog has the next minor version.
@@ -173,5 +182,214 @@ func TestCommandsNameAFixedMinorUpgradeThatIgnoresAFixOrABlock(t *testing.T) {
 		f.want("approve minor-1-34 --dry-run=server --reason=ok", "blocks v1.34.3"+cancel)
 		f.want("cancel minor-1-34 --reason=blocked")
 		f.want("catalog block upstream v1.34.3", "!Warning")
+	})
+}
+
+func TestANewDraftAdoptsTheLastUnfinishedCluster(t *testing.T) {
+	for r, corrected := range map[route]string{withImages: nextMinor, inPlace: "v1.34.3"} {
+		onRoute(t, r, func(f *stagedFleet) {
+			f.startDraft("v1.34 --except team=s2 --except team=p2 --except team=p3")
+			f.want("approve minor-1-34 --all --reason=ok", "Approved")
+			f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"p1", nextMinor}].IsZero() })
+			f.want("cancel minor-1-34 --reason=doubts", "Done")
+			f.wantOnly(time.Hour, nextMinor, "s1")
+			f.want("policy new --minor v1.35 --except team!=p1", "Start with --minor v1.34")
+			f.Delete(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "minor-1-34"}})
+			f.Run(time.Hour)
+			f.drafted("v1.34 --except team=p1", "p1 gets no patches")
+			f.startDraft("v1.34 --except team!=p1", comment("has not finished the upgrade of mgmt/shop/p1"), "- mgmt/shop/p1 soakDuration: 24h approval:")
+			if r == inPlace {
+				f.offer(corrected)
+			} else {
+				f.publishImage(corrected, "ami-corrected", virtual.Image{})
+			}
+			f.wantOnly(time.Hour, corrected, "s1")
+			f.want("approve minor-1-34 --all --reason=ok", "Wave canaries.*Approved")
+			f.wantOnly(time.Hour, corrected, "s1", "p1")
+		})
+	}
+}
+
+func TestTheDraftNamesNoReleaseThatHasFailedAsAPatch(t *testing.T) {
+	onRoute(t, withImages, func(f *stagedFleet) {
+		f.startDraft("v1.34 first --except team!=s1")
+		f.wantOnly(time.Hour, nextMinor, "s1")
+		f.publishImage("v1.34.3", "ami-bad", virtual.Image{NeverBoots: true})
+		f.Run(4 * time.Hour)
+		f.drafted("v1.34", "v1.34.3 with image=ami-bad has failed", "preflight --to v1.34.2")
+		f.drafted("v1.34.3", comment("Choose another release"), "version: v1.34.3")
+		f.offer("v1.34.3")
+		f.drafted("v1.34", "preflight --to v1.34.3", "!failed")
+	})
+}
+
+// saved writes a file, and returns its path.
+func saved(t *testing.T, content string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "input.yaml")
+	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// exported returns the flag for a file with the objects of the hub, after a change. A catalog without a source has no status.
+func (f *stagedFleet) exported(t *testing.T, change func(*hubstate.State)) string {
+	t.Helper()
+	s, err := hubstate.Read(t.Context(), f.Operator(), hubstate.Scope{Namespace: "fleet"})
+	f.require(err == nil, fmt.Sprint(err))
+	s.ManagementClusters = deepCopies(s.ManagementClusters)
+	s.WorkloadClusters = deepCopies(s.WorkloadClusters)
+	s.Catalogs = deepCopies(s.Catalogs)
+	s.Policies = deepCopies(s.Policies)
+	s.Calendars = deepCopies(s.Calendars)
+	if f.route != inPlace {
+		s.Catalogs[0].Status = fleetv1.VersionCatalogStatus{}
+	}
+	change(s)
+	return " -f " + saved(t, manifestsOf(f, "ManagementCluster", s.ManagementClusters)+manifestsOf(f, "WorkloadCluster", s.WorkloadClusters)+
+		manifestsOf(f, "VersionCatalog", s.Catalogs)+manifestsOf(f, "RolloutPolicy", s.Policies)+manifestsOf(f, "MaintenanceCalendar", s.Calendars))
+}
+
+func deepCopies[T interface{ DeepCopy() T }](all []T) (copies []T) {
+	for _, o := range all {
+		copies = append(copies, o.DeepCopy())
+	}
+	return copies
+}
+
+func (f *stagedFleet) simulateMinor() string {
+	return "simulate --approve --policy minor-1-34 --from " + f.Clock.Now().Format(time.RFC3339)
+}
+
+func manifestsOf[T client.Object](f *stagedFleet, kind string, all []T) string {
+	var b strings.Builder
+	for _, o := range all {
+		o.GetObjectKind().SetGroupVersionKind(fleetv1.GroupVersion.WithKind(kind))
+		data, err := yaml.Marshal(o)
+		f.require(err == nil, fmt.Sprint(err))
+		b.WriteString("---\n" + string(data))
+	}
+	return b.String()
+}
+
+func TestADraftFromFiles(t *testing.T) {
+	onRoute(t, withImages, func(f *stagedFleet) {
+		f.weekly("production", f.Clock.Now().Add(72*time.Hour), 12*time.Hour)
+		f.offer("v1.35.3")
+		fleet := f.exported(t, func(*hubstate.State) {})
+		f.want("policy new --minor v1.35.3"+fleet, "^Error.*Start with --minor v1.34$")
+		draft := " -f " + saved(t, f.want("policy new --minor 1.34"+fleet, "preflight --to v1.34.2"))
+		for _, command := range []string{"plan" + draft, "plan minor-1-34" + draft + fleet, f.simulateMinor() + draft + fleet} {
+			f.want(command, "5 of 5 Tue 2026-09-01 .* Fri 2026-09-11 \\S+ Succeeded", "Calendar production applies to 3 clusters,", "!Error|WAITING AT|both select|drained")
+		}
+		f.want("preflight minor-1-34"+draft+fleet, "mgmt/shop/p3|5 clusters", "!Error")
+		f.want("plan minor-1-34"+draft+f.exported(t, func(s *hubstate.State) { s.Policies = nil }), "RolloutPolicy staging does not exist")
+	})
+}
+
+func TestADraftWithExceptionsFor600Clusters(t *testing.T) {
+	onRoute(t, withImages, func(f *stagedFleet) {
+		fleet := f.exported(t, func(s *hubstate.State) {
+			i := slices.IndexFunc(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) bool { return wc.Labels["team"] == "p3" })
+			for n := range 595 {
+				wc := s.WorkloadClusters[i].DeepCopy()
+				wc.Name = fmt.Sprint("copy-", n)
+				wc.UID = types.UID(wc.Name)
+				wc.Spec.Cluster.Name = wc.Name
+				s.WorkloadClusters = append(s.WorkloadClusters, wc)
+			}
+		})
+		const except = "except: selectors: - matchLabels: team: p1 - matchLabels: team: p2 names: - mgmt/shop/s2"
+		f.drafted(nextMinor+" --except team=p1 --except team=p2"+fleet, except, "key: tier operator: In values: - production - staging")
+		draft := saved(t, f.want("policy new --minor v1.34 --except team=p1 --except team=p2"+fleet, except, "name: production-rest-2"))
+		f.want("plan minor-1-34 -f "+draft+fleet, "597 of 597 .* Succeeded")
+	})
+}
+
+func TestTheDraftAndItsPlanSayWhatKeepsItFromDraining(t *testing.T) {
+	onRoute(t, inPlace, func(f *stagedFleet) {
+		f.want("plan -f "+saved(t, f.want("policy new --minor v1.34")), "5 of 5", "!not drained|may not finish")
+		fleet := f.exported(t, func(s *hubstate.State) { s.ManagementClusters[0].Status.Engine.Drain = false })
+		draft := f.want("policy new --minor v1.34"+fleet, "does not drain", "windlass register mgmt --member-context=… --drain --namespaces=shop", "!drain: ")
+		f.want("plan minor-1-34 -f "+saved(t, draft)+fleet, "5 of 5", "nodes are not drained")
+		f.drafted("v1.34"+f.exported(t, func(s *hubstate.State) { s.WorkloadClusters[0].Status.Pools = nil }), "with only one node", "drain: {}")
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneRefuse })
+		f.drafted("v1.34", "except: names: - mgmt/shop/p1 - mgmt/shop/p2 - mgmt/shop/p3", "Allow from policy staging")
+	})
+}
+
+func TestThePlanOfADraftWarnsIfItsWindowsDoNotFitBetweenRevisions(t *testing.T) {
+	onRoute(t, inPlace, func(f *stagedFleet) {
+		f.editBoth(asUsual)
+		f.weekly("staging", f.Clock.Now().Add(48*time.Hour), 4*time.Hour)
+		f.weekly("production", f.Clock.Now().Add(48*time.Hour), 4*time.Hour)
+		plan := "plan minor-1-34 -f " + saved(t, f.want("policy new --minor v1.34"))
+		f.want(plan, "may not finish.*too little history")
+		for i := range 3 {
+			f.Run(7*24*time.Hour - time.Hour)
+			f.offer(fmt.Sprint("v1.34.", i+3))
+		}
+		f.want(plan, "may not finish.*take up to 9d.*v1.34 has had one about every 7d")
+		virtual.Edit(f.Env, "production", func(c *fleetv1.MaintenanceCalendar) { c.Spec.Windows[0].Schedule = new(fleetv1.Schedule("0 12 * * 6")) })
+		f.want(plan, "5 of 5", "!may not finish")
+	})
+}
+
+func TestTheForecastOfADraftAgreesWithTheHub(t *testing.T) {
+	for name, c := range map[string]struct {
+		route              route
+		published, reached string
+	}{
+		"a patch shares its window": {withImages, urgentPatch, nextMinor},
+		"a newer image":             {withImages, "v1.34.3", nextMinor},
+		"its channel moves":         {inPlace, "v1.34.3", "v1.34.3"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			onRoute(t, c.route, func(f *stagedFleet) {
+				f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration.Duration = time.Hour })
+				f.weekly("production", f.Clock.Now().Add(5*time.Hour), 6*time.Hour)
+				fleet := f.exported(t, func(*hubstate.State) {})
+				draft := saved(t, manifestsOf(f, "RolloutPolicy", f.drafted("v1.34").Policies))
+				events := saved(t, fmt.Sprintf("- {at: %s, kind: ReleasePublished, version: %s, values: {image: ami-%[2]s}}", f.Clock.Now().Add(time.Hour).Format(time.RFC3339), c.published))
+				ends := []time.Time{f.endOfMinor(f.simulateMinor() + " --events " + events + " -f " + draft + fleet)}
+				f.startDraft("v1.34")
+				f.Run(time.Hour)
+				f.offer(c.published)
+				ends = append(ends, f.endOfMinor("plan minor-1-34"))
+				f.Run(2 * time.Hour)
+				ends = append(ends, f.endOfMinor("plan minor-1-34"))
+				f.want("approve minor-1-34 --all --reason=ok", "Approved")
+				f.await(6*time.Hour, c.reached, "s2")
+				for _, end := range ends {
+					f.require(end.Sub(f.Clock.Now()).Abs() < 15*time.Minute, fmt.Sprint("the forecasts were ", ends))
+				}
+				f.Run(time.Hour)
+				f.want("plan minor-1-34", "no cluster is left", "!Error")
+			})
+		})
+	}
+}
+
+// endOfMinor returns when the last rollout of the minor upgrade succeeds in a forecast.
+func (f *stagedFleet) endOfMinor(command string) time.Time {
+	f.t.Helper()
+	row := regexp.MustCompile(`(?m)^\d+ +minor-1-34 .* (\S+ \S+) +Succeeded$`).FindStringSubmatch(f.windlass(command))
+	f.require(row != nil, "it does not succeed")
+	end, _ := time.Parse("2006-01-02 15:04", row[1])
+	return end
+}
+
+func TestAfterARestartThePlanAndPreflightOfADraftHaveTheRemainingClusters(t *testing.T) {
+	onRoute(t, withImages, func(f *stagedFleet) {
+		f.startDraft("v1.34 --except team=s2")
+		f.wantOnly(time.Hour, nextMinor, "s1")
+		f.want("cancel minor-1-34 --reason=doubts", "Done")
+		f.Run(time.Minute)
+		f.want("plan minor-1-34", "StepCancelled")
+		f.want("restart minor-1-34 --reason=ok", "Done")
+		f.Run(time.Minute)
+		f.want("plan minor-1-34", "3 of 3 .* Succeeded")
+		f.want("preflight minor-1-34"+f.exported(t, func(*hubstate.State) {}), "mgmt/shop/p3|3 clusters", "!shop/s[12]|[45] clusters")
 	})
 }

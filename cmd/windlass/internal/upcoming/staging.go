@@ -8,9 +8,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -67,7 +64,7 @@ func TimeToVerify(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*
 			longest = max(longest, longestRollout(unhindered(observe.Fleet(h)), now))
 		}
 	}
-	return ptr.Deref(p.Spec.Target.Follow.MinAge, metav1.Duration{}).Duration + longest
+	return minAge(p) + longest
 }
 
 // unhindered returns a rollout that waits only for its windows, soaks and limits.

@@ -48,16 +48,16 @@ func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) f
 	return t
 }
 
-// Upgrade describes how a policy would upgrade a cluster to its next patch.
+// Upgrade describes how a policy would upgrade a cluster to its next patch, or with patchedBy to its next minor version.
 func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) observe.PlannedUpgrade {
 	u := observe.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
 	u.Groups = observe.OwnersOf(wc, policy.Order(s.Policy.Spec.Upgrade.Settings().Order))
 	u.InPlace = !observe.Target(s.Policy.Spec.Target).Traits().WritesVersion
 	if u.InPlace {
-		u.Target = NextPatch(observe.OldestKubelet(wc))
+		u.Target = nextVersion(s.Policy, observe.OldestKubelet(wc))
 		return u
 	}
-	u.Target = NextPatch(images.Version(wc))
+	u.Target = nextVersion(s.Policy, images.Version(wc))
 	u.ImageCheck = s.Policy.Spec.Upgrade.Settings().ImageCheck
 	u.Declared = observe.RepositoryOf(s.Inventory.Repositories, wc) != nil
 	forCluster := observe.ClusterTarget

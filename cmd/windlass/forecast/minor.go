@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package forecast
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// revisionInterval is assumed for a channel with too little history.
+const revisionInterval = 7 * 24 * time.Hour
+
+func isMinorPolicy(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
+
+// patchPolicies returns those in patchedBy of a policy.
+func patchPolicies(p *fleetv1.RolloutPolicy, all []*fleetv1.RolloutPolicy) []*fleetv1.RolloutPolicy {
+	return slices.DeleteFunc(slices.Clone(all), func(other *fleetv1.RolloutPolicy) bool { return !slices.Contains(p.Spec.PatchedBy, other.Name) })
+}
+
+// namedCalendars returns the calendars that apply because a policy names them, and not through their selectors.
+func (r *Rollout) namedCalendars() []string {
+	names := r.Policy.Spec.Calendars
+	for _, p := range patchPolicies(r.Policy, r.Hub.Policies) {
+		names = slices.Concat(names, p.Spec.Calendars)
+	}
+	return names
+}
+
+// addEarlierPasses shows a minor upgrade that its release has passed staging in an earlier rollout, whose upgrades its Hub lacks.
+func addEarlierPasses(s *Series, r *Rollout) {
+	if !isMinorPolicy(r.Policy) {
+		return
+	}
+	hub := r.Hub
+	hub.Rollouts = s.rollouts
+	hub.Upgrades = s.inv.Upgrades
+	awaited := map[string]string{}
+	for _, c := range observe.Fleet(hub).Clusters {
+		awaited[c.ID] = c.Others.AwaitedStage
+	}
+	for i := range r.Fleet.Clusters {
+		c := &r.Fleet.Clusters[i]
+		c.Others.AwaitedStage = awaited[c.ID]
+	}
+}
+
+// missingDrain warns of a minor upgrade in place that does not drain.
+func (r *Rollout) missingDrain() []string {
+	raisesMinor := r.Plan.Minor > 0 && r.Hub.Rollout.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow
+	if !raisesMinor || r.Fleet.Method.Traits().AlwaysDrains || r.Policy.Spec.Settings().Drain != nil {
+		return nil
+	}
+	return []string{"nodes are not drained, which Kubernetes requires before a minor upgrade of a kubelet. Set upgrade.drain: {}, and register with --drain"}
+}
+
+// outrunByChannel warns if the next revision of the snap may replace each one before it reaches all clusters of a minor upgrade.
+func outrunByChannel(s observe.Series, calendars []*fleetv1.MaintenanceCalendar, now time.Time) []string {
+	waiting := observe.AwaitingMinorUpgrade(s)
+	if len(waiting) == 0 || s.Catalog == nil || !followsChannel(s.Policy.Spec.Target) {
+		return nil
+	}
+	interval, published, cause := expectedRevisions(s, waiting[0], now)
+	route := upcoming.NewRoute(s, waiting, calendars)
+	var longest time.Duration
+	for _, at := range published {
+		longest = max(longest, route.Takes(at))
+	}
+	if longest < interval {
+		return nil
+	}
+	return []string{fmt.Sprintf("the minor upgrade may not finish: it refreshes by channel, so minAge, a window and the soak of staging, and a window of production "+
+		"must fit between two revisions of the snap. They take up to %s, and %s. Add maintenance windows until it has finished, or shorten minAge and the soaks",
+		roughly(longest), cause)}
+}
+
+// expectedRevisions returns how often the channel of a minor upgrade moves, some times at which it may do so, and the source of that estimate.
+func expectedRevisions(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) (interval time.Duration, published []time.Time, cause string) {
+	// A new minor version has little history, so that of the present one comes next.
+	for _, minor := range []string{s.Policy.Spec.Target.Follow.UpTo, observe.StepMinor(wc)} {
+		history := cadence{releases: s.ReleaseTimes(wc, minor+".0", now)}
+		gaps := history.gaps()
+		if interval, measured := median(gaps[min(1, len(gaps)):]); measured {
+			last := history.releases[len(history.releases)-1]
+			next := last.Add(now.Sub(last).Truncate(interval) + interval)
+			return interval, []time.Time{next, next.Add(interval)}, fmt.Sprintf("%s has had one about every %s", minor, roughly(interval))
+		}
+	}
+	for at := now; at.Sub(now) < revisionInterval; at = at.Add(time.Hour) {
+		published = append(published, at)
+	}
+	return revisionInterval, published, fmt.Sprintf("revisions can come every %s (VersionCatalog %s has too little history to tell)", roughly(revisionInterval), s.Catalog.Name)
+}

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package upcoming
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/window"
+)
+
+// stageTime is how long the clusters of a policy are assumed to need once their window is open.
+const stageTime = time.Hour
+
+// Route is the way of a new release to the remaining clusters of a minor upgrade. Staging tries it as a patch first.
+type Route struct {
+	minor  *fleetv1.RolloutPolicy
+	stages map[string]stage
+}
+
+// stage is a policy in patchedBy, with the distinct windows of all its clusters, and of those that await the minor upgrade.
+type stage struct {
+	policy       *fleetv1.RolloutPolicy
+	all, waiting []window.Set
+}
+
+// NewRoute returns the Route to some clusters of a policy with patchedBy.
+func NewRoute(s observe.Series, waiting []*fleetv1.WorkloadCluster, calendars []*fleetv1.MaintenanceCalendar) Route {
+	r, left := Route{minor: s.Policy, stages: map[string]stage{}}, s.Inventory
+	left.Clusters = waiting
+	for _, p := range s.Stages.Policies {
+		if slices.Contains(s.Policy.Spec.PatchedBy, p.Name) {
+			r.stages[p.Name] = stage{p, windowsOf(p, s.Inventory, calendars, nil), windowsOf(p, left, calendars, s.Policy.Spec.Calendars)}
+		}
+	}
+	return r
+}
+
+// windowsOf returns the distinct windows of the clusters of a policy, to which further calendars may apply. It omits those that are
+// missing or invalid, which a plan reports anyway.
+func windowsOf(p *fleetv1.RolloutPolicy, inv observe.Inventory, calendars []*fleetv1.MaintenanceCalendar, further []string) (all []window.Set) {
+	clusters, seen := observe.Namespace{Inventory: inv}.Series(p).Selected(), map[string]bool{}
+	for i, selecting := range observe.SelectingCalendars(calendars, clusters) {
+		names, zone := slices.Concat(selecting, p.Spec.Calendars, further), observe.Zone(clusters[i], inv.Members[clusters[i].Spec.ManagementCluster])
+		key := fmt.Sprint(names, zone)
+		if seen[key] {
+			continue
+		}
+		seen[key] = true
+		var compiled []*window.Calendar
+		for _, c := range calendars {
+			if !slices.Contains(names, c.Name) {
+				continue
+			}
+			if hours, _, err := window.Compile(observe.WindowSpec(&c.Spec, zone)); err == nil {
+				compiled = append(compiled, hours)
+			}
+		}
+		all = append(all, window.NewSet(compiled...))
+	}
+	return all
+}
+
+// Takes returns how long after its publication a release has had a window in each remaining cluster.
+func (r Route) Takes(published time.Time) (longest time.Duration) {
+	for _, s := range r.stages {
+		if len(s.waiting) > 0 {
+			ready := policy.Later(published.Add(minAge(r.minor)), r.passedBefore(s, published, len(r.stages)))
+			longest = max(longest, upgradedAt(s.waiting, ready).Sub(published))
+		}
+	}
+	return longest
+}
+
+// passedBefore returns when a release has passed the stages that one follows. depth ends a cycle.
+func (r Route) passedBefore(s stage, published time.Time, depth int) time.Time {
+	earlier, found := r.stages[ptr.Deref(s.policy.Spec.Target.Follow, fleetv1.Follow{}).After]
+	if !found || depth == 0 {
+		return published
+	}
+	spec := &earlier.policy.Spec
+	soaks := ptr.Deref(spec.Canaries.SoakDuration, metav1.Duration{}).Duration
+	for _, w := range spec.Waves {
+		soaks += ptr.Deref(w.SoakDuration, metav1.Duration{}).Duration
+	}
+	return upgradedAt(earlier.all, r.passedBefore(earlier, published, depth-1).Add(minAge(earlier.policy))).Add(soaks)
+}
+
+// upgradedAt returns when clusters with some windows have a release that may start at a time.
+func upgradedAt(windows []window.Set, ready time.Time) time.Time {
+	last := ready
+	for _, hours := range windows {
+		if next, opens := hours.Next(ready); opens {
+			last = policy.Later(last, next.Start)
+		}
+	}
+	return last.Add(stageTime)
+}
+
+func minAge(p *fleetv1.RolloutPolicy) time.Duration {
+	return ptr.Deref(ptr.Deref(p.Spec.Target.Follow, fleetv1.Follow{}).MinAge, metav1.Duration{}).Duration
+}
+
+// nextVersion returns the next patch after a version. For a minor upgrade, it returns the first release of its minor version.
+func nextVersion(p *fleetv1.RolloutPolicy, current string) string {
+	if len(p.Spec.PatchedBy) == 0 {
+		return NextPatch(current)
+	}
+	_, build, _ := strings.Cut(current, "+")
+	return strings.TrimSuffix(p.Spec.Target.Follow.UpTo+".0+"+build, "+")
+}
