@@ -68,7 +68,7 @@ func (r *rollout) countActiveElsewhere() {
 func (r *rollout) applyChanges(v *view) (differs bool) {
 	beside, net := r.fleet.BesideActive, map[slotGroup]int{}
 	for _, rc := range v.changed {
-		r.awaitSoak(rc)
+		awaitSoak(r, rc)
 		differs = r.updateRival(rc.path) || differs
 		if slots := v.recount(rc); slots != 0 {
 			net[slotGroup{perMember, rc.member}] += slots
@@ -198,7 +198,7 @@ func (r *rollout) contestedWave(other *rollout) string {
 	switch why := r.lastDecision.Waiting; {
 	case why == nil:
 	case areLinked(r, other):
-		if !r.canStartSoon(why) {
+		if !canStartSoon(why, r.now) {
 			return ""
 		}
 	case policy.ReasonIs(why.Reason, policy.Idle) && version.LaterMinor(r.in.Target, other.in.Target):

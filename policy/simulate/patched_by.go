@@ -14,35 +14,35 @@ import (
 // A minor upgrade shares its clusters and their windows with the rollouts in Input.PatchedBy. The hub reads from their objects which
 // goes first, and which has to wait for a soak of the other. This file derives that from the simulated rollouts.
 
-func (r *rollout) isPatchedBy(other *rollout) bool {
+func isPatchedBy(r, other *rollout) bool {
 	return slices.Contains(r.in.PatchedBy, other.in.Name)
 }
 
-func areLinked(a, b *rollout) bool { return a.isPatchedBy(b) || b.isPatchedBy(a) }
+func areLinked(a, b *rollout) bool { return isPatchedBy(a, b) || isPatchedBy(b, a) }
 
-func (r *rollout) isExpedited() bool {
+func isExpedited(r *rollout) bool {
 	return r.fleet.Expedite.Soak > 0 && r.now.Before(r.fleet.Expedite.Until)
 }
 
 // goesFirst reports whether a rollout has precedence over a linked one.
 func goesFirst(r, other *rollout) bool {
 	return cmp.Or(
-		policy.CompareBools(r.isExpedited(), other.isExpedited()),
+		policy.CompareBools(isExpedited(r), isExpedited(other)),
 		cmp.Compare(r.in.Priority, other.in.Priority),
-		policy.CompareBools(r.isPatchedBy(other), other.isPatchedBy(r)),
+		policy.CompareBools(isPatchedBy(r, other), isPatchedBy(other, r)),
 	) > 0
 }
 
 // canStartSoon reports whether a rollout waits only for a slot, or for a window that has just opened.
-func (r *rollout) canStartSoon(why *policy.Waiting) bool {
-	hasOpened := policy.ReasonIs(why.Reason, policy.ForWindow) && !why.Until.IsZero() && !r.now.Before(why.Until)
+func canStartSoon(why *policy.Waiting, now time.Time) bool {
+	hasOpened := policy.ReasonIs(why.Reason, policy.ForWindow) && !why.Until.IsZero() && !now.Before(why.Until)
 	return hasOpened || why.Reason == policy.ReasonMaxConcurrency
 }
 
 // awaitSoak lets a cluster wait while it soaks in a linked rollout. A patch waits only for the trial of the minor upgrade. In a wave of
 // several clusters, the hub may wait longer, because their common soak starts with the last one.
-func (r *rollout) awaitSoak(theirs *rolloutCluster) {
-	if !areLinked(r, theirs.rollout) || r.isExpedited() {
+func awaitSoak(r *rollout, theirs *rolloutCluster) {
+	if !areLinked(r, theirs.rollout) || isExpedited(r) {
 		return
 	}
 	own, c := r.byPath[theirs.path], &theirs.fleet.Clusters[theirs.index]
@@ -55,7 +55,7 @@ func (r *rollout) awaitSoak(theirs *rolloutCluster) {
 	case !wave.ClosedAt.IsZero():
 	case c.Trial:
 		soak = theirs.fleet.Trials.Soak
-	case wave.Canary, r.isPatchedBy(theirs.rollout):
+	case wave.Canary, isPatchedBy(r, theirs.rollout):
 		soak = wave.Soak
 	}
 	others, until := &r.fleet.Clusters[own.index].Others, c.EndedAt.Add(soak)

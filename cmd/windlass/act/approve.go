@@ -47,7 +47,7 @@ func (p *Commands) Approve(ctx context.Context, decision fleetv1.Decision, rollo
 		return fmt.Errorf("wave %s needs no approval, so a rejection would not stop it; use %s freeze --policy %s -n %s", wave.Name, p.Program,
 			ro.Spec.Policy.Name, p.Namespace)
 	}
-	return p.decide(ctx, decision, ro, []*fleetv1.WaveStatus{wave})
+	return review{p, decision, ro, []*fleetv1.WaveStatus{wave}}.run(ctx)
 }
 
 // ApproveWaves is Approve for several waves. Without names, it approves all that need an approval and can still start a cluster.
@@ -75,7 +75,7 @@ func (p *Commands) ApproveWaves(ctx context.Context, rollout string, names []str
 	if len(waves) == 0 {
 		return cmp.Or(checkPlanned(ro), fmt.Errorf("rollout %s has no wave that needs an approval and can still start a cluster", ro.Name))
 	}
-	return p.decide(ctx, fleetv1.DecisionApproved, ro, waves)
+	return review{p, fleetv1.DecisionApproved, ro, waves}.run(ctx)
 }
 
 // unapprovedWaves returns the names of the waves that lack an approval for a cluster that can still start, or be retried.
@@ -89,51 +89,61 @@ func unapprovedWaves(ro *fleetv1.Rollout) (names []string) {
 	return names
 }
 
-// decide shows some waves, and then creates an Approval for each. All have the same digest.
-func (p *Commands) decide(ctx context.Context, decision fleetv1.Decision, ro *fleetv1.Rollout, waves []*fleetv1.WaveStatus) error {
+// review is one decision about some waves of a rollout.
+type review struct {
+	commands *Commands
+	decision fleetv1.Decision
+	rollout  *fleetv1.Rollout
+	waves    []*fleetv1.WaveStatus
+}
+
+// run shows the waves, and then creates an Approval for each. All have the same digest.
+func (r review) run(ctx context.Context) error {
+	p, ro := r.commands, r.rollout
 	approvals, err := objects.List[fleetv1.Approval](ctx, p.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
 		return err
 	}
 	approvals = slices.DeleteFunc(approvals, func(a *fleetv1.Approval) bool { return a.Spec.Rollout != ro.Name })
-	for _, wave := range waves {
+	for _, wave := range r.waves {
 		if err := p.showWave(ctx, ro, wave, approvalsOf(wave, approvals)); err != nil {
 			return err
 		}
 	}
-	if p.asText() && decision != fleetv1.DecisionRejected {
+	if p.asText() && r.decision != fleetv1.DecisionRejected {
 		_, _ = io.WriteString(p.Out, minor.Text(minor.ReadRisks(ctx, p.Hub, []*fleetv1.Rollout{ro}, nil), p.HubFlags))
 	}
 	if err := p.checkDigest(ro.Status.Digest); err != nil {
 		return err
 	}
 	p.printf("")
-	return p.submitApprovals(ctx, decision, ro, waves, approvals)
+	return r.submit(ctx, approvals)
 }
 
 func approvalsOf(wave *fleetv1.WaveStatus, all []*fleetv1.Approval) []*fleetv1.Approval {
 	return slices.DeleteFunc(slices.Clone(all), func(a *fleetv1.Approval) bool { return a.Spec.Wave != wave.Name })
 }
 
-func (p *Commands) submitApprovals(ctx context.Context, decision fleetv1.Decision, ro *fleetv1.Rollout, waves []*fleetv1.WaveStatus, earlier []*fleetv1.Approval) error {
+func (r review) submit(ctx context.Context, earlier []*fleetv1.Approval) error {
+	p, ro := r.commands, r.rollout
 	by, err := p.userName(ctx)
 	if err != nil {
 		return err
 	}
 	does := "approve"
-	if decision == fleetv1.DecisionRejected {
+	if r.decision == fleetv1.DecisionRejected {
 		does = "reject"
 	}
 	exact := []string{does, ro.Name}
-	for i, wave := range waves {
+	for i, wave := range r.waves {
 		o := &fleetv1.Approval{
 			ObjectMeta: p.meta(does, ro.Name),
 			Spec: fleetv1.ApprovalSpec{
-				Rollout: ro.Name, Wave: wave.Name, PlanDigest: ro.Status.Digest, Decision: decision,
+				Rollout: ro.Name, Wave: wave.Name, PlanDigest: ro.Status.Digest, Decision: r.decision,
 				Reason: p.Reason, Reference: p.Reference, By: by,
 			},
 		}
-		if len(waves) > 1 {
+		if len(r.waves) > 1 {
 			o.Name += "-" + strconv.Itoa(i+1)
 			p.printf("Wave %s:", wave.Name)
 		}

@@ -63,29 +63,16 @@ func (d *drafter) failureOf(f *fleet, v string) string {
 	for _, s := range f.stages {
 		series := d.namespace.Series(s.RolloutPolicy)
 		target := series.Target(v)
-		for _, artifact := range triedArtifacts(series) {
-			if !isArtifactOf(artifact, target) {
+		for _, known := range series.Progress(d.Now) {
+			if !isArtifactOf(known.Artifact, target) {
 				continue
 			}
-			if objection := series.Objection(artifact, ""); objection != "" {
-				return artifact + " " + objection
+			if objection := series.Objection(known.Artifact, ""); objection != "" {
+				return known.Artifact + " " + objection
 			}
 		}
 	}
 	return ""
-}
-
-// triedArtifacts returns those about which a policy or one of its clusters has a record.
-func triedArtifacts(s observe.Series) (names []string) {
-	for _, a := range s.Policy.Status.Artifacts {
-		names = append(names, a.Name)
-	}
-	for _, wc := range s.Selected() {
-		for _, a := range wc.Status.FailedArtifacts {
-			names = append(names, a.Name)
-		}
-	}
-	return names
 }
 
 func isArtifactOf(artifact string, t fleetv1.Target) bool {
