@@ -144,7 +144,11 @@ func newConfirmation(words []string) (confirmation, error) {
 			return confirmation{}, fmt.Errorf("the dashboard does not support the argument %q", word)
 		}
 	}
-	return confirmation{verb: verbs[words[0]], Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
+	described := verbs[words[0]]
+	if words[0] == "approve" && slices.Contains(words, "--all") {
+		described.Title = "Approve all waves"
+	}
+	return confirmation{verb: described, Button: capitalize(words[0]), Words: words, Command: "windlass " + strings.Join(words, " ") + ` --reason="…"`}, nil
 }
 
 func capitalize(verb string) string {
