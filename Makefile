@@ -27,7 +27,7 @@ MODULES := . $(TEST_MODULES) cmd/tools/external
 
 .PHONY: help
 help: ## Show the targets.
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  %-18s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: generate
 generate: $(CONTROLLER_GEN) ## Generate deep copies, CRDs, admission policies, the hub's role and tables of the docs from the Go types.
@@ -148,11 +148,14 @@ unit: ## Run the tests that need neither an API server nor a virtual fleet.
 	@go run ./test/summary -timeout 10m $(UNIT)
 
 # Unlike go run, exec lets the program get each signal and stop its servers.
-.PHONY: sandbox demo demo-clusterapi demo-programs
-sandbox demo demo-clusterapi: export KUBERNETES_VERSION ?= any
-sandbox demo demo-clusterapi: export WINDLASS_BUILT := true
+.PHONY: sandbox sandbox-clusterapi demo demo-clusterapi demo-programs
+sandbox sandbox-clusterapi demo demo-clusterapi: export KUBERNETES_VERSION ?= any
+sandbox sandbox-clusterapi demo demo-clusterapi: export WINDLASS_BUILT := true
 sandbox: demo-programs ## Start a real hub with nine simulated clusters, to try Windlass by hand (docs/start/sandbox.md). Ctrl-C stops it.
 	@exec "$(BIN)/demo" -sandbox
+
+sandbox-clusterapi: demo-programs ## Start a real hub with four clusters whose machines the real Cluster API replaces. Ctrl-C stops it.
+	@exec "$(BIN)/demo" -sandbox -clusterapi
 
 demo: demo-programs ## Take a patch through a canary, waves and regional windows, and stop a bad one. BOARD=1: in a browser, too.
 	@exec "$(BIN)/demo"
@@ -268,7 +271,7 @@ release: $(CYCLONEDX_GOMOD) ## Make the files of a release in dist/: VERSION=v0.
 
 .PHONY: clean
 clean: ## Remove what was built, but for the programs that tests run beside ours, which take long.
-	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine $(BIN)/demo .demo .sandbox .tour dist
+	rm -rf $(TOOLS) $(BIN)/windlass $(BIN)/windlass-hub $(BIN)/windlass-engine $(BIN)/demo .demo .sandbox .sandbox-clusterapi .tour dist
 
 # What the tests run beside our programs: found, downloaded, or built once.
 .PHONY: binaries

@@ -46,7 +46,7 @@ type demo struct {
 	printed map[string]bool
 }
 
-func run(ctx context.Context, name string, scenario func(context.Context, *demo) error) error {
+func run(ctx context.Context, name, sandboxCommand string, scenario func(context.Context, *demo) error) error {
 	dir := filepath.Join(outputDir, name)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
@@ -64,7 +64,7 @@ func run(ctx context.Context, name string, scenario func(context.Context, *demo)
 	if err := errors.Join(scenario(ctx, d), d.saveHubLog()); err != nil {
 		return fmt.Errorf("%w\nThe full log is in %s", err, log.Name())
 	}
-	d.printf("The demo took %s. The full log is in %s. To try it yourself: make sandbox", time.Since(d.begin).Round(time.Second), log.Name())
+	d.printf("The demo took %s. The full log is in %s. To try it yourself: %s", time.Since(d.begin).Round(time.Second), log.Name(), sandboxCommand)
 	if d.dashboard != "" {
 		printLine(d.out, "\nThe dashboard is served at %s until you press Ctrl-C.", d.dashboard)
 		<-ctx.Done()

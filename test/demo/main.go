@@ -28,12 +28,14 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	var err error
 	switch {
+	case *byHand && *clusterAPI:
+		err = tryClusterAPI(ctx)
 	case *byHand:
 		err = try(ctx)
 	case *clusterAPI:
-		err = run(ctx, "clusterapi", replacing)
+		err = run(ctx, "clusterapi", "make sandbox-clusterapi", replacing)
 	default:
-		err = run(ctx, "in-place", inPlace)
+		err = run(ctx, "in-place", "make sandbox", inPlace)
 	}
 	interrupted := ctx.Err() != nil
 	stop()

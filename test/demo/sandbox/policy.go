@@ -5,6 +5,7 @@ package sandbox
 
 import (
 	"bytes"
+	"context"
 	_ "embed" // for the policies
 	"os"
 	"path/filepath"
@@ -12,7 +13,11 @@ import (
 	"time"
 	_ "time/tzdata" // for machines without time zone data
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/test/env"
 )
 
 // PolicyFile is the name of the policy in the sandbox's directory.
@@ -22,7 +27,10 @@ const PolicyFile = "policy.yaml"
 var policyTemplate string
 
 //go:embed stages.yaml
-var stages []byte
+var snapStages []byte
+
+//go:embed stages-clusterapi.yaml
+var imageStages []byte
 
 // dailyWindow is the maintenance window of a region.
 type dailyWindow struct {
@@ -63,7 +71,18 @@ func (s *Sandbox) WritePolicy(times Times) error {
 	return os.WriteFile(filepath.Join(s.Dir, PolicyFile), manifest.Bytes(), 0o600)
 }
 
+// createCatalog creates a catalog with the release that the clusters run at first.
+func (s *Sandbox) createCatalog(ctx context.Context, name string, first fleetv1.ListedVersion) error {
+	return s.Hub.Create(ctx, &fleetv1.VersionCatalog{
+		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: name},
+		Spec: fleetv1.VersionCatalogSpec{
+			Versions:      []fleetv1.ListedVersion{first},
+			KeepValuesFor: &metav1.Duration{Duration: 720 * time.Hour}, // A catalog without a source needs it.
+		},
+	})
+}
+
 // writeStages writes stages.yaml, which has the policies staging and production.
-func (s *Sandbox) writeStages() error {
+func (s *Sandbox) writeStages(stages []byte) error {
 	return os.WriteFile(filepath.Join(s.Dir, "stages.yaml"), stages, 0o600)
 }

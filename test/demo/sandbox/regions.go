@@ -9,13 +9,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/build"
-	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 )
 
@@ -90,7 +86,7 @@ func Start(ctx context.Context, dir string, log io.Writer) (*Sandbox, error) {
 	for _, r := range regions {
 		members = append(members, r.member())
 	}
-	s, err := New(ctx, dir, log, members...)
+	s, err := newSandbox(ctx, dir, log, members...)
 	if err != nil {
 		return nil, err
 	}
@@ -101,14 +97,8 @@ func Start(ctx context.Context, dir string, log io.Writer) (*Sandbox, error) {
 }
 
 func (s *Sandbox) start(ctx context.Context) error {
-	err := s.Hub.Create(ctx, &fleetv1.VersionCatalog{
-		ObjectMeta: metav1.ObjectMeta{Namespace: env.HubNamespace, Name: "snap"},
-		Spec: fleetv1.VersionCatalogSpec{
-			Versions:      []fleetv1.ListedVersion{{Version: FirstVersion}},
-			KeepValuesFor: &metav1.Duration{Duration: 720 * time.Hour}, // A catalog without a source needs it.
-		},
-	})
-	if err := errors.Join(err, s.writeStages()); err != nil {
+	err := s.createCatalog(ctx, "snap", fleetv1.ListedVersion{Version: FirstVersion})
+	if err := errors.Join(err, s.writeStages(snapStages)); err != nil {
 		return err
 	}
 	for _, m := range s.Members {
@@ -119,5 +109,5 @@ func (s *Sandbox) start(ctx context.Context) error {
 	if err := s.startSimulations(ctx); err != nil {
 		return err
 	}
-	return s.RunHub(ctx, len(Clusters()))
+	return s.runHub(ctx, len(Clusters()))
 }

@@ -22,6 +22,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 )
@@ -34,6 +35,8 @@ type Sandbox struct {
 
 	// Dir is the absolute path of that directory. It has the kubeconfig, and bin with windlass and kubectl.
 	Dir string
+	// ClusterAPI is the management cluster of StartClusterAPI. It is nil after Start.
+	ClusterAPI *capistack.Stack
 
 	started         time.Time
 	log             io.Writer
@@ -41,8 +44,8 @@ type Sandbox struct {
 	stopSimulations context.CancelFunc
 }
 
-// New starts the API servers of a hub and of its management clusters, and prepares dir. ctx bounds only the startup.
-func New(ctx context.Context, dir string, log io.Writer, members ...fleet.Member) (*Sandbox, error) {
+// newSandbox starts the API servers of a hub and of its management clusters, and prepares dir. ctx bounds only the startup.
+func newSandbox(ctx context.Context, dir string, log io.Writer, members ...fleet.Member) (*Sandbox, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return nil, err
@@ -55,7 +58,7 @@ func New(ctx context.Context, dir string, log io.Writer, members ...fleet.Member
 		return nil, err
 	}
 	s := &Sandbox{Fleet: f, Dir: dir, started: time.Now(), log: log, stopSimulations: func() {}}
-	if err := errors.Join(s.linkPrograms(ctx), s.addUsers(ctx)); err != nil {
+	if err := errors.Join(s.linkPrograms(ctx), s.writeKubeconfig(), s.authorizeApprover(ctx)); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
@@ -75,17 +78,29 @@ func isRunning(ctx context.Context, dir string) bool {
 func (s *Sandbox) Close() error {
 	s.stopSimulations()
 	s.simulations.Wait()
-	return errors.Join(s.Fleet.Close(), os.RemoveAll(s.Kubeconfig()))
+	var err error
+	if s.ClusterAPI != nil {
+		err = s.ClusterAPI.Close()
+	}
+	return errors.Join(err, s.Fleet.Close(), os.RemoveAll(s.Kubeconfig()))
 }
 
-// RunHub starts the hub, and returns when it has found a number of healthy clusters.
-func (s *Sandbox) RunHub(ctx context.Context, clusters int) error {
+// Ended returns an error if the hub or a controller of Cluster API has exited.
+func (s *Sandbox) Ended() error {
+	if s.ClusterAPI == nil {
+		return s.RunningHub().Ended()
+	}
+	return errors.Join(s.RunningHub().Ended(), s.ClusterAPI.Ended())
+}
+
+// runHub starts the hub, and returns when it has found a number of healthy clusters.
+func (s *Sandbox) runHub(ctx context.Context, clusters int) error {
 	if err := s.StartHub(); err != nil {
 		return err
 	}
 	err := wait.PollUntilContextTimeout(ctx, 2*poll, 5*time.Minute, true, func(ctx context.Context) (bool, error) {
 		r, err := s.Status(ctx)
-		return r.Fleet.Healthy == clusters, errors.Join(err, s.RunningHub().Ended())
+		return r.Fleet.Healthy == clusters, errors.Join(err, s.Ended())
 	})
 	if err != nil {
 		return fmt.Errorf("waiting for the hub to find %d healthy clusters: %w", clusters, err)

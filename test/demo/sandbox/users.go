@@ -37,7 +37,7 @@ func (s *Sandbox) Shell(ctx context.Context, line string) *exec.Cmd {
 // Kubeconfig returns the path of the kubeconfig. It has the contexts hub and approver, and one for each management cluster.
 func (s *Sandbox) Kubeconfig() string { return filepath.Join(s.Dir, "kubeconfig") }
 
-func (s *Sandbox) addUsers(ctx context.Context) error {
+func (s *Sandbox) writeKubeconfig() error {
 	config := clientcmdapi.NewConfig()
 	addContext := func(name string, server *env.Server, namespace, user string, groups ...string) {
 		config.Clusters[server.Name] = &clientcmdapi.Cluster{Server: server.Config.Host, CertificateAuthorityData: server.Config.CAData}
@@ -50,9 +50,13 @@ func (s *Sandbox) addUsers(ctx context.Context) error {
 	for name, m := range s.Members {
 		addContext(name, m.Server, Namespace, operator, "system:masters")
 	}
-	if err := clientcmd.WriteToFile(*config, s.Kubeconfig()); err != nil {
-		return err
+	if s.ClusterAPI != nil {
+		addContext(s.ClusterAPI.Name, s.ClusterAPI.Server, Namespace, operator, "system:masters")
 	}
+	return clientcmd.WriteToFile(*config, s.Kubeconfig())
+}
+
+func (s *Sandbox) authorizeApprover(ctx context.Context) error {
 	return s.Hub.Create(ctx, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: "approver"},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "windlass-editor"},
