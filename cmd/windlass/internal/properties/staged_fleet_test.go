@@ -53,6 +53,8 @@ type stagedFleet struct {
 	judge    *virtual.Judge
 	clusters []string
 	commands int
+	// reviewerAway means that no pull request is merged.
+	reviewerAway bool
 	// started has when the first machine of a cluster has started, by the cluster and the version.
 	started map[[2]string]time.Time
 }
@@ -131,7 +133,7 @@ func (f *stagedFleet) noteStart(s virtual.Start) string {
 func (f *stagedFleet) review() {
 	f.After(time.Minute, f.review)
 	for _, b := range f.Git.Branches() {
-		if !f.Git.IsOvertaken(b) {
+		if !f.reviewerAway && !f.Git.IsOvertaken(b) {
 			f.require(f.Merge(b.Name, virtual.Squash) == nil, "a pull request has a conflict")
 		}
 	}
