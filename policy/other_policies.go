@@ -21,6 +21,8 @@ type OtherPolicies struct {
 	// SoaksFor names a rollout that needs the cluster to stay as it is until SoaksUntil.
 	SoaksFor   string
 	SoaksUntil time.Time
+	// Busy means that a linked policy is upgrading the cluster, and reports its own waits.
+	Busy bool
 	// Unfinished describes a minor upgrade that another policy has not finished in the cluster.
 	Unfinished string
 }

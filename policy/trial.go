@@ -118,7 +118,7 @@ func (s *rolloutSnapshot) startCluster(c *Cluster) {
 	s.slots.start(c)
 	a := s.artifacts.of(c)
 	switch {
-	case s.wouldTry(c):
+	case s.wouldTry(c), s.inCanaryWave(c) && s.stages.needs(c): // Another canary waits for its soak, so it cannot soak with the wave.
 		a.first = c
 		s.markTrial(c, s.Trials.Enabled)
 	case !a.reached(c):

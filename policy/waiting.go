@@ -114,7 +114,7 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since, why.Until = c.Since, m.reported(c).Until
-	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable
+	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !c.Others.Busy
 	if c.reportsRequiredAction() {
 		why.NeedsPerson = c.NeedsPerson
 	}

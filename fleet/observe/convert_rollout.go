@@ -28,7 +28,7 @@ func (c *converter) record(ro *fleetv1.Rollout) *release.Record {
 	r.Repeats = value(ro.Spec.Recovery).Repeats
 	r.Resumes = value(ro.Spec.Recovery).Resumes
 	r.UserPromotedAt = userPromotedAt(status)
-	r.WasExpedited = slices.ContainsFunc(status.Actions, func(a fleetv1.RecordedAction) bool { return a.Verb == fleetv1.VerbExpedite })
+	r.WasExpedited = wasExpedited(status)
 	r.Failed = int(status.Failed)
 	r.UpgradedElsewhere = int(status.UpgradedElsewhere)
 	r.Artifacts = artifactStates(ro)

@@ -88,3 +88,7 @@ func (h Hub) RecordExpedite(s *fleetv1.RolloutStatus, now time.Time) (added bool
 
 // ReleaseIDs returns each ReleaseID that the policy has for a version, the current one first.
 func (s Series) ReleaseIDs(v string) []string { return release.Names(s.state(), v) }
+
+func wasExpedited(status *fleetv1.RolloutStatus) bool {
+	return slices.ContainsFunc(status.Actions, func(a fleetv1.RecordedAction) bool { return a.Verb == fleetv1.VerbExpedite })
+}

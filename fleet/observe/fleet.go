@@ -327,9 +327,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 		c.Removed, c.Rival = wc == nil, competitors[cu.Spec.WorkloadCluster]
 		hasLostArtifact := revert.Since(wc, cu) || b.isOverwritten(cu)
 		if hasLostArtifact && b.hub.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence != fleetv1.ArtifactFailed {
-			c.Reverted = true
-			c.Removed = true
-			c.Health = policy.HealthUnknown
+			loseArtifact(&c)
 		}
 		others.apply(&c, cu, wc)
 		list = append(list, c)

@@ -128,8 +128,12 @@ func AwaitingMinorUpgrade(s Series) (all []*fleetv1.WorkloadCluster) {
 // publication starts that while it is cancelled.
 func RestartTargetAt(s Series, last fleetv1.Target, now time.Time) (target fleetv1.Target, whyNot string) {
 	if hasPatchPolicies(s.Policy) && s.Policy.Spec.Target.Follow != nil {
-		if newer, found := (release.MinorPolicy{State: s.state()}).NewerRelease(now); found {
+		state := s.state()
+		if newer, found := (release.MinorPolicy{State: state}).NewerRelease(now); found {
 			return objectOf(newer), ""
+		}
+		if why := state.Catalog.Block(last.Version); why != "" {
+			return last, why + ": restart once a newer release has reached minAge, and staging has tried it where it can"
 		}
 	}
 	return s.RestartTarget(last)

@@ -66,14 +66,13 @@ func (o *otherPolicies) apply(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc 
 	}
 	for _, other := range o.started[cu.Spec.WorkloadCluster] {
 		ro := o.rollouts[other.Spec.Rollout.Name]
+		o.awaitClaim(c, cu, other)
 		switch {
 		case release.MinorNumber(ro.Spec.Target.Version) > release.MinorNumber(o.hub.Rollout.Spec.Target.Version):
 			o.leaveMinor(c, cu, other)
 		case o.hub.Siblings[ro.UID]:
 		case c.Phase == policy.Succeeded:
-			if allowsMinor(o.hub.Rollout) && write.First(&other.Status).Started() { // A patch restarts an unfinished soak.
-				c.HealthSince = policy.Later(c.HealthSince, cmp.Or(other.Status.EndedAt, other.Status.StartedAt).Time)
-			}
+			o.restartSoak(c, cu, other)
 		default:
 			if until := o.awaitedSoak(cu, other); until.After(c.Others.SoaksUntil) {
 				c.Others.SoaksFor = ro.Name
@@ -81,6 +80,53 @@ func (o *otherPolicies) apply(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc 
 			}
 		}
 	}
+}
+
+// awaitClaim updates a cluster that a linked policy has claimed. A minor upgrade does not defer one whose long soak it would then skip.
+func (o *otherPolicies) awaitClaim(c *policy.Cluster, own, other *fleetv1.ClusterUpgrade) {
+	h := o.hub
+	if c.Reason != policy.ReasonClaimedByOther || h.Policy == nil {
+		return
+	}
+	p := named(h.Policies, o.rollouts[other.Spec.Rollout.Name].Spec.Policy.Name)
+	// The status of this upgrade lags behind the end of the other one.
+	isWorking := !policy.ClusterPhase(other.Status.Phase).Ended() || fleetv1.Instant(other.Status.EndedAt).After(c.Since)
+	if p == nil || !areLinked(h.Policy, p) || !isWorking {
+		return
+	}
+	c.Others.Busy = true
+	if hasPatchPolicies(h.Policy) && c.Phase == policy.Deferred && (clusterSoak{&h.Policy.Spec, h.Rollout, own}).isLong() {
+		c.Phase = policy.Pending
+	}
+}
+
+// restartSoak updates a cluster that was patched after its minor upgrade. If it was still trying its release, that must not pass. An
+// expedited patch is the exception, because it keeps all other clusters from that release anyway.
+func (o *otherPolicies) restartSoak(c *policy.Cluster, minor, patch *fleetv1.ClusterUpgrade) {
+	h, ro := o.hub, o.rollouts[patch.Spec.Rollout.Name]
+	changedAt := cmp.Or(patch.Status.EndedAt, patch.Status.StartedAt).Time
+	isLater := release.SameMinor(ro.Spec.Target.Version, h.Rollout.Spec.Target.Version) && !patch.Status.StartedAt.Time.Before(c.EndedAt)
+	if !allowsMinor(h.Rollout) || allowsMinor(ro) || !isLater || !write.First(&patch.Status).Started() {
+		return
+	}
+	c.HealthSince = policy.Later(c.HealthSince, changedAt)
+	if hasPatchPolicies(h.Policy) && o.isTrying(minor) && patch.Spec.Artifact != c.Artifact && !wasExpedited(&ro.Status) {
+		loseArtifact(c)
+	}
+}
+
+// isTrying reports whether an upgrade of the Rollout has gone first, and its artifact has no result yet.
+func (o *otherPolicies) isTrying(cu *fleetv1.ClusterUpgrade) bool {
+	return wentFirst(cu) && o.hub.Rollout.Status.Artifact(cu.Spec.Artifact).Evidence == fleetv1.ArtifactUntested
+}
+
+func wentFirst(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary || cu.Spec.Trial }
+
+// loseArtifact marks a cluster that no longer runs what its upgrade has installed, so that its health says nothing about that.
+func loseArtifact(c *policy.Cluster) {
+	c.Reverted = true
+	c.Removed = true
+	c.Health = policy.HealthUnknown
 }
 
 // leaveMinor updates a cluster of a patch rollout in which a minor upgrade has started. Its soak counts only while it runs the patch.
@@ -94,13 +140,10 @@ func (o *otherPolicies) leaveMinor(c *policy.Cluster, patch, minor *fleetv1.Clus
 	isLater := isInProgress || minor.Status.EndedAt.After(c.EndedAt)
 	// Within one policy, a minor upgrade waits for no soak, and without automatic recovery no other cluster would try the patch.
 	wouldStall := h.Siblings[minor.Spec.Rollout.UID] && !h.Policy.RecoversAutomatically()
-	wentFirst := patch.Spec.Canary || patch.Spec.Trial
-	hasResult := wentFirst && h.Rollout.Status.Artifact(c.Artifact).Evidence != fleetv1.ArtifactUntested
+	hasResult := wentFirst(patch) && !o.isTrying(patch)
 	if isLater && write.First(&minor.Status).Started() && !wouldStall && !hasResult {
 		c.LeftMinor = true
-		c.Reverted = true
-		c.Removed = true
-		c.Health = policy.HealthUnknown
+		loseArtifact(c)
 	}
 }
 
@@ -133,9 +176,17 @@ func applyLinks(f *policy.Fleet, h *Hub, state *release.State, target release.Ta
 		f.CatalogHold = new(refusal(policy.ReasonInvalid, "%v", err))
 		return
 	}
-	// With only soaks left, it has nothing to stop.
-	hasWork := slices.ContainsFunc(f.Clusters, func(c policy.Cluster) bool { return !c.Phase.Ended() || c.Phase == policy.Deferred })
-	if why := (release.MinorPolicy{State: state}).LacksFix(target); why.Reason != "" && hasWork && !h.Rollout.IsRollback() {
+	why := release.MinorPolicy{State: state}.LacksFix(target)
+	if why.Reason == "" || h.Rollout.IsRollback() {
+		return
+	}
+	// A cluster that is between the minor versions gets the fix only after it has finished.
+	unfinished := release.UnfinishedMinors(state)
+	wouldLoseFix := func(cu *fleetv1.ClusterUpgrade) bool {
+		mayStart := !policy.ClusterPhase(cu.Status.Phase).Ended() || cu.Status.Phase == fleetv1.UpgradeDeferred || cu.TriedAgain()
+		return mayStart && unfinished[cu.Spec.WorkloadCluster.Name].Version == ""
+	}
+	if slices.ContainsFunc(OwnUpgrades(*h), wouldLoseFix) {
 		f.LacksFix = &why
 	}
 }

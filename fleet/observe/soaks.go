@@ -56,14 +56,19 @@ func (s clusterSoak) wave() (status fleetv1.WaveStatus, length time.Duration) {
 
 func (s clusterSoak) trialLength() time.Duration { return value(s.spec.Canaries.SoakDuration).Duration }
 
-// isOpenTrial reports whether the cluster has gone first with an artifact that has not passed.
-func (s clusterSoak) isOpenTrial() bool {
-	wentFirst := s.upgrade.Spec.Canary || s.upgrade.Spec.Trial
-	return wentFirst && s.rollout.Status.Artifact(s.upgrade.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
+// isLong reports whether the cluster's wave soaks at least as long as the canaries.
+func (s clusterSoak) isLong() bool {
+	_, length := s.wave()
+	return length > 0 && length >= s.trialLength()
 }
 
-// until returns how long the cluster has to stay as it is. The status of the Rollout lags behind the end of the upgrade, which is just
-// when another rollout could claim the cluster, so a soak that is not stored yet counts from that end.
+// isOpenTrial reports whether the cluster has gone first with an artifact that has not passed.
+func (s clusterSoak) isOpenTrial() bool {
+	return wentFirst(s.upgrade) && s.rollout.Status.Artifact(s.upgrade.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
+}
+
+// until returns how long the cluster has to stay as it is. The status of the Rollout has no soak until its first checks have passed, and
+// another rollout could claim the cluster just then. Such a soak therefore counts from the end of the upgrade.
 func (s clusterSoak) until() time.Time {
 	wave, length := s.wave()
 	switch {
@@ -71,7 +76,7 @@ func (s clusterSoak) until() time.Time {
 		length = s.trialLength()
 	case wave.PromotedAt != nil:
 		return time.Time{}
-	case wave.ClosedAt != nil, wave.Soak != nil:
+	case wave.Soak != nil:
 		return confirmedBy(wave.Soak)
 	}
 	if length == 0 {
@@ -87,8 +92,8 @@ func (s clusterSoak) isOwed() bool {
 	}
 	wave, length := s.wave()
 	hasPassed := wave.PromotedAt != nil || time.Duration(value(wave.Soak).ElapsedSeconds)*time.Second >= length
-	isLong := length >= s.trialLength() && wave.Pending+wave.Active == 0 && s.rollout.Status.Phase != fleetv1.RolloutCompletedWithFailures
-	if isLong && !hasPassed {
+	wasLast := wave.Pending+wave.Active == 0 && s.rollout.Status.Phase != fleetv1.RolloutCompletedWithFailures
+	if s.isLong() && wasLast && !hasPassed {
 		return true
 	}
 	return s.isOpenTrial()

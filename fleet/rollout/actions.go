@@ -258,7 +258,7 @@ func restartRefusal(h observe.Hub, a *fleetv1.RolloutAction) string {
 	if !observe.Wants(p, h.Rollout.Spec) {
 		return fmt.Sprintf("RolloutPolicy %s has a new target: its rollout starts automatically", p.Name)
 	}
-	if c := h.Catalog; observe.ReleasesOf(c).Block(h.Rollout.Spec.Target.Version) != "" {
+	if c := h.Catalog; observe.ReleasesOf(c).Block(h.Rollout.Spec.Target.Version) != "" && len(p.Spec.PatchedBy) == 0 {
 		next := "the policy continues with the next release"
 		if p.Spec.Target.Follow == nil {
 			next = "unblock it, or change the version in the policy"

@@ -5,6 +5,7 @@ package plan
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"github.com/windlass-dev/windlass/policy"
@@ -50,7 +51,7 @@ func (ec eligibilityChecker) check(c *Candidate) eligibility {
 	if v := ec.checkMachines(c); v != (eligibility{}) {
 		return v
 	}
-	key := strings.Join(c.ControlPlaneVersions, " ") + "/" + strings.Join(c.WorkerVersions, " ") + "/" + string(c.Carried)
+	key := strings.Join(c.ControlPlaneVersions, " ") + "/" + strings.Join(c.WorkerVersions, " ") + "/" + string(c.Carried) + strconv.FormatBool(c.LiftWorkers)
 	v, found := ec.byVersions[key]
 	if !found {
 		v = ec.checkVersions(c)
@@ -71,7 +72,7 @@ func (ec eligibilityChecker) checkVersions(c *Candidate) eligibility {
 		KeepWorkers:      ec.Order == policy.ControlPlaneOnly,
 		AllowMinor:       ec.Target.MinorUpgrade,
 		// After an in-place minor upgrade, workers still join with the old version. Otherwise it is their owner's choice.
-		LiftWorkers: !ec.Target.Traits().WritesVersion,
+		LiftWorkers: c.LiftWorkers || !ec.Target.Traits().WritesVersion,
 	}.Check()
 	if err != nil {
 		return eligibility{unknown: err.Error()}

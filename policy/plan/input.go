@@ -40,6 +40,8 @@ type Candidate struct {
 	ControlPlaneVersions, WorkerVersions []string
 	// Carried indicates how many of the machines were last refreshed to this same target.
 	Carried version.Carried
+	// LiftWorkers lets its workers catch up with the minor version of the control plane, even if the policy refuses minor upgrades.
+	LiftWorkers bool
 	// Architectures are the distinct architectures of its machines.
 	Architectures []string
 	// Kubelets is the kubelet version per architecture of a cluster that is AtTarget. A canary's versions count as verified.

@@ -20,6 +20,10 @@ import (
 // maxFixes limits Status.Fixes.
 const maxFixes = 16
 
+// fixReachesAllAfter is the time after which each new version is taken to have a fix: Kubernetes patches all its minor versions monthly.
+// Without a limit, naming a release would itself be a fix that the next minor upgrade asks about.
+const fixReachesAllAfter = 30 * 24 * time.Hour
+
 // Fix is a release that an Expedite action has named.
 type Fix struct {
 	// Release is a Target.Name.
@@ -62,8 +66,9 @@ func (m MinorPolicy) LacksFix(t Target) policy.Waiting {
 	all = LastFixes(all)
 	patch := lists.First(all, func(f Fix) bool { return MinorNumber(f.Release) == m.minor()-1 })
 	named := lists.First(all, func(f Fix) bool { return MinorNumber(f.Release) == m.minor() })
+	isMuchLater := m.State.Catalog.seen(t.Version).FirstSeen.After(patch.At.Add(fixReachesAllAfter))
 	switch {
-	case patch.At.After(named.At):
+	case patch.At.After(named.At) && !isMuchLater:
 		why := refusal(policy.ReasonFixNotNamed, "%s was expedited, and %s may lack its fix; no further cluster starts until you name the release of %s that has it",
 			patch.version(), t.Version, MinorName(m.minor()))
 		why.NeedsPerson = true

@@ -52,12 +52,23 @@ func (m MinorPolicy) Remaining() []*Workload {
 	})
 }
 
+// mayGet returns the remaining clusters. For a release without an expedited fix, those are only the ones that must finish it, if any must.
+func (m MinorPolicy) mayGet(t Target) []*Workload {
+	remaining := m.Remaining()
+	stuck := lists.Filter(remaining, func(w *Workload) bool { return mustFinish(w, t.Version) })
+	if len(stuck) > 0 && m.LacksFix(t).Reason == policy.ReasonYieldsToExpedited {
+		return stuck
+	}
+	return remaining
+}
+
 // limit restricts a plan to the remaining clusters, and lets a staging cluster go first if the release needs one.
 func (m MinorPolicy) limit(in *plan.Input, r *Record) {
 	remaining := map[string]bool{}
-	for _, w := range m.Remaining() {
+	for _, w := range m.mayGet(r.Target) {
 		remaining[w.ID] = true
 	}
+	upgraded := lists.Filter(in.Candidates, func(c plan.Candidate) bool { return !remaining[c.ID] })
 	left := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return !remaining[c.ID] })
 	if len(left) == 0 && !r.draft && !r.Planned { // A rollout that exists needs a plan, with which it ends.
 		for i := range in.Candidates {
@@ -75,108 +86,33 @@ func (m MinorPolicy) limit(in *plan.Input, r *Record) {
 			c.Refusal = refusal(policy.ReasonMinorUpgradeUnfinished, "it has not finished its minor upgrade to %s", earlier)
 		}
 	}
-	stage := m.untestedStage(in, r.Target)
-	if stage == "" || m.patchesTo(stage, r.Target) {
-		return
-	}
-	if i := slices.IndexFunc(left, func(c plan.Candidate) bool { return m.canTest(&c, stage) }); i >= 0 && m.stageOf(left[i].ID).After == "" {
-		left[i].CanaryMatch = true
-		in.NoCanaries = !m.State.Settings.HasCanaries
+	if !r.Behind && !r.Finishes {
+		m.addTesters(in, upgraded, r.Target)
 	}
 }
 
-func (m MinorPolicy) canTest(c *plan.Candidate, stage string) bool {
-	return m.stageOf(c.ID).Status.Name == stage && c.Refusal.Reason == "" && c.Unsupported == ""
-}
+// mustFinish reports whether a cluster has a part of a version, and Cluster API accepts no other before it has finished that.
+func mustFinish(w *Workload, v string) bool { return w.unfinishedVersion() == v }
 
-// untestedStage returns a stage whose result a cluster of a plan needs, and that has no cluster early enough in that plan.
-func (m MinorPolicy) untestedStage(in *plan.Input, t Target) string {
-	firstWave := func(matches func(*plan.Candidate) bool) int {
-		first := len(in.Waves) + 1
-		for i := range in.Candidates {
-			switch c := &in.Candidates[i]; {
-			case !matches(c):
-			case c.CanaryMatch:
-				return -1
-			case len(c.WaveMatches) > 0:
-				first = min(first, c.WaveMatches[0])
-			default:
-				first = min(first, len(in.Waves))
+// withVersionToFinish omits the releases that a restart or a new draft could not give to an unfinished cluster with a ClusterClass.
+func (m MinorPolicy) withVersionToFinish(published []plan.Release) []plan.Release {
+	s, remaining := m.State, m.Remaining()
+	if last := lastOfStep(s.Rollouts, m.minor()); last != nil && !last.wasCancelled() {
+		return published
+	}
+	for _, r := range published {
+		needs := func(w *Workload) bool {
+			if !mustFinish(w, r.Version) {
+				return false
 			}
+			artifact := s.Target(r.Version).artifact(w)
+			return s.Objection(artifact, w.Path) == "" && !slices.ContainsFunc(w.Failures, func(f Failure) bool { return f.Artifact == artifact })
 		}
-		return first
-	}
-	for _, l := range m.State.Links {
-		stage := l.Status.Name
-		needs := firstWave(func(c *plan.Candidate) bool { return m.stageOf(c.ID).After == stage })
-		tests := firstWave(func(c *plan.Candidate) bool { return m.canTest(c, stage) })
-		if needs < tests && !m.HasPassedIn(stage, t) {
-			return stage
+		if !r.Blocked && slices.ContainsFunc(remaining, needs) {
+			return []plan.Release{r}
 		}
 	}
-	return ""
-}
-
-// patchesTo reports whether a stage has a cluster that needs a release as a patch.
-func (m MinorPolicy) patchesTo(stage string, t Target) bool {
-	unfinished := UnfinishedMinors(m.State)
-	l := m.link(stage)
-	isRunning := slices.ContainsFunc(l.Status.Steps, func(step StepStatus) bool {
-		hasEnded := (Rollout{Phase: step.Phase}).completed() || step.Phase == policy.PhaseCancelled
-		return step.Version == t.Version && t.CoveredBy(step.Values) && !hasEnded
-	})
-	return isRunning || slices.ContainsFunc(m.State.Fleet.Workloads(), func(w *Workload) bool {
-		hasMinor := l.Patches(w.ID) && MinorNumber(w.StepMinor()) == m.minor() && unfinished[w.ID].Version == ""
-		return hasMinor && m.State.standing(w, t) == Lacks
-	})
-}
-
-func (m MinorPolicy) link(name string) Link {
-	return lists.First(m.State.Links, func(l Link) bool { return l.Status.Name == name })
-}
-
-// HasPassedIn reports whether a release has passed in a cluster of a patch policy, under either policy, or a user has accepted it.
-func (m MinorPolicy) HasPassedIn(stage string, t Target) bool {
-	s, l := m.State, m.link(stage)
-	if s.Accepted(t) || isAmong(l.Status.Verified, t) || isAmong(s.Status.Verified, t) {
-		return true
-	}
-	passes := lists.Filter(s.Evidence(), func(e Entry) bool { return e.Evidence == policy.EvidencePassed && t.has(e.Artifact) })
-	return len(passes) > 0 && slices.ContainsFunc(s.Fleet.Upgrades(), func(u *Upgrade) bool {
-		hasSoaked := u.succeeded() && !u.OwesSoak && s.rollout(u.Rollout) != nil && l.Patches(u.Cluster)
-		return hasSoaked && slices.ContainsFunc(passes, func(e Entry) bool { return e.Artifact == u.Artifact })
-	})
-}
-
-// whyNotYet returns why a release gets no rollout now. That would only wait, and would ask for approvals that a successor needs again.
-func (m MinorPolicy) whyNotYet(t Target) policy.Waiting {
-	if why := m.LacksFix(t); why.Reason == policy.ReasonYieldsToExpedited {
-		return why
-	}
-	switch stage := m.untestedStage(new(m.State.inputFor(t)), t); {
-	case stage == "":
-		return policy.Waiting{}
-	case m.patchesTo(stage, t):
-		return refusal(policy.ReasonWaitingForTrial, "policy %s first tries %s as a patch", stage, t.Version)
-	default:
-		return refusal(policy.ReasonNotPassedInStaging, "%s has not passed in a cluster of policy %s, and none needs it", t.Version, stage)
-	}
-}
-
-// InheritedEvidence returns the evidence with which a rollout starts for an artifact, given the policy's own. A pass as a patch counts once
-// the minor upgrade itself has passed a trial. Without staging, each release has a trial.
-func (m MinorPolicy) InheritedEvidence(own Entry) Entry {
-	hasStaging := slices.ContainsFunc(m.State.Links, func(l Link) bool { return l.After != "" })
-	hasPassedTrial := slices.ContainsFunc(m.State.Evidence(), func(e Entry) bool { return e.Evidence == policy.EvidencePassed })
-	if own.Evidence != policy.EvidenceUntested || !hasStaging || !hasPassedTrial {
-		return own
-	}
-	for _, l := range m.State.Links {
-		if pass := l.passOf(own.Artifact); pass.Cleared() {
-			return pass
-		}
-	}
-	return own
+	return published
 }
 
 // NewerRelease returns the release with which a restart continues, if one has qualified since the last rollout.
@@ -215,3 +151,9 @@ func awaitSoak(s *step) result {
 	outcome.NotBefore = s.Last.SoaksUntil
 	return result{Outcome: outcome}
 }
+
+func keepsRelease(s *step) bool {
+	return s.policy.OnlyMinorUpgrade && isBusy(s) && s.policy.WhyStopped(s.Last) == ""
+}
+
+func nothingNext(*step) result { return result{} }

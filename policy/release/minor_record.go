@@ -137,8 +137,8 @@ func LeftToMinorUpgrade(s *State) map[string]string {
 func NextMinorRecord(s *State, w *Workload) MinorUpgrade {
 	h := minorHistoryOf(w, s.timeline(w.ID))
 	switch {
-	case h.record.Version == "":
-		return MinorUpgrade{}
+	case h.record.Version == "": // An acceptance lets a patch policy upgrade the remaining workers.
+		return MinorUpgrade{Accepted: w.MinorUpgrade.Accepted && w.MixesMinors()}
 	case h.unfinished().Version != "":
 		return h.record
 	case w.Claimed, w.Held: // The first write or a commit may be on its way.
@@ -180,7 +180,7 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 		}
 		if last.AllowsMinor && last.succeeded() { // Its checks and its soak are those of the minor upgrade.
 			c.Unchecked = false
-			c.AtTarget = c.AtTarget || isOnlyUnchecked(r, w, last, s)
+			c.AtTarget = c.AtTarget || isOnlyUnchecked(s, r, w, last)
 		}
 	}
 	others := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return busy[c.ID] })
@@ -191,6 +191,6 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 }
 
 // isOnlyUnchecked reports whether a cluster is no reason to start a patch rollout, because its minor upgrade has installed that release.
-func isOnlyUnchecked(r *Record, w *Workload, minor *Upgrade, s *State) bool {
+func isOnlyUnchecked(s *State, r *Record, w *Workload, minor *Upgrade) bool {
 	return r.draft && minor.Artifact == r.Target.artifact(w) && s.standing(w, r.Target) != Lacks
 }

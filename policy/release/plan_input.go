@@ -59,6 +59,7 @@ func (r *Record) candidates(clusters []*Workload, upgrades []*Upgrade) (plan.Inp
 		last, groups := timelines[w.ID].lastStarted(), w.Included(in.Order)
 		outdated := last != nil && !w.ObservedAt.After(last.StartedAt)
 		c.Carried = t.carried(groups)
+		c.LiftWorkers = w.MinorUpgrade.Accepted
 		c.Refusal = cmp.Or(c.Refusal, w.wrongImageRefusal(t, in.Order))
 		needless := r.draft && c.Unsupported == "" && !r.isNeededBy(w, c, groups, last)
 		c.AtTarget = !outdated && (needless || t.isVerifiedIn(w, c, in.Order))
@@ -111,11 +112,11 @@ func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) 
 	in.Candidates = slices.DeleteFunc(in.Candidates, s.hasLaterImage(r.Target))
 	omitLeavingMinor(s, &in, r)
 	leaveToOtherPolicies(s, &in, r)
+	s.omitMoved(&in, r)
+	s.finishFirst(&in, r)
 	if s.Policy.OnlyMinorUpgrade {
 		MinorPolicy{s}.limit(&in, r)
 	}
-	s.omitMoved(&in, r)
-	s.finishFirst(&in, r)
 	s.refuseUnfinishedStep(&in, r)
 	in.NoCanaries = in.NoCanaries || !slices.ContainsFunc(in.Candidates, func(c plan.Candidate) bool { return c.CanaryMatch })
 	return in, nil

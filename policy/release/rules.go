@@ -32,6 +32,7 @@ var rules = []rule{
 	{"an expedited release overtakes a patch rollout", mayOvertake, overtake},
 	{"a release supersedes a rollout that cannot continue", canSupersede, supersede},
 	{"a release continues after a failure has lapsed", mayRepeat, repeat},
+	{"a minor upgrade keeps its release while it can continue", keepsRelease, nothingNext},
 	{"a running rollout finishes first", isBusy, awaitRollout},
 	{"a release that qualifies starts", hasQualified, startOffer},
 	{"a cancelled release waits for a restart", isCancelled, awaitRestart},

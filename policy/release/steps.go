@@ -64,6 +64,9 @@ func (s *State) step(status StepStatus, now time.Time) Step {
 		return step
 	}
 	published := s.published(status.Minor)
+	if s.Policy.OnlyMinorUpgrade {
+		published = MinorPolicy{s}.withVersionToFinish(published)
+	}
 	step.Unpublished = len(published) == 0
 	step.Releases = s.candidateReleases(published, step.Last, status.Values, now)
 	step.Withdrawn = s.withdrawnRelease(status, step.Last)

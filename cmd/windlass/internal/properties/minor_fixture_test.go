@@ -39,6 +39,12 @@ func onBothKinds(t *testing.T, some []route, scenario func(*stagedFleet, minorKi
 // offerMinor publishes the next minor version to patch policies without waits.
 func (f *stagedFleet) offerMinor() {
 	f.editBoth(atOnce)
+	f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.CatchUp = &fleetv1.CatchUp{Behind: fleetv1.BehindUpgrade} })
+	if f.route != inPlace {
+		virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) {
+			c.Spec.Versions = []fleetv1.ListedVersion{{Version: virtual.InitialVersion}}
+		})
+	}
 	f.publish(nextMinor)
 	f.Run(catalogRead)
 }

@@ -167,6 +167,8 @@ func TestEachStopOfAPatchPolicyHoldsItsClustersInTheMinorUpgrade(t *testing.T) {
 		},
 		"closed": func(f *stagedFleet) func() {
 			f.weekly("production", f.Clock.Now().Add(2*longSoak), 12*time.Hour)
+			f.Run(time.Minute)
+			f.approveMinor() // An approval covers the calendars.
 			return func() {}
 		},
 		"missing": func(f *stagedFleet) func() {
@@ -201,5 +203,33 @@ func TestTheMinorUpgradeGoesFirstInACommonWindow(t *testing.T) {
 		f.await(6*time.Hour, nextMinor, "p1")
 		f.wantOnly(time.Hour, urgentPatch, "s2", "p2", "p3")
 		f.wantUntouchedBy(urgentPatch, "p1")
+	})
+}
+
+func TestAStagingClusterThatHasTheReleaseSoaksForASecondMinorPolicy(t *testing.T) {
+	onRoutes(t, routes[:2], func(f *stagedFleet) {
+		f.startMinor(linkedMinor)
+		f.removePolicy("minor-1-34")
+		f.StopHub()
+		f.createMinor("again", linkedMinor)
+		f.edit("again", func(s *fleetv1.RolloutPolicySpec) { s.Canaries.Names = []string{"mgmt/shop/p1"} })
+		f.StartHub()
+		f.wantOnly(longSoak, nextMinor, "s1")
+		f.wantOnly(time.Hour, nextMinor, "s1", "p1")
+	})
+}
+
+func TestARestartFinishesAClusterClassBeforeTheExpeditedRelease(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.stopMinorMidway(linkedMinor, func() { f.actOnMinor("cancel") })
+		f.publish(newerMinor)
+		f.Run(time.Minute)
+		f.want("expedite " + newerMinor + " --reason=CVE --timeout=1ms")
+		f.Run(time.Minute)
+		f.actOnMinor("restart")
+		f.wantOnly(2*longSoak, newerMinor, "s1")
+		f.approveMinor()
+		f.wantOnly(2*longSoak, newerMinor, f.clusters...)
+		f.wantUntouchedBy(nextMinor, "s2", "p1", "p2", "p3")
 	})
 }

@@ -17,14 +17,17 @@ func TestACancelledMinorUpgradeStaysUnfinishedUntilItsRestart(t *testing.T) {
 		upgraded, want := f.nodesOnNextMinor(), nextMinor
 		f.publish(urgentPatch)
 		if kind == linkedMinor {
-			want = newerMinor
-			f.publish(want)
+			f.publish(newerMinor)
+			if f.route == inPlace { // With a ClusterClass, it has to finish its version.
+				want = newerMinor
+			}
 		}
 		f.wantOnly(3*time.Hour, urgentPatch, "s2", "p1", "p2", "p3")
 		f.require(upgraded < 5 && f.nodesOnNextMinor() == upgraded, "the upgrade has continued")
 		f.wantRollouts("staging", urgentPatch)
 		f.wantRollouts("minor-1-34", nextMinor)
 
+		f.weekly("staging", f.Clock.Now(), 12*time.Hour)
 		f.actOnMinor("restart")
 		f.await(2*longSoak, want, "s1")
 		f.Run(10 * time.Minute)
@@ -104,7 +107,10 @@ func TestAHealthyMinorUpgradeStartsNoOtherRolloutAndMayBeKept(t *testing.T) {
 func TestAMinorUpgradeWaitsForTheSoakOfAPatch(t *testing.T) {
 	onBothKinds(t, routes, func(f *stagedFleet, kind minorKind) {
 		f.offerMinor()
-		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Canaries.SoakDuration.Duration = stagedSoak })
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
+			s.Canaries.SoakDuration.Duration = stagedSoak
+			s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.Soak}}
+		})
 		f.publish(urgentPatch)
 		f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"s1", urgentPatch}].IsZero() })
 		f.createMinor("minor-1-34", kind)
