@@ -216,8 +216,26 @@ func TestMinorActionAfterACancellation(t *testing.T) {
 	})
 }
 
+func TestMinorActionRestartsWithTheReleaseAfterABlockedOne(t *testing.T) {
+	withOnCall(t, routes[:1], func(u onCall) {
+		u.start()
+		u.awaitStart("s1")
+		u.want("cancel minor-1-34 --reason=doubt")
+		u.want("catalog block upstream " + nextMinor)
+		u.expect(time.Hour, "MinorUpgradeUnfinished: versions annotate")
+		u.publish("v1.34.3")
+		u.take(u.expect(2*time.Hour, "MinorUpgradeUnfinished: restart annotate")["restart"])
+		u.await(time.Hour, "v1.34.3", "s1")
+	})
+}
+
 func TestMinorActionAfterThePolicyIsDeleted(t *testing.T) {
 	for name, resolve := range map[string]func(onCall, map[string]advice.Step){
+		"accepted": func(u onCall, steps map[string]advice.Step) {
+			u.take(steps["annotate"])
+			u.expect(5 * time.Minute)
+			u.wantOnly(time.Hour, nextMinor, "s1")
+		},
 		"drafted with the same name": func(u onCall, _ map[string]advice.Step) {
 			u.applyDraft(advice.Step{Verb: "policy new --minor v1.34"})
 			u.take(u.expect(5*time.Minute, "MinorUpgradeUnfinished: restart annotate")["restart"])
