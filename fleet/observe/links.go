@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -137,6 +138,12 @@ func RestartTargetAt(s Series, last fleetv1.Target, now time.Time) (target fleet
 		}
 	}
 	return s.RestartTarget(last)
+}
+
+// AsksForFix reports whether a policy with patchedBy would install a version only after a user has named the release with an expedited fix.
+func AsksForFix(s Series, v string) bool {
+	state := s.state()
+	return release.MinorPolicy{State: state}.LacksFix(state.Target(v)).Reason == policy.ReasonFixNotNamed
 }
 
 // Fixes returns status.fixes of a policy after some of its Expedite actions.

@@ -60,6 +60,9 @@ func (o *otherPolicies) apply(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc 
 	if stage := o.stageOf(wc); stage != nil {
 		c.Others.Stage = stage.Name
 		c.Others.StagePaused = stage.Spec.Paused
+		if c.Phase == policy.Deferred && c.Reason == policy.ReasonProposalWithdrawn && c.Settled { // It keeps its place in its wave.
+			c.Phase = policy.Pending
+		}
 		if after := value(stage.Spec.Target.Follow).After; o.unpassed[after] {
 			c.Others.AwaitedStage = after
 		}

@@ -37,6 +37,8 @@ func WhyByChannel(t Target, w *Workload) string {
 		return "no revisions were read from the Nodes, which requires workload access and a recent snap"
 	case t.Version != "" && !lists.Every(withoutUnreported(controlPlane.Kubelets), keepsMinor):
 		return "the minor version changes"
+	case t.Version != "" && t.Plan.MinorUpgrade && version.LaterMinor(t.Version, OldestKubelet(w.Groups)):
+		return "the minor version of its workers changes"
 	}
 	return ""
 }

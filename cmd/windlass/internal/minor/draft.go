@@ -199,7 +199,7 @@ func (d *drafter) addSteps(p *fleetv1.RolloutPolicy, f *fleet, waves []*wave) {
 		d.addStep("Publish its node images",
 			hint.ForHub("windlass catalog add", d.HubFlags)+" "+p.Spec.Target.Catalog()+" "+v+" --value "+strings.Join(names, "=… --value ")+"=…"+" -n "+d.Namespace)
 	}
-	if fix := lastFixes(patchPolicies(series), d.Version); fix.isUnnamed() && !d.isFixed() {
+	if fix := lastFixes(patchPolicies(series), d.Version); !d.isFixed() && observe.AsksForFix(series, cmp.Or(v, d.Version)) {
 		d.addStep(versionOf(fix.patch)+" was expedited, so no cluster starts until you name a release of "+d.Version+" that has its fix",
 			hint.ForHub("windlass expedite", d.HubFlags)+" "+cmp.Or(v, d.Version+".…")+` --reason="…"`+" -n "+d.Namespace)
 	}

@@ -186,7 +186,7 @@ func TestCommandsNameAFixedMinorUpgradeThatIgnoresAFixOrABlock(t *testing.T) {
 }
 
 func TestANewDraftAdoptsTheLastUnfinishedCluster(t *testing.T) {
-	for r, corrected := range map[route]string{withImages: nextMinor, inPlace: "v1.34.3"} {
+	for _, r := range []route{withImages, inPlace} {
 		onRoute(t, r, func(f *stagedFleet) {
 			f.startDraft("v1.34 --except team=s2 --except team=p2 --except team=p3")
 			f.want("approve minor-1-34 --all --reason=ok", "Approved")
@@ -197,15 +197,10 @@ func TestANewDraftAdoptsTheLastUnfinishedCluster(t *testing.T) {
 			f.Delete(&fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "minor-1-34"}})
 			f.Run(time.Hour)
 			f.drafted("v1.34 --except team=p1", "p1 gets no patches")
-			f.startDraft("v1.34 --except team!=p1", comment("has not finished the upgrade of mgmt/shop/p1"), "- mgmt/shop/p1 soakDuration: 24h approval:")
-			if r == inPlace {
-				f.offer(corrected)
-			} else {
-				f.publishImage(corrected, "ami-corrected", virtual.Image{})
-			}
-			f.wantOnly(time.Hour, corrected, "s1")
-			f.want("approve minor-1-34 --all --reason=ok", "Wave canaries.*Approved")
-			f.wantOnly(time.Hour, corrected, "s1", "p1")
+			f.startDraft("v1.34 again --except team=s2 --except team=p2 --except team=p3", comment("has not finished the upgrade of mgmt/shop/p1"), "- mgmt/shop/p1 soakDuration: 24h approval:")
+			f.wantOnly(time.Hour, nextMinor, "s1")
+			f.want("approve again --all --reason=ok", "Wave canaries.*Approved")
+			f.wantOnly(time.Hour, nextMinor, "s1", "p1")
 		})
 	}
 }

@@ -149,3 +149,21 @@ func TestAPatchEndsWhenAMinorUpgradeTakesItsLastClusters(t *testing.T) {
 		f.want("status", "^No action required", "!ROLLOUTS")
 	})
 }
+
+func TestARestartFinishesTheWorkersInTheirNextWindowWithAQualifiedRelease(t *testing.T) {
+	onRoutes(t, routes, func(f *stagedFleet) {
+		f.offerMinor()
+		f.createMinor("minor-1-34", linkedMinor)
+		f.RunUntil(time.Hour, func() bool { return !f.started[[2]string{"s1", nextMinor}].IsZero() && len(f.Git.Branches()) == 0 })
+		f.actOnMinor("cancel")
+		f.wantOnly(time.Hour, nextMinor)
+		f.weekly("staging", f.Clock.Now().Add(2*time.Hour), 12*time.Hour)
+		f.actOnMinor("restart")
+		want := nextMinor
+		if f.route == inPlace {
+			want = newerMinor
+			f.publish(want)
+		}
+		f.wantOnly(3*time.Hour, want, "s1")
+	})
+}
