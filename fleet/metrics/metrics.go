@@ -207,6 +207,11 @@ func (s *series) required(f *hubstate.State, now time.Time) {
 	counts, rollouts := map[[4]string]int{}, map[[4]string]bool{}
 	for _, item := range advice.Required(f, now) {
 		counts[[4]string{item.Namespace, item.Kind, item.Policy, item.Reason}]++
+		if item.Reason == "EndOfLife" { // Its policies share one item, and alerts may select any of them.
+			for _, name := range item.OtherPolicies {
+				counts[[4]string{item.Namespace, item.Kind, name, item.Reason}]++
+			}
+		}
 		if item.Kind == "Rollout" && f.Rollout(item.Namespace, item.Name).Status.EndedAt == nil {
 			rollouts[[4]string{item.Namespace, item.Policy, item.Name, item.Reason}] = true
 		}
