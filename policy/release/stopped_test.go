@@ -14,7 +14,7 @@ import (
 
 func TestOnlyAUserStopOfSingleClustersGivesWayToANewerRelease(t *testing.T) {
 	want := map[string]string{
-		policy.ReasonPaused:                     "",
+		policy.ReasonPaused: "", "PatchPolicyPaused": "",
 		policy.ReasonFrozen:                     "",
 		policy.ReasonAwaitingApproval:           "",
 		policy.ReasonApprovalRejected:           "",

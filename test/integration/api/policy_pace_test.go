@@ -34,6 +34,9 @@ var _ = DescribeTable("the pace of a RolloutPolicy is refused with the field and
 	Entry("an unknown rollback", `{rollback: Always, recovery: Automatic}`, "spec.rollback", `"Never", "Images", "Patches"`),
 	Entry("calendars and anyTime", `calendars: [eu-nights]`, "spec.calendars", "cannot be combined with anyTime"),
 	Entry("calendarsByCluster and anyTime", `calendarsByCluster: [eu]`, "spec.calendarsByCluster", "cannot be combined with anyTime"),
+	Entry("patchedBy with a fixed version", `{patchedBy: [production], anyTime: null}`, "spec.patchedBy", "requires target.follow with upTo"),
+	Entry("patchedBy and anyTime", `{patchedBy: [production], target: {channel: "${minor}-classic/stable", version: null, minorUpgrade: Allow, follow: {catalog: snap, upTo: v1.36}}}`,
+		"spec.anyTime", "cannot be combined with patchedBy"),
 	Entry("an empty calendarsByCluster", `{calendarsByCluster: [], anyTime: null}`, "spec.calendarsByCluster", "must not be empty"),
 	Entry("an invalid calendar name", `{calendars: [EU nights], anyTime: null}`, "spec.calendars[0]",
 		"each must be the name of a MaintenanceCalendar, for example eu-nights"),
@@ -101,6 +104,7 @@ var _ = DescribeTable("the pace of a RolloutPolicy is accepted", func(ctx SpecCo
 	Expect(dryRunCreate(ctx, strict, object("RolloutPolicy", minimalPolicy, change))).To(Succeed())
 },
 	Entry("of a calendar", `{calendars: [eu-nights], anyTime: null}`),
+	Entry("of a minor upgrade", `{patchedBy: [production], anyTime: null, clusters: null, target: {channel: "${minor}-classic/stable", version: null, minorUpgrade: Allow, follow: {catalog: snap, upTo: v1.36}}}`),
 	Entry("of regional calendars beside a common one", `{calendarsByCluster: [eu, us], calendars: [holidays], anyTime: null}`),
 	Entry("of calendars that must all be open", `{calendars: [eu-nights, no-quarter-ends.eu], anyTime: null}`),
 	Entry("with every gate of a wave",
