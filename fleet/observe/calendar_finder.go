@@ -25,8 +25,8 @@ type calendarFinder struct {
 	selecting []selectingCalendar
 	// stageOf returns the policy in patchedBy whose calendars a cluster keeps.
 	stageOf func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
-	// needsStage is false while patchedBy is invalid. The rollout is then paused, and must not defer its clusters past their waves.
-	needsStage bool
+	// stages is empty while patchedBy is invalid. The rollout is then paused, and must not defer its clusters past their waves.
+	stages []patchPolicy
 	// all are the calendars that apply to at least one cluster, by key.
 	all map[string]policy.Calendar
 	// shared are the lists of keys that were returned, so that clusters with the same calendars share one list.
@@ -47,10 +47,7 @@ func newCalendarFinder(h *Hub) *calendarFinder {
 	if h.Policy == nil {
 		return x // The rollout is cancelled.
 	}
-	if hasPatchPolicies(h.Policy) {
-		_, err := newMatcher(&h.Policy.Spec, h.Policies)
-		x.needsStage = err == nil
-	}
+	x.stages, _ = patchPoliciesOf(&h.Policy.Spec, h.Policies)
 	x.namedByPolicy = h.Policy.Spec.Calendars
 	x.byCluster = h.Policy.Spec.CalendarsByCluster
 	if len(x.namedByPolicy)+len(x.byCluster) == 0 && !value(h.Policy.Spec.AnyTime) && !hasPatchPolicies(h.Policy) {
@@ -83,6 +80,9 @@ func (x *calendarFinder) of(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 	}
 	if wc == nil { // Its labels are unknown.
 		names = append(names, x.byCluster...)
+		for _, p := range x.stages {
+			names = slices.Concat(names, p.Spec.Calendars, p.Spec.CalendarsByCluster)
+		}
 	}
 	if len(names) == 0 {
 		return nil
@@ -116,7 +116,7 @@ func (x *calendarFinder) whyNone(stage *fleetv1.RolloutPolicy, selecting []strin
 		return WhyNoCalendar(x.hub.Policy, x.hub.Calendars)
 	case stage != nil && !covers(stage.Spec.CalendarsByCluster, selecting):
 		return WhyNoCalendar(stage, x.hub.Calendars)
-	case stage == nil && x.needsStage:
+	case stage == nil && len(x.stages) > 0:
 		return "no policy of patchedBy selects it any more, so it has no maintenance window"
 	}
 	return ""

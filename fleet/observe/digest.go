@@ -42,6 +42,7 @@ func Settings(h Hub, f policy.Fleet) plan.Settings {
 	spec := &h.Policy.Spec
 	s.AnyTime, s.Priority = value(spec.AnyTime) && len(spec.Calendars) == 0, int(value(spec.Priority))
 	s.ByCluster = slices.Sorted(slices.Values(spec.CalendarsByCluster))
+	s.PatchedBy = spec.PatchedBy
 	s.Calendars, s.Checks = calendarSettings(h, f), checkSettings(h)
 	if f.Trials.Enabled && !f.HasCanaries && !value(h.Rollout.Status.Plan).Migrated {
 		s.Trials = &plan.TrialSettings{Soak: f.Expedite.Shorten(f.Trials.Soak), Approvals: f.Trials.Approvals}

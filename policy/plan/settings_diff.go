@@ -114,8 +114,11 @@ func (d *settingsDiff) limits() {
 
 // calendars reports calendars that were removed, narrowed or edited in any way. An added or invalid calendar only restricts the rollout.
 func (d *settingsDiff) calendars() {
-	unspecified := func(c canonical) bool { return !c.AnyTime && !hasPolicyCalendar(c.Calendars) && len(c.ByCluster) == 0 }
+	unspecified := func(c canonical) bool {
+		return !c.AnyTime && !hasPolicyCalendar(c.Calendars) && len(c.ByCluster)+len(c.PatchedBy) == 0
+	}
 	d.addIf(unspecified(d.was) || unspecified(d.is), "neither calendars nor anyTime is set")
+	d.addIf(!slices.Equal(d.was.PatchedBy, d.is.PatchedBy), "patchedBy was changed")
 	if len(d.was.ByCluster) > 0 { // Either change opens clusters that had no calendar.
 		d.addIf(len(d.is.ByCluster) == 0, "calendarsByCluster was removed")
 		for _, name := range d.is.ByCluster {

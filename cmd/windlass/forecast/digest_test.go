@@ -23,7 +23,7 @@ const approvedSpec = `{target: {channel: 1.33-classic/stable, version: v1.33.9},
 
 // digestEdits has a value for each field of a policy that changes its digest.
 var digestEdits = map[string]string{
-	"anyTime": "false", "calendarsByCluster": "[eu]", "calendars": "[nights]", "failureBudget": "Reserved", "priority": "5",
+	"anyTime": "false", "calendarsByCluster": "[eu]", "calendars": "[nights]", "failureBudget": "Reserved", "priority": "5", "patchedBy": "[patches]",
 	"canaries.approval.count": "1", "canaries.deadline": "1h", "canaries.soakDuration": "1h",
 	"catchUp.until": "1h", "change.requestedBy": "someone", "deferral.max": "1h",
 	"checks[].at": "Soak", "checks[].name": "b", "checks[].waves": "[rest]", "limits[].max": "2", "limits[].perLabel": "zone",
@@ -85,8 +85,12 @@ func digestWith(t *testing.T, edit string) string {
 			t.Fatal(err)
 		}
 	}
+	patches := objects.Policies[0].DeepCopy()
+	patches.Name = "patches"
+	patches.Spec.Clusters = spec.Clusters
+	objects.Policies = append(objects.Policies, patches)
 	objects.Policies[0].Spec = fleetv1.RolloutPolicySpec(spec)
-	r, err := forecast.New(objects, "", "", time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
+	r, err := forecast.New(objects, objects.Policies[0].Name, "", time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC))
 	if err != nil {
 		t.Fatalf("%s: %v", edit, err)
 	}

@@ -167,8 +167,6 @@ func TestEachStopOfAPatchPolicyHoldsItsClustersInTheMinorUpgrade(t *testing.T) {
 		},
 		"closed": func(f *stagedFleet) func() {
 			f.weekly("production", f.Clock.Now().Add(2*longSoak), 12*time.Hour)
-			f.Run(time.Minute)
-			f.approveMinor() // An approval covers the calendars.
 			return func() {}
 		},
 		"missing": func(f *stagedFleet) func() {
