@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package year_test
+
+import (
+	"slices"
+	"time"
+)
+
+// ledger is the test's own record of what people have published and decided. The judges read it instead of the hub's status.
+type ledger struct {
+	// releases are in the order of their publication.
+	releases []*release
+	// vulnerabilities counts those that have been fixed so far.
+	vulnerabilities int
+	stops           []*stop
+	causes          []*cause
+	// minor is the latest minor upgrade that the user has started.
+	minor minorUpgrade
+}
+
+type minorUpgrade struct {
+	policy string
+	to     int
+	// lasts ends when Windlass reports that it has finished.
+	lasts period
+}
+
+type stopKind string
+
+const (
+	freeze stopKind = "a Freeze"
+	// A deferral lets an upgrade finish that has started.
+	deferral stopKind = "a deferral"
+	// A cancellation stops only the minor upgrade.
+	cancellation stopKind = "a cancellation"
+)
+
+// stop is a period in which a person wants no upgrade.
+type stop struct {
+	period
+	kind stopKind
+	// cluster is nil if it covers the whole fleet.
+	cluster *cluster
+}
+
+func (s *stop) covers(c *cluster) bool { return s.cluster == nil || s.cluster == c }
+
+// isStopped reports whether a stop of one kind covers a cluster. With nil, it has to cover the whole fleet.
+func (l *ledger) isStopped(c *cluster, kind stopKind, at time.Time) bool {
+	return slices.ContainsFunc(l.stops, func(s *stop) bool { return s.kind == kind && s.covers(c) && s.contains(at) })
+}
+
+// period has not begun while from is zero, and has no end while until is zero.
+type period struct{ from, until time.Time }
+
+func (p period) contains(t time.Time) bool {
+	if p.from.IsZero() || t.Before(p.from) {
+		return false
+	}
+	return p.until.IsZero() || t.Before(p.until)
+}
+
+func (p period) length(now time.Time) time.Duration {
+	if p.until.IsZero() {
+		return now.Sub(p.from)
+	}
+	return p.until.Sub(p.from)
+}

@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package year_test lives through a year of a small fleet in virtual time, with the drafted policies and the real CLI. Scenarios try one
+// feature in a new fleet; here patches, minor upgrades, stops and failures meet in clusters that have a history.
+package year_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"runtime/debug"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/sample"
+)
+
+var (
+	seeds       = flag.Uint64("seeds", 3, "the number of years for each method")
+	showDetails = flag.Bool("details", false, "also log the output of each command, and the phases of each ClusterUpgrade")
+)
+
+// method is how the machines of a fleet get a release.
+type method string
+
+const (
+	inPlace    method = "in-place"
+	withImages method = "images"
+	withGit    method = "git"
+)
+
+// spec describes a year. It consists of terms of equal length, each with one minor upgrade.
+type spec struct {
+	method method
+	seed   uint64
+	terms  int
+	term   time.Duration
+	events []event
+	// endsEarly omits the patches after the first minor upgrade.
+	endsEarly bool
+}
+
+func TestAYear(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	for _, m := range []method{inPlace, withImages, withGit} {
+		for seed := uint64(1); seed <= *seeds; seed++ {
+			t.Run(fmt.Sprint(m, "/", seed), func(t *testing.T) {
+				live(t, spec{method: m, seed: seed, terms: 3, term: 122 * day, events: eventsOfAYear})
+			})
+		}
+	}
+}
+
+func TestAShortYear(t *testing.T) {
+	sample.SkipInSweeps(t)
+	live(t, spec{method: withImages, seed: 1, terms: 1, term: 17 * week, events: eachEventOnce})
+}
+
+func TestAnUndisturbedMinorUpgradeTakesThreeCommandsAndOneCall(t *testing.T) {
+	sample.SkipInSweeps(t)
+	y := live(t, spec{method: withImages, seed: 1, terms: 1, term: 9 * week})
+	if diff := cmp.Diff(map[string]int{"windlass policy new": 1, "kubectl apply": 1, "windlass approve": 1}, y.user.commands); diff != "" {
+		t.Errorf("commands (-want +got):\n%s", diff)
+	}
+	if diff := cmp.Diff(map[string]int{"AwaitingApproval": 1}, y.calls.byReason); diff != "" {
+		t.Errorf("calls (-want +got):\n%s", diff)
+	}
+}
+
+// The day of the revisions decides whether the windows of staging and production fit between two of them.
+func TestAMinorUpgradeInPlaceFinishesDespiteWeeklyRevisions(t *testing.T) {
+	sample.OnlyInSweeps(t)
+	for seed := range uint64(7) {
+		t.Run(releaseDay(seed).String(), func(t *testing.T) {
+			live(t, spec{method: inPlace, seed: seed, terms: 1, term: 13 * week, endsEarly: true})
+		})
+	}
+}
+
+// year connects the fleet with those who act on it and those who judge it.
+type year struct {
+	*fleet
+	spec   spec
+	random *rand.Rand
+	vendor *vendor
+	user   *user
+	judge  *judge
+	calls  *callJudge
+}
+
+// live runs a year before its judges.
+func live(t *testing.T, s spec) *year {
+	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
+	defer debug.SetGCPercent(debug.SetGCPercent(800)) // A year keeps little memory, and discards much.
+	f := newFleet(t, s.method)
+	y := &year{fleet: f, spec: s, random: rand.New(rand.NewPCG(s.seed, 0)), vendor: newVendor(f), judge: newJudge(f), calls: newCallJudge(f)}
+	y.user = newUser(f, y.vendor, s.seed)
+	y.user.setUp()
+	y.drawCalendar()
+	end := f.now().Add(time.Duration(s.terms) * s.term)
+	f.passUntil(func() bool {
+		isFinished := s.endsEarly && !f.minor.lasts.until.IsZero()
+		return isFinished || f.now().After(end)
+	}, y.visit)
+	y.judge.requireFinished(firstMinor + s.terms)
+	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
+	return y
+}
+
+// visit is called whenever the fleet is at rest.
+func (y *year) visit() {
+	y.judge.visit()
+	for _, item := range y.calls.poll() {
+		y.user.page(item)
+	}
+	y.user.watchMinorUpgrade()
+}
+
+func total(counts map[string]int) (sum int) {
+	for _, n := range counts {
+		sum += n
+	}
+	return sum
+}
