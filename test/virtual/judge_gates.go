@@ -158,6 +158,7 @@ func (h *history) judgeChange(holder claim) {
 	u.changed = true
 	u.changedAt = h.env.Clock.Now()
 	h.observeOverwrite(u)
+	h.observeDeparture(u)
 	h.judgeFirstChange(u, "is changed")
 }
 

@@ -69,6 +69,19 @@ func (h *history) continuesMinorUpgrade(u *seenUpgrade) string {
 	return fmt.Sprintf("policy %s has not finished its minor upgrade to %s", record.Policy, record.Version)
 }
 
+// observeDeparture ends the soak of another policy's patch when a minor upgrade changes its witness, as a revert does.
+func (h *history) observeDeparture(minor *seenUpgrade) {
+	if !minor.raisesMinor {
+		return
+	}
+	for _, patch := range h.upgrades {
+		isInstalled := patch.clusterUID == minor.clusterUID && patch.changed && patch.phase == fleetv1.UpgradeSucceeded
+		if isInstalled && patch.policy != minor.policy && h.isWitness(patch) && h.whyNotPassed(patch) != "" {
+			patch.revertedAt = earlier(patch.revertedAt, h.env.Clock.Now())
+		}
+	}
+}
+
 // patchPolicies returns the existing policies in the patchedBy of an upgrade, in that order.
 func (h *history) patchPolicies(u *seenUpgrade) (all []*fleetv1.RolloutPolicy) {
 	for _, name := range h.policyOf(u).PatchedBy {
