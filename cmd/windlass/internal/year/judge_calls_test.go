@@ -5,6 +5,7 @@ package year_test
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"time"
 
@@ -84,17 +85,20 @@ func subjectOf(item advice.Item) string {
 	return fmt.Sprintf("%s of %s %s", item.Reason, item.Kind, item.Name)
 }
 
-// poll returns the calls since the last one.
+// poll returns the required actions that are new since the last one.
 func (j *callJudge) poll() (calls []advice.Item) {
 	state, err := hubstate.Read(j.t.Context(), j.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
 	if err != nil {
 		j.t.Fatal(err)
 	}
 	listed := map[string]*cause{}
-	for _, item := range advice.Required(state, j.now()) {
+	items := advice.Required(state, j.now())
+	for _, item := range items {
 		x := j.listed[subjectOf(item)]
 		if x == nil {
-			x = j.judgeCall(item)
+			if x = j.continuedBy(item, items); x == nil {
+				x = j.judgeCall(item)
+			}
 			calls = append(calls, item)
 		}
 		if !x.until.IsZero() && j.Clock.Since(x.until) > time.Hour {
@@ -104,6 +108,20 @@ func (j *callJudge) poll() (calls []advice.Item) {
 	}
 	j.listed = listed
 	return calls
+}
+
+// continuedBy returns the cause of an action for a broken cluster that an item replaces without a gap, or nil. As in the seasons, that
+// is still the same call: its repair may await a merge, and then a window.
+func (j *callJudge) continuedBy(item advice.Item, all []advice.Item) *cause {
+	for subject, x := range j.listed {
+		isListed := slices.ContainsFunc(all, func(other advice.Item) bool { return subjectOf(other) == subject })
+		namesCluster := slices.ContainsFunc(item.Causes, func(c advice.Cause) bool { return path.Base(c.Cluster) == x.detail })
+		if x.kind == badRelease && namesCluster && !isListed {
+			delete(j.listed, subject)
+			return x
+		}
+	}
+	return nil
 }
 
 // judgeCall returns the cause of a call.

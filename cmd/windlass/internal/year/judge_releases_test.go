@@ -43,15 +43,7 @@ func (j *judge) losesFix(c *cluster, r *release) string {
 
 // isUnverified finds a release in production with which no staging cluster has soaked.
 func (j *judge) isUnverified(c *cluster, r *release) string {
-	if c.tier == staging || r.accepted {
-		return ""
-	}
-	soak := patchSoak
-	if !r.expedited.from.IsZero() {
-		soak = expeditedSoak
-	}
-	passes := func(s stay) bool { return s.release == r && !r.bad && s.length(j.now()) >= soak }
-	if slices.ContainsFunc(j.existing(staging), func(tester *cluster) bool { return slices.ContainsFunc(tester.stays, passes) }) {
+	if c.tier == staging || r.accepted || j.hasPassedIn(staging, r) {
 		return ""
 	}
 	isPatch := r.minor == c.oldest().minor
@@ -69,8 +61,21 @@ func (j *judge) lacksLongSoak(c *cluster, r *release) string {
 	passes := func(s stay) bool {
 		return s.release.minor == r.minor && !s.release.bad && s.length(j.now()) >= minorSoak
 	}
-	if slices.ContainsFunc(j.existing(staging), func(tester *cluster) bool { return slices.ContainsFunc(tester.stays, passes) }) {
+	if j.hasStayIn(staging, passes) {
 		return ""
 	}
 	return "is of a minor version that has not soaked in staging"
+}
+
+// hasPassedIn reports whether a cluster of a tier has been healthy with a release for the soak of a patch.
+func (j *judge) hasPassedIn(tier string, r *release) bool {
+	soak := patchSoak
+	if !r.expedited.from.IsZero() {
+		soak = expeditedSoak
+	}
+	return j.hasStayIn(tier, func(s stay) bool { return s.release == r && !r.bad && s.length(j.now()) >= soak })
+}
+
+func (j *judge) hasStayIn(tier string, matches func(stay) bool) bool {
+	return slices.ContainsFunc(j.clusters, func(c *cluster) bool { return c.tier == tier && slices.ContainsFunc(c.stays, matches) })
 }

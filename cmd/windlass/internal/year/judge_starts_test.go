@@ -20,7 +20,9 @@ type start struct {
 	raisesMinor bool
 }
 
-var startRules = []func(*judge, start) string{(*judge).ignoresStop, (*judge).ignoresWindow, (*judge).bypassesMinorPolicy, (*judge).lacksApproval}
+var startRules = []func(*judge, start) string{
+	(*judge).ignoresStop, (*judge).ignoresWindow, (*judge).bypassesMinorPolicy, (*judge).lacksApproval, (*judge).interruptsSoak,
+}
 
 // forbidsStart implements virtual.Judge.Closed.
 func (j *judge) forbidsStart(of virtual.Start) string {
@@ -54,7 +56,7 @@ func (j *judge) ignoresWindow(s start) string {
 		applies := r.version() == s.Version || finishes
 		return applies && r.bypassesWindows && r.expedited.contains(j.now()) && !s.raisesMinor
 	}
-	if s.Proposal || j.isOpen(s.cluster, j.now()) || slices.ContainsFunc(j.releases, bypasses) {
+	if s.Proposal || slices.Contains(j.urgent, s.Rollout) || j.isOpen(s.cluster, j.now()) || slices.ContainsFunc(j.releases, bypasses) {
 		return ""
 	}
 	return "the window of " + s.cluster.region + " is closed"
@@ -73,4 +75,15 @@ func (j *judge) lacksApproval(s start) string {
 		return ""
 	}
 	return "nobody has approved rollout " + s.Rollout
+}
+
+// interruptsSoak finds a minor upgrade that takes the cluster in which its tier is trying a patch.
+func (j *judge) interruptsSoak(s start) string {
+	c := s.cluster
+	last := c.lastStay()
+	isPatched := len(c.stays) > 1 && last.until.IsZero()
+	if !s.raisesMinor || !isPatched || last.release.bad || j.hasPassedIn(c.tier, last.release) {
+		return ""
+	}
+	return "it soaks with " + last.release.String()
 }

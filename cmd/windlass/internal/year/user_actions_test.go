@@ -41,7 +41,9 @@ func (u *user) respond(item advice.Item) {
 		// It restarts the upgrade when its doubts are resolved.
 	case unnamedFix.explains(item):
 		u.expedite([]*release{u.vendor.latest[u.minor.to-firstMinor]})
-	case badRelease.explains(item):
+	case item.Reason == "ReviewTimedOut":
+		// The reviewers merge each pull request within hours.
+	case badRelease.explains(item) && !slices.ContainsFunc(item.Steps, startsRepair):
 		for _, c := range u.existing(staging, production) {
 			if r := c.newest(); r.bad {
 				u.schedule(day, func() { u.vendor.correct(r) })
@@ -63,6 +65,8 @@ func (u *user) respond(item advice.Item) {
 	}
 }
 
+func startsRepair(step advice.Step) bool { return step.Verb == "upgrade-now" }
+
 func (u *user) take(step advice.Step) {
 	args := step.Words()[1:]
 	if strings.HasSuffix(step.Command("", ""), `--reason="…"`) {
@@ -71,6 +75,9 @@ func (u *user) take(step advice.Step) {
 	if step.Verb == "approve" { // The author of a policy cannot approve it.
 		defer func(author string) { u.User = author }(u.User)
 		u.User = "approver@example.com"
+	}
+	if startsRepair(step) {
+		u.urgent = append(u.urgent, step.Args[0])
 	}
 	switch step.Tool {
 	case "":

@@ -24,8 +24,6 @@ type user struct {
 	random *rand.Rand
 	// keepsPolicies means that it does not delete the policy of a finished minor upgrade.
 	keepsPolicies bool
-	// lastFixed is the highest minor version in its last windlass expedite.
-	lastFixed int
 }
 
 func newUser(f *fleet, v *vendor, seed uint64) *user {
@@ -59,7 +57,6 @@ func (u *user) startMinorUpgrade(minor int) {
 	u.apply(drafted)
 	u.minor = minorUpgrade{policy: drafted.Policies[0].Name, to: minor, lasts: period{from: u.now()}}
 	u.addApprovalCause("the minor upgrade has started")
-	u.expectUnnamedFix()
 	if u.method == inPlace {
 		u.addCause(narrowWindows, "")
 	}
@@ -118,16 +115,11 @@ func (u *user) expedite(fixes []*release, flags ...string) {
 		r.bypassesWindows = slices.Contains(flags, bypassWindows)
 	}
 	u.endCauses(unnamedFix, "")
-	u.lastFixed = fixes[len(fixes)-1].minor
-	u.expectUnnamedFix()
-	u.addApprovalCause("a fix is expedited")
-	u.windlass("expedite", slices.Concat(versions, flags, []string{"--reason=CVE"})...)
-}
-
-func (u *user) expectUnnamedFix() {
-	if u.lastFixed == u.minor.to-1 {
+	if fixes[len(fixes)-1].minor < u.minor.to {
 		u.addCause(unnamedFix, "")
 	}
+	u.addApprovalCause("a fix is expedited")
+	u.windlass("expedite", slices.Concat(versions, flags, []string{"--reason=CVE"})...)
 }
 
 // freeze follows docs/tasks/pause-or-exempt.md. Without a cluster, it stops the whole fleet.
