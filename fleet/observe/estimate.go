@@ -149,6 +149,12 @@ func NextGroup(h Hub, cu *fleetv1.ClusterUpgrade) (role fleetv1.OwnerRole, pool 
 	if left := (workEstimator{fitCache: map[[2]string]bool{}}).unfinishedGroups(cu, wc); len(left) > 0 {
 		return left[0].role, left[0].pool
 	}
+	// A pool that was held before it deleted its last old machine has all its new ones, but needs a deadline to be released.
+	for _, o := range cu.Status.Owners {
+		if o.Hold != nil && o.Kind != capi.MachinePoolKind {
+			return o.Role, ""
+		}
+	}
 	return "", ""
 }
 

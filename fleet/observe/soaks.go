@@ -91,10 +91,18 @@ func (s clusterSoak) isOwed() bool {
 		return false
 	}
 	wave, length := s.wave()
-	hasPassed := wave.PromotedAt != nil || time.Duration(value(wave.Soak).ElapsedSeconds)*time.Second >= length
+	hasPassed := wave.PromotedAt != nil || s.precedesStartedWave() || time.Duration(value(wave.Soak).ElapsedSeconds)*time.Second >= length
 	wasLast := wave.Pending+wave.Active == 0 && s.rollout.Status.Phase != fleetv1.RolloutCompletedWithFailures
 	if s.isLong() && wasLast && !hasPassed {
 		return true
 	}
 	return s.isOpenTrial()
+}
+
+// precedesStartedWave reports whether a later wave has started since the cluster's success. The stored clock of its soak stops then,
+// possibly before it shows the full length.
+func (s clusterSoak) precedesStartedWave() bool {
+	waves := s.rollout.Status.Waves
+	own := slices.IndexFunc(waves, func(w fleetv1.WaveStatus) bool { return w.Name == s.upgrade.Spec.Wave })
+	return own >= 0 && slices.ContainsFunc(waves[own+1:], func(w fleetv1.WaveStatus) bool { return s.upgrade.Status.EndedAt.Before(w.StartedAt) })
 }
