@@ -194,6 +194,9 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 		return true
 	case !s.Recovers || !s.Trials.Enabled || s.Trials.CheckMissing:
 		return false
+	case w.allMatch(func(c *Cluster) bool { return c.Phase == Removed && !c.Changed }):
+		// With patchedBy, the canary of production has a wave of its own. Its deletion stops a minor upgrade no more than a patch.
+		return s.findCluster(func(c *Cluster) bool { return c.Others.Stage != "" }) != nil
 	}
 	return w.deferred > 0 && s.findCluster(s.isAvailable) != nil
 }

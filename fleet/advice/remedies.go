@@ -183,7 +183,14 @@ func unpausePolicy(when, name string) []Step {
 	return kubectl(when, "patch", []string{"rp", name}, "--type=merge", "-p", `{"spec":{"paused":false}}`)
 }
 
+// cancelForNext gives up a release. With patchedBy, a cancellation would stop the minor upgrade until its restart.
 func cancelForNext(s subject) []Step {
+	if p := s.ownPolicy(); hasPatchPolicies(p) {
+		if p.RecoversAutomatically() {
+			return []Step{{When: "wait for the next release, with which it continues by itself. See the releases", Verb: "versions", ReadOnly: true}}
+		}
+		return act("cancel it, and restart it once the next release has qualified", "cancel")(s)
+	}
 	return stepsIf(s.follow().Catalog != "", act("cancel it, and the policy continues with the next release", "cancel")(s)...)
 }
 

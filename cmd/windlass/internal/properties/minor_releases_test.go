@@ -20,6 +20,7 @@ func TestNoFurtherClusterGetsABlockedMinorRelease(t *testing.T) {
 		f.approveMinor()
 		f.want("catalog block upstream " + nextMinor)
 		f.wantOnly(2*longSoak, nextMinor, "s1")
+		f.want("status", "Wait for the next release", "!Cancel it, and")
 		f.publish(newerMinor)
 		f.wantOnly(2*longSoak, newerMinor, "s1")
 		f.approveMinor()
@@ -229,5 +230,17 @@ func TestARestartFinishesAClusterClassBeforeTheExpeditedRelease(t *testing.T) {
 		f.approveMinor()
 		f.wantOnly(2*longSoak, newerMinor, f.clusters...)
 		f.wantUntouchedBy(nextMinor, "s2", "p1", "p2", "p3")
+	})
+}
+
+func TestAMinorUpgradeContinuesWithoutTheDeletedCanaryOfProduction(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.startMinor(linkedMinor)
+		f.RemoveCluster(mgmt, "p1")
+		f.clusters = []string{"s1", "s2", "p2", "p3"}
+		f.wantOnly(longSoak+10*time.Minute, nextMinor, "s1")
+		f.want("status", "^1 action required", "AwaitingApproval")
+		f.want("approve minor-1-34 --all --reason=ok")
+		f.wantOnly(time.Hour, nextMinor, f.clusters...)
 	})
 }

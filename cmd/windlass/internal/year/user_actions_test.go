@@ -41,6 +41,7 @@ func (u *user) respond(item advice.Item) {
 		// It restarts the upgrade when its doubts are resolved.
 	case unnamedFix.explains(item):
 		u.expedite([]*release{u.vendor.latest[u.minor.to-firstMinor]})
+	case len(item.Steps) > 0 && strings.HasPrefix(item.Steps[0].When, "Wait "):
 	case item.Reason == "ReviewTimedOut":
 		// The reviewers merge each pull request within hours.
 	case badRelease.explains(item) && !slices.ContainsFunc(item.Steps, startsRepair):
