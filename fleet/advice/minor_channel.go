@@ -50,11 +50,15 @@ func newChannelRace(m *minorPolicy, waiting []*fleetv1.WorkloadCluster, since ti
 	times = slices.DeleteFunc(times, func(t time.Time) bool { return !t.After(since) })
 	// The architectures of one release arrive one by one.
 	times = slices.CompactFunc(times, func(a, b time.Time) bool { return a.Sub(b).Abs() < stageTime })
-	if len(times) <= maxIdleSuccessors {
+	needed := maxIdleSuccessors + 1
+	if len(m.lostSuccessors(since)) >= maxIdleSuccessors { // The revision of the first one may be from before the end of a Freeze.
+		needed = maxIdleSuccessors
+	}
+	if len(times) < needed {
 		return nil
 	}
 	r := &channelRace{minorPolicy: m, waiting: waiting, moves: len(times)}
-	for i := len(times) - maxIdleSuccessors; i < len(times); i++ {
+	for i := max(1, len(times)-maxIdleSuccessors); i < len(times); i++ {
 		if times[i].Sub(times[i-1]) >= r.replaced.Sub(r.published) {
 			r.published = times[i-1]
 			r.replaced = times[i]
