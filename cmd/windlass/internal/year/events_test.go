@@ -144,7 +144,12 @@ func (y *year) cancelInACluster() {
 // requireReviews makes the hub propose its commits. Reviewers merge them within hours, except during a Freeze.
 func (y *year) requireReviews() {
 	virtual.Edit(y.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
-	y.Git.OnProposal = y.review
+	y.Git.OnProposal = func(b virtual.GitBranch) {
+		if y.cluster(b.Cluster).broken {
+			y.addCause(proposedRepair, b.Cluster)
+		}
+		y.review(b)
+	}
 }
 
 func (y *year) review(b virtual.GitBranch) {
@@ -157,6 +162,10 @@ func (y *year) review(b virtual.GitBranch) {
 			return
 		}
 		y.note("%s is merged", b.Name)
+		y.endCauses(proposedRepair, b.Cluster)
+		if c := y.cluster(b.Cluster); c.broken && !y.isOpen(c, y.now()) {
+			y.addCause(heldRepair, c.name)
+		}
 		if err := y.MergeAndDelete(b.Name, virtual.Squash); err != nil {
 			y.fail("%v", err)
 		}

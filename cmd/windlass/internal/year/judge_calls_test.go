@@ -5,7 +5,6 @@ package year_test
 
 import (
 	"fmt"
-	"path"
 	"slices"
 	"time"
 
@@ -22,6 +21,8 @@ const (
 	newRollout        causeKind = "a Rollout of the minor upgrade"
 	unfinishedCluster causeKind = "a cancellation in the middle of a cluster"
 	badRelease        causeKind = "a bad release in a cluster"
+	proposedRepair    causeKind = "a pull request that repairs a cluster"
+	heldRepair        causeKind = "a merged repair whose workers await their window"
 	unnamedFix        causeKind = "a fix without a release of the next minor version"
 	blockedRelease    causeKind = "a block"
 	narrowWindows     causeKind = "windows that do not fit between two revisions"
@@ -32,6 +33,8 @@ var reasonsOf = map[causeKind][]string{
 	newRollout:        {"AwaitingApproval"},
 	unfinishedCluster: {"MinorUpgradeUnfinished"},
 	badRelease:        {"CanaryFailed", "CheckFailed", "ClusterBroken", "VersionSuspended"},
+	proposedRepair:    {"ReviewTimedOut"},
+	heldRepair:        {"ClusterBroken"},
 	unnamedFix:        {"FixNotNamed"},
 	blockedRelease:    {"VersionBlocked"},
 	narrowWindows:     {"MinorUpgradeStalled"},
@@ -92,13 +95,10 @@ func (j *callJudge) poll() (calls []advice.Item) {
 		j.t.Fatal(err)
 	}
 	listed := map[string]*cause{}
-	items := advice.Required(state, j.now())
-	for _, item := range items {
+	for _, item := range advice.Required(state, j.now()) {
 		x := j.listed[subjectOf(item)]
 		if x == nil {
-			if x = j.continuedBy(item, items); x == nil {
-				x = j.judgeCall(item)
-			}
+			x = j.judgeCall(item)
 			calls = append(calls, item)
 		}
 		if !x.until.IsZero() && j.Clock.Since(x.until) > time.Hour {
@@ -108,20 +108,6 @@ func (j *callJudge) poll() (calls []advice.Item) {
 	}
 	j.listed = listed
 	return calls
-}
-
-// continuedBy returns the cause of an action for a broken cluster that an item replaces without a gap, or nil. As in the seasons, that
-// is still the same call: its repair may await a merge, and then a window.
-func (j *callJudge) continuedBy(item advice.Item, all []advice.Item) *cause {
-	for subject, x := range j.listed {
-		isListed := slices.ContainsFunc(all, func(other advice.Item) bool { return subjectOf(other) == subject })
-		namesCluster := slices.ContainsFunc(item.Causes, func(c advice.Cause) bool { return path.Base(c.Cluster) == x.detail })
-		if x.kind == badRelease && namesCluster && !isListed {
-			delete(j.listed, subject)
-			return x
-		}
-	}
-	return nil
 }
 
 // judgeCall returns the cause of a call.
