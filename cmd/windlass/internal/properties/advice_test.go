@@ -123,7 +123,8 @@ func (f *randomFleet) checkDashboard(items []advice.Item) {
 	for _, item := range items {
 		agrees = agrees && strings.Contains(page, item.What)
 		for _, step := range item.Steps {
-			if strings.HasPrefix(step.Verb, "catalog ") { // A button records a reason, which a catalog does not store.
+			// A button records a reason, which a catalog does not store. Only the CLI expedites.
+			if strings.HasPrefix(step.Verb, "catalog ") || step.Verb == "expedite" {
 				agrees = agrees && strings.Contains(page, step.Command("", ""))
 			} else if isAction(step) {
 				agrees = agrees && strings.Contains(page, "/act?"+url.Values{"w": step.Words()}.Encode())
@@ -137,7 +138,8 @@ func (f *randomFleet) checkDashboard(items []advice.Item) {
 
 // isAction reports whether a step is a complete windlass command that changes the hub.
 func isAction(step advice.Step) bool {
-	return step.Tool == "" && !step.ReadOnly && !slices.Contains([]string{"register", "cleanup", "policy new", "catalog add"}, step.Verb)
+	hasPlaceholder := strings.Contains(strings.Join(step.Args, " "), "…")
+	return step.Tool == "" && !step.ReadOnly && !hasPlaceholder && !slices.Contains([]string{"register", "cleanup", "policy new", "catalog add"}, step.Verb)
 }
 
 // isCorrection reports whether a step replaces an image that has failed.
