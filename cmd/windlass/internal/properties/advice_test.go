@@ -71,10 +71,15 @@ func (f *randomFleet) checkAdvice() {
 		f.violates("disagreement", "(-status +metrics):\n%s", diff)
 	}
 	for _, ro := range f.unfinished() {
-		if ro.Status.Until == fleetv1.UntilAct && !slices.ContainsFunc(items, func(item advice.Item) bool { return item.Name == ro.Name }) {
+		if ro.Status.Until == fleetv1.UntilAct && !slices.ContainsFunc(items, func(item advice.Item) bool { return listsRollout(item, ro) }) {
 			f.violates("disagreement", "rollout %s requires action, and is not listed", ro.Name)
 		}
 	}
+}
+
+// listsRollout includes the item that a minor upgrade shares with its patch policy, because one cause stops both.
+func listsRollout(item advice.Item, ro *fleetv1.Rollout) bool {
+	return item.Name == ro.Name || slices.Contains(item.OtherPolicies, ro.Spec.Policy.Name)
 }
 
 // fleetOnly may list only the kinds of the fleet API.

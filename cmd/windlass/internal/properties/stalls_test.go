@@ -123,7 +123,7 @@ func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
 			if undo := f.rollbackOf(item.Name); undo != nil && undo.Rollout == ro.Name && waitsForVerdict(ro) {
 				return true
 			}
-			return item.Name == ro.Name || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout" || brokenCluster
+			return listsRollout(item, ro) || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout" || brokenCluster
 		})
 	})
 }
