@@ -14,7 +14,8 @@ import (
 
 func TestOnlyAUserStopOfSingleClustersGivesWayToANewerRelease(t *testing.T) {
 	want := map[string]string{
-		policy.ReasonPaused: "", "PatchPolicyPaused": "",
+		policy.ReasonPaused:                     "",
+		policy.ReasonPatchPolicyPaused:          "",
 		policy.ReasonFrozen:                     "",
 		policy.ReasonAwaitingApproval:           "",
 		policy.ReasonApprovalRejected:           "",
