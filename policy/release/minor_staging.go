@@ -125,7 +125,14 @@ func (m MinorPolicy) HasPassedIn(stage string, t Target) bool {
 		return true
 	}
 	passes := lists.Filter(s.Evidence(), func(e Entry) bool { return e.Evidence == policy.EvidencePassed && t.has(e.Artifact) })
-	return len(passes) > 0 && slices.ContainsFunc(s.Fleet.Upgrades(), func(u *Upgrade) bool {
+	if len(passes) == 0 {
+		return false
+	}
+	// The evidence outlasts the ClusterUpgrades, but names only the cluster that went first.
+	wentFirst := func(w *Workload) bool {
+		return l.Patches(w.ID) && slices.ContainsFunc(passes, func(e Entry) bool { return e.Cluster == w.Path })
+	}
+	return slices.ContainsFunc(s.Fleet.Workloads(), wentFirst) || slices.ContainsFunc(s.Fleet.Upgrades(), func(u *Upgrade) bool {
 		hasSoaked := u.succeeded() && !u.OwesSoak && s.rollout(u.Rollout) != nil && l.Patches(u.Cluster)
 		return hasSoaked && slices.ContainsFunc(passes, func(e Entry) bool { return e.Artifact == u.Artifact })
 	})
