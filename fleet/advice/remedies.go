@@ -198,6 +198,7 @@ func cancelForNext(s subject) []Step {
 func cancelForSuccessor(s subject) []Step {
 	switch ro, step := s.ownRollout(), s.ownStep(); {
 	case ro.Status.Phase != fleetv1.RolloutHalted, s.Catalog(s.namespace, s.catalogName()) == nil:
+	case hasPatchPolicies(s.ownPolicy()): // No release continues a cancelled minor upgrade.
 	case step.Reason == policy.ReasonWaitingForStep && step.Next != step.Version:
 		return act("release "+step.Next+" is waiting. Cancel this rollout, so that the policy continues with it", "cancel")(s)
 	case step.Reason == policy.ReasonWaitingForStep, s.valuesReplaced(ro) && len(addValues(s.rolloutSubject(ro))) == 0:
