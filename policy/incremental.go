@@ -46,7 +46,7 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	for i := range f.Clusters {
 		c := &f.Clusters[i]
-		if isHastened(c, &s.Fleet) || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, now) {
+		if needsFullDecisions(s, c) {
 			return nil
 		}
 		if c.InFlight() || s.reportsWait(i, true) {
@@ -61,6 +61,11 @@ func NewIncremental(f Fleet, d *Decision, now time.Time) *Incremental {
 	}
 	s.schedules.recheckAll()
 	return n
+}
+
+// needsFullDecisions reports whether a cluster has a wait that an Incremental does not track.
+func needsFullDecisions(s *rolloutSnapshot, c *Cluster) bool {
+	return isHastened(c, &s.Fleet) || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, s.now)
 }
 
 // isHastened reports whether an UpgradeNow or an Expedite action applies to a cluster.

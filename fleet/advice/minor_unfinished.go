@@ -152,11 +152,11 @@ func (u *abandonedUpgrade) item() Item {
 	what := fmt.Sprintf("the minor upgrade to %s is unfinished in %s, which no policy patches meanwhile", u.record.Version, text.Count(len(u.clusters), "cluster"))
 	item := u.subject().item(policy.ReasonMinorUpgradeUnfinished, what)
 	for _, wc := range u.clusters {
-		message := u.whyStopped(wc) + "; it runs " + strings.Join(hubstate.Kubelets(wc, policy.ControlPlaneFirst), " and ")
+		parts := []string{u.whyStopped(wc), "it runs " + strings.Join(hubstate.Kubelets(wc, policy.ControlPlaneFirst), " and ")}
 		for _, h := range HoldsOf(wc, nil) {
-			message += "; " + h.Describe()
+			parts = append(parts, h.Describe())
 		}
-		item.Causes = append(item.Causes, Cause{wc.Path(), action(item.Reason, message, nil)})
+		item.Causes = append(item.Causes, Cause{wc.Path(), action(item.Reason, strings.Join(parts, "; "), nil)})
 	}
 	u.addTo(&item)
 	return item

@@ -169,7 +169,7 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 			busy[c.ID] = true
 		}
 		last := timelines[c.ID].lastStarted()
-		if last == nil || last.Policy == s.Status.Name || !SameMinor(last.Version, r.Version) || last.AllowsMinor == s.Policy.Sequential {
+		if !isCounterpart(s, r, last) {
 			continue
 		}
 		// A minor upgrade and a patch policy meet in this cluster. While one changes it, it seems to lack every release of the other.
@@ -188,6 +188,11 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 	if r.draft || hasPlan {
 		in.Candidates = others
 	}
+}
+
+// isCounterpart reports whether an upgrade, which may be nil, is a patch of the minor version to which a rollout upgrades, or the reverse.
+func isCounterpart(s *State, r *Record, u *Upgrade) bool {
+	return u != nil && u.Policy != s.Status.Name && SameMinor(u.Version, r.Version) && u.AllowsMinor != s.Policy.Sequential
 }
 
 // isOnlyUnchecked reports whether a cluster is no reason to start a patch rollout, because its minor upgrade has installed that release.

@@ -114,14 +114,14 @@ func (u onCall) expect(after time.Duration, want ...string) map[string]advice.St
 	var got []string
 	steps := map[string]advice.Step{}
 	for _, item := range u.required() {
-		line := item.Reason + ":"
+		words := []string{item.Reason + ":"}
 		for _, step := range item.Steps {
-			line += " " + step.Verb
+			words = append(words, step.Verb)
 			if _, found := steps[step.Verb]; !found {
 				steps[step.Verb] = step
 			}
 		}
-		got = append(got, strings.ReplaceAll(line, " cleanup", "")) // Only some routes leave holds.
+		got = append(got, strings.ReplaceAll(strings.Join(words, " "), " cleanup", "")) // Only some routes leave holds.
 	}
 	u.require(slices.Equal(got, want), fmt.Sprintf("required: %q, want %q", got, want))
 	u.want("status", "!minorUpgrade")
