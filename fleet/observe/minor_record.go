@@ -14,7 +14,7 @@ import (
 
 // RaisesMinor reports whether an upgrade takes its cluster to another minor version. ro is its Rollout, and may be nil.
 func RaisesMinor(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	return allowsMinor(ro) && value(ro.Status.Plan).Minor > 0 && len(cu.Spec.From) > 0 && !release.SameMinor(cu.Spec.From[0], ro.Spec.Target.Version)
+	return allowsMinor(ro) && len(cu.Spec.From) > 0 && !release.SameMinor(cu.Spec.From[0], ro.Spec.Target.Version)
 }
 
 func allowsMinor(ro *fleetv1.Rollout) bool {
