@@ -216,13 +216,32 @@ func dismissFailures(s subject) []Step {
 
 // hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
 func hasFailedInLinkedPolicy(s subject, version string) bool {
+	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool { return hasFailedIn(p, version) })
+}
+
+// addSuspendedPolicies names a policy in the items of a linked one whose failure has suspended its rollout, since it has no item of its own.
+func addSuspendedPolicies(a advisor, items []Item) {
+	for _, ro := range a.Rollouts {
+		if ro.Status.EndedAt != nil || waitOf(ro).Reason != policy.ReasonVersionSuspended {
+			continue
+		}
+		s := a.rolloutSubject(ro)
+		for _, p := range linkedPolicies(s) {
+			for i := range items {
+				if items[i].Affects(p) && hasFailedIn(p, s.version) {
+					items[i].OtherPolicies = union(items[i].OtherPolicies, s.policyName)
+				}
+			}
+		}
+	}
+}
+
+func hasFailedIn(p *fleetv1.RolloutPolicy, version string) bool {
 	hasVersion := func(artifact string) bool {
 		own, _ := release.SplitArtifact(artifact)
 		return own == version
 	}
-	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
-		hasFailed := func(a fleetv1.PolicyArtifact) bool { return a.Evidence == fleetv1.ArtifactFailed && hasVersion(a.Name) }
-		hasBroken := func(x release.Incident) bool { return x.State != release.IncidentEnded && hasVersion(x.Artifact) }
-		return slices.ContainsFunc(p.Status.Artifacts, hasFailed) || slices.ContainsFunc(observe.Incidents(p), hasBroken)
-	})
+	hasFailed := func(a fleetv1.PolicyArtifact) bool { return a.Evidence == fleetv1.ArtifactFailed && hasVersion(a.Name) }
+	hasBroken := func(x release.Incident) bool { return x.State != release.IncidentEnded && hasVersion(x.Artifact) }
+	return slices.ContainsFunc(p.Status.Artifacts, hasFailed) || slices.ContainsFunc(observe.Incidents(p), hasBroken)
 }

@@ -25,6 +25,7 @@ func (item Item) Affects(p *fleetv1.RolloutPolicy) bool {
 
 // withoutRepeats omits the items of a minor upgrade that one of its patch policies has too.
 func withoutRepeats(a advisor, items []Item) (distinct []Item) {
+	addSuspendedPolicies(a, items)
 	repeated := map[int]bool{}
 	for i, item := range items {
 		p := a.Policy(item.Namespace, item.Policy)
