@@ -179,7 +179,8 @@ func (p *preflightOptions) upgradesOf(objects *files.Objects, policy, namespace 
 	for _, r := range rollouts {
 		checks := r.Hub.RolloutChecks()
 		for _, cu := range r.Hub.Upgrades {
-			if wc := clusters[cu.Spec.WorkloadCluster.Name]; cu.Spec.Ineligible == nil {
+			onlySoaks := cu.Spec.Recheck && len(r.Hub.Policy.Spec.PatchedBy) > 0
+			if wc := clusters[cu.Spec.WorkloadCluster.Name]; cu.Spec.Ineligible == nil && !onlySoaks {
 				u := observe.UpgradeOf(wc, members[wc.Spec.ManagementCluster], cu, p.Now())
 				upgrades[wc.Name] = checkedUpgrade{u, observe.NoDrain(cu), budgetsCheck(checks, cu.Spec.Wave)}
 			}
