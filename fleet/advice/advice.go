@@ -30,7 +30,7 @@ type Item struct {
 	// Policy is the name of the affected policy, if any.
 	Policy string `json:"policy,omitempty"`
 	// OtherPolicies are affected too, and have no item of their own for the problem.
-	OtherPolicies []string `json:"-"`
+	OtherPolicies []string `json:"otherPolicies,omitempty"`
 	// Reason selects the steps.
 	Reason string `json:"reason"`
 	// What states the problem, such as "rollout k8s-1-33-7c2f1 is Halted".

@@ -68,6 +68,11 @@ func (s *session) expect(after time.Duration, want ...string) map[string]advice.
 		}
 		got = append(got, line)
 		counts[item.Kind+" "+item.Policy+" "+item.Reason]++
+		if item.Reason == "EndOfLife" { // Released alerts may select any of its policies.
+			for _, name := range item.OtherPolicies {
+				counts[item.Kind+" "+name+" "+item.Reason]++
+			}
+		}
 	}
 	if diff := cmp.Diff(want, got) + cmp.Diff(counts, clitest.RequiredByMetrics(s.env)); diff != "" {
 		s.t.Errorf("(-want +got):\n%s", diff)
