@@ -224,7 +224,7 @@ var _ = Describe("a misspelled field", func() {
 		expectRejected(ctx, object("RolloutPolicy", minimalPolicy, change), words)
 	},
 		Entry(nil, `clusters: {managmentClusterSelector: {matchLabels: {region: eu}}}`,
-			`spec.clusters: unknown field "managmentClusterSelector"; known fields: all, continuouslyApplied, managementClusterSelector, names, selector`),
+			`spec.clusters: unknown field "managmentClusterSelector"; known fields: all, continuouslyApplied, except, managementClusterSelector, names, selector`),
 		Entry(nil, `clusters: {selector: {matchExpresions: []}}`,
 			`spec.clusters.selector: unknown field "matchExpresions"; known fields: matchExpressions, matchLabels`),
 		Entry(nil, `waves: [{name: a, percent: 10}, {name: b, percent: 20, maxConcurency: 1}]`,
