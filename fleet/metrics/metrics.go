@@ -44,7 +44,7 @@ var (
 	machines     = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase        = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
 	needsAction  = metric("rollout_needs_person", "1 if a rollout requires action.", "policy", "rollout", "reason")
-	required     = metric("actions_required", "Required actions, by the kind of their object.", "kind", "policy", "reason")
+	required     = metric("actions_required", "Required actions, by the kind of their object. `EndOfLife` counts for each policy that shares it.", "kind", "policy", "reason")
 	eta          = metric("rollout_predicted_end_timestamp_seconds", "When the last wave of a rollout is expected to complete.", "policy", "rollout")
 	checks       = metric("check_results", "Clusters of a running rollout by the latest result of each check.", "policy", "check", "at", "result")
 	ready        = metric("member_ready", "1 if a management cluster is ready.", "member", "reason")
