@@ -114,6 +114,20 @@ func TestAMinorUpgradePassesOverAReleaseThatHasFailedAsAPatch(t *testing.T) {
 	})
 }
 
+func TestAPatchThatFailsStopsTheRunningMinorUpgradeWithTheSameRelease(t *testing.T) {
+	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
+		f.startMinor(linkedMinor)
+		f.approveMinor()
+		f.AddCluster(mgmt, virtual.Cluster{
+			Name: "s3", Version: "v1.34.0", ControlPlane: 1, Snap: &virtual.Snap{Held: true}, Labels: map[string]string{"tier": "staging"},
+		})
+		f.SetWorkloads(mgmt, "s3", virtual.WorkloadsAvailable)
+		f.EditNode("s3-cp-1", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
+		f.wantOnly(2*longSoak, nextMinor, "s1")
+		f.want("status", "^1 action required", "minor-1-34-.* VersionSuspended")
+	})
+}
+
 func TestApprovedProductionWaitsForAPausedStagingCanary(t *testing.T) {
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.offerMinor()

@@ -148,8 +148,20 @@ func (f *randomFleet) stopped(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 		return false
 	case cu.Status.Reason == policy.ReasonVersionWithdrawn:
 		return !f.catalogLacks(ro)
+	case cu.Status.Reason == policy.ReasonVersionSuspended && f.hasFailedInLinkedPolicy(ro): // That failure is judged instead.
+		return false
 	}
 	return cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && cu.Status.Reason != policy.ReasonCanaryDeferred
+}
+
+// hasFailedInLinkedPolicy reports whether the version of a minor upgrade has failed as a patch, or the reverse. They share failures.
+func (f *randomFleet) hasFailedInLinkedPolicy(ro *fleetv1.Rollout) bool {
+	linked := map[string]string{minorPolicy: patchPolicy, patchPolicy: minorPolicy}[ro.Spec.Policy.Name]
+	all := slices.Concat(virtual.List[*fleetv1.ClusterUpgrade](f.Env), f.deletedUpgrades)
+	return slices.ContainsFunc(all, func(cu *fleetv1.ClusterUpgrade) bool {
+		other := f.rollouts[cu.Spec.Rollout.Name]
+		return other.policy == linked && other.target.Version == ro.Spec.Target.Version && !f.failedAt[cu.Name].IsZero()
+	})
 }
 
 // progress is the phase of each rollout and of each cluster.
