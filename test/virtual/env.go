@@ -43,6 +43,8 @@ type T interface {
 type Settings struct {
 	// RefreshTime is how long an in-place refresh takes, and RestartTime how long the node is not ready after it.
 	RefreshTime, RestartTime time.Duration
+	// LeaderTime is how long kube-controller-manager has no leader after a control plane node has restarted.
+	LeaderTime time.Duration
 	// FeatureTime is how long k8sd takes to upgrade its features after the last node.
 	FeatureTime time.Duration
 	// AnswerTime is how long snapd takes to start a change with the outcome AnswersLate or NeverAnswers.
@@ -125,6 +127,8 @@ type Env struct {
 	snapClusters  map[string]*Snap
 	snaps         snapStore
 	upgradeTimers map[key]upgradeTimer
+	// leaderOutages has the last one of each workload cluster, by the name of its API server.
+	leaderOutages map[string]leaderOutage
 	// history is nil until a judge is started.
 	history *history
 }
@@ -142,7 +146,7 @@ func New(t T, now time.Time) *Env {
 	e := &Env{
 		Settings: Settings{
 			RefreshTime: 20 * time.Second, BootTime: 2 * time.Minute, DrainTime: 30 * time.Second, Releases: map[string]string{},
-			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, User: "oncall@example.com",
+			AnswerTime: 40 * time.Second, FeatureTime: 20 * time.Second, LeaderTime: time.Minute, User: "oncall@example.com",
 		},
 		Clock: clocktesting.NewFakeClock(now), Events: map[string][]string{}, Progress: map[string][]string{}, Reads: map[string]int{},
 		Git:     Git{applied: map[key]string{}, branches: map[string]GitBranch{}, deleted: map[string]GitBranch{}},
@@ -151,6 +155,7 @@ func New(t T, now time.Time) *Env {
 		repeats: map[string]repeat{}, responses: map[string]response{}, storages: map[string]*fakeapi.Storage{}, denials: map[string]Denial{},
 		infrastructures: map[string]*Infrastructure{}, images: map[string]Image{}, faults: map[clusterFault]bool{},
 		snapClusters: map[string]*Snap{}, snaps: snapStore{channels: map[channelKey]string{}}, upgradeTimers: map[key]upgradeTimer{},
+		leaderOutages: map[string]leaderOutage{},
 	}
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
@@ -173,6 +178,7 @@ func (e *Env) Fork(t T) *Env {
 	c.snapClusters = maps.Clone(e.snapClusters)
 	c.snaps = e.snaps.fork()
 	c.upgradeTimers = maps.Clone(e.upgradeTimers)
+	c.leaderOutages = maps.Clone(e.leaderOutages)
 	c.history = e.history.fork(c)
 	c.triggerGitOps()
 	c.objects.each(c.triggerModels)

@@ -244,6 +244,7 @@ func (e *Env) refresh(name, target, attempt string) response {
 			r.err = &k8sd.Error{Class: k8sd.Unknown, Err: context.DeadlineExceeded}
 		}
 		n.changes = append(slices.Clip(n.changes), c)
+		e.loseLeader(name, *n, c)
 		if r.err == nil {
 			r.id = strconv.Itoa(len(n.changes))
 		}

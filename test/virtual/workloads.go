@@ -41,7 +41,9 @@ func webKey(server string) key { return key{server, "Deployment", "shop", "web"}
 func (e *Env) SetWorkloads(managementCluster, cluster string, state Workloads) {
 	k := webKey(managementCluster + "/" + cluster)
 	if e.objects.get(k) == nil {
-		e.create(k.server, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}})
+		e.create(k.server, &appsv1.Deployment{
+			ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}, Spec: appsv1.DeploymentSpec{Selector: podSelector(k.name)},
+		})
 		cron := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: "ops", Name: "smoke", Labels: map[string]string{fleetv1.CheckLabel: "true"}}}
 		if e.objects.get(keyOf(managementCluster, cron)) == nil {
 			e.create(managementCluster, cron.DeepCopy())
@@ -69,13 +71,16 @@ func (e *Env) workloadsOn(server string) Workloads {
 
 // connectWorkloads implements upgrade.Checks.Connect.
 func (h *Hub) connectWorkloads(wc *fleetv1.WorkloadCluster, in fleetv1.CheckLocation) (*upgrade.CheckedCluster, error) {
-	server := wc.Spec.ManagementCluster + "/" + wc.Spec.Cluster.Name
+	cluster := key{wc.Spec.ManagementCluster, "Cluster", ClusterNamespace, wc.Spec.Cluster.Name}
+	connection := hooks{env: h.env, server: cluster.server, process: h.Process}
 	if in == fleetv1.InManagement {
-		server = wc.Spec.ManagementCluster
-	} else if h.env.workloadsOn(server) == WorkloadsUnreachable {
+		return &upgrade.CheckedCluster{Client: newClient(connection), Close: func() {}}, nil
+	}
+	connection.server += "/" + cluster.name
+	if h.env.workloadsOn(connection.server) == WorkloadsUnreachable {
 		return nil, errors.New("the workload cluster is unreachable")
 	}
-	return &upgrade.CheckedCluster{Client: newClient(hooks{env: h.env, server: server, process: h.Process}), Close: func() {}}, nil
+	return &upgrade.CheckedCluster{Client: workloadClient{newClient(connection), connection, cluster}, Close: func() {}}, nil
 }
 
 // triggerJobs is the model of the Job and TTL controllers, the garbage collector and a kubelet.
@@ -154,7 +159,9 @@ func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 func (e *Env) SetDaemonPods(managementCluster, cluster string, available, desired int32) {
 	k := key{managementCluster + "/" + cluster, "DaemonSet", "shop", "storage"}
 	if e.objects.get(k) == nil {
-		e.create(k.server, &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}})
+		e.create(k.server, &appsv1.DaemonSet{
+			ObjectMeta: metav1.ObjectMeta{Namespace: k.namespace, Name: k.name}, Spec: appsv1.DaemonSetSpec{Selector: podSelector(k.name)},
+		})
 	}
 	daemons := e.objects.get(k).DeepCopyObject().(*appsv1.DaemonSet)
 	if daemons.Status.NumberAvailable != available || daemons.Status.DesiredNumberScheduled != desired {
