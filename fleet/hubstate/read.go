@@ -64,7 +64,7 @@ func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
 		list(ctx, r, &s.Approvals)
 	}
 	isFull := func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Incidents) >= release.MaxIncidents }
-	if scope.With&CheckRuns != 0 || s.stoppedWithChecks() || slices.ContainsFunc(s.Policies, isFull) {
+	if scope.With&CheckRuns != 0 || s.stoppedWithChecks() || s.mayIgnoreCheck() || slices.ContainsFunc(s.Policies, isFull) {
 		list(ctx, r, &s.CheckRuns)
 	}
 	if scope.With&History != 0 {
@@ -130,5 +130,17 @@ func (s *State) stoppedWithChecks() bool {
 	}
 	return slices.ContainsFunc(s.ClusterUpgrades, func(cu *fleetv1.ClusterUpgrade) bool {
 		return (cu.Status.Until == fleetv1.UntilAct || stopped[cu.Spec.Rollout.Name]) && awaitsCheck(cu.Status.Reason)
+	})
+}
+
+// mayIgnoreCheck reports whether a running rollout has an AfterMachine check other than Workloads. Only its runs show if it is ignored.
+func (s *State) mayIgnoreCheck() bool {
+	isSampled := func(rule fleetv1.PolicyCheck) bool {
+		return rule.At == fleetv1.AfterMachine && slices.ContainsFunc(s.Checks, func(c *fleetv1.Check) bool {
+			return c.Name == rule.Name && c.Spec.Builtin != fleetv1.BuiltinWorkloads
+		})
+	}
+	return slices.ContainsFunc(s.Rollouts, func(ro *fleetv1.Rollout) bool {
+		return ro.Status.EndedAt == nil && slices.ContainsFunc(ro.Status.Checks, isSampled)
 	})
 }

@@ -247,9 +247,10 @@ func (c Checks) State(run *fleetv1.CheckRun, path string) policy.Check {
 // RunState returns the state of a stored run.
 func RunState(run *fleetv1.CheckRun, path string) policy.Check {
 	s := &run.Status
+	isUndecidedSample := run.Spec.RecordsBaseline && s.Result == fleetv1.CheckFailed && !s.Done
 	return policy.Check{
 		Name: cmp.Or(run.Spec.Check, string(run.Spec.Builtin)), Run: run.Name, At: policy.CheckPoint(run.Spec.At), Cluster: path,
-		Result: policy.CheckResult(s.Result), Message: s.Message, Running: s.Running, Overdue: s.Overdue, Done: s.Done,
+		Result: policy.CheckResult(s.Result), Message: s.Message, Running: s.Running || isUndecidedSample, Overdue: s.Overdue, Done: s.Done,
 		Since: fleetv1.Instant(s.Since), ObservedAt: fleetv1.Instant(s.ObservedAt), FinalAt: finalAtOfRun(s),
 	}
 }

@@ -5,7 +5,6 @@ package cluster
 
 import (
 	"slices"
-	"time"
 
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -31,13 +30,6 @@ func checkAfterBatch(s *clusterSnapshot) (Step, bool) {
 		return Step{}, false
 	}
 	step := progressing(policy.ReasonChecking, "before the next machine: %s", check.Explain())
-	// The status of a workload follows the restart of a kubelet with a delay. Stored times are rounded down to a second.
-	for _, o := range s.planned {
-		if settled := s.movedAt(o).Add(ConfirmAfter + time.Second); check.Result == "" && s.now.Before(settled) {
-			step.Recheck = settled
-			return step, true
-		}
-	}
 	step.Checks = policy.AfterMachine
 	step.WaitUntil = check.FinalAt
 	if check.Stuck() {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -126,6 +127,80 @@ var machineCheckScenarios = map[string]func(*storageFleet){
 		f.rollOut()
 		f.await(time.Hour, "a", "^Succeeded")
 	},
+	"a check of objects that fails for 20 seconds at the start holds the second machine": func(f *storageFleet) {
+		f.gateOn(completeDaemons)
+		f.breakOn("4001")
+		f.rollOut()
+		f.await(time.Hour, "a", "before the upgrade: check gate is running")
+		f.Run(20 * time.Second)
+		f.breakOn("4002")
+		f.wantRevisions(3*time.Hour, 1, brokenControlPlane)
+	},
+	"an ignored check is reported, and applies from its first pass": func(f *storageFleet) {
+		f.gateOn(completeDaemons)
+		f.breakOn("4000", "4003") // It passes after the third machine, and fails after the fourth.
+		f.rollOut()
+		f.await(time.Hour, "a", "is being upgraded")
+		f.wantStatus("^No action required", "check gate is ignored between the machines of mgmt/shop/a,")
+		f.wantRevisions(time.Hour, 1, "4002 4002 4002 4003 4001 4000 4001")
+		f.wantStatus("!is ignored")
+	},
+	"a retry does not turn off a check of objects": func(f *storageFleet) {
+		f.gateOn(completeDaemons)
+		f.breakOn("4002")
+		f.rollOut(manualRecovery)
+		f.await(time.Hour, "a", "^Failed CheckFailed")
+		f.request("again", fleetv1.VerbRetry, "a")
+		f.wantRevisions(time.Hour, 1, brokenControlPlane)
+	},
+	"a check that also runs before the cluster needs a bypass for a repair": func(f *storageFleet) {
+		f.gateOn(completeDaemons)
+		f.breakOn("4001")
+		f.rollOut(func(s *fleetv1.RolloutPolicySpec) {
+			s.Checks = append(s.Checks, fleetv1.PolicyCheck{Name: "gate", At: fleetv1.BeforeCluster})
+		})
+		f.wantRevisions(time.Hour, 1, noneRefreshed)
+		f.bypassChecks("a")
+		f.await(time.Hour, "a", "^Succeeded")
+	},
+	"ready Pods are counted without a Lease": func(f *storageFleet) {
+		f.StartFault(mgmt, "a", virtual.NoLeaderElection)
+		f.breakOn("4002")
+		f.rollOut()
+		f.wantRevisions(time.Hour, 1, brokenControlPlane)
+	},
+	"ready Pods are counted if the Lease is forbidden": func(f *storageFleet) {
+		f.StartFault(mgmt, "a", virtual.LeaseForbidden)
+		f.breakOn("4002")
+		f.rollOut()
+		f.wantRevisions(time.Hour, 1, brokenControlPlane)
+		f.breakOn()
+		f.wantRevisions(3*time.Hour, 1, allRefreshed)
+	},
+	"an unreadable Lease requires action at the timeout": func(f *storageFleet) {
+		f.StartFault(mgmt, "a", virtual.LeaseUnreadable)
+		f.rollOut()
+		f.await(time.Hour, "a", "before the next machine")
+		f.Run(9 * time.Minute)
+		f.wantAdvice("^$")
+		f.wantRevisions(2*time.Minute, 1, brokenControlPlane)
+		f.wantAdvice("CheckUnknown.*reading the Lease of kube-controller-manager")
+		f.EndFault(mgmt, "a", virtual.LeaseUnreadable)
+		f.wantRevisions(3*time.Hour, 1, allRefreshed)
+	},
+	"a kube-controller-manager that does not return requires action at the timeout": func(f *storageFleet) {
+		f.LeaderTime = 24 * time.Hour
+		f.rollOut()
+		f.wantRevisions(time.Hour, 1, brokenControlPlane)
+		f.wantAdvice("CheckUnknown.*waiting until kube-controller-manager renews its Lease")
+	},
+	"a hub that restarts waits for the Lease again": func(f *storageFleet) {
+		f.breakOn("4002")
+		f.rollOut()
+		f.await(time.Hour, "a", "waiting until kube-controller-manager")
+		f.StartHub()
+		f.wantRevisions(time.Hour, 1, brokenControlPlane)
+	},
 	"no machine follows while the hub is down": func(f *storageFleet) {
 		f.rollOut()
 		f.await(time.Hour, "a", "is being upgraded")
@@ -164,4 +239,28 @@ func TestAnAgentThatIsTooOldForACheckIsNamedBeforeTheFirstMachine(t *testing.T) 
 	f.wantAdvice("windlass-engine in mgmt is too old for at: AfterMachine; register the management cluster again")
 	f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Checks[0].At = fleetv1.AfterCluster })
 	f.wantRevisions(4*time.Hour, 1, allRefreshed)
+}
+
+func TestNoCheckAfterTheOnlyMachinePassesOnAFrozenStatus(t *testing.T) {
+	t.Parallel()
+	for _, at := range []fleetv1.CheckPoint{fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
+		t.Run(string(at), func(t *testing.T) {
+			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "a", ControlPlane: 1})
+			f.SetWorkloads(mgmt, "a", virtual.WorkloadsAvailable)
+			f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "gate"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}})
+			results := map[fleetv1.CheckResult]bool{}
+			f.OnChange = func(_, after client.Object) {
+				if run, is := after.(*fleetv1.CheckRun); is && run.Spec.At == at && run.Status.Result != "" && !run.Status.Running {
+					results[run.Status.Result] = true
+				}
+			}
+			f.apply(inPlace(), func(s *fleetv1.RolloutPolicySpec) { s.Checks = []fleetv1.PolicyCheck{{Name: "gate", At: at}} })
+			f.RunUntil(time.Hour, func() bool { return f.NodeState("a-cp-1").Refreshing })
+			f.SetWorkloads(mgmt, "a", virtual.WorkloadsBroken)
+			f.Run(time.Hour)
+			if diff := cmp.Diff(map[fleetv1.CheckResult]bool{fleetv1.CheckFailed: true}, results); diff != "" {
+				t.Errorf("results (-want +got):\n%s", diff)
+			}
+		})
+	}
 }

@@ -50,7 +50,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	r.Proposals = proposals
 	r.Warnings = append(r.Warnings, unheld...)
 	selected := x.selected()
-	r.Warnings = slices.Concat(r.Warnings, snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
+	r.Warnings = slices.Concat(r.Warnings, advice.IgnoredChecks(s, selected), snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
 	r.Suspected = advice.Suspected(s, selected)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
 		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)

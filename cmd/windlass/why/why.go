@@ -125,6 +125,9 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 		}
 	}
 	c.policies = append(c.policies, minorUpgradeNotes(s, wc, now)...)
+	for _, warning := range advice.IgnoredChecks(s, []*fleetv1.WorkloadCluster{wc}) {
+		c.policies = append(c.policies, "Warning: "+warning+".")
+	}
 	c.declaration = declarationOf(s, wc, len(selecting) > 0)
 	status, err := report.Of(s, "", now)
 	if err != nil {

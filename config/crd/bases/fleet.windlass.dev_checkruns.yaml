@@ -138,8 +138,9 @@ spec:
                   for its policy, also after its rollout. It has no final result.
                 type: boolean
               recordsBaseline:
-                description: recordsBaseline is true if the run only records the state
-                  with which builtin Workloads compares later.
+                description: |-
+                  recordsBaseline is true if the run only records the state with which builtin Workloads compares later, or samples whether
+                  an AfterMachine check applies.
                 type: boolean
               revision:
                 description: revision is the number of the Check's revision in the

@@ -98,7 +98,8 @@ type CheckRunSpec struct {
 	// +optional
 	Observes bool `json:"observes,omitempty"`
 
-	// recordsBaseline is true if the run only records the state with which builtin Workloads compares later.
+	// recordsBaseline is true if the run only records the state with which builtin Workloads compares later, or samples whether
+	// an AfterMachine check applies.
 	// +optional
 	RecordsBaseline bool `json:"recordsBaseline,omitempty"`
 	// stopped is true while the result is not needed. A Job that has started finishes.

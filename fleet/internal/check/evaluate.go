@@ -27,15 +27,19 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 		return err
 	}
 	job := func(c *builtin.Cluster) error { return keep(checkJob(ctx, c, s, now)) }
+	if s.run.Spec.At == fleetv1.AfterMachine && !s.readsWorkloadCluster() {
+		if err := r.settling.await(s.run, builtin.ControllerLease{}, now); err != nil {
+			return result, err
+		}
+	}
 	switch spec := s.spec; {
 	case s.run.Status.Job != nil:
 		err = r.inCluster(ctx, s, s.run.Status.Job.In, fleetv1.WorkloadAccessRunJobs, job)
 	case spec.Job != nil:
 		err = r.inCluster(ctx, s, spec.Job.In, fleetv1.WorkloadAccessRunJobs, job)
 	case spec.Objects != nil:
-		confinedTo := map[fleetv1.CheckLocation]string{fleetv1.InManagement: s.cluster.Spec.Cluster.Namespace}[spec.Objects.In]
 		err = r.inCluster(ctx, s, spec.Objects.In, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
-			return keep(checkObjects(ctx, c, spec.Objects, confinedTo))
+			return keep(r.evaluateObjects(ctx, c, s, now))
 		})
 	case spec.Prometheus != nil:
 		err = r.atEndpoint(ctx, s, spec.Prometheus.SecretRef, func(e endpoint) error { return keep(checkPrometheus(ctx, e, spec.Prometheus, s)) })
@@ -45,7 +49,7 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 		var request builtin.Request
 		if request, err = s.builtinRequest(ctx, r.Hub, now); err == nil {
 			err = r.inCluster(ctx, s, fleetv1.InWorkload, fleetv1.WorkloadAccessRead, func(c *builtin.Cluster) error {
-				return keep(builtin.Evaluate(ctx, c, request))
+				return keep(r.evaluateBuiltin(ctx, c, s.run, request))
 			})
 		}
 	}
@@ -53,6 +57,33 @@ func (r *Reconciler) evaluate(ctx context.Context, s subject, now time.Time) (re
 		return result, err
 	}
 	return s.withoutOwnFault(ctx, r.Hub, result)
+}
+
+// readsWorkloadCluster reports whether the check is built in, or tests objects there.
+func (s subject) readsWorkloadCluster() bool {
+	if s.spec.Objects != nil {
+		return s.spec.Objects.In != fleetv1.InManagement
+	}
+	return s.spec.Builtin != ""
+}
+
+func (r *Reconciler) evaluateObjects(ctx context.Context, c *builtin.Cluster, s subject, now time.Time) (builtin.Result, error) {
+	if !s.readsWorkloadCluster() {
+		return checkObjects(ctx, c, s.spec.Objects, s.cluster.Spec.Cluster.Namespace)
+	}
+	if _, err := r.awaitControllers(ctx, c, s.run, now); err != nil {
+		return builtin.Result{}, err
+	}
+	return checkObjects(ctx, c, s.spec.Objects, "")
+}
+
+func (r *Reconciler) evaluateBuiltin(ctx context.Context, c *builtin.Cluster, run *fleetv1.CheckRun, request builtin.Request) (builtin.Result, error) {
+	mayBeFrozen, err := r.awaitControllers(ctx, c, run, request.Now)
+	if err != nil {
+		return builtin.Result{}, err
+	}
+	request.CountsPods = mayBeFrozen
+	return builtin.Evaluate(ctx, c, request)
 }
 
 func (s subject) builtinRequest(ctx context.Context, hub client.Reader, now time.Time) (builtin.Request, error) {

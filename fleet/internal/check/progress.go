@@ -17,6 +17,8 @@ const (
 	minInterval, maxInterval = 2 * time.Second, 30 * time.Second
 	// maxGap is the longest time between two evaluations in which the result is assumed to have held.
 	maxGap = 5 * time.Minute
+	// sampleTime is how long a sample of an AfterMachine check must fail before the next machine starts without it.
+	sampleTime = time.Minute
 )
 
 // dueAt is when a run is evaluated next.
@@ -45,6 +47,9 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 	next.StartedAt, next.Since, next.ObservedAt = fleetv1.WholeSeconds(started), fleetv1.WholeSeconds(since), fleetv1.WholeSeconds(now)
 	next.Overdue = next.Result != fleetv1.CheckPassed && now.Sub(started) >= timeout
 	next.Done = next.Done || isFinal(at, &next, now.Sub(policy.Later(since, started)) >= timeout)
+	if run.Spec.RecordsBaseline && next.Result == fleetv1.CheckFailed {
+		next.Done = next.Overdue || now.Sub(since) >= sampleTime
+	}
 	if next.Running && next.Overdue && next.Job != nil {
 		next.Message = "Job " + jobKey(run, next.Job.CronJob).String() + " did not finish within the timeout"
 	}

@@ -62,8 +62,9 @@ type Reconciler struct {
 	// Connect replaces the connections to clusters in simulations. It is nil in the hub.
 	Connect func(*fleetv1.WorkloadCluster, fleetv1.CheckLocation) (*builtin.Cluster, error)
 
-	jobs    knownJobs
-	samples sampleTimes
+	jobs     knownJobs
+	samples  sampleTimes
+	settling settlingRuns
 	// notified has the time of the last notification by rollout and check.
 	notified sync.Map
 }
@@ -103,6 +104,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	retry, err := r.removeOrphanedJobs(ctx, req.NamespacedName, run.UID)
 	if err != nil || run.Name == "" {
 		r.samples.forget(req.NamespacedName)
+		r.settling.forget(req.NamespacedName)
 		return reconcile.Result{RequeueAfter: retry}, err
 	}
 	if run.Status.Job != nil {
@@ -147,7 +149,7 @@ func (r *Reconciler) evaluateIfDue(ctx context.Context, run *fleetv1.CheckRun, r
 	if runs.IsSampled(run) {
 		return r.sample(ctx, run, now)
 	}
-	if wait := dueAt(&run.Status).Sub(now); wait > 0 {
+	if wait := policy.Later(dueAt(&run.Status), r.settling.of(run).endsAt).Sub(now); wait > 0 {
 		return wait, nil
 	}
 	return 0, r.evaluateAndReport(ctx, run, ro, now) // the event of the write triggers the next reconcile
@@ -222,6 +224,7 @@ func (r *Reconciler) evaluateAndReport(ctx context.Context, run *fleetv1.CheckRu
 		return errBusy
 	case err != nil:
 		result = builtin.Unknown(err)
+		result.Running = errors.Is(err, errNoLeader)
 	}
 	return r.report(ctx, s, ro, result, now)
 }
@@ -239,7 +242,8 @@ func (r *Reconciler) report(ctx context.Context, s subject, ro *fleetv1.Rollout,
 	}
 	is := observe.RunState(run, s.path())
 	hasIncident := is.Result == policy.CheckFailed && s.isPartOfSequence(ro)
-	if ro != nil && is.Stuck() && !was.Stuck() && !hasIncident {
+	isIgnored := is.Result == policy.CheckFailed && run.Spec.RecordsBaseline
+	if ro != nil && is.Stuck() && !was.Stuck() && !hasIncident && !isIgnored {
 		r.notify(ro, is, now)
 	}
 	return nil

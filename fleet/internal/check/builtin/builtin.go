@@ -35,6 +35,8 @@ type Request struct {
 	KeepsBaseline bool
 	// Passing means that the previous evaluation has passed.
 	Passing bool
+	// CountsPods means that the status of workloads may be frozen, so that Workloads also counts their ready Pods.
+	CountsPods bool
 	// APIServers are the samples of the previous evaluation.
 	APIServers []fleetv1.APIServerSample
 	// ExemptBudgets are the patterns of the Check.

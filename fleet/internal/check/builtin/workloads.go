@@ -44,6 +44,9 @@ func (s subject) hash() string {
 
 func workloads(ctx context.Context, c *Cluster, r Request) (Result, error) {
 	subjects, err := readWorkloads(ctx, c)
+	if err == nil && r.CountsPods {
+		err = limitToReadyPods(ctx, c, subjects)
+	}
 	if err != nil {
 		return Result{}, err
 	}
@@ -115,10 +118,18 @@ func workload(kind string, o client.Object, selector *metav1.LabelSelector, avai
 		pods:    fleetv1.WorkloadPods{Kind: kind, Name: client.ObjectKeyFromObject(o).String(), Available: available, Desired: desired},
 		created: o.GetCreationTimestamp().Time, namespace: o.GetNamespace(), selector: selector,
 	}
-	if available < desired && !enough {
-		s.Problem = fmt.Sprintf("has %d of %s available", available, text.Count(desired, "Pod"))
+	if !enough {
+		s.Problem = missingPods(s.pods)
 	}
 	return s
+}
+
+// missingPods describes a workload that lacks Pods; empty if it has all.
+func missingPods(w fleetv1.WorkloadPods) string {
+	if w.Available >= w.Desired {
+		return ""
+	}
+	return fmt.Sprintf("has %d of %s available", w.Available, text.Count(w.Desired, "Pod"))
 }
 
 // startupTime is how long a new Pod may be unavailable during a soak.

@@ -86,6 +86,29 @@ func TestABaselineOfAnEarlierReleaseKeepsItsExceptions(t *testing.T) {
 	}
 }
 
+func TestOnlyReadyPodsCountWhileTheStatusMayBeFrozen(t *testing.T) {
+	pod := func(name, app string, ready corev1.ConditionStatus) client.Object {
+		p := &corev1.Pod{ObjectMeta: named(name), Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}}}}
+		p.Labels = map[string]string{"app": app}
+		return p
+	}
+	for name, c := range map[string]struct {
+		state  string
+		second client.Object
+		want   string
+	}{
+		"both are ready":          {"DaemonSet 2/2", pod("b", "app", corev1.ConditionTrue), "Passed: 1 workload available"},
+		"one is not":              {"DaemonSet 2/2", pod("b", "app", corev1.ConditionFalse), "Failed: DaemonSet shop/app has 1 of 2 Pods available"},
+		"one is of another":       {"DaemonSet 2/2", pod("b", "other", corev1.ConditionTrue), "Failed: DaemonSet shop/app has 1 of 2 Pods available"},
+		"the status counts fewer": {"DaemonSet 1/2", pod("b", "app", corev1.ConditionTrue), "Failed: DaemonSet shop/app has 1 of 2 Pods available"},
+	} {
+		got := evaluateWorkload(t, c.state, Request{CountsPods: true}, pod("a", "app", corev1.ConditionTrue), c.second)
+		if diff := cmp.Diff(c.want, fmt.Sprintf("%s: %s", got.Result, got.Message)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
+
 func TestASoakToleratesAutoscaling(t *testing.T) {
 	for name, c := range map[string]struct {
 		state    string
