@@ -112,13 +112,26 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		Expect(out).To(MatchRegexp("eu-2 .*default/web.* never allows an eviction.* set maxUnavailable: 1"))
 	})
 
-	It("patches nodes in place through the agent, across a restart of the API server", func() {
+	It("stops a revision that breaks a DaemonSet after one machine, although kube-controller-manager restarts with it", func() {
+		const controllerManager = "get -n kube-system lease kube-controller-manager -o 'jsonpath={.spec.holderIdentity}'"
+		run(canary.kubectl + "apply -f test/e2e/testdata/storage.yaml")
+		run(canary.kubectl + "rollout status daemonset/storage")
+		before := run(canary.kubectl + controllerManager)
+		nodes.BreakRevision()
 		run(register + " --engine Agent --engine-image " + engineImage + " --engine-control-plane-kinds " + kubeadm)
 		nodes.K8sd.Release("channel=1.34-classic/stable", sandbox.NextPatch)
 		// Meanwhile, a third cluster starts, and the other one gets a new image and runs into its budget.
 		createCluster("eu-3", "cluster.yaml", sandbox.NextPatch, sandbox.NextMinor)
 		run("kubectl apply -f test/e2e/testdata/patch-in-place.yaml -f test/e2e/testdata/image.yaml")
 		run("windlass catalog add images " + sandbox.NextMinor + " --value image=os-feb --value workerImage=worker-feb")
+
+		eventually("windlass explain eu-1 | tr -s ' \n' ' '").Should(MatchRegexp(`check workloads fails: .*DaemonSet default/storage has \d of 3`))
+		Expect(run(canary.kubectl + controllerManager)).NotTo(Equal(before))
+		Expect(nodes.K8sd.Log()).To(ConsistOf(HaveField("Node", HavePrefix("eu-1-cp-"))))
+	})
+
+	It("patches the other nodes in place through the agent, once that DaemonSet has recovered", func() {
+		Expect(nodes.RepairRevision(running)).To(Succeed())
 		run("windlass watch patch-in-place --until-done")
 
 		h := canary.takeHistory()

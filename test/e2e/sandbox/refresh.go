@@ -42,13 +42,34 @@ func (s *Sandbox) startK8sd(ctx context.Context, m *clusterv1.Machine) error {
 // refresher does to a kubeadm node what a snap refresh does to a Canonical Kubernetes node.
 type refresher struct{ *Sandbox }
 
-// SetVersion restarts the kubelet and the static Pods at a version, and waits for the node's API server.
+// brokenMarker exists on a node whose revision breaks the DaemonSet of testdata/storage.yaml, which tests for it.
+const brokenMarker = "/run/revision/broken"
+
+// BreakRevision makes each later refresh break that DaemonSet on its node.
+func (s *Sandbox) BreakRevision() { s.revisionBroken.Store(true) }
+
+// RepairRevision ends that, and repairs the nodes.
+func (s *Sandbox) RepairRevision(ctx context.Context) (err error) {
+	s.revisionBroken.Store(false)
+	for _, m := range s.running() {
+		err = errors.Join(err, m.run(ctx, "rm -f "+brokenMarker))
+	}
+	return err
+}
+
+// SetVersion restarts the kubelet and the static Pods at a version, and waits for the node's API server. As with the snap,
+// kube-controller-manager stops before the new revision has any effect.
 func (r refresher) SetVersion(ctx context.Context, name, version string) error {
-	m := r.running()[name]
+	m, effect := r.running()[name], "true"
+	if r.revisionBroken.Load() {
+		effect = "touch " + brokenMarker
+	}
 	err := m.run(ctx, fmt.Sprintf(`systemctl stop kubelet
+busybox killall -q -KILL kube-controller-manager || true
+%[3]s
 ln -sfn %[1]s/%[2]s /opt/kubernetes
 find /etc/kubernetes -path '*/manifests/kube-*.yaml' -exec sed -i '/image:/s/:v.*/:%[2]s/' {} +
-systemctl start kubelet`, binDir, version))
+systemctl start kubelet`, binDir, version, effect))
 	if err != nil || !m.controlPlane {
 		return err
 	}

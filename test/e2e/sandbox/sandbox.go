@@ -14,6 +14,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -49,6 +50,8 @@ type Sandbox struct {
 	client     client.Client
 	// lastNumber is the highest number that a node has had.
 	lastNumber int
+	// revisionBroken means that a refresh leaves brokenMarker on its node.
+	revisionBroken atomic.Bool
 
 	mu       sync.Mutex
 	machines map[string]*machine

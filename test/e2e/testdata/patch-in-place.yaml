@@ -10,4 +10,4 @@ spec:
   waves: [{name: rest, rest: true}]
   anyTime: true
   upgrade: {drain: {}, singleControlPlane: Allow}
-  checks: [{name: workloads, at: AfterCluster}]
+  checks: [{name: workloads, at: AfterMachine}]
