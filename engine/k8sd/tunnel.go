@@ -5,6 +5,7 @@ package k8sd
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -18,6 +19,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/streaming/pkg/httpstream"
 	"k8s.io/streaming/pkg/httpstream/spdy"
 )
@@ -63,13 +65,31 @@ func (w *workload) open(ctx context.Context, pod string) (*tunnel, error) {
 	if resp.StatusCode != http.StatusSwitchingProtocols || !upgraded {
 		defer func() { _ = resp.Body.Close() }()
 		text, _ := io.ReadAll(io.LimitReader(resp.Body, maxErrorBody))
-		return nil, fmt.Errorf("unable to upgrade connection: %s: %s", resp.Status, text)
+		return nil, refusedTunnel(resp.StatusCode, text)
 	}
 	conn, err := spdy.NewClientConnectionWithPings(&plainConn{ReadWriteCloser: stream}, pingPeriod)
 	if err != nil {
 		return nil, err
 	}
 	return &tunnel{conn: conn}, nil
+}
+
+// refusedTunnel describes the response to a port-forward that was not opened. Only a Status of the API server is quoted. It passes on
+// the refusal of a kubelet as plain text, which package outbound withholds.
+func refusedTunnel(code int, body []byte) error {
+	var status metav1.Status
+	cause := "a proxy in front of the API server may not support SPDY"
+	switch {
+	case json.Unmarshal(body, &status) == nil && status.Message != "":
+		cause = status.Message
+	case code == http.StatusUnauthorized, code == http.StatusForbidden, code == http.StatusInternalServerError:
+		cause = "the kubelet has probably not authorized the API server, which can last for 30 seconds after a restart of the control plane"
+	case code == http.StatusNotFound:
+		cause = "the pod is probably not running on its node"
+	case code > http.StatusInternalServerError:
+		cause = "the API server or the kubelet is probably restarting or unreachable"
+	}
+	return fmt.Errorf("the port-forward was refused with status %d (%s): %s", code, http.StatusText(code), cause)
 }
 
 func (t *tunnel) lost() bool {
