@@ -70,6 +70,9 @@ type Observation struct {
 	NextPoll time.Time
 	// Answer is the result of polling the change, or nil if it was not polled in this reconcile.
 	Answer *Answer
+
+	// refusal explains VersionRefused.
+	refusal string
 }
 
 // Answer is the result of polling a change.

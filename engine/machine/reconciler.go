@@ -16,6 +16,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/guard"
+	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -69,6 +70,8 @@ type Reconciler struct {
 	Hub string
 	// MayStart is an optional check that must pass before each refresh or drain.
 	MayStart func(cluster types.NamespacedName) bool
+
+	notices notice.Log
 }
 
 // Reconcile reads one machine, decides the next step and carries it out.
@@ -78,6 +81,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		r.Pace.Forget(req.NamespacedName)
 		r.Pace.ForgetDrain(req.NamespacedName)
 		r.Pace.forgetRefreshes(req.NamespacedName)
+		r.notices.Unreported(r.Member.Kinds.Machine.Kind, req.NamespacedName)
 		return reconcile.Result{}, err
 	}
 	o, err := r.observe(ctx, seen)
@@ -108,6 +112,8 @@ func (r *Reconciler) step(ctx context.Context, seen capi.Machine, o Observation,
 		}
 		step = Next(o, r.now())
 	}
+	kind := r.Member.Kinds.Machine
+	r.Member.Record(kind, seen.Meta, r.notices.Unreported(kind.Kind, seen.Key(), explainWait(seen, o, step)...)...)
 	switch step.Action {
 	case Wait, Poll, ReadNode, Drain, Uncordon:
 		step.Recheck = earlier(step.Recheck, limit)
@@ -177,17 +183,18 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
 		return o, err
 	}
-	o.VersionRefused, err = r.versionRefused(ctx, from, m, o)
+	o.refusal, err = r.checkVersions(ctx, from, m, o)
+	o.VersionRefused = o.refusal != ""
 	return o, err
 }
 
-// versionRefused applies the version guard to a machine that waits for its next attempt.
-func (r *Reconciler) versionRefused(ctx context.Context, from client.Reader, m capi.Machine, o Observation) (bool, error) {
-	if !o.Marks.HasTo || o.Marks.InFlight(o.Attempt) || o.Plan.ExpectedVersion == "" {
-		return false, nil
+// checkVersions applies the version guard to a machine that waits for its next attempt, and returns its refusal, if any.
+func (r *Reconciler) checkVersions(ctx context.Context, from client.Reader, m capi.Machine, o Observation) (string, error) {
+	if !o.Marks.HasTo || o.Marks.InFlight(o.Attempt) {
+		return "", nil
 	}
 	cluster, err := r.Member.Machines(ctx, from, clusterOf(m))
-	return guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, cluster).Reason != "", err
+	return guard.Check(m, capi.Want{Target: o.Marks.To, Version: o.Plan.ExpectedVersion}, cluster).Message, err
 }
 
 // revalidate reads the cluster, the node group and the other machines again, without the cache: pause, permission, request

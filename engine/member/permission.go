@@ -36,9 +36,10 @@ func Suspended(c capi.Cluster, o capi.Meta) bool {
 
 func isCopy(c capi.Cluster) bool { return protocol.CopiedClaim(c.Annotations, string(c.UID)) }
 
-// PermissionChanged reports whether the pause, the deletion or the permission of a Cluster has changed.
+// PermissionChanged reports whether the pause, the deletion, the claim or the permission of a Cluster has changed.
 func PermissionChanged(before, after *unstructured.Unstructured) bool {
 	a, b := capi.ParseCluster(before), capi.ParseCluster(after)
-	return a.IsPaused() != b.IsPaused() || a.Deleting != b.Deleting || isCopy(a) != isCopy(b) ||
+	hasClaim := func(c capi.Cluster) bool { return c.Annotations[protocol.ClaimKey] != "" }
+	return a.IsPaused() != b.IsPaused() || a.Deleting != b.Deleting || isCopy(a) != isCopy(b) || hasClaim(a) != hasClaim(b) ||
 		a.Annotations[protocol.StartBeforeKey] != b.Annotations[protocol.StartBeforeKey]
 }

@@ -115,10 +115,15 @@ func notReady(o Observation, _ time.Time) (Step, bool) {
 		return wait(ControlPlaneInFlight, "control plane %s has a pending upgrade, which runs first", o.ControlPlaneAsked), true
 	case !o.Subject.Serial, o.Plan.AllowSingleControlPlane, hasQuorum(n-1, n):
 		return Step{}, false
-	case n == 1:
-		return wait(SingleControlPlane, "the plan does not allow upgrading a single-machine control plane"), true
 	}
-	return wait(NoQuorum, "%d of %d control plane machines are not a quorum, and the plan does not allow that", n-1, n), true
+	step := wait(NoQuorum, "%d of %d control plane machines are not a quorum, and the plan does not allow that", n-1, n)
+	if n == 1 {
+		step = wait(SingleControlPlane, "the plan does not allow upgrading a single-machine control plane")
+	}
+	if o.manual {
+		step.Message += ". To accept an outage of the API server, annotate " + o.Subject.Name + " with " + protocol.PlanKey + `='{"allowSingleControlPlane":true}'`
+	}
+	return step, true
 }
 
 // hasQuorum reports whether some of all members are a majority.
@@ -159,14 +164,18 @@ func retryNotPermitted(o Observation, now time.Time) (Step, bool) {
 	return Step{}, false
 }
 
-// notPermitted checks the start permission. A node group with a plan, which comes from a hub, needs one. For other node
-// groups a permission is optional, but it must not have expired.
+// notPermitted checks the start permission. A node group with a plan needs one if a hub has written that plan, or claims the cluster.
+// For other node groups a permission is optional, but it must not have expired.
 func notPermitted(o Observation, now time.Time) (Step, bool) {
 	_, planned := o.Subject.Annotations[protocol.PlanKey]
+	hasHub := !o.manual || o.claimed
+	lacksPermission := o.StartBefore.IsZero() && planned && hasHub && !o.Subject.isAdopted()
 	switch {
 	case o.StartBeforeErr != nil:
 		return wait(NotPermitted, "%s", o.StartBeforeErr), true
-	case o.StartBefore.IsZero() && planned && !o.Subject.isAdopted():
+	case lacksPermission && o.manual:
+		return wait(NotPermitted, "a hub is upgrading the cluster"), true
+	case lacksPermission:
 		return wait(NotPermitted, "the cluster has no annotation %s", protocol.StartBeforeKey), true
 	case !o.StartBefore.IsZero() && !now.Before(o.StartBefore):
 		return wait(NotPermitted, "machines may only start before %s", o.StartBefore.Format(time.RFC3339)), true

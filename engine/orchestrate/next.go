@@ -38,10 +38,10 @@ var requestedRules = [...]rule{
 
 // withdrawnRules apply while no upgrade is requested.
 var withdrawnRules = [...]rule{
-	unlock,          // release locks that are not needed any more
-	unmark,          // remove the annotations of machines that have not started
-	finishing,       // wait until the machine in progress has finished
-	clearInProgress, // remove the status "in progress" from the node group
+	unlock,      // release locks that are not needed any more
+	unmark,      // remove the annotations of machines that have not started
+	finishing,   // wait until the machine in progress has finished
+	clearStatus, // remove the status of the unfinished request from the node group
 }
 
 // Next decides the next step for a node group. It returns a step for every observation.
@@ -61,7 +61,7 @@ func Next(o Observation, now time.Time) Step {
 	if step.Action == Wait && now.Before(o.StartBefore) && (step.Recheck.IsZero() || o.StartBefore.Before(step.Recheck)) {
 		step.Recheck = o.StartBefore
 	}
-	return o.showReason(step, now)
+	return o.report(step, now)
 }
 
 func firstStep(checks []rule, o Observation, now time.Time, otherwise Step) Step {
@@ -143,7 +143,7 @@ func invalid(o Observation, now time.Time) (Step, bool) {
 	if err == nil {
 		return Step{}, false
 	}
-	if o.Marks.Status == protocol.StatusFailed {
+	if o.Marks.Status == protocol.StatusFailed || o.manual {
 		return wait(Invalid, "%s", err), true
 	}
 	return o.fail("In-place upgrade failed: "+err.Error(), "", wait(Invalid, "%s", err), now), true
@@ -155,7 +155,7 @@ func failed(o Observation, now time.Time) (Step, bool) {
 			continue
 		}
 		why := wait(MachineQuarantined, "machine %s: %s", m.Name, m.Attempt.LastError)
-		if o.Marks.Status == protocol.StatusFailed {
+		if o.Marks.Status == protocol.StatusFailed || o.manual {
 			return why, true
 		}
 		return o.fail(fmt.Sprintf("In-place upgrade failed for machine %q.", m.Name), m.Name, why, now), true
@@ -186,7 +186,7 @@ func done(o Observation, _ time.Time) (Step, bool) {
 
 // showProgress reports the upgrade on the node group. This is needed after a crash between annotating the machine and the node group.
 func showProgress(o Observation, _ time.Time) (Step, bool) {
-	if o.Marks.Status == protocol.StatusInProgress {
+	if o.Marks.Status == protocol.StatusInProgress || o.manual {
 		return Step{}, false
 	}
 	for _, m := range o.Machines {

@@ -55,6 +55,9 @@ type Observation struct {
 	NodesErr error
 	// NodeWithoutProxy is the node of a worker on which k8sd cannot be reached.
 	NodeWithoutProxy string
+
+	// manual means that no hub has written the request or its plan. claimed means that a hub is upgrading the cluster.
+	manual, claimed bool
 }
 
 // Machine is a machine of the node group.

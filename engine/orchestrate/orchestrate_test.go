@@ -59,6 +59,9 @@ func TestASuccessfulControlPlaneUpgradeFollowsTheProtocol(t *testing.T) {
 		want = append(want,
 			fmt.Sprintf("Normal InPlaceUpgradeInProgress Machine %q is upgrading to %q", m, target),
 			fmt.Sprintf("Normal InPlaceUpgradeInProgress In-place upgrade is in-progress for %q", m))
+		if m != "cp-2" {
+			want = append(want, "Normal InPlaceUpgradeWaiting In-place upgrade is waiting: control plane cp has 2 of 3 replicas ready (3 exist)")
+		}
 	}
 	same(t, "events", append(want, "Normal InPlaceUpgradeDone In-place upgrade is done"), w.NewEvents())
 	same(t, "annotations of a machine", map[string]string{keys.Status: "done", onMachine.Release: target},
@@ -67,6 +70,7 @@ func TestASuccessfulControlPlaneUpgradeFollowsTheProtocol(t *testing.T) {
 
 func TestASuccessfulPoolUpgradeFollowsTheProtocol(t *testing.T) {
 	w := newFixture(t, 1, 2)
+	w.controlPlaneRuns(newVersion)
 	w.annotate("a", map[string]string{keys.To: target, keys.Status: "done", keys.Release: "revision=1"})
 	w.annotate("a-0", map[string]string{keys.Status: "done", onMachine.Release: "revision=1"})
 	for _, m := range []string{"a-0", "a-1"} {
@@ -597,13 +601,13 @@ func oneOf[T any](r *rand.Rand, of ...T) T { return of[r.Intn(len(of))] }
 
 // A hub's engine adds its ID to the plan of the machines that it starts.
 func TestManualRequestIsHandledByOneEngine(t *testing.T) {
-	for hub, want := range map[string]string{"": "{}", "hub-1": `"hub":"hub-1"`} {
+	for _, hub := range []string{"", "hub-1"} {
 		w := newFixture(t, 3, 2)
 		w.hub = hub
 		w.annotate("cp", map[string]string{keys.To: target})
 		w.settle("cp")
-		if got := w.get("cp-0").GetAnnotations()[protocol.PlanKey]; !strings.Contains(got, want) {
-			t.Errorf("engine %q: the machine has the plan %q", hub, got)
-		}
+		got, err := protocol.ParsePlan(w.get("cp-0").GetAnnotations()[protocol.PlanKey])
+		same(t, "error", nil, err)
+		same(t, "the plan of the machine", protocol.Plan{ExpectedVersion: "v1.34", Hub: hub}.WithDefaults(), got)
 	}
 }

@@ -18,6 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/canonical"
+	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -46,15 +48,22 @@ type Reconciler struct {
 	// Hub is the ID of the hub in which this engine runs, or empty in an agent. Node groups of other engines are ignored (see
 	// protocol.Plan).
 	Hub string
+
+	notices notice.Log
 }
 
 // Reconcile reads one node group, decides the next step and carries it out.
 func (r *Reconciler) Reconcile(ctx context.Context, req Request) (reconcile.Result, error) {
 	for range maxUnlocks {
 		s, found, err := r.observe(ctx, r.Member.Cache, req)
-		if err != nil || !found || !s.managedBy(r.Hub) {
+		if err != nil {
 			return reconcile.Result{}, err
 		}
+		if !found || !s.managedBy(r.Hub) {
+			r.notices.Unreported(req.Kind, req.NamespacedName)
+			return reconcile.Result{}, nil
+		}
+		r.Member.Record(s.Subject.GVK, s.Subject.Meta, r.notices.Unreported(req.Kind, req.NamespacedName, s.unwrittenEvents()...)...)
 		step := Next(s.Observation, r.now())
 		if step.Action == Begin || step.Action == Unlock {
 			if s, step, err = r.revalidate(ctx, req, step); err != nil {
@@ -102,10 +111,8 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 		Subject: subject, Marks: protocol.Own.Read(subject.Annotations),
 		Paused: subject.Paused || member.Suspended(c, subject.Meta), Waiting: readWaiting(subject), SnapFolders: r.Member.SnapFolders,
 	}}
-	s.Plan, s.Goal, s.PlanErr = protocol.ReadPlan(subject.Annotations)
-	if _, planned := subject.Annotations[protocol.PlanKey]; !planned {
-		s.Plan.Hub = r.Hub // a manual request: the same engine handles the node group and its machines
-	}
+	s.readPlan(r.Hub)
+	s.claimed = canonical.IsClaimed(c)
 	s.StartBefore, s.StartBeforeErr = member.StartBefore(c)
 	machines, err := r.Member.Machines(ctx, from, key)
 	if err != nil {
@@ -222,6 +229,7 @@ func (r *Reconciler) writeOwner(ctx context.Context, s observedGroup, p member.P
 	if _, err := r.Member.Annotate(ctx, s.Subject.GVK, s.Subject.Meta, p); err != nil {
 		return err
 	}
+	events = r.notices.WithoutRepeatedSkip(s.Subject.Meta, s.Marks.To, r.now(), events)
 	for _, e := range events {
 		log.FromContext(ctx).Info(e.Note, "reason", e.Reason)
 	}

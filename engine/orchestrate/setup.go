@@ -26,6 +26,7 @@ func (r *Reconciler) Watches() []member.Watch[Request] {
 		{GVK: k.MachineDeployment, Requests: requestFor},
 		{GVK: k.Machine, Requests: r.ownersOfMachine, Matters: member.NotIdle},
 		{GVK: k.Machine, Requests: r.activeOwnersOfMachine},
+		{GVK: k.Machine, Requests: r.finishedOwnersOfMachine, Matters: kubeletChanged},
 		{GVK: k.MachineSet, Requests: r.poolOfSet, Matters: sizeChanged},
 		{GVK: k.Cluster, Requests: r.ownersOfCluster, Matters: member.PermissionChanged},
 	}
@@ -67,12 +68,31 @@ func (r *Reconciler) ownersOfMachine(ctx context.Context, o *unstructured.Unstru
 
 // activeOwnersOfMachine is ownersOfMachine without those that are idle. The others may wait for any machine to become healthy.
 func (r *Reconciler) activeOwnersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
-	return slices.DeleteFunc(r.ownersOfMachine(ctx, o), func(req Request) bool {
+	return r.without(ctx, r.ownersOfMachine(ctx, o), protocol.IsIdle)
+}
+
+// finishedOwnersOfMachine returns those with a finished request, which warn of a machine that joins with an older version.
+func (r *Reconciler) finishedOwnersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
+	return r.without(ctx, r.ownersOfMachine(ctx, o), func(annotations map[string]string) bool {
+		return !hasFinishedRequest(onOwner.Read(annotations))
+	})
+}
+
+// without omits the node groups whose cached annotations match.
+func (r *Reconciler) without(ctx context.Context, groups []Request, matches func(annotations map[string]string) bool) []Request {
+	return slices.DeleteFunc(groups, func(req Request) bool {
 		_, gvk, err := r.kind(req.GroupKind)
 		owner := capi.Object(gvk)
-		return err == nil && r.Member.Cache.Get(ctx, req.NamespacedName, owner, client.UnsafeDisableDeepCopy) == nil &&
-			protocol.IsIdle(owner.GetAnnotations())
+		return err == nil && r.Member.Cache.Get(ctx, req.NamespacedName, owner, client.UnsafeDisableDeepCopy) == nil && matches(owner.GetAnnotations())
 	})
+}
+
+func kubeletChanged(before, after *unstructured.Unstructured) bool {
+	kubelet := func(m *unstructured.Unstructured) string {
+		text, _, _ := unstructured.NestedString(m.Object, "status", "nodeInfo", "kubeletVersion")
+		return text
+	}
+	return kubelet(before) != kubelet(after)
 }
 
 func (r *Reconciler) poolOfSet(_ context.Context, o *unstructured.Unstructured) []Request {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
@@ -90,11 +91,12 @@ func finishing(o Observation, _ time.Time) (Step, bool) {
 	return Step{}, false
 }
 
-func clearInProgress(o Observation, _ time.Time) (Step, bool) {
-	if o.Marks.Status != protocol.StatusInProgress {
+// clearStatus keeps the status failed of a hub's request, which has no time. The hub removes that itself.
+func clearStatus(o Observation, _ time.Time) (Step, bool) {
+	if o.Marks.Status != protocol.StatusInProgress && o.Marks.LastFailed == "" {
 		return Step{}, false
 	}
-	return Step{Action: WriteOwner, Patch: member.Patch{onOwner.Status: nil, protocol.WaitingKey: nil}}, true
+	return Step{Action: WriteOwner, Patch: member.Patch{onOwner.Status: nil, onOwner.LastFailed: nil, protocol.WaitingKey: nil}}, true
 }
 
 // startMachine annotates a machine and reports the upgrade on the node group.
@@ -191,20 +193,19 @@ func (o Observation) fail(note, machine string, why Step, now time.Time) Step {
 }
 
 func (o Observation) finish() Step {
-	if o.Plan.Only != "" { // Other machines may lack the release.
-		return Step{
-			Action: WriteOwner,
-			Patch:  member.Patch{onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: nil, protocol.WaitingKey: nil},
-		}
+	step := Step{Action: WriteOwner, Patch: member.Patch{
+		onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: o.Marks.To, onOwner.LastFailed: nil, protocol.WaitingKey: nil,
+	}}
+	hasStarted := o.Marks.Status == protocol.StatusInProgress || o.Marks.Status == protocol.StatusFailed
+	switch {
+	case o.Plan.Only != "": // Other machines may lack the release.
+		step.Patch[onOwner.Release] = nil
+	case o.manual && !hasStarted:
+		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name)}
+	default:
+		step.Events = []member.Event{member.Normal(protocol.EventDone, "In-place upgrade is done")}
 	}
-	return Step{
-		Action: WriteOwner,
-		Patch: member.Patch{
-			onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: o.Marks.To,
-			protocol.WaitingKey: nil,
-		},
-		Events: []member.Event{member.Normal(protocol.EventDone, "In-place upgrade is done")},
-	}
+	return step
 }
 
 func inProgressEvent(machine string) member.Event {
@@ -214,7 +215,7 @@ func inProgressEvent(machine string) member.Event {
 }
 
 func (o Observation) planText() string {
-	if o.Subject.isAdopted() {
+	if o.manual { // with the version of its channel
 		return o.Plan.Format()
 	}
 	if text, found := o.Subject.Annotations[protocol.PlanKey]; found {

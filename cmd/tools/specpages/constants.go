@@ -99,7 +99,7 @@ func protocolRows() []string {
 		row(protocol.Own.Release, "Node group", "the last target that all machines reached"),
 		row(protocol.OnMachine.Release, "Machine", "the last target that it reached, unless its machine template overwrites it"),
 		row(protocol.OnMachine.ChangeID, "Machine", "the snapd change in progress"),
-		row(protocol.OnMachine.LastFailed, "Machine", "the time of the last failure"),
+		row(protocol.OnMachine.LastFailed, both, "the time of the last failure; on a node group only without a hub"),
 		row(capi.DeferAnnotation, "MachineDeployment in `spec.topology`", "`"+capi.DeferredByWindlass+"`"),
 	}
 }

@@ -4,6 +4,7 @@
 package canonical
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -11,7 +12,6 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/member"
-	"github.com/windlass-dev/windlass/engine/orchestrate"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
 
@@ -45,7 +45,7 @@ func (g group) wanted() (protocol.Adoption, bool) {
 }
 
 // patch returns the next change of the node group's annotations.
-func (g group) patch(now time.Time) member.Patch {
+func (g group) patch() member.Patch {
 	current, active := protocol.ReadAdoption(g.Annotations)
 	wanted, found := g.wanted()
 	hasOtherRequest := own.Read(g.Annotations).HasTo && !active
@@ -59,7 +59,12 @@ func (g group) patch(now time.Time) member.Patch {
 	case wanted.Machine != "":
 		return nil
 	}
-	return progress(g.Annotations, g.failure() != "", now)
+	marks := own.Read(g.Annotations)
+	p := member.Patch{theirs.Status: cmp.Or(marks.Status, protocol.StatusInProgress)}
+	if marks.LastFailed != "" {
+		p[theirs.LastFailed] = marks.LastFailed
+	}
+	return p
 }
 
 func (g group) adopt(wanted protocol.Adoption) member.Patch {
@@ -69,8 +74,8 @@ func (g group) adopt(wanted protocol.Adoption) member.Patch {
 		return nil
 	}
 	p := member.Patch{
-		protocol.AdoptedKey: wanted.Format(), own.To: wanted.Target, own.Status: nil, own.Release: nil, protocol.WaitingKey: nil,
-		theirs.Status: nil, theirs.Release: nil, theirs.LastFailed: nil,
+		protocol.AdoptedKey: wanted.Format(), own.To: wanted.Target, own.Status: nil, own.Release: nil, own.LastFailed: nil,
+		protocol.WaitingKey: nil, theirs.Status: nil, theirs.Release: nil, theirs.LastFailed: nil,
 	}
 	if wanted.Machine == "" {
 		p[theirs.Status] = protocol.StatusInProgress
@@ -87,6 +92,7 @@ func (g group) withdraw() member.Patch {
 	if _, active := protocol.ReadAdoption(g.Annotations); active {
 		p[own.To] = nil
 		p[own.Status] = nil
+		p[own.LastFailed] = nil
 	}
 	return p
 }
@@ -98,23 +104,25 @@ func (g group) isDone(wanted protocol.Adoption) bool {
 	return wanted.Machine == "" && marks.Status == protocol.StatusDone && marks.Release == wanted.Target && !slices.ContainsFunc(g.machines, lacksTarget)
 }
 
-// failure returns why the orchestrator does not continue until a user acts; empty if it does.
-func (g group) failure() string {
+// waitsFor returns why the orchestrator does not continue; empty if it does.
+func (g group) waitsFor() string {
 	w, _ := protocol.ParseWaiting(g.Annotations[protocol.WaitingKey]) // An unreadable one is written again.
-	switch orchestrate.Reason(w.Reason) {                             //nolint:exhaustive // the others clear by themselves
-	case orchestrate.SingleControlPlane, orchestrate.NoQuorum:
-		return w.Message + ". To accept an outage of the API server, annotate " + g.Name + " with " + protocol.PlanKey + `='{"allowSingleControlPlane":true}'`
-	case orchestrate.Invalid, orchestrate.MachineQuarantined, orchestrate.WouldDowngrade, orchestrate.VersionSkew:
-		return w.Message
+	return w.Message
+}
+
+// failure returns why the orchestrator has failed the request. It is empty if it has not, and after an attempt that is retried.
+func (g group) failure() string {
+	if g.Annotations[own.Status] != protocol.StatusFailed {
+		return ""
 	}
-	return ""
+	return g.waitsFor()
 }
 
 func done(target string) member.Patch {
 	return member.Patch{protocol.AdoptedKey: nil, theirs.To: nil, theirs.Status: protocol.StatusDone, theirs.Release: target, theirs.LastFailed: nil}
 }
 
-// progress reports a request that has not succeeded.
+// progress reports the request of a machine that has not succeeded.
 func progress(annotations map[string]string, failed bool, now time.Time) member.Patch {
 	switch {
 	case !failed:

@@ -4,11 +4,13 @@
 package canonical
 
 import (
+	"cmp"
 	"maps"
 	"time"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/guard"
+	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
@@ -20,9 +22,10 @@ func requestOf(m capi.Machine) (target string, found bool) {
 }
 
 func (g group) want(m capi.Machine, target string) capi.Want {
-	plan, _ := protocol.ParsePlan(g.Annotations[protocol.PlanKey]) // The orchestrator reports both errors.
+	plan, _ := protocol.ParsePlan(g.Annotations[protocol.PlanKey]) // The orchestrator reports these errors.
 	goal, _ := protocol.ParseGoal(g.Annotations[protocol.GoalKey])
-	return m.Want(target, protocol.Adoption{Target: target}.Complete(plan).ExpectedVersion, goal)
+	expected, _ := guard.ExpectedVersion(target, plan.ExpectedVersion)
+	return m.Want(target, expected, goal)
 }
 
 // isUpgrading lasts from the selection of a machine until it is verified.
@@ -48,8 +51,8 @@ func (g group) machinePatch(m capi.Machine, cluster []capi.Machine, now time.Tim
 	}
 	attempt, _ := member.Attempt(m) // The machine reconciler repairs an unreadable one.
 	switch current, _ := protocol.ReadAdoption(g.Annotations); {
-	case attempt.Quarantined && attempt.Target == target:
-		failure = attempt.LastError
+	case notice.AwaitsRetry(attempt, target):
+		failure = cmp.Or(attempt.LastError, "no error was reported")
 	case current == protocol.Adoption{Target: target, Machine: m.Name}:
 		failure = g.failure()
 	case g.Name == "":
@@ -87,7 +90,7 @@ func (g group) report(m capi.Machine, adoption protocol.Adoption, now time.Time)
 	switch {
 	case isUpgrading(m):
 		attempt, _ := member.Attempt(m)
-		p := progress(m.Annotations, attempt.Quarantined, now)
+		p := progress(m.Annotations, notice.AwaitsRetry(attempt, adoption.Target), now)
 		p[protocol.AdoptedKey] = adoption.Format()
 		return p
 	case g.hasFinished(m, adoption.Target): // The machine reconciler has written the release.

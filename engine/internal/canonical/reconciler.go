@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/notice"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
 )
@@ -33,6 +34,7 @@ type Reconciler struct {
 	ControllersAbsent bool
 
 	unanswered unanswered
+	notices    notice.Log
 }
 
 // Reconcile makes at most one write, whose event leads to the next.
@@ -59,9 +61,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	o, now := others{declaredAbsent: r.ControllersAbsent, claimed: IsClaimed(c)}, r.Member.Clock.Now()
 	o.leases, o.leasesErr = Leases(ctx, r.Member.Live)
 	mode, warning := o.mode(now)
-	if warning != "" {
+	if warning != "" || mode == answer {
 		for _, due := range r.unanswered.due(c.Key(), objects, now) {
-			r.Member.Record(due.gvk, due.Meta, member.Warning(eventUnanswered, "Nothing has answered "+theirs.To+". "+warning))
+			r.Member.Record(due.gvk, due.Meta, due.explain(c, warning))
 		}
 	}
 	if mode == unknown || c.IsPaused() {
@@ -80,9 +82,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 type object struct {
 	capi.Meta
 	gvk schema.GroupVersionKind
+	// group is the node group itself, or that of the Machine.
+	group group
 }
 
-// change is a patch of annotations. failure explains the status failed.
+// change is a patch of annotations. failure explains the status failed of a Machine.
 type change struct {
 	object
 	patch   member.Patch
@@ -95,10 +99,10 @@ func (r *Reconciler) next(groups []group, machines []capi.Machine, now time.Time
 	for _, g := range groups {
 		for _, m := range g.machines {
 			patch, failure := g.machinePatch(m, machines, now)
-			all = append(all, change{object{m.Meta, r.Member.Kinds.Machine}, patch, failure})
+			all = append(all, change{object{m.Meta, r.Member.Kinds.Machine, g}, patch, failure})
 		}
 		if g.Name != "" {
-			all = append(all, change{object{g.Meta, g.gvk}, g.patch(now), g.failure()})
+			all = append(all, change{object: object{g.Meta, g.gvk, g}, patch: g.patch()})
 		}
 	}
 	for _, c := range all {
@@ -113,9 +117,20 @@ func (r *Reconciler) write(ctx context.Context, c change) error {
 	if _, err := r.Member.Annotate(ctx, c.gvk, c.Meta, c.patch); err != nil {
 		return err
 	}
-	hasEvent := c.Annotations[own.Status] == protocol.StatusFailed
-	if c.patch[theirs.Status] == protocol.StatusFailed && !hasEvent {
-		r.Member.Record(c.gvk, c.Meta, member.Warning(protocol.EventFailed, "In-place upgrade failed: "+c.failure))
+	r.Member.Record(c.gvk, c.Meta, r.notices.WithoutRepeatedSkip(c.Meta, c.Annotations[theirs.To], r.Member.Clock.Now(), c.events())...)
+	return nil
+}
+
+// events returns those about a change that the engine's other controllers do not record.
+func (c change) events() []member.Event {
+	request := theirs.Read(c.Annotations)
+	_, endsRequest := c.patch[theirs.To]
+	isFailedAttempt := c.Annotations[own.Status] == protocol.StatusFailed
+	switch {
+	case endsRequest && c.Annotations[protocol.AdoptedKey] == "":
+		return []member.Event{notice.Skipped(request.To, c.group.Name)}
+	case c.patch[theirs.Status] == protocol.StatusFailed && c.failure != "" && !isFailedAttempt:
+		return []member.Event{notice.Failed(c.failure)}
 	}
 	return nil
 }
@@ -151,9 +166,9 @@ func (r *Reconciler) groups(ctx context.Context, c capi.Cluster, machines []capi
 // withRequests returns the objects that have a request, or the record of one.
 func (r *Reconciler) withRequests(groups []group) (all []object) {
 	for _, g := range groups {
-		all = append(all, object{g.Meta, g.gvk})
+		all = append(all, object{g.Meta, g.gvk, g})
 		for _, m := range g.machines {
-			all = append(all, object{m.Meta, r.Member.Kinds.Machine})
+			all = append(all, object{m.Meta, r.Member.Kinds.Machine, g})
 		}
 	}
 	return slices.DeleteFunc(all, func(o object) bool { return !isInvolved(o.Annotations) })

@@ -22,9 +22,23 @@ type Refusal struct {
 	Reason, Message string
 }
 
-// Check decides about the refresh of a machine to a target, given all machines of its cluster. Without an expected version nothing is
+// ExpectedVersion returns the minimum version that a target installs: that of its plan, or else the minor version in the name of its
+// channel. It is empty if neither is known. If the two contradict each other, it returns the latter with an error.
+func ExpectedVersion(target, planned string) (string, error) {
+	ofChannel := protocol.Adoption{Target: target}.Complete(protocol.Plan{}).ExpectedVersion
+	if version.LaterMinor(planned, ofChannel) || version.LaterMinor(ofChannel, planned) {
+		return ofChannel, fmt.Errorf("annotation %s: expectedVersion %q is not a version of %s; remove it, or set it to %s or one of its patches",
+			protocol.PlanKey, planned, target, ofChannel)
+	}
+	return cmp.Or(planned, ofChannel), nil
+}
+
+// Check decides about the refresh of a machine to a target, given all machines of its cluster. Without an ExpectedVersion nothing is
 // known about the target, and a machine without a kubelet version waits for another reason.
 func Check(m capi.Machine, want capi.Want, cluster []capi.Machine) Refusal {
+	if want.Version == "" {
+		want.Version, _ = ExpectedVersion(want.Target, "") // Nothing can contradict the channel.
+	}
 	if want.Version == "" || m.KubeletVersion == "" {
 		return Refusal{}
 	}

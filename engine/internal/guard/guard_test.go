@@ -49,7 +49,7 @@ func TestCheck(t *testing.T) {
 	}{
 		"an older patch":                     {worker("v1.33.4"), "v1.33.9", nil, allowed},
 		"the same version":                   {worker("v1.33.9"), "v1.33.9", nil, allowed},
-		"no expected version":                {worker("v1.35.0"), "", nil, allowed},
+		"only the channel has a version":     {worker("v1.35.0"), "", nil, downgrade},
 		"any patch is expected":              {worker("v1.33.10"), "v1.33", nil, allowed},
 		"an unreadable version":              {worker("latest"), "v1.33.9", nil, downgrade},
 		"a later minor":                      {worker("v1.34.0", record, got(target)), "v1.33", nil, downgrade},
@@ -83,5 +83,24 @@ func TestCheck(t *testing.T) {
 				t.Errorf("%s (-want +got):\n%s", got.Message, diff)
 			}
 		})
+	}
+}
+
+func TestExpectedVersion(t *testing.T) {
+	for name, c := range map[string]struct {
+		target, planned, want string
+		contradicts           bool
+	}{
+		"a channel":                   {target: target, want: "v1.33"},
+		"a channel and its patch":     {target: target, planned: "v1.33.9", want: "v1.33.9"},
+		"a channel and another minor": {target: target, planned: "v1.32.9", want: "v1.33", contradicts: true},
+		"a channel without a version": {target: "channel=latest/edge"},
+		"a revision":                  {target: "revision=4200"},
+		"a revision and its version":  {target: "revision=4200", planned: "v1.35.1", want: "v1.35.1"},
+	} {
+		got, err := guard.ExpectedVersion(c.target, c.planned)
+		if diff := cmp.Diff(c.want, got) + cmp.Diff(c.contradicts, err != nil); diff != "" {
+			t.Errorf("%s: %v (-want +got):\n%s", name, err, diff)
+		}
 	}
 }

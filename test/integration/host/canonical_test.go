@@ -201,6 +201,13 @@ func (s *standalone) awaitWarning(ctx context.Context, name, pattern string) {
 	}, 2*eventuallyTimeout, often).Should(ConsistOf(HaveField("Message", MatchRegexp(pattern))))
 }
 
+// startProvider runs Canonical's controllers until the spec ends. Their Leases stay.
+func startProvider(ctx context.Context, s *standalone) {
+	GinkgoHelper()
+	go func() { _ = provider.New(s.Config, provider.Options{Requeue: often}).Run(ctx) }()
+	Eventually(func() error { return s.Client.Get(ctx, provider.Leases()[0], &coordinationv1.Lease{}) }, eventuallyTimeout, often).Should(Succeed())
+}
+
 var _ = Describe("Canonical's annotation", Ordered, ContinueOnFailure, func() {
 	var s *standalone
 	BeforeAll(func(ctx SpecContext) { s = newStandalone(ctx) })
@@ -304,11 +311,24 @@ var _ = Describe("Canonical's annotation", Ordered, ContinueOnFailure, func() {
 		s.awaitDone(target, "wait-md")
 	})
 
+	It("is not needed beside Canonical's controllers, where the engine's key has the same guard and plan", func(ctx SpecContext) {
+		s.restart(ctx)
+		c, machines := s.add(ctx, "own", "v1.33.4", 1, 1), []string{"own-cp-0", "own-md-0"}
+		startProvider(ctx, s)
+		status := func(name string) string { return keys.Read(s.annotations(name)).Status }
+		s.set("own-md", keys.To, target)
+		s.awaitWarning(ctx, "own-md", "upgrade the control plane first")
+		Expect(s.annotations("own-md")).To(And(HaveKeyWithValue(keys.Status, protocol.StatusFailed), HaveKey(keys.LastFailed)))
+		s.set("own-cp", protocol.PlanKey, `{"allowSingleControlPlane":true}`)
+		s.set("own-cp", keys.To, target)
+		Eventually(status, 2*eventuallyTimeout, often).WithArguments("own-md").Should(Equal(protocol.StatusDone))
+		Expect(s.refreshes(c, machines...)).To(Equal(machines))
+	})
+
 	It("is left to Canonical's controllers despite the flag", func(ctx SpecContext) {
 		c := s.add(ctx, "both", "v1.34.0", 1, 2)
 		s.world.Sim().Default(k8sd.Done(0).UntilPolled())
-		go func() { _ = provider.New(s.Config, provider.Options{Requeue: often}).Run(ctx) }() // It ends with the spec.
-		Eventually(func() error { return s.Client.Get(ctx, provider.Leases()[0], &coordinationv1.Lease{}) }, eventuallyTimeout, often).Should(Succeed())
+		startProvider(ctx, s)
 		s.set("both-md", theirs.To, target)
 		s.awaitDone(target, "both-md")
 		for _, name := range []string{"both-md", "both-md-0", "both-md-1"} {

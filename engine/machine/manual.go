@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package machine
+
+import (
+	"github.com/windlass-dev/windlass/engine/capi"
+	"github.com/windlass-dev/windlass/engine/internal/notice"
+	"github.com/windlass-dev/windlass/engine/member"
+	"github.com/windlass-dev/windlass/engine/protocol"
+)
+
+// explainWait returns the event for a request that a user has set on the Machine itself, if that does not start. A node group or the
+// adapter reports on the other requests.
+func explainWait(m capi.Machine, o Observation, step Step) []member.Event {
+	if !o.Marks.HasTo || o.Marked || o.Managed || step.Action != Wait {
+		return nil
+	}
+	switch step.Reason { //nolint:exhaustive // the others follow an attempt, which has its own events
+	case VersionRefused:
+		if m.Annotations[protocol.AdoptedKey] == "" {
+			return []member.Event{notice.Failed(o.refusal)}
+		}
+	case Paused:
+		return []member.Event{notice.Waiting(notice.Paused)}
+	case NoNode, NoVersion:
+		return []member.Event{notice.Waiting("the machine has no Node with a kubelet version yet")}
+	case NotPermitted:
+		return []member.Event{notice.Waiting("the annotation " + protocol.StartBeforeKey + " of the cluster has expired or is invalid")}
+	case ForeignUpgrade:
+		return []member.Event{notice.Waiting("other controllers are upgrading the machine")}
+	}
+	return nil
+}
