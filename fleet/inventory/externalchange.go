@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -38,6 +39,37 @@ func ExternalChange(before, now fleetv1.WorkloadClusterStatus) (metav1.Condition
 		Message: fleetv1.Bound(fmt.Sprintf("%s changed kubelet version without a rollout: %s",
 			text.Count(machines, "machine"), strings.Join(changes, "; "))),
 	}, machines > 0
+}
+
+// addExternalChange adds that condition to the next status of a cluster. Its reason says if requests to the engine or to the providers
+// explain each new version, unless an earlier change had no such explanation.
+func addExternalChange(next, before *fleetv1.WorkloadClusterStatus, requestedKubelets func() map[string]int32) {
+	change, found := ExternalChange(*before, *next)
+	if !found {
+		return
+	}
+	earlier := meta.FindStatusCondition(before.Conditions, change.Type)
+	isExplained := earlier == nil || earlier.Reason == fleetv1.RefreshRequestedReason
+	had, requested := machinesByKubelet(before), requestedKubelets()
+	for version, count := range machinesByKubelet(next) {
+		if count-had[version] > requested[version] {
+			isExplained = false
+		}
+	}
+	if isExplained {
+		change.Reason = fleetv1.RefreshRequestedReason
+	}
+	next.Conditions = append(next.Conditions, change)
+}
+
+func machinesByKubelet(s *fleetv1.WorkloadClusterStatus) map[string]int32 {
+	counts := map[string]int32{}
+	for _, o := range ownersOf(*s) {
+		for _, v := range o.ByKubelet {
+			counts[v.Name] += v.Count
+		}
+	}
+	return counts
 }
 
 func ownersOf(s fleetv1.WorkloadClusterStatus) []fleetv1.OwnerStatus {

@@ -187,6 +187,7 @@ func (r *Reconciler) record(
 	now := r.Clock.Now()
 	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
 	expires := addStability(&status, &wc.Status, w, now)
+	addExternalChange(&status, &wc.Status, snaps.requestedKubelets)
 	wrote, later, err = r.writeStatus(ctx, wc, status)
 	if !expires.IsZero() {
 		later = ratelimit.Soonest(later, expires.Sub(now))
@@ -232,13 +233,12 @@ func (r *Reconciler) writeStatus(ctx context.Context, wc *fleetv1.WorkloadCluste
 	next.Conditions = append([]metav1.Condition{}, wc.Status.Conditions...)
 	for _, c := range conditions {
 		c.LastTransitionTime = cmp.Or(c.LastTransitionTime, now) // ignored unless the condition is new or its status changes
+		if c.Type == fleetv1.ExternalChangeCondition {
+			meta.RemoveStatusCondition(&next.Conditions, c.Type) // so that each change has its own time
+		}
 		meta.SetStatusCondition(&next.Conditions, c)
 	}
-	if change, found := ExternalChange(wc.Status, next); found {
-		change.LastTransitionTime = now
-		meta.RemoveStatusCondition(&next.Conditions, change.Type) // so that each change has its own time
-		meta.SetStatusCondition(&next.Conditions, change)
-	} else if next.ClaimedBy != "" {
+	if next.ClaimedBy != "" {
 		meta.RemoveStatusCondition(&next.Conditions, fleetv1.ExternalChangeCondition)
 	}
 	next.ObservedTime = wc.Status.ObservedTime

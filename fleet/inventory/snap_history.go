@@ -6,6 +6,7 @@ package inventory
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -42,10 +43,29 @@ type machineSnap struct {
 	// revision is that of the Node. It is empty if the machine has changed since that was read.
 	revision         string
 	refreshedOutside bool
+	// requestedAt is when the machine last had the annotations of an upgrade, as from a user of the engine. revisionMayMove means that
+	// its Node has not been read since that upgrade has settled.
+	requestedAt     time.Time
+	revisionMayMove bool
+}
+
+// requestLag is how long after the end of a requested refresh its Machine and its Node may still show the previous snap.
+const requestLag = 5 * time.Minute
+
+func (m *machineSnap) noteRequest(hasRequest bool, now time.Time) {
+	if hasRequest {
+		m.requestedAt = now
+		m.revisionMayMove = true
+	}
+}
+
+// isRequested reports whether a change of the snap is the result of a request, rather than of snapd.
+func (m *machineSnap) isRequested(now time.Time) bool {
+	return !m.requestedAt.IsZero() && now.Sub(m.requestedAt) < requestLag
 }
 
 // observeMachines updates the history from the management cluster. It reports whether the last read of the Nodes is outdated by that.
-func (h *snapHistory) observeMachines(w *member.World) (changed bool) {
+func (h *snapHistory) observeMachines(w *member.World, now time.Time) (changed bool) {
 	_, claimed, err := drive.ClaimOf(w.Cluster)
 	claimed = claimed || err != nil
 	inRollout := claimed || h.claimed
@@ -55,10 +75,18 @@ func (h *snapHistory) observeMachines(w *member.World) (changed bool) {
 			continue
 		}
 		seen, known := h.machines[m.UID]
-		if record := m.Annotations[protocol.InstalledKey]; seen.kubelet != m.KubeletVersion || seen.record != record {
+		record := m.Annotations[protocol.InstalledKey]
+		hasNewRecord := known && seen.record != record
+		if !inRollout {
+			seen.noteRequest(hasNewRecord || protocol.Own.Read(m.Annotations).Busy() || protocol.Provider.Read(m.Annotations).Busy(), now)
+		}
+		if seen.kubelet != m.KubeletVersion || seen.record != record {
 			// The kubelet can report its version after the engine has finished.
-			byEngine := seen.record != record || protocol.ParseInstalled(record).Version == m.KubeletVersion
-			seen = machineSnap{kubelet: m.KubeletVersion, record: record, refreshedOutside: known && !byEngine}
+			byEngine := seen.isRequested(now) || protocol.ParseInstalled(record).Version == m.KubeletVersion
+			seen.kubelet = m.KubeletVersion
+			seen.record = record
+			seen.revision = ""
+			seen.refreshedOutside = known && !byEngine
 			changed = true
 		}
 		if inRollout {
@@ -78,7 +106,7 @@ func (h *snapHistory) observeMachines(w *member.World) (changed bool) {
 }
 
 // observeNodes updates the history from the workload cluster.
-func (h *snapHistory) observeNodes(w *member.World, state snap.State) {
+func (h *snapHistory) observeNodes(w *member.World, state snap.State, now time.Time) {
 	h.revisionsReported = false
 	for _, m := range w.Machines {
 		seen, known := h.machines[m.UID]
@@ -87,9 +115,10 @@ func (h *snapHistory) observeNodes(w *member.World, state snap.State) {
 		}
 		revision := state.Revisions[m.NodeName]
 		moved := seen.revision != "" && revision != "" && revision != seen.revision
-		if moved && !h.claimedSinceRead && revision != recordedRevision(m) {
+		if moved && !h.claimedSinceRead && !seen.revisionMayMove && revision != recordedRevision(m) {
 			seen.refreshedOutside = true
 		}
+		seen.revisionMayMove = seen.isRequested(now)
 		h.revisionsReported = h.revisionsReported || revision != ""
 		seen.revision = revision
 		h.machines[m.UID] = seen
@@ -128,6 +157,18 @@ func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *me
 			o.Snap.NodesRead = true
 		}
 	}
+}
+
+// requestedKubelets counts the machines that have their kubelet version from a requested refresh, by that version.
+func (h *snapHistory) requestedKubelets() map[string]int32 {
+	counts := map[string]int32{}
+	for _, m := range h.machines {
+		wasRequested := !m.requestedAt.IsZero() && !m.refreshedOutside
+		if wasRequested || protocol.ParseInstalled(m.record).Version == m.kubelet {
+			counts[m.kubelet]++
+		}
+	}
+	return counts
 }
 
 func (h *snapHistory) revisionOf(m capi.Machine) string {

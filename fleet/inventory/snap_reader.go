@@ -117,7 +117,7 @@ func (r *Reconciler) readSnaps(ctx context.Context, req mcreconcile.Request, m m
 		return &snapHistory{}, 0
 	}
 	c := r.snaps.cluster(req, w.Cluster.UID)
-	if c.observeMachines(w) {
+	if c.observeMachines(w, r.Clock.Now()) {
 		c.changed()
 	}
 	if !w.WorkloadAccess || r.Workloads == nil {
@@ -154,7 +154,7 @@ func (c *clusterSnaps) poll(w *member.World, now time.Time, start func() <-chan 
 	case result := <-c.pending:
 		c.pending = nil
 		if result.err == nil && !c.outdated {
-			c.observeNodes(w, result.state)
+			c.observeNodes(w, result.state, now)
 			c.undo.observeWorkload(result.state, now)
 		}
 		c.interval = min(max(4*c.interval, shortestInterval), longestInterval)

@@ -89,7 +89,8 @@ func (d *Diagnosis) externalChanges(in *hubstate.State) {
 	var paths []string
 	for _, wc := range in.WorkloadClusters {
 		named := len(snaps.RefreshedMachines(wc)) > 0 // They have their own warning.
-		if !named && wc.Status.NotInPlace == "" && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.ExternalChangeCondition) {
+		change := meta.FindStatusCondition(wc.Status.Conditions, fleetv1.ExternalChangeCondition)
+		if !named && wc.Status.NotInPlace == "" && change != nil && change.Reason != fleetv1.RefreshRequestedReason {
 			paths = append(paths, wc.Path())
 		}
 	}

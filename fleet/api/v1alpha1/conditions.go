@@ -143,6 +143,9 @@ const (
 	// ExternalChangeReason means that kubelet versions changed outside a rollout; the next rollout clears this.
 	// +windlass:reason=WorkloadCluster;event
 	ExternalChangeReason = "ExternalChange"
+	// RefreshRequestedReason means that a user has caused each such change, with the annotation of an in-place upgrade.
+	// +windlass:reason=WorkloadCluster;event
+	RefreshRequestedReason = "RefreshRequested"
 )
 
 // Reasons of a ClusterUpgrade's condition OutsideWindow; NotObservedReason is another.
