@@ -19,14 +19,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/windlass-dev/windlass/engine/capi"
-	"github.com/windlass-dev/windlass/engine/internal/canonical"
-	"github.com/windlass-dev/windlass/engine/k8sd"
-	"github.com/windlass-dev/windlass/engine/lock"
-	"github.com/windlass-dev/windlass/engine/machine"
-	"github.com/windlass-dev/windlass/engine/member"
-	"github.com/windlass-dev/windlass/engine/orchestrate"
-	"github.com/windlass-dev/windlass/engine/protocol"
-	"github.com/windlass-dev/windlass/engine/provider"
 )
 
 // Site is a management cluster to serve.
@@ -54,9 +46,9 @@ type Site struct {
 // served concurrently and independently, and a site can be served again.
 func (e *Engine) Serve(ctx context.Context, s Site) error {
 	ctx = log.IntoContext(ctx, e.opts.Logger.WithValues("member", s.Name))
-	machines, owners, closeNodes := e.reconcilers(s)
-	defer closeNodes()
-	watchHandlers := append(e.machines.watchHandlers(s.Name, machines.Watches()), e.owners.watchHandlers(s.Name, owners.Watches())...)
+	c := NewControllers(s, e.opts)
+	defer c.Close()
+	watchHandlers := append(e.machines.watchHandlers(s.Name, c.Machines.Watches()), e.owners.watchHandlers(s.Name, c.NodeGroups.Watches())...)
 	informers := map[schema.GroupVersionKind]cache.Informer{}
 	for _, gvk := range s.Kinds.All() {
 		var err error
@@ -69,12 +61,11 @@ func (e *Engine) Serve(ctx context.Context, s Site) error {
 	if !s.Cluster.GetCache().WaitForCacheSync(ctx) {
 		return nil
 	}
-	defer e.machines.serve(ctx, s.Name, whileAllowed(s, machines))()
-	defer e.owners.serve(ctx, s.Name, whileAllowed(s, owners))()
-	if e.adapter != nil && !s.Provider {
-		adapter := &canonical.Reconciler{Member: machines.Member, ControllersAbsent: e.opts.WithoutCanonicalControllers}
-		watchHandlers = append(watchHandlers, e.adapter.watchHandlers(s.Name, adapter.Watches())...)
-		defer e.adapter.serve(ctx, s.Name, whileAllowed(s, adapter))()
+	defer e.machines.serve(ctx, s.Name, whileAllowed(s, c.Machines))()
+	defer e.owners.serve(ctx, s.Name, whileAllowed(s, c.NodeGroups))()
+	if c.Adapter != nil {
+		watchHandlers = append(watchHandlers, e.adapter.watchHandlers(s.Name, c.Adapter.Watches())...)
+		defer e.adapter.serve(ctx, s.Name, whileAllowed(s, c.Adapter))()
 	}
 	for gvk, informer := range informers {
 		handler, err := informer.AddEventHandler(eventHandler(ctx, gvk, watchHandlers))
@@ -92,55 +83,13 @@ const notAllowedRetry = 10 * time.Second
 
 // whileAllowed enforces Site.MayWork. In an unreachable site, each reconcile would block a worker until it timed out, and
 // log an error.
-func whileAllowed[R comparable](s Site, r reconcile.TypedReconciler[R]) reconcile.TypedReconciler[R] {
+func whileAllowed[R comparable](s Site, r Controller[R]) reconcile.TypedReconciler[R] {
 	return reconcile.TypedFunc[R](func(ctx context.Context, object R) (reconcile.Result, error) {
 		if s.MayWork != nil && !s.MayWork() {
 			return reconcile.Result{RequeueAfter: notAllowedRetry}, nil
 		}
 		return r.Reconcile(ctx, object)
 	})
-}
-
-// reconcilers returns the two reconcilers of a site, and a function that closes its connections to nodes.
-func (e *Engine) reconcilers(s Site) (*machine.Reconciler, *orchestrate.Reconciler, func()) {
-	m := member.Member{
-		Cache: s.Cluster.GetCache(), Live: s.Cluster.GetAPIReader(), Writer: member.Gate(s.Cluster.GetClient(), e.opts.MayWrite),
-		Kinds: s.Kinds, Clock: e.opts.Clock, SnapFolders: e.opts.SnapFolders,
-	}
-	clients := e.opts.forSite(s)
-	drainer := clients.Drain(m.Live, e.opts.MayWrite)
-	machines := &machine.Reconciler{
-		Pace: &machine.Pace{Jitter: e.opts.Jitter}, Spread: machine.Spread, Drainer: drainer, Hub: e.opts.Hub, MayStart: s.MayStart,
-	}
-	owners := &orchestrate.Reconciler{Hub: e.opts.Hub}
-	closeNodes := func() {}
-	if s.Provider {
-		machines.Refresher = provider.Refresher{Member: m}
-	} else {
-		nodes := clients.K8sd(m.Live)
-		if c, ok := nodes.(interface{ Close() }); ok {
-			closeNodes = c.Close
-		}
-		m.Events = recorder{s.Cluster.GetClient(), e.opts.Clock, e.opts.Logger.WithValues("member", s.Name)}
-		machines.Refresher = gatedRefresher{nodes, e.opts.MayWrite}
-		owners.Lock, owners.Nodes = &lock.Lock{Member: m}, drainer
-	}
-	machines.Member, owners.Member = m, m
-	return machines, owners, closeNodes
-}
-
-// gatedRefresher refuses to request a refresh when this process may no longer be the leader.
-type gatedRefresher struct {
-	machine.Refresher
-
-	mayWrite func() error
-}
-
-func (g gatedRefresher) Refresh(ctx context.Context, m capi.Machine, t protocol.Target) (string, error) {
-	if err := g.mayWrite(); err != nil {
-		return "", &k8sd.Error{Class: k8sd.NotSent, Err: err}
-	}
-	return g.Refresher.Refresh(ctx, m, t)
 }
 
 // watchHandler handles changes to objects of one kind. before is nil for create and delete events.

@@ -45,16 +45,30 @@ func (f *FailureRecorder) Setup(mgr mcmanager.Manager) error {
 	}
 	cache := mgr.GetLocalManager().GetCache()
 	return objects.Join(
-		c.Watch(member.Changes(cache, f.guardedClusters)),
-		c.Watch(member.Local(cache, &fleetv1.ClusterUpgrade{}, f.clusterInMinorUpgrade)),
-		c.Watch(member.Local(cache, &fleetv1.RolloutPolicy{}, func(ctx context.Context, p *fleetv1.RolloutPolicy) []mcreconcile.Request {
-			clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, p.Namespace) // A cached read fails only when the hub stops.
-			return failureRequests(p, clusters...)
+		c.Watch(member.Changes(cache, func(ctx context.Context, mc *fleetv1.ManagementCluster) []mcreconcile.Request {
+			return f.Requests(ctx, mc)
 		})),
-		c.Watch(member.Local(cache, &fleetv1.WorkloadCluster{}, func(_ context.Context, wc *fleetv1.WorkloadCluster) []mcreconcile.Request {
-			return failureRequests(&fleetv1.RolloutPolicy{}, wc) // An update is mapped before and after, so this includes a removal.
-		})),
+		c.Watch(member.Local[client.Object](cache, &fleetv1.ClusterUpgrade{}, f.Requests)),
+		c.Watch(member.Local[client.Object](cache, &fleetv1.RolloutPolicy{}, f.Requests)),
+		c.Watch(member.Local[client.Object](cache, &fleetv1.WorkloadCluster{}, f.Requests)),
 	)
+}
+
+// Requests returns the clusters whose records a changed object of the hub may affect. An update is mapped before and after, so that a
+// cluster which loses its last record is included.
+func (f *FailureRecorder) Requests(ctx context.Context, changed client.Object) []mcreconcile.Request {
+	switch o := changed.(type) {
+	case *fleetv1.ManagementCluster:
+		return f.guardedClusters(ctx, o)
+	case *fleetv1.ClusterUpgrade:
+		return f.clusterInMinorUpgrade(ctx, o)
+	case *fleetv1.RolloutPolicy:
+		clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, o.Namespace) // A cached read fails only when the hub stops.
+		return failureRequests(o, clusters...)
+	case *fleetv1.WorkloadCluster:
+		return failureRequests(&fleetv1.RolloutPolicy{}, o)
+	}
+	return nil
 }
 
 // clusterInMinorUpgrade returns a request for the cluster of an upgrade if that records a minor upgrade, which its result may end.

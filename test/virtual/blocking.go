@@ -35,11 +35,11 @@ func (e *Engine) reconcileMachine(ctx context.Context, request reconcile.Request
 	call := e.blocked[request]
 	if call == nil {
 		if !slices.ContainsFunc(e.env.nodes[request.Name].Outcomes, Outcome.slow) {
-			return e.machines.Reconcile(ctx, request)
+			return e.controllers.Machines.Reconcile(ctx, request)
 		}
 		call = &blockedCall{}
 		call.resume, _ = iter.Pull(func(yield func(time.Time) bool) {
-			call.result, call.err = e.machines.Reconcile(context.WithValue(ctx, yieldKey{}, yield), request)
+			call.result, call.err = e.controllers.Machines.Reconcile(context.WithValue(ctx, yieldKey{}, yield), request)
 		})
 	}
 	for now := e.env.Clock.Now(); !call.until.After(now); {

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/machine"
@@ -44,6 +45,11 @@ func (d drainer) Drain(_ context.Context, node k8sd.Node, _ string) ([]machine.P
 		return []machine.Pod{{Name: "default/web", Reason: "the disruption budget " + budget + " allows no eviction"}}, nil
 	}
 	return nil, nil
+}
+
+// Cordoned implements engine.Drainer.
+func (d drainer) Cordoned(_ context.Context, _ types.NamespacedName, node string) (bool, error) {
+	return d.env.nodes[node].Cordoned, nil
 }
 
 // Uncordon implements machine.Drainer.

@@ -8,16 +8,20 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/go-logr/logr"
+	eventsv1 "k8s.io/api/events/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/cluster"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/windlass-dev/windlass/engine/lock"
+	"github.com/windlass-dev/windlass/engine"
 	"github.com/windlass-dev/windlass/engine/machine"
 	"github.com/windlass-dev/windlass/engine/member"
-	"github.com/windlass-dev/windlass/engine/orchestrate"
-	"github.com/windlass-dev/windlass/engine/provider"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
 )
@@ -26,13 +30,12 @@ import (
 type Engine struct {
 	*Process
 
-	server   string
-	cache    store
-	unseen   []change
-	tasks    queue
-	machines *machine.Reconciler
-	owners   *orchestrate.Reconciler
-	blocked  map[reconcile.Request]*blockedCall
+	server      string
+	cache       store
+	unseen      []change
+	tasks       queue
+	controllers engine.Controllers
+	blocked     map[reconcile.Request]*blockedCall
 }
 
 // change is an event of a watch. The object is nil if it was deleted.
@@ -43,37 +46,76 @@ type change struct {
 
 // StartAgent starts an engine in a management cluster. It does not take a Lease, so several can run at once.
 func (e *Env) StartAgent(managementCluster string) *Engine {
-	engine := e.newEngine(managementCluster, "", e.newProcess())
-	e.Engines = append(e.Engines, engine)
-	return engine
+	agent := e.newEngine(managementCluster, "", e.newProcess(), nil)
+	e.Engines = append(e.Engines, agent)
+	return agent
 }
 
 // RestartEngine replaces an agent in Engines with a new process.
 func (e *Env) RestartEngine(i int) *Engine {
-	e.Engines[i] = e.newEngine(e.Engines[i].server, "", e.newProcess())
+	e.Engines[i] = e.newEngine(e.Engines[i].server, "", e.newProcess(), nil)
 	return e.Engines[i]
 }
 
-func (e *Env) newEngine(server, hub string, p *Process) *Engine {
+// newEngine returns the controllers of windlass-engine, or those in a hub, with transports that lead to the models.
+func (e *Env) newEngine(server, hub string, p *Process, mayStart func(types.NamespacedName) bool) *Engine {
 	p.isAgent = hub == ""
-	engine := &Engine{Process: p, server: server, cache: store{}, blocked: map[reconcile.Request]*blockedCall{}}
-	live := newClient(hooks{env: e, server: server, process: p})
-	m := member.Member{Cache: newClient(hooks{env: e, server: server, cache: engine.cache}), Live: live, Writer: live, Kinds: Kinds, Clock: e.Clock}
-	engine.machines = &machine.Reconciler{Hub: hub, Drainer: drainer{e}, Pace: &machine.Pace{Jitter: func() float64 { return 0 }}}
-	engine.owners = &orchestrate.Reconciler{Hub: hub}
-	if hub != "" {
-		engine.machines.Spread = machine.Spread
+	running := &Engine{Process: p, server: server, cache: store{}, blocked: map[reconcile.Request]*blockedCall{}}
+	mc := e.members[server]
+	running.controllers = engine.NewControllers(engine.Site{
+		Name: server, Kinds: Kinds, Provider: mc.Refresh == fleetv1.RefreshProvider, MayStart: mayStart,
+		Cluster: engineConnection{
+			cached: newClient(hooks{env: e, server: server, cache: running.cache}),
+			live:   eventClient{newClient(hooks{env: e, server: server, process: p}), p},
+		},
+	}, engine.Options{
+		Hub: hub, Clock: e.Clock, Logger: logr.Discard(), Jitter: func() float64 { return 0 },
+		K8sd:                        func(client.Reader) machine.Refresher { return k8sdClient{p} },
+		Drain:                       func(client.Reader, func() error) engine.Drainer { return drainer{e} },
+		WithoutCanonicalControllers: mc.WithoutCanonicalControllers,
+	})
+	e.cached.each(running.notify)
+	running.Sync(running.Unseen())
+	return running
+}
+
+// engineConnection implements the part of cluster.Cluster that the engine's controllers use.
+type engineConnection struct {
+	cluster.Cluster
+
+	cached, live client.Client
+}
+
+// GetCache implements cluster.Cluster.
+func (c engineConnection) GetCache() cache.Cache { return readOnlyCache{Reader: c.cached} }
+
+// GetAPIReader implements cluster.Cluster.
+func (c engineConnection) GetAPIReader() client.Reader { return c.live }
+
+// GetClient implements cluster.Cluster.
+func (c engineConnection) GetClient() client.Client { return c.live }
+
+type readOnlyCache struct {
+	client.Reader
+	cache.Informers
+}
+
+// eventClient keeps the Events that a process creates in Env.Events.
+type eventClient struct {
+	client.Client
+
+	process *Process
+}
+
+// Create implements client.Writer.
+func (c eventClient) Create(ctx context.Context, o client.Object, opts ...client.CreateOption) error {
+	event, is := o.(*eventsv1.Event)
+	if !is {
+		return c.Client.Create(ctx, o, opts...)
 	}
-	if e.members[server].Refresh == fleetv1.RefreshProvider {
-		engine.machines.Refresher = provider.Refresher{Member: m}
-	} else {
-		m.Events = recorder{p}
-		engine.machines.Refresher, engine.owners.Lock = k8sdClient{p}, &lock.Lock{Member: m}
-	}
-	engine.machines.Member, engine.owners.Member = m, m
-	e.cached.each(engine.notify)
-	engine.Sync(engine.Unseen())
-	return engine
+	about := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: event.Regarding.Name}}
+	recorder{c.process}.Eventf(about, nil, event.Type, event.Reason, event.Action, "%s", event.Note)
+	return nil
 }
 
 func (e *Engine) notify(k key, o client.Object) {
@@ -91,20 +133,25 @@ func (e *Engine) Sync(n int) {
 		before, _ := e.cache.get(c.key).(*unstructured.Unstructured)
 		after, _ := c.object.(*unstructured.Unstructured)
 		e.cache.set(c.key, c.object)
-		dispatch(&e.tasks, reconcile.Func(e.reconcileMachine), e.machines.Watches(), before, after)
-		dispatch(&e.tasks, e.owners, e.owners.Watches(), before, after)
+		dispatch(&e.tasks, "engine", reconcile.Func(e.reconcileMachine), e.controllers.Machines.Watches(), before, after)
+		dispatch(&e.tasks, "engine", e.controllers.NodeGroups, e.controllers.NodeGroups.Watches(), before, after)
+		if adapter := e.controllers.Adapter; adapter != nil {
+			dispatch(&e.tasks, "adapter", adapter, adapter.Watches(), before, after)
+		}
 	}
 	e.unseen = e.unseen[n:]
 }
 
-func dispatch[R comparable](q *queue, r reconcile.TypedReconciler[R], watches []member.Watch[R], before, after *unstructured.Unstructured) {
+func dispatch[R comparable](
+	q *queue, controller string, r reconcile.TypedReconciler[R], watches []member.Watch[R], before, after *unstructured.Unstructured,
+) {
 	o := cmp.Or(after, before)
 	for _, w := range watches {
 		if o == nil || w.GVK != o.GroupVersionKind() || before != nil && after != nil && w.Matters != nil && !w.Matters(before, after) {
 			continue
 		}
 		for _, request := range w.Requests(context.Background(), o) {
-			q.add(taskID{"engine", key{name: fmt.Sprint(request)}}, func() (reconcile.Result, error) {
+			q.add(taskID{controller, key{name: fmt.Sprint(request)}}, func() (reconcile.Result, error) {
 				return r.Reconcile(context.Background(), request)
 			})
 		}

@@ -259,6 +259,9 @@ func (e *Env) Settle() {
 // work runs one task of the models or of the hub.
 func (e *Env) work() bool {
 	hub := e.Hub
+	if hub != nil {
+		hub.runRecorderWatches()
+	}
 	t, err := e.tasks.work(e.Clock.Now, func(controller string) bool { return isModel(controller) || hub.mayRun(controller) })
 	e.report(t, err)
 	return t != nil || hub != nil && hub.startEngines()

@@ -46,6 +46,8 @@ type ManagementCluster struct {
 	Refresh fleetv1.Refresh
 	// Agent runs the engine in the management cluster, from the first start of a hub on.
 	Agent bool
+	// WithoutCanonicalControllers is that flag of the agent. It then answers Canonical's key.
+	WithoutCanonicalControllers bool
 	// OldAgent reports that agent as too old for a check between machines.
 	OldAgent bool
 	// ProviderWinsRace makes the provider repeat each failed refresh, even if its request is removed at once.

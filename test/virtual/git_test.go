@@ -5,6 +5,7 @@ package virtual_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -240,3 +241,21 @@ var gitImages = map[string]func(gitFixture){
 }
 
 func TestImagesChangeThroughGit(t *testing.T) { runGitScenarios(t, gitImages) }
+
+func TestAGuardedNodeGroupRecordsTheVersionThatACommitHasVerified(t *testing.T) {
+	t.Parallel()
+	f := newGitFixture(t, newVersion, inGit("eu", false))
+	f.wantDone(1)
+	want := func(version string) {
+		t.Helper()
+		f.Run(time.Minute)
+		for _, group := range slices.Concat(f.Objects(mgmt, virtual.Kubeadm), f.Objects(mgmt, "MachineDeployment")) {
+			if got := group.GetAnnotations()[fleetv1.VerifiedVersionAnnotation]; got != version {
+				t.Errorf("%s has the verified version %q, want %q", group.GetName(), got, version)
+			}
+		}
+	}
+	want("")
+	f.RegisterGuard(mgmt)
+	want(newVersion)
+}

@@ -41,6 +41,8 @@ type Hub struct {
 	// local and remote are the controllers of kinds on the hub and of Clusters in management clusters.
 	local  map[string]reconcile.Reconciler
 	remote map[string]mcreconcile.Reconciler
+	// unrecorded are the changed objects that the watches of the FailureRecorder have not seen.
+	unrecorded []client.Object
 	// announces means that this run has seen a policy that announces, or an announcement.
 	announces bool
 	// confirmed has the time at which each management cluster last answered Confirm.
@@ -66,7 +68,7 @@ func (e *Env) StartHub() *Hub {
 			return set.Upgrades.Reconcile(ctx, mcreconcile.Request{Request: r})
 		}),
 	}
-	h.remote = map[string]mcreconcile.Reconciler{"inventory": set.Inventory, "orphans": set.Orphans, "failures": set.Failures}
+	h.remote = map[string]mcreconcile.Reconciler{"inventory": set.Inventory, "orphans": set.Orphans}
 	e.Hub = h
 	e.objects.each(h.trigger)
 	e.objects.each(func(k key, _ client.Object) { // a fork has lost these tasks
@@ -126,36 +128,24 @@ func (h *Hub) trigger(k key, o client.Object) {
 	}
 }
 
-// triggerRecorder mirrors the watches of the FailureRecorder.
+// triggerRecorder keeps a changed object for the watches of the FailureRecorder. Those read the hub, which no write may do.
 func (h *Hub) triggerRecorder(o client.Object) {
-	var clusters []*fleetv1.WorkloadCluster
-	var incidents []fleetv1.Incident
-	switch o := o.(type) {
-	case *fleetv1.WorkloadCluster:
-		clusters = append(clusters, o)
-	case *fleetv1.ClusterUpgrade:
-		hasResult := o.Status.EndedAt != nil || o.Status.Reason == "Checking"
-		for _, stored := range h.env.objects[hubServer]["WorkloadCluster"] {
-			if wc := stored.(*fleetv1.WorkloadCluster); hasResult && wc.Name == o.Spec.WorkloadCluster.Name && wc.Status.MinorUpgrade != (fleetv1.MinorUpgradeRecord{}) {
-				clusters = append(clusters, wc)
-			}
-		}
-	case *fleetv1.RolloutPolicy:
-		incidents = o.Status.Incidents
-		for _, wc := range h.env.objects[hubServer]["WorkloadCluster"] {
-			clusters = append(clusters, wc.(*fleetv1.WorkloadCluster))
-		}
+	if o != nil {
+		h.unrecorded = append(h.unrecorded, o)
 	}
-	for _, wc := range clusters {
-		hasRecord := len(wc.Status.FailedArtifacts) > 0 || observe.MayHaveMinorUpgrade(wc)
-		if !hasRecord && !slices.ContainsFunc(incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path }) {
-			continue
+}
+
+// runRecorderWatches enqueues the requests for those objects.
+func (h *Hub) runRecorderWatches() {
+	changed := h.unrecorded
+	h.unrecorded = nil
+	for _, o := range changed {
+		for _, request := range h.controllers.Failures.Requests(context.Background(), o) {
+			h.env.tasks.add(taskID{"failures", key{hubServer, "WorkloadCluster", request.Namespace, request.Name}}, func() (reconcile.Result, error) {
+				defer clear(h.env.tasks.running.reads)
+				return h.controllers.Failures.Reconcile(context.Background(), request)
+			})
 		}
-		request := member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc))
-		h.env.tasks.add(taskID{"failures", keyOf(hubServer, wc)}, func() (reconcile.Result, error) {
-			defer clear(h.env.tasks.running.reads)
-			return h.remote["failures"].Reconcile(context.Background(), request)
-		})
 	}
 }
 
@@ -269,10 +259,9 @@ func (h *Hub) startEngines() (started bool) {
 		}
 		mc, registered := e.objects.get(key{hubServer, "ManagementCluster", Namespace, name}).(*fleetv1.ManagementCluster)
 		if !runs && registered && e.members[name].Unreachable == "" && h.controllers.Upgrades.IsUpToDate(context.Background(), mc, h.controllers.Rollouts.Decided) {
-			engine := e.newEngine(name, HubID, h.Process)
-			engine.machines.MayStart = func(key types.NamespacedName) bool {
+			engine := e.newEngine(name, HubID, h.Process, func(key types.NamespacedName) bool {
 				return h.controllers.Upgrades.MayStart(context.Background(), member.Name(Namespace, name), key, h.controllers.Rollouts.Current)
-			}
+			})
 			e.Engines, started = append(e.Engines, engine), true
 		}
 	}

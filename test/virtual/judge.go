@@ -143,7 +143,7 @@ func (c clusterView) isBadImage(name string) bool {
 func (e *Env) Leftovers(managementCluster string) []string {
 	records := []string{
 		"windlass.dev/in-place-upgrade-release", "windlass.dev/in-place-upgrade-status", "windlass.dev/provider-request",
-		"windlass.dev/template-release", "windlass.dev/installed", failedArtifactsKey, minorUpgradeKey,
+		"windlass.dev/template-release", "windlass.dev/installed", failedArtifactsKey, minorUpgradeKey, verifiedVersionKey,
 		fleetv1.AllowSingleControlPlaneAnnotation, fleetv1.ExcludeAnnotation, fleetv1.RunsHubAnnotation, fleetv1.RunsManagementClusterAnnotation,
 		fleetv1.KubeletSourceAnnotation, fleetv1.ReplaceImageAnnotation, // which only users write
 	}

@@ -31,9 +31,25 @@ func recordedFailures(o *unstructured.Unstructured) (names []string) {
 	return names
 }
 
-// onlyInforms reports whether a write adds only failed artifacts or the next upgrade to a Cluster. That needs no claim.
+// onlyInforms reports whether a write adds only a record or the next upgrade to a Cluster, or the verified version to a node group. That
+// needs no claim.
 func (w judgedWrite) onlyInforms() bool {
-	return w.after.GetKind() == "Cluster" && slices.Contains([]string{"sets " + failedArtifactsKey, "sets " + minorUpgradeKey, "sets " + nextUpgradeKey}, w.additions())
+	if w.after.GetKind() != "Cluster" {
+		return w.additions() == "sets "+verifiedVersionKey
+	}
+	return slices.Contains([]string{"sets " + failedArtifactsKey, "sets " + minorUpgradeKey, "sets " + nextUpgradeKey}, w.additions())
+}
+
+// recordsFalseVersion finds a node group that gets a verified version which its nodes do not run.
+func (w judgedWrite) recordsFalseVersion() string {
+	if set, _ := w.changedAnnotations(); !slices.Contains(set, verifiedVersionKey) {
+		return ""
+	}
+	verified := w.after.GetAnnotations()[verifiedVersionKey]
+	if kubelets := w.is.kubelets(w.is.nodesOf(w.after.GetName())); len(kubelets) > 0 && CompareVersions(kubelets[0], verified) < 0 {
+		return "it records " + verified + " as verified, while a node runs " + kubelets[0]
+	}
+	return ""
 }
 
 // recordsFalseFailure finds a record that is unbounded, or that gets an artifact which no upgrade was allowed to install in the cluster.

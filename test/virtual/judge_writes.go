@@ -28,6 +28,7 @@ const (
 	failedArtifactsKey = "windlass.dev/failed-artifacts"
 	minorUpgradeKey    = "windlass.dev/minor-upgrade"
 	nextUpgradeKey     = "windlass.dev/next-upgrade"
+	verifiedVersionKey = "windlass.dev/verified-version"
 	requestKey         = "windlass.dev/in-place-upgrade-to"
 	providerRequestKey = "v1beta2.k8sd.io/in-place-upgrade-to"
 	// byWindlass is the value of a pause or a deferral that is a hold.
@@ -139,6 +140,7 @@ func (j *Judge) write(w judgedWrite, late bool) {
 		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
 	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
 	j.report(effect, finding{19, w.deletesBeforeAbort()}, finding{11, w.recordsFalseFailure()}, finding{26, w.holdsDuringReview()})
+	j.report(effect, finding{3, w.recordsFalseVersion()})
 	starts := w.starts()
 	for _, version := range starts {
 		j.start(effect, w.was, version)

@@ -81,6 +81,8 @@ type Node struct {
 	// NotReady keeps the Node from being ready. DisruptionBudget is the name of a budget that blocks its drain.
 	NotReady         bool
 	DisruptionBudget string
+	// Cordoned means that a user has cordoned it.
+	Cordoned bool
 	// DrainTime replaces that of the Settings, if it is set.
 	DrainTime time.Duration
 
