@@ -187,7 +187,6 @@ func (r *Reconciler) record(
 	now := r.Clock.Now()
 	status.ShortPools = shortPools(&w, wc.Status.ShortPools, now)
 	expires := addStability(&status, &wc.Status, w, now)
-	addExternalChange(&status, &wc.Status, snaps.requestedKubelets)
 	wrote, later, err = r.writeStatus(ctx, wc, status)
 	if !expires.IsZero() {
 		later = ratelimit.Soonest(later, expires.Sub(now))

@@ -52,8 +52,10 @@ type machineSnap struct {
 // requestLag is how long after the end of a requested refresh its Machine and its Node may still show the previous snap.
 const requestLag = 5 * time.Minute
 
-func (m *machineSnap) noteRequest(hasRequest bool, now time.Time) {
-	if hasRequest {
+// noteRequest finds a request in the annotations of a machine. A new record shows one that has ended between two reconciles.
+func (m *machineSnap) noteRequest(annotations map[string]string, now time.Time) {
+	hasNewRecord := m.kubelet != "" && m.record != annotations[protocol.InstalledKey]
+	if hasNewRecord || protocol.Own.Read(annotations).Busy() || protocol.Provider.Read(annotations).Busy() {
 		m.requestedAt = now
 		m.revisionMayMove = true
 	}
@@ -76,9 +78,8 @@ func (h *snapHistory) observeMachines(w *member.World, now time.Time) (changed b
 		}
 		seen, known := h.machines[m.UID]
 		record := m.Annotations[protocol.InstalledKey]
-		hasNewRecord := known && seen.record != record
 		if !inRollout {
-			seen.noteRequest(hasNewRecord || protocol.Own.Read(m.Annotations).Busy() || protocol.Provider.Read(m.Annotations).Busy(), now)
+			seen.noteRequest(m.Annotations, now)
 		}
 		if seen.kubelet != m.KubeletVersion || seen.record != record {
 			// The kubelet can report its version after the engine has finished.
@@ -139,6 +140,7 @@ func (h *snapHistory) addTo(next, previous *fleetv1.WorkloadClusterStatus, w *me
 	} else if keep {
 		next.OpenUpgrade = previous.OpenUpgrade
 	}
+	addExternalChange(next, previous, h.requestedKubelets)
 	next.UndoneRefresh = h.undo.status(previous.UndoneRefresh, w.WorkloadAccess, keep)
 	h.suspected = next.UndoneRefresh != nil
 	for _, o := range ownersOf(*next) {

@@ -30,10 +30,7 @@ func minorUpgradeNotes(s *hubstate.State, wc *fleetv1.WorkloadCluster, now time.
 			lines = append(lines, fmt.Sprintf("It gets no patch from policy %s, because policy %s has not finished its minor upgrade to %s.", p.Name, record.Policy, record.Version))
 		}
 	}
-	for _, warning := range advice.EndOfLifeWarnings(s, []*fleetv1.WorkloadCluster{wc}, now) {
-		lines = append(lines, "Warning: "+warning+".")
-	}
-	return lines
+	return append(lines, asWarnings(advice.EndOfLifeWarnings(s, []*fleetv1.WorkloadCluster{wc}, now))...)
 }
 
 // withOwnEndOfLife omits the end of life of the other clusters of a policy, if this one is being upgraded.

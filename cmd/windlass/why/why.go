@@ -125,9 +125,7 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 		}
 	}
 	c.policies = append(c.policies, minorUpgradeNotes(s, wc, now)...)
-	for _, warning := range advice.IgnoredChecks(s, []*fleetv1.WorkloadCluster{wc}) {
-		c.policies = append(c.policies, "Warning: "+warning+".")
-	}
+	c.policies = append(c.policies, asWarnings(advice.IgnoredChecks(s, []*fleetv1.WorkloadCluster{wc}))...)
 	c.declaration = declarationOf(s, wc, len(selecting) > 0)
 	status, err := report.Of(s, "", now)
 	if err != nil {
@@ -148,6 +146,13 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	})
 	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
 	return c, nil
+}
+
+func asWarnings(texts []string) (lines []string) {
+	for _, text := range texts {
+		lines = append(lines, "Warning: "+text+".")
+	}
+	return lines
 }
 
 func markLeftToHub(all []InRollout, status report.Report) {

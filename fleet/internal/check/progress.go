@@ -36,7 +36,7 @@ func awaitsJob(s *fleetv1.CheckRunStatus) bool { return s.Job != nil && !s.Job.C
 func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, now time.Time) fleetv1.CheckRunStatus {
 	was, at := &run.Status, run.Spec.At
 	now = now.Truncate(time.Second)
-	started, since := carriedTimes(was, next.Result, now)
+	started, since := carriedTimes(was, &next, now)
 	if next.Job != nil && (was.Job == nil || *was.Job != *next.Job) || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
 		started = now
 	}
@@ -47,8 +47,8 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 	next.StartedAt, next.Since, next.ObservedAt = fleetv1.WholeSeconds(started), fleetv1.WholeSeconds(since), fleetv1.WholeSeconds(now)
 	next.Overdue = next.Result != fleetv1.CheckPassed && now.Sub(started) >= timeout
 	next.Done = next.Done || isFinal(at, &next, now.Sub(policy.Later(since, started)) >= timeout)
-	if run.Spec.RecordsBaseline && next.Result == fleetv1.CheckFailed {
-		next.Done = next.Overdue || now.Sub(since) >= sampleTime
+	if hasSampleFailed(run, &next) {
+		next.Done = true
 	}
 	if next.Running && next.Overdue && next.Job != nil {
 		next.Message = "Job " + jobKey(run, next.Job.CronJob).String() + " did not finish within the timeout"
@@ -58,16 +58,23 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 }
 
 // carriedTimes returns when a run started and since when it has had a result. Time in which it was not evaluated does not count.
-func carriedTimes(was *fleetv1.CheckRunStatus, result fleetv1.CheckResult, now time.Time) (started, since time.Time) {
+func carriedTimes(was, next *fleetv1.CheckRunStatus, now time.Time) (started, since time.Time) {
 	started, since = cmp.Or(fleetv1.Instant(was.StartedAt), now), now
 	switch gap := now.Sub(cmp.Or(fleetv1.Instant(was.ObservedAt), now)); {
 	case gap > maxGap && awaitsJob(was): // checkJob needs the earliest time at which the Job may have been created
 	case gap > maxGap:
 		started = started.Add(gap)
-	case was.Result == result:
+	case next.Running && !was.Running: // It follows an error, whose long interval would delay the result.
+	case was.Result == next.Result:
 		since = cmp.Or(fleetv1.Instant(was.Since), now)
 	}
 	return started, since
+}
+
+// hasSampleFailed reports whether a sample has failed for long enough that its check is ignored for the next machine.
+func hasSampleFailed(run *fleetv1.CheckRun, s *fleetv1.CheckRunStatus) bool {
+	hasLasted := s.Overdue || s.ObservedAt.Sub(s.Since.Time) >= sampleTime
+	return run.Spec.RecordsBaseline && s.Result == fleetv1.CheckFailed && hasLasted
 }
 
 // isFinal reports whether a run is not evaluated again. throughout means that it has had its result for its whole timeout.
