@@ -48,6 +48,7 @@ func (f *fleet) passUntil(done func() bool, visit func()) {
 		f.comeToRest(visit)
 		visit()
 		switch {
+		case f.awaitsFirstResult():
 		case f.isUpgrading(), f.timesIncident():
 			f.jump(f.now().Add(checkInterval))
 		case f.isSoaking():
@@ -143,6 +144,13 @@ func (f *fleet) isUpgrading() bool {
 	return slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
 		waits := cu.Status.Phase == fleetv1.UpgradeDeferred || cu.Status.Phase == fleetv1.UpgradeHolding || cu.Status.AwaitedProposal() != nil
 		return cu.Spec.Intent == fleetv1.IntentRun && cu.Status.EndedAt == nil && !waits
+	})
+}
+
+// awaitsFirstResult reports whether a check waits for kube-controller-manager. That takes seconds, and a soak starts only afterwards.
+func (f *fleet) awaitsFirstResult() bool {
+	return slices.ContainsFunc(virtual.List[*fleetv1.CheckRun](f.Env), func(run *fleetv1.CheckRun) bool {
+		return run.Spec.At == fleetv1.Soak && run.Status.Running && !run.Status.Overdue && !run.Spec.Stopped
 	})
 }
 
