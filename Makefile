@@ -103,8 +103,10 @@ test-long: ## Run test-scenarios, and then test-suites.
 
 # Packages whose tests use the virtual fleet.
 SCENARIOS = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | awk '$$1 ~ /\.test$$/ && $$1 !~ /\/test\/integration\// && /\/test\/virtual / {sub(/\.test$$/, "", $$1); print $$1}')
+# ONLY limits them to some names, such as 'TestAShortYear|TestLocalDrains'.
+ONLY := .*
 test-scenarios: ## Run all scenarios and property tests in virtual time, each with a sample of its variants.
-	@go run ./test/summary -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SCENARIOS)
+	@go run ./test/summary -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SCENARIOS) -run '^($(ONLY))$$'
 
 test-suites: build binaries ## Run the integration suites that make test omits.
 	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")

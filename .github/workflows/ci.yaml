@@ -24,4 +24,4 @@ jobs:
         "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
         sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
     # As root it can install Chromium, and start the hub as a container does. Hosted runners lack the cgroup v1 that real nodes need.
-    - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run --without-e2e
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" MINUTES=170 .ci/run --without-e2e
