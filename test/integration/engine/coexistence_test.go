@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/windlass-dev/windlass/engine/orchestrate"
 	"github.com/windlass-dev/windlass/engine/protocol"
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/k8sd"
@@ -70,6 +71,8 @@ var _ = Describe("a node group with a release annotation that the providers act 
 		s.requestUpgrade(ctx, "eu-a")
 		Eventually(func(g Gomega) {
 			g.Expect(s.marks(ctx, g, ours, "eu-a").Status).To(Equal(protocol.StatusFailed))
+			g.Expect(protocol.ParseWaiting(s.object(ctx, g, "eu-a").GetAnnotations()[protocol.WaitingKey])).To(
+				HaveField("Reason", string(orchestrate.MachineQuarantined)))
 		}).WithContext(ctx).Should(Succeed())
 
 		s.expectNoMoreRefreshes(ctx, poolMachines...)

@@ -225,6 +225,9 @@ var _ = DescribeTable("upgrades a control plane and a pool", func(options []env.
 	})
 	plan := protocol.Plan{ExpectedVersion: version}.Format()
 	annotate(t, m.Client, cp, "eu-cp", map[string]string{keys.To: target, protocol.PlanKey: plan})
+	Eventually(func() map[string]string {
+		return get(t, m.Client, cp, "eu-cp").GetAnnotations()
+	}, eventuallyTimeout, often).Should(HaveKey(keys.Status), "the pool is refused until the engine has seen this request")
 	annotate(t, m.Client, md, "eu-a", map[string]string{keys.To: target, protocol.PlanKey: plan})
 	ended := map[string]string{
 		keys.Status: protocol.StatusDone, keys.Release: target, protocol.PlanKey: plan,
@@ -263,7 +266,8 @@ var _ = DescribeTable("upgrades a control plane and a pool", func(options []env.
 	Entry("on a management cluster that serves v1beta1", []env.ManagementOption{env.ServingV1Beta1()}),
 )
 
-// wantEvents compares the reasons of all events about an object, in any order.
+// wantEvents compares the reasons of the events about an object, in any order. It omits the events of waits, because
+// their number depends on real time. test/virtual checks those.
 func wantEvents(t testing.TB, c client.Client, about string, want ...string) {
 	t.Helper()
 	NewWithT(t).Eventually(func() string {
@@ -273,7 +277,7 @@ func wantEvents(t testing.TB, c client.Client, about string, want ...string) {
 		}
 		var got []string
 		for _, e := range list.Items {
-			if e.Regarding.Name == about {
+			if e.Regarding.Name == about && e.Reason != "InPlaceUpgradeWaiting" {
 				got = append(got, e.Reason)
 			}
 		}
@@ -285,7 +289,7 @@ func wantEvents(t testing.TB, c client.Client, about string, want ...string) {
 
 var _ = It("is active in only one of two instances", func() {
 	t := GinkgoTB()
-	_, m := startEnv(t, nil, build.Cluster("shop", "eu").Pool("a", 1).At("v1.33.4"))
+	_, m := startEnv(t, nil, build.Cluster("shop", "eu").Pool("a", 1).At("v1.34.0"))
 	first, second := connected(t, m.Config), connected(t, m.Config)
 	kinds, err := capi.Discover(first.GetRESTMapper(), capi.DefaultControlPlanes())
 	Expect(err).NotTo(HaveOccurred())
