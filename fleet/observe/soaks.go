@@ -67,6 +67,11 @@ func (s clusterSoak) isOpenTrial() bool {
 	return wentFirst(s.upgrade) && s.rollout.Status.Artifact(s.upgrade.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
 }
 
+// hasChecks reports whether the cluster has Soak checks, which run once even without a soakDuration.
+func (s clusterSoak) hasChecks() bool {
+	return slices.ContainsFunc(s.spec.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.Soak && c.Gates(s.upgrade) })
+}
+
 // until returns how long the cluster has to stay as it is. The status of the Rollout has no soak until its first checks have passed, and
 // another rollout could claim the cluster just then. Such a soak therefore counts from the end of the upgrade.
 func (s clusterSoak) until() time.Time {
@@ -78,6 +83,9 @@ func (s clusterSoak) until() time.Time {
 		return time.Time{}
 	case wave.Soak != nil:
 		return confirmedBy(wave.Soak)
+	}
+	if length == 0 && s.hasChecks() { // Their first pass ends this wait sooner.
+		length = fleetv1.DefaultCheckTimeout
 	}
 	if length == 0 {
 		return time.Time{}

@@ -4,11 +4,15 @@
 package properties_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 func TestACancelledMinorUpgradeStaysUnfinishedUntilItsRestart(t *testing.T) {
@@ -117,6 +121,27 @@ func TestAMinorUpgradeWaitsForTheSoakOfAPatch(t *testing.T) {
 		f.wantOnly(stagedSoak, urgentPatch, "s1")
 		f.wantUntouchedBy(nextMinor, "s1")
 		f.want("status", "^No action required", "WaitingForSoak")
+		f.await(time.Hour, nextMinor, "s1")
+	})
+}
+
+func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testing.T) {
+	onBothKinds(t, routes[:1], func(f *stagedFleet, kind minorKind) {
+		f.offerMinor()
+		f.Create(&fleetv1.Check{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}})
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
+			s.Canaries.SoakDuration = nil
+			s.Checks = []fleetv1.PolicyCheck{{Name: "smoke", At: fleetv1.Soak}}
+		})
+		f.publish(urgentPatch)
+		f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"s1", urgentPatch}].IsZero() })
+		f.createMinor("minor-1-34", kind)
+		hasPassed := func(run *fleetv1.CheckRun) bool {
+			isOfPatch := run.Spec.At == fleetv1.Soak && run.Spec.To == urgentPatch && run.Spec.Cluster.Name == "s1"
+			return isOfPatch && run.Status.Result == fleetv1.CheckPassed
+		}
+		passes := f.RunUntil(2*time.Hour, func() bool { return slices.ContainsFunc(virtual.List[*fleetv1.CheckRun](f.Env), hasPassed) })
+		f.require(passes && f.started[[2]string{"s1", nextMinor}].IsZero(), "the minor upgrade has taken s1 before its Soak check")
 		f.await(time.Hour, nextMinor, "s1")
 	})
 }
