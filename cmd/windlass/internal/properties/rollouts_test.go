@@ -190,6 +190,9 @@ func (f *randomFleet) checkLeftovers() {
 		f.releaseHolds()
 		f.Run(time.Minute)
 	}
+	if len(f.Leftovers(mgmt)) > 0 {
+		f.decideWithdrawnReleases()
+	}
 	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
 	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
 		f.Run(24 * time.Hour) // only its TTL removes the Job of a moved cluster, or of a run that was deleted before a restart of the hub
@@ -199,5 +202,17 @@ func (f *randomFleet) checkLeftovers() {
 	}
 	if !f.RunUntil(time.Hour, func() bool { return len(f.LeftBranches()) == 0 }) {
 		f.violates("left behind", "the branches %q", f.LeftBranches())
+	}
+}
+
+// decideWithdrawnReleases follows the advice for a policy that requires a change of its catalog. Until then, its clusters announce the
+// release that it waits for.
+func (f *randomFleet) decideWithdrawnReleases() {
+	for _, item := range f.required() {
+		if len(item.Steps) > 0 && catalogCommand.MatchString(item.Steps[0].Command("", "")) {
+			f.runCommand(item.Steps[0].Command("", ""))
+			f.finish()
+			f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
+		}
 	}
 }
