@@ -190,6 +190,20 @@ func (b *board) await(ctx context.Context) (latest, error) {
 	}
 }
 
+// Pages returns a handler for the pages of one namespace, which reads the hub again for each request. It has no login, and runs no commands.
+func Pages(hub client.Reader, namespace string, now func() time.Time) http.HandlerFunc {
+	b := newBoard(Options{Namespace: namespace, Now: now, Zone: time.UTC, sharing: &Sharing{}}, "")
+	return func(w http.ResponseWriter, r *http.Request) {
+		state, err := hubstate.Read(r.Context(), hub, hubstate.Scope{Namespace: namespace, With: hubstate.Rollouts})
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusBadGateway)
+			return
+		}
+		b.show(newHubView(state, hub, now()))
+		b.ServeHTTP(w, r)
+	}
+}
+
 // ActionsPage returns a handler for only the page of required actions, which calls read for each request. It runs no commands.
 func ActionsPage(read func() (*hubstate.State, time.Time)) http.HandlerFunc {
 	b := newBoard(Options{Zone: time.UTC}, "")

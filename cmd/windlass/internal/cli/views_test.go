@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package cli
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/clitest"
+	"github.com/windlass-dev/windlass/test/golden"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+const followsSnaps = "target: {follow: {catalog: k8s, revisions: true, minAge: %s}, channel: '${minor}-classic/stable', snapsHeld: true}"
+
+// viewSituations are those in which views could disagree. Each returns a fleet whose transcript has them all.
+var viewSituations = map[string]func(*testing.T) *views{
+	"worker-not-ready": func(t *testing.T) *views {
+		v := newSnapViews(t, "a", "b")
+		v.addPolicy("prod", fmt.Sprintf(followsSnaps, "0s"), canaryAndRest, unattended)
+		v.env.OnRefresh = func(node, _ string) {
+			if node == "a-md-1" {
+				v.env.After(time.Second, func() { v.env.EditNode(node, func(n *virtual.Node) { n.NotReady = true }) })
+			}
+		}
+		v.env.PublishSnap("v1.33.5", virtual.AMD64)
+		v.await("prod", "a", fleetv1.UpgradeFailed)
+		v.env.Run(2 * time.Minute)
+		v.look("a")
+		return v
+	},
+	"check-between-machines": func(t *testing.T) *views {
+		v := newSnapViews(t, "a", "b")
+		v.addPolicy("prod", fmt.Sprintf(followsSnaps, "0s"), canaryAndRest, "checks: [{name: workloads, at: AfterMachine}], anyTime: true")
+		v.env.OnRefresh = func(string, string) {
+			v.env.After(time.Second, func() { v.env.SetWorkloads(mgmt, "a", virtual.WorkloadsBroken) })
+		}
+		v.env.PublishSnap("v1.33.5", virtual.AMD64)
+		v.await("prod", "a", fleetv1.UpgradeProgressing)
+		v.env.Run(v.env.RefreshTime + 5*time.Minute)
+		v.look("a")
+		v.await("prod", "a", fleetv1.UpgradeFailed)
+		v.env.Run(time.Minute)
+		v.windlass("status")
+		return v
+	},
+	"two-broken": func(t *testing.T) *views {
+		v := newViews(t, "a", "b", "c")
+		v.addPolicy("prod", followsReleases, canaryAndRest, checksWorkloads, unattended)
+		v.publish("v1.33.5")
+		v.await("prod", "c", fleetv1.UpgradeSucceeded)
+		v.env.Run(5 * time.Minute)
+		v.env.SetWorkloads(mgmt, "a", virtual.WorkloadsBroken)
+		v.env.SetWorkloads(mgmt, "b", virtual.WorkloadsBroken)
+		v.env.Run(130 * time.Minute)
+		v.look("b")
+		return v
+	},
+	"young-revision": func(t *testing.T) *views {
+		v := newSnapViews(t, "a", "b")
+		v.addPolicy("prod", fmt.Sprintf(followsSnaps, "72h"), canaryAndRest, unattended)
+		v.env.Run(time.Hour)
+		v.env.PublishSnap(virtual.InitialVersion, virtual.AMD64)
+		v.env.Run(3 * time.Hour)
+		v.look("b")
+		return v
+	},
+	"failed-in-staging": func(t *testing.T) *views {
+		v := newViews(t, "a", "b")
+		v.addPolicy("staging", followsReleases, checksWorkloads, unattended, "rollback: Patches",
+			"clusters: {names: [mgmt/shop/a]}, canaries: {none: true}, waves: [{name: rest, rest: true}]")
+		v.addPolicy("prod", "target: {follow: {catalog: k8s, after: staging}, clusterAPI: {}}", unattended,
+			"clusters: {names: [mgmt/shop/b]}, canaries: {none: true}, waves: [{name: rest, rest: true}]")
+		v.publish("v1.33.5")
+		v.await("staging", "a", fleetv1.UpgradeProgressing)
+		v.env.Run(2 * time.Minute)
+		v.env.SetWorkloads(mgmt, "a", virtual.WorkloadsBroken)
+		v.env.Run(4 * time.Hour)
+		v.look("b")
+		return v
+	},
+	"patch-beside-minor": func(t *testing.T) *views {
+		v := newViews(t, "a", "b")
+		v.addPolicy("minor", "target: {version: v1.34.1, minorUpgrade: Allow, clusterAPI: {}}, clusters: {all: true}, canaries: {none: true}", "anyTime: true",
+			"waves: [{name: first, names: [mgmt/shop/b], approval: {count: 1}}, {name: rest, rest: true, approval: {count: 1}}]")
+		v.env.Run(time.Minute)
+		v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+		v.publish("v1.33.5")
+		v.await("prod", "a", fleetv1.UpgradeProgressing)
+		v.env.Run(2 * time.Minute)
+		v.look("a")
+		v.windlass("explain b")
+		return v
+	},
+	"channel-moved": func(t *testing.T) *views {
+		v := newSnapViews(t, "a", "b")
+		v.addPolicy("prod", "target: {follow: {catalog: k8s, minAge: 5h}, channel: '${minor}-classic/stable'}", canaryAndRest, unattended)
+		v.env.PublishSnap("v1.33.5", virtual.AMD64)
+		v.await("prod", "a", fleetv1.UpgradeSucceeded)
+		v.env.PublishSnap("v1.33.6", virtual.AMD64)
+		v.env.Run(2 * time.Hour)
+		v.look("b")
+		return v
+	},
+	"blocked": func(t *testing.T) *views {
+		v := newViews(t, "a")
+		v.addPolicy("prod", followsReleases, "clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true}]", unattended)
+		for _, version := range []string{"v1.33.5", "v1.33.6"} {
+			v.publish(version)
+			v.env.Run(time.Hour)
+		}
+		v.silently("catalog block k8s v1.33.6")
+		v.env.Run(5 * time.Minute)
+		v.look("a")
+		return v
+	},
+	"catch-up": func(t *testing.T) *views {
+		v := newViews(t, "a", "b")
+		v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+		v.publish("v1.33.5")
+		v.await("prod", "b", fleetv1.UpgradeSucceeded)
+		v.addCluster("c")
+		v.env.Run(30 * time.Minute)
+		v.look("c")
+		return v
+	},
+	"young-version": func(t *testing.T) *views {
+		v := newViews(t, "a", "b")
+		v.addPolicy("prod", "target: {follow: {catalog: k8s, minAge: 72h}, clusterAPI: {}}", canaryAndRest, unattended)
+		v.publish("v1.33.5")
+		v.env.Run(10 * time.Minute)
+		v.look("b")
+		v.windlass("plan prod")
+		return v
+	},
+	"freezes": func(t *testing.T) *views {
+		v := newViews(t, "a", "b")
+		v.create(&fleetv1.Freeze{}, "{metadata: {name: past}, spec: {scope: {all: true}, until: '2027-01-11T09:01:00Z', reason: audit, by: kim}}")
+		v.create(&fleetv1.Freeze{}, "{metadata: {name: sale}, spec: {scope: {all: true}, from: '2027-01-20T00:00:00Z', until: '2027-01-23T00:00:00Z', reason: sale, by: kim}}")
+		v.create(&fleetv1.Freeze{}, "{metadata: {name: launch}, spec: {scope: {clusters: [mgmt/shop/b]}, until: '2027-01-17T00:00:00Z', reason: product launch, by: kim}}")
+		v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+		v.publish("v1.33.5")
+		v.await("prod", "a", fleetv1.UpgradeProgressing)
+		v.env.Run(2 * time.Minute)
+		v.look("b")
+		v.windlass("plan prod")
+		return v
+	},
+	"one-frozen": func(t *testing.T) *views {
+		v := newViews(t, "a", "b", "c")
+		v.create(&fleetv1.Freeze{}, "{metadata: {name: launch}, spec: {scope: {clusters: [mgmt/shop/a]}, until: '2027-01-17T00:00:00Z', reason: product launch, by: kim}}")
+		v.env.Annotate(mgmt, "Cluster", "b", map[string]string{fleetv1.DeferUntilAnnotation: "2027-01-13T00:00:00Z; migration"})
+		v.addPolicy("prod", followsReleases, "clusters: {all: true}, canaries: {none: true}, waves: [{name: rest, rest: true, maxConcurrency: 2}]", unattended)
+		v.publish("v1.33.5")
+		v.await("prod", "c", fleetv1.UpgradeProgressing)
+		v.env.Run(2 * time.Minute)
+		v.look("a")
+		v.await("prod", "c", fleetv1.UpgradeSucceeded)
+		v.env.Run(20 * time.Minute)
+		v.look("b")
+		return v
+	},
+	"past-an-abort": func(t *testing.T) *views {
+		s := patchSession(t, false, virtual.Image{NeverBoots: true}, repairsPatches, checksWorkloads)
+		v := &views{session: s, dashboard: clitest.NewDashboard(s.env)}
+		v.create(&fleetv1.Check{}, "{metadata: {name: workloads}, spec: {builtin: Workloads}}")
+		v.env.SetWorkloads(mgmt, "eu-1", virtual.WorkloadsAvailable)
+		v.env.SetWorkloads(mgmt, "eu-2", virtual.WorkloadsAvailable)
+		v.await("prod", "eu-1", fleetv1.UpgradeFailed)
+		v.env.Run(3 * time.Hour)
+		v.env.AddImage(mgmt, "node-c", virtual.Image{})
+		v.silently("catalog add images v1.34.1 --value image=node-c")
+		target := strings.Replace(templateTarget, "follow: {catalog: images}", "follow: {catalog: images, upTo: v1.34}, minorUpgrade: Allow", 1)
+		v.addPolicy("minor", target, "clusters: {all: true}", oneWave)
+		v.await("minor", "eu-2", fleetv1.UpgradeSucceeded)
+		v.env.Run(10 * time.Minute)
+		v.look("eu-1")
+		return v
+	},
+	"caught-up": func(t *testing.T) *views {
+		v := newViews(t, "a", "b", "c")
+		v.env.Annotate(mgmt, "Cluster", "b", map[string]string{fleetv1.DeferUntilAnnotation: "2027-01-11T12:00:00Z; migration"})
+		v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+		v.publish("v1.33.5")
+		v.await("prod", "b", fleetv1.UpgradeSucceeded)
+		v.env.Run(5 * time.Minute)
+		v.look("b")
+		return v
+	},
+}
+
+func TestAllViewsOfAFleet(t *testing.T) {
+	for name, arrange := range viewSituations {
+		t.Run(name, func(t *testing.T) {
+			golden.Equal(t, "testdata/views/"+name+".txt", arrange(t).transcript.String())
+		})
+	}
+}
