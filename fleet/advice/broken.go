@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -34,7 +34,7 @@ func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 		return nil
 	}
 	upgrades := a.UpgradesOf(wc.Namespace, wc.Path())
-	last := lastChange(upgrades)
+	last := hubstate.ClusterHistory(upgrades).LastChange()
 	if last == nil || a.ClusterOf(last) == nil || !a.hasBroken(last, wc, why) {
 		return nil
 	}
@@ -45,16 +45,6 @@ func (a advisor) broken(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	s.policyName = s.ownRollout().Spec.Policy.Name
 	what := "cluster " + s.label() + " is unhealthy after rollout " + last.Spec.Rollout.Name + ", and its repair has not started"
 	return []Item{s.with(next).item(clusterBroken, what, Cause{wc.Path(), action(clusterBroken, why.Message, why.Since)})}
-}
-
-// lastChange returns the newest upgrade that has written its target or has succeeded, or nil.
-func lastChange(upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
-	for _, cu := range slices.Backward(upgrades) {
-		if cu.Status.Phase == fleetv1.UpgradeSucceeded || write.First(&cu.Status).Started() {
-			return cu
-		}
-	}
-	return nil
 }
 
 // hasBroken reports whether the ill health of a cluster counts against its last upgrade. A running rollout reports that itself,
@@ -95,7 +85,8 @@ func (item Item) concerns(wc *fleetv1.WorkloadCluster) bool {
 	case item.Kind == "ManagementCluster":
 		return item.Name == wc.Spec.ManagementCluster && item.Reason == fleetv1.UnreachableReason
 	}
-	return item.Name == wc.Path() || slices.ContainsFunc(item.Causes, func(c Cause) bool { return c.Cluster == wc.Path() })
+	path := wc.Path()
+	return item.Name == path || slices.ContainsFunc(item.Causes, func(c Cause) bool { return c.Cluster == path })
 }
 
 // awaitsFinish reports whether the hub finishes the version of a cluster after a running rollout of a newer one.

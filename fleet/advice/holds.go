@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
@@ -223,7 +224,7 @@ func (a advisor) withCausedHolds(listed []Item) []Item {
 		if held.Hold == nil {
 			continue
 		}
-		cu := lastChange(a.UpgradesOf(held.Namespace, held.Name))
+		cu := hubstate.ClusterHistory(a.UpgradesOf(held.Namespace, held.Name)).LastChange()
 		if cu == nil || !isFailed(cu) || !observe.MayBlameArtifact(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
 			continue
 		}

@@ -38,14 +38,31 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		switch first, found := byArtifact[x.Artifact]; {
 		case x.Rollback != "":
 		case found:
-			items[first].Causes = append(items[first].Causes, item.Causes...)
+			items[first].addBroken(item.Causes[0], x.Artifact)
 			continue
 		default:
 			byArtifact[x.Artifact] = len(items)
 		}
 		items = append(items, item)
 	}
+	// A fault that is only reported requires no action by itself, but whoever decides about the release has to know of it.
+	for _, x := range all {
+		first, found := byArtifact[x.Artifact]
+		if found && x.IsOnlyReported() && !slices.ContainsFunc(items[first].Causes, func(c Cause) bool { return c.Cluster == x.Cluster }) {
+			items[first].addBroken(Cause{x.Cluster, action(clusterBroken, x.Message, &metav1.Time{Time: x.BrokeAt})}, x.Artifact)
+		}
+	}
 	return items
+}
+
+// addBroken adds a further cluster that an artifact has broken to the item of the first.
+func (item *Item) addBroken(cause Cause, artifact string) {
+	item.Causes = append(item.Causes, cause)
+	var paths []string
+	for _, c := range item.Causes {
+		paths = append(paths, c.Cluster)
+	}
+	item.What = "clusters " + policy.JoinNames(paths) + " have broken after their upgrade to " + artifact
 }
 
 // covers reports whether an item stands for an incident. next is the last upgrade of its cluster.

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -117,6 +118,14 @@ func isListed(wc *fleetv1.WorkloadCluster, items []Item) bool {
 		ofManagementCluster := item.Kind == "ManagementCluster" && item.Name == wc.Spec.ManagementCluster
 		return item.concerns(wc) || item.Namespace == wc.Namespace && ofManagementCluster
 	})
+}
+
+// OverdueAfter returns how long a cluster may lack a release until it is overdue. The policy is nil for a cluster without one.
+func OverdueAfter(s *hubstate.State, p *fleetv1.RolloutPolicy) time.Duration {
+	if p == nil {
+		return release.LagGrace
+	}
+	return subject{advisor: advisor{State: s}, namespace: p.Namespace, policyName: p.Name}.minAges() + release.LagGrace
 }
 
 func (s subject) minAges() (sum time.Duration) {

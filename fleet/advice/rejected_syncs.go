@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/internal/write"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -51,7 +52,7 @@ func (a advisor) syncProblem(wc *fleetv1.WorkloadCluster) string {
 	if !tool.VersionRejected && (wasRead || !wc.Status.DeclaredBy.UndoesWrites()) {
 		return ""
 	}
-	last := lastChange(a.UpgradesOf(wc.Namespace, wc.Path()))
+	last := hubstate.ClusterHistory(a.UpgradesOf(wc.Namespace, wc.Path())).LastChange()
 	switch {
 	case tool.VersionRejected && (last != nil || wc.Status.Verified != nil):
 		return "has a later version than Git, so Cluster API rejects every sync of " + tool.Object

@@ -24,7 +24,7 @@ func (r reverted) cures(s subject) (steps []Step) {
 		if d.Tool != "kubectl" { // A client-side apply of the present values leaves no trace.
 			when += ". The hub sees only a server-side apply"
 		}
-		steps = append(steps, Step{When: when, Verb: "explain", Args: []string{r.name}, ReadOnly: true})
+		steps = append(steps, Step{When: when, Verb: "explain", Args: []string{r.name}, Flags: []string{"--all"}, ReadOnly: true})
 	}
 	if r.mayBeGuarded() && !r.isGuarded() {
 		steps = append(steps, register("make the management cluster refuse such writes", "--guard-versions")(s)...)

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -24,7 +25,7 @@ func (s subject) stoppedChanges() (all []*fleetv1.ClusterUpgrade) {
 		clusters = s.filter(s.ownRollout(), isUnfinished)
 	}
 	for _, cu := range clusters {
-		last := lastChange(s.UpgradesOf(cu.Namespace, cu.Path()))
+		last := hubstate.ClusterHistory(s.UpgradesOf(cu.Namespace, cu.Path())).LastChange()
 		if last != nil && s.ClusterOf(last) != nil && (isUnfinished(last) || s.isBroken) && !slices.Contains(all, last) {
 			all = append(all, last)
 		}

@@ -25,8 +25,8 @@ type Kinds uint
 const (
 	// Rollouts includes their ClusterUpgrades and Approvals.
 	Rollouts Kinds = 1 << iota
-	// CheckRuns can be numerous. Without this flag, they are read only if a check requires action, or if a policy has no room
-	// for further incidents.
+	// CheckRuns can be numerous. Without this flag, they are read only if a cluster waits for a check, if a check requires action, or if a
+	// policy has no room for further incidents.
 	CheckRuns
 	// History is RolloutActions and RolloutRecords.
 	History
@@ -64,7 +64,9 @@ func Read(ctx context.Context, hub client.Reader, scope Scope) (*State, error) {
 		list(ctx, r, &s.Approvals)
 	}
 	isFull := func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Incidents) >= release.MaxIncidents }
-	if scope.With&CheckRuns != 0 || s.stoppedWithChecks() || s.mayIgnoreCheck() || slices.ContainsFunc(s.Policies, isFull) {
+	isChecking := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == policy.ReasonChecking }
+	showsChecks := slices.ContainsFunc(s.ClusterUpgrades, isChecking) || s.stoppedWithChecks() || s.mayIgnoreCheck()
+	if scope.With&CheckRuns != 0 || showsChecks || slices.ContainsFunc(s.Policies, isFull) {
 		list(ctx, r, &s.CheckRuns)
 	}
 	if scope.With&History != 0 {

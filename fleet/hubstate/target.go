@@ -20,7 +20,13 @@ func (s *State) Recovered(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool 
 		return false
 	}
 	wc := s.ClusterOf(cu)
-	return wc != nil && s.IsReachable(wc) && inventoryDecides(ro, cu, wc) && !hasUndoneVersion(cu, wc) &&
+	if wc == nil || !s.IsReachable(wc) {
+		return false
+	}
+	if cu.Status.Phase == fleetv1.UpgradeFailed && s.hasMovedPast(ro, wc) {
+		return true
+	}
+	return inventoryDecides(ro, cu, wc) && !hasUndoneVersion(cu, wc) &&
 		meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) && observe.Completed(ro.Spec.Target, cu, wc)
 }
 

@@ -49,6 +49,15 @@ func Frozen(s *fleetv1.FreezeSpec, clusters []*fleetv1.WorkloadCluster, members 
 	return len(covered)
 }
 
+// FreezeCoverage returns a function that reports whether a Freeze covers a cluster, given the names of the policies that upgrade it.
+func FreezeCoverage(s *fleetv1.FreezeSpec) func(wc *fleetv1.WorkloadCluster, policies []string) bool {
+	all, covers := FreezeUnreadable(s) || value(s.Scope.All), coverage(&s.Scope)
+	isNamed := func(policy string) bool { return slices.Contains(s.Scope.Policies, policy) }
+	return func(wc *fleetv1.WorkloadCluster, policies []string) bool {
+		return all || slices.ContainsFunc(policies, isNamed) || covers(wc.Spec.ManagementCluster, wc.Path(), wc)
+	}
+}
+
 // coverage returns a function that reports whether a readable scope names or selects a cluster. wc may be nil.
 func coverage(s *fleetv1.FreezeScope) func(managementCluster, path string, wc *fleetv1.WorkloadCluster) bool {
 	clusters, members := set(s.Clusters), set(s.ManagementClusters)

@@ -52,6 +52,17 @@ func (o Outlook) Abandons(wc *fleetv1.WorkloadCluster, rollout string) bool {
 	return false
 }
 
+// AbandonsNewest reports whether the newest release of a version is abandoned for a cluster, and no earlier one is left for it to get.
+func (o Outlook) AbandonsNewest(wc *fleetv1.WorkloadCluster, v string) bool {
+	w := o.converter.workload(wc)
+	wanted, found := o.rules().Wanted(w, v)
+	if !found {
+		return true
+	}
+	keepsItsOwn := wanted.Name() != o.converter.state.Target(v).Name() && wanted.Resolver.Installed(w) && wanted.Revisions.InstalledIn(v, w.Groups)
+	return keepsItsOwn || o.rules().AbandonsVersion(w, v)
+}
+
 func foundObject(t release.Target, found bool) (fleetv1.Target, bool) {
 	if !found {
 		return fleetv1.Target{}, false
