@@ -19,6 +19,9 @@ import (
 
 // Finder finds next upgrades in one state of a hub. It is not safe for concurrent use.
 type Finder struct {
+	// MaxSimulated limits the clusters of a future rollout that get an expected time. A larger one has only NotBefore. Zero is no limit.
+	MaxSimulated int
+
 	state *hubstate.State
 	now   time.Time
 	// policies has the highest priority first, which wins a tie.
@@ -53,11 +56,24 @@ func (p *policyView) priority() int32 { return ptr.Deref(p.Spec.Priority, 0) }
 
 // Of returns the next upgrade of a cluster, or nil if no policy has a release for it.
 func (f *Finder) Of(wc *fleetv1.WorkloadCluster) *Upgrade {
+	return f.first(wc, func(*Upgrade) bool { return true })
+}
+
+// PatchOf is Of without the minor upgrades that have not started.
+func (f *Finder) PatchOf(wc *fleetv1.WorkloadCluster) *Upgrade {
+	return f.first(wc, func(u *Upgrade) bool { return !u.minor || u.Started || u.Continues })
+}
+
+// first returns the earliest of some upgrades of a cluster, or nil.
+func (f *Finder) first(wc *fleetv1.WorkloadCluster, counts func(*Upgrade) bool) *Upgrade {
 	var first *Upgrade
 	var owner *policyView
 	var notBefore, validUntil time.Time
 	for _, p := range f.policies {
 		for _, u := range f.upgradesBy(p, wc) {
+			if !counts(u) {
+				continue
+			}
 			notBefore = policy.Earlier(notBefore, u.NotBefore)
 			validUntil = policy.Earlier(validUntil, u.ValidUntil)
 			if first == nil || u.precedes(first) {

@@ -5,6 +5,7 @@ package next
 
 import (
 	"cmp"
+	"maps"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -57,13 +58,19 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 	for _, ro := range f.state.Rollouts {
 		switch {
 		case ro.Namespace != p.Namespace, ro.Spec.Policy.Name != p.Name, report.Ended(ro.Status.Phase):
-		case ro.Status.Waiting != nil && isGivenUp(ro.Status.Waiting.Reason):
+		case ro.Status.Waiting != nil && isGivenUp(ro.Status.Waiting.Reason), hasLostChannel(p, ro):
 		case ro.Status.Plan == nil:
 			all = append(all, f.planned(p, ro.Spec, f.now, "")...)
 		default:
 			r := f.newRollout(ro, f.state.Fleet(ro), f.state.UpgradesIn(ro))
 			r.exists = true
 			r.delay = whyStopped(ro)
+			if ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonVersionSuspended {
+				outlook := f.state.Series(p).Outlook()
+				f.omit(r, func(wc *fleetv1.WorkloadCluster, _ *fleetv1.ClusterUpgrade) bool {
+					return outlook.Abandons(wc, ro.Name)
+				})
+			}
 			all = append(all, r)
 		}
 	}
@@ -74,6 +81,21 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 func isGivenUp(reason string) bool {
 	hasFailed := reason == policy.ReasonRolledBack || reason == policy.ReasonReleaseFailed
 	return hasFailed || reason == policy.ReasonVersionBlocked
+}
+
+// hasLostChannel reports whether a rollout only waits to be superseded, because its snap channel has a later release.
+func hasLostChannel(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout) bool {
+	hasMoved := ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonChannelMoved
+	return hasMoved && p.Spec.Target.Follow != nil && ro.Status.Phase == fleetv1.RolloutPaused
+}
+
+// omit removes some of the clusters that a rollout has not started.
+func (f *Finder) omit(r *rollout, matches func(*fleetv1.WorkloadCluster, *fleetv1.ClusterUpgrade) bool) {
+	maps.DeleteFunc(r.clusters, func(_ string, c *policy.Cluster) bool {
+		cu := r.upgrades[c.ID]
+		wc := f.state.ClusterOf(cu)
+		return wc != nil && !c.InFlight() && matches(wc, cu)
+	})
 }
 
 // whyStopped returns rollout.delay. Predictions take approvals for granted, and each cluster has its own windows and Freezes.
@@ -102,7 +124,8 @@ func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, fro
 	r := f.newRollout(h.Rollout, fleet, observe.OwnUpgrades(h))
 	r.from = from
 	r.delay = delay
-	if delay == "" {
+	isTooLarge := f.MaxSimulated > 0 && len(fleet.Clusters) > f.MaxSimulated
+	if delay == "" && !isTooLarge {
 		for name, prediction := range observe.Predictions(fleet, from) {
 			r.upgrades[name].Spec.Predicted = &prediction
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -24,11 +25,11 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
 	for _, name := range p.Status.CurrentRollouts() {
 		if ro := f.state.Rollout(p.Namespace, name); ro != nil && catchesUpAfter(p, ro) {
 			spec := fleetv1.RolloutSpec{Target: ro.Spec.Target, Number: number, Step: ro.Spec.Step, Behind: true}
-			delay := ""
-			if ro.Status.EndedAt == nil {
-				delay = "the end of rollout " + name
+			from, delay := f.now, "the end of rollout "+name
+			if ended := ro.Status.EndedAt; ended != nil {
+				from, delay = policy.Later(f.now, ended.Add(release.BehindPause)), ""
 			}
-			all = append(all, f.planned(p, spec, f.now, delay)...)
+			all = append(all, f.planned(p, spec, from, delay)...)
 		}
 	}
 	for _, step := range p.Status.Steps {
@@ -41,11 +42,27 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
 			from, delay := f.startOf(p, step)
 			for _, r := range f.planned(p, spec, from, delay) {
 				r.from = policy.Earlier(from, f.otherStart(series, step))
+				f.omitFailedInStaging(r, series)
 				all = append(all, r)
 			}
 		}
 	}
 	return all
+}
+
+// omitFailedInStaging removes the clusters whose release has failed in the policy of follow.after, or is suspended or was rolled back
+// there. Their policy still names it as its next one, since staging has not verified it.
+func (f *Finder) omitFailedInStaging(r *rollout, series observe.Series) {
+	if series.After == nil {
+		return
+	}
+	outlook, suspended := series.Outlook(), map[string]bool{}
+	for _, artifact := range series.Progress(f.now) {
+		suspended[artifact.Artifact] = artifact.State == string(release.Suspended)
+	}
+	f.omit(r, func(wc *fleetv1.WorkloadCluster, cu *fleetv1.ClusterUpgrade) bool {
+		return suspended[cu.Spec.Artifact] || outlook.AbandonsNewest(wc, r.Spec.Target.Version)
+	})
 }
 
 // expeditedInStaging returns the version of a step that starts as soon as staging has verified it, if there is one.
@@ -117,7 +134,7 @@ func (f *Finder) otherStart(series observe.Series, step fleetv1.PolicyStep) (fir
 // isInTheWay reports whether a rollout, which may be nil, is expected to delay a newer release at a time.
 func isInTheWay(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, at time.Time) bool {
 	switch {
-	case ro == nil, report.Ended(ro.Status.Phase):
+	case ro == nil, report.Ended(ro.Status.Phase), hasLostChannel(p, ro):
 		return false
 	case ro.Status.Phase == fleetv1.RolloutProgressing, ro.Status.Phase == fleetv1.RolloutAwaitingApproval:
 		return ro.Status.ETA == nil || ro.Status.ETA.After(at)

@@ -27,6 +27,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 		Namespace: wc.Namespace, Cluster: c.Path, Release: r.release(cu), Policy: r.Spec.Policy.Name, Expedited: r.expedited,
 		Started: c.Intent == policy.Run, Continues: c.Changed && c.Intent != policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
 	}
+	u.minor = slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return version.LaterMinor(r.Spec.Target.Version, kubelet) })
 	if r.exists {
 		u.Rollout = r.Name
 	}
@@ -54,7 +55,10 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
 		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, p.StartAt.Time)))
 	}
-	u.Delays = append(u.Delays, r.missingApprovals(c)...)
+	u.unapproved = r.unapprovedWaves(c)
+	for _, wave := range u.unapproved {
+		u.Delays = append(u.Delays, "the approval of wave "+wave)
+	}
 	u.OverrulesDeferral = observe.OwnerDefers(wc, cmp.Or(u.Expected, u.NotBefore)) && !observe.Bypasses(cu, fleetv1.BypassDeferral, r.now)
 	if u.OverrulesDeferral {
 		u.Warnings = append(u.Warnings, OverruledDeferral(wc, u.Policy, r.fleet.DeferralMax, cmp.Or(u.Expected, u.NotBefore)))
@@ -111,15 +115,15 @@ func (r *rollout) openEndedWaits(c *policy.Cluster) (all []string) {
 	return all
 }
 
-// missingApprovals returns a delay for each wave up to that of a cluster that has yet to be approved.
-func (r *rollout) missingApprovals(c *policy.Cluster) (all []string) {
+// unapprovedWaves returns the waves up to that of a cluster that have yet to be approved.
+func (r *rollout) unapprovedWaves(c *policy.Cluster) (all []string) {
 	for i, w := range r.fleet.Waves[:c.Wave+1] {
 		isApproved := slices.ContainsFunc(r.Status.Waves, func(s fleetv1.WaveStatus) bool {
 			return s.Name == w.Name && s.Approvals != nil && int(s.Approvals.Given) >= w.ApprovalsNeeded()
 		})
 		isAhead := i == c.Wave || w.ClosedAt.IsZero()
 		if isAhead && w.Planned > 0 && w.ApprovalsNeeded() > 0 && !isApproved {
-			all = append(all, "the approval of wave "+w.Name)
+			all = append(all, w.Name)
 		}
 	}
 	return all

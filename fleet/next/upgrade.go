@@ -7,6 +7,7 @@ package next
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,6 +47,10 @@ type Upgrade struct {
 	Estimating bool `json:"-"`
 	// ValidUntil is when the times have to be computed again, even if no object changes.
 	ValidUntil time.Time `json:"-"`
+
+	// minor means that it changes the minor version. unapproved are the waves whose approval it awaits, which Delays ends with.
+	minor      bool
+	unapproved []string
 }
 
 const dayLayout, timeLayout = "Mon 2006-01-02", "Mon 2006-01-02 15:04 MST"
@@ -74,7 +79,7 @@ func (u *Upgrade) Describe(now time.Time) string {
 		text += ", in the window " + u.Window
 	}
 	if len(u.Delays) > 0 {
-		text += ". It waits for " + strings.Join(u.Delays, ", and for ")
+		text += ". It waits for " + u.Waits()
 	}
 	if u.Expedited != "" {
 		text += ". It is expedited " + u.Expedited
@@ -82,10 +87,44 @@ func (u *Upgrade) Describe(now time.Time) string {
 	return text + "."
 }
 
+// Waits joins the delays. All approvals are one clause.
+func (u *Upgrade) Waits() string {
+	waits := u.Delays
+	if n := len(u.unapproved); n > 1 {
+		waves := strings.Join(u.unapproved[:n-1], ", ") + " and " + u.unapproved[n-1]
+		waits = append(slices.Clone(waits[:len(waits)-n]), "the approvals of waves "+waves)
+	}
+	return strings.Join(waits, ", and for ")
+}
+
+// Brief returns the release and its day for a table, such as "v1.35.8, Sat 23 Jan".
+func (u *Upgrade) Brief(now time.Time) string {
+	short := func(t time.Time) string {
+		if t.UTC().Truncate(day).Equal(now.UTC().Truncate(day)) {
+			return t.UTC().Format("15:04Z")
+		}
+		return t.UTC().Format("Mon 2 Jan")
+	}
+	switch {
+	case u.Started:
+		return u.Release + ", now"
+	case !u.Expected.IsZero():
+		return u.Release + ", " + short(u.Expected)
+	case u.NotBefore.After(now):
+		return u.Release + ", from " + short(u.NotBefore)
+	}
+	return u.Release + ", no date"
+}
+
 // precedes reports whether an upgrade is likely to start before another one of the same cluster.
 func (u *Upgrade) precedes(other *Upgrade) bool {
 	if u.Started != other.Started {
 		return u.Started
+	}
+	// An estimate takes approvals for granted, but the other upgrade does not wait for them.
+	sharesWindow := !u.Opens.IsZero() && u.Opens.Equal(other.Opens)
+	if waits, otherWaits := len(u.unapproved) > 0, len(other.unapproved) > 0; sharesWindow && waits != otherWaits {
+		return otherWaits
 	}
 	// An expedited release has no estimate while it is in staging, but follows within hours.
 	if u.Expected.IsZero() != other.Expected.IsZero() && u.Expedited+other.Expedited == "" {

@@ -41,28 +41,43 @@ func (s *step) explained() Outcome {
 	return o
 }
 
-// withLaterRelease returns the outcome of a step. If no cluster needs the release that has qualified, that names a newer one which waits.
+// withLaterRelease returns the outcome of a step. If no cluster needs the release that comes first, that names a newer one which waits.
+// A new catalog, for example, has only just seen the version that the clusters run, and would report its minAge.
 func (s *step) withLaterRelease() Outcome {
-	o := s.Outcome
-	if s.policy.Following == nil || !s.offer.qualifies() || o.Reason != policy.ReasonNoNewerVersion {
+	o, offer := s.Outcome, s.offer
+	if s.policy.Following == nil {
 		return o
 	}
-	newestFirst := slices.SortedStableFunc(slices.Values(s.Releases), func(a, b plan.Release) int { return version.CompareReleases(b.Version, a.Version) })
-	offered := slices.IndexFunc(newestFirst, func(r plan.Release) bool { return r.Version == s.offer.Version && r.Retained == s.offer.Retained })
-	next, waiting := s.policy.Following.Choose(newestFirst[:offered], s.Last.Version, s.now)
-	if next.Version == "" {
-		return o
+	isNeedless := offer.qualifies() && o.Reason == policy.ReasonNoNewerVersion
+	newer := slices.SortedStableFunc(slices.Values(s.Releases), func(a, b plan.Release) int { return version.CompareReleases(b.Version, a.Version) })
+	for isNeedless || waitsToQualify(o) {
+		offered := slices.IndexFunc(newer, func(r plan.Release) bool { return r.Version == offer.Version && r.Retained == offer.Retained })
+		newer = newer[:max(0, offered)]
+		next, waiting := s.policy.Following.Choose(newer, s.Last.Version, s.now)
+		if next.Version == "" {
+			break
+		}
+		if !isNeedless && s.isUseful(s.policy.Preview(Proposal{Action: Start, Version: offer.Version, Retained: offer.Retained, Previous: s.Last.Name})) {
+			break
+		}
+		isNeedless = false
+		offer = Offer{Version: next.Version, Retained: next.Retained, Waiting: waiting}
+		o.NotBefore = waiting.Until
+		o = o.showing(offer)
 	}
-	o.NotBefore = waiting.Until
-	return o.showing(Offer{Version: next.Version, Waiting: waiting})
+	return o
+}
+
+// waitsToQualify reports whether the next release waits for minAge or for staging.
+func waitsToQualify(o Outcome) bool {
+	return o.Reason == policy.ReasonVersionTooNew || o.Reason == policy.ReasonVersionNotVerified
 }
 
 // installedByOthers returns the newest release of a step if its clusters have that without a rollout, as after the minor upgrade of
 // another policy. A wait for minAge or for staging then delays nothing, and the latter would never end.
 func (s *step) installedByOthers(o Outcome) (newest string, found bool) {
-	waits := o.Reason == policy.ReasonVersionTooNew || o.Reason == policy.ReasonVersionNotVerified
 	unblocked := lists.Filter(s.Releases, func(r plan.Release) bool { return !r.Blocked })
-	if !waits || s.Last.Name != "" || s.TakesMinorUpgrades || len(unblocked) == 0 {
+	if !waitsToQualify(o) || s.Last.Name != "" || s.TakesMinorUpgrades || len(unblocked) == 0 {
 		return "", false
 	}
 	r := slices.MaxFunc(unblocked, func(a, b plan.Release) int { return version.CompareReleases(a.Version, b.Version) })
