@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+)
+
+// Freeze is one that is active or scheduled.
+type Freeze struct {
+	Namespace string `json:"namespace"`
+	Name      string `json:"name"`
+	// Active is false until From. Until is absent for a Freeze that lasts until it is thawed.
+	Active bool      `json:"active"`
+	From   time.Time `json:"from,omitzero"`
+	Until  time.Time `json:"until,omitzero"`
+	Reason string    `json:"reason,omitempty"`
+	By     string    `json:"by,omitempty"`
+	// Policies are those that its scope names. It does not stop other policies in their clusters.
+	Policies []string `json:"policies,omitempty"`
+	// Clusters are the paths of those that it covers.
+	Clusters []string `json:"clusters"`
+}
+
+func (f *Fleet) addFreezes() {
+	byNamespace := map[string][]*fleetv1.Freeze{}
+	for _, c := range f.Clusters {
+		if _, found := byNamespace[c.Namespace]; !found {
+			byNamespace[c.Namespace] = f.State.In(c.Namespace).Freezes // Those of the hub's own namespace apply everywhere.
+		}
+	}
+	objects := slices.SortedFunc(slices.Values(f.State.Freezes), func(a, b *fleetv1.Freeze) int {
+		return cmp.Or(fleetv1.Instant(a.Spec.From).Compare(fleetv1.Instant(b.Spec.From)), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	for _, object := range objects {
+		from, until := observe.FreezeSpan(&object.Spec)
+		if !until.IsZero() && !f.Time.Before(until) {
+			continue
+		}
+		freeze := &Freeze{
+			Namespace: object.Namespace, Name: object.Name, Active: !f.Time.Before(from), From: from.UTC(), Until: until.UTC(),
+			Reason: object.Spec.Reason, By: object.Spec.By, Policies: object.Spec.Scope.Policies, Clusters: []string{},
+		}
+		covers := observe.FreezeCoverage(&object.Spec)
+		for _, c := range f.Clusters {
+			if slices.Contains(byNamespace[c.Namespace], object) && covers(c.Object, c.policyNames()) {
+				freeze.Clusters = append(freeze.Clusters, c.Name)
+				c.Progress.Freezes = append(c.Progress.Freezes, freeze)
+			}
+		}
+		f.Freezes = append(f.Freezes, freeze)
+	}
+}
+
+// policyNames includes a policy that no longer selects the cluster, if its running rollout was planned with it.
+func (c *Cluster) policyNames() (names []string) {
+	for _, p := range c.Policies {
+		names = append(names, p.Name)
+	}
+	for _, cu := range c.Progress.Upgrades {
+		if ro := c.rolloutOf(cu); ro.Status.EndedAt == nil {
+			names = append(names, ro.Spec.Policy.Name)
+		}
+	}
+	return names
+}
+
+// activeFreeze returns the Freeze that stops a cluster longest, or nil.
+func (p Progress) activeFreeze() (longest *Freeze) {
+	for _, f := range p.Freezes {
+		switch {
+		case !f.Active:
+		case f.Until.IsZero():
+			return f
+		case longest == nil, f.Until.After(longest.Until):
+			longest = f
+		}
+	}
+	return longest
+}

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package status
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+// The Healthy condition of a cluster is about its machines. This file adds the faults that its policy has seen, as by a failing check.
+
+// Incident is a fault that a cluster has had since an upgrade.
+type Incident struct {
+	// Namespace is that of Policy on the hub, and Cluster is a path.
+	Namespace, Policy, Cluster string
+	// Artifact is the version and the values that the cluster got.
+	Artifact string
+	// Broken is false once the fault has ended.
+	Broken bool
+	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
+	Why *advice.Why
+
+	fault string
+}
+
+// addIncidents finds the clusters that are broken, or whose fault still delays a release.
+func (f *Fleet) addIncidents() {
+	for _, p := range f.State.Policies {
+		f.Incidents = append(f.Incidents, f.incidentsOf(p)...)
+	}
+	slices.SortStableFunc(f.Incidents, func(a, b Incident) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Cluster, b.Cluster))
+	})
+	for i, x := range f.Incidents {
+		c := f.Cluster(x.Namespace, x.Cluster)
+		if c == nil {
+			continue
+		}
+		if c.Incident == nil || !c.Incident.Broken { // Two policies may each have one.
+			c.Incident = &f.Incidents[i]
+		}
+	}
+}
+
+func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
+	stored := observe.Incidents(p)
+	byCluster := f.shownIncidents(p, stored)
+	if len(byCluster) == 0 && len(stored) < release.MaxIncidents {
+		return nil
+	}
+	coming := map[string]*fleetv1.RolloutRollback{}
+	for _, spec := range f.State.Series(p).ComingRollbacks() {
+		coming[spec.Rollback.Upgrade] = spec.Rollback
+	}
+	for _, incident := range byCluster {
+		outlook, until := f.outlook(p, incident, coming[incident.Upgrade])
+		why := &advice.Why{Reason: string(incident.State), Message: incident.Message + "; " + outlook, Since: &metav1.Time{Time: incident.BrokeAt}}
+		broken := isBroken(incident)
+		if broken && f.isSetBack(p, incident) {
+			broken = false
+			outlook = "its owner has set it back, and it is healthy"
+		}
+		if !broken {
+			why.Message = outlook + "; the fault was: " + incident.Message
+		}
+		if incident.OwnFault {
+			why.Reason = ReasonOwnFault
+		}
+		if incident.RequiresAction {
+			why.Until = fleetv1.UntilAct
+		} else if until.After(f.Time) {
+			why.Until = until.UTC().Format(time.RFC3339)
+		}
+		all = append(all, Incident{
+			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: broken, Why: why, fault: incident.Message,
+		})
+	}
+	if len(stored) < release.MaxIncidents {
+		return all
+	}
+	return append(all, f.unlistedFaults(p, byCluster)...)
+}
+
+// shownIncidents returns the one that says most about each cluster.
+func (f *Fleet) shownIncidents(p *fleetv1.RolloutPolicy, stored []release.Incident) map[string]release.Incident {
+	byCluster := map[string]release.Incident{}
+	for _, incident := range stored {
+		switch hasFault := isBroken(byCluster[incident.Cluster]); {
+		case hasFault && incident.IsOnlyReported(): // The other incident says more.
+		case isBroken(incident), incident.IsOpen() && !hasFault && !f.State.Series(p).HasFailed(incident.Artifact):
+			byCluster[incident.Cluster] = incident
+		}
+	}
+	return byCluster
+}
+
+// unlistedFaults returns the clusters whose checks fail, and for which the status of a policy has no room.
+func (f *Fleet) unlistedFaults(p *fleetv1.RolloutPolicy, listed map[string]release.Incident) []Incident {
+	upgrades, found := observe.ByName(f.State.Inventory(p.Namespace).Upgrades), map[string]Incident{}
+	for _, run := range f.State.CheckRuns {
+		cu := upgrades[run.Spec.ClusterUpgrade]
+		observes := run.Spec.Observes && !run.Spec.Stopped && run.Namespace == p.Namespace && run.Labels[observe.PolicyLabel] == p.Name
+		if cu == nil || !observes || run.Status.Result != fleetv1.CheckFailed {
+			continue
+		}
+		if _, isListed := listed[cu.Path()]; !isListed {
+			why := &advice.Why{Reason: string(release.IncidentBroken), Message: observe.RunState(run, cu.Path()).String(), Since: run.Status.Since}
+			found[cu.Path()] = Incident{Namespace: p.Namespace, Cluster: cu.Path(), Policy: p.Name, Artifact: cu.Spec.Artifact, Broken: true, Why: why, fault: why.Message}
+		}
+	}
+	return slices.Collect(maps.Values(found))
+}
+
+// ReasonOwnFault replaces the state of an incident whose fault no release explains.
+const ReasonOwnFault = "OwnFault"
+
+// isBroken reports whether the fault of an incident has not been seen to end.
+func isBroken(x release.Incident) bool {
+	if x.OwnFault || x.IsOnlyReported() {
+		return true
+	}
+	if !x.IsOpen() {
+		return x.RequiresAction
+	}
+	unresolved := x.State == release.IncidentBroken || x.State == release.IncidentSuspended
+	return unresolved && x.Result == "" && !x.DueAt.IsZero()
+}
+
+// isSetBack reports whether another client has repaired a cluster whose machines were being replaced. Its upgrade stays failed.
+func (f *Fleet) isSetBack(p *fleetv1.RolloutPolicy, incident release.Incident) bool {
+	upgrades := f.State.UpgradesOf(p.Namespace, incident.Cluster)
+	i := slices.IndexFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Name == incident.Upgrade })
+	isOfAttempt := incident.Cause == release.CauseAttempt || incident.Cause == release.CauseNoInstance
+	if i < 0 || !isOfAttempt || incident.Rollback != "" || !observe.Traits(upgrades[i]).WritesVersion {
+		return false
+	}
+	wc := f.State.ClusterOf(upgrades[i])
+	if wc == nil || !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) {
+		return false
+	}
+	isChanging := func(o fleetv1.OwnerStatus) bool { return o.Outdated > 0 }
+	hasFinished := upgrades[i].Status.ProvenSince != nil || upgrades[i].Status.JoinedLate
+	return !hasFinished && !observe.KeepsTarget(wc, upgrades[i]) && !slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isChanging)
+}
