@@ -197,13 +197,14 @@ func (o Observation) finish() Step {
 		onOwner.To: nil, onOwner.Status: protocol.StatusDone, onOwner.Release: o.Marks.To, onOwner.LastFailed: nil, protocol.WaitingKey: nil,
 	}}
 	hasStarted := o.Marks.Status == protocol.StatusInProgress || o.Marks.Status == protocol.StatusFailed
+	done := member.Normal(protocol.EventDone, "In-place upgrade is done")
 	switch {
 	case o.Plan.Only != "": // Other machines may lack the release.
 		step.Patch[onOwner.Release] = nil
-	case o.manual && !hasStarted:
-		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name)}
+	case o.manual && !hasStarted: // Scripts wait for the event that ends each request.
+		step.Events = []member.Event{notice.Skipped(o.Marks.To, o.Subject.Name), done}
 	default:
-		step.Events = []member.Event{member.Normal(protocol.EventDone, "In-place upgrade is done")}
+		step.Events = []member.Event{done}
 	}
 	return step
 }

@@ -244,7 +244,10 @@ var engineAlonePage = map[string]struct {
 			f.want(20*time.Minute, aloneControlPlane, doneAtNext, 1, 1, 1)
 		}
 		f.wantOneEvent(aloneControlPlane, `^InPlaceUpgradeSkipped .* Nothing was refreshed.* "expectedVersion":.* windlass.dev/plan of eu-cp`)
-		f.wantOneEvent(aloneControlPlane, "^InPlaceUpgradeDone")
+		done := slices.DeleteFunc(slices.Clone(f.Events[aloneControlPlane]), func(e string) bool { return !strings.HasPrefix(e, "InPlaceUpgradeDone") })
+		if requests := 11; strings.HasPrefix(f.keys.To, "windlass.dev/") && len(done) != requests {
+			f.t.Errorf("%d requests have %d events InPlaceUpgradeDone, for which scripts wait", requests, len(done))
+		}
 		f.set(aloneControlPlane, protocol.PlanKey, `{"expectedVersion":"`+patchOfNext+`"}`)
 		f.set(aloneControlPlane, f.keys.To, nextChannel)
 		f.want(10*time.Minute, aloneControlPlane, doneAtNext, 2, 2, 2)
