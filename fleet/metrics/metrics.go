@@ -22,6 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/internal/panics"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -39,7 +40,7 @@ var (
 	clusters     = metric("clusters", "Clusters of a rollout's wave by their state.", "policy", "wave", "state")
 	waiting      = metric("clusters_waiting", "Waiting clusters of a rollout, by reason (docs/status.md).", "policy", "reason")
 	allowed      = metric("clusters_allowed", "Clusters of a rollout whose machines may start now.", "policy")
-	behind       = metric("clusters_behind", "Clusters that a policy selects and that are not at its target.", "policy")
+	behind       = metric("clusters_behind", "Clusters that a policy selects and that its last rollout has left without its target. See `windlass_fleet_clusters` for those that are behind.", "policy")
 	lackingSince = metric("clusters_behind_since_timestamp_seconds", "Since when a cluster of a policy has lacked a published patch release or image.", "policy")
 	machines     = metric("machines", "Machines of a rollout by their state.", "policy", "state")
 	phase        = metric("rollout_phase", "1 for the phase of a policy's newest rollout.", "policy", "rollout", "phase")
@@ -54,6 +55,8 @@ var (
 	open         = metric("calendar_open", "1 if maintenance is allowed in all time zones of a calendar, 0.5 if in some.", "calendar")
 	nextWindow   = metric("calendar_next_opening_timestamp_seconds", "When a calendar opens next in any time zone.", "calendar")
 	duration     = metric("machine_duration_seconds", "How long machines of a rollout took from their first attempt until they were verified.", "policy")
+
+	totals = metric("fleet_clusters", "Clusters by figure, such as behind or broken, as the CLI and the dashboard count them (docs/status.md). Figures overlap.", "figure")
 
 	versionClusters = metric("version_clusters", "Clusters whose oldest kubelet has a version.", "catalog", "version")
 	patchesBehind   = metric("version_patches_behind", "Patches between a version in use and the newest one that is not blocked.", "catalog", "version")
@@ -133,6 +136,7 @@ func seriesOf(f *hubstate.State, now time.Time) []prometheus.Metric {
 		panics.Metrics.Guard("RolloutPolicy "+p.Namespace+"/"+p.Name, func() { s.policy(f, p, now) })
 	}
 	panics.Metrics.Guard("versions", func() { s.versions(f, now) })
+	panics.Metrics.Guard("totals", func() { s.totals(status.Of(f, now)) })
 	panics.Metrics.Guard("required actions", func() { s.required(f, now) })
 	return s
 }
@@ -145,6 +149,18 @@ func (s *series) policy(f *hubstate.State, p *fleetv1.RolloutPolicy, now time.Ti
 	if r := newest(f, p); r != nil {
 		s.rollout(f, r)
 		s.checks(r, f.CheckRuns)
+	}
+}
+
+func (s *series) totals(fleet *status.Fleet) {
+	byNamespace := map[string][]*status.Cluster{}
+	for _, c := range fleet.Clusters {
+		byNamespace[c.Namespace] = append(byNamespace[c.Namespace], c)
+	}
+	for namespace, all := range byNamespace {
+		for figure, n := range status.TotalsOf(all) {
+			s.add(totals, float64(n), namespace, string(figure))
+		}
 	}
 }
 
@@ -241,7 +257,11 @@ func (s *series) rollout(f *hubstate.State, r *run) {
 		if ro.Status.Phase != fleetv1.RolloutHalted {
 			s.at(eta, ro.Status.ETA, ro.Namespace, of, ro.Name)
 		}
+		catchesUp := slices.ContainsFunc(ro.Status.Waves, func(w fleetv1.WaveStatus) bool { return w.Name == fleetv1.WaveCatchUp })
 		for _, w := range ro.Status.Waves {
+			if catchesUp && w.ClosedAt != nil && w.Name != fleetv1.WaveCatchUp {
+				w.Deferred = 0 // The wave keeps that count, although catch-up has those clusters now.
+			}
 			for state, n := range map[string]int32{
 				"succeeded": w.Succeeded, "failed": w.Failed, "active": w.Active, "pending": w.Pending, "skipped": w.Skipped,
 				"deferred": w.Deferred,

@@ -54,6 +54,12 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.from
+      name: Start
+      type: string
+    - jsonPath: .spec.until
+      name: End
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:

@@ -23,6 +23,8 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:printcolumn:name="By",type=string,JSONPath=`.spec.by`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.spec.reason`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Start",type=string,JSONPath=`.spec.from`
+// +kubebuilder:printcolumn:name="End",type=string,JSONPath=`.spec.until`
 type Freeze struct {
 	metav1.TypeMeta `json:",inline"`
 	// metadata is the standard object metadata.

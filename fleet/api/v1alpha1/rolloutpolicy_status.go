@@ -40,11 +40,12 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Canaries int32 `json:"canaries,omitempty"`
 	// behind are the clusters that the policy selects, that are not at the target, and that its rollout will not upgrade. They
-	// need another rollout. At most a minute old.
+	// need another rollout. For all clusters that lack a release, see outdated. At most a minute old.
 	// +optional
 	Behind *ClustersBehind `json:"behind,omitempty"`
 	// outdated counts the selected clusters that lack the policy's target or a release of its catalog. Unlike behind, it includes
-	// those that a rollout is going to upgrade. At most a minute old.
+	// those that a rollout is going to upgrade. For a policy that follows patches, these are the clusters that windlass clusters
+	// shows as behind. At most a minute old.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Outdated *int32 `json:"outdated,omitempty"`

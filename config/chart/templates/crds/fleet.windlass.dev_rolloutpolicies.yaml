@@ -1894,7 +1894,7 @@ spec:
               behind:
                 description: |-
                   behind are the clusters that the policy selects, that are not at the target, and that its rollout will not upgrade. They
-                  need another rollout. At most a minute old.
+                  need another rollout. For all clusters that lack a release, see outdated. At most a minute old.
                 properties:
                   clusters:
                     description: clusters are the first ten, as <management cluster>/<namespace>/<name>.
@@ -2311,7 +2311,8 @@ spec:
               outdated:
                 description: |-
                   outdated counts the selected clusters that lack the policy's target or a release of its catalog. Unlike behind, it includes
-                  those that a rollout is going to upgrade. At most a minute old.
+                  those that a rollout is going to upgrade. For a policy that follows patches, these are the clusters that windlass clusters
+                  shows as behind. At most a minute old.
                 format: int32
                 minimum: 0
                 type: integer
