@@ -73,6 +73,8 @@ func rules() []rule {
 		{tree: "fleet/observe", never: ours("fleet/report", "fleet/internal/git")},
 		// The rollout controller decides stops, which no Git server may delay.
 		{tree: "fleet/rollout", never: ours("fleet/internal/git")},
+		// No decision reads the status of clusters.
+		{tree: "fleet/controllers", never: ours("fleet/status")},
 		{tree: "fleet/internal/git", never: append(ours("fleet"), "os/exec"), but: ours("fleet/internal/git")},
 		// The transports of go-git, which its root package imports, bypass engine/outbound and read ~/.ssh.
 		{tree: "cmd", never: []string{goGit + "/plumbing/transport", "golang.org/x/crypto/ssh/agent"}},

@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
@@ -31,10 +31,16 @@ import (
 type clusterView struct {
 	*cluster
 
-	// Condition explains the health; nil for a healthy cluster.
-	Condition *metav1.Condition
-	Labels    map[string]string
-	Commands  []advice.Step
+	// Fault explains the health. It is empty for a healthy cluster, and beside an incident, which has it too.
+	Fault    string
+	Incident *report.Why
+	// Pending is the next patch that its policy has yet to start.
+	Pending *nextVersion
+	// Actions are those that concern it, except for that of Problem. RequiresAction includes that one.
+	Actions        []requiredAction
+	RequiresAction bool
+	Labels         map[string]string
+	Commands       []advice.Step
 	// Repository, Branch and Commit are empty unless Git declares the cluster.
 	Repository, Branch, Commit string
 	// Declarer is the client that declares its version, if there is one.
@@ -86,8 +92,8 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 		page.Problem = &s.problemsOf([]*cluster{c}).List[0]
 		page.Problem.Whole = true
 	}
-	if c.Object != nil && c.Report.Healthy != string(metav1.ConditionTrue) && c.Report.Reachable == string(metav1.ConditionTrue) {
-		page.Condition = meta.FindStatusCondition(c.Object.Status.Conditions, fleetv1.HealthyCondition)
+	if c.Status != nil {
+		s.addStatus(&page)
 	}
 	runs, err := objects.List[fleetv1.CheckRun](ctx, s.hub, client.InNamespace(namespace))
 	page.Unread.add(err)
@@ -109,6 +115,26 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	page.History = first(s.historyOf(c, records), pageSize/2)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
+}
+
+func (s *hubView) addStatus(page *clusterView) {
+	own := page.Status
+	if own.Incident != nil {
+		page.Incident = (*report.Why)(own.Incident.Why)
+	}
+	showsFault := own.Incident != nil && own.Incident.Broken
+	if own.Fault != nil && !showsFault {
+		page.Fault = own.Fault.Message
+	}
+	if patch := own.Progress.NextPatch(); patch != nil {
+		page.Pending = &nextVersion{PolicyStep: releases.WithEarliestStart(patch.PolicyStep), Policy: patch.Policy.Name, NextImage: s.imageOf(patch.Policy, patch.Next)}
+	}
+	actions := own.Actions()
+	page.RequiresAction = len(actions) > 0
+	isOfProblem := func(item advice.Item) bool {
+		return page.Problem != nil && item.Kind == "Rollout" && item.Name == page.Rollout.Name
+	}
+	page.Actions = s.requiredActions(first(slices.DeleteFunc(actions, isOfProblem), overviewEntries).List, 2)
 }
 
 // sortedMachines returns the machines by node group, and then with machine-2 before machine-10.
@@ -175,10 +201,10 @@ func (s *hubView) rollbackSteps(c *cluster) []advice.Step {
 
 // addNextUpgrade replaces the stored prediction of a cluster that has not started.
 func (b *board) addNextUpgrade(s *hubView, page *clusterView) {
-	if s.simulated != nil || page.Object == nil {
+	if s.simulated != nil || page.Status == nil {
 		return
 	}
-	u := next.NewFinder(s.State, b.Now()).Of(page.Object)
+	u := page.Status.Next()
 	page.NextUpgrade = u
 	if u == nil || u.Started {
 		return

@@ -12,17 +12,28 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // pageSize is the number of rows in a page of a table.
 const pageSize = 50
 
-// Values of the parameters rollout and patch besides names and patch levels.
-const (
-	noRollout                = "none"
-	nearEndOfLife patchLevel = "near-end-of-life"
-	onSchedule    patchLevel = "on-schedule"
-	overdue       patchLevel = "overdue"
+// noRollout is a value of the parameter rollout.
+const noRollout = "none"
+
+// nearEndOfLife is a value of the parameter patch. patchFilters has its other values, and healthFilters those of health.
+const nearEndOfLife = "near-end-of-life"
+
+var (
+	patchFilters = map[string][]status.Figure{
+		"up-to-date": {status.FigureUpToDate}, "behind": {status.FigureBehind}, "unknown": {status.FigureReleaseUnknown},
+		"on-schedule": {status.FigureOnSchedule}, "overdue": {status.FigureOverdue}, "blocked": {status.FigureBlocked}, nearEndOfLife: nil,
+	}
+	healthFilters = map[string][]status.Figure{
+		"healthy": {status.FigureHealthy}, "unhealthy": {status.FigureUnhealthy, status.FigureBroken}, "broken": {status.FigureBroken},
+		"unknown": {status.FigureHealthUnknown},
+	}
 )
 
 // clusters is the page with the table of clusters.
@@ -38,30 +49,61 @@ type clusters struct {
 
 type clusterTable struct {
 	Columns []heading
-	Rows    []*cluster
+	Rows    []clusterRow
+}
+
+// clusterRow has the columns of windlass clusters.
+type clusterRow struct {
+	*cluster
+	Next, Now string
 }
 
 // heading is a column header. Link is empty if the table cannot be sorted. Sorted is a value of aria-sort, or empty.
 type heading struct{ Label, Link, Sorted string }
 
-// column is a column by which clusters can be sorted.
-type column struct {
-	key, label string
-	compare    func(a, b *cluster) int
+// columns are the headings of the table, each with its key in sortKeys. NEXT has none, since that takes a simulation for each cluster.
+var columns = []struct{ key, label string }{
+	{"name", "Cluster"}, {"version", "Version"}, {"health", "Health"}, {"lag", "Behind"}, {"", "Next"}, {"state", "Now"},
 }
 
-var columns = []column{
-	{"name", "Cluster", func(a, b *cluster) int { return cmp.Compare(a.Path, b.Path) }},
-	{"state", "State", func(a, b *cluster) int { return a.State.rank() - b.State.rank() }},
-	{"version", "Version", func(a, b *cluster) int { return b.age - a.age }},
-	{"lag", "Patch lag", func(a, b *cluster) int { return cmp.Compare(b.Lag, a.Lag) }},
-	{"machines", "Machines", func(a, b *cluster) int { return a.Machines() - b.Machines() }},
-	{"rollout", "Rollout", func(a, b *cluster) int {
+var healthOrder = []status.Health{status.Broken, status.Unhealthy, status.HealthUnknown, status.Healthy}
+
+// sortKeys are the values of the parameter sort.
+var sortKeys = map[string]func(a, b *cluster) int{
+	"name":    func(a, b *cluster) int { return cmp.Compare(a.Path, b.Path) },
+	"state":   func(a, b *cluster) int { return a.State.rank() - b.State.rank() },
+	"version": func(a, b *cluster) int { return b.age - a.age },
+	"health": func(a, b *cluster) int {
+		return slices.Index(healthOrder, a.Health()) - slices.Index(healthOrder, b.Health())
+	},
+	"lag":      func(a, b *cluster) int { return cmp.Compare(b.Lag(), a.Lag()) },
+	"machines": func(a, b *cluster) int { return a.Machines() - b.Machines() },
+	"rollout": func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(rolloutName(a), rolloutName(b)), a.Report.Position-b.Report.Position)
-	}},
-	{"progress", "Progress", func(a, b *cluster) int {
+	},
+	"progress": func(a, b *cluster) int {
 		return cmp.Or(a.Progress, stateUpToDate).rank() - cmp.Or(b.Progress, stateUpToDate).rank()
-	}},
+	},
+}
+
+// rowsOf adds the texts that only the rows of one page need. A simulation has only the rollouts that it has recorded.
+func (s *hubView) rowsOf(clusters []*cluster) (rows []clusterRow) {
+	for _, c := range clusters {
+		row := clusterRow{cluster: c}
+		if c.Status != nil {
+			row.Now = c.Status.Now()
+		}
+		switch {
+		case s.simulated != nil && c.Progress.planned():
+			row.Next = c.Rollout.Version
+		case s.simulated == nil && c.Status != nil:
+			if u := c.Status.NextInList(); u != nil {
+				row.Next = u.Brief(s.status.Time)
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
 }
 
 func rolloutName(c *cluster) string {
@@ -81,13 +123,14 @@ func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 	if page.Table.Columns, err = sortClusters(rows, q); err != nil {
 		return "", nil, err
 	}
-	for _, name := range []string{"wave", "sort", "order"} {
+	for _, name := range []string{"wave", "figure", "sort", "order"} {
 		if value := q.Get(name); value != "" {
 			page.Kept[name] = value
 		}
 	}
 	page.Filtered = link("", q, "sort", "", "order", "", "page", "") != ""
-	page.Table.Rows, page.Pager, err = paged(r, rows, pageSize)
+	rows, page.Pager, err = paged(r, rows, pageSize)
+	page.Table.Rows = s.rowsOf(rows)
 	return "Clusters", page, err
 }
 
@@ -95,14 +138,15 @@ func (b *board) clustersPage(r *http.Request, s *hubView) (string, any, error) {
 func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 	wanted, stateErr := oneOf(q, "state", fleetStates)
 	progress, progressErr := oneOf(q, "progress", progressStates)
-	patch, patchErr := oneOf(q, "patch", []patchLevel{upToDate, behind, nearEndOfLife, patchUnknown, onSchedule, overdue})
-	_, healthErr := oneOf(q, "health", []health{healthy, unhealthy, healthUnknown})
+	patch, patchErr := oneOf(q, "patch", slices.Sorted(maps.Keys(patchFilters)))
+	health, healthErr := oneOf(q, "health", slices.Sorted(maps.Keys(healthFilters)))
+	figure, figureErr := oneOf(q, "figure", slices.Sorted(maps.Keys(s.report.Totals)))
 	selector, labelErr := labels.Parse(q.Get("label"))
 	if labelErr != nil {
 		labelErr = badParameter("label", q.Get("label"), "a label selector such as region=eu,tier!=test")
 	}
 	all, rolloutErr := s.clustersOfRollout(q.Get("rollout"))
-	if err := cmp.Or(stateErr, progressErr, patchErr, healthErr, labelErr, rolloutErr); err != nil {
+	if err := cmp.Or(stateErr, progressErr, patchErr, healthErr, figureErr, labelErr, rolloutErr); err != nil {
 		return nil, err
 	}
 	is := func(name, value string) bool { return cmp.Or(q.Get(name), value) == value }
@@ -112,8 +156,9 @@ func (s *hubView) selectClusters(q url.Values) ([]*cluster, error) {
 		return slices.Contains([]bool{
 			wanted == "" || c.State == wanted,
 			progress == "" || c.Progress == progress,
-			patch == "" || c.Patch == patch || c.Schedule == patch || endsSoon,
-			is("health", string(c.Health)),
+			patch == "" || slices.ContainsFunc(patchFilters[patch], c.is) || endsSoon,
+			health == "" || slices.ContainsFunc(healthFilters[health], c.is),
+			figure == "" || c.is(figure),
 			is("version", c.Release.Version),
 			is("wave", c.Report.Wave),
 			is("management-cluster", c.Report.ManagementCluster) || is("management-cluster", c.Namespace+"/"+c.Report.ManagementCluster),
@@ -150,29 +195,35 @@ func (s *hubView) clustersOfRollout(value string) ([]*cluster, error) {
 
 // sortClusters sorts by the parameters sort and order, by default the most urgent first, and returns the headings.
 func sortClusters(rows []*cluster, q url.Values) (headings []heading, err error) {
-	keys := make([]string, len(columns))
-	for i, c := range columns {
-		keys[i] = c.key
-	}
-	by, err := oneOf(q, "sort", keys)
+	by, err := oneOf(q, "sort", slices.Sorted(maps.Keys(sortKeys)))
 	order, orderErr := oneOf(q, "order", []string{"ascending", "descending"})
+	if err = cmp.Or(err, orderErr); err != nil {
+		return nil, err
+	}
+	by, order = cmp.Or(by, "state"), cmp.Or(order, "ascending")
+	sign, reverse := 1, "descending"
+	if order == "descending" {
+		sign, reverse = -1, ""
+	}
+	slices.SortStableFunc(rows, func(a, b *cluster) int { return sign * sortKeys[by](a, b) })
 	for _, c := range columns {
-		h := heading{Label: c.label, Link: link("/clusters", q, "sort", c.key, "order", "", "page", "")}
-		if c.key == cmp.Or(by, "state") {
-			sign := -1
-			if h.Sorted = cmp.Or(order, "ascending"); h.Sorted == "ascending" {
-				sign, h.Link = 1, link("/clusters", q, "sort", c.key, "order", "descending", "page", "")
-			}
-			slices.SortStableFunc(rows, func(a, b *cluster) int { return sign * c.compare(a, b) })
+		h := heading{Label: c.label}
+		switch c.key {
+		case "":
+		case by:
+			h.Sorted = order
+			h.Link = link("/clusters", q, "sort", c.key, "order", reverse, "page", "")
+		default:
+			h.Link = link("/clusters", q, "sort", c.key, "order", "", "page", "")
 		}
 		headings = append(headings, h)
 	}
-	return headings, cmp.Or(err, orderErr)
+	return headings, nil
 }
 
 // plainTable is a table that cannot be sorted.
-func plainTable(rows []*cluster) clusterTable {
-	t := clusterTable{Rows: rows}
+func (s *hubView) plainTable(clusters []*cluster) clusterTable {
+	t := clusterTable{Rows: s.rowsOf(clusters)}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, heading{Label: c.label})
 	}
@@ -202,14 +253,20 @@ func (s *hubView) filterFields(q url.Values) []field {
 	return []field{
 		filter("state", "State", ofStates(fleetStates)),
 		filter("patch", "Patch level", []option{
-			{Value: string(upToDate), Label: "Up to date"},
-			{Value: string(behind), Label: "Behind"},
-			{Value: string(onSchedule), Label: "On schedule"},
-			{Value: string(overdue), Label: "Overdue"},
-			{Value: string(nearEndOfLife), Label: "Near end of life"},
-			{Value: string(patchUnknown), Label: "Unknown"},
+			{Value: "up-to-date", Label: "Up to date"},
+			{Value: "behind", Label: "Behind"},
+			{Value: "on-schedule", Label: "On schedule"},
+			{Value: "overdue", Label: "Overdue"},
+			{Value: "blocked", Label: "Blocked"},
+			{Value: nearEndOfLife, Label: "Near end of life"},
+			{Value: "unknown", Label: "Unknown"},
 		}),
-		filter("health", "Health", []option{{Value: string(healthy), Label: "Healthy"}, {Value: string(unhealthy), Label: "Unhealthy"}, {Value: string(healthUnknown), Label: "Unknown"}}),
+		filter("health", "Health", []option{
+			{Value: "healthy", Label: "Healthy"},
+			{Value: "unhealthy", Label: "Unhealthy or broken"},
+			{Value: "broken", Label: "Broken"},
+			{Value: "unknown", Label: "Unknown"},
+		}),
 		filter("version", "Version", versions),
 		filter("management-cluster", "Management cluster", members),
 		filter("rollout", "Rollout", append([]option{{Value: noRollout, Label: "None"}}, rollouts...)),

@@ -11,13 +11,14 @@ import (
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -47,20 +48,12 @@ type cluster struct {
 	// Rollout is nil, and Progress empty, if it is in no current rollout.
 	Rollout         *report.Rollout
 	State, Progress state
-	// Health is unknown while the hub is not running.
-	Health health
-	// Incident is nil unless it is broken, or its fault still delays a release.
-	Incident *report.Incident
+	// Status is nil for a deleted cluster.
+	Status *status.Cluster
 	// Release has its oldest kubelet version, compared with the newest known release.
 	Release       *observe.FleetVersion
 	Image         images.Status
-	Patch         patchLevel
 	NearEndOfLife bool
-	// Schedule is onSchedule, overdue or empty.
-	Schedule patchLevel
-	// Next is set only if it is behind outside a rollout.
-	Lag  lag
-	Next *nextVersion
 	// age is the index of its version in those of the fleet.
 	age int
 }
@@ -73,6 +66,30 @@ func (c *cluster) Parent() string { return c.Path[:max(0, strings.LastIndex(c.Pa
 
 // Link leads to its page.
 func (c *cluster) Link() string { return clusterLink(c.Namespace, c.Path) }
+
+// Health is unknown for a deleted cluster.
+func (c *cluster) Health() status.Health {
+	if c.Status == nil {
+		return status.HealthUnknown
+	}
+	return c.Status.Health
+}
+
+// Lag is zero unless the cluster is behind.
+func (c *cluster) Lag() lag {
+	if c.Status == nil {
+		return 0
+	}
+	return lag(c.Status.Lag())
+}
+
+// is reports whether a figure counts the cluster.
+func (c *cluster) is(figure status.Figure) bool { return c.Status != nil && figure.Counts(c.Status) }
+
+// lag is how long a cluster has been behind.
+type lag time.Duration
+
+func (l lag) String() string { return duration.ShortHumanDuration(time.Duration(l)) }
 
 // Machines counts its machines.
 func (c *cluster) Machines() (n int) {
@@ -103,60 +120,30 @@ func rolloutLink(namespace, name string) string {
 }
 
 func newFleet(s *hubView, now time.Time) *fleet {
-	objects := s.WorkloadClusters
-	f := &fleet{byKey: make(map[clusterKey]*cluster, len(objects)), listed: map[listing]bool{}}
-	outlooks := s.Outlooks()
-	releases := releasesOf(objects, s.Catalogs, outlooks, s.report.Rollouts, now)
+	f := &fleet{byKey: make(map[clusterKey]*cluster, len(s.WorkloadClusters)), listed: map[listing]bool{}}
 	compared := images.Compare(&files.Objects{
-		Clusters: objects, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
+		Clusters: s.WorkloadClusters, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
 		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
 	})
-	for _, wc := range objects {
-		key := clusterKey{wc.Namespace, wc.Path()}
-		f.byKey[key] = &cluster{Namespace: key.namespace, Path: key.path, Object: wc, Release: releases[key], Image: compared[wc]}
+	for _, own := range s.status.Clusters {
+		f.byKey[clusterKey{own.Namespace, own.Name}] = &cluster{
+			Namespace: own.Namespace, Path: own.Name, Object: own.Object, Status: own, Release: own.Release.Compared, Image: compared[own.Object],
+		}
 	}
 	f.addReports(&s.report)
-	hubRuns := s.report.Hub.Problem() == ""
 	for _, c := range f.byKey {
 		if c.Report == nil {
 			continue // its upgrade has found it deleted
 		}
-		c.Health = healthUnknown
-		if hubRuns {
-			c.Health = healthOf(c.Report)
-		}
-		c.Patch = patchLevelOf(c, s.awaitsRollout(c, outlooks), hubRuns && c.Report.Reachable == string(metav1.ConditionTrue))
-		c.State = stateOf(c.Progress, c.Health, c.Patch)
+		c.State = stateOf(c.Status)
 		c.NearEndOfLife = !c.Release.EndOfLife.IsZero() && c.Release.EndOfLife.Sub(now) <= endOfLifeWarning
 		f.clusters = append(f.clusters, c)
 	}
 	slices.SortFunc(f.clusters, func(a, b *cluster) int {
 		return cmp.Or(cmp.Compare(a.Path, b.Path), cmp.Compare(a.Namespace, b.Namespace))
 	})
-	s.addLags(f, now)
-	f.addProblems(&s.report)
 	f.rankVersions()
 	return f
-}
-
-// addProblems adds the holds and the incidents, which outlast rollouts.
-func (f *fleet) addProblems(r *report.Report) {
-	for _, h := range r.Holds {
-		if c := f.byKey[clusterKey{h.Namespace, h.Cluster}]; c.State != stateFailed {
-			c.State = stateAction
-		}
-	}
-	for i := range r.Incidents {
-		x := &r.Incidents[i]
-		c := f.byKey[clusterKey{x.Namespace, x.Cluster}]
-		if c == nil {
-			continue
-		}
-		c.Incident = x
-		if x.Why.Until == fleetv1.UntilAct && c.State != stateFailed {
-			c.State = stateAction
-		}
-	}
 }
 
 func (f *fleet) rankVersions() {
@@ -180,7 +167,7 @@ func newestFirst(a, b string) int {
 	return cmp.Or(policy.CompareBools(errA != nil, errB != nil), version.CompareReleases(b, a), cmp.Compare(a, b))
 }
 
-// addReports attaches its report to each cluster. If a cluster is in several rollouts, the most relevant one is used.
+// addReports attaches its report to each cluster. If a cluster is in several rollouts, that of its current upgrade is used.
 func (f *fleet) addReports(r *report.Report) {
 	for i := range r.OtherClusters {
 		f.byKey[clusterKey{r.OtherClusters[i].Namespace, r.OtherClusters[i].Name}].Report = &r.OtherClusters[i]
@@ -193,29 +180,23 @@ func (f *fleet) addReports(r *report.Report) {
 			}
 		}
 		for in := range ro.Clusters {
-			c, progress := f.byKey[clusterKey{in.Namespace, in.Name}], f.progressOf(ro, in)
-			if c != nil && !in.Deleted && (c.Rollout == nil || isMoreRelevant(ro, progress, c)) {
-				c.Report, c.Rollout, c.Progress = in, ro, progress
+			c := f.byKey[clusterKey{in.Namespace, in.Name}]
+			if c == nil || in.Deleted {
+				continue
+			}
+			if current := cmp.Or(c.Status.Progress.Current(), &fleetv1.ClusterUpgrade{}); c.Rollout == nil || current.Spec.Rollout.Name == ro.Name {
+				c.Report = in
+				c.Rollout = ro
+				c.Progress = f.progressOf(ro, in)
 			}
 		}
 	}
 }
 
-// isMoreRelevant prefers a rollout that upgrades a cluster to one that does not, then one that has not ended, then the more urgent or the later one.
-func isMoreRelevant(ro *report.Rollout, progress state, than *cluster) bool {
-	switch {
-	case (progress == stateIneligible) != (than.Progress == stateIneligible):
-		return progress != stateIneligible
-	case ro.EndedAt == nil && than.Rollout.EndedAt == nil:
-		return progress.rank() < than.Progress.rank()
-	}
-	return ro.EndedAt == nil || than.Rollout.EndedAt != nil && than.Rollout.EndedAt.Before(ro.EndedAt)
-}
-
 // in returns the clusters of a rollout in the order of its plan, each with its progress in that rollout.
 func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
 	for in := range ro.Clusters {
-		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Health: healthUnknown, Release: &observe.FleetVersion{}, Patch: patchUnknown}
+		c := cluster{Namespace: in.Namespace, Path: in.Name, State: stateRemoved, Release: &observe.FleetVersion{}}
 		if known := f.byKey[clusterKey{in.Namespace, in.Name}]; known != nil && !in.Deleted {
 			c = *known
 		}
@@ -223,45 +204,4 @@ func (f *fleet) in(ro *report.Rollout) (all []*cluster) {
 		all = append(all, &c)
 	}
 	return all
-}
-
-// releasesOf compares each cluster with a catalog. If none has its minor version, the targets of rollouts are the known releases, and Catalog is empty.
-func releasesOf(
-	clusters []*fleetv1.WorkloadCluster, catalogs []*fleetv1.VersionCatalog, outlooks []observe.Outlook, rollouts []report.Rollout, now time.Time,
-) map[clusterKey]*observe.FleetVersion {
-	releases := make(map[clusterKey]*observe.FleetVersion, len(clusters))
-	add := func(versions []observe.FleetVersion) {
-		for i := range versions {
-			for _, path := range versions[i].Clusters {
-				releases[clusterKey{versions[i].Namespace, path}] = &versions[i]
-			}
-		}
-	}
-	add(observe.FleetVersionsWith(clusters, catalogs, outlooks, now))
-	others := slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool {
-		return releases[clusterKey{wc.Namespace, wc.Path()}].Catalog != ""
-	})
-	add(observe.FleetVersionsWith(others, targetCatalogs(rollouts), outlooks, time.Time{}))
-	return releases
-}
-
-// targetCatalogs returns an unnamed catalog for each namespace, with the versions of the rollouts that were not abandoned.
-func targetCatalogs(rollouts []report.Rollout) (catalogs []*fleetv1.VersionCatalog) {
-	versions := map[string][]string{}
-	for _, ro := range rollouts {
-		if isAbandoned(&ro) {
-			continue
-		}
-		if !version.OnlyMinor(ro.Version) {
-			versions[ro.Namespace] = append(versions[ro.Namespace], ro.Version)
-		} else if len(ro.Proven) > 0 {
-			versions[ro.Namespace] = append(versions[ro.Namespace], ro.Proven[0].Version)
-		}
-	}
-	for namespace, published := range versions {
-		c := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}}
-		c.Status.Versions = observe.WithListed(c, published, time.Unix(0, 0))
-		catalogs = append(catalogs, c)
-	}
-	return catalogs
 }

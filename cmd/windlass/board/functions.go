@@ -42,6 +42,7 @@ func (b *board) functions() template.FuncMap {
 		"at":        func(t *metav1.Time) *moment { return b.moment(fleetv1.Instant(t)) },
 		"instant":   b.moment,
 		"ends":      b.ends,
+		"eta":       b.expectedEnd,
 		"ending":    ending,
 		"until":     b.until,
 		"took":      took,

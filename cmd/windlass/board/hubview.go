@@ -14,12 +14,14 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // hubView is the hub at one instant. It is never modified.
 type hubView struct {
 	*hubstate.State
+	status *status.Fleet
 	report report.Report
 	// hub reads the kinds that only some pages need, from memory.
 	hub client.Reader
@@ -30,8 +32,8 @@ type hubView struct {
 }
 
 func newHubView(state *hubstate.State, hub client.Reader, now time.Time) *hubView {
-	s := &hubView{State: state, hub: hub}
-	s.report, _ = report.Of(state, "", now) // it fails only for a named policy
+	s := &hubView{State: state, status: status.Of(state, now), hub: hub}
+	s.report, _ = report.From(s.status, "") // it fails only for a named policy
 	s.fleet = sync.OnceValue(func() *fleet { return newFleet(s, now) })
 	return s
 }
@@ -45,7 +47,7 @@ func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *report.Rol
 	if i := slices.IndexFunc(s.report.Rollouts, func(r report.Rollout) bool { return r.Namespace == namespace && r.Name == name }); i >= 0 {
 		return ro, &s.report.Rollouts[i], nil
 	}
-	return ro, new(report.RolloutOf(s.State, ro, nil)), nil
+	return ro, new(report.RolloutFrom(s.status, ro)), nil
 }
 
 // accepted returns those of the steps in a namespace that the hub would carry out.

@@ -18,15 +18,15 @@ func TestAClusterWithAnIncidentIsHealthyOnlyOnceItHasRecovered(t *testing.T) {
 	}{
 		"it has just broken": {
 			incident: fleetv1.Incident{State: "Broken"},
-			state:    "Unhealthy", health: "Unhealthy", healthy: "Healthy 4", next: "if that lasts, v1.33.9 is suspended after 30m",
+			state:    "Broken", health: "Broken", healthy: "Healthy 4", next: "if that lasts, v1.33.9 is suspended after 30m",
 		},
 		"it requires action": {
 			incident: fleetv1.Incident{State: "Suspended", RequiresAction: true},
-			state:    "Action required", health: "Unhealthy", healthy: "Healthy 4", next: "it will not be rolled back",
+			state:    "Action required", health: "Broken", healthy: "Healthy 4", next: "it will not be rolled back",
 		},
 		"it has its own fault": {
 			incident: fleetv1.Incident{State: "Ended", OwnFault: true, Dismissed: true},
-			state:    "Unhealthy", health: "Unhealthy", healthy: "Healthy 4", next: "a user has declared that unrelated",
+			state:    "Broken", health: "Broken", healthy: "Healthy 4", next: "a user has declared that unrelated",
 		},
 		"it soaks again": {
 			incident: fleetv1.Incident{State: "Soaking"},
@@ -45,7 +45,7 @@ func TestAClusterWithAnIncidentIsHealthyOnlyOnceItHasRecovered(t *testing.T) {
 				{clusterPath("done"), "Health " + c.health},
 				{clusterPath("done"), "check errors fails"},
 				{clusterPath("done"), c.next},
-				{"/clusters", c.next},
+				{"/clusters", "check errors fails"},
 				{"/fleet", c.healthy},
 			}...)
 		})

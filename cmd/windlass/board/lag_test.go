@@ -43,7 +43,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 	in.Policies = append(in.Policies, *p)
 	b, _ := newTest(t, in, append(others, catalog)...)
 	wantTexts(t, b, [][2]string{
-		{clusterPath("done"), "Patch lag 5d"},
+		{clusterPath("done"), "Behind 5d"},
 		{clusterPath("done"), "v1.33.22 ami-2 starts in 3 days"},
 		{clusterPath("done"), "!not planned"},
 		{"/clusters?sort=lag", "20d"},
@@ -56,7 +56,7 @@ func TestAClusterWaitsForItsNextImageAndHasALag(t *testing.T) {
 		{"/policy/fleet/prod", "canaries Succeeded 1 of 1 upgraded rest Progressing 0 of 4 upgraded, 1 failed"},
 		{"/report", "20d, overdue"},
 		{"/report?objective=soon", `objective "soon" must be`},
-		{"/", "lag up to 20d"},
+		{"/", "; up to 20d"},
 		{"/", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 ami-2"},
 		{"/versions", "v1.33.22 next Suspended 0 of"},

@@ -5,13 +5,18 @@ package board
 
 import (
 	"cmp"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -21,6 +26,9 @@ const overviewEntries = 3
 
 // overview is the first page.
 type overview struct {
+	// Headline has the broken clusters, the blocked releases and the active Freezes. Scheduled are the Freezes that have not started.
+	Headline  []string
+	Scheduled []status.Freeze
 	Expedited []string
 	Figures   figures
 	Actions   truncatedList[requiredAction]
@@ -37,13 +45,24 @@ type overview struct {
 
 // figures holds the totals at the top of the overview.
 type figures struct {
-	// OnSchedule includes UpToDate. Delayed counts the clusters that are behind, and neither on schedule nor overdue yet.
-	Clusters, UpToDate, OnSchedule, Delayed, Overdue, Unknown int
+	totals
 	// WithDates counts the clusters whose end of life is known.
 	NearEndOfLife, PastEndOfLife, WithDates, WithoutDates int
 	// Lag is the longest of any cluster.
-	Lag                          lag
-	Upgrading, Rollouts, Actions int
+	Lag               lag
+	Rollouts, Actions int
+}
+
+// totals gives templates the figures of the fleet by name.
+type totals status.Totals
+
+// Count returns a figure. A template that names an unknown one fails.
+func (t totals) Count(figure status.Figure) (int, error) {
+	n, found := t[figure]
+	if !found {
+		return 0, fmt.Errorf("unknown figure %q", figure)
+	}
+	return n, nil
 }
 
 func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
@@ -66,6 +85,8 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 			newField("color", "Color by", strings.TrimPrefix(colour, "state"), []option{{Label: "State"}, {Value: "version", Label: "Version"}}),
 		},
 	}
+	page.Headline = s.report.Headline(func(t time.Time) string { return t.UTC().Format(time.RFC3339) })
+	page.Scheduled = first(slices.DeleteFunc(slices.Clone(s.report.Freezes), func(f status.Freeze) bool { return f.Active }), overviewEntries).List
 	of := byState
 	if page.Figures.Rollouts = len(running); page.ByVersion {
 		of = f.byVersion()
@@ -79,25 +100,18 @@ func (b *board) overviewPage(r *http.Request, s *hubView) (string, any, error) {
 }
 
 func figuresOf(s *hubView) figures {
-	f := figures{Actions: len(s.report.Required)}
+	f := figures{totals: totals(s.report.Totals), Actions: len(s.report.Required)}
 	count := func(n *int, is bool) {
 		if is {
 			*n++
 		}
 	}
 	for _, c := range s.fleet().clusters {
-		f.Clusters++
-		f.Lag = max(f.Lag, c.Lag)
-		count(&f.UpToDate, c.Patch == upToDate)
-		count(&f.OnSchedule, c.Schedule == onSchedule)
-		count(&f.Overdue, c.Schedule == overdue)
-		count(&f.Unknown, c.Patch == patchUnknown)
-		count(&f.Delayed, c.Patch == behind && c.Schedule == "")
+		f.Lag = max(f.Lag, c.Lag())
 		count(&f.WithDates, !c.Release.EndOfLife.IsZero())
 		count(&f.WithoutDates, c.Release.EndOfLife.IsZero())
 		count(&f.NearEndOfLife, c.NearEndOfLife)
 		count(&f.PastEndOfLife, c.NearEndOfLife && c.Release.EndOfLife.Before(s.report.Time.Time))
-		count(&f.Upgrading, c.Progress == stateUpgrading)
 	}
 	return f
 }
@@ -194,6 +208,14 @@ type rolloutSummary struct {
 	Shares      []share
 	Stages      truncatedList[stage]
 	Object      *fleetv1.Rollout
+}
+
+// expectedEnd returns the forecast of a rollout, unless that time has passed, as it has while only deferred clusters are left.
+func (b *board) expectedEnd(eta *metav1.Time) *moment {
+	if !fleetv1.Instant(eta).After(b.Now()) {
+		return nil
+	}
+	return b.moment(eta.Time)
 }
 
 // rolloutsByEnd returns the current rollouts that have not ended, and the others with the latest first.

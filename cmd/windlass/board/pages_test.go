@@ -25,7 +25,7 @@ func TestPages(t *testing.T) {
 	for path, want := range map[string]map[string][]string{
 		"/": {
 			".figures li": {
-				"On schedule 4 44% of 9; 2 up to date, 2 unknown", "Overdue 0 3 delayed", "Near end of life 1 within 90 days, 1 unknown", "Upgrading 1 1 active rollout",
+				"On schedule 4 44% of 9; 2 up to date, 2 unknown", "Behind 5 0 overdue, 3 delayed", "Near end of life 1 within 90 days, 1 unknown", "Upgrading 1 1 active rollout",
 				"Action required 3 see the next steps",
 			},
 			".action h3":      {"management cluster mgmt-b is not ready, and its 0 clusters wait", "1 cluster of rollout prod-1 failed", "1 cluster of rollout prod-1 cannot continue"},
@@ -151,7 +151,7 @@ func TestLinksOfTheTableKeepItsParameters(t *testing.T) {
 		".pager a@href":              {"/clusters?page=1&search=shop&sort=name", "/clusters?page=3&search=shop&sort=name"},
 		"[aria-sort] a@href":         {"/clusters?order=descending&search=shop&sort=name"},
 		"input[type=hidden]@value":   {"name"},
-		"thead th:last-child a@href": {"/clusters?search=shop&sort=progress"},
+		"thead th:last-child a@href": {"/clusters?search=shop&sort=state"},
 	})
 }
 
@@ -204,7 +204,7 @@ func TestNothingIsUpToDateWithoutEvidence(t *testing.T) {
 		}, "Upgrading"},
 		"its version is blocked": {func(_ *report.Input, c *fleetv1.VersionCatalog) {
 			c.Spec.Versions = []fleetv1.ListedVersion{{Version: "v1.33.9", Blocked: true}}
-		}, "Behind, not planned"},
+		}, "Blocked release"},
 		"a newer patch exists": {func(_ *report.Input, c *fleetv1.VersionCatalog) { c.Status.Versions[0].Version = "v1.33.10" }, "Behind, not planned"},
 		"one machine is older": {func(in *report.Input, _ *fleetv1.VersionCatalog) {
 			in.WorkloadClusters[0].Status.Pools = []fleetv1.OwnerStatus{{Name: "md", ByKubelet: []fleetv1.VersionCount{{Name: "v1.33.4", Count: 1}}}}

@@ -16,6 +16,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // reportView is the page of windlass report --since.
@@ -53,13 +54,14 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result period.Report,
 	if s.simulated != nil {
 		return result, notFound("A simulation has no records.")
 	}
-	state := &hubstate.State{Objects: s.Objects}
+	state, fleet := &hubstate.State{Objects: s.Objects}, s.status
 	if s.Namespace == "" {
 		scope := hubstate.Scope{Namespace: s.reportNamespace(r), HubNamespace: o.HubNamespace, With: hubstate.Rollouts}
 		if state, err = hubstate.Read(r.Context(), s.hub, scope); err != nil {
 			return result, err
 		}
 		state.Leader = s.Leader
+		fleet = status.Of(state, o.Now())
 	}
 	state.Records, err = objects.Shared[fleetv1.RolloutRecord](r.Context(), s.hub, state.Namespace)
 	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
@@ -67,7 +69,7 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result period.Report,
 	}
 	options, err := reportRequest(r).Parse(o.Now())
 	if err == nil {
-		result, err = period.Build(state, options)
+		result, err = period.Build(state, fleet, options)
 	}
 	if err != nil {
 		return result, &requestError{http.StatusBadRequest, "Invalid parameter: " + err.Error() + "."}

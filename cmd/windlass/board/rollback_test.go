@@ -49,9 +49,9 @@ func TestThePagesFollowTheRollbackOfAPool(t *testing.T) {
 		{page, rollback + " v1.33.9 " + repair + " Succeeded"},
 		{page, "!Rollback"},
 		{"/", "prod " + repair},
-		{"/clusters", "Its " + repair + " ended"},
+		{"/clusters", "rolled back to v1.33.4 in eu-1-md"},
 		{"/rollouts", rollback + " prod " + repair},
 		{rolloutLink(virtual.Namespace, rollback), "Target " + repair + " after " + upgrade + ", requested by " + e.User},
-		{"/clusters?rollout=" + virtual.Namespace + "/" + upgrade, "It is rolled back to v1.33.4 in eu-1-md"},
+		{"/clusters?rollout=" + virtual.Namespace + "/" + upgrade, "rolled back to v1.33.4 in eu-1-md"},
 	}...)
 }

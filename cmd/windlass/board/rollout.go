@@ -55,7 +55,7 @@ func (b *board) rolloutPage(r *http.Request, s *hubView) (string, any, error) {
 	page := rollout{
 		Actions: ro.Status.Actions, HasPolicy: s.Policy(ro.Namespace, ro.Spec.Policy.Name) != nil,
 		Rollout: reported, Shares: progressBar(clusters), Commands: s.stepsFor(reported), Problems: s.problemsOf(clusters), Unread: s.ReadErrors(),
-		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: plainTable(unfinished(clusters)),
+		Map: newTileMap(wavesOf(reported, clusters), byProgress, q), Unfinished: s.plainTable(unfinished(clusters)),
 		All: link("/clusters", q, "sort", "progress"), HasRecord: ro.Status.EndedAt != nil && s.simulated == nil,
 	}
 	if hasForecast(ro) && reported.Upgrades.Done < reported.Upgrades.Total { // The forecast does not include the last soak.

@@ -4,14 +4,10 @@
 package board
 
 import (
-	"cmp"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
-	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -21,6 +17,8 @@ type state string
 const (
 	stateFailed          state = "failed"
 	stateAction          state = "action-required"
+	stateBroken          state = "broken"
+	stateBlocked         state = "blocked"
 	stateUnhealthy       state = "unhealthy"
 	stateUnknown         state = "unknown"
 	stateUpgrading       state = "upgrading"
@@ -40,13 +38,16 @@ const (
 
 // states are ordered by urgency.
 var states = []state{
-	stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateBehind, stateSkipped,
-	stateNotFinished, stateIneligible, stateRemoved, stateNotCompared, stateUpgraded, stateAwaitingRelease, stateUpToDate,
+	stateFailed, stateAction, stateBroken, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateBlocked, stateBehind,
+	stateSkipped, stateNotFinished, stateIneligible, stateRemoved, stateNotCompared, stateUpgraded, stateAwaitingRelease, stateUpToDate,
 }
 
 // fleetStates are the results of stateOf, and progressStates those of progressOf.
 var (
-	fleetStates    = []state{stateFailed, stateAction, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateWaiting, stateBehind, stateNotCompared, stateAwaitingRelease, stateUpToDate}
+	fleetStates = []state{
+		stateFailed, stateAction, stateBroken, stateUnhealthy, stateUnknown, stateUpgrading, stateHolding, stateWaiting, stateBlocked, stateBehind,
+		stateNotCompared, stateAwaitingRelease, stateUpToDate,
+	}
 	progressStates = []state{
 		stateFailed, stateAction, stateUpgrading, stateHolding, stateDeferred, stateWaiting, stateSkipped, stateNotFinished, stateIneligible, stateRemoved, stateUpgraded,
 	}
@@ -56,7 +57,7 @@ var stateLabels = map[state]string{
 	stateFailed: "Failed", stateAction: "Action required", stateUnhealthy: "Unhealthy", stateUnknown: "Health unknown", stateUpgrading: "Upgrading",
 	stateHolding: "Holding", stateDeferred: "Deferred", stateWaiting: "Waiting", stateBehind: "Behind, not planned", stateSkipped: "Skipped", stateIneligible: "Ineligible",
 	stateNotFinished: "Not finished", stateRemoved: "Removed", stateNotCompared: "Not compared", stateUpgraded: "Upgraded", stateUpToDate: "Up to date",
-	stateAwaitingRelease: "Awaiting the next release",
+	stateAwaitingRelease: "Awaiting the next release", stateBroken: "Broken", stateBlocked: "Blocked release",
 }
 
 // Label is the state in words.
@@ -107,77 +108,35 @@ func isUpgrading(c *report.Cluster) bool {
 
 func awaitsSync(why *report.Why) bool { return why != nil && why.Reason == policy.ReasonWaitingForSync }
 
-// stateOf is the state of a cluster in the fleet. A failure stays visible whatever the health, and an upgrade explains why a cluster is unhealthy.
-func stateOf(progress state, h health, patch patchLevel) state {
-	switch {
-	case progress == stateFailed, progress == stateAction:
-		return progress
-	case h == healthUnknown:
+// stateOf picks the one fact by which the map colors a cluster. A failure stays visible whatever the health, and an upgrade explains why
+// a cluster is unhealthy.
+func stateOf(c *status.Cluster) state {
+	switch activity := c.Progress.Activity; {
+	case activity == status.Failed:
+		return stateFailed
+	case c.RequiresAction():
+		return stateAction
+	case c.Health == status.Broken:
+		return stateBroken
+	case c.Health == status.HealthUnknown:
 		return stateUnknown
-	case progress == stateUpgrading:
+	case activity == status.Upgrading:
 		return stateUpgrading
-	case h == unhealthy:
+	case c.Health == status.Unhealthy:
 		return stateUnhealthy
-	case progress == stateHolding:
+	case activity == status.Holding:
 		return stateHolding
-	case patch == upToDate:
-		return stateUpToDate
-	case progress == stateWaiting, progress == stateDeferred:
+	case c.Release.State == status.AwaitingCorrection:
+		return stateAwaitingRelease
+	case activity == status.Waiting, activity == status.Deferred, c.Progress.CatchesUpIn != nil:
 		return stateWaiting
-	case patch == behind:
-		return stateBehind
+	case activity == status.AwaitingRollout:
+		return stateAwaitingRelease
 	}
-	return stateNotCompared
+	return releaseStates[c.Release.State]
 }
 
-// health is the health of a cluster as it appears in URLs.
-type health string
-
-const (
-	healthy       health = "healthy"
-	unhealthy     health = "unhealthy"
-	healthUnknown health = "unknown"
-)
-
-func healthOf(c *report.Cluster) health {
-	if c.Broken && c.Healthy == string(metav1.ConditionTrue) {
-		return unhealthy
-	}
-	return cmp.Or(map[metav1.ConditionStatus]health{metav1.ConditionTrue: healthy, metav1.ConditionFalse: unhealthy}[metav1.ConditionStatus(c.Healthy)], healthUnknown)
-}
-
-// patchLevel is whether a cluster runs the newest release. It appears in URLs.
-type patchLevel string
-
-const (
-	upToDate     patchLevel = "up-to-date"
-	behind       patchLevel = "behind"
-	patchUnknown patchLevel = "unknown"
-)
-
-// awaitsRollout reports whether a cluster lacks the release of its rollout, unless that is abandoned. outlooks are those of s.Policies.
-func (s *hubView) awaitsRollout(c *cluster, outlooks []observe.Outlook) bool {
-	finished := slices.Contains([]state{"", stateUpgraded, stateIneligible, stateRemoved}, c.Progress)
-	needless := c.Report.AtTarget && c.Report.StartedAt == nil
-	if finished || needless || isAbandoned(c.Rollout) {
-		return false
-	}
-	i := slices.Index(s.Policies, s.Policy(c.Namespace, c.Rollout.Policy))
-	return i < 0 || !outlooks[i].Abandons(c.Object, c.Rollout.Name)
-}
-
-// patchLevelOf compares a cluster with the newest known release of its minor version, and with the target of its rollout. A cluster that cannot
-// be observed is never up to date.
-func patchLevelOf(c *cluster, awaitsRollout, observed bool) patchLevel {
-	switch {
-	case c.Release.PatchesBehind > 0, c.Release.Blocked, c.Image.Old, awaitsRollout:
-		return behind
-	case observed && c.Release.Newest != "" && !c.Image.Unknown:
-		return upToDate
-	}
-	return patchUnknown
-}
-
-func isAbandoned(ro *report.Rollout) bool {
-	return ro.Phase == string(fleetv1.RolloutCancelled) || ro.Phase == string(fleetv1.RolloutSuperseded)
+// releaseStates are the states of healthy clusters that no rollout is going to upgrade.
+var releaseStates = map[status.ReleaseState]state{
+	status.Current: stateUpToDate, status.Lacking: stateBehind, status.Blocked: stateBlocked, status.ReleaseUnknown: stateNotCompared,
 }

@@ -117,7 +117,7 @@ type releaseRow struct {
 var releaseTones = map[string]string{"OnTrial": "busy", "Passed": "good", "Suspended": "warn", "Cancelled": "warn", "Failed": "bad", "Blocked": "bad"}
 
 func (s *hubView) releaseRows(now time.Time) (all []releaseRow) {
-	for _, p := range releases.List(s.State, "", now) {
+	for _, p := range releases.WithoutSuperseded(s.State, releases.List(s.State, "", now)) {
 		row := releaseRow{Progress: p, Name: p.Policy, Tone: releaseTones[p.State]}
 		row.Policy = s.Qualify(p.Namespace, p.Policy)
 		_, row.Values = release.SplitArtifact(p.Artifact)
@@ -207,4 +207,17 @@ func (s *hubView) onlyStep(p report.Policy) fleetv1.PolicyStep {
 		step.Message = p.Why.Message
 	}
 	return step
+}
+
+// imageOf returns the node image with which a policy would install a version; empty if it has none.
+func (s *hubView) imageOf(p *fleetv1.RolloutPolicy, v string) string {
+	if p == nil || v == "" {
+		return ""
+	}
+	c := s.Catalog(p.Namespace, p.Spec.Target.Catalog())
+	if c == nil {
+		return ""
+	}
+	newest, _ := observe.Namespace{Catalogs: []*fleetv1.VersionCatalog{c}}.Series(p).Outlook().Newest(v)
+	return images.Label(newest)
 }

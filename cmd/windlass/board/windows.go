@@ -16,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy/window"
 )
 
@@ -31,6 +32,7 @@ const (
 // fleetView is the page with the fleet by management cluster or label, and the maintenance windows and freezes ahead.
 type fleetView struct {
 	// Fleet counts broken clusters as unhealthy, as the lists do.
+	totals
 	Fleet report.Fleet
 	// By is the label by which Groups are made; empty for the management cluster.
 	By       string
@@ -55,9 +57,7 @@ type groupRow struct {
 func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	const size = 25
 	q := r.URL.Query()
-	page := fleetView{Fleet: s.report.Fleet, By: q.Get("by"), Search: strings.TrimSpace(q.Get("search"))}
-	page.Fleet.Healthy -= page.Fleet.Broken
-	page.Fleet.Unhealthy += page.Fleet.Broken
+	page := fleetView{totals: totals(s.report.Totals), Fleet: s.report.Fleet, By: q.Get("by"), Search: strings.TrimSpace(q.Get("search"))}
 	by := ""
 	if page.By != "" {
 		by = groupByLabel + page.By
@@ -80,7 +80,7 @@ func (b *board) fleetPage(r *http.Request, s *hubView) (string, any, error) {
 	}
 	if words := strings.Fields(strings.ToLower(page.Search)); len(words) > 0 {
 		found := first(slices.DeleteFunc(slices.Clone(s.fleet().clusters), func(c *cluster) bool { return !c.matches(words) }), size)
-		page.Matches, page.More = plainTable(found.List), found.More
+		page.Matches, page.More = s.plainTable(found.List), found.More
 	}
 	page.Unread = s.Warnings()
 	page.Timeline = b.windowsAhead(s, slices.SortedFunc(slices.Values(s.Calendars), byName), slices.SortedFunc(slices.Values(s.Freezes), byName))
@@ -91,9 +91,9 @@ func rowOf(g group, byVersion categorize) groupRow {
 	const versions = 6
 	row := groupRow{Name: g.name, Link: link("/clusters", g.query), Clusters: len(g.clusters), Versions: first(sharesOf(g.clusters, byVersion, g.query), versions)}
 	for _, c := range g.clusters {
-		if c.Health == healthUnknown {
+		if c.Health() == status.HealthUnknown {
 			row.Unknown++
-		} else if c.Health == unhealthy {
+		} else if c.Health() != status.Healthy {
 			row.Unhealthy++
 		}
 	}

@@ -9,11 +9,19 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 const largePolicy = `apiVersion: fleet.windlass.dev/v1alpha1
@@ -99,6 +107,47 @@ func BenchmarkCommands(b *testing.B) {
 				b.ReportMetric(float64(memory.HeapSys)/1e6, "MB-peak-heap") // of the process, which is why the sizes ascend
 			})
 		}
+	}
+}
+
+// BenchmarkClusters measures the rows of windlass clusters when each cluster awaits a release. 500 is the largest fleet that is simulated.
+func BenchmarkClusters(b *testing.B) {
+	for _, size := range []int{500, 3_000} {
+		b.Run(fmt.Sprint(size), func(b *testing.B) {
+			objects := awaitingRelease(b, size)
+			for b.Loop() {
+				for _, c := range status.Of(&hubstate.State{Objects: objects}, now).Clusters {
+					if row := c.Row(); c.NextInList() == nil {
+						b.Fatalf("%+v has no next upgrade", row)
+					}
+				}
+			}
+			if took := b.Elapsed() / time.Duration(b.N); took >= 2*time.Second {
+				b.Errorf("it takes %s, want less than 2s", took)
+			}
+		})
+	}
+}
+
+// awaitingRelease returns a large fleet whose policy follows a catalog, and starts its release in an hour.
+func awaitingRelease(b *testing.B, clusters int) hubstate.Objects {
+	b.Helper()
+	objects, err := files.Read(strings.NewReader(largeFleet(clusters)), files.Stdin)
+	if err != nil {
+		b.Fatal(err)
+	}
+	p := objects.Policies[0]
+	release := p.Spec.Target.Version
+	catalog := &fleetv1.VersionCatalog{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: "releases"}}
+	catalog.Status.Versions = observe.WithListed(catalog, []string{release}, now)
+	p.Spec.Target.Version = ""
+	p.Spec.Target.Follow = &fleetv1.Follow{Catalog: catalog.Name}
+	p.Status.Steps = []fleetv1.PolicyStep{
+		{Minor: version.MinorOf(release), Next: release, Reason: policy.ReasonVersionTooNew, NotBefore: fleetv1.WholeSeconds(now.Add(time.Hour))},
+	}
+	return hubstate.Objects{
+		ManagementClusters: objects.Members, WorkloadClusters: objects.Clusters, Policies: objects.Policies, Calendars: objects.Calendars,
+		Catalogs: []*fleetv1.VersionCatalog{catalog},
 	}
 }
 

@@ -153,6 +153,9 @@ func (r *Rollout) Overview() Overview {
 		h.Limits = append(h.Limits, Limit{Label: l.Label, Max: l.Max})
 	}
 	for _, f := range r.Fleet.Freezes {
+		if !f.Until.IsZero() && !f.Until.After(r.At) {
+			continue
+		}
 		h.Freezes = append(h.Freezes, Freeze{
 			Name: f.Name, By: f.By, Reason: f.Reason, Clusters: len(f.Clusters), NewClustersOnly: f.NewClustersOnly, From: f.From,
 			Until: f.Until,

@@ -17,12 +17,19 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
 // Of builds the report of a fleet, or of one policy if policyName is set. It fails only with an *UnknownPolicyError.
 func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
-	x := &index{s, policyName}
+	return From(status.Of(s, now), policyName)
+}
+
+// From is Of for a caller that has the status of the fleet already.
+func From(fleet *status.Fleet, policyName string) (Report, error) {
+	s, now := fleet.State, fleet.Time
+	x := &index{s, fleet, policyName}
 	if names := x.policyNames(); policyName != "" && !slices.Contains(names, policyName) {
 		return Report{}, &UnknownPolicyError{Policy: policyName, Namespace: s.Namespace, Known: names}
 	}
@@ -30,10 +37,10 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 		APIVersion: APIVersion, Kind: Kind, Time: metav1.NewTime(now.UTC().Truncate(time.Second)), Namespace: s.Namespace, Policy: policyName,
 		ManagementClusters: []ManagementCluster{}, Policies: x.policies(now), Rollouts: []Rollout{},
 	}
-	required := advice.Required(s, now)
+	required := slices.Clone(fleet.Required())
 	for _, ro := range s.Relevant() {
 		if x.chosen(ro.Spec.Policy.Name) {
-			entry := RolloutOf(s, ro, required).advised(required)
+			entry := x.rollout(ro, required).advised(required)
 			x.showOwnWindows(ro, entry, now)
 			r.Rollouts = append(r.Rollouts, entry)
 		}
@@ -41,11 +48,10 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 	if policyName == "" {
 		r.OtherClusters = x.others(r.Rollouts)
 	}
-	r.Incidents = x.incidents(now)
-	r.markBroken()
+	r.Incidents = x.incidents()
 	members, clusters := covered(r)
 	r.Hub, r.Warnings = hubOf(s.Leader, required), advice.PossibleRollbacks(s, policyName)
-	r.Warnings = slices.Concat(r.Warnings, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances(), x.openEndedFreezes(required, now))
+	r.Warnings = slices.Concat(r.Warnings, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances())
 	proposals, unheld := x.openInGit(r.Rollouts, now)
 	r.Proposals = proposals
 	r.Warnings = append(r.Warnings, unheld...)
@@ -70,6 +76,7 @@ func Of(s *hubstate.State, policyName string, now time.Time) (Report, error) {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	r.Fleet = sum(r, clusters)
+	x.addStatus(&r, selected, clusters)
 	r.Fleet.Unselected = x.unselected()
 	r.Fleet.Omitted = x.omitted()
 	if f := &r.Fleet; r.Hub.Problem() != "" {
@@ -130,6 +137,7 @@ type key struct{ namespace, name string }
 // index is the objects of a report, and the policy that it is about, if any.
 type index struct {
 	*hubstate.State
+	status *status.Fleet
 	policy string
 }
 
@@ -173,6 +181,11 @@ func (x *index) policies(now time.Time) []Policy {
 		}
 		entry.Remaining, entry.Continues = advice.RemainingInMinorUpgrade(x.State, p, now)
 		entry.PatchedBy = p.Spec.PatchedBy
+		for _, c := range x.status.Clusters {
+			if c.Release.IsBehind() && slices.Contains(c.Policies, p) {
+				entry.Lagging++
+			}
+		}
 		list = append(list, entry)
 	}
 	slices.SortFunc(list, func(a, b Policy) int {

@@ -109,9 +109,11 @@ func (x *index) fromInventory(member key, wc *fleetv1.WorkloadCluster) Cluster {
 	}
 	c.Paused = meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 	c.ClaimedBy = wc.Status.ClaimedBy
-	if undo := wc.Status.UndoneRefresh; undo != nil {
-		c.Broken = undo.Controllers == fleetv1.K8sdControllersStopped
-		c.Suspected = !c.Broken
+	own := x.status.Cluster(wc.Namespace, wc.Path())
+	c.Health = own.Health
+	if fault := own.Fault; fault != nil {
+		c.Broken = fault.Breaks
+		c.Suspected = fault.Suspected
 	}
 	if cp := wc.Status.ControlPlane; cp != nil {
 		c.Owners = append(c.Owners, ownerOf(*cp, fleetv1.RoleControlPlane))

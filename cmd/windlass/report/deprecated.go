@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // Input holds the objects from which a report is built. They may come from one namespace or from all, in any order.
@@ -157,4 +158,11 @@ func ways(steps []advice.Step) (all []Way) {
 		all = append(all, Way{s.When, s.Command("", "")})
 	}
 	return all
+}
+
+// RolloutOf makes the report of one rollout, with its share of the required actions.
+//
+// Deprecated: Use RolloutFrom.
+func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Item) Rollout {
+	return (&index{State: state, status: status.Of(state, time.Now())}).rollout(ro, required)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// eventOf names what ends a wait that has no end time, for the column UNTIL. Work in progress ends when it is "done".
+// eventOf names what ends a wait that has no end time, for a sentence about it. Work in progress ends when it is "done".
 func eventOf(reason string) string {
 	if reason == policy.ReasonClusterPaused || reason == policy.ReasonOwnerPaused { // With automatic recovery, they require no action at first.
 		return "unpaused"

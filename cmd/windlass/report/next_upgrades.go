@@ -22,7 +22,7 @@ func (r *Report) AddNextUpgrades(s *hubstate.State) {
 	if r.Hub.Problem() != "" {
 		return
 	}
-	finder, x := next.NewFinder(s, r.Time.Time), &index{s, r.Policy}
+	finder, x := next.NewFinder(s, r.Time.Time), &index{State: s, policy: r.Policy}
 	selected := map[*fleetv1.WorkloadCluster]bool{}
 	for _, wc := range x.selected() {
 		selected[wc] = true
@@ -77,14 +77,14 @@ func (p *page) nextUpgrades() {
 		if u.NotBefore.IsZero() {
 			earliest = none
 		} else if u.NotBefore.After(p.Time.Time) {
-			earliest = p.until(&Why{Until: u.NotBefore.UTC().Format(time.RFC3339)})
+			earliest = p.instant(u.NotBefore)
 		}
 		what := u.Release
 		if when := u.When(); when != "" {
 			what += " on " + when
 		}
 		if len(u.Delays) > 0 {
-			what += "; waits for " + u.Delays[0]
+			what += "; waits for " + u.Waits()
 		}
 		rows = append(rows, format.Row{Cells: []string{p.name(u.Namespace, u.Cluster), earliest, format.Line(what)}})
 	}

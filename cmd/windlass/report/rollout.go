@@ -6,15 +6,16 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -23,9 +24,14 @@ func Over(phase string) bool {
 	return phase == string(fleetv1.RolloutHalted) || report.Ended(fleetv1.RolloutPhase(phase))
 }
 
-// RolloutOf makes the report of one rollout, with its share of the required actions.
-func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Item) Rollout {
-	x, s := &index{State: state}, ro.Status
+// RolloutFrom makes the report of one rollout, also of one that is no longer current.
+func RolloutFrom(fleet *status.Fleet, ro *fleetv1.Rollout) Rollout {
+	return (&index{State: fleet.State, status: fleet}).rollout(ro, fleet.Required())
+}
+
+// rollout makes the report of one rollout, with its share of the required actions.
+func (x *index) rollout(ro *fleetv1.Rollout, required []advice.Item) Rollout {
+	s := ro.Status
 	r := Rollout{
 		Namespace: ro.Namespace, Name: ro.Name, Policy: ro.Spec.Policy.Name, Number: ro.Spec.Number,
 		Current: x.IsCurrent(ro), Target: observe.Text(ro.Spec.Target), Version: ro.Spec.Target.Version,
@@ -52,7 +58,7 @@ func RolloutOf(state *hubstate.State, ro *fleetv1.Rollout, required []advice.Ite
 		r.Proven = append(r.Proven, Proven(p))
 	}
 	r.Recoveries = ro.Status.Recoveries()
-	if behind, _, automatic := advice.Behind(state, ro); automatic || !r.ended() {
+	if behind, _, automatic := advice.Behind(x.State, ro); automatic || !r.ended() {
 		r.Behind = behind
 	}
 	r.Required = slices.DeleteFunc(slices.Clone(required), func(i advice.Item) bool {
@@ -83,6 +89,19 @@ func (ro Rollout) advised(required []advice.Item) Rollout {
 		}
 	}
 	return ro
+}
+
+// State returns the reason that describes the whole rollout. While clusters are being upgraded, that is not the Freeze or the deferral
+// of another one, which Why may have.
+func (ro Rollout) State() *Why {
+	if ro.Why == nil || ro.Why.requiresAction() || ro.count((*Cluster).running) == 0 {
+		return ro.Why
+	}
+	isOfOthers := ro.Why.Reason == policy.ReasonFrozen || policy.ReasonIs(ro.Why.Reason, policy.ReleasesSlot)
+	if !isOfOthers || ro.count((*Cluster).isHolding) > 0 {
+		return ro.Why
+	}
+	return &Why{Reason: ro.Phase, Message: "wave " + ro.Wave + ": " + strconv.Itoa(ro.Upgrades.Active) + " in progress", Since: ro.StartedAt}
 }
 
 // hasFailure reads the clusters, because the status of the Rollout counts a failure a moment later.

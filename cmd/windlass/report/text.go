@@ -18,6 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 const (
@@ -37,6 +38,7 @@ func (r Report) Text(w io.Writer, all bool) error {
 	}
 	p.requiredActions()
 	p.incidents(all)
+	p.freezes()
 	if all {
 		p.recoveries()
 	}
@@ -89,28 +91,39 @@ func (p *page) table(title, header string, rows []format.Row) {
 	}
 }
 
-// head writes a summary of required actions, upgrade progress and cluster health.
+// head writes the harm, the required actions and the progress of the upgrades, and then the totals.
 func (p *page) head() {
+	if harm := p.Headline(p.instant); len(harm) > 0 {
+		p.wrap("", "", strings.Join(harm, " "))
+	}
 	things := hint.Summary(len(p.Required))
 	if p.Hub.Problem() != "" {
 		things = "The hub is not running. " + things
 	}
 	p.wrap("", "", things+" "+p.progress())
-	f, where := p.Fleet, "all namespaces"
+	where := "all namespaces"
 	if p.Namespace != "" {
 		where = "namespace " + p.Namespace
 	}
-	health := "all healthy"
-	if healthy := f.Healthy - f.Broken - f.Suspected; healthy < f.WorkloadClusters {
-		health = counted(Count{"healthy", healthy}, Count{"broken", f.Broken}, Count{"possibly broken", f.Suspected},
-			Count{"unhealthy", f.Unhealthy}, Count{"unknown", f.Unknown})
-	}
-	if p.Hub.Problem() != "" {
-		health = "health unknown"
-	}
-	at := p.Time.UTC().Format("2006-01-02 15:04Z")
-	p.wrap("", "", fmt.Sprintf("%s, %s: %s, %s", at, where, format.Plural(f.WorkloadClusters, "cluster"), health))
+	p.wrap("", "", fmt.Sprintf("%s, %s: %s", p.Time.UTC().Format("2006-01-02 15:04Z"), where, p.totals()))
 	p.unselected()
+}
+
+func (p *page) totals() string {
+	t := p.Totals
+	health := "all healthy"
+	switch {
+	case p.Hub.Problem() != "":
+		health = "health unknown"
+	case t[status.FigureHealthy] < t[status.FigureClusters]:
+		health = counted(Count{"healthy", t[status.FigureHealthy]}, Count{"broken", t[status.FigureBroken]},
+			Count{"unhealthy", t[status.FigureUnhealthy]}, Count{"unknown", t[status.FigureHealthUnknown]})
+	}
+	totals := format.Plural(t[status.FigureClusters], "cluster") + ", " + health
+	if lagging := counted(Count{"behind", t[status.FigureBehind]}, Count{"overdue", t[status.FigureOverdue]}); lagging != "" {
+		totals += "; " + lagging
+	}
+	return totals
 }
 
 func (p *page) requiredActions() {
@@ -236,15 +249,28 @@ func (p *page) age(t *metav1.Time) string {
 	return duration.HumanDuration(max(0, p.Time.Sub(t.Time)))
 }
 
-// until formats the end of a wait as "act", an event, or a UTC time with as much of its date as necessary.
+// until formats the end of a wait in a sentence: a time, or the event that is expected.
 func (p *page) until(why *Why) string {
-	if why = cmp.Or(why, &Why{}); why.Until == "" || why.Until == fleetv1.UntilEvent {
+	if at, err := time.Parse(time.RFC3339, why.Until); err == nil {
+		return p.instant(at)
+	}
+	if why.Until == "" || why.Until == fleetv1.UntilEvent {
 		return eventOf(why.Reason)
 	}
-	at, err := time.Parse(time.RFC3339, why.Until)
+	return why.Until
+}
+
+// end is the cell for the end of a wait. It has only times.
+func (p *page) end(why *Why) string {
+	at, err := time.Parse(time.RFC3339, cmp.Or(why, &Why{}).Until)
 	if err != nil {
-		return why.Until
+		return none
 	}
+	return p.instant(at)
+}
+
+// instant formats a time in UTC, with as much of its date as necessary.
+func (p *page) instant(at time.Time) string {
 	const day = 24 * time.Hour
 	switch at = at.UTC(); {
 	case at.Truncate(day).Equal(p.Time.UTC().Truncate(day)):

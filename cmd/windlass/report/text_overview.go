@@ -10,6 +10,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -19,18 +21,10 @@ func (p *page) overview() (waits bool) {
 	var rollouts, running, waiting []format.Row
 	isRunning := p.runningClusters()
 	for _, ro := range p.Rollouts {
-		waiting = append(waiting, p.behindRows(ro)...)
+		waiting = append(waiting, p.unplannedRows(ro)...)
 		if ro.ended() && !ro.stopping() {
 			continue
 		}
-		why := ro.Why.line()
-		if ro.Why.requiresAction() {
-			why = ro.Why.Reason // its message is printed above
-		}
-		done := Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
-		rollouts = append(rollouts, format.Row{Cells: []string{
-			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(ro.Why), p.until(p.withVerdict(ro)), why,
-		}})
 		running = append(running, p.rows(ro, Cluster.running, func(c Cluster) []string {
 			return []string{c.Done().String(), p.since(c.Why)}
 		})...)
@@ -42,14 +36,25 @@ func (p *page) overview() (waits bool) {
 			return c.waiting() || holdsWithRollout
 		}
 		waiting = append(waiting, p.rows(ro, waits, func(c Cluster) []string {
-			return []string{p.since(c.Why), p.until(c.Why)}
+			return []string{p.since(c.Why), p.end(c.Why)}
 		})...)
+		why, done := ro.State(), Ratio{ro.Upgrades.Done, ro.Upgrades.Total}
+		repeatsCluster := ro.count(func(c *Cluster) bool { return c.waiting() && c.Branch == "" && c.Why.own() != nil && c.Why.same(why) }) > 0
+		isPrintedElsewhere := why.requiresAction() || repeatsCluster || p.listsFreezeOf(why)
+		rollouts = append(rollouts, format.Row{Cells: []string{
+			p.name(ro.Namespace, ro.Name) + p.stepOf(ro), done.String(), p.since(why), p.end(why), why.brief(isPrintedElsewhere).line(),
+		}})
 	}
 	p.table("ROLLOUTS", "ROLLOUT DONE SINCE UNTIL WHY", rollouts)
 	p.table("RUNNING", "CLUSTER MACHINES SINCE WHY", running)
 	p.table("WAITING", "CLUSTER SINCE UNTIL WHY", waiting)
 	p.partiallyUpgraded()
 	return len(waiting) > 0
+}
+
+// listsFreezeOf reports whether a wait is for a Freeze that the table of Freezes describes.
+func (p *page) listsFreezeOf(why *Why) bool {
+	return why.Reason == policy.ReasonFrozen && slices.ContainsFunc(p.Freezes, func(f status.Freeze) bool { return f.Active })
 }
 
 // runningClusters returns the names of the clusters whose machines are being upgraded.
@@ -79,25 +84,28 @@ func (p *page) partiallyUpgraded() {
 	}
 }
 
-// behindRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.
-func (p *page) behindRows(ro Rollout) []format.Row {
+// unplannedRows are the clusters that wait for the end of a rollout that was planned without them, or for the next one.
+func (p *page) unplannedRows(ro Rollout) []format.Row {
 	var rows []format.Row
 	for _, of := range ro.Behind {
-		until, why := eventOf(policy.ReasonWaiting), "the hub upgrades it in a separate rollout, an hour after "+ro.Name
+		until, why := none, ""
 		switch {
 		case !ro.ended():
 			why = "rollout " + ro.Name + " does not upgrade it, and must end first"
 		case ro.Phase == string(fleetv1.RolloutCancelled):
-			until = none
 			why = "rollout " + ro.Name + " was cancelled; a restart or the next release includes it"
 			if len(p.policyWith(ro).Remaining) > 0 { // No release continues a minor upgrade.
 				why = "rollout " + ro.Name + " was cancelled; a restart includes it"
 			}
 		case of.Why != nil: // A catch-up omits it.
-			until = none
 			why = "rollout " + ro.Name + " has skipped it; a restart or the next release includes it"
+		default:
+			why = "the hub upgrades it in a separate rollout, an hour after " + ro.Name
+			if start := fleetv1.Instant(ro.EndedAt).Add(observe.BehindPause); start.After(p.Time.Time) {
+				until = p.instant(start)
+			}
 		}
-		rows = append(rows, format.Row{Cells: []string{of.Cluster, none, until, "behind: " + why}})
+		rows = append(rows, format.Row{Cells: []string{of.Cluster, none, until, why}})
 	}
 	return rows
 }
@@ -119,7 +127,7 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 			reasons = append(reasons, why.Reason)
 		}
 		name := p.name(c.Namespace, c.Name)
-		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(*c), []string{c.listReason(ro)})})
+		rows = append(rows, format.Row{Cells: slices.Concat([]string{name}, cells(*c), []string{p.listReason(*c, ro)})})
 	}
 	for _, reason := range reasons {
 		if more := left[reason] - shown; more > 0 {
@@ -131,9 +139,10 @@ func (p *page) rows(ro Rollout, is func(Cluster) bool, cells func(Cluster) []str
 }
 
 // listReason formats the reason of a cluster for a list. It omits a message that is printed above.
-func (c Cluster) listReason(ro Rollout) string {
+func (p *page) listReason(c Cluster, ro Rollout) string {
 	why := *c.whyWithError()
-	told := why.Reason == policy.ReasonMemberUnreachable || c.isHolding() && why.same(ro.Why)
+	holdsWithRollout := c.isHolding() && why.same(ro.Why)
+	told := why.Reason == policy.ReasonMemberUnreachable || holdsWithRollout || p.listsFreezeOf(&why)
 	why.Until = "" // it has a column of its own
 	text := why.brief(told).line()
 	if c.isHolding() {

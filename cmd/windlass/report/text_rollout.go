@@ -14,6 +14,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -21,7 +22,8 @@ import (
 func (p *page) rollout(ro Rollout) {
 	p.wrap("\n", "", "ROLLOUT "+p.name(ro.Namespace, ro.Name)+": "+ro.Phase)
 	about := func(what, text string) { p.wrap(fmt.Sprintf("  %-9s ", what), strings.Repeat(" ", 12), text) }
-	about("why", p.formatReason(p.withVerdict(ro).brief(ro.Why.requiresAction()))) // its message is printed above
+	ro.Why = ro.State()
+	about("why", p.formatReason(p.withVerdict(ro).brief(ro.Why.requiresAction() || p.listsFreezeOf(ro.Why)))) // its message is printed above
 	about("target", ro.targetText())
 	if ro.Image != "" && ro.RollbackOf == "" {
 		about("values", cmp.Or(strings.Join(images.Values(ro.Values), ", "), ro.Image))
@@ -37,7 +39,7 @@ func (p *page) rollout(ro Rollout) {
 	var waves []format.Row
 	for _, w := range ro.Waves {
 		why := w.Phase
-		if w.Why != nil && w.Why.Reason != ro.Why.Reason {
+		if w.Why != nil && w.Why.Reason != ro.Why.Reason && !p.listsFreezeOf(w.Why) {
 			why = w.Why.line()
 		} else if w.Why != nil {
 			why = w.Why.Reason // its message is printed above
@@ -79,14 +81,14 @@ func (p *page) cluster(c Cluster) string {
 		state = append(state, "no longer exists")
 	case c.AtTarget && !c.Broken:
 		state = append(state, "at the target now")
-	case c.Healthy == string(metav1.ConditionFalse):
-		state = append(state, "not healthy")
 	case c.Broken:
 		state = append(state, "broken")
+	case c.Health == status.Unhealthy:
+		state = append(state, "not healthy")
 	}
 	text := "\n" + wrap("", "  ", p.name(c.Namespace, c.Name)+": "+join(state...))
 	why := c.whyWithError()
-	text += wrap("  ", "  ", p.formatReason(why.brief(why.own() == nil))) // a shared message is printed with the wave
+	text += wrap("  ", "  ", p.formatReason(why.brief(why.own() == nil || p.listsFreezeOf(why)))) // a shared message is printed above
 	if c.Reachable != string(metav1.ConditionTrue) && !c.Deleted {
 		text += wrap("  ", "  ", "This may be stale: "+p.lastReachable(c))
 	}
@@ -158,7 +160,7 @@ func (p *page) everything() {
 		}})
 	}
 	for _, o := range p.Policies {
-		row := []string{p.name(o.Namespace, o.Name), none, none, strconv.Itoa(o.Behind), "no rollout"}
+		row := []string{p.name(o.Namespace, o.Name), none, none, strconv.Itoa(o.Lagging), "no rollout"}
 		for _, ro := range p.Rollouts {
 			if ro.Namespace == o.Namespace && ro.Name == o.Rollout {
 				row[1], row[2] = Ratio{ro.Upgrades.Done, ro.Upgrades.Total}.String(), strconv.Itoa(ro.Upgrades.Failed)
@@ -168,8 +170,9 @@ func (p *page) everything() {
 		policies = append(policies, format.Row{Cells: row})
 	}
 	_, all := covered(p.Report)
-	slices.SortFunc(all, func(a, b *Cluster) int { // first those that are not healthy: Broken, False, True, Unknown
-		return cmp.Or(cmp.Compare(a.health(), b.health()), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	order := []status.Health{status.Broken, status.Unhealthy, status.HealthUnknown, status.Healthy}
+	slices.SortFunc(all, func(a, b *Cluster) int {
+		return cmp.Or(slices.Index(order, a.Health)-slices.Index(order, b.Health), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	for _, c := range all {
 		kubelets, machines := map[string]int{}, 0
@@ -177,18 +180,10 @@ func (p *page) everything() {
 			machines += add(kubelets, o.ByKubelet)
 		}
 		clusters = append(clusters, format.Row{Cells: []string{
-			p.name(c.Namespace, c.Name), c.health(), strconv.Itoa(machines), countsText(ranked(kubelets)),
+			p.name(c.Namespace, c.Name), string(c.Health), strconv.Itoa(machines), countsText(ranked(kubelets)),
 		}})
 	}
 	p.table("MANAGEMENT CLUSTERS", "NAME ENGINE ACCESS CAPI CLUSTERS MACHINES SEEN WHY", members)
 	p.table("POLICIES", "POLICY DONE FAILED BEHIND ROLLOUT", policies)
-	p.table("CLUSTERS", "CLUSTER HEALTHY MACHINES KUBELETS", clusters)
-}
-
-// health is Healthy, or Broken for a cluster with a fault that its machines do not show.
-func (c Cluster) health() string {
-	if c.Broken && c.Healthy == string(metav1.ConditionTrue) {
-		return "Broken"
-	}
-	return c.Healthy
+	p.table("CLUSTERS", "CLUSTER HEALTH MACHINES KUBELETS", clusters)
 }

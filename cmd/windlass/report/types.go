@@ -4,11 +4,14 @@
 package report
 
 import (
+	"time"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // APIVersion and Kind identify the JSON form of a Report. Within one version, fields are never renamed or removed.
@@ -32,6 +35,13 @@ type Report struct {
 	Hub *Hub `json:"hub,omitempty"`
 	// Fleet holds the totals of the report.
 	Fleet Fleet `json:"fleet"`
+	// Totals counts the clusters as all other views do. docs/status.md defines each figure.
+	Totals status.Totals `json:"totals"`
+	// Broken lists the clusters that an upgrade has left with a fault, and Blocked those that run a blocked release. Both are sorted by name.
+	Broken  []BrokenCluster  `json:"broken,omitempty"`
+	Blocked []BlockedCluster `json:"blocked,omitempty"`
+	// Freezes lists those that are active or scheduled, in the order of their start.
+	Freezes []status.Freeze `json:"freezes,omitempty"`
 	// ManagementClusters is sorted by name. The report of a policy only includes those with clusters in its rollouts.
 	ManagementClusters []ManagementCluster `json:"managementClusters"`
 	// Policies is sorted by name.
@@ -56,6 +66,26 @@ type Report struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// OtherClusters lists the clusters that are in none of the rollouts. It is empty in the report of a policy.
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
+}
+
+// BrokenCluster is one that an upgrade has left with a fault.
+type BrokenCluster struct {
+	// Namespace is that on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster"`
+	// Fault describes what is wrong.
+	Fault string `json:"fault"`
+	// WaitsUntil is until when the hub waits for the fault to end by itself. It is absent if the hub does not wait.
+	WaitsUntil time.Time `json:"waitsUntil,omitzero"`
+}
+
+// BlockedCluster is one that runs a release which its catalog has blocked or withdrawn.
+type BlockedCluster struct {
+	// Namespace is that on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	Namespace string `json:"namespace"`
+	Cluster   string `json:"cluster"`
+	// Release is a version, with its values if only those are blocked.
+	Release string `json:"release"`
 }
 
 // Incident is a fault that a cluster has had since an upgrade.
@@ -176,6 +206,8 @@ type Policy struct {
 	// Selected counts the selected clusters, including the canaries.
 	Selected int `json:"selected"`
 	Canaries int `json:"canaries"`
+	// Lagging counts the selected clusters that are behind, as Totals counts them.
+	Lagging int `json:"lagging"`
 	// Behind counts the selected clusters that are not at the target and that no rollout will upgrade; BehindClusters are the
 	// first ten.
 	Behind         int      `json:"behind"`

@@ -8,6 +8,7 @@ import (
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // Rollout is one execution of a policy.
@@ -123,9 +124,10 @@ type Cluster struct {
 	// Healthy and Reachable are True, False or Unknown. An unreachable cluster is shown as it was last observed.
 	Healthy   string `json:"healthy"`
 	Reachable string `json:"reachable"`
-	// Broken means that Report.Incidents has a fault of the cluster that has not ended, or that k8sd does not run its controllers. Its
-	// machines may be healthy.
+	// Broken means that an upgrade has left it with a fault that has not been seen to end. Its machines may be healthy.
 	Broken bool `json:"broken,omitempty"`
+	// Health combines Healthy and Broken: it is Healthy, Unhealthy, Broken or Unknown.
+	Health status.Health `json:"health,omitempty"`
 	// Suspected means that Report.Suspected has an item for the cluster.
 	Suspected bool `json:"suspected,omitempty"`
 	// RolledBack means that a rollback has undone this upgrade, in all node groups or in some. Corrected means that a correction has

@@ -31,8 +31,8 @@ func declarationOf(s *hubstate.State, wc *fleetv1.WorkloadCluster, isSelected bo
 	return d
 }
 
-func (p *page) declaration(c Cluster) {
-	d := c.declaration
+func (p *page) declarer() {
+	d := p.declaration
 	if d.declarer == "" {
 		return
 	}
@@ -41,6 +41,6 @@ func (p *page) declaration(c Cluster) {
 	if d.omittedBy != "" {
 		p.printf("Policy %s omits it (clusters.continuouslyApplied), because that tool would undo an upgrade.", d.omittedBy)
 		p.printf("")
-		p.b.WriteString(declarers.Text("", slices.Concat(d.omitted.Roles(), d.omitted.Repositories(c.Namespace, c.HubFlags))))
+		p.b.WriteString(declarers.Text("", slices.Concat(d.omitted.Roles(), d.omitted.Repositories(p.Namespace, p.HubFlags))))
 	}
 }

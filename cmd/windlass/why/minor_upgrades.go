@@ -5,22 +5,12 @@ package why
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/observe"
 )
-
-// appliesTo reports whether a policy selects a cluster, unless it is a minor upgrade that has nothing to do there.
-func appliesTo(s *hubstate.State, p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
-	if len(p.Spec.PatchedBy) > 0 {
-		return slices.Contains(observe.AwaitingMinorUpgrade(s.Series(p)), wc)
-	}
-	return s.Selects(p, wc)
-}
 
 // minorUpgradeNotes explains why a cluster gets no patch, and which rollout takes it off a minor version near its end of life.
 func minorUpgradeNotes(s *hubstate.State, wc *fleetv1.WorkloadCluster, now time.Time) (lines []string) {
@@ -31,12 +21,4 @@ func minorUpgradeNotes(s *hubstate.State, wc *fleetv1.WorkloadCluster, now time.
 		}
 	}
 	return append(lines, asWarnings(advice.EndOfLifeWarnings(s, []*fleetv1.WorkloadCluster{wc}, now))...)
-}
-
-// withOwnEndOfLife omits the end of life of the other clusters of a policy, if this one is being upgraded.
-func withOwnEndOfLife(items []advice.Item, s *hubstate.State, wc *fleetv1.WorkloadCluster, now time.Time) []advice.Item {
-	if len(advice.EndOfLifeWarnings(s, []*fleetv1.WorkloadCluster{wc}, now)) == 0 {
-		return items
-	}
-	return slices.DeleteFunc(items, func(item advice.Item) bool { return item.Reason == "EndOfLife" })
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // originalFile prints the lines that the file of the declarer needs.
@@ -92,6 +93,8 @@ type Summary struct {
 	File     []advice.FileEdit `json:"file,omitempty"`
 	Revert   *fleetv1.Revert   `json:"revert,omitempty"`
 	Required []advice.Item     `json:"required,omitempty"`
+	// Status is its row of windlass clusters.
+	Status status.Row `json:"status"`
 	// Next is absent if no policy has a release for the cluster.
 	Next *next.Upgrade `json:"next,omitempty"`
 }

@@ -11,23 +11,27 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/duration"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
 	fleetreport "github.com/windlass-dev/windlass/fleet/report"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// resultWidth is the width of the column with yes, no, or a time, with its gap.
-const resultWidth = len(time.RFC3339) - len("07:00") + 2
-
 // page accumulates the text of an explanation.
-type page struct{ b strings.Builder }
+type page struct {
+	Cluster
+	program string
+	b       strings.Builder
+}
 
 func (p *page) printf(text string, args ...any) {
 	p.b.WriteString(format.Wrap(format.Width, "", "  ", fmt.Sprintf(text, args...)))
@@ -35,67 +39,124 @@ func (p *page) printf(text string, args ...any) {
 
 // Text prints the explanation. program is the name of the CLI in printed commands.
 func (c Cluster) Text(w io.Writer, program string) error {
-	p := &page{}
+	p := &page{Cluster: c, program: program}
 	if c.Unread != "" {
 		p.printf("Warning: %s", c.Unread)
 	}
-	for _, x := range c.incidents {
-		p.incident(x)
-	}
-	p.nextUpgrade(c, program)
-	for i, in := range c.Rollouts {
-		if i > 0 {
-			p.printf("")
-		}
-		p.inRollout(c.Path, in)
+	p.release()
+	p.fault()
+	for _, in := range c.Rollouts {
+		p.printf("")
+		p.inRollout(in)
 		p.b.WriteString(hint.Steps("", program, in.steps, c.HubFlags))
 	}
-	if len(c.Rollouts) == 0 {
-		runs := cmp.Or(strings.Join(c.Kubelets, ", "), "an unknown version")
-		p.printf("%s is in no rollout. It runs %s.", c.Path, runs)
-	}
-	if len(c.Rollouts)+len(c.Behind)+len(c.policies) == 0 && c.declaration.omittedBy == "" {
-		p.printf("No policy selects it.")
-	}
-	for _, name := range c.Behind {
-		p.printf("It is behind the target of policy %s, whose last rollout does not upgrade it.", name)
-	}
-	for _, line := range c.policies {
-		p.printf("%s", line)
-	}
-	if c.repository != "" {
-		p.printf("")
-		p.printf("It is declared by ClusterRepository %s.", c.repository)
-	}
-	p.declaration(c)
-	p.b.WriteString(c.sources)
-	if c.repository == "" {
-		p.originalFile(c, program)
-	}
-	p.items("Action required", c.required, program, c.HubFlags)
-	p.items("Warning", c.suspected, program, c.HubFlags)
+	p.nextUpgrade()
+	p.items("Action required", c.required)
+	p.items("Warning", c.suspected)
+	p.details()
 	_, err := io.WriteString(w, p.b.String())
 	return err
 }
 
-// nextUpgrade prints the answer that most readers look for. The rollout of a cluster that has started says more.
-func (p *page) nextUpgrade(c Cluster, program string) {
-	u := c.summary.Next
-	if u == nil {
+// release prints what the cluster runs and lacks.
+func (p *page) release() {
+	own := p.status
+	health := map[status.Health]string{
+		status.Healthy: "is healthy", status.Unhealthy: "is unhealthy", status.Broken: "is broken", status.HealthUnknown: "its health is unknown",
+	}[own.Health]
+	sentences := []string{p.Path + " runs " + cmp.Or(strings.Join(p.Kubelets, " and "), "an unknown version") + ", and " + health + "."}
+	if blocked := own.Release.Blocked; blocked != "" {
+		sentences = append(sentences, "Its release "+format.Line(blocked)+" is blocked.")
+	}
+	if own.Release.IsBehind() {
+		sentences = append(sentences, "It has been behind for "+duration.ShortHumanDuration(own.Lag())+".")
+	}
+	if own.Release.State == status.AwaitingCorrection {
+		sentences = append(sentences, "It awaits a correction of "+format.Line(own.Release.Wants)+".")
+	}
+	p.printf("%s", strings.Join(sentences, " "))
+}
+
+// fault prints the incident of the cluster, or else why it is not healthy, unless its upgrade says that below.
+func (p *page) fault() {
+	x, fault := p.status.Incident, p.status.Fault
+	if x == nil {
+		if activity := p.status.Progress.Activity; fault != nil && !fault.Suspected && activity != status.Upgrading && activity != status.Failed {
+			p.row("fault", format.Line(fault.Message))
+		}
 		return
 	}
-	if !u.Started {
-		p.printf("Next upgrade: %s", format.Line(u.Describe(c.now)))
-		p.printf("")
+	if x.Broken {
+		p.printf("It broke after its upgrade to %s.", x.Artifact)
+	} else {
+		p.printf("It had a fault after its upgrade to %s.", x.Artifact)
 	}
-	for _, w := range u.Warnings {
-		p.printf("Warning: %s.", format.Line(w.Message))
-		p.b.WriteString(hint.Steps("", program, w.Steps, c.HubFlags))
-		p.printf("")
+	p.row("why", x.Why.Reason+": "+format.Line(x.Why.Message))
+	p.row("since", x.Why.Since.UTC().Format(time.RFC3339))
+	if x.Why.Until != fleetv1.UntilAct { // The required action is printed below.
+		p.row("until", x.Why.Until)
 	}
 }
 
-func (p *page) items(title string, items []advice.Item, program, hubFlags string) {
+// nextUpgrade prints what comes next. The rollout of a cluster that has started has said that already.
+func (p *page) nextUpgrade() {
+	u, lines := p.summary.Next, p.policies
+	switch {
+	case u != nil && !u.Started:
+		lines = slices.Insert(slices.Clone(lines), 0, "Next upgrade: "+format.Line(u.Describe(p.now)))
+	case u != nil, len(lines) > 0, p.declaration.omittedBy != "":
+	case len(p.Behind) > 0:
+		lines = []string{"It lacks the target of policy " + strings.Join(p.Behind, " and ") + ", whose last rollout does not upgrade it."}
+	case len(p.status.Policies) == 0:
+		lines = []string{"No policy selects it."}
+	case len(p.Rollouts) == 0:
+		lines = []string{"Policy " + p.status.Policies[0].Name + " selects it, and has planned no upgrade for it."}
+	}
+	if len(lines) > 0 {
+		p.printf("")
+	}
+	for _, line := range lines {
+		p.printf("%s", line)
+	}
+	for _, w := range cmp.Or(u, &next.Upgrade{}).Warnings {
+		p.printf("")
+		p.printf("Warning: %s.", format.Line(w.Message))
+		p.b.WriteString(hint.Steps("", p.program, w.Steps, p.HubFlags))
+	}
+}
+
+// isAtRest reports whether the hub has upgraded the cluster, and nothing else needs the reader's attention.
+func (p *page) isAtRest() bool {
+	last := p.status.Progress.Current()
+	hasNoProblem := p.status.Fault == nil && p.status.Incident == nil && len(p.summary.Required) == 0
+	return hasNoProblem && last != nil && last.Status.Phase == fleetv1.UpgradeSucceeded
+}
+
+// details prints where the cluster is declared and what its file needs, or else the command that does.
+func (p *page) details() {
+	if !p.All {
+		if p.declaration.omittedBy != "" {
+			p.declarer()
+		}
+		if p.isAtRest() && p.repository == "" { // The admission policy that refuses an outdated manifest sends its owner here.
+			p.originalFile(p.Cluster, p.program)
+		}
+		p.printf("")
+		p.printf("--all shows each start condition, the node groups and the manifest values.")
+		return
+	}
+	if p.repository != "" {
+		p.printf("")
+		p.printf("It is declared by ClusterRepository %s.", p.repository)
+	}
+	p.declarer()
+	p.b.WriteString(p.sources)
+	if p.repository == "" {
+		p.originalFile(p.Cluster, p.program)
+	}
+}
+
+func (p *page) items(title string, items []advice.Item) {
 	for _, item := range items {
 		p.printf("")
 		p.printf("%s: %s.", title, item.What)
@@ -103,22 +164,8 @@ func (p *page) items(title string, items []advice.Item, program, hubFlags string
 		if (isRevert || item.Reason == advice.K8sdStopped) && len(item.Causes) > 0 { // No rollout above shows it.
 			p.row("why", item.Reason+": "+format.Line(item.Causes[0].Why.Message))
 		}
-		p.b.WriteString(hint.Steps("", program, item.Steps, hubFlags))
+		p.b.WriteString(hint.Steps("", p.program, item.Steps, p.HubFlags))
 	}
-}
-
-func (p *page) incident(x report.Incident) {
-	state := "had a fault"
-	if x.Broken {
-		state = "is broken"
-	}
-	p.printf("%s %s after its upgrade to %s.", x.Cluster, state, x.Artifact)
-	p.row("why", x.Why.Reason+": "+format.Line(x.Why.Message))
-	p.row("since", x.Why.Since.UTC().Format(time.RFC3339))
-	if x.Why.Until != fleetv1.UntilAct { // The required action is printed below.
-		p.row("until", x.Why.Until)
-	}
-	p.printf("")
 }
 
 // row prints a named value, unless it is empty.
@@ -129,8 +176,8 @@ func (p *page) row(name, value string) {
 	}
 }
 
-func (p *page) inRollout(path string, in InRollout) {
-	cu := in.Upgrade
+func (p *page) inRollout(in InRollout) {
+	cu, path := in.Upgrade, p.Path
 	where := fmt.Sprintf("wave %s of rollout %s", cu.Spec.Wave, in.Rollout.Name)
 	switch {
 	case cu.Spec.Ineligible != nil:
@@ -146,7 +193,7 @@ func (p *page) inRollout(path string, in InRollout) {
 			p.printf("It was %s with %s: %s", cu.Status.Phase, cu.Status.Reason, cu.Status.Message)
 		}
 	case len(in.Conditions) == 0, in.rollback != nil:
-		p.started(path, where, in)
+		p.started(where, in)
 	default:
 		p.printf("%s %s.", path, in.wait(where))
 		p.conditions(in.Conditions)
@@ -172,44 +219,44 @@ func (in InRollout) wait(where string) string {
 	case in.unfinished:
 		return "has an unfinished upgrade, and waits in " + where
 	}
-	return "has not started. It is in " + where
+	return "waits in " + where
 }
 
-// conditions prints a table. The first condition that is not met is why the cluster waits.
+// conditions prints those that are not met, or else all. The first that is not met is why the cluster waits.
 func (p *page) conditions(all []policy.Condition) {
-	if unmet := slices.IndexFunc(all, func(c policy.Condition) bool { return c.Waiting != nil }); unmet < 0 {
+	if !slices.ContainsFunc(all, func(c policy.Condition) bool { return c.Waiting != nil }) {
 		p.printf("All start conditions are met: it starts at the hub's next reconcile.")
-	} else {
-		p.printf("It is waiting because of %s, the first condition that is not met.", all[unmet].Waiting.Reason)
 	}
-	fmt.Fprintf(&p.b, "\n%-*s%s\n", resultWidth, "MET", "CONDITION")
+	const indent = "             "
 	said := map[string]bool{}
 	for _, c := range all {
-		met := "yes"
-		if c.Waiting != nil {
-			met = "no"
-			if !c.Waiting.Until.IsZero() {
-				met = c.Waiting.Until.UTC().Format(time.RFC3339)
-			}
-		}
-		fmt.Fprintf(&p.b, "%-*s%s\n", resultWidth, met, c.Name)
 		if c.Waiting == nil {
+			if p.All {
+				fmt.Fprintf(&p.b, "  %-9s%s\n", "met", c.Name)
+			}
 			continue
 		}
-		text := c.Waiting.Reason + ": " + c.Waiting.Message
-		if said[text] {
-			text = c.Waiting.Reason + ", as above"
+		why := c.Waiting.Reason + ": " + c.Waiting.Message
+		if until := c.Waiting.Until; !until.IsZero() && text.Unrepeated(why, until.UTC().Format(time.RFC3339)) != "" {
+			why += "; until " + until.UTC().Format(time.RFC3339)
 		}
-		said[text] = true
-		indent := strings.Repeat(" ", resultWidth+2)
-		p.b.WriteString(format.Wrap(format.Width, indent, indent, text))
+		if said[c.Waiting.Reason] && !p.All {
+			continue
+		}
+		said[c.Waiting.Reason] = true
+		fmt.Fprintf(&p.b, "  %-9s%s\n", "not met", c.Name)
+		if said[why] {
+			why = c.Waiting.Reason + ", as above"
+		}
+		said[why] = true
+		p.b.WriteString(format.Wrap(format.Width, indent, indent, why))
 	}
 }
 
 // started prints the progress or result of an upgrade that has started.
-func (p *page) started(path, where string, in InRollout) {
+func (p *page) started(where string, in InRollout) {
 	s := &in.Upgrade.Status
-	p.printf("%s is %s in %s.", path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
+	p.printf("%s is %s in %s.", p.Path, cmp.Or(string(s.Phase), string(fleetv1.UpgradePending)), where)
 	message := s.Message
 	if in.Upgrade.Spec.RolledBackBy != "" {
 		message = cluster.WithoutUnfinished(message)
@@ -221,7 +268,7 @@ func (p *page) started(path, where string, in InRollout) {
 	if ro := in.rollback; ro != nil && ro.IsRollback() {
 		p.row(ro.Spec.Rollback.Noun(), fmt.Sprintf("to %s, by rollout %s (%s)", ro.Spec.Rollback.To, ro.Name, cmp.Or(ro.Status.Phase, fleetv1.RolloutPlanning)))
 	} else {
-		p.row("until", until(in))
+		p.row("until", p.until(in))
 	}
 	p.row("branch", repositories.Proposal(in.Upgrade))
 	p.row("commit", repositories.Commit(in.Upgrade))
@@ -235,9 +282,9 @@ func (p *page) started(path, where string, in InRollout) {
 }
 
 // until describes the end of the wait of an upgrade.
-func until(in InRollout) string {
+func (p *page) until(in InRollout) string {
 	switch phase, value := in.Rollout.Status.Phase, in.Upgrade.Status.Until; {
-	case value == fleetv1.UntilAct && in.leftToHub:
+	case value == fleetv1.UntilAct && len(p.summary.Required) == 0 && in.Rollout.Status.EndedAt == nil:
 		return "the hub's recovery has ended; no action is required yet"
 	case value == fleetv1.UntilAct:
 		return "action is taken"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package why explains why a cluster has not started: it repeats the hub's decision and prints each start condition with its
-// result.
+// Package why explains one cluster: what it runs, what is happening to it and what comes next. For a cluster that waits, it repeats
+// the hub's decision and prints the start conditions.
 package why
 
 import (
@@ -15,17 +15,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
-	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
-	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
-	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
-	"github.com/windlass-dev/windlass/policy/release"
 )
 
 // Cluster explains the upgrade state of one cluster.
@@ -36,7 +32,7 @@ type Cluster struct {
 	Namespace string
 	// Rollouts lists the rollouts that are upgrading the cluster, or else the last one that did.
 	Rollouts []InRollout
-	// Behind are the policies that select the cluster, and whose target it does not have.
+	// Behind are the policies that select the cluster, and whose last rollout has left it without their target.
 	Behind []string
 	// Kubelets are the versions that it runs.
 	Kubelets []string
@@ -44,7 +40,10 @@ type Cluster struct {
 	Unread string
 	// HubFlags select the hub in the commands of Text. They may be empty.
 	HubFlags string
+	// All makes Text add the conditions that are met, the node groups, and the values for the cluster's manifest.
+	All bool
 
+	status *status.Cluster
 	// repository locates the cluster in Git. It is empty unless a ClusterRepository declares it.
 	repository string
 	// declaration names the client that declares its version.
@@ -57,8 +56,6 @@ type Cluster struct {
 	required []advice.Item
 	// suspected are its faults that the hub cannot confirm.
 	suspected []advice.Item
-	// incidents are its faults since an upgrade.
-	incidents []report.Incident
 	summary   Summary
 	object    *fleetv1.WorkloadCluster
 	reachable bool
@@ -78,8 +75,6 @@ type InRollout struct {
 	unfinished bool
 	// reverted means that the upgrade has succeeded, and that another client has undone it.
 	reverted bool
-	// leftToHub means that its failure requires no action, since the hub may still retry or repair the cluster.
-	leftToHub bool
 	// rollback is the Rollout that undoes the upgrade, or nil.
 	rollback *fleetv1.Rollout
 }
@@ -102,50 +97,37 @@ func Find(ctx context.Context, hub client.Reader, in In, name string, now time.T
 	if err != nil {
 		return Cluster{}, err
 	}
-	path := wc.Path()
+	return explain(status.Of(s, now).Cluster(wc.Namespace, wc.Path()), s, now), nil
+}
+
+func explain(own *status.Cluster, s *hubstate.State, now time.Time) Cluster {
+	wc, actions := own.Object, own.Actions()
 	c := Cluster{
-		Path: path, Namespace: in.Namespace, Rollouts: rollouts(s, path, now), Unread: strings.Join(s.Warnings(), "; "),
+		Path: own.Name, Namespace: own.Namespace, Rollouts: rollouts(own, s, now), Unread: strings.Join(s.Warnings(), "; "),
 		Kubelets: hubstate.Kubelets(wc, policy.ControlPlaneFirst), repository: repositories.Locate(s, wc), sources: images.Sources(wc), now: now,
-		object: wc, reachable: s.IsReachable(wc),
+		status: own, object: wc, reachable: s.IsReachable(wc), declaration: declarationOf(s, wc, len(own.Policies) > 0),
+		suspected: advice.Suspected(s, []*fleetv1.WorkloadCluster{wc}),
 	}
-	image := images.Compare(&files.Objects{
-		Clusters: []*fleetv1.WorkloadCluster{wc}, Members: s.ManagementClusters, Policies: s.Policies, Catalogs: s.Catalogs, Repositories: s.Repositories,
-		Rollouts: s.Rollouts, Upgrades: s.ClusterUpgrades,
-	})[wc]
-	var selecting []string
 	for _, p := range s.Policies {
 		explained := func(in InRollout) bool {
 			return in.Rollout.Spec.Policy.UID == p.UID && (in.recovered || in.reverted || len(in.steps) > 0 || in.Rollout.IsRollback())
 		}
-		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, path) && !slices.ContainsFunc(c.Rollouts, explained) {
+		if p.Status.Behind != nil && slices.Contains(p.Status.Behind.Clusters, c.Path) && !slices.ContainsFunc(c.Rollouts, explained) {
 			c.Behind = append(c.Behind, p.Name)
 		}
-		if appliesTo(s, p, wc) {
-			selecting, c.policies = append(selecting, p.Name), append(c.policies, c.next(p, image)...)
-		}
 	}
-	c.policies = append(c.policies, minorUpgradeNotes(s, wc, now)...)
-	c.policies = append(c.policies, asWarnings(advice.IgnoredChecks(s, []*fleetv1.WorkloadCluster{wc}))...)
-	c.declaration = declarationOf(s, wc, len(selecting) > 0)
-	status, err := report.Of(s, "", now)
-	if err != nil {
-		return Cluster{}, err
+	c.policies = slices.Concat(pendingReleases(own), minorUpgradeNotes(s, wc, now), asWarnings(advice.IgnoredChecks(s, []*fleetv1.WorkloadCluster{wc})))
+	c.summary = Summary{
+		Cluster: c.Path, Namespace: c.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc), Required: actions, Next: own.Next(),
+		Status: own.Row(),
 	}
-	markLeftToHub(c.Rollouts, status)
-	c.incidents = slices.DeleteFunc(status.Incidents, func(x report.Incident) bool { return x.Cluster != path })
-	c.suspected = advice.Suspected(s, []*fleetv1.WorkloadCluster{wc})
-	c.summary = Summary{Cluster: path, Namespace: in.Namespace, DeclaredBy: wc.Status.DeclaredBy, File: advice.FileEdits(s, wc)}
-	c.summary.Next = next.NewFinder(s, now).Of(wc)
 	if wc.Status.Verified != nil {
 		c.summary.Revert = wc.Status.Verified.Revert
 	}
-	status.Required = withOwnEndOfLife(status.Required, s, wc, now)
-	c.summary.Required = slices.DeleteFunc(slices.Clone(status.Required), func(item advice.Item) bool {
-		names := func(cause advice.Cause) bool { return cause.Cluster == path }
-		return !c.concerns(item, wc, selecting) && !slices.ContainsFunc(item.Causes, names)
+	c.required = slices.DeleteFunc(slices.Clone(actions), func(item advice.Item) bool {
+		return item.Kind == "Rollout" && slices.ContainsFunc(c.Rollouts, func(in InRollout) bool { return in.Rollout.Name == item.Name && len(in.steps) > 0 })
 	})
-	c.required = slices.DeleteFunc(status.Required, func(item advice.Item) bool { return !c.concerns(item, wc, selecting) })
-	return c, nil
+	return c
 }
 
 func asWarnings(texts []string) (lines []string) {
@@ -155,93 +137,49 @@ func asWarnings(texts []string) (lines []string) {
 	return lines
 }
 
-func markLeftToHub(all []InRollout, status report.Report) {
-	for i, in := range all {
-		all[i].leftToHub = in.isLeftToHub(status)
-	}
-}
-
-func (in InRollout) isLeftToHub(status report.Report) bool {
-	i := slices.IndexFunc(status.Rollouts, func(ro report.Rollout) bool { return ro.Name == in.Rollout.Name })
-	if i < 0 || in.Upgrade.Status.Phase != fleetv1.UpgradeFailed || in.Rollout.Status.EndedAt != nil {
-		return false
-	}
-	for c := range status.Rollouts[i].Clusters {
-		if c.Name == in.Upgrade.Path() {
-			return c.Why.Until != fleetv1.UntilAct
-		}
-	}
-	return false
-}
-
 // FreezesUnread returns a warning that the Freezes of the hub's own namespace could not be read.
 //
 // Deprecated: Use hubstate.State.Warnings.
 func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(namespace) }
 
-// next describes the versions that a policy has yet to start for the cluster, and why they are waiting.
-func (c Cluster) next(p *fleetv1.RolloutPolicy, image images.Status) (lines []string) {
-	for _, step := range observe.NextReleases(p, c.Kubelets...) {
-		if step.Gain > release.GainsValues {
-			lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", p.Name, step.Next, step.Reason, step.Message))
-		} else if image.Old {
-			lines = append(lines, fmt.Sprintf("Policy %s has not started %s with %s. %s: %s", p.Name, step.Next, image.Newest, step.Reason, step.Message))
-		}
-	}
-	if len(lines)+len(c.Rollouts)+len(c.Behind) == 0 {
-		return []string{"Policy " + p.Name + " selects it, and has planned no upgrade for it."}
+// pendingReleases says why the policies of a cluster have not started its next releases.
+func pendingReleases(own *status.Cluster) (lines []string) {
+	for _, r := range own.Progress.Pending {
+		lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", r.Policy.Name, r.Next, r.Reason, r.Message))
 	}
 	return lines
 }
 
-// concerns reports whether an item stops the cluster, unless the cluster has steps of its own in that rollout.
-func (c Cluster) concerns(item advice.Item, wc *fleetv1.WorkloadCluster, policies []string) bool {
-	switch item.Kind {
-	case "RolloutPolicy":
-		return slices.ContainsFunc(policies, func(name string) bool { return name == item.Name || slices.Contains(item.OtherPolicies, name) })
-	case "ManagementCluster":
-		return item.Name == wc.Spec.ManagementCluster
+// rollouts adds the details to the upgrades of a cluster.
+func rollouts(own *status.Cluster, s *hubstate.State, now time.Time) (all []InRollout) {
+	unfinished := unfinishedUpgrades(s, own.Object)
+	for _, cu := range own.Progress.Upgrades {
+		ro := s.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
+		in := InRollout{
+			Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now), unfinished: unfinished[cu],
+			rollback: s.Rollout(cu.Namespace, cu.Spec.RolledBackBy),
+			reverted: cu.Status.Phase == fleetv1.UpgradeSucceeded && own.Object.Status.Verified.WentBack(),
+		}
+		if ro.Status.EndedAt == nil && !followsProposal(cu) {
+			in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
+		}
+		all = append(all, in)
 	}
-	var in InRollout
-	if i := slices.IndexFunc(c.Rollouts, func(in InRollout) bool { return item.Kind == "Rollout" && in.Rollout.Name == item.Name }); i >= 0 {
-		in = c.Rollouts[i]
-	}
-	return item.Name == c.Path || len(in.steps) == 0 && slices.ContainsFunc(item.Causes, func(cause advice.Cause) bool {
-		return cause.Cluster == c.Path || cause.Cluster == "" && in.Upgrade != nil && in.Upgrade.Status.EndedAt == nil
-	})
+	return all
 }
 
-// rollouts returns the rollouts that are upgrading a cluster, sorted by age, or else the last one that did.
-func rollouts(s *hubstate.State, path string, now time.Time) []InRollout {
-	var open, last []InRollout
-	unfinished := false
-	for _, cu := range s.UpgradesOf(s.Namespace, path) {
-		ro := s.Rollout(cu.Namespace, cu.Spec.Rollout.Name)
-		if ro == nil || ro.UID != cu.Spec.Rollout.UID {
-			continue
-		}
-		in := InRollout{Rollout: ro, Upgrade: cu, recovered: s.Recovered(ro, cu), steps: advice.ForCluster(s, ro, cu, now)}
-		in.rollback = s.Rollout(cu.Namespace, cu.Spec.RolledBackBy)
-		if wc := s.ClusterOf(cu); wc != nil && cu.Status.Phase == fleetv1.UpgradeSucceeded {
-			in.reverted = wc.Status.Verified.WentBack()
-		}
-		if in.recovered || cu.Status.Phase == fleetv1.UpgradeSucceeded {
+// unfinishedUpgrades returns InRollout.unfinished for each upgrade of a cluster.
+func unfinishedUpgrades(s *hubstate.State, wc *fleetv1.WorkloadCluster) map[*fleetv1.ClusterUpgrade]bool {
+	all, unfinished := map[*fleetv1.ClusterUpgrade]bool{}, false
+	for _, cu := range s.HistoryOf(wc) {
+		if cu.Status.Phase == fleetv1.UpgradeSucceeded || s.Recovered(s.Rollout(cu.Namespace, cu.Spec.Rollout.Name), cu) {
 			unfinished = false
 		} else if hasChanged(cu) {
 			unfinished = true
 		}
-		in.unfinished = unfinished
-		if last = []InRollout{in}; ro.Status.EndedAt == nil {
-			if !followsProposal(cu) {
-				in.Conditions = policy.Explain(s.Fleet(ro), cu.Name, now)
-			}
-			open = append(open, in)
-		}
+		all[cu] = unfinished
 	}
-	if len(open) == 0 {
-		return last
-	}
-	return open
+	return all
 }
 
 // hasChanged reports whether an upgrade has reached a node group.

@@ -204,7 +204,7 @@ var _ = DescribeTable("kubectl get shows", func(ctx SpecContext, resource string
 		"NAME", "CLUSTER", "WAVE", "PHASE", "CP", "WORKERS", "TRIES", "WHY", "UNTIL", "MACHINE", "LAST-ERROR"),
 	Entry(nil, "maintenancecalendars", "NAME", "ZONE", "OPEN", "UNTIL", "NEXT", "READY", "WHY", "AGE"),
 	Entry(nil, "freezes",
-		"NAME", "ACTIVE", "WHY", "EFFECT", "SCOPE", "CLUSTERS", "UNTIL", "BY", "REASON", "AGE"),
+		"NAME", "ACTIVE", "WHY", "EFFECT", "SCOPE", "CLUSTERS", "UNTIL", "BY", "REASON", "AGE", "START", "END"),
 	Entry(nil, "approvals",
 		"NAME", "ROLLOUT", "WAVE", "DECISION", "VALID", "WHY", "BY", "EXPIRES", "REASON", "AGE"),
 	Entry(nil, "rolloutactions", "NAME", "ROLLOUT", "VERB", "RESULT", "MESSAGE", "BY", "AGE"),

@@ -60,7 +60,7 @@ func (c *cluster) rollBackAnImage(ctx context.Context) {
 	c.follow(ctx, fleetv1.ListedVersion{Version: before, Values: &[]fleetv1.ReleaseValue{{Name: "image", Value: "feb"}}})
 	Eventually(ctx, c.upgrades).Should(ConsistOf(ContainSubstring(policy.ReasonSyncBlocked)))
 	Consistently(c.git.Head).Should(Equal(head))
-	Expect(windlass(ctx, "explain", c.Name)).To(ContainSubstring("Application"))
+	Expect(windlass(ctx, "explain", c.Name, "--all")).To(ContainSubstring("Application"))
 
 	repair()
 	c.awaitSuccess(ctx, before)

@@ -55,7 +55,7 @@ func (w writer) isReported(ctx context.Context) {
 	Eventually(ctx, w.kubelets).Should(HaveEach(before))
 	Consistently(ctx, w.required).WithPolling(5 * time.Second).Should(ConsistOf(namesTheWriter))
 	Expect(w.pausedPools(ctx)).To(BeEmpty())
-	Expect(windlass(ctx, "explain", w.Name)).To(And(MatchRegexp(w.name), ContainSubstring(after)))
+	Expect(windlass(ctx, "explain", w.Name, "--all")).To(And(MatchRegexp(w.name), ContainSubstring(after)))
 }
 
 func (c *cluster) kubectlApply(ctx context.Context) error {

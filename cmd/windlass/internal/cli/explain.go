@@ -22,15 +22,16 @@ import (
 func explainCommand(o *options) *cobra.Command {
 	var hubNamespace, output, manifest string
 	var paths []string
+	var all bool
 	command := &cobra.Command{
-		Use: "explain <cluster>", Short: "Explain why a cluster is waiting",
-		Long: "explain repeats the decision of the hub and prints each start condition with yes, no, or until when it is\n" +
-			"not met. For a cluster that has started, it prints the progress or the result.\n" +
+		Use: "explain <cluster>", Short: "Explain what a cluster runs, what is happening to it, and what comes next",
+		Long: "For a cluster that waits, explain repeats the decision of the hub and prints the start conditions that are not met.\n" +
+			"For one that has started, it prints the progress or the result.\n" +
 			"A cluster is named by its path, such as mgmt-a/shop/eu-1, or by a unique suffix.\n" +
-			"It prints the values that the manifest, chart or code of the cluster needs. With --manifest, it prints that file\n" +
-			"with those values, and keeps its comments and layout.\n" +
-			"JSON and YAML have those values and the required actions.\n" +
-			"It also shows where each node group gets its kubelet. With -f, it shows only that, and needs no hub.",
+			"With --all, it adds the other conditions, where each node group gets its kubelet, and the values that the manifest,\n" +
+			"chart or code of the cluster needs. With --manifest, it prints that file with those values, and keeps its comments\n" +
+			"and layout. JSON and YAML have those values and the required actions.\n" +
+			"With -f, it shows only the node groups, and needs no hub.",
 		Example: "  windlass explain eu-1\n  windlass explain mgmt-a/shop/eu-1\n  windlass explain eu-1 -f fleet.yaml\n" +
 			"  windlass explain eu-1 --manifest eu-1.yaml > eu-1.new.yaml",
 		Args: oneCluster, ValidArgsFunction: o.completeClusters,
@@ -54,6 +55,7 @@ func explainCommand(o *options) *cobra.Command {
 				return printManifest(c, found, manifest)
 			}
 			found.HubFlags = hubFlags(c)
+			found.All = all
 			return format.Print(c.OutOrStdout(), output, found.Summary(), func(w io.Writer) error { return found.Text(w, c.Root().CommandPath()) })
 		},
 	}
@@ -61,6 +63,7 @@ func explainCommand(o *options) *cobra.Command {
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	command.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File or directory with an inventory, or - for standard input; can be repeated")
 	command.Flags().StringVar(&manifest, "manifest", "", "Print this `file` with the present versions and machine templates of the cluster")
+	command.Flags().BoolVar(&all, "all", false, "Also print the conditions that are met, the node groups, and the values for the manifest")
 	command.MarkFlagsMutuallyExclusive("manifest", "filename")
 	command.MarkFlagsMutuallyExclusive("manifest", "output")
 	return command

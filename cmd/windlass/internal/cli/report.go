@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/fleet/status"
 )
 
 // reportOptions holds the options of the report command.
@@ -85,7 +86,7 @@ func (r *reportOptions) printPeriod(c *cobra.Command) error {
 	if err != nil {
 		return withAdvice(err)
 	}
-	result, err := period.Build(s, request)
+	result, err := period.Build(s, status.Of(s, r.Now()), request)
 	if err != nil {
 		return fmt.Errorf("--%w", err)
 	}

@@ -117,8 +117,8 @@ func root(name string, w Dependencies) *cobra.Command {
 	command.SetFlagErrorFunc(explainFlag)
 	addGroup(command, "plan", "Planning Commands:", inventoryCommand(o), planCommand(o), simulateCommand(), preflightCommand(o),
 		policyCommand(o), versionCatalogCommand(o), calendarCommand(o), checkCommand(o))
-	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), boardCommand(o), watchCommand(o), explainCommand(o), reportCommand(o),
-		versionsCommand(o))
+	addGroup(command, "inspect", "Monitoring Commands:", statusCommand(o), clustersCommand(o), boardCommand(o), watchCommand(o), explainCommand(o),
+		reportCommand(o), versionsCommand(o))
 	addGroup(command, "acts", "Rollout Control Commands:",
 		append(actionCommands(o), expediteCommand(o), rollbackCommand(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
 	addGroup(command, "setup", "Setup Commands:",

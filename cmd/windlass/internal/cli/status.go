@@ -28,9 +28,10 @@ func statusCommand(o *options) *cobra.Command {
 	command := &cobra.Command{
 		Use:   "status [policy]",
 		Short: "Show the state of the fleet, or of one policy",
-		Long: "status lists required actions with their commands, then running upgrades, then waiting clusters.\n" +
+		Long: "status starts with broken clusters and Freezes. It then lists required actions with their commands, running\n" +
+			"upgrades, and waiting clusters.\n" +
 			"With a policy it lists every cluster and machine of its rollout.\n" +
-			"UNTIL is a time in UTC, \"event\" if another event ends the wait, or \"act\" if action is required.",
+			"UNTIL is a time in UTC, or \"-\" if the end of a wait is not known.",
 		Example: "  windlass status\n  windlass status production -o json\n  windlass status --fail-on=halted,unreachable",
 		Args:    onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {

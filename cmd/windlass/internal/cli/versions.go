@@ -25,6 +25,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -139,7 +140,8 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 		releaseReport
 
 		Versions []fleetVersion `json:"versions"`
-	}{onHub, fleetVersions(objects, v.Now())}
+		Totals   status.Totals  `json:"totals"`
+	}{onHub, fleetVersions(objects, v.Now()), totalsOf(objects, v.Now())}
 	warn(c.ErrOrStderr(), append(catalogWarnings(catalogs), unmaintained(catalogs, all.Versions, v.Now())...))
 	if len(v.below) > 0 {
 		all.Versions = slices.DeleteFunc(all.Versions, func(f fleetVersion) bool { return !mayBeBelow(f.Version, v.below) })
@@ -153,9 +155,35 @@ func (v *versionsOptions) print(c *cobra.Command, objects *files.Objects, onHub 
 			_, err := io.WriteString(out, belowTable(all.Versions, v.below))
 			return err
 		}
-		_, err := io.WriteString(out, versionsTable(all.Versions, v.Now())+imagesTable(all.Versions)+onHub.releasesText(v.Now())+onHub.lagsTable(v.Now()))
+		_, err := io.WriteString(out, versionsTable(all.Versions, v.Now())+behindLine(all.Totals)+imagesTable(all.Versions)+onHub.releasesText(v.Now())+onHub.lagsTable(v.Now()))
 		return err
 	})
+}
+
+// totalsOf counts the clusters of a hub or of files.
+func totalsOf(objects *files.Objects, now time.Time) status.Totals {
+	state := &hubstate.State{Objects: hubstate.Objects{
+		ManagementClusters: objects.Members, WorkloadClusters: objects.Clusters, Policies: objects.Policies, Rollouts: objects.Rollouts,
+		ClusterUpgrades: objects.Upgrades, Catalogs: objects.Catalogs, Repositories: objects.Repositories,
+	}}
+	all := status.TotalsOf(status.Of(state, now).Clusters)
+	totals := status.Totals{}
+	for _, figure := range []status.Figure{status.FigureClusters, status.FigureBehind, status.FigureAwaitingCorrection, status.FigureBlocked} {
+		totals[figure] = all[figure] // The others need objects that this command does not read.
+	}
+	return totals
+}
+
+// behindLine counts clusters. The column BEHIND counts patches, and omits those that have failed.
+func behindLine(totals status.Totals) string {
+	if totals[status.FigureBehind] == 0 {
+		return ""
+	}
+	line := fmt.Sprintf("Behind: %d of %s", totals[status.FigureBehind], format.Plural(totals[status.FigureClusters], "cluster"))
+	if n := totals[status.FigureAwaitingCorrection]; n > 0 {
+		line += fmt.Sprintf(", %d of them only by a release that has failed", n)
+	}
+	return "\n" + format.Wrap(format.Width, "", "  ", line+".")
 }
 
 func catalogWarnings(catalogs []*fleetv1.VersionCatalog) (warnings []string) {

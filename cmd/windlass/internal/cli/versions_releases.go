@@ -20,6 +20,9 @@ import (
 type releaseReport struct {
 	Releases []releases.Progress `json:"releases,omitempty"`
 	Lags     []lagGroup          `json:"lags,omitempty"`
+
+	// relevant are the Releases that the text shows.
+	relevant []releases.Progress
 }
 
 // lagGroup holds the clusters of a policy that have the same lag.
@@ -31,6 +34,7 @@ type lagGroup struct {
 
 func releaseReportOf(s *hubstate.State, catalog string, now time.Time) releaseReport {
 	r := releaseReport{Releases: releases.List(s, catalog, now)}
+	r.relevant = releases.WithoutSuperseded(s, r.Releases)
 	for _, p := range releases.Following(s, catalog) {
 		var since time.Time
 		for _, l := range s.Series(p).Lags(now) {
@@ -47,12 +51,12 @@ func releaseReportOf(s *hubstate.State, catalog string, now time.Time) releaseRe
 
 // releasesText has a heading for each artifact, and below it a line for each policy.
 func (r releaseReport) releasesText(now time.Time) string {
-	if len(r.Releases) == 0 {
+	if len(r.relevant) == 0 {
 		return ""
 	}
 	lines := []string{"\nRELEASES\n"}
 	previous := ""
-	for _, p := range r.Releases {
+	for _, p := range r.relevant {
 		heading := p.Artifact + ", no longer in the catalog"
 		if !p.Published.IsZero() {
 			heading = p.Artifact + ", published " + shortAge(p.Published, now) + " ago"

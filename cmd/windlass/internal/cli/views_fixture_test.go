@@ -101,7 +101,7 @@ func (v *views) await(policy, cluster string, phase fleetv1.UpgradePhase) {
 // look adds the output of all views to the transcript, with the details of one cluster.
 func (v *views) look(cluster string) {
 	v.t.Helper()
-	for _, line := range []string{"status", "explain " + cluster, "versions", "report --since 1d -o csv"} {
+	for _, line := range []string{"status", "clusters", "explain " + cluster, "versions", "report --since 1d -o csv"} {
 		v.windlass(line)
 	}
 	v.page("/", "Fleet map")

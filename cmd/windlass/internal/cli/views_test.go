@@ -193,10 +193,48 @@ var viewSituations = map[string]func(*testing.T) *views{
 	},
 }
 
+// viewFacts are what the transcript of each situation has to say, or with "!" must not say. Unlike the golden files, -update keeps them.
+var viewFacts = map[string][]string{
+	"worker-not-ready":       {"1 cluster is broken: mgmt/shop/a. The hub waits until 12:01Z.", "no action is required yet", "!Action required Cluster"},
+	"check-between-machines": {"1 healthy, 1 unhealthy", "1 healthy, 1 broken", "!all healthy"},
+	"two-broken":             {"clusters mgmt/shop/a, mgmt/shop/b have broken", "{broken} 2"},
+	"young-revision":         {"all healthy; 2 behind", "Behind 2 ", "0 up to date", "Behind: 2 of 2", "OUTDATED 2", "{behind} 2"},
+	"failed-in-staging":      {"!Next upgrade: v1.33.5", `!"release":"v1.33.5"`},
+	"patch-beside-minor":     {"!has not started", "!Open,false,v1.34.1", "Next upgrade: v1.33.5"},
+	"channel-moved":          {"Next upgrade: v1.33.6, by policy prod, not before Mon 2027-01-11 20:05 UTC", "!Next upgrade: v1.33.5"},
+	"blocked":                {"1 cluster runs a blocked release (v1.33.6)", "Its release v1.33.6 is blocked", "!v1.33.5, published"},
+	"catch-up":               {"v1.33.5, 11:10Z waiting to catch up", "!not planned"},
+	"young-version":          {"Next upgrade: v1.33.5", `"release":"v1.33.5"`, "!v1.33.4 was first seen"},
+	"freezes":                {"launch now Sun 00:00Z mgmt/shop/b", "sale 2027-01-20T00:00Z 2027-01-23T00:00Z", "!Freeze past"},
+	"one-frozen":             {"Progressing: wave rest: 1 in progress", "!Frozen: mgmt/shop/a: frozen", "!minutes ago. "},
+	"past-an-abort":          {"!1 failed", "!{prod failed"},
+	"caught-up":              {"{prod succeeded catch-up} 1", "!{prod deferred"},
+}
+
 func TestAllViewsOfAFleet(t *testing.T) {
 	for name, arrange := range viewSituations {
 		t.Run(name, func(t *testing.T) {
-			golden.Equal(t, "testdata/views/"+name+".txt", arrange(t).transcript.String())
+			transcript := arrange(t).transcript.String()
+			golden.Equal(t, "testdata/views/"+name+".txt", transcript)
+			words := strings.Join(strings.Fields(transcript), " ")
+			for _, fact := range viewFacts[name] {
+				if text, isAbsent := strings.CutPrefix(fact, "!"); strings.Contains(words, text) == isAbsent {
+					t.Errorf("the views do not match %q", fact)
+				}
+			}
 		})
 	}
+}
+
+func TestClustersHasSelectorsAndFormats(t *testing.T) {
+	v := newViews(t, "a")
+	v.env.AddCluster(mgmt, virtual.Cluster{Name: "b", Kind: virtual.Kubeadm, ControlPlane: 1, Labels: map[string]string{"tier": "test"}})
+	v.create(&fleetv1.Freeze{}, "{metadata: {name: sale}, spec: {scope: {all: true}, reason: '=1+1', by: kim}}")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+	v.publish("v1.33.5")
+	v.env.Run(time.Hour)
+	for _, flags := range []string{"-l tier=test", "-l tier!=test -o yaml", "-o csv", "-A", "-l tier=none", "-l tier==,"} {
+		v.windlass("clusters " + flags)
+	}
+	golden.Equal(t, "testdata/views/formats.txt", v.transcript.String())
 }

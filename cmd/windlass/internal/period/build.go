@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -16,9 +15,8 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -32,14 +30,14 @@ type builder struct {
 	clusters []*cluster
 	// policies select each cluster now. Those that follow a catalog come first.
 	policies map[*fleetv1.WorkloadCluster][]string
-	lags     map[string]release.Lag
-	finder   *next.Finder
+	status   *status.Fleet
 }
 
-// Build returns the report of one namespace. The state needs hubstate.Rollouts and the records. Its errors are like those of Parse.
-func Build(s *hubstate.State, o Options) (Report, error) {
+// Build returns the report of one namespace. The state needs hubstate.Rollouts and the records, and fleet has to include its clusters.
+// Its errors are like those of Parse.
+func Build(s *hubstate.State, fleet *status.Fleet, o Options) (Report, error) {
 	b := &builder{
-		Options: o, state: s, rollouts: rolloutsOf(s, o.now), lags: s.In(s.Namespace).Lags(o.now), finder: next.NewFinder(s, o.now),
+		Options: o, state: s, rollouts: rolloutsOf(s, o.now), status: fleet,
 		policies: map[*fleetv1.WorkloadCluster][]string{},
 	}
 	known := sets.New[string]()
@@ -126,7 +124,7 @@ func (b *builder) groupOf(c *cluster) string {
 func (b *builder) rows(c *cluster) (all []Row) {
 	var present *sighting
 	if c.object != nil {
-		lag := b.lags[c.path]
+		lag := b.statusOf(c).Release
 		wants, _ := release.SplitArtifact(lag.Wants)
 		present = &sighting{at: b.now, since: lag.Since, version: observe.OldestKubelet(c.object), wants: wants}
 	}
@@ -135,7 +133,7 @@ func (b *builder) rows(c *cluster) (all []Row) {
 		row.Group = b.groupOf(c)
 		if row.Result == Open {
 			row.Policy = cmp.Or(row.Policy, cmp.Or(b.policies[c.object]...))
-			row.Why = b.whyBehind(c, row)
+			row.Why = b.statusOf(c).WhyBehind()
 		}
 		isRequested := b.isInPolicy(c) || row.Policy == b.policy
 		if isRequested && !row.endedBy.Before(b.from) {
@@ -145,53 +143,7 @@ func (b *builder) rows(c *cluster) (all []Row) {
 	return all
 }
 
-// whyBehind explains an open row.
-func (b *builder) whyBehind(c *cluster, row Row) string {
-	if !b.state.IsReachable(c.object) {
-		return "its management cluster is unreachable"
-	}
-	u := b.finder.Of(c.object)
-	switch {
-	case u != nil && u.Started:
-		return "it is being upgraded to " + u.Release
-	case u == nil && len(b.policies[c.object]) == 0:
-		return "no policy selects it"
-	}
-	outlook := b.outlook(u, row)
-	// The reason why its last rollout has left it out comes first.
-	i := slices.IndexFunc(c.upgrades, func(last upgrade) bool { return last.in.Rollout.Name == row.Rollout })
-	switch {
-	case i < 0, !policy.ClusterPhase(c.upgrades[i].Result).Ended():
-		return outlook
-	case c.upgrades[i].succeeded():
-		return "it was rolled back; " + outlook
-	}
-	return fmt.Sprintf("%s (%s); %s", c.upgrades[i].Result, c.upgrades[i].Reason, outlook)
-}
-
-// outlook describes the next upgrade, which may be nil.
-func (b *builder) outlook(u *next.Upgrade, row Row) string {
-	switch {
-	case u == nil:
-	case len(u.Delays) > 0:
-		return u.Release + " waits for " + strings.Join(u.Delays, ", and for ")
-	case u.When() != "":
-		return u.Release + " is expected on " + u.When()
-	default:
-		return "policy " + u.Policy + " is going to install " + u.Release
-	}
-	const none = "no upgrade is planned"
-	if ro := b.state.Rollout(b.state.Namespace, row.Rollout); ro != nil && ro.Status.EndedAt == nil && ro.Status.Waiting != nil {
-		return none + ": rollout " + ro.Name + " waits (" + ro.Status.Waiting.Reason + ")"
-	}
-	p := cmp.Or(b.state.Policy(b.state.Namespace, row.Policy), &fleetv1.RolloutPolicy{})
-	for _, step := range p.Status.Steps {
-		if release.SameMinor(step.Minor, row.From) && step.Next != "" {
-			return none + ": " + step.Message
-		}
-	}
-	if isNewer(row.To, p.Spec.Target.Version) {
-		return none + ": policy " + p.Name + " has the fixed target " + p.Spec.Target.Version
-	}
-	return none
+// statusOf must not be called for a deleted cluster.
+func (b *builder) statusOf(c *cluster) *status.Cluster {
+	return b.status.Cluster(c.object.Namespace, c.path)
 }

@@ -12,6 +12,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -54,4 +55,38 @@ func List(s *hubstate.State, catalog string, now time.Time) (all []Progress) {
 		return cmp.Or(version.CompareReleases(b.Version, a.Version), b.Published.Compare(a.Published), cmp.Compare(a.Artifact, b.Artifact))
 	})
 	return all
+}
+
+// WithoutSuperseded omits the artifacts that no cluster runs, that no policy is going to install, and that a later release of their minor
+// version has replaced. all is a result of List.
+func WithoutSuperseded(s *hubstate.State, all []Progress) []Progress {
+	type artifact struct{ namespace, name string }
+	relevant := map[artifact]bool{}
+	for _, p := range all {
+		isReplaced := slices.ContainsFunc(all, func(other Progress) bool { return other.replaces(p) })
+		if p.Installed > 0 || !isReplaced || isInProgress(s, p) {
+			relevant[artifact{p.Namespace, p.Artifact}] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(p Progress) bool { return !relevant[artifact{p.Namespace, p.Artifact}] })
+}
+
+// replaces compares times within one version, whose artifacts may also be those of different clusters.
+func (p Progress) replaces(earlier Progress) bool {
+	if p.Namespace != earlier.Namespace || p.Policy != earlier.Policy || p.State == "Blocked" || !release.SameMinor(p.Version, earlier.Version) {
+		return false
+	}
+	if p.Version == earlier.Version {
+		return p.Published.After(earlier.Published) && p.Clusters >= earlier.Clusters
+	}
+	return version.Newer(p.Version, earlier.Version)
+}
+
+// isInProgress reports whether the policy of an artifact is rolling out its version, or has that as its next one.
+func isInProgress(s *hubstate.State, p Progress) bool {
+	return slices.ContainsFunc(s.Policy(p.Namespace, p.Policy).Status.Steps, func(step fleetv1.PolicyStep) bool {
+		ro := s.Rollout(p.Namespace, step.Rollout)
+		isRunning := ro != nil && ro.Status.EndedAt == nil && step.Version == p.Version
+		return isRunning || step.Next == p.Version
+	})
 }

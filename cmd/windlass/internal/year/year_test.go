@@ -15,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/sample"
 )
@@ -57,7 +58,12 @@ func TestAYear(t *testing.T) {
 
 func TestAShortYear(t *testing.T) {
 	sample.SkipInSweeps(t)
-	live(t, spec{method: withImages, seed: 1, terms: 1, term: 17 * week, events: eachEventOnce})
+	y := live(t, spec{method: withImages, seed: 1, terms: 1, term: 17 * week, events: eachEventOnce})
+	for _, figure := range []status.Figure{status.FigureClusters, status.FigureBehind} {
+		if y.views.seen[figure] == 0 {
+			t.Errorf("no sample of the views has had a cluster that counts as %s", figure)
+		}
+	}
 }
 
 func TestAnUndisturbedMinorUpgradeTakesThreeCommandsAndOneCall(t *testing.T) {
@@ -90,6 +96,7 @@ type year struct {
 	user   *user
 	judge  *judge
 	calls  *callJudge
+	views  *viewJudge
 }
 
 // live runs a year before its judges.
@@ -98,6 +105,7 @@ func live(t *testing.T, s spec) *year {
 	defer debug.SetGCPercent(debug.SetGCPercent(800)) // A year keeps little memory, and discards much.
 	f := newFleet(t, s.method)
 	y := &year{fleet: f, spec: s, random: rand.New(rand.NewPCG(s.seed, 0)), vendor: newVendor(f), judge: newJudge(f), calls: newCallJudge(f)}
+	y.views = newViewJudge(f)
 	y.user = newUser(f, y.vendor, s.seed)
 	y.user.setUp()
 	y.drawCalendar()
@@ -107,6 +115,7 @@ func live(t *testing.T, s spec) *year {
 		return isFinished || f.now().After(end)
 	}, y.visit)
 	y.judge.requireFinished(firstMinor + s.terms)
+	t.Logf("samples of the views by the figures that they had: %v", y.views.seen)
 	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
 	return y
 }
@@ -114,6 +123,7 @@ func live(t *testing.T, s spec) *year {
 // visit is called whenever the fleet is at rest.
 func (y *year) visit() {
 	y.judge.visit()
+	y.views.visit()
 	for _, item := range y.calls.poll() {
 		y.user.page(item)
 	}
