@@ -14,7 +14,11 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/outbound"
@@ -123,11 +127,37 @@ func (dial workloadDialer) readWorkload(ctx context.Context, s *clusterSnapshot)
 	if err == nil && s.installsSnap() {
 		w.Upgrades, err = snap.ReadUpgrades(ctx, c)
 	}
+	if err == nil && slices.ContainsFunc(s.Object.Spec.Owners, abortsControlPlane) {
+		w.KubeadmConfig, err = readKubeadmVersion(ctx, c)
+	}
 	if err != nil {
 		return nil, err
 	}
 	slices.SortFunc(w.Nodes, func(a, b evidence.Node) int { return cmp.Compare(a.Name, b.Name) })
 	return w, nil
+}
+
+func abortsControlPlane(o fleetv1.UpgradeOwner) bool {
+	return o.Undoes != "" && o.Role == fleetv1.RoleControlPlane
+}
+
+// readKubeadmVersion returns the version in the ConfigMap kubeadm-config. It is empty if there is none, or the hub may not read it.
+func readKubeadmVersion(ctx context.Context, c *builtin.Cluster) (string, error) {
+	stored := &corev1.ConfigMap{}
+	err := c.Get(ctx, client.ObjectKey{Namespace: metav1.NamespaceSystem, Name: "kubeadm-config"}, stored)
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		return "", nil
+	}
+	var config struct {
+		KubernetesVersion string `json:"kubernetesVersion"`
+	}
+	if err == nil {
+		err = yaml.Unmarshal([]byte(stored.Data["ClusterConfiguration"]), &config)
+	}
+	if err != nil {
+		return "", fmt.Errorf("reading ConfigMap kubeadm-config: %w", err)
+	}
+	return config.KubernetesVersion, nil
 }
 
 func (dial workloadDialer) connect(ctx context.Context, s *clusterSnapshot) (*builtin.Cluster, error) {

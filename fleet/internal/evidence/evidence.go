@@ -21,6 +21,8 @@ const (
 	ProviderVersion = "ProviderVersion"
 	APIServer       = "APIServer"
 	Nodes           = "Nodes"
+	// KubeadmConfig is read only for an abort. It can contradict the target, but confirms nothing.
+	KubeadmConfig = "KubeadmConfig"
 	// K8sdUpgrade concerns the whole cluster. It is stored with the first node group, and verifies none.
 	K8sdUpgrade = "K8sdUpgrade"
 )
@@ -49,7 +51,7 @@ type finding struct {
 var sources = [...]struct {
 	name string
 	read func(Subject) finding
-}{{Kubelets, kubelets}, {ProviderVersion, providerVersion}, {Status, status}, {APIServer, apiServer}, {Nodes, nodes}}
+}{{Kubelets, kubelets}, {ProviderVersion, providerVersion}, {Status, status}, {APIServer, apiServer}, {Nodes, nodes}, {KubeadmConfig, kubeadmConfig}}
 
 // Collect returns the sources that confirm or contradict the target. If the workload cluster was not read, its results are taken from an
 // earlier call, so that an outage does not end a contradiction.
@@ -68,7 +70,9 @@ func Collect(s Subject, earlier []fleetv1.Evidence) (all []fleetv1.Evidence) {
 }
 
 // FromWorkload reports whether a source is in the workload cluster.
-func FromWorkload(e fleetv1.Evidence) bool { return e.Source == APIServer || e.Source == Nodes }
+func FromWorkload(e fleetv1.Evidence) bool {
+	return e.Source == APIServer || e.Source == Nodes || e.Source == KubeadmConfig
+}
 
 // Contradiction returns the first contradiction, or an empty string.
 func Contradiction(all []fleetv1.Evidence) string {

@@ -17,6 +17,8 @@ import (
 type Workload struct {
 	// APIServer is the result of /version.
 	APIServer string
+	// KubeadmConfig is the version with which kubeadm joins new machines. It is read only for an abort.
+	KubeadmConfig string
 	// Nodes are sorted by name.
 	Nodes []Node
 	// Upgrades are read only for an in-place upgrade.
@@ -42,6 +44,16 @@ func apiServer(s Subject) finding {
 		return contradicts("the API server of the workload cluster reports version %q, expected %s", s.Workload.APIServer, s.Expected())
 	}
 	return finding{confirms: true}
+}
+
+// kubeadmConfig finds an abort that a MachineHealthCheck has overtaken. Cluster API resets the ConfigMap only while the stuck machine
+// exists, so the next machine would join with the aborted version.
+func kubeadmConfig(s Subject) finding {
+	if s.Workload == nil || !s.Group.ControlPlane || s.Workload.KubeadmConfig == "" || version.Same(s.Workload.KubeadmConfig, s.Version) {
+		return finding{}
+	}
+	return contradicts("ConfigMap kube-system/kubeadm-config of the workload cluster still has kubernetesVersion %q; set that to %s",
+		s.Workload.KubeadmConfig, s.Version)
 }
 
 func nodes(s Subject) (f finding) {
