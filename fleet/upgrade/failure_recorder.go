@@ -64,7 +64,8 @@ func (f *FailureRecorder) Requests(ctx context.Context, changed client.Object) [
 		return f.clusterInMinorUpgrade(ctx, o)
 	case *fleetv1.RolloutPolicy:
 		clusters, _ := objects.Shared[fleetv1.WorkloadCluster](ctx, f.Upgrades.Hub, o.Namespace) // A cached read fails only when the hub stops.
-		return failureRequests(o, clusters...)
+		// Each cluster in Git has a verified commit, which no policy changes.
+		return failureRequests(o, slices.DeleteFunc(slices.Clone(clusters), func(wc *fleetv1.WorkloadCluster) bool { return !dependsOn(o, wc) })...)
 	case *fleetv1.WorkloadCluster:
 		return failureRequests(&fleetv1.RolloutPolicy{}, o)
 	}
@@ -87,12 +88,17 @@ func (f *FailureRecorder) clusterInMinorUpgrade(ctx context.Context, cu *fleetv1
 // failureRequests returns requests for the clusters that have a record, a verified commit, or an incident in a policy.
 func failureRequests(p *fleetv1.RolloutPolicy, clusters ...*fleetv1.WorkloadCluster) (requests []mcreconcile.Request) {
 	for _, wc := range clusters {
-		hasIncident := slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path })
-		if hasIncident || len(wc.Status.FailedArtifacts) > 0 || hasVerifiedCommit(wc) || hubobserve.MayHaveMinorUpgrade(wc) {
+		if dependsOn(p, wc) || hasVerifiedCommit(wc) {
 			requests = append(requests, member.Request(member.Name(wc.Namespace, wc.Spec.ManagementCluster), client.ObjectKeyFromObject(wc)))
 		}
 	}
 	return requests
+}
+
+// dependsOn reports whether the status of a policy can change the records of a cluster.
+func dependsOn(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster) bool {
+	hasIncident := slices.ContainsFunc(p.Status.Incidents, func(x fleetv1.Incident) bool { return x.Cluster == wc.Status.Path })
+	return hasIncident || len(wc.Status.FailedArtifacts) > 0 || hubobserve.MayHaveMinorUpgrade(wc)
 }
 
 // Reconcile updates the annotations of one cluster.
