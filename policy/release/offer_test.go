@@ -68,9 +68,9 @@ func TestABlockInTheChannelHaltsARollout(t *testing.T) {
 		return f
 	}
 	scenarios{
-		"nothing is blocked":                    {unchanged, ""},
-		"its own version is blocked":            {func(f *fixture) { f.block(v7) }, "VersionCatalog main blocks v1.33.7"},
-		"the version in the channel is blocked": {func(f *fixture) { f.block(v8) }, "VersionCatalog main blocks v1.33.8, which the channel now installs"},
+		"nothing is blocked":         {unchanged, ""},
+		"its own version is blocked": {func(f *fixture) { f.block(v7) }, "VersionCatalog main blocks v1.33.7"},
+		"the version in the channel is blocked, so it waits for the next release": {func(f *fixture) { f.block(v8) }, ""},
 		"an earlier catalog has blocked what the new one omits": {func(f *fixture) {
 			f.Catalog.FromStore = false
 			f.Catalog.Inherited = []release.Exclusion{{Version: v9, Blocked: true}}
