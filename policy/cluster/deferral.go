@@ -36,7 +36,7 @@ func ReadOwnerRequest(annotations map[string]string, deferKey, holdKey string) O
 	}
 	when, why, _ := strings.Cut(text, ";")
 	r.DeferReason = strings.TrimSpace(why)
-	for _, layout := range [...]string{time.RFC3339, "2006-01-02T15:04Z07:00"} {
+	for _, layout := range [...]string{time.RFC3339, "2006-01-02T15:04Z07:00", time.DateOnly} {
 		if t, err := time.Parse(layout, strings.TrimSpace(when)); err == nil {
 			r.DeferUntil = t.UTC()
 			return r

@@ -46,9 +46,7 @@ func TestReadOwnerRequestParsesAnnotations(t *testing.T) {
 		"an invalid time": {map[string]string{"defer": "tomorrow; sale"}, cluster.OwnerRequest{
 			DeferReason: "sale", Problem: `defer "tomorrow; sale" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
 		}},
-		"a date without a time": {map[string]string{"defer": "2026-09-27"}, cluster.OwnerRequest{
-			Problem: `defer "2026-09-27" has no time; use, for example: 2026-12-01T02:00:00Z; the reason`,
-		}},
+		"a date without a time": {map[string]string{"defer": "2026-09-27"}, cluster.OwnerRequest{DeferUntil: midnight}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if diff := cmp.Diff(c.want, cluster.ReadOwnerRequest(c.marks, "defer", "hold")); diff != "" {
