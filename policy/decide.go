@@ -54,6 +54,7 @@ func Decide(f Fleet, now time.Time) Decision {
 // decision returns a Decision with the state of the rollout and of its waves.
 func (s *rolloutSnapshot) decision(status state) Decision {
 	d := Decision{Phase: status.phase, Reason: status.reason, Message: status.message, Proven: s.verified, Waves: s.waveStates(status.phase)}
+	d.FrozenByName = exemptions{s}.countFrozenByName()
 	if w := s.wave(); w != nil {
 		d.Current = w.Name
 	}

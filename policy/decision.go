@@ -19,6 +19,8 @@ type Decision struct {
 	// Phase, Reason and Message describe the state of the rollout.
 	Phase           Phase
 	Reason, Message string
+	// FrozenByName counts the pending clusters that an active Freeze lists by name. It is zero during a Freeze of the whole rollout.
+	FrozenByName int
 	// Intents are the changed intents to write, in plan order.
 	Intents []IntentChange
 	// TrialChanges has the new value of Cluster.Trial, by ID. The caller stores it in the same write as the intent.

@@ -100,6 +100,8 @@ type Fleet struct {
 	DeferralMax time.Duration
 	// LastWaiting is the most recently reported Decision.Waiting, if any.
 	LastWaiting *Waiting
+	// OthersAwaitCatchUp means that the policy upgrades clusters that are not in the plan as soon as the rollout has ended.
+	OthersAwaitCatchUp bool
 	// Expedite is set if an Expedite action concerns the rollout.
 	Expedite Expedite
 	// LacksFix is set if the release of a minor upgrade may lack an expedited fix. The rollout then only finishes its clusters in progress.
@@ -132,6 +134,8 @@ type Freeze struct {
 	// All means that the Freeze covers every cluster of the rollout. Otherwise it covers the IDs in Clusters.
 	All      bool
 	Clusters map[string]bool
+	// Named are those of Clusters that the Freeze lists by name. Each is an exception for one cluster, like a deferral by its owner.
+	Named map[string]bool
 }
 
 // Approval is one user's approval or rejection of a wave.

@@ -68,9 +68,10 @@ func needsFullDecisions(s *rolloutSnapshot, c *Cluster) bool {
 	return isHastened(c, &s.Fleet) || s.hasMoved || s.usesRareWindow(c) || s.stages.mayChange(c, s.now)
 }
 
-// isHastened reports whether an UpgradeNow or an Expedite action applies to a cluster.
+// isHastened reports whether an UpgradeNow action applies to a cluster, or the rollout makes way for another one. The expedited
+// rollout itself only has other soaks and schedules, until a time at which the Incremental expires.
 func isHastened(c *Cluster, f *Fleet) bool {
-	return c.Urgent != nil || f.Expedite != (Expedite{}) || f.LacksFix != nil
+	return c.Urgent != nil || f.Expedite.YieldTo != "" || f.LacksFix != nil || f.OthersAwaitCatchUp
 }
 
 // hasStableEvidence reports whether only a change of one of its own clusters, or Expired, changes the evidence about an artifact.

@@ -142,7 +142,8 @@ var (
 	ReasonNotEnoughTimeLeft = declare(OfRollout, "NotEnoughTimeLeft", AtInstant,
 		"the rest of the window is too short for a machine, or with `finishInWindow` for the cluster; UNTIL is the next window that is long enough", Idle, Routine, ForWindow)
 	ReasonWindowTooShort = declare(OfRollout, "WindowTooShort", ByPerson,
-		"no window within a year is a minute longer than a machine takes: make the windows longer, or `machine.expected` shorter", Idle)
+		"no window within a year is a minute longer than a machine takes: make the windows longer, or `machine.expected` shorter. "+
+			"A required action also has this reason if `finishInWindow` skips usable windows for over 14 days", Idle)
 	ReasonWorkersTooLate = declare(OfRollout, "WorkersTooLate", AtInstant,
 		"the workers could not follow the control plane within `upgrade.workersWithin`. UNTIL is the next window that suits both, or "+
 			"`act`: make the windows or `workersWithin` longer", Idle, Routine)

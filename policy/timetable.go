@@ -40,3 +40,26 @@ func (t Timetable) Window(c *Cluster, at time.Time) window.Span {
 func (t Timetable) Closed(c *Cluster) *Waiting {
 	return cmp.Or(t.s.schedules.frozen(c), t.s.schedules.closed(c))
 }
+
+// longSkip is the delay from which finishInWindow is reported. It takes a fleet with a long quarterly window 90 days.
+const longSkip = 14 * oneDay
+
+// SkipsWindowsUntil returns when a cluster starts, if finishInWindow delays that by more than two weeks after a window in which its
+// first machine would fit. Otherwise it returns zero.
+func (t Timetable) SkipsWindowsUntil(c *Cluster) time.Time {
+	if len(c.Work) == 0 || !c.Work[0].InOneWindow || !c.notStarted() {
+		return time.Time{}
+	}
+	h := t.s.schedules.of(c)
+	start := func(unit workUnit) time.Time {
+		if why, _ := h.mayStart(unit); why != nil {
+			return why.Until
+		}
+		return t.s.now
+	}
+	first, whole := start(nextUnit(c.Work)), start(h.startUnit(c.Work))
+	if first.IsZero() || whole.Sub(first) <= longSkip {
+		return time.Time{}
+	}
+	return whole
+}

@@ -180,8 +180,8 @@ func (s *rolloutSnapshot) complete() bool {
 	return w.ended(s.schedules) || w.DeadlineContinue && w.overdue(s.schedules)
 }
 
-// passed reports whether a wave is complete although this rollout has upgraded none of its clusters. If some were deferred or upgraded
-// by other means, or all are past the target, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
+// passed reports whether a wave is complete although this rollout has upgraded none of its clusters. If some were deferred, frozen by name
+// or upgraded by other means, or all are past the target, that requires an earlier success or that no cluster is left. If an operator has skipped all, it requires an earlier
 // success, and so do failures within maxFailures. Otherwise the rollout halts, and can be resumed unless a cluster has failed.
 func (s *rolloutSnapshot) passed(w *wave) bool {
 	if w.ended(s.schedules) && s.passesOverWave(w) {
@@ -195,6 +195,9 @@ func (s *rolloutSnapshot) passed(w *wave) bool {
 }
 
 func (s *rolloutSnapshot) passedWithoutFailures(w *wave, earlier bool) bool {
+	if earlier && !w.Canary && (exemptions{s}).hasClusterFrozenByName(w) {
+		return true
+	}
 	if w.deferred+w.succeeded == 0 {
 		if w.newerThanTarget == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
 			return true

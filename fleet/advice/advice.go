@@ -86,7 +86,7 @@ func (a advisor) problems() []Item {
 		case ro.Status.Phase == fleetv1.RolloutHalted:
 			halted = append(halted, a.unfinished(ro)...)
 		default:
-			open = append(open, a.unfinished(ro)...)
+			open = slices.Concat(open, a.unfinished(ro), skippedWindows(a, ro))
 		}
 	}
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
@@ -95,6 +95,7 @@ func (a advisor) problems() []Item {
 	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.heldPools(wc, open) })
 	listed := a.withReverts(slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.incidents(p, listed) })...)
+	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return returnedRelease(a, wc, listed) })...)
 	listed = append(listed, a.lastingFaults(listed)...)
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.leftBroken(p, listed) })...)

@@ -64,7 +64,7 @@ func (s subject) longLags(listed []Item) []observe.ClusterLag {
 	}
 	minAges := s.minAges()
 	return slices.DeleteFunc(s.Series(s.ownPolicy()).Lags(s.now), func(l observe.ClusterLag) bool {
-		return !l.Exceeds(minAges, s.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) || isDeferredToADate(s.advisor, l)
+		return !l.Exceeds(minAges, s.now) || l.Cluster.Status.Unsupported != "" || isListed(l.Cluster, listed) || isDeferredToADate(s, l)
 	})
 }
 

@@ -4,9 +4,9 @@
 package advice
 
 import (
-	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -93,19 +93,24 @@ func endOwnerStop(wc *fleetv1.WorkloadCluster) remedy {
 	}
 }
 
-// isDeferredToADate reports whether the owner defers a cluster within deferral.max, so that its lag ends by itself. An owner who
-// renews the date for each release would otherwise hide the lag for ever, so that is limited too.
-func isDeferredToADate(a advisor, l observe.ClusterLag) bool {
+// isDeferredToADate reports whether the owner defers a cluster to a date, which postpones PatchOverdue by at most deferral.max. That counts
+// from the first deferral of the lag, since an owner who renews the date for each release would otherwise hide it for ever.
+func isDeferredToADate(s subject, l observe.ClusterLag) bool {
 	wc := l.Cluster
-	if wc.Status.Hold != "" || isPaused(wc) || !observe.OwnerDefers(wc, a.now) {
+	if wc.Status.Hold != "" || isPaused(wc) || !observe.OwnerDefers(wc, s.now) {
 		return false
 	}
-	return slices.ContainsFunc(a.reportedUpgrades(wc), func(cu *fleetv1.ClusterUpgrade) bool {
-		ro := a.rolloutOf(cu)
-		if cu.Status.Reason != policy.ReasonDeferredByOwner || !a.IsCurrent(ro) {
-			return false
+	var limit time.Duration
+	first := s.now
+	for _, cu := range s.reportedUpgrades(wc) {
+		if since := fleetv1.Instant(cu.Status.DeferredSince); since.After(l.Since) {
+			first = policy.Earlier(first, since)
 		}
-		limit, since := a.Fleet(ro).DeferralMax, cmp.Or(fleetv1.Instant(cu.Status.DeferredSince), a.now)
-		return wc.Status.DeferUntil.Sub(since) <= limit && !l.Exceeds(limit+releaseInterval, a.now)
-	})
+		if ro := s.rolloutOf(cu); cu.Status.Reason == policy.ReasonDeferredByOwner && s.IsCurrent(ro) {
+			limit = s.Fleet(ro).DeferralMax
+		}
+	}
+	due := policy.Later(first, l.Since.Add(s.minAges()+release.LagGrace))
+	// The upgrades that show an earlier deferral may have been deleted with their rollouts.
+	return limit > 0 && s.now.Before(due.Add(limit)) && !l.Exceeds(limit+releaseInterval, s.now)
 }

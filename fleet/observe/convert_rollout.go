@@ -70,7 +70,7 @@ func rolloutState(ro *fleetv1.Rollout) release.Rollout {
 		Planned: status.Plan != nil, Deleting: !ro.DeletionTimestamp.IsZero(), Finishes: value(ro.Spec.Recovery).Finishes,
 		Reason: value(status.Waiting).Reason, RequiresAction: status.Until == fleetv1.UntilAct,
 		RaisesMinor: value(status.Plan).Minor > 0,
-		Done:        int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred),
+		Done:        int(status.Done), Active: int(status.Active), Deferred: int(status.Deferred), FrozenByName: int(status.FrozenByName),
 		StartedAt: fleetv1.Instant(status.StartedAt), SupersedableUntil: fleetv1.Instant(status.SupersedableUntil),
 		SoaksUntil:   soaksUntil(status),
 		WaitingSince: waitingSince(status), WaitingUntil: fleetv1.Instant(value(status.Waiting).Until),

@@ -129,7 +129,9 @@ func Fleet(h Hub) policy.Fleet {
 		RequestedBefore: requesters(h),
 		Unreachable:     policy.Unreachable{Grace: fleetv1.DefaultUnreachableGrace, MaxUnknown: -1},
 		Expedite:        h.expedite(),
-		CatchUpFor:      fleetv1.DefaultCatchUpUntil,
+
+		OthersAwaitCatchUp: b.othersAwaitCatchUp(),
+		CatchUpFor:         fleetv1.DefaultCatchUpUntil,
 	}
 	f.HasCanaries = slices.ContainsFunc(f.Waves, func(w policy.Wave) bool { return w.Canary })
 	f.Trials = b.trials(f.Waves)

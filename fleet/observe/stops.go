@@ -28,6 +28,7 @@ func (b *builder) freezes() []policy.Freeze {
 			f.Name = fz.Namespace + "/" + fz.Name
 		}
 		f.All, f.Clusters = b.coveredBy(s)
+		f.Named = b.namedBy(s)
 		if f.All || len(f.Clusters) > 0 {
 			list = append(list, f)
 		}
@@ -51,6 +52,21 @@ func (b *builder) coveredBy(s *fleetv1.FreezeSpec) (all bool, some map[string]bo
 		}
 	}
 	return false, some
+}
+
+// namedBy returns the clusters of the rollout that a Freeze lists by name, or nil.
+func (b *builder) namedBy(s *fleetv1.FreezeSpec) (named map[string]bool) {
+	if len(s.Scope.Clusters) == 0 {
+		return nil
+	}
+	paths := set(s.Scope.Clusters)
+	named = map[string]bool{}
+	for _, cu := range b.ownUpgrades {
+		if paths[cu.Path()] {
+			named[cu.Name] = true
+		}
+	}
+	return named
 }
 
 func hasNoScope(s *fleetv1.FreezeScope) bool {

@@ -42,15 +42,30 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 			r.Reference, r.RequestedBy = change.Reference, change.RequestedBy
 		}
 	}
-	r.Approvals, r.Freezes = approvals(h.Approvals), freezes(h, fleetv1.Instant(s.EndedAt))
+	r.Approvals, r.Freezes = approvals(h.Approvals, s.Waves), freezes(h, fleetv1.Instant(s.EndedAt))
 }
 
-func approvals(all []*fleetv1.Approval) []fleetv1.RecordedApproval {
+// wasUsed reports whether an Approval counted while its wave ran. A later one of the same user replaces it, and it may expire.
+func wasUsed(a *fleetv1.Approval, all []*fleetv1.Approval, waves []fleetv1.WaveStatus) bool {
+	i := slices.IndexFunc(waves, func(w fleetv1.WaveStatus) bool { return w.Name == a.Spec.Wave })
+	if i < 0 || a.Spec.Decision != fleetv1.DecisionApproved || waves[i].StartedAt == nil || waves[i].Approvals == nil {
+		return false
+	}
+	w := &waves[i]
+	inTime := w.ClosedAt == nil || a.CreationTimestamp.Before(w.ClosedAt)
+	wasReplaced := slices.ContainsFunc(all, func(other *fleetv1.Approval) bool {
+		isLater := other.Spec.Wave == w.Name && other.Spec.By == a.Spec.By && a.CreationTimestamp.Before(&other.CreationTimestamp)
+		return isLater && !w.StartedAt.Before(&other.CreationTimestamp)
+	})
+	return inTime && !wasReplaced && slices.Contains(w.Approvals.By, a.Spec.By)
+}
+
+func approvals(all []*fleetv1.Approval, waves []fleetv1.WaveStatus) []fleetv1.RecordedApproval {
 	var list []fleetv1.RecordedApproval
 	for _, a := range all {
 		given := fleetv1.RecordedApproval{
 			Name: a.Name, Wave: a.Spec.Wave, Decision: a.Spec.Decision, By: a.Spec.By, At: fleetv1.WholeSeconds(a.CreationTimestamp.Time),
-			PlanDigest: a.Spec.PlanDigest, Reason: a.Spec.Reason, Reference: a.Spec.Reference,
+			PlanDigest: a.Spec.PlanDigest, Reason: a.Spec.Reason, Reference: a.Spec.Reference, Used: wasUsed(a, all, waves),
 		}
 		if c := meta.FindStatusCondition(a.Status.Conditions, fleetv1.ValidCondition); c != nil {
 			given.Valid = c.Reason

@@ -45,6 +45,7 @@ func Rollout(ro *fleetv1.Rollout, f policy.Fleet, d policy.Decision, now time.Ti
 	s.ObservedGeneration, s.Phase, s.Wave = ro.Generation, fleetv1.RolloutPhase(d.Phase), d.Current
 	s.Proven, s.RequestedBy = versions(d.Proven), requesters(f)
 	s.Artifacts = Artifacts(d.Artifacts)
+	s.FrozenByName = int32(d.FrozenByName)
 	s.Done, s.Active, s.Failed, s.Deferred, s.Skipped, s.UpgradedElsewhere = 0, 0, 0, 0, 0, 0
 	for i, w := range d.Waves {
 		if i < len(f.Waves) {

@@ -26,6 +26,8 @@ type Freeze struct {
 	Policies []string `json:"policies,omitempty"`
 	// Clusters are the paths of those that it covers.
 	Clusters []string `json:"clusters"`
+	// Holds names the rollouts whose later waves wait for those clusters, although the Freeze does not cover them.
+	Holds []string `json:"holds,omitempty"`
 }
 
 func (f *Fleet) addFreezes() {
@@ -54,8 +56,57 @@ func (f *Fleet) addFreezes() {
 				c.Progress.Freezes = append(c.Progress.Freezes, freeze)
 			}
 		}
+		for _, ro := range f.State.Rollouts {
+			if freeze.Active && ro.Status.EndedAt == nil && f.holdsLaterWaves(freeze, object.Spec.Scope.Clusters, ro) {
+				freeze.Holds = append(freeze.Holds, ro.Name)
+			}
+		}
 		f.Freezes = append(f.Freezes, freeze)
 	}
+}
+
+// frozenWave counts the clusters of a wave as a Freeze affects them.
+type frozenWave struct {
+	canary bool
+	// frozen have not started, and named is the part of them that the Freeze lists. free are unfinished and not covered.
+	frozen, named, free, succeeded int
+}
+
+// holdsLaterWaves reports whether a Freeze covers a canary, or all that is left of a wave without a success, before clusters that are free.
+// After an earlier success, a wave does not wait for a cluster that is frozen by name.
+func (f *Fleet) holdsLaterWaves(freeze *Freeze, named []string, ro *fleetv1.Rollout) bool {
+	waves := map[string]frozenWave{}
+	for _, cu := range f.State.UpgradesIn(ro) {
+		c, w := f.Cluster(cu.Namespace, cu.Path()), waves[cu.Spec.Wave]
+		w.canary = cu.Spec.Canary
+		switch {
+		case cu.Status.Phase == fleetv1.UpgradeSucceeded:
+			w.succeeded++
+		case c == nil, c.activityIn(cu) == Idle, cu.Status.Phase == fleetv1.UpgradeDeferred:
+		case !slices.Contains(c.Progress.Freezes, freeze):
+			w.free++
+		case slices.Contains(named, c.Name):
+			w.frozen++
+			w.named++
+		default:
+			w.frozen++
+		}
+		waves[cu.Spec.Wave] = w
+	}
+	holds, followsSuccess := false, false
+	for _, status := range ro.Status.Waves {
+		w := waves[status.Name]
+		if holds && w.free > 0 {
+			return true
+		}
+		isPassedOver := w.named > 0 && followsSuccess
+		lacksSuccess := w.free+w.succeeded == 0 && !isPassedOver
+		if status.ClosedAt == nil && w.frozen > 0 {
+			holds = holds || w.canary || lacksSuccess
+		}
+		followsSuccess = followsSuccess || w.free+w.succeeded > 0
+	}
+	return false
 }
 
 // policyNames includes a policy that no longer selects the cluster, if its running rollout was planned with it.

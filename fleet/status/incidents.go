@@ -76,7 +76,7 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 			why.Message = outlook + "; the fault was: " + incident.Message
 		}
 		if incident.OwnFault {
-			why.Reason = ReasonOwnFault
+			why.Reason = StateOwnFault
 		}
 		if incident.RequiresAction {
 			why.Until = fleetv1.UntilAct
@@ -123,8 +123,8 @@ func (f *Fleet) unlistedFaults(p *fleetv1.RolloutPolicy, listed map[string]relea
 	return slices.Collect(maps.Values(found))
 }
 
-// ReasonOwnFault replaces the state of an incident whose fault no release explains.
-const ReasonOwnFault = "OwnFault"
+// StateOwnFault replaces the state of an incident whose fault no release explains.
+const StateOwnFault = "OwnFault"
 
 // isBroken reports whether the fault of an incident has not been seen to end.
 func isBroken(x release.Incident) bool {

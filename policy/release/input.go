@@ -100,6 +100,8 @@ type Rollout struct {
 	RequiresAction bool
 	// Done, Active, Pending and Deferred count its clusters.
 	Done, Active, Pending, Deferred int
+	// FrozenByName is the part of Pending that a Freeze lists by name.
+	FrozenByName int
 	// StartedAt is when its first cluster started. WaitingSince and WaitingUntil bound its wait, where they are known.
 	StartedAt, WaitingSince, WaitingUntil time.Time
 	// SoaksUntil is when its current soak ends, or zero unless the clock of one runs.

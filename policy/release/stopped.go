@@ -34,6 +34,8 @@ func (r Rollout) whyStopped() string {
 		return "was halted (" + r.Reason + ")"
 	case r.Phase == policy.PhasePaused && policy.ReasonIs(r.Reason, policy.LostRelease):
 		return "could not continue (" + r.Reason + ")"
+	case r.Reason == policy.ReasonFrozen && r.FrozenByName > 0 && r.onlyDeferredLeft():
+		return "had only frozen or deferred clusters left"
 	case !r.isWorking(), policy.ReasonIs(r.Reason, policy.HoldsRollout):
 		return ""
 	case r.onlyDeferredLeft():
@@ -55,10 +57,10 @@ func (r Rollout) isWorking() bool {
 	return r.Phase == policy.PhaseProgressing || r.Phase == policy.PhaseCatchingUp
 }
 
-// onlyDeferredLeft is false while the clusters that have succeeded may still be in a soak.
+// onlyDeferredLeft is false while the clusters that have succeeded may still be in a soak. One that is frozen by name counts as deferred.
 func (r Rollout) onlyDeferredLeft() bool {
 	soaked := r.Phase == policy.PhaseCatchingUp || r.Done == 0
-	return r.isWorking() && soaked && r.Deferred > 0 && r.Active == 0 && r.Pending == 0
+	return r.isWorking() && soaked && r.Deferred+r.FrozenByName > 0 && r.Active == 0 && r.Pending == r.FrozenByName
 }
 
 // A successor starts again with the canaries. If every short fault let it, a long rollout would never reach its last wave.

@@ -212,6 +212,7 @@ func (s *simulation) addFreeze(e Event) {
 	}
 	for _, r := range s.rollouts {
 		freeze.Clusters = map[string]bool{}
+		freeze.Named = freeze.Clusters
 		for _, rc := range r.clusters {
 			if !freeze.All && rc.isNamed(e.Cluster) {
 				freeze.Clusters[rc.result.ID] = true

@@ -227,6 +227,10 @@ func variedScenario(seed uint64) simulate.Input {
 	s, rng := randomScenarioOf(seed, 30), rand.New(rand.NewPCG(seed, 7))
 	f := &s.Fleet
 	within := func(minutes int) time.Time { return s.From.Add(time.Duration(rng.IntN(minutes)) * time.Minute) }
+	if rng.IntN(4) == 0 {
+		from := s.From.Add(time.Duration(rng.IntN(3)) * time.Hour)
+		f.Expedite = policy.Expedite{From: from, Until: from.Add(time.Duration(1+rng.IntN(48)) * time.Hour), Soak: 30 * time.Minute, AnyTime: rng.IntN(2) == 0}
+	}
 	switch rng.IntN(8) {
 	case 0:
 		s.Until = s.From.AddDate(0, 0, 3)                         // There is a decision every minute.

@@ -113,7 +113,11 @@ func (p *page) approvals(all []fleetv1.RecordedApproval) {
 	for _, a := range all {
 		text := fmt.Sprintf("%s %s wave %s: %s", a.By, strings.ToLower(string(a.Decision)), a.Wave,
 			reason(a.Reason, a.Reference))
-		if a.Valid != fleetv1.CountedReason {
+		switch {
+		case a.Valid == fleetv1.CountedReason:
+		case a.Used:
+			text += "; valid when it was used, and " + cmp.Or(a.Valid, "not checked") + " at the end of the rollout"
+		default:
 			text += "; not valid at the end of the rollout: " + cmp.Or(a.Valid, "not checked")
 		}
 		p.dated(a.At, text)

@@ -69,6 +69,13 @@ func (o *SeriesSummary) warn(p *fleetv1.RolloutPolicy, lines []string) {
 
 func (s *surprises) addClusterWarnings(step *seriesStep, selected map[string]*fleetv1.WorkloadCluster) {
 	clusters := observe.ByName(step.Hub.WorkloadClusters)
+	timetable := policy.NewTimetable(step.Fleet, step.At)
+	for i := range step.Fleet.Clusters {
+		if start := timetable.SkipsWindowsUntil(&step.Fleet.Clusters[i]); !start.IsZero() {
+			s.found.Add(step.Fleet.Clusters[i].Path, "with upgrade.finishInWindow, it skips all shorter windows until "+start.UTC().Format("Mon 2006-01-02")+
+				". Set that to false, or make the frequent windows longer")
+		}
+	}
 	for i, result := range step.simulation.Clusters {
 		cu := step.Hub.Upgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]

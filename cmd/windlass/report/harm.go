@@ -133,6 +133,9 @@ func (p *page) freezes() {
 			scope += " in policy " + strings.Join(f.Policies, ", ")
 		}
 		why := scope + ": " + cmp.Or(f.Reason, "no reason was given") + " (" + cmp.Or(f.By, "unknown") + ")"
+		if len(f.Holds) > 0 {
+			why += "; it also holds the later waves of " + policy.JoinNames(f.Holds)
+		}
 		rows = append(rows, format.Row{Cells: []string{p.name(f.Namespace, f.Name), from, until, format.Line(why)}})
 	}
 	p.table("FREEZES", "FREEZE FROM UNTIL WHY", rows)

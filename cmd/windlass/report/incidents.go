@@ -29,7 +29,7 @@ func (x *index) incidents() (all []Incident) {
 // withVerdict returns the reason of a rollout. If it has halted during an incident, the verdict decides whether its release continues.
 func (p *page) withVerdict(ro Rollout) *Why {
 	undecided := slices.ContainsFunc(p.Incidents, func(x Incident) bool {
-		stops := x.Why.Reason == string(release.IncidentSuspended) || x.Why.Reason == status.ReasonOwnFault && x.Why.requiresAction()
+		stops := x.Why.Reason == string(release.IncidentSuspended) || x.Why.Reason == status.StateOwnFault && x.Why.requiresAction()
 		version, _ := release.SplitArtifact(x.Artifact)
 		return stops && x.Namespace == ro.Namespace && x.Policy == ro.Policy && version == ro.Version
 	})

@@ -891,16 +891,8 @@ spec:
                       type: string
                     verb:
                       description: verb is the type of the action.
-                      enum:
-                      - Retry
-                      - Skip
-                      - Resume
-                      - Cancel
-                      - Promote
-                      - Restart
-                      - UpgradeNow
-                      - Rollback
-                      - Expedite
+                      maxLength: 32
+                      minLength: 1
                       type: string
                   required:
                   - at
@@ -1291,6 +1283,13 @@ spec:
                 maxItems: 10
                 type: array
                 x-kubernetes-list-type: atomic
+              frozenByName:
+                description: |-
+                  frozenByName counts the pending clusters that an active Freeze lists by name. With automatic recovery, the next release does
+                  not wait for them.
+                format: int32
+                minimum: 0
+                type: integer
               missed:
                 description: missed is the last maintenance window that passed while
                   clusters were waiting.

@@ -271,8 +271,8 @@ type WriteStatus struct {
 
 // Evidence is the result of one source about a node group.
 type Evidence struct {
-	// source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes or K8sdUpgrade in the
-	// workload cluster.
+	// source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes, K8sdUpgrade or
+	// KubeadmConfig in the workload cluster.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=32

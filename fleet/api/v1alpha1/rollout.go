@@ -219,6 +219,11 @@ type RolloutStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Deferred int32 `json:"deferred,omitempty"`
+	// frozenByName counts the pending clusters that an active Freeze lists by name. With automatic recovery, the next release does
+	// not wait for them.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	FrozenByName int32 `json:"frozenByName,omitempty"`
 	// skipped counts clusters that were skipped, or stopped by a cancel.
 	// +optional
 	// +kubebuilder:validation:Minimum=0

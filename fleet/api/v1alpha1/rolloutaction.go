@@ -50,7 +50,6 @@ type RolloutActionList struct {
 }
 
 // Verb is the type of an action.
-// +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow;Rollback;Expedite
 type Verb string
 
 // Values of spec.verb.
@@ -124,6 +123,7 @@ type RolloutActionSpec struct {
 	// a new Rollout of the same target), UpgradeNow (upgrade clusters next), Rollback (undo the last upgrade of a cluster) or
 	// Expedite (hasten releases of a policy).
 	// +optional
+	// +kubebuilder:validation:Enum=Retry;Skip;Resume;Cancel;Promote;Restart;UpgradeNow;Rollback;Expedite
 	Verb Verb `json:"verb,omitempty"`
 	// clusters lists the affected clusters, as <management cluster>/<namespace>/<name>. It is allowed only with Retry, Skip,
 	// UpgradeNow and Rollback.
@@ -240,6 +240,8 @@ type RecordedAction struct {
 	SpecHash string `json:"specHash,omitempty"`
 	// verb is the type of the action.
 	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=32
 	Verb Verb `json:"verb"`
 	// by is the author.
 	// +optional

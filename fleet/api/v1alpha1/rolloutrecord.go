@@ -232,6 +232,9 @@ type RecordedApproval struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Valid string `json:"valid,omitempty"`
+	// used means that it was valid when clusters of its wave started, whatever has happened to it since.
+	// +optional
+	Used bool `json:"used,omitempty"`
 	// reason that the author gave.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

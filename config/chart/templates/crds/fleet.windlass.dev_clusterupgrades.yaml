@@ -1697,8 +1697,8 @@ spec:
                             type: string
                           source:
                             description: |-
-                              source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes or K8sdUpgrade in the
-                              workload cluster.
+                              source is Kubelets, Status or ProviderVersion in the management cluster, or APIServer, Nodes, K8sdUpgrade or
+                              KubeadmConfig in the workload cluster.
                             maxLength: 32
                             minLength: 1
                             type: string

@@ -127,16 +127,8 @@ spec:
                       type: string
                     verb:
                       description: verb is the type of the action.
-                      enum:
-                      - Retry
-                      - Skip
-                      - Resume
-                      - Cancel
-                      - Promote
-                      - Restart
-                      - UpgradeNow
-                      - Rollback
-                      - Expedite
+                      maxLength: 32
+                      minLength: 1
                       type: string
                   required:
                   - at
@@ -184,6 +176,10 @@ spec:
                         commit or incident.
                       maxLength: 256
                       type: string
+                    used:
+                      description: used means that it was valid when clusters of its
+                        wave started, whatever has happened to it since.
+                      type: boolean
                     valid:
                       description: 'valid is Counted, or why it did not count at the
                         end, such as Expired: the reason of its condition Valid.'
