@@ -135,6 +135,13 @@ func TestInvalidInputProducesOneErrorWithItsCause(t *testing.T) {
 			policy(strings.Replace(twoWaves, "10,", "10, soakDuration: 2d,", 1)),
 			inPolicy + "spec.waves[0].soakDuration: Invalid value: 2d: there is no unit d; write 48h",
 		},
+		"a duration without a unit": {
+			policy(strings.Replace(twoWaves, "10,", "10, soakDuration: 4,", 1)),
+			inPolicy + "spec.waves[0].soakDuration: Invalid value: 4: waves[].soakDuration: must be a duration from 1s to 720h, for example 30m, 1h",
+		},
+		"yes instead of a choice": {
+			policy(twoWaves + "  rollback: true\n"), inPolicy + `spec.rollback: Invalid value: true: supported values: "Never", "Images", "Patches"`,
+		},
 		"a number as text": {
 			strings.Replace(freeze, "reason: x", "reason: 007", 1), `, document 1, Freeze f: spec.reason: Invalid value: 007: must be a string; write "007", in quotes`,
 		},

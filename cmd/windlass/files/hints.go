@@ -4,12 +4,16 @@
 package files
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	jsonpatch "github.com/evanphx/json-patch/v5"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/admit"
@@ -25,7 +29,7 @@ func errorTexts(d manifest.Document, values map[string]any, refused field.ErrorL
 	hints := map[string]string{}
 	for _, e := range refused[:min(len(refused), maxHints)] {
 		if written, found := d.Written(e.Field); found {
-			if fix := hint(e, written); fix != "" {
+			if fix := hint(values, e, written); fix != "" {
 				hints[e.Field] = fmt.Sprintf("%s: Invalid value: %s: %s", e.Field, written, fix)
 			}
 		}
@@ -48,7 +52,7 @@ var (
 	percentage  = regexp.MustCompile(`^\d+ ?%$`)
 )
 
-func hint(e *field.Error, written string) string {
+func hint(values map[string]any, e *field.Error, written string) string {
 	wrongType := e.Type == field.ErrorTypeTypeInvalid
 	switch inDays := days.FindStringSubmatch(written); {
 	case strings.HasSuffix(e.Field, ".version") && bareVersion.MatchString(written):
@@ -60,7 +64,30 @@ func hint(e *field.Error, written string) string {
 	case wrongType && strings.Contains(e.Detail, "of type integer") && percentage.MatchString(written):
 		return "must be a number; write " + strings.TrimRight(written, " %")
 	case wrongType && strings.Contains(e.Detail, "of type string"):
-		return fmt.Sprintf("must be a string; write %q, in quotes", written)
+		return cmp.Or(refusalInQuotes(values, e.Field, written), fmt.Sprintf("must be a string; write %q, in quotes", written))
+	}
+	return ""
+}
+
+// refusalInQuotes returns why a field would refuse its value as a string too, such as a duration without a unit.
+func refusalInQuotes(values map[string]any, path, written string) string {
+	original, err := json.Marshal(values)
+	if err != nil {
+		return ""
+	}
+	pointer := "/" + strings.NewReplacer(".", "/", "[", "/", "]", "").Replace(path)
+	patch, err := jsonpatch.DecodePatch(fmt.Appendf(nil, `[{"op": "replace", "path": %q, "value": %q}]`, pointer, written))
+	if err != nil {
+		return ""
+	}
+	edited, err := patch.Apply(original)
+	quoted := &unstructured.Unstructured{}
+	if err != nil || quoted.UnmarshalJSON(edited) != nil {
+		return ""
+	}
+	refused, _ := admit.Create(quoted.Object)
+	if i := slices.IndexFunc(refused, func(e *field.Error) bool { return e.Field == path }); i >= 0 {
+		return refused[i].Detail
 	}
 	return ""
 }
