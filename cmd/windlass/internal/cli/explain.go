@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"io"
 	"os"
 
@@ -20,7 +21,7 @@ import (
 )
 
 func explainCommand(o *options) *cobra.Command {
-	var hubNamespace, output, manifest string
+	var hubNamespace, output, manifestPath string
 	var paths []string
 	var all bool
 	command := &cobra.Command{
@@ -52,7 +53,7 @@ func explainCommand(o *options) *cobra.Command {
 				return withAdvice(err)
 			}
 			if c.Flags().Changed("manifest") {
-				return printManifest(c, found, manifest)
+				return printManifest(c, found, manifestPath)
 			}
 			found.HubFlags = hubFlags(c)
 			found.All = all
@@ -62,7 +63,7 @@ func explainCommand(o *options) *cobra.Command {
 	outputFlag(command, &output, "text")
 	hubNamespaceFlag(command.Flags(), &hubNamespace)
 	command.Flags().StringSliceVarP(&paths, "filename", "f", nil, "File or directory with an inventory, or - for standard input; can be repeated")
-	command.Flags().StringVar(&manifest, "manifest", "", "Print this `file` with the present versions and machine templates of the cluster")
+	command.Flags().StringVar(&manifestPath, "manifest", "", "Print this `file`, or - for standard input, with the present versions and machine templates of the cluster")
 	command.Flags().BoolVar(&all, "all", false, "Also print the conditions that are met, the node groups, and the values for the manifest")
 	command.MarkFlagsMutuallyExclusive("manifest", "filename")
 	command.MarkFlagsMutuallyExclusive("manifest", "output")
@@ -70,7 +71,7 @@ func explainCommand(o *options) *cobra.Command {
 }
 
 func printManifest(c *cobra.Command, cluster why.Cluster, path string) error {
-	content, err := os.ReadFile(path)
+	content, err := readManifest(c.InOrStdin(), path)
 	if err != nil {
 		return fmt.Errorf("--manifest: %w", err)
 	}
@@ -79,8 +80,30 @@ func printManifest(c *cobra.Command, cluster why.Cluster, path string) error {
 		return fmt.Errorf("--manifest %s: %w", path, err)
 	}
 	warn(c.ErrOrStderr(), warnings)
-	_, err = io.WriteString(c.OutOrStdout(), updated)
+	out := c.OutOrStdout()
+	_, isTerminal := terminal(out)
+	if escaped, is := out.(format.Escaped); is && !isTerminal { // Escapes would change the user's own bytes, such as CRLF.
+		out = escaped.Writer
+	}
+	_, err = io.WriteString(out, updated)
 	return err
+}
+
+// readManifest reads a file or standard input, up to the limit of --filename.
+func readManifest(in io.Reader, path string) ([]byte, error) {
+	if path != files.Stdin {
+		file, err := os.Open(path)
+		if err != nil {
+			return nil, err
+		}
+		defer func() { _ = file.Close() }()
+		in = file
+	}
+	content, err := io.ReadAll(io.LimitReader(in, manifest.MaxBytes+1))
+	if len(content) > manifest.MaxBytes {
+		return nil, fmt.Errorf("%s exceeds the limit of %d MiB", path, manifest.MaxBytes>>20)
+	}
+	return content, err
 }
 
 func explainOffline(c *cobra.Command, paths []string, name string) error {

@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -22,6 +23,7 @@ const byteOrderMark = "\ufeff"
 var templateRefs = []string{
 	"spec.template.spec.infrastructureRef", "spec.machineTemplate.spec.infrastructureRef", "spec.machineTemplate.infrastructureRef",
 	"spec.machineTemplate.infrastructureTemplate", "spec.infrastructureTemplate",
+	"spec.infrastructureRef", // RKE2's provider copies it to spec.machineTemplate.
 }
 
 type file struct {
@@ -53,15 +55,64 @@ func Update(content string, wc *fleetv1.WorkloadCluster, edits []advice.FileEdit
 			objects = append(objects, e)
 		}
 	}
-	if !slices.ContainsFunc(objects, func(e advice.FileEdit) bool { return f.find(e.Kind, e.Name) != nil }) {
-		return "", nil, fmt.Errorf("none of its documents is a node group of %s, such as %s %s", wc.Path(), objects[0].Kind, objects[0].Name)
+	if slices.ContainsFunc(objects, func(e advice.FileEdit) bool { return f.find(e.Kind, e.Name) != nil }) {
+		err = f.updateGroups(objects)
+	} else {
+		err = f.updateTemplates(objects[0])
 	}
-	for _, e := range objects {
-		if err := f.update(e); err != nil {
-			return "", nil, err
-		}
+	if err != nil {
+		return "", nil, err
 	}
 	return strings.TrimSuffix(content, text) + f.render(), f.warnings, nil
+}
+
+func (f *file) updateGroups(edits []advice.FileEdit) error {
+	for _, e := range edits {
+		if err := f.update(e); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// updateTemplates turns the machine templates of a file without node groups into the hub's copies. example is a node group for the error.
+func (f *file) updateTemplates(example advice.FileEdit) error {
+	found := false
+	for _, name := range slices.Sorted(maps.Keys(f.copies)) {
+		copied := f.copies[name]
+		if f.find(copied.Kind, name) != nil {
+			found = true
+		} else if original := f.originalOf(copied); original != nil {
+			found = true
+			if err := original.addCopy(copied); err != nil {
+				return err
+			}
+		}
+	}
+	isList := func(d *document) bool { return d.root.at("items").exists() }
+	switch {
+	case found:
+		return nil
+	case slices.ContainsFunc(f.documents, isList):
+		return errors.New("it is a List, as from kubectl get; specify the file that has each object as a document of its own")
+	}
+	return fmt.Errorf("none of its documents is a node group of %s, such as %s %s, or a machine template that the hub has replaced",
+		f.cluster.Path(), example.Kind, example.Name)
+}
+
+// originalOf returns the template from which the hub has made a copy, or else an earlier copy of that, or nil.
+func (f *file) originalOf(copied advice.FileEdit) *document {
+	if original := f.find(copied.Kind, copied.Name); original != nil {
+		return original
+	}
+	name := copied.Fields[0].Value
+	for _, d := range f.documents {
+		own := d.root.at("metadata.name").Value
+		if strings.HasPrefix(own, copied.Name+"-") && len(own) == len(name) && f.find(copied.Kind, own) == d {
+			return d
+		}
+	}
+	return nil
 }
 
 // render keeps each machine template that a node group of the file still refers to.

@@ -44,12 +44,18 @@ func TestUpdateChangesOnlyTheValues(t *testing.T) {
 		want     string
 		warnings int
 	}{
-		"an original":     {file: "# Shop\n" + old, edits: a, want: "# Shop\n" + updated},
-		"an earlier copy": {file: pool("a", "v1", "node-wl-0") + template("node-wl-0", "jan"), edits: a, want: updated},
-		"a current file":  {file: updated, edits: a, want: updated},
-		"from Windows":    {file: windows(old), edits: a, want: windows(updated)},
-		"an integer":      {file: strings.Replace(old, "jan", "100", 1), edits: upgraded("a", "node-wl-1", "101"), want: strings.Replace(updated, "feb", "101", 1)},
-		"a numeric name":  {file: old, edits: upgraded("a", "node-wl-1", "1.30"), want: strings.Replace(updated, "feb", `"1.30"`, 1)},
+		"an original":          {file: "# Shop\n" + old, edits: a, want: "# Shop\n" + updated},
+		"an earlier copy":      {file: pool("a", "v1", "node-wl-0") + template("node-wl-0", "jan"), edits: a, want: updated},
+		"a current file":       {file: updated, edits: a, want: updated},
+		"from Windows":         {file: windows(old), edits: a, want: windows(updated)},
+		"an integer":           {file: strings.Replace(old, "jan", "100", 1), edits: upgraded("a", "node-wl-1", "101"), want: strings.Replace(updated, "feb", "101", 1)},
+		"a numeric name":       {file: old, edits: upgraded("a", "node-wl-1", "1.30"), want: strings.Replace(updated, "feb", `"1.30"`, 1)},
+		"only templates":       {file: template("node", "jan") + template("other", "jan"), edits: a, want: template("node-wl-1", "feb") + template("other", "jan")},
+		"only an earlier copy": {file: template("node-wl-0", "jan"), edits: a, want: template("node-wl-1", "feb")},
+		"the reference of RKE2": {
+			file: "kind: MachineDeployment\nmetadata: {name: a}\nspec: {version: v1, infrastructureRef: {kind: VMTemplate, name: node}}\n" + template("node", "jan"), edits: a,
+			want: "kind: MachineDeployment\nmetadata: {name: a}\nspec: {version: v2, infrastructureRef: {kind: VMTemplate, name: node-wl-1}}\n" + template("node-wl-1", "feb"),
+		},
 		"one copy for two pools": {
 			file: old + pool("b", "v1", "node"), edits: append(upgraded("b", "node-wl-1", "feb"), a...), want: updated + pool("b", "v2", "node-wl-1"),
 		},
