@@ -23,19 +23,34 @@ func flagFacts(root string) ([]string, error) {
 	var facts []string
 	for pending := [][]string{{"windlass"}, {"windlass-hub"}, {"windlass-engine"}}; len(pending) > 0; pending = pending[1:] {
 		command := pending[0]
-		help := exec.Command(filepath.Join(root, "bin", command[0]), slices.Concat(command[1:], []string{"--help"})...)
-		help.Env = []string{"HOME=/home"} // part of a default
-		text, err := help.Output()
+		text, err := outputOf(root, slices.Concat(command, []string{"--help"}))
 		if err != nil {
-			return nil, fmt.Errorf("running %s --help: %w", strings.Join(command, " "), err)
+			return nil, err
 		}
-		flags, subcommands := parseHelp(strings.Join(command, " "), string(text))
-		facts = append(facts, flags...)
+		flags, subcommands := parseHelp(strings.Join(command, " "), text)
+		if slices.Contains(subcommands, "options") { // The help has only the common global flags.
+			global, err := outputOf(root, slices.Concat(command, []string{"options"}))
+			if err != nil {
+				return nil, err
+			}
+			flags, _ = parseHelp(strings.Join(command, " "), text+"\nFlags:\n"+global)
+		}
+		facts = append(facts, slices.Compact(slices.Sorted(slices.Values(flags)))...)
 		for _, name := range subcommands {
 			pending = append(pending, slices.Concat(command, []string{name}))
 		}
 	}
 	return facts, nil
+}
+
+func outputOf(root string, command []string) (string, error) {
+	c := exec.Command(filepath.Join(root, "bin", command[0]), command[1:]...)
+	c.Env = []string{"HOME=/home"} // part of a default
+	text, err := c.Output()
+	if err != nil {
+		return "", fmt.Errorf("running %s: %w", strings.Join(command, " "), err)
+	}
+	return string(text), nil
 }
 
 // parseHelp returns the facts of one command and the names of its subcommands. Global flags are facts of the root command.

@@ -8,14 +8,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/rollout"
 )
 
 // Action describes a RolloutAction to create.
@@ -45,7 +45,7 @@ func Command(v fleetv1.Verb) string {
 // Do creates a RolloutAction and prints its result.
 func (p *Commands) Do(ctx context.Context, a Action) error {
 	if a.Verb == fleetv1.VerbRollback {
-		return p.rollBack(ctx, a)
+		return rollbackCommand{p}.rollBack(ctx, a)
 	}
 	return p.withExpediteHint(ctx, a, p.actOnRollout(ctx, a))
 }
@@ -55,12 +55,19 @@ func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 	if err != nil {
 		return err
 	}
+	if a, err = p.withRolloutOfCluster(ctx, a); err != nil {
+		return err
+	}
 	ro, err := p.rolloutOf(ctx, a)
 	if err != nil {
+		p.suggestContinuing(ctx, a.Verb, a.Rollout)
 		return err
 	}
 	named, err := p.selectedClusters(ctx, a, ro)
 	if err != nil {
+		if len(a.Clusters) == 0 {
+			p.suggestContinuing(ctx, a.Verb, ro.Name)
+		}
 		return err
 	}
 	exact, err := p.exactArgs(ctx, a, ro, named)
@@ -83,6 +90,10 @@ func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 		of = strings.Join(named, ", ") + " in " + of
 	}
 	p.printf("%s requests %s of %s.", by, a.Verb, of)
+	if err := p.preview(ctx, o); err != nil {
+		p.suggestContinuing(ctx, a.Verb, ro.Name)
+		return err
+	}
 	role := editor
 	if a.Verb == fleetv1.VerbUpgradeNow {
 		role = emergency
@@ -96,22 +107,34 @@ func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
 		p.suggest("Check its remaining start conditions with:", fmt.Sprintf("%s explain %s -n %s", p.Program, named[0], p.Namespace))
 	case done:
 		p.suggest("Follow it with:", fmt.Sprintf("%s watch %s -n %s", p.Program, ro.Spec.Policy.Name, p.Namespace))
-	case a.Verb == fleetv1.VerbResume && o.Status.Result == fleetv1.ActionRefused:
-		p.suggestLifting(ro)
+	case o.Status.Result == fleetv1.ActionRefused:
+		p.suggestContinuing(ctx, a.Verb, ro.Name)
 	}
 	return err
 }
 
-// suggestLifting prints the command that ends a stop which resume does not end.
-func (p *Commands) suggestLifting(ro *fleetv1.Rollout) {
-	switch w := cmp.Or(ro.Status.Waiting, &fleetv1.Waiting{}); {
-	case w.Freeze != "":
-		namespace, name := path.Split(w.Freeze)
-		p.suggest("A Freeze stops it. End that with:", fmt.Sprintf(`%s thaw %s -n %s --reason="…"`, p.Program, name, cmp.Or(strings.TrimSuffix(namespace, "/"), p.Namespace)))
-	case w.Reason == policy.ReasonPaused:
-		p.suggest("Unpause its policy, in Git if it is declared there:", fmt.Sprintf(`%s rolloutpolicy %s -n %s --type=merge -p '{"spec":{"paused":false}}'`,
-			hint.ForHub("kubectl patch", p.HubFlags), ro.Spec.Policy.Name, p.Namespace))
+// preview returns the hub's refusal of a dry run, which the API server would accept.
+func (p *Commands) preview(ctx context.Context, a *fleetv1.RolloutAction) error {
+	if !p.isDryRun() {
+		return nil
 	}
+	s, err := p.readState(ctx, hubstate.Rollouts|hubstate.CheckRuns)
+	if err != nil {
+		return err
+	}
+	ro := s.Rollout(p.Namespace, a.Spec.Rollout)
+	if ro == nil { // Only the hub knows whether a deleted one can be restarted.
+		return nil
+	}
+	owner := cmp.Or(s.Policy(p.Namespace, ro.Spec.Policy.Name), &fleetv1.RolloutPolicy{})
+	if why := rollout.Refusal(s.Hub(ro), s.Series(owner), a, p.Now); why != "" {
+		return &RefusedError{why}
+	}
+	return nil
+}
+
+func (p *Commands) readState(ctx context.Context, with hubstate.Kinds) (*hubstate.State, error) {
+	return hubstate.Read(ctx, p.Hub, hubstate.Scope{Namespace: p.Namespace, HubNamespace: config.Namespace, With: with})
 }
 
 func (p *Commands) rolloutOf(ctx context.Context, a Action) (*fleetv1.Rollout, error) {

@@ -100,6 +100,10 @@ type review struct {
 // run shows the waves, and then creates an Approval for each. All have the same digest.
 func (r review) run(ctx context.Context) error {
 	p, ro := r.commands, r.rollout
+	r, err := r.withoutFinishedWaves(ctx)
+	if err != nil || len(r.waves) == 0 {
+		return err
+	}
 	approvals, err := objects.List[fleetv1.Approval](ctx, p.Hub, client.InNamespace(p.Namespace))
 	if err != nil {
 		return err
@@ -118,6 +122,39 @@ func (r review) run(ctx context.Context) error {
 	}
 	p.printf("")
 	return r.submit(ctx, approvals)
+}
+
+// withoutFinishedWaves drops the waves in which no cluster can still start, and says so. An approval that comes before the next release
+// has its rollout would otherwise go to the previous one.
+func (r review) withoutFinishedWaves(ctx context.Context) (review, error) {
+	p, ro := r.commands, r.rollout
+	if r.decision != fleetv1.DecisionApproved || !p.asText() {
+		return r, nil
+	}
+	upgrades, err := p.upgrades(ctx, ro)
+	if err != nil {
+		return r, err
+	}
+	r.waves = slices.DeleteFunc(slices.Clone(r.waves), func(w *fleetv1.WaveStatus) bool {
+		mayStart := len(upgrades) == 0 || slices.ContainsFunc(upgrades, mayNeedApprovalOf(w))
+		if ro.Status.EndedAt == nil && mayStart {
+			return false
+		}
+		p.printf("No cluster of wave %s of rollout %s (%s) can still start, so nothing was approved. The next release needs its own "+
+			"approval, once its rollout exists.", w.Name, ro.Name, ro.Spec.Target.Version)
+		return true
+	})
+	return r, nil
+}
+
+// mayNeedApprovalOf matches the unfinished clusters of a wave. Any cluster may become a trial, which needs the approvals of the canaries.
+func mayNeedApprovalOf(w *fleetv1.WaveStatus) func(*fleetv1.ClusterUpgrade) bool {
+	isForAll := w.Canary || w.Name == fleetv1.WaveCatchUp
+	return func(cu *fleetv1.ClusterUpgrade) bool {
+		isFinished := cu.Status.Phase == fleetv1.UpgradeSucceeded || cu.Status.Phase == fleetv1.UpgradeRemoved
+		inWave := isForAll || cu.Spec.Wave == w.Name
+		return inWave && !isFinished
+	}
 }
 
 func approvalsOf(wave *fleetv1.WaveStatus, all []*fleetv1.Approval) []*fleetv1.Approval {

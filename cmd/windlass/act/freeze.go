@@ -18,7 +18,10 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/objects"
+	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
@@ -57,6 +60,7 @@ func (p *Commands) Freeze(ctx context.Context, s Scope, from, until time.Time) e
 		err = p.openProposals(o, held)
 	}
 	if done {
+		p.warnOfHeldWaves(ctx, o)
 		p.suggest("End it with:", fmt.Sprintf("%s thaw %s -n %s --reason …", p.Program, o.Name, p.Namespace))
 	}
 	return err
@@ -140,4 +144,17 @@ func (p *Commands) findInInventory(ctx context.Context, wanted []string) ([]stri
 		return nil, err
 	}
 	return clusters(wanted, "namespace "+p.Namespace, pathsOf(all))
+}
+
+// warnOfHeldWaves says when a Freeze stops more clusters than it covers.
+func (p *Commands) warnOfHeldWaves(ctx context.Context, o *fleetv1.Freeze) {
+	s, err := p.readState(ctx, hubstate.Rollouts)
+	if err != nil {
+		return // The Freeze is in effect, and windlass status says that too.
+	}
+	for _, f := range status.Of(s, p.Now).Freezes {
+		if f.Namespace == o.Namespace && f.Name == o.Name && len(f.Holds) > 0 {
+			p.printf("Warning: it also holds the later waves of %s, which wait for a success among its clusters.", policy.JoinNames(f.Holds))
+		}
+	}
 }

@@ -19,8 +19,11 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// rollbackCommand has the steps of that command.
+type rollbackCommand struct{ *Commands }
+
 // rollBack shows the rollback that the hub would create for a cluster, and requests it.
-func (p *Commands) rollBack(ctx context.Context, a Action) error {
+func (p rollbackCommand) rollBack(ctx context.Context, a Action) error {
 	if len(a.Clusters) != 1 {
 		return fmt.Errorf("specify one cluster, for example: %s rollback eu-1 -n %s", p.Program, p.Namespace)
 	}
@@ -64,7 +67,11 @@ func (p *Commands) rollBack(ctx context.Context, a Action) error {
 	if ro := p.awaitFirstStatus(ctx, o); ro != nil {
 		p.showWait(ro)
 	}
-	p.suggest("Follow it with:", fmt.Sprintf("%s explain %s -n %s", p.Program, wc.Path(), p.Namespace))
+	explain := fmt.Sprintf("%s explain %s -n %s", p.Program, wc.Path(), p.Namespace)
+	p.suggest("Follow it with:", explain)
+	if !wc.Status.DeclaredBy.UndoesWrites() { // The hub commits to Git itself.
+		p.suggest("A file that has the release would install it again. When the rollback has finished, update the cluster's file with:", explain+" --manifest=…")
+	}
 	return nil
 }
 
@@ -105,7 +112,7 @@ func upgradingPolicies(state *hubstate.State, wc *fleetv1.WorkloadCluster) (all 
 
 // awaitFirstStatus returns the Rollout that an action has created, once that waits or has started. It returns nil if that is not known
 // within the timeout, which is no error: the action has succeeded.
-func (p *Commands) awaitFirstStatus(ctx context.Context, a *fleetv1.RolloutAction) *fleetv1.Rollout {
+func (p rollbackCommand) awaitFirstStatus(ctx context.Context, a *fleetv1.RolloutAction) *fleetv1.Rollout {
 	all, _ := objects.List[fleetv1.Rollout](ctx, p.Hub, client.InNamespace(p.Namespace))
 	i := slices.IndexFunc(all, func(ro *fleetv1.Rollout) bool { return ro.IsRollback() && ro.Spec.Action == a.Name })
 	if i < 0 {
@@ -126,7 +133,7 @@ func (p *Commands) awaitFirstStatus(ctx context.Context, a *fleetv1.RolloutActio
 }
 
 // showWait prints why a rollback has not started, and the command that ends that wait.
-func (p *Commands) showWait(ro *fleetv1.Rollout) {
+func (p rollbackCommand) showWait(ro *fleetv1.Rollout) {
 	w := ro.Status.Waiting
 	if w == nil {
 		return
@@ -142,7 +149,7 @@ func (p *Commands) showWait(ro *fleetv1.Rollout) {
 		p.suggest("Start it outside its maintenance windows, which requires the ClusterRole "+emergency+":", bypass("calendar"))
 	case w.Reason == policy.ReasonAwaitingApproval:
 		p.suggest("Approve it with:", fmt.Sprintf(`%s approve %s -n %s --reason="…"`, p.Program, ro.Name, p.Namespace))
-	default:
-		p.suggestLifting(ro)
+	case w.Reason == policy.ReasonPaused:
+		p.suggestUnpausing(ro.Spec.Policy.Name)
 	}
 }

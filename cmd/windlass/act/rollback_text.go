@@ -17,7 +17,7 @@ import (
 )
 
 // describeRollback prints what a rollback changes in its cluster.
-func (p *Commands) describeRollback(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback) {
+func (p rollbackCommand) describeRollback(state *hubstate.State, wc *fleetv1.WorkloadCluster, undo *fleetv1.RolloutRollback) {
 	undone := observe.ByName(state.UpgradesOf(wc.Namespace, wc.Path()))[undo.Upgrade]
 	if undone == nil {
 		return
@@ -52,7 +52,7 @@ func (p *Commands) describeRollback(state *hubstate.State, wc *fleetv1.WorkloadC
 }
 
 // describeOthers prints whether the other clusters of a rollout still get the release that one is rolled back from.
-func (p *Commands) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.ClusterUpgrade) {
+func (p rollbackCommand) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.ClusterUpgrade) {
 	if ro == nil || ro.Status.EndedAt != nil || ro.Status.Total < 2 {
 		return
 	}
@@ -67,7 +67,7 @@ func (p *Commands) describeOthers(ro *fleetv1.Rollout, undone *fleetv1.ClusterUp
 }
 
 // describeNodeGroups lists all node groups of a cluster, with the version that each returns to or keeps.
-func (p *Commands) describeNodeGroups(wc *fleetv1.WorkloadCluster, groups []fleetv1.RollbackNodeGroup) {
+func (p rollbackCommand) describeNodeGroups(wc *fleetv1.WorkloadCluster, groups []fleetv1.RollbackNodeGroup) {
 	for _, o := range observe.OwnersOf(wc, policy.ControlPlaneFirst) {
 		i := slices.IndexFunc(groups, func(g fleetv1.RollbackNodeGroup) bool { return g.Kind == o.Kind && g.Name == o.Name })
 		if i < 0 {

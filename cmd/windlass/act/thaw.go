@@ -27,6 +27,7 @@ func (p *Commands) Thaw(ctx context.Context, name string) error {
 		if err != nil {
 			return err
 		}
+		p.suggestContinuing(ctx, thaw, name)
 		return fmt.Errorf("there is no Freeze %q in namespace %q%s", name, p.Namespace, listKnownNames(name, known))
 	}
 	if err != nil {

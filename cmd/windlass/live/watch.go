@@ -108,8 +108,10 @@ func checkReadable(ctx context.Context, hub client.Reader, o Options) error {
 // *EndedError.
 func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 	var view screen = lines{out: format.Escaped{Writer: o.Out}}
+	changes := report.Milestones
 	if o.Terminal {
 		view = newBars(o.Out)
+		changes = report.Changes
 	}
 	defer view.close()
 	var last report.Report
@@ -121,7 +123,7 @@ func follow(ctx context.Context, s *Source, o Options) (report.Report, error) {
 		if err != nil {
 			return last, fmt.Errorf("the policy was deleted: %w", err)
 		}
-		for _, c := range report.Changes(last, r) {
+		for _, c := range changes(last, r) {
 			if err := view.line(c); err != nil {
 				return last, err
 			}

@@ -170,7 +170,6 @@ func TestAWatchPrintsEachChangeAndEndsWithTheReport(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"02:30:00Z  policy k8s-1-33: Ready",
 		"02:30:00Z  rollout k8s-1-33-7xk2p: Progressing, 0 of 1 cluster done, 1 in",
 		"           progress",
 		"02:30:00Z  wave canaries of k8s-1-33-7xk2p: Progressing, 0 of 1 cluster done, 1",

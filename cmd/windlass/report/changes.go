@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
@@ -53,47 +55,87 @@ func Changes(before, after Report) []Change {
 	return list
 }
 
+// Milestones is Changes for a log: it omits the progress of machines and counts, and at the start whatever is ready.
+func Milestones(before, after Report) []Change {
+	old := map[string]string{}
+	for _, c := range lines(before) {
+		old[c.id] = c.state
+	}
+	var list []Change
+	for _, c := range lines(after) {
+		state, known := old[c.id]
+		isQuietStart := !known && c.isQuiet
+		if state != c.state && !isQuietStart {
+			list = append(list, c.Change)
+		}
+	}
+	return list
+}
+
 // line is the state of one subject. Equal lines in two reports mean that nothing changed.
 type line struct {
 	Change
 	id         string
 	uneventful bool
+	// state has only the phase and the reason. isQuiet means that a log need not start with it.
+	state   string
+	isQuiet bool
+}
+
+// stateOf returns line.state.
+func stateOf(phase string, why *Why) string {
+	if why == nil {
+		return phase
+	}
+	return fmt.Sprint(phase, " ", why.Reason, " ", why.requiresAction())
+}
+
+// state is the same while machines are upgraded, checked and verified, unless one is retried or action is required.
+func (c Cluster) state() string {
+	switch {
+	case c.isQueued():
+		return "queued"
+	case c.running() && !c.Why.requiresAction():
+		return fmt.Sprint("running ", max(1, c.Attempts))
+	}
+	return stateOf(c.Phase, c.Why.own())
 }
 
 func lines(r Report) []line {
 	var list []line
-	put := func(id string, c Change, uneventful bool) {
+	put := func(id string, c Change, uneventful bool, state string) {
 		c.Time = r.Time.Time
-		list = append(list, line{Change: c, id: id, uneventful: uneventful})
+		isIdle := c.Phase == readyWord(string(metav1.ConditionTrue)) || c.Phase == string(fleetv1.WaveWaiting) || c.Phase == string(fleetv1.WaveEmpty)
+		list = append(list, line{Change: c, id: id, uneventful: uneventful, state: state, isQuiet: uneventful || isIdle})
 	}
 	if problem := r.Hub.Problem(); problem != "" {
-		put("hub", Change{Subject: "hub", Phase: "NotRunning", Why: problem}, false)
+		put("hub", Change{Subject: "hub", Phase: "NotRunning", Why: problem}, false, "NotRunning")
 	} else {
-		put("hub", Change{Subject: "hub", Phase: "Running"}, true)
+		put("hub", Change{Subject: "hub", Phase: "Running"}, true, "Running")
 	}
 	for _, mc := range r.ManagementClusters {
 		name := r.name(mc.Namespace, mc.Name)
-		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.line()}, false)
+		put("mc/"+name, Change{Subject: "management cluster " + name, Phase: readyWord(mc.Ready), Why: mc.Why.line()}, false, stateOf(mc.Ready, mc.Why))
 	}
 	for _, p := range r.Policies {
 		name := r.name(p.Namespace, p.Name)
-		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: p.Why.line()}, false)
+		put("policy/"+name, Change{Subject: "policy " + name, Phase: readyWord(p.Ready), Why: p.Why.line()}, false, stateOf(p.Ready, p.Why))
 	}
 	for _, ro := range r.Rollouts {
 		name := r.name(ro.Namespace, ro.Name)
 		put("rollout/"+name, Change{
 			Subject: "rollout " + name, Phase: ro.Phase,
 			Why: join(ro.Upgrades.String(), ro.Why.after(ro.Phase)),
-		}, false)
+		}, false, fmt.Sprint(ro.Phase, " ", ro.Why.requiresAction()))
 		for _, w := range ro.Waves {
 			put("wave/"+name+"/"+w.Name, Change{
 				Subject: "wave " + w.Name + " of " + name, Phase: w.Phase,
 				Why: join(w.upgrades().String(), w.Why.own().line()),
-			}, false)
+			}, false, w.state())
 			for _, c := range w.Clusters {
 				put("cluster/"+name+"/"+c.Name, Change{
 					Subject: r.name(c.Namespace, c.Name), Phase: c.Phase, Why: c.line(),
-				}, c.uneventful())
+				}, c.uneventful(), c.state())
 			}
 		}
 	}
@@ -185,4 +227,12 @@ func (r Ratio) String() string { return fmt.Sprintf("%d/%d", r.Done, r.Total) }
 
 func join(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ")
+}
+
+// state omits the waits for a slot, which come and go with each cluster.
+func (w Wave) state() string {
+	if why := w.Why.own(); why != nil && w.Active == 0 && why.Reason != policy.ReasonWaitingForWave {
+		return stateOf(w.Phase, why)
+	}
+	return w.Phase
 }

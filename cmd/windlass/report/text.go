@@ -111,6 +111,9 @@ func (p *page) head() {
 
 func (p *page) totals() string {
 	t := p.Totals
+	if t[status.FigureClusters] == 0 {
+		return "0 clusters"
+	}
 	health := "all healthy"
 	switch {
 	case p.Hub.Problem() != "":

@@ -226,7 +226,7 @@ func (c canary) status(ctx context.Context) (string, error) {
 // expectCalmStatus requires that windlass status shows some text, and no required action but for the agent, which this suite does not run.
 func (c canary) expectCalmStatus(ctx context.Context, text string) {
 	GinkgoHelper()
-	calm := Or(HavePrefix("No action required"), And(HavePrefix("1 action required"), ContainSubstring("EngineAbsent, action required")))
+	calm := Or(ContainSubstring("No action required."), And(MatchRegexp(`\b1 action required\.`), ContainSubstring("EngineAbsent, action required")))
 	Eventually(ctx, c.status).WithPolling(5 * time.Second).WithTimeout(2 * time.Minute).Should(And(calm, ContainSubstring(text)))
 }
 

@@ -105,7 +105,8 @@ func actionCommand(o *options, verb fleetv1.Verb, reason string, command cobra.C
 	about := ""
 	command.Use, command.Args = name+" <rollout or policy>", oneRollout
 	if act.AboutClusters(verb) {
-		command.Use, command.Args, about = command.Use+" <cluster>…", rolloutAndMoreArgs, " eu-1"
+		command.Use, command.Args, about = name+" [rollout or policy] <cluster>…", rolloutAndMoreArgs, " eu-1"
+		command.Long += "\nThe rollout can be omitted if only one has yet to upgrade the first cluster."
 	}
 	command.Example = fmt.Sprintf("  windlass %s production%s --reason %q", name, about, reason)
 	command.ValidArgsFunction = o.completePolicies

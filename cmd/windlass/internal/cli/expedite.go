@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -16,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/expedite"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
@@ -51,7 +51,9 @@ func expediteCommand(o *options) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		r.Versions = strings.Split(strings.Join(args, ","), ",")
+		if r.Versions, err = typed.Versions("the release", args...); err != nil {
+			return err
+		}
 		r.Until = cmp.Or(until, p.Now.Add(defaultDuration))
 		return p.Expedite(ctx, r, func() (*files.Objects, error) {
 			return o.inventoryWith(ctx, command.ErrOrStderr(), p.Namespace, r.HubNamespace, hubstate.Rollouts)

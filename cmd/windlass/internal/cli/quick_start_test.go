@@ -197,7 +197,7 @@ func TestTheGuideToNodeImagesWorks(t *testing.T) {
 	show("draft", "$ windlass policy new --follow > policy.yaml\n"+q.printed(`(?s)^(.*?)# Clusters by`))
 	show("policy", q.printed(`(?s)(  target:.*?)    # Whether`)+q.printed(`(?s)(  clusters:.*?)  canaries:`))
 	q.apply()
-	q.windlass("explain eu-1")
+	q.windlass("explain eu-1 --all")
 	show("publish", strings.Replace(q.publish("eu-1", image), " --value", " \\\n    --value", 1))
 	show("status", "$ windlass status\n"+q.windlass("status"))
 	q.awaitRollout()

@@ -6,6 +6,8 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -77,6 +79,9 @@ func (r *reportOptions) printPeriod(c *cobra.Command) error {
 	request, err := r.Parse(r.Now())
 	if err != nil {
 		return fmt.Errorf("--%w", err)
+	}
+	if d, err := time.ParseDuration(r.Since); err == nil && d < time.Hour && strings.HasSuffix(r.Since, "m") {
+		warn(c.ErrOrStderr(), []string{fmt.Sprintf("--since %s means minutes; for as many months, write %dd", r.Since, 30*int(d.Minutes()))})
 	}
 	hub, namespace, err := r.oneNamespace(c)
 	if err != nil {

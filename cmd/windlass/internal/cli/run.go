@@ -71,6 +71,11 @@ func (w Dependencies) Run(ctx context.Context, args []string, out, errs io.Write
 	ctrl.SetLogger(logr.Discard())
 	command := root(filepath.Base(args[0]), w)
 	command.SetArgs(args[1:])
+	selectHub := command.PersistentPreRun
+	command.PersistentPreRun = func(c *cobra.Command, positional []string) {
+		selectHub(c, positional)
+		warn(c.ErrOrStderr(), repeatedFlags(c, args[1:]))
+	}
 	out, errs = format.Escaped{Writer: out}, format.Escaped{Writer: errs}
 	command.SetOut(out)
 	command.SetErr(errs)
@@ -123,12 +128,11 @@ func root(name string, w Dependencies) *cobra.Command {
 		append(actionCommands(o), expediteCommand(o), rollbackCommand(o), approveCommand(o), rejectCommand(o), freezeCommand(o), thawCommand(o))...)
 	addGroup(command, "setup", "Setup Commands:",
 		initCommand(o), migrateCommand(o), doctorCommand(o), registerCommand(o), unregisterCommand(o), uninstallCommand(o), cleanupCommand(o))
-	addGroup(command, "other", "Other Commands:", versionCommand())
+	addGroup(command, "other", "Other Commands:", versionCommand(), optionsCommand())
 	command.AddCommand(foreignVerbs()...)
 	command.SetHelpCommandGroupID("other")
 	command.SetCompletionCommandGroupID("other")
-	command.SetUsageTemplate(strings.Replace(command.UsageTemplate(), "{{.InheritedFlags.FlagUsages | trimTrailingWhitespaces}}",
-		`  Run "{{.Root.CommandPath}} --help" for the flags that select the hub and the namespace.`, 1))
+	command.SetUsageTemplate(withCommonFlags(command.UsageTemplate(), flags))
 	command.InitDefaultHelpCmd()
 	if help, _, err := command.Find([]string{"help"}); err == nil {
 		help.Args = helpTopicArgs

@@ -204,7 +204,7 @@ func TestExitCodesDistinguishErrorsFromFindings(t *testing.T) {
 		"no hub behind the address":          {[]string{"status", "--server=http://127.0.0.1:1"}, exitError, "--context"},
 		"a context that does not exist":      {[]string{"status", "--context=nowhere"}, exitError, "nowhere"},
 		"an act without a reason":            {[]string{"retry", "k8s-1-33", "eu-1"}, exitError, `--reason is required, for example --reason "disk replaced"`},
-		"an act on nothing":                  {[]string{"skip"}, exitError, "specify a rollout or policy: windlass skip <rollout or policy> <cluster>…"},
+		"an act on nothing":                  {[]string{"skip"}, exitError, "specify a rollout or policy: windlass skip [rollout or policy] <cluster>…"},
 		"a cluster for a whole rollout":      {[]string{"cancel", "k8s-1-33", "eu-1"}, exitError, "cancel applies to a whole rollout"},
 		"an act everywhere":                  {[]string{"cancel", "k8s-1-33", "-A", "--reason=x"}, exitError, "use --namespace instead of --all-namespaces"},
 		"two ends":                           {[]string{"freeze", "--all", "--reason=x", "--for=1h", "--until=2036-01-01"}, exitError, "--until and --for are mutually exclusive"},

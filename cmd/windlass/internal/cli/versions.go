@@ -21,6 +21,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	"github.com/windlass-dev/windlass/config"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
@@ -68,9 +69,11 @@ func (v *versionsOptions) run(c *cobra.Command) error {
 	if len(v.contexts) == 0 && (len(v.namespaces) > 0 || v.kubeconfig != "") {
 		return errors.New("--namespaces and --member-kubeconfig require --member-context")
 	}
-	if err := checkBelow(v.below); err != nil {
+	below, err := typed.Versions("--below", v.below...)
+	if err != nil {
 		return err
 	}
+	v.below = below
 	objects, err := files.Read(c.InOrStdin(), v.paths...)
 	if warn(c.ErrOrStderr(), objects.Notes); err != nil {
 		return err

@@ -5,7 +5,6 @@ package cli
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 	"strconv"
@@ -19,15 +18,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/version"
 )
-
-func checkBelow(limits []string) error {
-	for _, limit := range limits {
-		if _, err := version.Parse(limit); err != nil {
-			return fmt.Errorf("--below %q is not a Kubernetes version; write, for example, v1.35.9 or v1.36", limit)
-		}
-	}
-	return nil
-}
 
 // mayBeBelow compares a kubelet with the limit of its minor version, or else with the highest one. An unknown version may be below any.
 func mayBeBelow(kubelet string, limits []string) bool {

@@ -30,14 +30,13 @@ type Request struct {
 	HubNamespace string
 }
 
-// Check validates the request, and adds the v that a version may lack.
+// Check validates the request.
 func (r *Request) Check(now time.Time) error {
-	for i, v := range r.Versions {
-		if _, err := version.Parse(v); err != nil || version.OnlyMinor(v) {
+	for _, v := range r.Versions {
+		if version.OnlyMinor(v) {
 			return fmt.Errorf("%q is not a patch release; write, for example, v1.36.5", v)
 		}
-		r.Versions[i] = "v" + strings.TrimPrefix(v, "v")
-		if other := r.versionFor(v); other != r.Versions[i] {
+		if other := r.versionFor(v); other != v {
 			return fmt.Errorf("%s and %s have the same minor version; name only the one to install", other, v)
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/draft"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/typed"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
@@ -88,10 +89,11 @@ func Draft(r Request, all *files.Objects) (draft.Result, error) {
 }
 
 func newDrafter(r Request, all *files.Objects) (*drafter, error) {
-	if _, err := version.Parse(r.Version); err != nil {
-		return nil, fmt.Errorf("--minor %q must be a Kubernetes version, for example v1.36 or v1.36.5", r.Version)
+	target, err := typed.Version("--minor", r.Version)
+	if err != nil {
+		return nil, err
 	}
-	r.Version = "v" + strings.TrimPrefix(r.Version, "v")
+	r.Version = target
 	d := &drafter{Request: r, objects: all, namespace: namespaceOf(all)}
 	d.namespace.Catalogs = nil
 	for _, c := range all.Catalogs { // One in a file has no status.

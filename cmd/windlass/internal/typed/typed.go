@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package typed reads Kubernetes versions as people type them on the command line, so that all commands accept the same forms.
+package typed
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// Versions splits values at commas, semicolons and spaces, and adds the v that a version may lack. Without the split, all that follows
+// the first version would count as its build. what names the values in an error, such as "--below".
+func Versions(what string, values ...string) (all []string, err error) {
+	for _, value := range values {
+		words := strings.FieldsFunc(value, func(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) })
+		if len(words) == 0 {
+			words = []string{value}
+		}
+		for _, word := range words {
+			if _, err := version.Parse(word); err != nil {
+				return nil, fmt.Errorf("%s %q is not a Kubernetes version; write, for example, v1.35.9 or v1.36", what, word)
+			}
+			all = append(all, "v"+strings.TrimPrefix(word, "v"))
+		}
+	}
+	return all, nil
+}
+
+// Version is Versions for a value that takes only one.
+func Version(what, value string) (string, error) {
+	all, err := Versions(what, value)
+	if err != nil {
+		return "", err
+	}
+	if len(all) > 1 {
+		return "", fmt.Errorf("%s %q has %d versions; name one, for example %s", what, value, len(all), all[0])
+	}
+	return all[0], nil
+}
