@@ -34,13 +34,15 @@ func skippedWindows(a advisor, ro *fleetv1.Rollout) []Item {
 	}
 	s := a.rolloutSubject(ro)
 	item := s.item(policy.ReasonWindowTooShort, fmt.Sprintf("rollout %s lets usable windows pass for %s", s.label(), text.Count(len(causes), "cluster")), causes...)
-	item.Steps = s.offer(s.offer(nil, allowSeveralWindows), lengthenWindows)
+	item.Steps = s.offer(s.offer(nil, lengthenWindows), allowSeveralWindows)
 	return []Item{item}
 }
 
 func allowSeveralWindows(s subject) []Step {
-	return kubectl("let an upgrade take several windows", "patch", []string{"rolloutpolicy", s.policyName},
-		"--type=merge", "-p", `{"spec":{"upgrade":{"finishInWindow":false}}}`)
+	return slices.Concat(
+		kubectl("let an upgrade take several windows", "patch", []string{"rolloutpolicy", s.policyName},
+			"--type=merge", "-p", `{"spec":{"upgrade":{"finishInWindow":false}}}`),
+		applyEditToRollout(s))
 }
 
 func lengthenWindows(subject) []Step {

@@ -169,8 +169,12 @@ func allowInNextRollout(field string) remedy {
 		}
 		return slices.Concat(
 			kubectl("to accept that, set upgrade."+field+": Allow in the policy", "edit", []string{"rolloutpolicy", s.policyName}),
-			act("That applies only to a new rollout, so cancel this one, and then repeat the command with restart in place of cancel", "cancel")(s))
+			applyEditToRollout(s))
 	}
+}
+
+func applyEditToRollout(s subject) []Step {
+	return act("That applies only to a new rollout, so cancel this one, and then repeat the command with restart in place of cancel", "cancel")(s)
 }
 
 func plan(s subject) []Step {

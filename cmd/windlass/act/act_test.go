@@ -33,7 +33,7 @@ var actionCases = map[string]struct {
 	}},
 	"upgrade-now-yaml": {act.Options{Output: "yaml", DryRun: "server"}, func(t *testing.T, p *act.Commands) error {
 		return p.Do(t.Context(), act.Action{
-			Verb: fleetv1.VerbUpgradeNow, Rollout: "k8s-1-33-bd968", Clusters: []string{"eu-1"}, Until: now.Add(4 * time.Hour),
+			Verb: fleetv1.VerbUpgradeNow, Rollout: "k8s-1-33-bd968", Clusters: []string{"mgmt-a/shop/eu-3"}, Until: now.Add(4 * time.Hour),
 			Bypass: []string{"calendar", "Freeze"},
 		})
 	}},

@@ -64,7 +64,8 @@ func (p *page) release() {
 	health := map[status.Health]string{
 		status.Healthy: "is healthy", status.Unhealthy: "is unhealthy", status.Broken: "is broken", status.HealthUnknown: "its health is unknown",
 	}[own.Health]
-	sentences := []string{p.Path + " runs " + cmp.Or(strings.Join(p.Kubelets, " and "), "an unknown version") + ", and " + health + "."}
+	versions := strings.Replace(cmp.Or(strings.Join(p.Kubelets, " and "), "unknown"), "unknown", "an unknown version", 1)
+	sentences := []string{p.Path + " runs " + versions + ", and " + health + "."}
 	if blocked := own.Release.Blocked; blocked != "" {
 		sentences = append(sentences, "Its release "+format.Line(blocked)+" is blocked.")
 	}

@@ -145,7 +145,11 @@ func FreezesUnread(namespace string) string { return hubstate.FreezesUnread(name
 // pendingReleases says why the policies of a cluster have not started its next releases.
 func pendingReleases(own *status.Cluster) (lines []string) {
 	for _, r := range own.Progress.Pending {
-		lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", r.Policy.Name, r.Next, r.Reason, r.Message))
+		next := r.Next
+		if own.Release.Compared != nil && own.Release.Compared.Version == next && strings.HasPrefix(own.Release.Wants, next+" ") {
+			next = own.Release.Wants // Only its image or revision is new.
+		}
+		lines = append(lines, fmt.Sprintf("Policy %s has not started %s. %s: %s", r.Policy.Name, next, r.Reason, r.Message))
 	}
 	return lines
 }

@@ -12,10 +12,12 @@ import (
 )
 
 // withCommonFlags returns a usage template that shows only the common connection flags, as kubectl does. All of them work.
-func withCommonFlags(template string, global *pflag.FlagSet) string {
+func withCommonFlags(root *cobra.Command) string {
+	root.InitDefaultHelpFlag()
+	root.InitDefaultVersionFlag()
 	common := pflag.NewFlagSet("", pflag.ContinueOnError)
-	for _, name := range []string{"all-namespaces", "context", "kubeconfig", "namespace"} {
-		common.AddFlag(global.Lookup(name))
+	for _, name := range []string{"all-namespaces", "context", "help", "kubeconfig", "namespace", "version"} {
+		common.AddFlag(root.Flag(name))
 	}
 	const (
 		local = "{{.LocalFlags.FlagUsages | trimTrailingWhitespaces}}"
@@ -24,7 +26,7 @@ func withCommonFlags(template string, global *pflag.FlagSet) string {
 	return strings.NewReplacer(
 		local, "{{if .HasParent}}"+local+"{{else}}"+common.FlagUsages()+"\n"+more+"{{end}}",
 		"{{.InheritedFlags.FlagUsages | trimTrailingWhitespaces}}", more,
-	).Replace(template)
+	).Replace(root.UsageTemplate())
 }
 
 func optionsCommand() *cobra.Command {

@@ -60,14 +60,14 @@ func TestADraftNamesEachDeclarerAndOmitsAToolThatKeepsApplying(t *testing.T) {
 		s.windlass(command)
 	}
 	golden.Equal(t, "testdata/declarers.txt", s.transcript.String())
-	s.expect("explain by-helm", "is Succeeded", "declared by Helm")
+	s.expect("explain by-helm --all", "is Succeeded", "declared by Helm")
 	s.expect("status -o json", `"omitted": 1`)
 	s.expect("doctor", "1 cluster, Omitted", "!NoPolicy", "!keeps applying its version, and")
 
 	s.env.AddRepository()
 	s.env.Run(time.Minute)
 	s.expect("status", "!Omitted", "!Not selected")
-	s.expect("explain argo", "!omits it", "declared by ClusterRepository")
+	s.expect("explain argo --all", "!omits it", "declared by ClusterRepository")
 }
 
 func TestPlanSaysWhetherTheGuardIsRegistered(t *testing.T) {
@@ -149,11 +149,11 @@ func TestCatalogAddCountsAClusterThatOnlyItsRepositorySelects(t *testing.T) {
 func TestExplainHasThePresentValuesWithoutARecordOfAnUpgrade(t *testing.T) {
 	s := &gitSession{session: sessionWithClusters(t, virtual.Cluster{Name: "eu", Kind: virtual.Kamaji, ControlPlane: 1, Pools: []int{1}})}
 	s.env.Run(time.Minute)
-	s.expect("explain eu", "# KamajiControlPlane eu-cp version: v1.33.4 # MachineDeployment eu-md version: v1.33.4 infrastructureRef.name:")
+	s.expect("explain eu --all", "# KamajiControlPlane eu-cp version: v1.33.4 # MachineDeployment eu-md version: v1.33.4 infrastructureRef.name:")
 	s.write("eu.yaml", "{kind: KamajiControlPlane, metadata: {name: eu-cp}, spec: {version: v1.33.1}} # Shop")
 	s.expect("explain eu --manifest ./eu.yaml", "{version: v1.33.4}} # Shop", "MachineDeployment eu-md is not in this file")
 	s.addPolicy("prod", replaceTarget, "clusters: {all: true}", oneWave)
 	s.env.Run(time.Minute)
-	s.expect("explain eu", "still changing these values")
+	s.expect("explain eu --all", "still changing these values")
 	s.expect("explain eu --manifest ./eu.yaml", "is being upgraded", "!# Shop")
 }

@@ -69,7 +69,8 @@ func randomWaves(random *rand.Rand, others []string) string {
 	for i := 0; len(others) > 1 && i < 2; i++ {
 		size := 1 + random.IntN(len(others)-1)
 		paths := "mgmt/shop/" + strings.Join(others[:size], ", mgmt/shop/")
-		waves = append(waves, fmt.Sprintf("{name: w%d, names: [%s], soakDuration: %dm}", i, paths, 10*random.IntN(3)))
+		soak := []string{"", ", soakDuration: 10m", ", soakDuration: 20m"}[random.IntN(3)]
+		waves = append(waves, fmt.Sprintf("{name: w%d, names: [%s]%s}", i, paths, soak))
 		others = others[size:]
 	}
 	return "clusters: {all: true}, canaries: {names: [mgmt/shop/a], soakDuration: 20m}, waves: [" + strings.Join(append(waves, "{name: rest, rest: true}"), ", ") + "]"
@@ -131,10 +132,13 @@ func TestFinishInWindowReportsThatItSkipsUsableWindows(t *testing.T) {
 	v.publish("v1.33.5")
 	v.env.Run(10 * time.Minute)
 	v.says("plan prod", "it skips all shorter windows until Thu 2027-04-01")
-	step := v.expect(0, "WindowTooShort: patch edit")["patch"]
+	step := v.expect(0, "WindowTooShort: edit patch cancel")["patch"]
 	if err := v.env.Operator().Patch(t.Context(), virtual.List[*fleetv1.RolloutPolicy](v.env)[0], mergePatchOf(step)); err != nil {
 		t.Fatal(err)
 	}
+	v.windlass("cancel prod --reason=edited")
+	v.env.Run(time.Minute)
+	v.windlass("restart prod --reason=edited")
 	v.expect(20 * time.Hour)
 	if v.runs(virtual.InitialVersion, "a") {
 		t.Errorf("the printed edit has not started the cluster:\n%s", v.windlass("status"))

@@ -158,7 +158,7 @@ func TestAnImageThatIsEditedByHandIsUnknown(t *testing.T) {
 	s.env.Owner(mgmt, "eu-3").Commit("image", "ami-own")
 	s.env.Run(time.Hour)
 	s.expect("versions", "v1.36.7 2 ami-0b7", "v1.36.7 1 unknown")
-	s.expect("explain eu-3", "It is behind")
+	s.expect("explain eu-3", "It lacks the target of policy production")
 }
 
 func TestRepositoryContentCannotForgeOutput(t *testing.T) {

@@ -223,7 +223,7 @@ func TestExplainDoesNotSayThatAHalfUpgradedClusterHasNotStarted(t *testing.T) {
 	if out := s.windlass("explain eu-1"); !strings.Contains(out, "eu-1 has an unfinished upgrade, and waits in wave canaries") {
 		t.Errorf("the output does not mention the upgrade that has failed:\n%s", out)
 	}
-	if out := s.windlass("explain eu-2"); !strings.Contains(out, "eu-2 has not started") {
+	if out := s.windlass("explain eu-2"); !strings.Contains(out, "eu-2 waits in wave rest") {
 		t.Errorf("the output does not say that the cluster is unchanged:\n%s", out)
 	}
 }

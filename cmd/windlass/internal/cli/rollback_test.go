@@ -291,7 +291,7 @@ func TestAClusterThatItsOwnerHasSetBackIsNotShownAsBroken(t *testing.T) {
 	s := patchSession(t, false, virtual.Image{NeverBoots: true}, "recovery: Automatic")
 	revert := s.env.Owner(mgmt, "eu-1").SaveManifest()
 	s.env.Run(2 * time.Hour)
-	if out := s.quietly("status"); strings.Contains(out, "set it back") || !strings.Contains(out, "1 unhealthy") {
+	if out := s.quietly("status"); strings.Contains(out, "set it back") || !strings.Contains(out, "1 broken") {
 		t.Fatalf("before the repair:\n%s", out)
 	}
 	if err := revert(); err != nil {

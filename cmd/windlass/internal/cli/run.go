@@ -132,7 +132,7 @@ func root(name string, w Dependencies) *cobra.Command {
 	command.AddCommand(foreignVerbs()...)
 	command.SetHelpCommandGroupID("other")
 	command.SetCompletionCommandGroupID("other")
-	command.SetUsageTemplate(withCommonFlags(command.UsageTemplate(), flags))
+	command.SetUsageTemplate(withCommonFlags(command))
 	command.InitDefaultHelpCmd()
 	if help, _, err := command.Find([]string{"help"}); err == nil {
 		help.Args = helpTopicArgs

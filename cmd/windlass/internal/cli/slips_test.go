@@ -79,11 +79,12 @@ func TestTypedValuesAreNotDroppedSilently(t *testing.T) {
 func TestAManifestKeepsItsBytes(t *testing.T) {
 	v := newViews(t, "a")
 	v.addPolicy("prod", followsReleases, "clusters: {all: true}", oneWave)
-	original := strings.ReplaceAll(v.env.Manifest(mgmt), "\n", "\r\n")
+	const original = "# Shop\r\nkind: KubeadmControlPlane\r\nmetadata: {name: a-cp}\r\nspec:\r\n  version: v1.33.4\r\n  machineTemplate:\r\n" +
+		"    spec:\r\n      infrastructureRef: {name: initial}\r\n"
 	v.publish("v1.33.5")
 	v.env.Run(time.Hour)
 	v.write("crlf.yaml", original)
-	if diff := cmp.Diff(strings.ReplaceAll(original, "version: v1.33.4", "version: v1.33.5"), v.windlass("explain a --manifest ./crlf.yaml")); diff != "" {
+	if diff := cmp.Diff(strings.ReplaceAll(original, "v1.33.4", "v1.33.5"), v.windlass("explain a --manifest ./crlf.yaml")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	v.write("list.yaml", "kind: List\nitems: [{kind: KubeadmControlPlane, metadata: {name: a-cp}}]\n")
