@@ -98,11 +98,8 @@ func (s *State) Block(t Target) string {
 	if t.Revisions != nil { // Each cluster is compared with the channel, unless it is refreshed by revision.
 		return ""
 	}
-	if s.follows() && s.Catalog.FromStore { // The rollout waits with ChannelMoved, and the next release supersedes it.
-		return ""
-	}
 	for _, v := range s.inChannel(MinorNumber(t.Version)) {
-		if why := s.Catalog.Block(v.Version); why != "" {
+		if why := s.Catalog.Block(v.Version); why != "" && !s.waitsBecauseOf(v.Version, t) {
 			return why + ", which the channel now installs"
 		}
 	}

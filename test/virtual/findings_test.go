@@ -41,7 +41,7 @@ func TestAPatchThatBreaksAllClustersLateIsOneAction(t *testing.T) {
 		f.offer(newVersion, "a")
 		f.RunUntil(2*time.Hour, func() bool { return f.got["eu1 a"] })
 		f.wantBuilds(3*time.Hour, "a", "a", "a")
-		f.wantStatus("^No action required", "!broken", "!left unfinished")
+		f.wantStatus("No action required", "!broken", "!left unfinished")
 	})
 }
 
@@ -65,7 +65,7 @@ func TestALateFaultOfAnotherClusterIsOnlyReported(t *testing.T) {
 		f.OnChange = func(_, _ client.Object) {}
 		f.down["eu2"] = false
 		f.Run(11 * time.Minute)
-		f.wantStatus("^No action required", "!broken")
+		f.wantStatus("No action required", "!broken")
 	})
 }
 
@@ -76,7 +76,7 @@ func TestAHalfUpgradedClusterIsRolledBackIfItsImageFailsElsewhere(t *testing.T) 
 		f.wantBuilds(leakTime+30*time.Minute, "leaks", "initial+leaks")
 		f.wantStatus("^2 clusters are broken: .*\\. No action required", "2 broken")
 		f.wantBuilds(3*time.Hour, initial, initial)
-		f.wantStatus("^No action required", "!broken", "!a user")
+		f.wantStatus("No action required", "!broken", "!a user")
 	})
 }
 
@@ -87,7 +87,7 @@ func TestNoStepInstallsABlockedImageWithoutAWarning(t *testing.T) {
 		f.blockImage("a")
 		f.request("cancel", fleetv1.VerbCancel)
 		f.Run(20 * time.Minute)
-		f.wantStatus("^1 action required", "windlass catalog add .* which is blocked: windlass cleanup")
+		f.wantStatus(`(^|\. )1 action required`, "windlass catalog add .* which is blocked: windlass cleanup")
 	})
 }
 
@@ -128,7 +128,7 @@ func TestAClusterDoesNotRepeatAnImageThatGotNoInstance(t *testing.T) {
 		f.rebuild("missing")
 		f.awaitRollback(fleetv1.RolloutSucceeded)
 		f.wantNoMachine(2 * time.Hour)
-		f.wantStatus("^No action required", "!being rolled back", "!Automatic recovery")
+		f.wantStatus("No action required", "!being rolled back", "!Automatic recovery")
 		f.restoreHub()
 		f.wantNoMachine(time.Hour)
 		f.rebuild("a")
@@ -148,7 +148,7 @@ func TestAnImageThatAnotherPolicyHasRolledBackInTheCanaryGoesNoFurther(t *testin
 		f.Delete(f.policy(policyName))
 		f.rebuild("a")
 		f.wantBuilds(3*time.Hour, "a", "a")
-		f.wantStatus("^No action required")
+		f.wantStatus("No action required")
 	})
 }
 
@@ -161,7 +161,7 @@ func TestARenamedPolicyDoesNotInstallARolledBackImage(t *testing.T) {
 		f.wantNoMachine(3 * time.Hour)
 		f.rebuild("a")
 		f.wantBuilds(2*time.Hour, "a", "a")
-		f.wantStatus("^No action required")
+		f.wantStatus("No action required")
 	})
 }
 
@@ -209,7 +209,7 @@ func TestAFaultAfterThreeDaysIsNotBlamedOnTheUpgrade(t *testing.T) {
 		f.StartHub()
 		f.down["eu1"] = true
 		f.Run(3 * time.Hour)
-		f.wantStatus("^1 action required", "4 days after its upgrade, which need not be the cause", "!has broken after", "!windlass (rollback|catalog)")
+		f.wantStatus(`(^|\. )1 action required`, "4 days after its upgrade, which need not be the cause", "!has broken after", "!windlass (rollback|catalog)")
 		f.wantRecorded("eu1")
 	})
 }
@@ -222,7 +222,7 @@ func TestAWrongKubeletIsNoSetback(t *testing.T) {
 		f.AddImage(mgmt, "wrong", virtual.Image{Kubelet: "v1.33.5"})
 		f.offer(newVersion, "wrong")
 		f.Run(2 * time.Hour)
-		f.wantStatus("^1 action required", "!has set it back")
+		f.wantStatus(`(^|\. )1 action required`, "!has set it back")
 	})
 }
 
@@ -231,16 +231,16 @@ func TestABadImageIsOneActionUntilItsCorrectionRuns(t *testing.T) {
 		f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = minutes(60) })
 		f.offer(newVersion, "bad")
 		f.Run(3 * time.Hour)
-		f.wantStatus("^1 action required")
+		f.wantStatus(`(^|\. )1 action required`)
 		if first := f.wantAdvice("")[0].Steps[0]; first.Verb != "catalog add" {
 			f.t.Errorf("the first step is %s", first.Command("", ""))
 		}
 		f.offer(newVersion, "a")
 		f.RunUntil(time.Hour, func() bool { return f.got["eu1 a"] })
 		f.Run(time.Minute)
-		f.wantStatus("^No action required")
+		f.wantStatus("No action required")
 		f.wantBuilds(2*time.Hour, "a", "a")
-		f.wantStatus("^No action required", "!left unfinished")
+		f.wantStatus("No action required", "!left unfinished")
 	})
 }
 
@@ -250,7 +250,7 @@ func TestStatusPromisesASkippedClusterNoUpgrade(t *testing.T) {
 		f.await(3*time.Hour, "eu1", "^Succeeded")
 		f.request("skip", fleetv1.VerbSkip, "eu2")
 		f.wantBuilds(3*time.Hour, "a", initial)
-		f.wantStatus("^No action required", "!an hour after", "eu2 .*skipped.* next release")
+		f.wantStatus("No action required", "!an hour after", "eu2 .*skipped.* next release")
 	})
 }
 
@@ -272,7 +272,7 @@ func TestCancellingAFailedRollbackLeavesAWayOut(t *testing.T) {
 	f.Run(time.Hour)
 	f.actOnRollback(fleetv1.VerbCancel)
 	f.Run(time.Hour)
-	f.wantStatus("^1 action required", "windlass catalog add .*windlass cancel "+f.rollout().Name)
+	f.wantStatus("^1 cluster is broken: .*\\. 1 action required", "windlass catalog add .*windlass cancel "+f.rollout().Name)
 }
 
 func TestACorrectionThatInstallsNothingDoesNotFailItsImage(t *testing.T) {
@@ -280,7 +280,7 @@ func TestACorrectionThatInstallsNothingDoesNotFailItsImage(t *testing.T) {
 	f := stickCanary(t, newVersion)
 	f.setValues(newVersion, "good")
 	f.Run(5 * time.Hour)
-	f.wantStatus("^1 action required", "!has failed as the correction", "delete machine eu-cp-4")
+	f.wantStatus(`(^|\. )1 action required`, "!has failed as the correction", "delete machine eu-cp-4")
 }
 
 func TestAPlannedRolloutDoesNotRepeatWhatAnotherPolicyHasRolledBack(t *testing.T) {
@@ -298,7 +298,7 @@ func TestAPlannedRolloutDoesNotRepeatWhatAnotherPolicyHasRolledBack(t *testing.T
 		f.rollBackBadImage()
 		f.Delete(freeze)
 		f.wantNoMachine(time.Hour)
-		f.wantStatus("^1 action required", "of another policy.* windlass skip second-")
+		f.wantStatus(`(^|\. )1 action required`, "of another policy.* windlass skip second-")
 		f.rebuild("a")
 		f.wantBuilds(2*time.Hour, "a")
 	})
@@ -313,5 +313,5 @@ func TestABlockIsTheOnlyActionForADeletedProposal(t *testing.T) {
 	f.await(time.Hour, "eu", "ProposalDeleted")
 	f.block(virtual.InitialVersion)
 	f.Run(10 * time.Minute)
-	f.wantStatus("^1 action required", "VersionBlocked")
+	f.wantStatus(`(^|\. )1 action required`, "VersionBlocked")
 }

@@ -29,7 +29,7 @@ var actionCases = map[string]struct {
 		return p.Do(t.Context(), act.Action{Verb: fleetv1.VerbRetry, Rollout: "k8s-1-33", Failed: true})
 	}},
 	"retry-yaml": {act.Options{Output: "yaml", Reference: "INC4711"}, func(t *testing.T, p *act.Commands) error {
-		return p.Do(t.Context(), act.Action{Verb: fleetv1.VerbRetry, Rollout: "k8s-1-33", Clusters: []string{"eu-1", "mgmt-b/shop/eu-3", "eu-1"}})
+		return p.Do(t.Context(), act.Action{Verb: fleetv1.VerbRetry, Rollout: "k8s-1-33", Clusters: []string{"eu-1", "mgmt-a/shop/eu-2", "eu-1"}})
 	}},
 	"upgrade-now-yaml": {act.Options{Output: "yaml", DryRun: "server"}, func(t *testing.T, p *act.Commands) error {
 		return p.Do(t.Context(), act.Action{

@@ -84,7 +84,8 @@ func TestAManifestKeepsItsBytes(t *testing.T) {
 	v.publish("v1.33.5")
 	v.env.Run(time.Hour)
 	v.write("crlf.yaml", original)
-	if diff := cmp.Diff(strings.ReplaceAll(original, "v1.33.4", "v1.33.5"), v.windlass("explain a --manifest ./crlf.yaml")); diff != "" {
+	const warning = "Warning: MachineDeployment a-md is not in this file; update the one that has it too\n"
+	if diff := cmp.Diff(warning+strings.ReplaceAll(original, "v1.33.4", "v1.33.5"), v.windlass("explain a --manifest ./crlf.yaml")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	v.write("list.yaml", "kind: List\nitems: [{kind: KubeadmControlPlane, metadata: {name: a-cp}}]\n")

@@ -9,16 +9,16 @@ import (
 )
 
 func TestStatusShowsAFreezeWithoutAnEndBeforeItStopsARollout(t *testing.T) {
-	const warning = `Warning: Freeze freeze-all-\S+ in namespace fleet stops upgrades until it is thawed: network`
+	const listed = `FREEZES .* freeze-all-\S+ now - \d+ clusters: network`
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
 		f.publish(urgentPatch)
 		f.Run(time.Minute)
 		f.want("freeze --all --for=1h --reason=holiday --timeout=1ms")
-		f.want("status", "!Warning")
+		f.want("status", `^Freeze freeze-all-\S+ stops \d+ clusters until \d\d:\d\dZ. No action required`)
 		f.want("freeze --all --reason=network --timeout=1ms")
-		f.want("status", "^No action required", warning)
+		f.want("status", `^2 Freezes stop \d+ clusters. No action required`, listed)
 		f.editBoth(atOnce)
 		f.Run(2 * time.Hour)
-		f.want("status", "^1 action required", "windlass thaw", "!Warning")
+		f.want("status", `^Freeze \S+ stops \d+ clusters until it is thawed. 1 action required`, "windlass thaw")
 	})
 }
