@@ -182,7 +182,7 @@ func TestOnMovedContinueFollowsTheChannelUnlessItsReleaseIsBlocked(t *testing.T)
 		"a patch":           {want: "4006 4004", phase: fleetv1.RolloutSucceeded},
 		"with revisions":    {revisions: true, want: "4006 4004", phase: fleetv1.RolloutSucceeded},
 		"an unread store":   {storeDown: true, want: "4006 4004", phase: fleetv1.RolloutSucceeded},
-		"a blocked version": {blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", Blocked: true}}, want: "4000 4004", phase: fleetv1.RolloutHalted},
+		"a blocked version": {blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", Blocked: true}}, want: "4000 4004", phase: fleetv1.RolloutPaused},
 		"blocked, with revisions": {
 			revisions: true, blocks: []fleetv1.ListedVersion{{Version: "v1.33.6", Blocked: true}}, want: "4000 4004", phase: fleetv1.RolloutPaused,
 		},

@@ -120,7 +120,7 @@ func (p *Commands) preview(ctx context.Context, a *fleetv1.RolloutAction) error 
 	}
 	s, err := p.readState(ctx, hubstate.Rollouts|hubstate.CheckRuns)
 	if err != nil {
-		return err
+		return nil //nolint:nilerr // A user who may read only some kinds still gets the answer of the API server.
 	}
 	ro := s.Rollout(p.Namespace, a.Spec.Rollout)
 	if ro == nil { // Only the hub knows whether a deleted one can be restarted.

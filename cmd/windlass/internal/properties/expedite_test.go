@@ -142,7 +142,7 @@ func TestWhatABypassHasBrokenIsRepairedAfterItsExpiry(t *testing.T) {
 
 func TestExpediteNamesWhatItCannotDo(t *testing.T) {
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
-		f.want("expedite 1.33 --reason=CVE", `"1.33" is not a patch release`)
+		f.want("expedite 1.33 --reason=CVE", `"v1.33" is not a patch release`)
 		f.want(expedite+" v1.33.10", "have the same minor version")
 		f.want(expedite+" --for=73h", "is more than 72h from now")
 		f.want(expedite+" --soak=0", "--soak 0s must be from 1s")

@@ -185,12 +185,16 @@ func (f *stagedFleet) windlass(line string) string {
 	return out.String()
 }
 
-// want runs a command, and matches its output without the line breaks. A pattern that starts with "!" must not match.
+// want runs a command, and matches its output without the line breaks. A pattern that starts with "!" must not match. "^" also
+// matches at the start of a later sentence, because the summary of status follows those about harm.
 func (f *stagedFleet) want(line string, patterns ...string) string {
 	f.t.Helper()
 	out := f.windlass(line)
 	for _, pattern := range patterns {
 		expression, negated := strings.CutPrefix(pattern, "!")
+		if rest, isAnchored := strings.CutPrefix(expression, "^"); isAnchored {
+			expression = `(^|\. )` + rest
+		}
 		if regexp.MustCompile(expression).MatchString(strings.Join(strings.Fields(strings.ReplaceAll(out, "\\\n", "")), " ")) == negated {
 			f.t.Fatalf("that output does not fit %q", pattern)
 		}
