@@ -191,13 +191,12 @@ func (s *rolloutSnapshot) passed(w *wave) bool {
 	if ended := w.ended(s.schedules); !ended || w.failed > 0 {
 		return ended && upgraded && w.deferred == 0 && w.failed-w.tolerated <= w.MaxFailures
 	}
-	return s.passedWithoutFailures(w, upgraded || len(s.Proven) > 0)
+	earlier := upgraded || len(s.Proven) > 0
+	passesOverFrozen := earlier && !w.Canary && (exemptions{s}).hasClusterFrozenByName(w)
+	return passesOverFrozen || s.passedWithoutFailures(w, earlier)
 }
 
 func (s *rolloutSnapshot) passedWithoutFailures(w *wave, earlier bool) bool {
-	if earlier && !w.Canary && (exemptions{s}).hasClusterFrozenByName(w) {
-		return true
-	}
 	if w.deferred+w.succeeded == 0 {
 		if w.newerThanTarget == w.clusters && !w.Canary && (earlier || s.notStarted == 0) {
 			return true

@@ -20,6 +20,11 @@ const (
 	estimatePatience = 2 * time.Hour
 )
 
+// awaitsEstimate reports whether the hub has yet to write the first prediction of a new rollout for a cluster.
+func (r *rollout) awaitsEstimate(cu *fleetv1.ClusterUpgrade) bool {
+	return cu.Spec.Predicted == nil && r.now.Sub(r.CreationTimestamp.Time) < estimatePatience
+}
+
 // upgrade returns that of a cluster in a rollout.
 func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgrade {
 	cu := r.upgrades[c.ID]
@@ -50,7 +55,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
-	u.Estimating = len(u.Delays) == 0 && cu.Spec.Predicted == nil && r.now.Sub(r.CreationTimestamp.Time) < estimatePatience
+	u.Estimating = len(u.Delays) == 0 && r.awaitsEstimate(cu)
 	if p := cu.Spec.Predicted; len(u.Delays) == 0 && p != nil && p.StartAt != nil {
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
 		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, p.StartAt.Time)))

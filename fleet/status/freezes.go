@@ -72,9 +72,8 @@ type frozenWave struct {
 	frozen, named, free, succeeded int
 }
 
-// holdsLaterWaves reports whether a Freeze covers a canary, or all that is left of a wave without a success, before clusters that are free.
-// After an earlier success, a wave does not wait for a cluster that is frozen by name.
-func (f *Fleet) holdsLaterWaves(freeze *Freeze, named []string, ro *fleetv1.Rollout) bool {
+// frozenWaves counts what a Freeze covers in each wave of a rollout.
+func (f *Fleet) frozenWaves(freeze *Freeze, named []string, ro *fleetv1.Rollout) map[string]frozenWave {
 	waves := map[string]frozenWave{}
 	for _, cu := range f.State.UpgradesIn(ro) {
 		c, w := f.Cluster(cu.Namespace, cu.Path()), waves[cu.Spec.Wave]
@@ -93,6 +92,13 @@ func (f *Fleet) holdsLaterWaves(freeze *Freeze, named []string, ro *fleetv1.Roll
 		}
 		waves[cu.Spec.Wave] = w
 	}
+	return waves
+}
+
+// holdsLaterWaves reports whether a Freeze covers a canary, or all that is left of a wave without a success, before clusters that are free.
+// After an earlier success, a wave does not wait for a cluster that is frozen by name.
+func (f *Fleet) holdsLaterWaves(freeze *Freeze, named []string, ro *fleetv1.Rollout) bool {
+	waves := f.frozenWaves(freeze, named, ro)
 	holds, followsSuccess := false, false
 	for _, status := range ro.Status.Waves {
 		w := waves[status.Name]

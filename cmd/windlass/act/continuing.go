@@ -32,14 +32,9 @@ func (p *Commands) suggestContinuing(ctx context.Context, tried fleetv1.Verb, na
 	if err != nil {
 		return // The error of the command itself is more useful.
 	}
-	fleet := status.Of(s, p.Now)
 	rollouts := rolloutsMeantBy(s, name)
-	for _, f := range fleet.Freezes {
-		stops := slices.ContainsFunc(rollouts, func(ro *fleetv1.Rollout) bool { return stopsRollout(fleet, f, ro) })
-		coversCluster := f.Active && slices.ContainsFunc(f.Clusters, func(path string) bool { return isNamed(path, name) })
-		if f.Name == name || stops || coversCluster {
-			p.suggest("A Freeze stops it. End that with:", fmt.Sprintf(`%s thaw %s -n %s --reason="…"`, p.Program, f.Name, f.Namespace))
-		}
+	for _, f := range freezesMeantBy(status.Of(s, p.Now), name, rollouts) {
+		p.suggest("A Freeze stops it. End that with:", fmt.Sprintf(`%s thaw %s -n %s --reason="…"`, p.Program, f.Name, f.Namespace))
 	}
 	for _, ro := range rollouts {
 		if owner := s.Policy(ro.Namespace, ro.Spec.Policy.Name); owner != nil && owner.Spec.Paused {
@@ -74,6 +69,15 @@ func continuations(s *hubstate.State, ro *fleetv1.Rollout) (steps []advice.Step)
 		steps = append(steps, step("The rollout has ended. Start another one with:", "restart"))
 	}
 	return steps
+}
+
+// freezesMeantBy returns the Freeze with a name, and those that stop the cluster with that name or one of some rollouts.
+func freezesMeantBy(fleet *status.Fleet, name string, rollouts []*fleetv1.Rollout) []*status.Freeze {
+	return slices.DeleteFunc(slices.Clone(fleet.Freezes), func(f *status.Freeze) bool {
+		stops := slices.ContainsFunc(rollouts, func(ro *fleetv1.Rollout) bool { return stopsRollout(fleet, f, ro) })
+		coversCluster := f.Active && slices.ContainsFunc(f.Clusters, func(path string) bool { return isNamed(path, name) })
+		return f.Name != name && !stops && !coversCluster
+	})
 }
 
 func stopsRollout(fleet *status.Fleet, f *status.Freeze, ro *fleetv1.Rollout) bool {

@@ -54,9 +54,8 @@ func From(fleet *status.Fleet, policyName string) (Report, error) {
 	r.Warnings = slices.Concat(r.Warnings, advice.DoubtfulNames(s, policyName), x.unmatchedAcceptances())
 	proposals, unheld := x.openInGit(r.Rollouts, now)
 	r.Proposals = proposals
-	r.Warnings = append(r.Warnings, unheld...)
 	selected := x.selected()
-	r.Warnings = slices.Concat(r.Warnings, advice.IgnoredChecks(s, selected), snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
+	r.Warnings = slices.Concat(r.Warnings, unheld, advice.IgnoredChecks(s, selected), snaps.RefreshedOutside(selected), advice.EndOfLifeWarnings(s, selected, now))
 	r.Suspected = advice.Suspected(s, selected)
 	r.Required = slices.DeleteFunc(required, func(item advice.Item) bool {
 		return policyName != "" && !x.concerns(item, members, clusters) && !isAboutAny(item, selected)

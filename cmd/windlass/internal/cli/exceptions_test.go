@@ -175,7 +175,9 @@ func TestAReleaseThatReturnsAfterItsRollbackRequiresAction(t *testing.T) {
 	applyUpdatedFile := v.env.Owner(mgmt, "a").SaveManifest()
 	v.says("rollback a --reason=volumes", "update the cluster's file with: windlass explain mgmt/shop/a -n fleet --manifest=…")
 	v.expect(time.Hour)
-	applyUpdatedFile()
+	if err := applyUpdatedFile(); err != nil {
+		t.Fatal(err)
+	}
 	v.expect(time.Hour, "WriteReverted: get")
 	v.says("status", "has got v1.33.5 again, which was rolled back")
 	v.publish("v1.33.6")

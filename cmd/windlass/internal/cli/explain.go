@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"io"
 	"os"
 
@@ -17,6 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/manifest"
 	"github.com/windlass-dev/windlass/cmd/windlass/why"
 )
 

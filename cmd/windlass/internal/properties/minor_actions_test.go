@@ -532,7 +532,13 @@ func TestADeferralToADateRequiresActionOnlyBeyondItsLimit(t *testing.T) {
 		u.publish(urgentPatch)
 		u.idle(8 * day)
 		u.expect(0)
-		deferFor(10 * day)
-		u.expect(time.Minute, "PatchOverdue: describe")
+		deferFor(18 * day) // A renewal ends with deferral.max, but the next release starts that again.
+		u.expect(time.Minute)
+		u.idle(4 * day)
+		u.publish("v1.33.10")
+		u.idle(8 * day)
+		u.expect(0)
+		u.idle(3 * day)
+		u.expect(0, "PatchOverdue: describe")
 	})
 }
