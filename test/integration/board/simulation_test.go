@@ -52,7 +52,7 @@ var _ = Describe("500 clusters that follow releases", Ordered, Label("pictures")
 	})
 
 	It("shows one release in production, and the next one in staging", func() {
-		inspect("releases-states", "/", someScreens, "On schedule", "Overdue 0", "Awaiting the next release")
+		inspect("releases-states", "/", someScreens, "On schedule", "0 overdue", "Awaiting the next release")
 		inspect("releases-policy", "/policy/fleet/production", someScreens, "Not started: policy staging has not verified v1.36.10", "v1.36.9 on 203 of 476")
 		inspect("releases-overview", "/?color=version", someScreens, "202 of 476", "Waiting: Soaking", "policy staging has not verified v1.36.10")
 		Expect(text(".legend li")()).To(Equal("v1.36.10 24 | v1.36.9 203 | v1.36.4 273"))
