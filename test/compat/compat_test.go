@@ -54,6 +54,7 @@ func TestCRDChanges(t *testing.T) {
 		"renamed field":      {"b: {", "c: {", 1},
 		"changed type":       {"integer", "string", 1},
 		"removed enum value": {"[A, B]", "[A]", 1},
+		"removed enum":       {"enum: [A, B], ", "", 0},
 		"changed default":    {"default: A", "default: B", 1},
 		"added default":      {"type: integer", "type: integer, default: 1", 1},
 		"new required field": {"[a]", "[a, b]", 1},

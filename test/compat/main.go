@@ -90,6 +90,12 @@ func check(released fs.FS, current []string) error {
 func brokenFacts(released, current []string) []string {
 	return slices.DeleteFunc(released, func(fact string) bool {
 		_, holds := slices.BinarySearch(current, fact)
-		return holds || strings.HasPrefix(fact, "#")
+		return holds || strings.HasPrefix(fact, "#") || acceptsAnyValue(fact, current)
 	})
+}
+
+// acceptsAnyValue reports whether a fact is an enum value of a field that has no enum now. The field's own fact shows that it exists.
+func acceptsAnyValue(fact string, current []string) bool {
+	field, _, isEnumValue := strings.Cut(fact, " enum ")
+	return isEnumValue && !slices.ContainsFunc(current, func(other string) bool { return strings.HasPrefix(other, field+" enum ") })
 }
