@@ -98,11 +98,10 @@ func (s *State) Channel(r *Record) Channel {
 	return c
 }
 
-// waitsBecauseOf reports whether a version in the channel keeps the rollout of a target waiting with ChannelMoved, until the next release
-// supersedes it. A version that has qualified with the target, for another architecture, does not.
-func (s *State) waitsBecauseOf(v string, t Target) bool {
-	hasMovedTo := func(o channelOffer) bool { return o.version == v && !o.qualified }
-	return s.Catalog.FromStore && slices.ContainsFunc(s.Channel(s.newRecord(t)).offers, hasMovedTo)
+// hasMovedTo reports whether a version in the channel keeps the rollout waiting with ChannelMoved, until the next release supersedes it.
+// A version that has qualified with the target, for another architecture, does not.
+func (c Channel) hasMovedTo(v string) bool {
+	return slices.ContainsFunc(c.offers, func(o channelOffer) bool { return o.version == v && !o.qualified })
 }
 
 // binds reports whether a rollout may start machines only while the channel has its release.

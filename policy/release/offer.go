@@ -99,7 +99,9 @@ func (s *State) Block(t Target) string {
 		return ""
 	}
 	for _, v := range s.inChannel(MinorNumber(t.Version)) {
-		if why := s.Catalog.Block(v.Version); why != "" && !s.waitsBecauseOf(v.Version, t) {
+		why := s.Catalog.Block(v.Version)
+		waitsForNext := why != "" && s.Catalog.FromStore && s.Channel(s.newRecord(t)).hasMovedTo(v.Version)
+		if why != "" && !waitsForNext {
 			return why + ", which the channel now installs"
 		}
 	}
