@@ -15,6 +15,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/status"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/text"
 )
 
 // Four commands continue something: thaw a Freeze, retry a cluster, resume a halted rollout, and restart one that has ended.
@@ -34,7 +35,8 @@ func (p *Commands) suggestContinuing(ctx context.Context, tried fleetv1.Verb, na
 	}
 	rollouts := rolloutsMeantBy(s, name)
 	for _, f := range freezesMeantBy(status.Of(s, p.Now), name, rollouts) {
-		p.suggest("A Freeze stops it. End that with:", fmt.Sprintf(`%s thaw %s -n %s --reason="…"`, p.Program, f.Name, f.Namespace))
+		covers := "Freeze " + f.Name + " covers " + text.Count(len(f.Clusters), "cluster")
+		p.suggest(covers+". End it with:", fmt.Sprintf(`%s thaw %s -n %s --reason="…"`, p.Program, f.Name, f.Namespace))
 	}
 	for _, ro := range rollouts {
 		if owner := s.Policy(ro.Namespace, ro.Spec.Policy.Name); owner != nil && owner.Spec.Paused {
