@@ -263,7 +263,7 @@ var _ = It("prints the table rows of calendars, Freezes and Approvals", func(ctx
 		"maintenancecalendars": {
 			"printed", "Europe/Berlin", "Closed", "2026-12-05T01:00:00Z", "Sat 2026-12-05 02:00 CET – 06:00 CET", "True", "Accepted",
 		},
-		"freezes": {"printed", "True", "Accepted", "NoNewMachines", "all", int64(500), "act", admin, "Christmas holidays"},
+		"freezes": {"printed", "True", "Accepted", "NoNewMachines", "all", int64(500), "act", admin, "Christmas holidays", "2026-12-18T16:00:00Z", "2027-01-07T06:00:00Z"},
 		"approvals": {
 			"printed", "k8s-1-33-7c2f1", "early", "Approved", "True", "Accepted", admin, "2027-01-07T06:00:00Z", "canaries checked",
 		},
@@ -271,9 +271,10 @@ var _ = It("prints the table rows of calendars, Freezes and Approvals", func(ctx
 		table, err := tableOf(ctx, resource)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(table.Rows).NotTo(BeEmpty(), resource)
+		age := slices.IndexFunc(table.ColumnDefinitions, func(c metav1.TableColumnDefinition) bool { return c.Name == "Age" })
 		var rows [][]any
 		for _, r := range table.Rows {
-			rows = append(rows, r.Cells[:len(r.Cells)-1]) // Omit the age.
+			rows = append(rows, slices.Delete(r.Cells, age, age+1))
 		}
 		Expect(rows).To(ContainElement(row), resource)
 	}
@@ -282,7 +283,10 @@ var _ = It("prints the table rows of calendars, Freezes and Approvals", func(ctx
 // status creates the minimal object of a kind and writes its status.
 func status(ctx context.Context, kind string, into client.Object, write func()) {
 	GinkgoHelper()
-	minimal := object(kind, minimal(kind), map[string]string{"Approval": `expiresAt: "2027-01-07T06:00:00Z"`}[kind])
+	minimal := object(kind, minimal(kind), map[string]string{
+		"Approval": `expiresAt: "2027-01-07T06:00:00Z"`,
+		"Freeze":   `{from: "2026-12-18T16:00:00Z", until: "2027-01-07T06:00:00Z"}`,
+	}[kind])
 	minimal.SetName("printed")
 	create(ctx, minimal)
 	Expect(hub.Get(ctx, client.ObjectKeyFromObject(minimal), into)).To(Succeed())
