@@ -148,6 +148,9 @@ func (s subject) stop(ro *fleetv1.Rollout, why *Why, failed []*fleetv1.ClusterUp
 	if s.awaitsRepair(reason, s.clusters) {
 		what = s.waitingText(reason, s.clusters)
 	}
+	if why.Reason == policy.ReasonRetrying { // Its message does not say what the retried clusters wait for.
+		all = slices.Concat(all[:1], causes(s.clusters), causes(failed))
+	}
 	if reason == policy.ReasonAwaitingApproval {
 		what += whyApproveAgain(s)
 	}

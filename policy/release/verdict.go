@@ -20,9 +20,10 @@ const rollbackPatience = 10 * time.Minute
 // resultOf is empty until a rollback has one. Replacing a single broken machine would have helped with any image, and a Machine
 // without an instance may lack only quota.
 func (o *observer) resultOf(rollback *Record, x Incident, u *Upgrade) Result {
-	awaitsJob := func(u *Upgrade) bool { return u.Reason == policy.ReasonCheckBlocked }
+	// A Job that blocks the rollback, or a source that still shows the undone version, says nothing about the artifact.
+	isIncomplete := func(u *Upgrade) bool { return u.Reason == policy.ReasonCheckBlocked || u.Contradicted }
 	switch {
-	case rollback.Running && slices.ContainsFunc(o.upgradesOf(rollback), awaitsJob): // That says nothing about the artifact.
+	case rollback.Running && slices.ContainsFunc(o.upgradesOf(rollback), isIncomplete):
 		return ""
 	case o.hasFailedItsChecks(rollback), rollback.Phase == policy.PhaseHalted && rollback.RequiresAction:
 		return NotHealed

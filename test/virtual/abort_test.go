@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -274,6 +276,35 @@ func TestAnAbortWaitsIfAnOldMachineBreaksBeforeItsWrite(t *testing.T) {
 	f.wantAdvice("fewer than 3 healthy machines")
 	f.EditNode("eu-cp-1", func(n *virtual.Node) { n.NotReady = false })
 	f.wantAbort(oldGroup, oldGroup, oldGroup)
+}
+
+func TestAnAbortDoesNotSucceedWhileKubeadmConfigHasTheAbortedVersion(t *testing.T) {
+	t.Parallel()
+	f := patchFleet(t)
+	f.SetWorkloads(mgmt, "eu", virtual.WorkloadsAvailable)
+	workload, err := f.ConnectWorkload(mgmt, "eu")
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := &corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "kubeadm-config"},
+		Data:       map[string]string{"ClusterConfiguration": "kubernetesVersion: " + newVersion},
+	}
+	if err := workload.Create(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	f.release(newVersion, "bad")
+	f.Run(5 * time.Hour) // That includes the automatic retry.
+	f.wantAdvice("kubeadm-config .* set that to " + virtual.InitialVersion)
+
+	config.Data["ClusterConfiguration"] = "kubernetesVersion: " + virtual.InitialVersion
+	if err := workload.Update(t.Context(), config); err != nil {
+		t.Fatal(err)
+	}
+	f.awaitRollback(fleetv1.RolloutSucceeded)
+	f.Run(6 * time.Hour)
+	f.wantGroups(oldGroup, oldGroup, oldGroup)
+	f.wantAdvice("^$")
 }
 
 func TestAMistypedVersionWithoutValuesGivesWayToARealOne(t *testing.T) {
