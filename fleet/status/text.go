@@ -22,7 +22,7 @@ import (
 
 // Now says in a few words what matters most about the cluster at present. It is empty if there is nothing to say.
 func (c *Cluster) Now() string {
-	now := cmp.Or(c.harm(), c.work(), c.stop(), c.recovery(), c.wait(), c.lack())
+	now := cmp.Or(c.harm(), c.work(), c.Stop(), c.recovery(), c.wait(), c.lack())
 	if c.RequiresAction() {
 		return cmp.Or(now, "see windlass explain") + " (action required)"
 	}
@@ -55,7 +55,7 @@ func (c *Cluster) work() string {
 		}
 		return "upgrading, " + machinesDone(cu)
 	case Holding:
-		return "stopped after " + machinesDone(cu) + ": " + cmp.Or(c.stop(), cu.Status.Reason)
+		return "stopped after " + machinesDone(cu) + ": " + cmp.Or(c.Stop(), cu.Status.Reason)
 	case Failed:
 		if rollback := c.fleet.State.Rollout(cu.Namespace, cu.Spec.RolledBackBy); rollback != nil && rollback.Status.Done > 0 {
 			return rollback.Spec.Rollback.Result()
@@ -75,8 +75,8 @@ func machinesDone(cu *fleetv1.ClusterUpgrade) string {
 	return fmt.Sprintf("%d of %s", done, text.Count(total, "machine"))
 }
 
-// stop describes the Freeze or the request of the cluster owner that applies now.
-func (c *Cluster) stop() string {
+// Stop describes the Freeze or the request of the cluster owner that applies now. It is empty if none does.
+func (c *Cluster) Stop() string {
 	s := &c.Object.Status
 	switch freeze := c.Progress.activeFreeze(); {
 	case freeze != nil && freeze.Until.IsZero():

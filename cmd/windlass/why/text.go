@@ -75,6 +75,10 @@ func (p *page) release() {
 	if own.Release.State == status.AwaitingCorrection {
 		sentences = append(sentences, "It awaits a correction of "+format.Line(own.Release.Wants)+".")
 	}
+	inNoRollout := own.Progress.Activity == status.Idle || own.Progress.Activity == status.AwaitingRollout
+	if stop := own.Stop(); stop != "" && inNoRollout { // A rollout lists it among the start conditions.
+		sentences = append(sentences, "It is "+format.Line(stop)+".")
+	}
 	p.printf("%s", strings.Join(sentences, " "))
 }
 

@@ -109,6 +109,28 @@ func TestNoClusterWaitsForOneThatIsExempt(t *testing.T) {
 	}
 }
 
+func TestANewClusterGetsAnExpeditedFixWhileAnotherIsFrozen(t *testing.T) {
+	v := newViews(t, "a", "b", "c")
+	v.addPolicy("prod", followsReleases, canaryAndRest, unattended)
+	exemptions["freeze"](v, "c")
+	v.says("explain c", "It is frozen until 21 Jan 09:00Z: launch.")
+	v.publish("v1.33.5")
+	v.awaitNodes("v1.33.5", "a", "b")
+	v.publish("v1.33.6")
+	v.env.Run(time.Minute)
+	v.silently("expedite v1.33.6 --reason=fix")
+	v.awaitNodes("v1.33.6", "a")
+	v.addCluster("new")
+	for range 12 { // That includes the pause between the rollout and its catch-up.
+		v.expect(15 * time.Minute)
+	}
+	if !v.runs("v1.33.6", "b", "new") || !v.runs(virtual.InitialVersion, "c") {
+		t.Errorf("all clusters but c should have the fix:\n%s", v.windlass("clusters"))
+	}
+	v.silently("thaw " + virtual.List[*fleetv1.Freeze](v.env)[0].Name + " --reason=launched")
+	v.awaitNodes("v1.33.6", "c")
+}
+
 func TestAFreezeThatHoldsLaterWavesSaysSo(t *testing.T) {
 	v := newViews(t, "a", "b", "c")
 	v.addPolicy("prod", followsReleases, unattended, "clusters: {all: true}, canaries: {names: [mgmt/shop/a, mgmt/shop/b]}, waves: [{name: rest, rest: true}]")
