@@ -34,7 +34,7 @@ var (
 	ReasonFailuresWithinBudget = declare(OfRollout, "FailuresWithinBudget", NoWait,
 		"every wave is complete; some clusters failed, and `maxFailures` allows that")
 	ReasonClustersNotUpgraded = declare(OfRollout, "ClustersNotUpgraded", NoWait,
-		"every wave is complete and `catchUp.until` is over; some deferred clusters were never upgraded")
+		"every wave is complete, but some deferred clusters were not upgraded: `catchUp.until` is over, or they are exempt and join the catch-up of new clusters")
 	ReasonCancelled = declare(OfRollout, "Cancelled", NoWait,
 		"a user cancelled the rollout or deleted its policy")
 	ReasonSuperseded = declare(OfRollout, "Superseded", NoWait, "a newer rollout of the policy takes over")
