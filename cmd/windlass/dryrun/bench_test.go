@@ -110,6 +110,34 @@ func BenchmarkCommands(b *testing.B) {
 	}
 }
 
+// BenchmarkExpeditedPlan compares plan for 3,000 clusters with and without an expedite.
+func BenchmarkExpeditedPlan(b *testing.B) {
+	plan := func(text string) (string, time.Duration) {
+		var out strings.Builder
+		c := common(files.Stdin)
+		c.Stdin = strings.NewReader(text)
+		start := b.Elapsed()
+		if err := (dryrun.Plan{Common: c}).Run(&out, now, noHub); err != nil {
+			b.Fatal(err)
+		}
+		return out.String(), b.Elapsed() - start
+	}
+	fleet := largeFleet(3_000)
+	expedite := fmt.Sprintf("status: {expedited: [{release: v1.33.9, action: fix, by: anna, reason: fix, until: %q, soakSeconds: 1800, anyTime: true}]}\n---",
+		now.Add(7*24*time.Hour).Format(time.RFC3339))
+	for b.Loop() {
+		ordinary, usual := plan(fleet)
+		expedited, took := plan(strings.Replace(fleet, "---", expedite, 1))
+		b.ReportMetric(took.Seconds()/usual.Seconds(), "ratio")
+		if expedited == ordinary {
+			b.Error("the expedite does not change the plan")
+		}
+		if took > 2*usual {
+			b.Errorf("it takes %s, want at most twice %s", took, usual)
+		}
+	}
+}
+
 // BenchmarkClusters measures the rows of windlass clusters when each cluster awaits a release. 500 is the largest fleet that is simulated.
 func BenchmarkClusters(b *testing.B) {
 	for _, size := range []int{500, 3_000} {

@@ -96,3 +96,20 @@ func TestAManifestKeepsItsBytes(t *testing.T) {
 	}
 	v.says("explain a --manifest ./large.yaml", "exceeds the limit of 128 MiB", "[exit code 1]")
 }
+
+func TestAManifestWithOneKindIsUpdated(t *testing.T) {
+	v := emptyViews(t, virtual.ManagementCluster{})
+	v.env.AddCluster(mgmt, onVSphere("a"))
+	v.env.AddCluster(mgmt, virtual.Cluster{Name: "b", Kind: virtual.RKE2, Version: "v1.33.4+rke2r1", ControlPlane: 3})
+	v.env.RegisterTemplates(mgmt, vSphere)
+	v.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.5"})
+	v.env.Run(time.Minute)
+	v.addPolicy("images", "target: {version: v1.33.5, clusterAPI: {images: [{value: node-b}]}}, clusters: {names: [mgmt/shop/a]}", oneWave)
+	v.addPolicy("servers", "target: {version: v1.33.5+rke2r1, clusterAPI: {}}, clusters: {names: [mgmt/shop/b]}", oneWave)
+	v.env.Run(2 * time.Hour)
+
+	v.write("template.yaml", "kind: "+vSphere+"\nmetadata: {name: a-cp}\nspec: {template: {spec: {template: node-a}}}\n")
+	v.says("explain a --manifest ./template.yaml", "{name: a-cp-wl-", "{template: node-b}", "[exit code 0]")
+	v.write("servers.yaml", "kind: RKE2ControlPlane\nmetadata: {name: b-cp}\nspec: {version: v1.33.4+rke2r1, infrastructureRef: {name: initial}}\n")
+	v.says("explain b --manifest ./servers.yaml", "{version: v1.33.5+rke2r1, infrastructureRef: {name: initial}}", "[exit code 0]")
+}
