@@ -68,6 +68,13 @@ var argumentFields = map[string][]struct{ component, path string }{
 		{controllerManager, "spec.controllerManager.extraArgs"},
 		{scheduler, "spec.scheduler.extraArgs"},
 	},
+	talosKind: {
+		{kubelet, "machine.kubelet.extraArgs" + inTalosConfig},
+		{kubelet, "machine.kubelet.extraConfig.featureGates" + inTalosConfig},
+		{apiServer, "cluster.apiServer.extraArgs" + inTalosConfig},
+		{controllerManager, "cluster.controllerManager.extraArgs" + inTalosConfig},
+		{scheduler, "cluster.scheduler.extraArgs" + inTalosConfig},
+	},
 	// The users of a managed service cannot set flags.
 	"AWSManagedControlPlane": {}, "AzureManagedControlPlane": {}, "AzureASOManagedControlPlane": {}, "GCPManagedControlPlane": {},
 }
@@ -81,8 +88,15 @@ func ReadsFlags(kind string) bool { return argumentFields[kind] != nil }
 // Flags returns the flags, feature gates and admission plugins that a control plane or a bootstrap config sets.
 func Flags(u *unstructured.Unstructured) (all []Flag) {
 	o := object{u.Object}
+	var talos talosConfig
+	if o.has(talosConfigField...) {
+		talos = o.talosConfig()
+	}
 	for _, field := range argumentFields[u.GetKind()] {
 		values := o.flagValues(field.path)
+		if path, found := strings.CutSuffix(field.path, inTalosConfig); found {
+			talos.addFlags(values, path)
+		}
 		for _, name := range slices.Sorted(maps.Keys(values)) {
 			all = append(all, Flag{Component: field.component, Field: field.path, Name: name, Value: values[name]})
 		}

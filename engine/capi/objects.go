@@ -182,7 +182,8 @@ type ControlPlane struct {
 	// ConfigHash changes with its MachineConfig. It is empty if there is none.
 	ConfigHash string
 	// Flags are those that its spec gives to the components, if ReadsFlags is true for its kind.
-	Flags []Flag
+	Flags    []Flag
+	Settings Settings
 	// RenewsCertificates means that it replaces machines before their certificates expire.
 	RenewsCertificates bool
 }
@@ -256,6 +257,7 @@ type Machine struct {
 	DrainTimeout  time.Duration
 	// Problem is why its bootstrap config, its infrastructure or a control plane component is not ready.
 	Problem Problem
+	Update  Update
 	// ProviderID is also that of its Node. OSImage and Kernel are reported by that.
 	ProviderID, OSImage, Kernel string
 	// HasAddress is true if it has no providerID yet, but an address, which also shows an instance.

@@ -45,7 +45,7 @@ func ParseControlPlane(u *unstructured.Unstructured) ControlPlane {
 		Updating: provider.Updating != "" && o.condition(provider.Updating) == True,
 		OnDelete: o.onDelete(), Pinned: PinnedVersion(u), Problem: o.problem(provider),
 		UpdatesInPlace: o.text(k0sStrategy...) == "InPlace", Recreates: strings.HasPrefix(o.text(k0sStrategy...), "Recreate"),
-		Preinstalled: Preinstalled(u), AirGapped: AirGapped(u), ConfigHash: configHash(u), Flags: Flags(u),
+		Preinstalled: Preinstalled(u), AirGapped: AirGapped(u), ConfigHash: configHash(u), Flags: Flags(u), Settings: settingsOf(u),
 		RenewsCertificates: o.has(renewalFields[0]...) || o.has(renewalFields[1]...),
 	}
 }
@@ -108,6 +108,7 @@ func ParseMachine(u *unstructured.Unstructured) Machine {
 		DrainingSince:  o.drainingSince(),
 		DrainTimeout:   o.drainTimeout(),
 		Problem:        o.machineProblem(),
+		Update:         o.update(),
 		ProviderID:     o.text("spec", "providerID"),
 		HasAddress:     o.earlyAddresses() != nil,
 		OSImage:        o.text("status", "nodeInfo", "osImage"),

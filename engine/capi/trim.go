@@ -128,6 +128,7 @@ func keepSummaries(trimmed map[string]any, u *unstructured.Unstructured) {
 	if strings.HasSuffix(u.GetKind(), "ControlPlane") {
 		trimmed[configHashField] = configHash(u)
 		keepFlags(object{trimmed}, u)
+		keepSettings(object{trimmed}, u)
 		if oldest := (object{u.Object}).oldestReported(); oldest != "" {
 			setField(trimmed, oldest, "status", "version")
 		}
@@ -137,6 +138,7 @@ func keepSummaries(trimmed map[string]any, u *unstructured.Unstructured) {
 	}
 	if u.GetKind() == "Machine" {
 		object{u.Object}.keepMachineProblem(object{trimmed})
+		object{u.Object}.keepUpdate(object{trimmed})
 	}
 	if u.GetKind() == MachinePoolKind {
 		setField(trimmed, int64(object{u.Object}.readyNodes()), readyNodesField...)

@@ -26,7 +26,9 @@ func removedFlags(g member.Owner) []fleetv1.RemovedFlag {
 // withObstacleFacts adds the fields that package obstacle reads.
 func withObstacleFacts(w *member.World, g member.Owner, s fleetv1.OwnerStatus) fleetv1.OwnerStatus {
 	s.RemovedFlags, s.FlagsUnread = removedFlags(g), g.FlagsUnread()
-	if len(s.RemovedFlags) > 0 && g.FlagsFromClass != nil {
+	s.Settings = boundSettings(g.Settings)
+	mayBeRejected := len(s.RemovedFlags) > 0 || s.Settings.EtcdTag != ""
+	if mayBeRejected && g.FlagsFromClass != nil {
 		s.FlagsFromClass = &fleetv1.ClassInputs{Variables: slices.Clone(g.FlagsFromClass.Variables)}
 	}
 	if kind := cmp.Or(g.BootstrapRef.Kind, g.PoolBootstrapKind); !capi.ReadsFlags(kind) {
@@ -48,4 +50,19 @@ func withObstacleFacts(w *member.World, g member.Owner, s fleetv1.OwnerStatus) f
 	s.Systems = slices.Compact(s.Systems)
 	s.Systems = s.Systems[:min(len(s.Systems), fleetv1.MaxVersionCounts)]
 	return s
+}
+
+func boundSettings(s capi.Settings) fleetv1.ProviderSettings {
+	for _, text := range [...]*string{&s.PinnedField, &s.PinnedBy, &s.UpgradeChannel, &s.Datastore, &s.EtcdTag} {
+		*text = fleetv1.BoundTo(fleetv1.MaxText, *text)
+	}
+	return fleetv1.ProviderSettings(s)
+}
+
+// classVersions omits the versions before the current one. Cluster API requires the list to be sorted.
+func classVersions(w *member.World) (all []string) {
+	for _, v := range w.ClassVersions[max(0, slices.Index(w.ClassVersions, w.Cluster.TopologyVersion)):] {
+		all = append(all, fleetv1.BoundTo(fleetv1.MaxText, v))
+	}
+	return all[:min(len(all), fleetv1.MaxClassVersions)]
 }

@@ -87,8 +87,9 @@ func Status(managementCluster string, w member.World) fleetv1.WorkloadClusterSta
 		Unsupported: fleetv1.Bound(w.Unaccounted()),
 		NotInPlace:  fleetv1.Bound(w.NotInPlace()),
 
-		ClusterClass: fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Class),
-		Variables:    variables(&w),
+		ClusterClass:  fleetv1.BoundTo(fleetv1.MaxText, w.Cluster.Class),
+		ClassVersions: classVersions(&w),
+		Variables:     variables(&w),
 
 		PreviousValues:  w.PreviousValues(),
 		FailedArtifacts: workload.FailedArtifacts(w.Cluster),

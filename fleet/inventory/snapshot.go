@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -40,8 +41,8 @@ func Snapshot(
 		}
 		w.MachinePoolsUnread = kinds.MachinePool.Empty()
 		w.WorkloadAccess, w.RegisteredVariables = mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead), mc.Spec.Variables
-		store.findPins(w.Owners)
 		w.ReadUnwatched(store.facts)
+		markPins(w.Owners)
 		wc := newWorkloadCluster(mc, c)
 		wc.SetGroupVersionKind(fleetv1.GroupVersion.WithKind("WorkloadCluster"))
 		wc.Annotations, wc.Status = nil, Status(mc.Name, w)
@@ -126,14 +127,12 @@ func index(objects []*unstructured.Unstructured) (s store, kinds capi.Kinds, clu
 	return s, kinds, clusters
 }
 
-// findPins names the configs of workers that pin a version. A hub reads them only before it upgrades a cluster.
-func (s store) findPins(groups []workload.NodeGroup) {
+// markPins makes workers with a pinned version ineligible. A hub plans them instead, and waits until the pin is removed.
+func markPins(groups []workload.NodeGroup) {
 	for i, g := range groups {
-		for _, ref := range g.Configs {
-			config := s.byName[storeKey{schema.GroupKind{Group: ref.Group, Kind: ref.Kind}, g.Namespace, ref.Name}]
-			if config != nil && capi.PinnedVersion(config) != "" {
-				groups[i].PinnedKind, groups[i].Pinned = ref.Kind, capi.PinnedVersion(config)+" of "+ref.Kind+"/"+ref.Name
-			}
+		if s := g.Settings; s.PinnedBy != "" {
+			groups[i].PinnedKind, _, _ = strings.Cut(s.PinnedBy, "/")
+			groups[i].Pinned = s.PinnedField + " of " + s.PinnedBy
 		}
 	}
 }

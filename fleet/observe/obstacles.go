@@ -21,11 +21,14 @@ type PlannedUpgrade = obstacle.Upgrade
 // Obstacles are what is known to break an upgrade. Each is a warning unless the failure is certain.
 type Obstacles []fleetv1.Finding
 
-// FindObstacles evaluates the table.
+// FindObstacles evaluates the table, except for PlannedUpgrade.Refusals.
 func FindObstacles(u PlannedUpgrade) Obstacles { return obstacle.Find(u) }
 
-// CheckObstacles is FindObstacles with warnings about what Windlass has not examined. It reports whether any fact is unread.
-func CheckObstacles(u PlannedUpgrade) (found Obstacles, unread bool) { return obstacle.Check(u) }
+// CheckObstacles is FindObstacles with the refusals, and with warnings about what Windlass has not examined. It reports whether any fact is unread.
+func CheckObstacles(u PlannedUpgrade) (found Obstacles, unread bool) {
+	found, missing := u.Check()
+	return found, len(missing) > 0
+}
 
 // Certain describes the obstacles that make a cluster wait; empty if there is none.
 func (all Obstacles) Certain() string { return strings.Join(all.texts(false), "; ") }
@@ -56,6 +59,7 @@ func UpgradeOf(wc *fleetv1.WorkloadCluster, mc *fleetv1.ManagementCluster, cu *f
 		u.Groups = OwnersOf(wc, policy.Order(cu.Spec.Upgrade.Order))
 		u.Target, u.InPlace, u.Declared = cu.Spec.Owners[0].Version, !Traits(cu).WritesVersion, cu.Spec.Repository != nil
 		u.ImageCheck = cu.Spec.Upgrade.ImageCheck
+		u.SingleControlPlane = cu.Spec.Upgrade.SingleControlPlane
 		u.Restores = cu.Spec.Restores
 		u.UsualChanges = cu.Spec.UsualChanges
 		u.Committed = committedChanges(wc, cu.Spec.Repository)

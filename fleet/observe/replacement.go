@@ -10,6 +10,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/obstacle"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -73,15 +74,8 @@ func PinnedMessage(object, field string) string {
 }
 
 func pinnedProblem(kind string) string {
-	switch {
-	case strings.HasPrefix(kind, "CK8s"):
-		return "takes precedence over the version, and could downgrade new machines: remove that field, or upgrade the cluster in place, with target.channel"
-	case strings.HasPrefix(kind, "GCP"):
-		return "is set, and with spec.version beside it the provider would reject every later update: move its value to spec.version"
-	case strings.HasPrefix(kind, "AzureASO"):
-		return "would conflict with the new version, and the provider would stop reconciling: remove that field"
-	}
-	return "takes precedence over the version, so new machines would not get the target: remove that field"
+	problem, fix := obstacle.DescribePin(kind)
+	return problem + ": " + fix
 }
 
 // restartsInPlace returns the refusal of a cluster whose control plane would lose its quorum, because its provider does not surge.

@@ -21,18 +21,19 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// findObstacle sets Observation.Obstacle from the node groups that have not been given the target.
+// findObstacle sets Observation.Obstacle and Refused from the node groups that have not been given the target.
 func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, now time.Time) error {
 	cu, ids := s.Object, s.awaitingTarget()
-	if len(ids) == 0 || hubobserve.Bypasses(cu, fleetv1.BypassObstacles, now) {
+	if len(ids) == 0 {
 		return nil
 	}
+	bypassed := hubobserve.Bypasses(cu, fleetv1.BypassObstacles, now)
 	mc, recorded, state := &fleetv1.ManagementCluster{}, &fleetv1.WorkloadCluster{}, s.State
 	err := cmp.Or(
 		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.ManagementCluster}, mc)),
 		client.IgnoreNotFound(hub.Get(ctx, client.ObjectKey{Namespace: cu.Namespace, Name: cu.Spec.WorkloadCluster.Name}, recorded)))
-	checksImages := cu.Spec.Upgrade.ImageCheck == fleetv1.ImageCheckWait
-	if hubobserve.Traits(cu).WritesVersion && (checksImages || state.Lacks(s.Groups[0].Version)) {
+	needsTemplates := cu.Spec.Upgrade.ImageCheck == fleetv1.ImageCheckWait || state.Lacks(s.Groups[0].Version)
+	if hubobserve.Traits(cu).WritesVersion && needsTemplates && !bypassed {
 		state.ReadUnwatched(func(namespace string, ref capi.Ref) nodeimage.Facts {
 			facts, readErr := s.Writer.Facts(ctx, namespace, ref, cu.Spec.ClusterAPI.ImageList())
 			err = cmp.Or(err, readErr)
@@ -45,14 +46,32 @@ func (s *clusterSnapshot) findObstacle(ctx context.Context, hub client.Reader, n
 	inventory.AddSourceHistory(&current.Status, &recorded.Status, nil)
 	u := hubobserve.UpgradeOf(current, mc, cu, now)
 	u.Groups = slices.DeleteFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return !slices.Contains(ids, g.Kind+"/"+g.Name) })
-	s.Observation.Obstacle = hubobserve.FindObstacles(u).Certain()
+	if !bypassed {
+		s.Observation.Obstacle = hubobserve.FindObstacles(u).Certain()
+	}
+	u.Groups = awaitingWrite(u.Groups, s.Observation.Owners)
+	s.Observation.Refused = cmp.Or(s.Observation.Refused, hubobserve.Obstacles(u.Refusals()).Certain())
 	return err
+}
+
+// awaitingWrite keeps the node groups whose spec lacks the target. While an earlier one is still rolling out, no write is due.
+func awaitingWrite(groups []fleetv1.OwnerStatus, observed []cluster.Owner) []fleetv1.OwnerStatus {
+	var ids []string
+	for _, o := range observed {
+		if o.Replacement.Spec == cluster.SpecRollingOut && len(ids) == 0 {
+			return nil
+		}
+		if o.Replacement.Spec == cluster.SpecOutdated {
+			ids = append(ids, o.ID())
+		}
+	}
+	return slices.DeleteFunc(groups, func(g fleetv1.OwnerStatus) bool { return !slices.Contains(ids, g.Kind+"/"+g.Name) })
 }
 
 // awaitingTarget returns the IDs of those node groups for a new plan, when the next one may start, and while there is an obstacle.
 func (s *clusterSnapshot) awaitingTarget() (ids []string) {
 	o := &s.Observation
-	due := o.Intent == policy.Run || o.Reason == "" || o.Reason == policy.ReasonKnownObstacle
+	due := o.Intent == policy.Run || o.Reason == "" || o.Reason == policy.ReasonKnownObstacle || o.Reason == policy.ReasonVersionRefused
 	if !due || !o.Access || cluster.Final(o.Phase) || slices.ContainsFunc(o.Owners, cluster.Owner.InProgress) {
 		return nil
 	}

@@ -90,7 +90,9 @@ func (c *committer) confirmPush(
 	if err := current.markAbandoned(ctx, c.Hub); err != nil {
 		return nil, "", err
 	}
-	current.Observation.Checks, current.Observation.Obstacle = s.Observation.Checks, fresh.Observation.Obstacle
+	current.Observation.Checks = s.Observation.Checks
+	current.Observation.Obstacle = fresh.Observation.Obstacle
+	current.Observation.Refused = cmp.Or(current.Observation.Refused, fresh.Observation.Refused)
 	registry.Committer().ObserveTool(current.Upgrade, tool)
 	if step := cluster.Next(current.Observation, c.Clock.Now()); step.Action != action {
 		return nil, "", fmt.Errorf("the next step is now %s: %s", step, step.Message)

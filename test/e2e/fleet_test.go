@@ -17,6 +17,7 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
+	nodes "go.yaml.in/yaml/v3"
 
 	"github.com/windlass-dev/windlass/test/e2e/sandbox"
 )
@@ -109,7 +110,7 @@ var _ = Describe("A fleet of real nodes", Ordered, func() {
 		run(other.kubectl + "wait pdb web --for 'jsonpath={.status.disruptionsAllowed}=0'")
 		out, err := try("windlass preflight")
 		Expect(err).To(MatchError("exit status 2"))
-		Expect(out).To(MatchRegexp("eu-2 .*default/web.* never allows an eviction.* set maxUnavailable: 1"))
+		Expect(out).To(MatchRegexp("default/web.* never allows an eviction.*eu-2 .*set maxUnavailable: 1"))
 	})
 
 	It("stops a revision that breaks a DaemonSet after one machine, although kube-controller-manager restarts with it", func() {

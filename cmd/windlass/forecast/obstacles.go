@@ -16,21 +16,32 @@ import (
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
-// obstacles returns those of each cluster of the fleet that has not started. The simulation, which may be nil, has their start times.
-func (r *Rollout) obstacles(t *Simulation) []observe.Obstacles {
-	all, clusters := make([]observe.Obstacles, len(r.Fleet.Clusters)), observe.ByName(r.Hub.WorkloadClusters)
+// findings are the results of the table of obstacles for one cluster.
+type findings struct {
+	observe.Obstacles
+
+	refusals observe.Obstacles
+	addOns   string
+}
+
+// obstacles returns the findings for each cluster of the fleet that has not started. The simulation, which may be nil, has their start times.
+func (r *Rollout) obstacles(t *Simulation) []findings {
+	all, clusters := make([]findings, len(r.Fleet.Clusters)), observe.ByName(r.Hub.WorkloadClusters)
 	for i := range all {
 		cu := r.Hub.Upgrades[i]
 		wc := clusters[cu.Spec.WorkloadCluster.Name]
 		started := !r.initial[cu.Name].StartedAt.IsZero()
-		if wc == nil || cluster.Final(r.Fleet.Clusters[i].Phase) || started || observe.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
+		if wc == nil || cluster.Final(r.Fleet.Clusters[i].Phase) || started {
 			continue
 		}
 		u := observe.UpgradeOf(wc, r.Hub.Members[wc.Spec.ManagementCluster], cu, r.At)
 		if t != nil {
 			u.Start = t.Clusters[i].Began
 		}
-		all[i] = observe.FindObstacles(u)
+		all[i] = findings{refusals: u.Refusals(), addOns: u.AddOns()}
+		if !observe.Bypasses(cu, fleetv1.BypassObstacles, r.At) {
+			all[i].Obstacles = observe.FindObstacles(u)
+		}
 	}
 	return all
 }
@@ -48,9 +59,12 @@ func (r *Rollout) awaitObstacles(at time.Time) {
 }
 
 // certainWait returns why the hub would not start a planned upgrade. The reason is empty if it would.
-func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found observe.Obstacles) policy.Waiting {
+func certainWait(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster, found findings) policy.Waiting {
 	if certain := found.Certain(); certain != "" {
 		return policy.Waiting{Reason: policy.ReasonKnownObstacle, Message: certain}
+	}
+	if refused := found.refusals.Certain(); refused != "" {
+		return policy.Waiting{Reason: policy.ReasonVersionRefused, Message: refused}
 	}
 	if wc == nil || cu.Spec.Ineligible != nil || cluster.Final(policy.ClusterPhase(cu.Status.Phase)) {
 		return policy.Waiting{}
@@ -83,7 +97,7 @@ func (r *Rollout) overviewOf(t *Simulation) Overview {
 			found.Add(cu.Path(), "the upgrade waits with "+wait.Reason+", because "+wait.Message)
 		}
 		found.Add(cu.Path(), obstacles.Warnings()...)
-		found.Add(cu.Path(), unreadImage(cu, clusters[cu.Spec.WorkloadCluster.Name]))
+		found.Add(cu.Path(), obstacles.addOns, unreadImage(cu, clusters[cu.Spec.WorkloadCluster.Name]))
 		if role := hosts.Role(clusters[cu.Spec.WorkloadCluster.Name]); role != "" && cu.Spec.Wave == fleetv1.WaveCanaries {
 			found.Add(cu.Path(), "this canary runs "+role+", so its failure could stop the upgrades and the repair of other clusters: choose another canary")
 		}

@@ -109,12 +109,6 @@ var replacementWarnings = [...]struct {
 		"the control plane has fewer than 3 machines, so one failed machine can cost etcd its quorum during the replacement",
 	},
 	{
-		func(wc *fleetv1.WorkloadCluster, _ plan.Target) bool {
-			return slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), func(o fleetv1.OwnerStatus) bool { return o.OnDelete })
-		},
-		"a node group has the rollout strategy OnDelete, so the upgrade waits until you set it to RollingUpdate",
-	},
-	{
 		func(wc *fleetv1.WorkloadCluster, t plan.Target) bool {
 			pool := func(o fleetv1.OwnerStatus) bool { return o.Kind == capi.MachinePoolKind }
 			return slices.ContainsFunc(wc.Status.Pools, pool) && (changesClass(wc, t) || wc.Status.ClusterClass == "" && t.WorkerTemplate != "")

@@ -124,6 +124,15 @@ spec:
                 description: claimedBy is the rollout that holds the claim, as "<hub>/<namespace>/<rollout>".
                 maxLength: 512
                 type: string
+              classVersions:
+                description: classVersions are the kubernetesVersions of that ClusterClass,
+                  from the current one on. They are absent if it admits any version.
+                items:
+                  maxLength: 512
+                  type: string
+                maxItems: 100
+                type: array
+                x-kubernetes-list-type: atomic
               clusterClass:
                 description: clusterClass is the name of the cluster's ClusterClass,
                   if it has one.
@@ -286,8 +295,9 @@ spec:
                     minimum: 0
                     type: integer
                   flagsFromClass:
-                    description: flagsFromClass is set if it has removedFlags from
-                      a ClusterClass that generates them regardless of the version.
+                    description: flagsFromClass is set if it has removedFlags or an
+                      etcdTag from a ClusterClass that generates them regardless of
+                      the version.
                     properties:
                       variables:
                         description: variables are those of the Cluster that the patches
@@ -543,6 +553,50 @@ spec:
                       or two machines that its provider upgrades without a surge,
                       which costs the quorum.
                     type: boolean
+                  settings:
+                    description: settings are those of its provider that can obstruct
+                      an upgrade.
+                    properties:
+                      datastore:
+                        description: datastore is the datastoreType of Canonical Kubernetes.
+                        maxLength: 512
+                        type: string
+                      etcdTag:
+                        description: etcdTag is the imageTag of kubeadm's local etcd.
+                        maxLength: 512
+                        type: string
+                      noRollingUpdate:
+                        description: noRollingUpdate is true if a control plane of
+                          RKE2 has a rolloutStrategy without that type.
+                        type: boolean
+                      noSurge:
+                        description: 'noSurge is true if a control plane of RKE2,
+                          Talos or Canonical Kubernetes has maxSurge: 0.'
+                        type: boolean
+                      pinnedBy:
+                        description: pinnedBy is the config that has pinnedField,
+                          as <kind>/<name>. It is absent if the node group itself
+                          has it.
+                        maxLength: 512
+                        type: string
+                      pinnedField:
+                        description: pinnedField is an image, an annotation or a field
+                          that takes precedence over the version.
+                        maxLength: 512
+                        type: string
+                      recreates:
+                        description: recreates is true if k0s replaces its control
+                          plane machines for a new version.
+                        type: boolean
+                      single:
+                        description: single is true if k0s runs with --single.
+                        type: boolean
+                      upgradeChannel:
+                        description: upgradeChannel is the channel of the automatic
+                          upgrades of AKS.
+                        maxLength: 512
+                        type: string
+                    type: object
                   snap:
                     description: snap describes the k8s snap of its current and new
                       machines, for Canonical Kubernetes.
@@ -1011,8 +1065,9 @@ spec:
                       minimum: 0
                       type: integer
                     flagsFromClass:
-                      description: flagsFromClass is set if it has removedFlags from
-                        a ClusterClass that generates them regardless of the version.
+                      description: flagsFromClass is set if it has removedFlags or
+                        an etcdTag from a ClusterClass that generates them regardless
+                        of the version.
                       properties:
                         variables:
                           description: variables are those of the Cluster that the
@@ -1269,6 +1324,52 @@ spec:
                         one or two machines that its provider upgrades without a surge,
                         which costs the quorum.
                       type: boolean
+                    settings:
+                      description: settings are those of its provider that can obstruct
+                        an upgrade.
+                      properties:
+                        datastore:
+                          description: datastore is the datastoreType of Canonical
+                            Kubernetes.
+                          maxLength: 512
+                          type: string
+                        etcdTag:
+                          description: etcdTag is the imageTag of kubeadm's local
+                            etcd.
+                          maxLength: 512
+                          type: string
+                        noRollingUpdate:
+                          description: noRollingUpdate is true if a control plane
+                            of RKE2 has a rolloutStrategy without that type.
+                          type: boolean
+                        noSurge:
+                          description: 'noSurge is true if a control plane of RKE2,
+                            Talos or Canonical Kubernetes has maxSurge: 0.'
+                          type: boolean
+                        pinnedBy:
+                          description: pinnedBy is the config that has pinnedField,
+                            as <kind>/<name>. It is absent if the node group itself
+                            has it.
+                          maxLength: 512
+                          type: string
+                        pinnedField:
+                          description: pinnedField is an image, an annotation or a
+                            field that takes precedence over the version.
+                          maxLength: 512
+                          type: string
+                        recreates:
+                          description: recreates is true if k0s replaces its control
+                            plane machines for a new version.
+                          type: boolean
+                        single:
+                          description: single is true if k0s runs with --single.
+                          type: boolean
+                        upgradeChannel:
+                          description: upgradeChannel is the channel of the automatic
+                            upgrades of AKS.
+                          maxLength: 512
+                          type: string
+                      type: object
                     snap:
                       description: snap describes the k8s snap of its current and
                         new machines, for Canonical Kubernetes.

@@ -54,3 +54,42 @@ type ReportedRelease struct {
 	// +kubebuilder:validation:MaxLength=64
 	Release string `json:"release"`
 }
+
+// MaxClassVersions is the longest list of WorkloadClusterStatus.ClassVersions, as in Cluster API.
+const MaxClassVersions = 100
+
+// ProviderSettings are the settings of a node group that can obstruct its upgrade.
+type ProviderSettings struct {
+	// noSurge is true if a control plane of RKE2, Talos or Canonical Kubernetes has maxSurge: 0.
+	// +optional
+	NoSurge bool `json:"noSurge,omitempty"`
+	// noRollingUpdate is true if a control plane of RKE2 has a rolloutStrategy without that type.
+	// +optional
+	NoRollingUpdate bool `json:"noRollingUpdate,omitempty"`
+	// single is true if k0s runs with --single.
+	// +optional
+	Single bool `json:"single,omitempty"`
+	// recreates is true if k0s replaces its control plane machines for a new version.
+	// +optional
+	Recreates bool `json:"recreates,omitempty"`
+	// pinnedField is an image, an annotation or a field that takes precedence over the version.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	PinnedField string `json:"pinnedField,omitempty"`
+	// pinnedBy is the config that has pinnedField, as <kind>/<name>. It is absent if the node group itself has it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	PinnedBy string `json:"pinnedBy,omitempty"`
+	// upgradeChannel is the channel of the automatic upgrades of AKS.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	UpgradeChannel string `json:"upgradeChannel,omitempty"`
+	// datastore is the datastoreType of Canonical Kubernetes.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Datastore string `json:"datastore,omitempty"`
+	// etcdTag is the imageTag of kubeadm's local etcd.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	EtcdTag string `json:"etcdTag,omitempty"`
+}

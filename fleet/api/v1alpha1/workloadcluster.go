@@ -182,6 +182,12 @@ type WorkloadClusterStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ClusterClass string `json:"clusterClass,omitempty"`
+	// classVersions are the kubernetesVersions of that ClusterClass, from the current one on. They are absent if it admits any version.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	// +kubebuilder:validation:items:MaxLength=512
+	ClassVersions []string `json:"classVersions,omitempty"`
 	// variables are the strings in the variables and overrides of the Cluster that its ManagementCluster allows to change, and
 	// the plain names that look like a node image. Others are omitted, because they may be secret.
 	// +optional
@@ -366,7 +372,10 @@ type OwnerStatus struct {
 	// flagsUnread is true if its kubeadm configuration could not be read.
 	// +optional
 	FlagsUnread bool `json:"flagsUnread,omitempty"`
-	// flagsFromClass is set if it has removedFlags from a ClusterClass that generates them regardless of the version.
+	// settings are those of its provider that can obstruct an upgrade.
+	// +optional
+	Settings ProviderSettings `json:"settings,omitzero"`
+	// flagsFromClass is set if it has removedFlags or an etcdTag from a ClusterClass that generates them regardless of the version.
 	// +optional
 	FlagsFromClass *ClassInputs `json:"flagsFromClass,omitempty"`
 	// uncheckedBootstrap is the kind of its bootstrap configuration, if Windlass does not read the flags of that kind.

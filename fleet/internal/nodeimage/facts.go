@@ -28,6 +28,10 @@ type Facts struct {
 	Snap *capi.SnapConfig
 	// AirGapped is set for a bootstrap template that takes RKE2 or k3s from the node image.
 	AirGapped bool
+	// Pinned is the field of a config that takes precedence over the version of its node group.
+	Pinned string
+	// Versions are the kubernetesVersions of a ClusterClass.
+	Versions []string
 
 	// previousVersion is KubeletSource.PreviousVersion.
 	previousVersion string
@@ -54,11 +58,12 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	case o == nil:
 		return Facts{}
 	case o.GetKind() == "ClusterClass":
-		return Facts{Found: true, versioned: versionedKinds(o), inputs: patchInputs(o), apiVersions: apiVersions(o)}
+		versions, _, _ := unstructured.NestedStringSlice(o.Object, "spec", "kubernetesVersions")
+		return Facts{Found: true, Versions: versions, versioned: versionedKinds(o), inputs: patchInputs(o), apiVersions: apiVersions(o)}
 	case o.GetKind() == capi.SnapConfigKind:
-		return Facts{Found: true, Snap: capi.ParseSnapConfig(o)}
+		return Facts{Found: true, Snap: capi.ParseSnapConfig(o), Pinned: capi.PinnedVersion(o)}
 	case MayBeAirGapped(o.GetKind()):
-		return Facts{Found: true, AirGapped: capi.AirGapped(o)}
+		return Facts{Found: true, AirGapped: capi.AirGapped(o), Pinned: capi.PinnedVersion(o)}
 	case capi.HasFlags(o.GetKind()):
 		return Facts{Found: true, Flags: capi.Flags(o), script: readScript(o)}
 	}
@@ -66,7 +71,7 @@ func Read(o *unstructured.Unstructured, named []fleetv1.TemplateImage) Facts {
 	images := imageFields(o, leaves, named)
 	owner := capi.InfrastructureOf(kindOf(o)).LookupOwner
 	return Facts{
-		Found: true, Images: images, candidates: candidates(o, leaves), settings: settings(leaves, images),
+		Found: true, Images: images, candidates: candidates(o, leaves), settings: settings(leaves, images), Pinned: capi.PinnedVersion(o),
 		previousVersion: fleetv1.BoundTo(maxVersion, recordOf(o).PreviousVersion),
 		hasLookupOwner:  slices.ContainsFunc(leaves, func(l capi.Leaf) bool { return l.Path() == owner && l.Value != "" }),
 	}

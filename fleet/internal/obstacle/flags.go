@@ -145,7 +145,7 @@ func (s subject) classKeepsFlags() bool {
 	inputs := s.group.FlagsFromClass
 	t := cmp.Or(s.ClusterAPI, &fleetv1.ClusterAPITarget{})
 	switch {
-	case inputs == nil, s.Declared, cmp.Or(t.ClusterClass, s.Cluster.ClusterClass) != s.Cluster.ClusterClass:
+	case inputs == nil, s.Declared, s.changesClass():
 		return false
 	case s.Cluster.ControlPlane == nil, s.Cluster.ControlPlane.Version != s.group.Version:
 		return false // A deferred pool keeps its old template even after the class is fixed.

@@ -103,20 +103,15 @@ func (s subject) changesSource() bool {
 	case s.Declared && len(t.MarkedValues()) > 0:
 		return true
 	case s.Cluster.ClusterClass != "":
-		return cmp.Or(t.ClusterClass, s.Cluster.ClusterClass) != s.Cluster.ClusterClass || s.changesVariable(t)
+		return s.changesClass() || s.changesVariable(t)
 	case s.group.KubeletSource.Type == fleetv1.KubeletScript, s.group.MachineTemplate == "":
 		return false
-	}
-	names := t.Templates.ForCluster(s.Name)
-	name := names.ForPool(s.group.Name)
-	if s.isControlPlane() {
-		name = names.ControlPlane
 	}
 	changes, err := nodeimage.Changes(t.ImageList(), nodeimage.Groups(s.Name, s.Cluster))
 	getsImage := slices.ContainsFunc(changes, func(c nodeimage.Change) bool {
 		return c.Group.ID == s.id() || nodeimage.Same(c.To, s.group.KubeletSource.Image()) // It may have the new image already.
 	})
-	return getsImage || err != nil || cmp.Or(name, s.group.MachineTemplate) != s.group.MachineTemplate
+	return getsImage || err != nil || s.getsNamedTemplate()
 }
 
 // changesVariable accepts any change, from which the class may derive the image, unless the image is the value of another variable.

@@ -36,21 +36,31 @@ type Upgrade struct {
 	SkipsImageNames bool
 	// InPlace means that the machines are kept. Declared means that the target is committed to Git.
 	InPlace, Declared bool
+	// SingleControlPlane is the setting of the policy.
+	SingleControlPlane fleetv1.SingleControlPlane
 	// MachineTimeout is upgrade.machine.timeout, or zero if the policy has the default.
 	MachineTimeout time.Duration
 	// Start is the expected start, or zero if that is not known.
 	Start, Now time.Time
 }
 
-// Find returns the obstacles of an upgrade. Each is a warning unless the failure is certain.
+// Find returns the obstacles of an upgrade, except for its Refusals. Each is a warning unless the failure is certain.
 func Find(u Upgrade) []fleetv1.Finding {
-	all, _ := evaluate(u, rules[:])
+	all, _ := evaluate(u, rules[:], false)
 	return all
 }
 
-// Check is Find for a caller that reports a verdict. It also warns of what Windlass has not examined, and reports whether a fact is unread.
-func Check(u Upgrade) (all []fleetv1.Finding, unread bool) {
-	all, unread = evaluate(u, append(rules[:], rule{fact: uncheckedFlags}))
+// Refusals returns the obstacles that a user cannot bypass.
+func (u Upgrade) Refusals() []fleetv1.Finding {
+	all, _ := evaluate(u, rules[:], true)
+	return all
+}
+
+// Check returns the Refusals, the other obstacles, and warnings about what Windlass has not examined. unread is the part of them that is
+// about missing facts.
+func (u Upgrade) Check() (all, unread []fleetv1.Finding) {
+	all, unread = evaluate(u, append(rules[:], rule{fact: uncheckedFlags}), false)
+	all = append(u.Refusals(), all...)
 	gap := u.Cluster.Unsupported
 	if u.Cluster.ControlPlane == nil {
 		gap = cmp.Or(gap, "its control plane is not in the inventory")
@@ -61,20 +71,38 @@ func Check(u Upgrade) (all []fleetv1.Finding, unread bool) {
 	if gap == "" {
 		return all, unread
 	}
-	return append(all, fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "was not fully checked: " + gap, Fix: seeUnknownFacts, Warning: true}), true
+	partial := fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "was not fully checked: " + gap, Fix: seeUnknownFacts, Warning: true}
+	return append(all, partial), append(unread, partial)
 }
 
-func evaluate(u Upgrade, table []rule) (all []fleetv1.Finding, unread bool) {
+// AddOns describes what a minor upgrade of the control plane leaves as it is. It is empty for any other upgrade.
+func (u Upgrade) AddOns() string {
+	const kept, page = "a minor upgrade changes none of your add-ons, such as network and storage plugins", " (docs/tasks/minor-upgrade.md#add-ons)"
+	switch cp := u.Cluster.ControlPlane; {
+	case cp == nil, !(subject{Upgrade: &u, group: cp}).changesMinor():
+		return ""
+	case cp.Kind == "KubeadmControlPlane":
+		return kept + ", and with kubeadm CoreDNS stays until you change clusterConfiguration.dns.imageTag" + page
+	}
+	return kept + page
+}
+
+// evaluate applies the rules that refuse, or the others.
+func evaluate(u Upgrade, table []rule, refusing bool) (all, unread []fleetv1.Finding) {
 	for i := range table {
 		for k := range u.Groups {
 			s := subject{&u, &u.Groups[k], &table[i]}
-			if !s.applies() {
+			if s.rule.refuses != refusing || !s.applies() {
 				continue
 			}
 			for _, m := range s.rule.fact(s) {
-				unread = unread || m.unknown != ""
-				if f := s.finding(m); !slices.Contains(all, f) {
-					all = append(all, f)
+				f := s.finding(m)
+				isWritten := refusing && !s.awaitsWrite()
+				if isWritten || slices.Contains(all, f) {
+					continue
+				}
+				if all = append(all, f); m.unknown != "" {
+					unread = append(unread, f)
 				}
 			}
 		}
@@ -126,7 +154,11 @@ func (s subject) finding(m match) fleetv1.Finding {
 		return fleetv1.Finding{Object: m.object, Problem: m.text, Fix: cmp.Or(m.unknown, m.fix), Warning: true}
 	}
 	fill := strings.NewReplacer("${target}", s.Target, "${fix}", m.fix, "${releases}", strings.Join(s.rule.releases, ", ")+" or later").Replace
-	f := fleetv1.Finding{Object: m.object, Problem: m.text + ", " + fill(s.rule.effect), Fix: fill(s.rule.fix), Warning: !s.rule.certain}
+	f := fleetv1.Finding{Object: m.object, Problem: strings.TrimSuffix(m.text+", "+fill(s.rule.effect), ", "), Fix: fill(s.rule.fix)}
+	f.Warning = !s.rule.certain && !s.rule.refuses
+	if s.rule.fixReplaces && s.followsConfig() {
+		f.Fix += "; that edit can replace machines at once, outside any window"
+	}
 	if len(s.rule.from) > 0 && !has(s.earliestTarget(), s.rule.from) {
 		m.unless = "the patch is older than " + strings.Join(s.rule.from, ", ")
 	}
@@ -137,6 +169,13 @@ func (s subject) finding(m match) fleetv1.Finding {
 		f.Warning = true
 	}
 	return f
+}
+
+// followsConfig reports whether Cluster API replaces the machines of the group when its configuration changes. It does not watch the
+// template of workers, unless a ClusterClass generates that.
+func (s subject) followsConfig() bool {
+	isWatched := s.isControlPlane() || s.Cluster.ClusterClass != ""
+	return isWatched && !s.group.Hosted
 }
 
 func (s subject) earliestTarget() string {

@@ -8,6 +8,8 @@ const newestKnown = "v1.37"
 
 const (
 	supportMatrix = "https://cluster-api.sigs.k8s.io/reference/versions"
+	rke2          = "https://github.com/rancher/cluster-api-provider-rke2"
+	k0smotron     = "https://github.com/k0sproject/k0smotron"
 	untested      = "which is not tested with ${target}"
 	upgradeCAPI   = "upgrade Cluster API in that management cluster to ${releases}"
 )
@@ -21,8 +23,11 @@ type rule struct {
 	fact fact
 	// releases are the first releases of Cluster API without the obstacle, in the form of from.
 	releases []string
-	// certain makes the cluster wait. Other rules give a warning.
-	certain bool
+	// certain makes the cluster wait with KnownObstacle, which a user can bypass. refuses makes it wait with VersionRefused, which none can,
+	// and applies only to a spec that the hub would write. Other rules give a warning.
+	certain, refuses bool
+	// fixReplaces means that the fix changes the configuration of machines.
+	fixReplaces bool
 	// effect continues the sentence of the fact. It and fix can contain ${target}, ${releases}, and the ${fix} of the fact.
 	effect, fix string
 	// source is the primary source.
@@ -30,6 +35,52 @@ type rule struct {
 }
 
 var rules = [...]rule{
+	{
+		fact: is("has the rollout strategy OnDelete", replacesOnDelete), refuses: true,
+		effect: "so Cluster API would not replace its machines", fix: "set it to RollingUpdate",
+		source: "https://cluster-api.sigs.k8s.io/tasks/upgrading-clusters",
+	},
+	{
+		fact: is("has fewer than 3 machines", deletesBeforeSurge), refuses: true,
+		effect: "and its provider would try to delete one before it creates the next", fix: "set spec.rolloutStrategy.rollingUpdate.maxSurge to 1",
+		source: rke2,
+	},
+	{
+		fact: is("has a spec.rolloutStrategy without the type RollingUpdate", lacksStrategyType), refuses: true,
+		effect: "so its provider would replace no machine", fix: "set that type", source: rke2,
+	},
+	{fact: pinnedVersion, refuses: true, fix: "${fix}", fixReplaces: true, source: "https://github.com/canonical/cluster-api-k8s, and the other providers"},
+	{
+		fact: is("runs k0s with --single", recreatesSingleNode), refuses: true, effect: "so no new machine could join it",
+		fix: "upgrade it with updateStrategy InPlace, and without a new template or ClusterClass", source: k0smotron,
+	},
+	{
+		fact: is("has updateStrategy InPlace and fewer than 3 machines", restartsDespiteTemplate), refuses: true,
+		effect: "and may be unavailable during the upgrade despite its new template",
+		fix:    "set its updateStrategy to Recreate, or upgrade.singleControlPlane: Allow", source: k0smotron,
+	},
+	{
+		fact: upgradedByAKS, refuses: true, effect: "so its provider would upgrade all pools at once, regardless of windows and Freezes",
+		fix: "set it to none or node-image", source: "https://github.com/kubernetes-sigs/cluster-api-provider-azure",
+	},
+	{
+		fact: is("has no version", upgradedByGKE), refuses: true,
+		effect: "so GKE upgrades it by itself. With one, its provider would try to undo each automatic upgrade",
+		fix:    "remove the cluster from the policy, or set the version that it runs", source: "https://github.com/kubernetes-sigs/cluster-api-provider-gcp",
+	},
+	{
+		fact: unlistedVersion, refuses: true, effect: "so Cluster API refuses ${target}", fix: "add that version to the list, or choose a listed one",
+		source: "https://github.com/kubernetes-sigs/cluster-api, in the webhook for Clusters",
+	},
+	{
+		from: []string{"v1.36.0"}, fact: dqlite, certain: true, effect: "which the snap of ${target} refuses",
+		fix:    "keep the cluster at v1.35, and move its workloads to a new one; there is no migration",
+		source: "https://github.com/canonical/k8s-snap, in the post-refresh hook",
+	},
+	{
+		from: []string{"v1.36.0"}, fact: oldEtcd, certain: true, effect: "which does not start with the flags that kubeadm ${target} gives it",
+		fix: "remove that tag, or set one of etcd 3.6", fixReplaces: true, source: "https://github.com/kubernetes/kubernetes/pull/135701",
+	},
 	{
 		from: []string{"v1.33.12", "v1.34.8", "v1.35.5", "v1.36.1"}, fact: withKubeadm(oldClusterAPI), releases: []string{"v1.11.11", "v1.12.8", "v1.13.2"},
 		certain: true, effect: "with which a kubeadm control plane gets stuck at ${target}",
@@ -45,13 +96,13 @@ var rules = [...]rule{
 	{from: []string{"v1.36.0"}, fact: oldClusterAPI, releases: []string{"v1.12.8", "v1.13.1"}, effect: untested, fix: upgradeCAPI, source: supportMatrix},
 	{from: []string{"v1.37.0"}, fact: oldClusterAPI, releases: []string{"v1.13.6", "v1.14.1"}, effect: untested, fix: upgradeCAPI, source: supportMatrix},
 	{
-		fact: removedFlags, certain: true, effect: "so that component does not start with ${target}", fix: "remove it from ${fix}",
+		fact: removedFlags, certain: true, effect: "so that component does not start with ${target}", fix: "remove it from ${fix}", fixReplaces: true,
 		source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
 	},
 	{
 		// kubeadm join does not validate its feature gates, so this rule and the next do not stop an upgrade.
 		fact: removedGatesOfKubeadm, effect: "so kubeadm ${target} ignores it in an upgrade, and refuses it in a new cluster",
-		fix: "remove it from ${fix}", source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
+		fix: "remove it from ${fix}", fixReplaces: true, source: "https://github.com/kubernetes/kubernetes, through cmd/tools/removedflags",
 	},
 	{
 		from: []string{"v1.36.0"}, fact: withKubeadm(oldClusterAPI), releases: []string{"v1.12.2"},
@@ -87,7 +138,7 @@ var rules = [...]rule{
 	},
 	{
 		fact: expiringCertificates, effect: "and its control plane does not work without them",
-		fix:    "replace its machines earlier, for example with spec.rollout.before.certificatesExpiryDays",
+		fix:    "replace its machines earlier, for example with spec.rollout.before.certificatesExpiryDays, which ignores maintenance windows",
 		source: "https://cluster-api.sigs.k8s.io/tasks/certs/auto-rotate-certificates-in-kcp",
 	},
 	{

@@ -82,6 +82,7 @@ func (w *ClusterState) addControlPlane(gvk schema.GroupVersionKind, cp capi.Cont
 		Problem: cp.Problem, StatusVersion: cp.StatusVersion, Pending: pendingControlPlane(cp), Recreates: cp.Recreates,
 		Preinstalled: cp.Preinstalled, ConfigHash: cp.ConfigHash, RestartsInPlace: cp.UpdatesInPlace && ptr.Deref(cp.Replicas, 1) <= 2,
 		Kubeadm: kubeadmOnly(w.Cluster.ControlPlaneRef), Flags: cp.Flags, FlagsRead: true, RenewsCertificates: cp.RenewsCertificates,
+		Settings: cp.Settings,
 	})
 }
 

@@ -28,6 +28,8 @@ type ClusterState struct {
 	// Excluded are the node groups with fleetv1.ExcludeAnnotation, and ExcludedMachines their machines. Neither are in the lists above.
 	Excluded         []NodeGroup
 	ExcludedMachines []capi.Machine
+	// ClassVersions are the versions that its ClusterClass admits. They are empty if it admits all, and before ReadUnwatched.
+	ClassVersions []string
 	// MachinePoolsUnread means that the hub may not list MachinePools.
 	MachinePoolsUnread bool
 	// WorkloadAccess means that the hub may read the workload cluster.
@@ -73,6 +75,8 @@ type NodeGroup struct {
 	FlagsRead bool
 	// FlagsFromClass is set by ReadUnwatched if a ClusterClass generates the Flags regardless of the version.
 	FlagsFromClass *fleetv1.ClassInputs
+	// Settings can obstruct an upgrade. Workers have them only after ReadUnwatched.
+	Settings capi.Settings
 	// RenewsCertificates is copied from capi.ControlPlane.
 	RenewsCertificates bool
 	// UnappliedVariable is a variable that Windlass has changed, and that its templates do not have yet; empty if there is none.

@@ -49,10 +49,12 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 	class := func() nodeimage.Object {
 		return object(cmp.Or(c.ClassNamespace, c.Namespace), capi.Ref{Group: capi.Group, Kind: "ClusterClass", Name: c.Class})
 	}
+	w.ClassVersions = class().Versions
 	w.Owners = slices.Clone(w.Owners)
 	for i := range w.Owners {
 		g := &w.Owners[i]
-		if len(g.Flags) > 0 || g.FlagsUnread() {
+		g.findPin(object)
+		if g.hasComponentSettings() {
 			g.FlagsFromClass = class().Inputs(cmp.Or(g.Kubeadm.Kind, g.GVK.Kind), c.Variables)
 		}
 		if g.Hosted() && g.Template.Name == "" {
@@ -79,6 +81,20 @@ func (w *ClusterState) ReadUnwatched(read func(namespace string, ref capi.Ref) n
 		if g.FlagsUnread() {
 			g.Flags = in.Kubeadm.Flags
 			g.FlagsRead = in.Kubeadm.Found
+		}
+	}
+}
+
+// hasComponentSettings reports whether the group may configure a component in a way that a later version rejects.
+func (o NodeGroup) hasComponentSettings() bool {
+	return len(o.Flags) > 0 || o.FlagsUnread() || o.Settings.EtcdTag != ""
+}
+
+// findPin adds the config of workers that takes precedence over their version.
+func (o *NodeGroup) findPin(object func(namespace string, ref capi.Ref) nodeimage.Object) {
+	for _, ref := range o.Configs {
+		if field := object(o.Namespace, ref).Pinned; field != "" {
+			o.Settings = capi.Settings{PinnedField: field, PinnedBy: ref.Kind + "/" + ref.Name}
 		}
 	}
 }

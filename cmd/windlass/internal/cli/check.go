@@ -29,6 +29,10 @@ type checkFlags struct {
 	timeout             time.Duration
 	// known are results that needed no request.
 	known []*preflight.Run
+	// addOns is preflight.Report.AddOns.
+	addOns string
+	// summarizes groups the text by finding.
+	summarizes bool
 }
 
 func (t *checkFlags) add(flags *pflag.FlagSet) {
@@ -79,7 +83,12 @@ func (t *checkFlags) onHub(c *cobra.Command, hub client.Client, namespace, id st
 func (t *checkFlags) print(c *cobra.Command, runs []*preflight.Run) error {
 	unknown := preflight.NewReport(t.to, runs).Unknown // An unread fact about obstacles stops no upgrade, and some are never read.
 	r := preflight.NewReport(t.to, append(runs, t.known...))
-	switch err := format.Print(c.OutOrStdout(), t.output, r, r.Text); {
+	r.AddOns = t.addOns
+	printText := r.Text
+	if t.summarizes {
+		printText = r.Summary
+	}
+	switch err := format.Print(c.OutOrStdout(), t.output, r, printText); {
 	case err != nil:
 		return err
 	case r.Failed > 0:

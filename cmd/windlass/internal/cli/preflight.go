@@ -15,7 +15,6 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/dryrun"
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/inventory"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/preflight"
 	"github.com/windlass-dev/windlass/config"
@@ -29,7 +28,8 @@ type preflightOptions struct {
 	checkFlags
 
 	contexts, namespaces, paths []string
-	kubeconfig                  string
+	kubeconfig, hubFlags        string
+	all                         bool
 }
 
 func preflightCommand(o *options) *cobra.Command {
@@ -46,6 +46,8 @@ func preflightCommand(o *options) *cobra.Command {
 			"  windlass preflight -f inventory.yaml --to v1.34.8",
 		Args: onePolicy, ValidArgsFunction: o.completePolicies,
 		RunE: func(c *cobra.Command, args []string) error {
+			p.hubFlags = textFlags(c)
+			p.summarizes = !p.all
 			switch err := p.validate(); {
 			case err != nil:
 				return err
@@ -63,6 +65,7 @@ func preflightCommand(o *options) *cobra.Command {
 	}
 	flags := command.Flags()
 	p.add(flags)
+	flags.BoolVar(&p.all, "all", false, "List each check of each cluster, instead of each finding once")
 	flags.StringVar(&p.to, "to", "", "The target version. Default: that of the policy, or the next minor version of each cluster")
 	flags.StringSliceVarP(&p.paths, "filename", "f", nil, "File or directory with an inventory and optionally a policy, or - for standard input; can be repeated")
 	flags.StringArrayVar(&p.contexts, "member-context", nil, "Context of your kubeconfig for a management cluster; can be repeated")
@@ -71,21 +74,33 @@ func preflightCommand(o *options) *cobra.Command {
 	return command
 }
 
+func (p *preflightOptions) fleet(objects *files.Objects) preflight.Fleet {
+	fleet := preflight.NewFleet(objects, p.Now())
+	if p.to != "" {
+		fleet.To = "v" + strings.TrimPrefix(p.to, "v")
+	}
+	fleet.HubFlags = p.hubFlags
+	return fleet
+}
+
 func (p *preflightOptions) runs(objects *files.Objects, where string) (runs []*preflight.Run, err error) {
-	fleet := preflight.NewFleet(objects)
+	fleet := p.fleet(objects)
 	clusters, err := p.selected(objects.Clusters, where)
 	for _, wc := range clusters {
-		p.addObstacles(wc, fleet.Upgrade(wc, p.Now()))
-		runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, "")...)
+		u := fleet.Upgrade(wc)
+		p.addObstacles(wc, u)
+		runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: p.to}, u.Budgets)...)
 	}
 	return runs, err
 }
 
 // addObstacles omits a result without findings, unless it is the only one.
-func (p *preflightOptions) addObstacles(wc *fleetv1.WorkloadCluster, u observe.PlannedUpgrade) {
-	u.Target = cmp.Or(p.to, u.Target)
+func (p *preflightOptions) addObstacles(wc *fleetv1.WorkloadCluster, u preflight.Upgrade) {
 	if run := preflight.Obstacles(wc, u); len(run.Findings) > 0 || len(p.paths) > 0 {
 		p.known = append(p.known, run)
+	}
+	if note := u.AddOns(); len(note) > len(p.addOns) { // The note for kubeadm includes the other.
+		p.addOns = note
 	}
 }
 
@@ -134,19 +149,11 @@ func (p *preflightOptions) throughHub(c *cobra.Command, policy []string) error {
 	return p.onHub(c, hub, namespace, p.Suffix(), runs)
 }
 
-// checkedUpgrade is the upgrade for which a cluster is checked.
-type checkedUpgrade struct {
-	observe.PlannedUpgrade
-	noDrain bool
-	// budgets is the result of budgetsCheck.
-	budgets string
-}
-
 // runsOfPolicies checks each cluster that some policies would upgrade.
 func (p *preflightOptions) runsOfPolicies(objects *files.Objects, policies []string, namespace string) (runs []*preflight.Run, err error) {
-	upgrades := map[string][]checkedUpgrade{}
+	fleet, upgrades := p.fleet(objects), map[string][]preflight.Upgrade{}
 	for _, policy := range policies {
-		own, err := p.upgradesOf(objects, policy, namespace)
+		own, err := fleet.UpgradesOf(policy, namespace)
 		if err != nil {
 			return nil, err
 		}
@@ -158,56 +165,11 @@ func (p *preflightOptions) runsOfPolicies(objects *files.Objects, policies []str
 	planned, err = p.selected(planned, "the plan of policy "+strings.Join(policies, ", "))
 	for _, wc := range planned {
 		for _, u := range upgrades[wc.Name] {
-			p.addObstacles(wc, u.PlannedUpgrade)
-			runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: cmp.Or(p.to, u.Target), NoDrain: u.noDrain}, u.budgets)...)
+			p.addObstacles(wc, u)
+			runs = append(runs, preflight.Readiness(wc, fleetv1.CheckRunSpec{To: cmp.Or(p.to, u.Target), NoDrain: u.NoDrain}, u.Budgets)...)
 		}
 	}
 	return runs, err
-}
-
-// upgradesOf returns the last upgrade that a policy plans for each cluster, by name. If it has no release to install, those are the
-// upgrades to the next patch.
-func (p *preflightOptions) upgradesOf(objects *files.Objects, policy, namespace string) (map[string]checkedUpgrade, error) {
-	rollouts, err := forecast.Rollouts(objects, policy, namespace, p.Now())
-	if err != nil {
-		return nil, err
-	}
-	if len(rollouts) == 0 {
-		return p.nextPatches(objects, observe.ByName(objects.Policies)[policy]), nil
-	}
-	members, clusters, upgrades := observe.ByName(objects.Members), observe.ByName(objects.Clusters), map[string]checkedUpgrade{}
-	for _, r := range rollouts {
-		checks := r.Hub.RolloutChecks()
-		for _, cu := range r.Hub.Upgrades {
-			onlySoaks := cu.Spec.Recheck && len(r.Hub.Policy.Spec.PatchedBy) > 0
-			if wc := clusters[cu.Spec.WorkloadCluster.Name]; cu.Spec.Ineligible == nil && !onlySoaks {
-				u := observe.UpgradeOf(wc, members[wc.Spec.ManagementCluster], cu, p.Now())
-				upgrades[wc.Name] = checkedUpgrade{u, observe.NoDrain(cu), budgetsCheck(checks, cu.Spec.Wave)}
-			}
-		}
-	}
-	return upgrades, nil
-}
-
-func (p *preflightOptions) nextPatches(objects *files.Objects, following *fleetv1.RolloutPolicy) map[string]checkedUpgrade {
-	fleet, upgrades := preflight.NewFleet(objects), map[string]checkedUpgrade{}
-	budgets := budgetsCheck(observe.NewChecks(nil, following.Spec.Checks, objects.Checks, nil), "")
-	for _, wc := range objects.Clusters {
-		if u, found := fleet.NextPatch(following.Name, wc, p.Now()); found {
-			upgrades[wc.Name] = checkedUpgrade{u, u.InPlace && following.Spec.Upgrade.Settings().Drain == nil, budgets}
-		}
-	}
-	return upgrades
-}
-
-// budgetsCheck returns the name of the first Check of a wave that exempts budgets, if there is one.
-func budgetsCheck(checks observe.Checks, wave string) string {
-	for _, rule := range checks.Rules {
-		if spec := checks.Specs[rule.Name]; spec != nil && len(spec.ExemptBudgets) > 0 && rule.AppliesTo(wave) {
-			return rule.Name
-		}
-	}
-	return ""
 }
 
 func (p *preflightOptions) direct(c *cobra.Command) error {

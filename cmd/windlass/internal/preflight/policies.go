@@ -5,28 +5,56 @@ package preflight
 
 import (
 	"cmp"
+	"fmt"
+	"strings"
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Fleet describes the upgrades of clusters that no plan includes.
+// Upgrade is the upgrade for which a cluster is checked.
+type Upgrade struct {
+	observe.PlannedUpgrade
+
+	// NoDrain means that no Pod is evicted. Budgets names a Check whose exemptions apply, or is empty.
+	NoDrain bool
+	Budgets string
+
+	// ineligible is why a plan omits the cluster.
+	ineligible policy.Waiting
+	// unpublished is set if the catalog lacks the node image.
+	unpublished *fleetv1.Finding
+}
+
+// Fleet finds the upgrades of its clusters.
 type Fleet struct {
-	inventory observe.Inventory
-	policies  map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy
+	// To is the version that a user has asked about, or empty. HubFlags are added to printed commands.
+	To, HubFlags string
+
+	objects  *files.Objects
+	hub      observe.Namespace
+	policies map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy
+	plans    map[planKey]map[string]*fleetv1.ClusterUpgrade
+	now      time.Time
 }
 
 // NewFleet finds the policies that select each cluster.
-func NewFleet(o *files.Objects) Fleet {
+func NewFleet(o *files.Objects, now time.Time) Fleet {
+	inv := observe.Inventory{Members: observe.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories}
 	f := Fleet{
-		inventory: observe.Inventory{Members: observe.ByName(o.Members), Clusters: o.Clusters, Repositories: o.Repositories},
-		policies:  map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy{},
+		objects: o, hub: observe.Namespace{Inventory: inv, Policies: o.Policies, Catalogs: o.Catalogs}, now: now,
+		policies: map[*fleetv1.WorkloadCluster][]*fleetv1.RolloutPolicy{}, plans: map[planKey]map[string]*fleetv1.ClusterUpgrade{},
 	}
 	for _, p := range o.Policies {
-		series := observe.Namespace{Inventory: f.inventory, Policies: o.Policies}.Series(p)
+		series := f.hub.Series(p)
 		clusters := series.Selected()
 		if len(p.Spec.PatchedBy) > 0 {
 			clusters = observe.AwaitingMinorUpgrade(series)
@@ -40,31 +68,123 @@ func NewFleet(o *files.Objects) Fleet {
 	return f
 }
 
-// NextPatch returns the upgrade that a policy would give a cluster with its next release, if it follows releases and selects the cluster.
-func (f Fleet) NextPatch(policyName string, wc *fleetv1.WorkloadCluster, now time.Time) (u observe.PlannedUpgrade, found bool) {
+// Upgrade returns the upgrade of a cluster to To, or else to its next minor version. It has the settings of a policy for that version,
+// or else of one that follows releases.
+func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
+	to := f.To
+	if current, err := version.Parse(observe.OldestKubelet(wc)); err == nil && to == "" {
+		to = current.Minor(1)
+	}
+	var following *fleetv1.RolloutPolicy
 	for _, p := range f.policies[wc] {
-		if p.Name == policyName && p.Spec.Target.Follow != nil && wc.Status.Unsupported == "" {
-			return upcoming.Upgrade(observe.Namespace{Inventory: f.inventory}.Series(p), wc, now), true
+		switch target := &p.Spec.Target; {
+		case target.Follow == nil && version.Same(target.Version, to):
+			return f.upgradeBy(p, wc, to)
+		case target.Follow == nil && version.MinorOf(target.Version) == to:
+			return f.upgradeBy(p, wc, target.Version)
+		case target.Follow == nil:
+		case following == nil, len(p.Spec.PatchedBy) > 0 && version.Fits(to, target.Follow.UpTo):
+			following = p
 		}
 	}
-	return u, false
-}
-
-// Upgrade returns an upgrade without a version, with the node image of a policy that the cluster follows. Without such a policy
-// the next image is unknown, so a fixed one is only a warning.
-func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster, now time.Time) observe.PlannedUpgrade {
-	for _, p := range f.policies[wc] {
-		if u, found := f.NextPatch(p.Name, wc, now); found {
-			u.Target = ""
-			return u
-		}
+	if following != nil {
+		return f.upgradeBy(following, wc, to)
 	}
-	u := observe.UpgradeOf(wc.DeepCopy(), f.inventory.Members[wc.Spec.ManagementCluster], nil, now)
-	u.Declared = observe.RepositoryOf(f.inventory.Repositories, wc) != nil
-	for _, group := range u.Groups {
+	u := observe.UpgradeOf(wc.DeepCopy(), f.hub.Inventory.Members[wc.Spec.ManagementCluster], nil, f.now)
+	u.Target = forProvider(wc, to)
+	u.Declared = observe.RepositoryOf(f.hub.Inventory.Repositories, wc) != nil
+	for _, group := range u.Groups { // The next image is unknown, so a fixed one is only a warning.
 		if source := group.KubeletSource; source != nil && source.Type != fleetv1.KubeletScript {
 			source.Unless = cmp.Or(source.Unless, "the upgrade also changes that image")
 		}
 	}
+	return Upgrade{PlannedUpgrade: u, ineligible: whyIneligible(u)}
+}
+
+// upgradeBy returns the upgrade to a version with the settings of a policy. A minor version stands for its newest release in the catalog.
+func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, to string) Upgrade {
+	series := f.hub.Series(p)
+	to = forProvider(wc, cmp.Or(newestRelease(series.Catalog, to), to))
+	planned, missing := upcoming.UpgradeTo(series, wc, to, f.now)
+	u := Upgrade{PlannedUpgrade: planned, ineligible: whyIneligible(planned), Budgets: f.budgetsOf(p)}
+	if cu := f.planOf(series, to)[wc.Name]; cu != nil && len(missing) == 0 {
+		if omitted := cu.Spec.Ineligible; omitted != nil {
+			u.ineligible = policy.Waiting{Reason: omitted.Reason, Message: omitted.Message}
+		} else {
+			u.PlannedUpgrade = observe.UpgradeOf(wc, u.Management, cu, f.now)
+		}
+	}
+	runs := observe.OldestKubelet(wc)
+	if len(missing) == 0 || series.Catalog == nil || version.Fits(runs, to) || version.LaterMinor(runs, to) {
+		return u
+	}
+	release := to
+	if version.OnlyMinor(to) {
+		release = "<version>"
+	}
+	u.unpublished = &fleetv1.Finding{
+		Object: "the node image of " + to, Problem: "is not in VersionCatalog " + series.Catalog.Name + " yet", Warning: true,
+		Fix: fmt.Sprintf("%s %s %s -n %s --value %s=…", hint.ForHub("windlass catalog add", f.HubFlags), series.Catalog.Name, release, wc.Namespace,
+			strings.Join(missing, "=… --value ")),
+	}
 	return u
+}
+
+// forProvider adds the suffix of a cluster's distribution to a version, such as +rke2r1.
+func forProvider(wc *fleetv1.WorkloadCluster, to string) string {
+	if wc.Status.ControlPlane == nil || version.OnlyMinor(to) {
+		return to
+	}
+	return capi.ProviderOf(wc.Status.ControlPlane.Kind).Version(to)
+}
+
+// newestRelease returns the newest version of a minor version that a catalog offers, preferably one with values; empty if there is none.
+func newestRelease(catalog *fleetv1.VersionCatalog, minor string) (newest string) {
+	if catalog == nil || !version.OnlyMinor(minor) {
+		return ""
+	}
+	consider := func(v string) {
+		isBetter := cmp.Or(policy.CompareBools(catalog.ValuesOf(v) != nil, catalog.ValuesOf(newest) != nil), version.CompareReleases(v, newest)) > 0
+		if isBetter = isBetter || newest == ""; isBetter && version.Fits(v, minor) && !catalog.Blocks(v) {
+			newest = v
+		}
+	}
+	for _, v := range catalog.Spec.Versions {
+		consider(v.Version)
+	}
+	for _, v := range catalog.Status.Versions {
+		consider(v.Version)
+	}
+	return newest
+}
+
+// whyIneligible applies the rules of the planner that hold in any policy.
+func whyIneligible(u observe.PlannedUpgrade) policy.Waiting {
+	move := version.Move{Target: u.Target, AllowMinor: true}
+	if cp := u.Cluster.ControlPlane; cp != nil {
+		move.ControlPlane = kubelets(*cp)
+	}
+	move.Workers = kubelets(u.Cluster.Pools...)
+	if result, err := move.Check(); err != nil || result.Refusal != version.Allowed { // Check reports an unknown version.
+		return policy.Waiting{Reason: string(result.Refusal), Message: result.Message}
+	}
+	target := fleetv1.Target{Version: u.Target, ClusterAPI: cmp.Or(u.ClusterAPI, &fleetv1.ClusterAPITarget{})}
+	if u.InPlace || u.Cluster.ControlPlane == nil {
+		return policy.Waiting{}
+	}
+	if version.OnlyMinor(u.Target) {
+		target.Version = capi.ProviderOf(u.Cluster.ControlPlane.Kind).Version(u.Target + ".0")
+	}
+	return observe.ReplacementRefusal(u.Cluster, observe.Target(target))
+}
+
+func kubelets(groups ...fleetv1.OwnerStatus) (all []string) {
+	for _, g := range groups {
+		for _, kubelet := range g.ByKubelet {
+			if kubelet.Name != inventory.Unknown {
+				all = append(all, kubelet.Name)
+			}
+		}
+	}
+	return all
 }

@@ -7,6 +7,7 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -19,7 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/inventory"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy/version"
+	"github.com/windlass-dev/windlass/policy"
 )
 
 // Run is one check in one cluster, and its result.
@@ -32,6 +33,8 @@ type Run struct {
 
 	spec              fleetv1.CheckRunSpec
 	managementCluster string
+	// unread are the Findings about facts that are missing.
+	unread []fleetv1.Finding
 }
 
 // NewRun returns a run without a result. spec names the check and its parameters.
@@ -56,16 +59,23 @@ func Readiness(wc *fleetv1.WorkloadCluster, spec fleetv1.CheckRunSpec, budgets s
 	return runs
 }
 
-// Obstacles returns the result of the table of known obstacles, which needs no request. The default target is the next minor version.
-func Obstacles(wc *fleetv1.WorkloadCluster, u observe.PlannedUpgrade) *Run {
-	if current, err := version.Parse(observe.OldestKubelet(wc)); err == nil && u.Target == "" {
-		u.Target = current.Minor(1)
+// Obstacles returns the result of the table of known obstacles, which needs no request.
+func Obstacles(wc *fleetv1.WorkloadCluster, u Upgrade) *Run {
+	r := &Run{Cluster: wc.Path(), Check: "KnownObstacles", Result: fleetv1.CheckPassed}
+	r.Findings, r.unread = u.Check()
+	if u.unpublished != nil {
+		r.Findings = append(r.Findings, *u.unpublished)
+		r.unread = append(r.unread, *u.unpublished)
 	}
-	found, unread := observe.CheckObstacles(u)
-	r := &Run{Cluster: wc.Path(), Check: "KnownObstacles", Result: fleetv1.CheckPassed, Findings: found}
-	if found.Certain() != "" {
+	pinsWorkers := slices.ContainsFunc(u.Groups, func(g fleetv1.OwnerStatus) bool { return g.Settings.PinnedBy != "" })
+	isListed := pinsWorkers && u.ineligible.Reason == policy.ReasonVersionPinned
+	if needsFix(u.ineligible.Reason) && !isListed {
+		omitted := fleetv1.Finding{Object: "Cluster/" + u.Name, Problem: "is refused with " + u.ineligible.Reason + ": " + u.ineligible.Message}
+		r.Findings = slices.Insert(r.Findings, 0, omitted)
+	}
+	if observe.Obstacles(r.Findings).Certain() != "" {
 		r.Result = fleetv1.CheckFailed
-	} else if unread {
+	} else if len(r.unread) > 0 {
 		r.Result = fleetv1.CheckUnknown
 	}
 	return r

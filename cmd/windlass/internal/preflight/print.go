@@ -21,6 +21,8 @@ type Report struct {
 	Failed  int    `json:"failed"`
 	Unknown int    `json:"unknown"`
 	Runs    []*Run `json:"results"`
+	// AddOns describes what a minor upgrade leaves as it is.
+	AddOns string `json:"addOns,omitempty"`
 }
 
 // NewReport counts the results.
@@ -30,7 +32,7 @@ func NewReport(to string, runs []*Run) Report {
 		counts[r.Result]++
 	}
 	slices.SortStableFunc(runs, func(a, b *Run) int { return strings.Compare(a.Cluster, b.Cluster) })
-	return Report{to, counts[fleetv1.CheckPassed], counts[fleetv1.CheckFailed], counts[fleetv1.CheckUnknown], runs}
+	return Report{To: to, Passed: counts[fleetv1.CheckPassed], Failed: counts[fleetv1.CheckFailed], Unknown: counts[fleetv1.CheckUnknown], Runs: runs}
 }
 
 // Text writes the results by cluster, with the fix for each finding.

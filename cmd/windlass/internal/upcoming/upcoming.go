@@ -50,23 +50,40 @@ func WithExampleValues(t fleetv1.Target, clusters ...*fleetv1.WorkloadCluster) f
 
 // Upgrade describes how a policy would upgrade a cluster to its next patch, or with patchedBy to its next minor version.
 func Upgrade(s observe.Series, wc *fleetv1.WorkloadCluster, now time.Time) observe.PlannedUpgrade {
-	u := observe.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
-	u.Groups = observe.OwnersOf(wc, policy.Order(s.Policy.Spec.Upgrade.Settings().Order))
+	current := observe.OldestKubelet(wc)
+	if observe.Target(s.Policy.Spec.Target).Traits().WritesVersion {
+		current = images.Version(wc)
+	}
+	u, _ := UpgradeTo(s, wc, nextVersion(s.Policy, current), now)
+	return u
+}
+
+// UpgradeTo describes how a policy would upgrade a cluster to a version. If the catalog lacks values of that version, it returns their
+// names, and assumes a new image that fits.
+func UpgradeTo(s observe.Series, wc *fleetv1.WorkloadCluster, version string, now time.Time) (u observe.PlannedUpgrade, missing []string) {
+	settings := s.Policy.Spec.Upgrade.Settings()
+	u = observe.UpgradeOf(wc, s.Inventory.Members[wc.Spec.ManagementCluster], nil, now)
+	u.Target = version
+	u.Groups = observe.OwnersOf(wc, policy.Order(settings.Order))
+	u.SingleControlPlane = settings.SingleControlPlane
 	u.InPlace = !observe.Target(s.Policy.Spec.Target).Traits().WritesVersion
 	if u.InPlace {
-		u.Target = nextVersion(s.Policy, observe.OldestKubelet(wc))
-		return u
+		return u, nil
 	}
-	u.Target = nextVersion(s.Policy, images.Version(wc))
-	u.ImageCheck = s.Policy.Spec.Upgrade.Settings().ImageCheck
+	u.ImageCheck = settings.ImageCheck
 	u.Declared = observe.RepositoryOf(s.Inventory.Repositories, wc) != nil
 	forCluster := observe.ClusterTarget
 	if u.Declared {
 		forCluster = observe.DeclaredTarget
 	}
-	filled, _ := forCluster(WithExampleValues(s.Policy.Spec.Target.ForVersion(u.Target), wc), wc)
+	target := s.Policy.Spec.Target.ForVersion(version)
+	filled, missing := forCluster(target.WithValues(cmp.Or(s.Catalog, &fleetv1.VersionCatalog{}).ValuesOf(version)), wc)
+	if len(missing) > 0 {
+		filled, _ = forCluster(WithExampleValues(target, wc), wc)
+		u.SkipsImageNames = true
+	}
 	u.ClusterAPI = filled.ClusterAPI
-	return u
+	return u, missing
 }
 
 // Obstacles describes what a following policy would run into with the next patch of some of its clusters.
@@ -83,6 +100,9 @@ func Obstacles(s observe.Series, clusters []*fleetv1.WorkloadCluster, now time.T
 		}
 		if _, err := observe.ImageChanges(u.ClusterAPI, s.WithPublishedImages(wc, withNewestValues(s))); err != nil {
 			found.Add(wc.Path(), when+"the upgrade is refused, because "+err.Error())
+		}
+		if refused := observe.Obstacles(u.Refusals()).Certain(); refused != "" {
+			found.Add(wc.Path(), when+"the upgrade waits with "+policy.ReasonVersionRefused+", because "+refused)
 		}
 		obstacles := causedByTarget(u)
 		if certain := obstacles.Certain(); certain != "" {

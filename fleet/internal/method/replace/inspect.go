@@ -73,10 +73,7 @@ func refusal(ctx context.Context, u method.Upgrade) (refused, error) {
 		switch g, _ := plannedGroup(u, o.ID()); {
 		case o.Replacement.Spec == cluster.SpecRollingOut && len(outdated) == 0:
 			return refused{}, nil
-		case o.Replacement.Spec != cluster.SpecOutdated:
-		case g.OnDelete:
-			return refused{why: g.ID() + " has the rollout strategy OnDelete, so Cluster API would not replace its machines: set it to RollingUpdate"}, nil
-		default:
+		case o.Replacement.Spec == cluster.SpecOutdated:
 			outdated = append(outdated, g)
 		}
 	}
@@ -155,10 +152,8 @@ func unmetPrecondition(ctx context.Context, u method.Upgrade, outdated []group) 
 		}
 	}
 	for _, g := range outdated {
-		for _, check := range [...]func(context.Context) (string, error){g.ignoresVersion, g.hazard} {
-			if why, err := check(ctx); err != nil || why != "" {
-				return why, err
-			}
+		if why, err := g.ignoresVersion(ctx); err != nil || why != "" {
+			return why, err
 		}
 	}
 	if cause := neverFinishes(&u.State); cause != "" && !outdated[0].versionWritten() {

@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package preflight
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// UpgradesOf returns the last upgrade that a policy plans for each cluster, by name. If it has no release to install, those are the
+// upgrades to the next patch. To replaces their version.
+func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error) {
+	rollouts, err := forecast.Rollouts(f.objects, name, hubNamespace, f.now)
+	if err != nil {
+		return nil, err
+	}
+	p, upgrades := observe.ByName(f.objects.Policies)[name], f.planned(rollouts)
+	for _, wc := range f.objects.Clusters {
+		planned, isPlanned := upgrades[wc.Name]
+		follows := p.Spec.Target.Follow != nil && slices.Contains(f.policies[wc], p) && wc.Status.Unsupported == ""
+		var u Upgrade
+		switch {
+		case !isPlanned && !follows:
+			continue
+		case f.To != "" && planned.Target != f.To && version.MinorOf(planned.Target) != f.To:
+			u = f.upgradeBy(p, wc, f.To)
+		case len(rollouts) == 0:
+			patch := upcoming.Upgrade(f.hub.Series(p), wc, f.now)
+			u = Upgrade{PlannedUpgrade: patch, ineligible: whyIneligible(patch), Budgets: f.budgetsOf(p)}
+		default:
+			continue
+		}
+		u.NoDrain = u.InPlace && p.Spec.Upgrade.Settings().Drain == nil
+		upgrades[wc.Name] = u
+	}
+	return upgrades, nil
+}
+
+func (f Fleet) planned(rollouts []*forecast.Rollout) map[string]Upgrade {
+	clusters, upgrades := observe.ByName(f.objects.Clusters), map[string]Upgrade{}
+	for _, r := range rollouts {
+		checks := r.Hub.RolloutChecks()
+		for _, cu := range r.Hub.Upgrades {
+			wc, omitted := clusters[cu.Spec.WorkloadCluster.Name], cu.Spec.Ineligible
+			u := Upgrade{
+				PlannedUpgrade: observe.UpgradeOf(wc, f.hub.Inventory.Members[wc.Spec.ManagementCluster], cu, f.now),
+				NoDrain:        observe.NoDrain(cu), Budgets: budgetsCheck(checks, cu.Spec.Wave),
+			}
+			switch _, hasEarlier := upgrades[wc.Name]; {
+			case cu.Spec.Recheck && len(r.Hub.Policy.Spec.PatchedBy) > 0: // It only soaks.
+			case omitted == nil:
+				upgrades[wc.Name] = u
+			case needsFix(omitted.Reason) && !hasEarlier:
+				u.Target = r.Hub.Rollout.Spec.Target.Version
+				u.Groups = nil // Without a plan, the method and the image are unknown.
+				u.ineligible = policy.Waiting{Reason: omitted.Reason, Message: omitted.Message}
+				upgrades[wc.Name] = u
+			}
+		}
+	}
+	return upgrades
+}
+
+type planKey struct{ policy, version string }
+
+// planOf returns the upgrades, by cluster, that a policy would plan for a release if it allowed minor upgrades. There are none if the
+// version has no patch, or if no plan can be made yet.
+func (f Fleet) planOf(s observe.Series, to string) map[string]*fleetv1.ClusterUpgrade {
+	key := planKey{s.Policy.Name, to}
+	if f.plans[key] != nil || version.OnlyMinor(to) {
+		return f.plans[key]
+	}
+	f.plans[key] = map[string]*fleetv1.ClusterUpgrade{}
+	target := s.Target(to)
+	target.MinorUpgrade = fleetv1.MinorUpgradeAllow
+	ro := next.Unstored(s.Policy, fleetv1.RolloutSpec{Target: target, Number: 1})
+	if h, err := next.Plan(observe.Hub{Rollout: ro, Policy: s.Policy, Calendars: f.objects.Calendars}, s.Inventory, f.now); err == nil {
+		for _, cu := range h.Upgrades {
+			f.plans[key][cu.Spec.WorkloadCluster.Name] = cu
+		}
+	}
+	return f.plans[key]
+}
+
+// needsFix reports whether a plan omits a cluster until a user changes something, and not because the target is not meant for it.
+func needsFix(reason string) bool {
+	return reason == string(version.SkewTooWide) || policy.LookupReason(reason).Ends == policy.ByPerson
+}
+
+func (f Fleet) budgetsOf(p *fleetv1.RolloutPolicy) string {
+	return budgetsCheck(observe.NewChecks(nil, p.Spec.Checks, f.objects.Checks, nil), "")
+}
+
+// budgetsCheck returns the name of the first Check of a wave that exempts budgets, if there is one.
+func budgetsCheck(checks observe.Checks, wave string) string {
+	for _, rule := range checks.Rules {
+		if spec := checks.Specs[rule.Name]; spec != nil && len(spec.ExemptBudgets) > 0 && rule.AppliesTo(wave) {
+			return rule.Name
+		}
+	}
+	return ""
+}
