@@ -11,6 +11,8 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -83,6 +85,7 @@ func (r *Result) addNotes(d *draft, g group) {
 	switch {
 	case len(d.Images.Values) > 0:
 		r.Steps = append(r.Steps, Step{"After kubectl apply, publish each node image for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
+		r.Warnings = append(r.Warnings, doubtsAboutImages(g.clusters)...)
 	case d.Follow && d.OwnImages:
 		r.Steps = append(r.Steps, Step{"After kubectl apply, add each version once its node image exists for " + paths(g.clusters), d.CatalogAdd(d.HubFlags)})
 	case manual:
@@ -100,6 +103,23 @@ func (r *Result) addNotes(d *draft, g group) {
 	if len(fixed) > 0 {
 		r.Warnings = append(r.Warnings, "the draft alone does not patch "+paths(fixed)+": "+whyFixed(fixed[0])+" (docs/platforms/node-images.md#troubleshooting)")
 	}
+}
+
+// doubtsAboutImages warns of the clusters for which a draft asks for node images, although they may get their kubelet in another way.
+func doubtsAboutImages(clusters []*fleetv1.WorkloadCluster) []string {
+	var found warnings.ByText
+	for _, wc := range clusters {
+		groups := observe.OwnersOf(wc, policy.ControlPlaneFirst)
+		i := slices.IndexFunc(groups, func(o fleetv1.OwnerStatus) bool {
+			image := o.KubeletSource.Image()
+			return image != "" && o.KubeletSource.Unless != "" && !images.HasVersion(wc, image)
+		})
+		if i >= 0 && !hasFixedKubelet(wc) {
+			found.Add(wc.Path(), "each release needs a node image, unless "+groups[i].KubeletSource.Unless+", which Windlass cannot tell. If so, "+
+				"annotate the Cluster with "+fleetv1.KubeletSourceAnnotation+"=Download, and draft again")
+		}
+	}
+	return found.Lines()
 }
 
 func hasFixedKubelet(wc *fleetv1.WorkloadCluster) bool { return whyFixed(wc) != "" }

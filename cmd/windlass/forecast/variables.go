@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
@@ -71,7 +72,7 @@ func unsetVariables(clusters []replacement) (warnings []string) {
 	for _, one := range clusters {
 		seen := slices.Clone(one.upgrade.Spec.ClusterAPI.VariableList())
 		for _, v := range append(images.Variables(one.cluster), images.Hidden(one.cluster)...) {
-			if images.Has(seen, v.Field()) || one.markerCanSet(v) {
+			if images.Has(seen, v.Field()) || one.markerCanSet(v) || isStockImage(one.cluster, v) {
 				continue
 			}
 			finding := describeUnset(one.cluster, v)
@@ -82,6 +83,12 @@ func unsetVariables(clusters []replacement) (warnings []string) {
 		warnings = append(warnings, format.Line(policy.JoinNames(paths[finding])+": "+finding))
 	}
 	return warnings
+}
+
+// isStockImage reports whether a variable can keep its value, because all nodes download their kubelet.
+func isStockImage(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) bool {
+	downloads := strings.EqualFold(wc.Labels[fleetv1.KubeletSourceLabel], string(fleetv1.KubeletDownload))
+	return downloads && !images.HasVersion(wc, v.Value)
 }
 
 func describeUnset(wc *fleetv1.WorkloadCluster, v fleetv1.ClusterVariable) string {
