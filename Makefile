@@ -83,7 +83,7 @@ BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || tru
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := $(SHORT_SUITES) ./cmd/windlass/internal/cli ./test/virtual ./policy/simulate
-LONG := $(addprefix ./test/integration/,provider hub clusterapi capi argocd upgrade tasks clusterapi/minor install scale security host engine ...) ./test/env
+LONG := $(addprefix ./test/integration/,provider hub clusterapi capi argocd upgrade tasks clusterapi/minor clusterapi/extension install scale security host engine ...) ./test/env
 .PHONY: test test-long test-scenarios test-suites test-sweeps
 test test-scenarios test-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
 test test-scenarios test-suites test-sweeps test-oldest test-ui: export GOGC := 400

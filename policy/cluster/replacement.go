@@ -105,7 +105,11 @@ func (s *clusterSnapshot) unheldPool() (Owner, bool) {
 }
 
 func (replacement) progress(s *clusterSnapshot, o Owner) Step {
-	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is replacing its machines, %d of %d done", o.ID(), o.Verified(), o.Replicas)
+	verb := "replacing"
+	if o.Replacement.UpdatesInPlace {
+		verb = "updating"
+	}
+	step := progressing(policy.ReasonUpgrading, "%s: Cluster API is %s its machines, %d of %d done", o.ID(), verb, o.Verified(), o.Replicas)
 	if o.Summary != nil {
 		step.Message = cmp.Or(o.Summary.Verdict.Message, o.ID()+" is being upgraded") + "; waiting for its provider"
 	}

@@ -95,7 +95,9 @@ type GroupReplacement struct {
 	HoldMustStay bool
 	// Stalled means that its provider reports that it does not apply the current spec, or that an earlier upgrade gave up waiting for it.
 	Stalled bool
-	// StuckSince is when the oldest new machine was created that has no Node or the wrong kubelet; zero if there is none.
+	// UpdatesInPlace means that an extension of Cluster API is updating one of its machines.
+	UpdatesInPlace bool
+	// StuckSince is when the oldest new machine was created or updated that has no Node, the wrong kubelet or a failing update; zero if there is none.
 	StuckSince time.Time
 }
 

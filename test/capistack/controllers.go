@@ -23,6 +23,8 @@ type Controllers struct {
 	Dir string
 	// InMemory adds the in-memory infrastructure provider.
 	InMemory bool
+	// InPlaceUpdates enables that feature gate.
+	InPlaceUpdates bool
 
 	ca        []byte
 	processes []*env.Program
@@ -46,7 +48,7 @@ func (c *Controllers) Start(ctx context.Context) error {
 		return fmt.Errorf("installing Cluster API's CRDs: %w", err)
 	}
 	for _, p := range providers {
-		args := append(p.args(), "--kubeconfig="+filepath.Join(credentials, "kubeconfig"), "--webhook-cert-dir="+credentials)
+		args := append(p.args(c.InPlaceUpdates), "--kubeconfig="+filepath.Join(credentials, "kubeconfig"), "--webhook-cert-dir="+credentials)
 		process, err := env.Run(c.Dir, c.Server.Name+"-"+p.name, filepath.Join(bin, p.name), args...)
 		if err != nil {
 			return err

@@ -285,3 +285,8 @@ func (n *nodes) config(ctx context.Context, cluster types.NamespacedName) (*rest
 func (s *Stack) SetReady(ctx context.Context, node string, ready bool) error {
 	return s.nodes.SetReady(ctx, node, ready)
 }
+
+// SetKubelet sets the version that a Node reports.
+func (s *Stack) SetKubelet(ctx context.Context, node, version string) error {
+	return s.nodes.SetVersion(ctx, node, version)
+}

@@ -30,10 +30,10 @@ type provider struct {
 	extra            []string
 }
 
-func (p provider) args() []string {
+func (p provider) args(inPlaceUpdates bool) []string {
 	return append([]string{
 		fmt.Sprintf("--webhook-port=%d", p.webhooks), fmt.Sprintf("--health-addr=127.0.0.1:%d", p.health),
-		"--feature-gates=" + featureGates,
+		fmt.Sprintf("--feature-gates=%s,InPlaceUpdates=%t", featureGates, inPlaceUpdates),
 	}, p.extra...)
 }
 

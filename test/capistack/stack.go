@@ -34,7 +34,7 @@ type Stack struct {
 
 // Start starts a management cluster and waits until its controllers and webhooks are ready, which takes about 10 seconds.
 // The name must be unique in the environment.
-func Start(ctx context.Context, w *env.World, name string) (*Stack, error) {
+func Start(ctx context.Context, w *env.World, name string, options ...func(*Controllers)) (*Stack, error) {
 	server, err := w.APIServer(ctx, name, addToScheme)
 	if err != nil {
 		return nil, err
@@ -42,6 +42,9 @@ func Start(ctx context.Context, w *env.World, name string) (*Stack, error) {
 	s := &Stack{Server: server, world: w, controllers: &Controllers{
 		Server: server, Kubeconfig: server.Kubeconfig(), Host: "127.0.0.1", Dir: w.Dir(), InMemory: true,
 	}}
+	for _, set := range options {
+		set(s.controllers)
+	}
 	if err := s.start(ctx); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}

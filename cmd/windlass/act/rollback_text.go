@@ -81,6 +81,9 @@ func (p rollbackCommand) describeNodeGroups(wc *fleetv1.WorkloadCluster, groups 
 		}
 		p.item("%s %s returns from %s to %s. %s", o.Kind, o.Name, g.Undoes, g.Version, replacedNodes(o.ByKubelet, g.Undoes))
 	}
+	if slices.ContainsFunc(groups, func(g fleetv1.RollbackNodeGroup) bool { return g.Undoes != "" && g.ReplacesNodes }) {
+		p.printf("With an extension for the in-place updates of Cluster API, a Machine may be downgraded in place instead of being replaced.")
+	}
 }
 
 func replacedNodes(kubelets []fleetv1.VersionCount, undone string) string {

@@ -22,7 +22,7 @@ const correctImage = "correct it in the catalog or the policy"
 
 // machineRules find the reason why a machine blocks its rollout, the most specific cause first.
 var machineRules = [...]func(group, capi.Machine) cluster.Blocker{
-	wrongKubelet, blockedDrain, failedMachine, missingNode, unhealthyEtcd, startingMachine, unhealthyNode, pendingDeletion,
+	wrongKubelet, blockedDrain, failedUpdate, failedMachine, pendingUpdate, missingNode, unhealthyEtcd, startingMachine, unhealthyNode, pendingDeletion,
 }
 
 // findBlocker returns the reason why Cluster API is waiting. Its conditions have no reason of their own for a
@@ -115,13 +115,36 @@ func unhealthyEtcdCluster(g group) cluster.Blocker {
 }
 
 func wrongKubelet(g group, m capi.Machine) cluster.Blocker {
-	if !g.hasWrongKubelet(m) || !g.observed.HasVersion {
+	if !g.hasWrongKubelet(m) || !g.observed.HasVersion || !m.Update.Since.IsZero() {
 		return cluster.Blocker{}
 	}
 	return cluster.Blocker{
 		Cause:  fmt.Sprintf("machine %s was created for %s but runs kubelet %s", m.Name, m.Version, m.KubeletVersion),
 		Advice: "Its node image has the wrong version: " + correctImage,
 	}
+}
+
+// failedUpdate finds a machine that an extension cannot update in place. Cluster API retries that for ever, whatever the spec is by then.
+func failedUpdate(g group, m capi.Machine) cluster.Blocker {
+	if !m.Update.Failure || m.Deleting {
+		return cluster.Blocker{}
+	}
+	return cluster.Blocker{
+		Cause:  "the update of machine " + m.Name + " in place fails, and " + oneLine(m.Update.Message),
+		Advice: "The log of Cluster API has the error of the extension. A rollback does not end that update: fix its cause" + deletionAdvice(g),
+	}
+}
+
+func pendingUpdate(g group, m capi.Machine) cluster.Blocker {
+	b := cluster.Blocker{Advice: "Check the log of the extension that updates it", Routine: true, Quoted: true}
+	switch {
+	case m.Deleting:
+	case m.Update.Message != "":
+		b.Cause = "machine " + m.Name + " is being updated in place, and " + oneLine(m.Update.Message)
+	case !m.Update.Since.IsZero() && g.hasWrongKubelet(m): // The Machine shows the new kubelet some seconds after the update.
+		b.Cause = fmt.Sprintf("machine %s was updated in place to %s, and still reports kubelet %s", m.Name, m.Version, m.KubeletVersion)
+	}
+	return b
 }
 
 func blockedDrain(_ group, m capi.Machine) cluster.Blocker {

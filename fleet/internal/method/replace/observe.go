@@ -278,8 +278,9 @@ func (g group) observeRollout() cluster.GroupReplacement {
 	}
 	for _, m := range g.machines {
 		r.RollsOut, r.ChangesVersion = r.RollsOut || g.Outdated(m), r.ChangesVersion || !g.HasVersion(m)
-		if m.NodeName == "" || g.hasWrongKubelet(m) {
-			r.StuckSince = policy.Earlier(r.StuckSince, m.Created)
+		r.UpdatesInPlace = r.UpdatesInPlace || !m.Update.Since.IsZero()
+		if m.NodeName == "" || g.hasWrongKubelet(m) || m.Update.Failure {
+			r.StuckSince = policy.Earlier(r.StuckSince, policy.Later(m.Created, m.Update.Since))
 		}
 	}
 	// Preflight checks keep Cluster API from adding a machine to a pool that is behind its control plane.
