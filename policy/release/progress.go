@@ -114,6 +114,7 @@ func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop 
 	undecided := s.MayKeep(row.Artifact) && slices.ContainsFunc(s.Status.Incidents, func(x Incident) bool {
 		return x.Artifact == row.Artifact && x.Witness && x.IsOpen() && x.Explains()
 	})
+	elsewhere := s.suspension(finding.Start, row.publication.target)
 	switch {
 	case row.publication.Blocked:
 		progress.State = "Blocked"
@@ -124,9 +125,9 @@ func (s *State) withState(row *artifactRow, e Entry) Progress { //nolint:cyclop 
 		progress.State = string(suspension.State)
 		progress.TriedIn = suspension.Cluster
 		progress.Message = suspension.Message
-	case s.suspension(finding.Start, row.publication.target).Reason == policy.ReasonVersionSuspended:
+	case elsewhere.Reason == policy.ReasonVersionSuspended:
 		progress.State = string(Suspended)
-		progress.Message = "see policy " + s.After.Name
+		progress.Message = elsewhere.Message
 	case e.Evidence == policy.EvidenceUntested && e.Cluster != "":
 		progress.State = string(OnTrial)
 	case e.Evidence == policy.EvidenceUntested: // A policy without canaries has no trials, so its evidence lacks the failures.

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
 )
 
 func TestProgressShowsTheStateOfANewImage(t *testing.T) {
@@ -37,6 +38,9 @@ func TestProgressShowsTheStateOfANewImage(t *testing.T) {
 		"it has broken one in staging": {func(f *fixture) {
 			f.followStaging()
 			f.After.Suspensions = suspended(image, "test", 1)
+		}, "Suspended; 0 of 2"},
+		"it has failed in a minor upgrade": {func(f *fixture) {
+			f.Links = []release.Link{{Status: release.Status{Name: "minor", Evidence: release.Ledger{{Artifact: image, Cluster: "test", Evidence: policy.EvidenceFailed}}}}}
 		}, "Suspended; 0 of 2"},
 		"it is blocked": {func(f *fixture) { f.block(v7, "eu-b") }, "Blocked; 0 of 2"},
 		"a cluster with a later version is not counted": {func(f *fixture) { f.install("eu-2", v8, "eu-x") }, "Untested; 0 of 1"},
