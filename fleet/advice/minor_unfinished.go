@@ -166,6 +166,8 @@ func (u *abandonedUpgrade) whyStopped(wc *fleetv1.WorkloadCluster) string {
 	switch cu := u.lastStarted(wc); {
 	case u.Policy(u.namespace, u.record.Policy) == nil:
 		return "policy " + u.record.Policy + " was deleted"
+	case cu == nil && u.minorPolicy() != nil && u.minorPolicy().last != nil:
+		return "rollout " + u.minorPolicy().last.Name + " does not include it"
 	case cu == nil:
 		return "no rollout of policy " + u.record.Policy + " includes it"
 	case isFailed(cu):
