@@ -327,6 +327,8 @@ type Work struct {
 	// this cluster and role (at least 3 samples), the p90 for the rollout (at least 5 samples), the expected duration, and the
 	// machine timeout.
 	Each time.Duration
+	// Unmeasured means that Each is only the timeout, which most machines stay far below.
+	Unmeasured bool
 	// Whole means that the unit of work is an entire control plane, which Cluster API replaces without pausing. WorkersWithin
 	// limits how long the first worker may then wait for a maintenance window. Zero means no limit.
 	Whole         bool

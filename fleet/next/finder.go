@@ -64,6 +64,11 @@ func (f *Finder) PatchOf(wc *fleetv1.WorkloadCluster) *Upgrade {
 	return f.first(wc, func(u *Upgrade) bool { return !u.minor || u.Started || u.Continues })
 }
 
+// OfRelease is Of for one Upgrade.Release, even if another comes first.
+func (f *Finder) OfRelease(wc *fleetv1.WorkloadCluster, release string) *Upgrade {
+	return f.first(wc, func(u *Upgrade) bool { return u.Release == release })
+}
+
 // first returns the earliest of some upgrades of a cluster, or nil.
 func (f *Finder) first(wc *fleetv1.WorkloadCluster, counts func(*Upgrade) bool) *Upgrade {
 	var first *Upgrade

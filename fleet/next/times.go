@@ -33,6 +33,9 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 		Started: c.Intent == policy.Run, Continues: c.Changed && c.Intent != policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
 	}
 	u.minor = slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return version.LaterMinor(r.Spec.Target.Version, kubelet) })
+	if len(cu.Spec.Owners) > 0 {
+		u.Version = cu.Spec.Owners[0].Version
+	}
 	if r.exists {
 		u.Rollout = r.Name
 	}
@@ -58,7 +61,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	u.Estimating = len(u.Delays) == 0 && r.awaitsEstimate(cu)
 	if p := cu.Spec.Predicted; len(u.Delays) == 0 && p != nil && p.StartAt != nil {
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
-		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, p.StartAt.Time)))
+		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, cmp.Or(p.EarlierStartAt, p.StartAt).Time)))
 	}
 	u.unapproved = r.unapprovedWaves(c)
 	for _, wave := range u.unapproved {

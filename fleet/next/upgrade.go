@@ -41,6 +41,8 @@ type Upgrade struct {
 	// Warnings are about what a user may not expect.
 	Warnings []Warning `json:"warnings,omitempty"`
 
+	// Version is the target of its first node group.
+	Version string `json:"-"`
 	// Opens is the start of Window, or else of the day of Expected in UTC.
 	Opens time.Time `json:"-"`
 	// Estimating means that Expected is missing only because the hub has not stored all predictions of a new rollout yet.
@@ -126,8 +128,8 @@ func (u *Upgrade) precedes(other *Upgrade) bool {
 	if waits, otherWaits := len(u.unapproved) > 0, len(other.unapproved) > 0; sharesWindow && waits != otherWaits {
 		return otherWaits
 	}
-	// An expedited release has no estimate while it is in staging, but follows within hours.
-	if u.Expected.IsZero() != other.Expected.IsZero() && u.Expedited+other.Expedited == "" {
+	// An expedited release has no estimate while it is in staging, but follows within hours. A new rollout gets its estimates in minutes.
+	if u.Expected.IsZero() != other.Expected.IsZero() && u.Expedited+other.Expedited == "" && !u.Estimating && !other.Estimating {
 		return other.Expected.IsZero()
 	}
 	own, theirs := cmp.Or(u.Expected, u.NotBefore), cmp.Or(other.Expected, other.NotBefore)

@@ -97,7 +97,7 @@ func (r *rollout) poolWarnings(u *Upgrade, c *policy.Cluster) []Warning {
 		return []Warning{PausedPools(why.Until)}
 	}
 	p, closes := cu.Spec.Predicted, r.timetable.Window(c, policy.Later(u.Expected, r.now)).End
-	if p == nil || closes.IsZero() || u.Expected.IsZero() {
+	if p == nil || p.EarlierStartAt != nil || closes.IsZero() || u.Expected.IsZero() {
 		return nil
 	}
 	if opens := r.timetable.NotBefore(c, closes); !opens.IsZero() && fleetv1.Instant(p.EndAt).After(opens) {

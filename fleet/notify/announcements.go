@@ -18,6 +18,21 @@ type announcement interface {
 	For(labels.Selector) string
 }
 
+// dashboardKey has the address of the shared dashboard, to which announcements then link.
+const dashboardKey = "dashboard"
+
+// linked is an announcement with a page in the dashboard.
+type linked interface {
+	Page(labels.Selector) string
+}
+
+// TellTeams posts an announcement only to the webhooks of teams, and records no event.
+func (r *Recorder) TellTeams(namespace string, a announcement) {
+	if !r.namespaces.add(namespace, message{at: r.clock.Now(), announcement: a}) {
+		r.drop(namespace, "the queue is full")
+	}
+}
+
 func teamChats(namespace, lines string) (all []chat) {
 	for line := range strings.Lines(strings.TrimPrefix(lines, "\ufeff")) {
 		if words := strings.Fields(line); len(words) > 0 {
@@ -29,13 +44,15 @@ func teamChats(namespace, lines string) (all []chat) {
 
 // partOf returns what a chat gets of a message. That has no text if it concerns none of its clusters.
 func (c chat) partOf(m message) (message, error) {
-	if !c.isTeam {
-		return m, nil
-	}
 	selector, err := labels.Parse(c.selector)
 	if err != nil { // The error would quote the line, which may have a second URL with its token.
 		return m, errors.New("each line of the key " + announcementsKey + " must have one URL and a label selector, such as team=shop")
 	}
-	m.text = m.only(selector)
+	if c.isTeam {
+		m.text = m.announcement.For(selector)
+	}
+	if a, is := m.announcement.(linked); is && m.dashboard != "" && m.text != "" {
+		m.text += ". See " + m.dashboard + a.Page(selector)
+	}
 	return m, nil
 }

@@ -14,7 +14,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -56,8 +55,10 @@ type Recorder struct {
 type message struct {
 	at   time.Time
 	text string
-	// only returns the text about the clusters of one team, or an empty one. It is nil unless the message is an announcement.
-	only func(labels.Selector) string
+	// announcement has the text for each team. It is nil for any other message.
+	announcement announcement
+	// dashboard is the address for its link, or empty.
+	dashboard string
 }
 
 // Dial connects to an address, or refuses it.
@@ -115,7 +116,7 @@ func (r *Recorder) Eventf(regarding, related runtime.Object, kind, reason, actio
 	m := message{at: r.clock.Now(), text: fmt.Sprintf("%s: %s in namespace %s: %s", reason, about, in, note)}
 	for _, arg := range args {
 		if a, is := arg.(announcement); is {
-			m.only = a.For
+			m.announcement = a
 		}
 	}
 	if !r.namespaces.add(in, m) {
@@ -144,9 +145,10 @@ func (r *Recorder) Start(ctx context.Context) error {
 // distribute adds a message to the queue of each chat of its namespace.
 func (r *Recorder) distribute(ctx context.Context, namespace string, m message) {
 	r.retry(ctx, namespace, m, func(backoff time.Duration) (time.Duration, error) {
-		chats, err := r.chatsOf(ctx, namespace)
+		chats, dashboard, err := r.chatsOf(ctx, namespace)
+		m.dashboard = dashboard
 		for _, to := range chats {
-			if to.isTeam && m.only == nil {
+			if to.isTeam && m.announcement == nil {
 				continue
 			}
 			if !r.chats.add(to, m) {
@@ -157,7 +159,7 @@ func (r *Recorder) distribute(ctx context.Context, namespace string, m message) 
 	})
 }
 
-func (r *Recorder) chatsOf(ctx context.Context, namespace string) (all []chat, err error) {
+func (r *Recorder) chatsOf(ctx context.Context, namespace string) (all []chat, dashboard string, err error) {
 	secret := &corev1.Secret{}
 	err = r.secrets.Get(ctx, client.ObjectKey{Namespace: namespace, Name: SecretName}, secret)
 	for _, key := range []format{generic, slack, teams} {
@@ -165,5 +167,6 @@ func (r *Recorder) chatsOf(ctx context.Context, namespace string) (all []chat, e
 			all = append(all, chat{namespace: namespace, address: address, format: key.of(address)})
 		}
 	}
-	return append(all, teamChats(namespace, string(secret.Data[announcementsKey]))...), client.IgnoreNotFound(err)
+	dashboard = strings.TrimRight(strings.Trim(string(secret.Data[dashboardKey]), "\ufeff \r\n"), "/")
+	return append(all, teamChats(namespace, string(secret.Data[announcementsKey]))...), dashboard, client.IgnoreNotFound(err)
 }

@@ -39,7 +39,7 @@ type chat struct {
 func (r *Recorder) deliver(ctx context.Context, to chat, m message) {
 	r.retry(ctx, to.namespace, m, func(backoff time.Duration) (time.Duration, error) {
 		if r.clock.Since(m.at) >= firstRetry {
-			if chats, err := r.chatsOf(ctx, to.namespace); err == nil && !slices.Contains(chats, to) {
+			if chats, _, err := r.chatsOf(ctx, to.namespace); err == nil && !slices.Contains(chats, to) {
 				return 0, errors.New("its URL was removed from Secret " + SecretName)
 			}
 		}

@@ -70,6 +70,7 @@ func (e workEstimator) work(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClus
 	var list []policy.Work
 	for _, p := range e.unfinishedGroups(cu, wc) {
 		w := policy.Work{Machines: int(p.machines), AtOnce: 1, Each: e.machineDuration(p.role, cu, wc)}
+		w.Unmeasured = w.Each == cu.Spec.Upgrade.Machine.Timeout.Duration && cu.Spec.Upgrade.Machine.Expected == nil
 		switch {
 		case p.pool != "":
 			w.Each *= time.Duration(w.Machines)

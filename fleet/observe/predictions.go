@@ -23,22 +23,57 @@ import (
 func Predictions(f policy.Fleet, now time.Time) map[string]fleetv1.Prediction {
 	f.Paused = false
 	predictions := simulate.Predict(withoutOtherRollouts(f), now)
-	zones := zonesOf(f)
+	for i := range f.Clusters {
+		if c := &f.Clusters[i]; c.Rival != nil && !c.InFlight() && !predictions[c.ID].Start.Before(c.Rival.From) {
+			delete(predictions, c.ID) // The other rollout goes first, and may leave nothing to do.
+		}
+	}
+	fast, zones := predictFastMachines(f, predictions, now), zonesOf(f)
 	all := make(map[string]fleetv1.Prediction, len(predictions))
 	for id, p := range predictions {
 		text := WindowText(p.Window, zones[id])
 		if text != "" && p.Window.End.IsZero() {
 			text += " – open end"
 		}
-		all[id] = fleetv1.Prediction{
-			StartAt: fleetv1.WholeSeconds(p.Start), EndAt: fleetv1.WholeSeconds(p.End), Window: text,
+		prediction := fleetv1.Prediction{StartAt: fleetv1.WholeSeconds(p.Start), EndAt: fleetv1.WholeSeconds(p.End), Window: text}
+		if early, found := fast[id]; found && early.Start.Before(p.Window.Start) {
+			prediction.EarlierStartAt = fleetv1.WholeSeconds(early.Start)
 		}
+		all[id] = prediction
 	}
 	return all
 }
 
-// withoutOtherRollouts frees the slots of other rollouts. Those are not simulated, so their clusters would never finish.
+// predictFastMachines assumes that unmeasured machines take a minute. With their timeout instead, a wave seems to need a second weekly
+// window, and its teams would be told a date that is a week late. It returns nil if that cannot change any window.
+func predictFastMachines(f policy.Fleet, usual map[string]simulate.Prediction, now time.Time) map[string]simulate.Prediction {
+	isUnmeasured := func(c policy.Cluster) bool {
+		return !usual[c.ID].Start.IsZero() && slices.ContainsFunc(c.Work, func(w policy.Work) bool { return w.Unmeasured })
+	}
+	awaitsWindow := func(c policy.Cluster) bool { return usual[c.ID].Window.Start.After(now) }
+	if !slices.ContainsFunc(f.Clusters, isUnmeasured) || !slices.ContainsFunc(f.Clusters, awaitsWindow) {
+		return nil
+	}
+	f.Clusters = slices.Clone(f.Clusters)
+	for i := range f.Clusters {
+		work := slices.Clone(f.Clusters[i].Work)
+		for k, w := range work {
+			if w.Unmeasured {
+				work[k].Each = min(w.Each, w.Sync+time.Minute)
+			}
+		}
+		f.Clusters[i].Work = work
+	}
+	return simulate.Predict(withoutOtherRollouts(f), now)
+}
+
+// withoutOtherRollouts frees the slots and the clusters that other rollouts take. Those are not simulated, so they would never finish,
+// and no wave behind such a cluster would have a date.
 func withoutOtherRollouts(f policy.Fleet) policy.Fleet {
+	f.Clusters = slices.Clone(f.Clusters)
+	for i := range f.Clusters {
+		f.Clusters[i].Rival = nil
+	}
 	f.OtherActive = 0
 	f.BesideActive = 0
 	f.Limits = slices.Clone(f.Limits)

@@ -6,6 +6,7 @@ package observe
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -126,6 +127,13 @@ func (h Hub) RecordRecoveries(s *fleetv1.RolloutStatus, now time.Time) {
 	if h.Policy.RecoversAutomatically() && !h.Rollout.IsRollback() && s.Phase == fleetv1.RolloutCatchingUp && unfailed && hasPass(s) && s.Active == 0 {
 		record(verifiedName, fleetv1.VerbPromote, "all waves and soaks have ended without a failure", "the release counts as verified despite the deferred clusters")
 	}
+}
+
+// FollowsRecovery reports whether the hub has recorded an action of its own because a cluster works again. The others only start a
+// repair or another release.
+func FollowsRecovery(s *fleetv1.RolloutStatus, a fleetv1.RecordedAction) bool {
+	isFinishedRollback := strings.HasPrefix(a.Name, rollbackPrefix) && s.Done+s.Failed > 0 // A rollback records its own start.
+	return isFinishedRollback || strings.HasPrefix(a.Name, retryPrefix)
 }
 
 // hasPass reports whether a Rollout has upgraded a cluster that was not lost before the end of its soak.

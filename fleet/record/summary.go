@@ -6,6 +6,7 @@ package record
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -28,6 +29,9 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 	}
 	r.Settings, r.Digest, r.Action = s.Settings, s.Digest, ro.Spec.Action
 	r.Phase, r.Plan, r.Waves, r.Actions = s.Phase, s.Plan, s.Waves, s.Actions
+	if restart := ro.Spec.Restart; restart != nil && len(r.Actions) < fleetv1.MaxActions {
+		r.Actions = append([]fleetv1.RecordedAction{*restart}, r.Actions...)
+	}
 	r.CheckHistory, r.Caveat = s.CheckHistory, s.Caveat
 	r.Done, r.Failed, r.Deferred = s.Done, s.Failed, s.Deferred
 	r.CreatedAt, r.StartedAt, r.EndedAt = fleetv1.WholeSeconds(ro.CreationTimestamp.Time), s.StartedAt, s.EndedAt
@@ -35,6 +39,7 @@ func setSummary(r *fleetv1.RolloutRecordSpec, h observe.Hub, s fleetv1.RolloutSt
 		r.Reason, r.Message = c.Reason, c.Message
 	}
 	if h.Policy != nil {
+		r.Episodes = h.Policy.Status.Episodes
 		if text, err := yaml.Marshal(h.Policy.Spec); err == nil {
 			r.PolicySpec = fleetv1.BoundTo(fleetv1.MaxRecordedPolicy, string(text))
 		}
@@ -86,23 +91,24 @@ func freezes(h observe.Hub, end time.Time) []fleetv1.RecordedFreeze {
 	}
 	var list []fleetv1.RecordedFreeze
 	for _, fz := range h.Freezes {
-		name := fz.Name
-		if fz.Namespace != h.Rollout.Namespace {
-			name = fz.Namespace + "/" + fz.Name
+		f := Freeze(fz, h.Rollout.Namespace)
+		wasOver := f.Until != nil && f.Until.Before(&h.Rollout.CreationTimestamp)
+		if covering[f.Name] && !fleetv1.Instant(f.From).After(end) && !wasOver {
+			list = append(list, f)
 		}
-		from, until := observe.FreezeSpan(&fz.Spec)
-		from = policy.Later(from, fz.CreationTimestamp.Time)
-		if !covering[name] || from.After(end) || !until.IsZero() && until.Before(h.Rollout.CreationTimestamp.Time) {
-			continue
-		}
-		list = append(list, fleetv1.RecordedFreeze{
-			Name: name, Scope: fz.Status.Scope, Effect: cmp.Or(fz.Spec.Effect, fleetv1.FreezeNoNewMachines),
-			From: fleetv1.WholeSeconds(from), Until: fleetv1.WholeSeconds(until), By: fz.Spec.By, LiftedBy: fz.Spec.LiftedBy, Reason: fz.Spec.Reason,
-			Reference: fz.Spec.Reference,
-		})
 	}
 	slices.SortFunc(list, func(a, b fleetv1.RecordedFreeze) int {
 		return cmp.Or(fleetv1.Instant(a.From).Compare(fleetv1.Instant(b.From)), cmp.Compare(a.Name, b.Name))
 	})
 	return list[max(0, len(list)-fleetv1.MaxRecordedActs):]
+}
+
+// Freeze returns a Freeze as the records of a namespace have it.
+func Freeze(fz *fleetv1.Freeze, namespace string) fleetv1.RecordedFreeze {
+	from, until := observe.FreezeSpan(&fz.Spec)
+	return fleetv1.RecordedFreeze{
+		Name: strings.TrimPrefix(fz.Namespace+"/"+fz.Name, namespace+"/"), Scope: fz.Status.Scope, Effect: cmp.Or(fz.Spec.Effect, fleetv1.FreezeNoNewMachines),
+		From: fleetv1.WholeSeconds(policy.Later(from, fz.CreationTimestamp.Time)), Until: fleetv1.WholeSeconds(until),
+		By: fz.Spec.By, LiftedBy: fz.Spec.LiftedBy, Reason: fz.Spec.Reason, Reference: fz.Spec.Reference,
+	}
 }

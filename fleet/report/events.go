@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
 )
@@ -113,7 +114,11 @@ func isHalted(s *fleetv1.RolloutStatus) bool {
 func recoveries(before, after *fleetv1.RolloutStatus) (all []Event) {
 	for _, a := range after.Recoveries() {
 		if !slices.ContainsFunc(before.Actions, func(known fleetv1.RecordedAction) bool { return known.Name == a.Name }) {
-			all = append(all, Event{Type: eventNormal, What: "Recovered", Action: "Deciding", Message: fleetv1.Bound(a.Reason + "; " + a.Message)})
+			what := "Continued"
+			if observe.FollowsRecovery(after, a) {
+				what = "Recovered"
+			}
+			all = append(all, Event{Type: eventNormal, What: what, Action: "Deciding", Message: fleetv1.Bound(a.Reason + "; " + a.Message)})
 		}
 	}
 	return all

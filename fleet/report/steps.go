@@ -34,6 +34,7 @@ func Steps(series observe.Series, d observe.Steps, now time.Time) fleetv1.Rollou
 		Artifacts:      observe.Artifacts(p, series.Rollouts),
 		Fixes:          p.Status.Fixes,
 		Suspensions:    p.Status.Suspensions,
+		Episodes:       p.Status.Episodes,
 		Incidents:      p.Status.Incidents,
 		ObservedSince:  p.Status.ObservedSince,
 		ActionRequired: p.Status.ActionRequired,

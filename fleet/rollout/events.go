@@ -5,6 +5,7 @@ package rollout
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -29,6 +30,9 @@ func (r *Reconciler) reportStatus(
 	for _, e := range append(report.WaveEvents(before.Waves, ro.Status.Waves), report.Changes(before, ro.Status, r.Clock.Now())...) {
 		if e.What == "Halted" || e.What == "Stalled" {
 			e.Message += ". For the next steps, run windlass status " + ro.Spec.Policy.Name + " -n " + ro.Namespace
+		}
+		if e.What == "ApprovalWanted" {
+			e.Message = fmt.Sprintf(`%s: %s. To approve it, run windlass approve %s -n %s --reason="…"`, ro.Spec.Target.Version, e.Message, ro.Name, ro.Namespace)
 		}
 		r.event(ro, e)
 	}

@@ -218,7 +218,8 @@ func predictionChanged(was, is *fleetv1.Prediction) bool {
 	if was == nil || is == nil {
 		return was != is
 	}
-	return was.Window != is.Window || timeChanged(was.StartAt, is.StartAt) || timeChanged(was.EndAt, is.EndAt)
+	return was.Window != is.Window || timeChanged(was.StartAt, is.StartAt) || timeChanged(was.EndAt, is.EndAt) ||
+		timeChanged(was.EarlierStartAt, is.EarlierStartAt)
 }
 
 func timeChanged(a, b *metav1.Time) bool {

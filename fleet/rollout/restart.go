@@ -37,7 +37,11 @@ func (r actionRunner) restart(ctx context.Context, h observe.Hub, a *fleetv1.Rol
 func (r actionRunner) createRestarted(
 	ctx context.Context, p *fleetv1.RolloutPolicy, target fleetv1.Target, number int64, a *fleetv1.RolloutAction,
 ) (message string, err error) {
-	ro, err := createRollout(ctx, r.hub, p, fleetv1.RolloutSpec{Target: target, Number: number, Action: a.Name})
+	request := &fleetv1.RecordedAction{
+		Name: a.Name, Verb: a.Spec.Verb, By: a.Spec.By, At: *fleetv1.WholeSeconds(r.clock.Now()), Reason: a.Spec.Reason, Reference: a.Spec.Reference,
+		Message: "it follows rollout " + a.Spec.Rollout,
+	}
+	ro, err := createRollout(ctx, r.hub, p, fleetv1.RolloutSpec{Target: target, Number: number, Action: a.Name, Restart: request})
 	if apierrors.IsAlreadyExists(err) {
 		existing := &fleetv1.Rollout{}
 		if err = r.live.Get(ctx, client.ObjectKeyFromObject(ro), existing); err == nil && !createdFor(existing, a) {

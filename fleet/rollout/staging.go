@@ -6,12 +6,16 @@ package rollout
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/runs"
+	"github.com/windlass-dev/windlass/fleet/internal/episode"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -23,11 +27,13 @@ func (r *PolicyReconciler) storeStaging(ctx context.Context, s observe.Series, s
 	p := s.Policy
 	before, status := observe.Incidents(p), *p.Status.DeepCopy()
 	staging.StoreIn(&status)
+	episodes, recovered := episode.Next(s, observe.Incidents(&fleetv1.RolloutPolicy{Status: status}), r.Clock.Now())
+	status.Episodes = episodes
 	// The lock keeps a stale cache from repeating a step of an incident.
 	if _, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, status, client.MergeFromWithOptimisticLock{}); err != nil {
 		return client.IgnoreNotFound(err)
 	}
-	for _, e := range report.IncidentChanges(before, observe.Incidents(p)) {
+	for _, e := range append(report.IncidentChanges(before, observe.Incidents(p)), recoveryEvents(recovered)...) {
 		if r.Events != nil {
 			r.Events.Eventf(p, nil, e.Type, e.What, e.Action, "%s", e.Message)
 		}
@@ -36,6 +42,17 @@ func (r *PolicyReconciler) storeStaging(ctx context.Context, s observe.Series, s
 		return !run.Spec.Observes || run.Labels[observe.PolicyLabel] != p.Name
 	})
 	return cmp.Or(runs.Sync(ctx, r.Hub, staging.Runs, existing), keepBaselines(ctx, r.Hub, s, staging))
+}
+
+// recoveryEvents omits the faults that were too short for any message.
+func recoveryEvents(recovered []fleetv1.Episode) (all []report.Event) {
+	for _, e := range recovered {
+		if e.Suspended {
+			message := fmt.Sprintf("%s works again, %s after it broke with rollout %s", e.Cluster, duration.HumanDuration(e.Until.Sub(e.From.Time)), e.Rollout)
+			all = append(all, report.Event{Type: corev1.EventTypeNormal, What: "Recovered", Action: "Observing", Message: message})
+		}
+	}
+	return all
 }
 
 // keepBaselines makes a rollback or the next upgrade of a broken cluster compare with its state before the damage, until it has recovered.

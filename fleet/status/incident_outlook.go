@@ -21,7 +21,7 @@ func (f *Fleet) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 		return ownFaultOutlook(incident, repairKind(rollback)), at
 	case incident.IsOnlyReported():
 		return "that holds no upgrade; the hub repairs it only if " + incident.Artifact + " fails in a canary or in staging", at
-	case !isBroken(incident):
+	case !incident.IsBroken():
 		return recoveryOutlook(incident, repairKind(rollback))
 	case !incident.IsOpen():
 		return "a later release has not repaired it yet", at

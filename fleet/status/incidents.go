@@ -67,7 +67,7 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 	for _, incident := range byCluster {
 		outlook, until := f.outlook(p, incident, coming[incident.Upgrade])
 		why := &advice.Why{Reason: string(incident.State), Message: incident.Message + "; " + outlook, Since: &metav1.Time{Time: incident.BrokeAt}}
-		broken := isBroken(incident)
+		broken := incident.IsBroken()
 		if broken && f.isSetBack(p, incident) {
 			broken = false
 			outlook = "its owner has set it back, and it is healthy"
@@ -97,9 +97,9 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 func (f *Fleet) shownIncidents(p *fleetv1.RolloutPolicy, stored []release.Incident) map[string]release.Incident {
 	byCluster := map[string]release.Incident{}
 	for _, incident := range stored {
-		switch hasFault := isBroken(byCluster[incident.Cluster]); {
+		switch hasFault := release.Incident.IsBroken(byCluster[incident.Cluster]); {
 		case hasFault && incident.IsOnlyReported(): // The other incident says more.
-		case isBroken(incident), incident.IsOpen() && !hasFault && !f.State.Series(p).HasFailed(incident.Artifact):
+		case incident.IsBroken(), incident.IsOpen() && !hasFault && !f.State.Series(p).HasFailed(incident.Artifact):
 			byCluster[incident.Cluster] = incident
 		}
 	}
@@ -125,18 +125,6 @@ func (f *Fleet) unlistedFaults(p *fleetv1.RolloutPolicy, listed map[string]relea
 
 // StateOwnFault replaces the state of an incident whose fault no release explains.
 const StateOwnFault = "OwnFault"
-
-// isBroken reports whether the fault of an incident has not been seen to end.
-func isBroken(x release.Incident) bool {
-	if x.OwnFault || x.IsOnlyReported() {
-		return true
-	}
-	if !x.IsOpen() {
-		return x.RequiresAction
-	}
-	unresolved := x.State == release.IncidentBroken || x.State == release.IncidentSuspended
-	return unresolved && x.Result == "" && !x.DueAt.IsZero()
-}
 
 // isSetBack reports whether another client has repaired a cluster whose machines were being replaced. Its upgrade stays failed.
 func (f *Fleet) isSetBack(p *fleetv1.RolloutPolicy, incident release.Incident) bool {

@@ -227,7 +227,7 @@ func (c *Cluster) patchOutlook(u *next.Upgrade) string {
 }
 
 func (c *Cluster) whyUnplanned() string {
-	if last := c.lastPatch(); last != nil {
+	if last := c.lastPatch(); last != nil && last.Status.Phase != fleetv1.UpgradeSucceeded {
 		if ro := c.rolloutOf(last); ro.Status.EndedAt == nil && ro.Status.Waiting != nil {
 			return "rollout " + ro.Name + " waits (" + ro.Status.Waiting.Reason + ")"
 		}

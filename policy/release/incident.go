@@ -243,3 +243,15 @@ func (s *State) IsNoWitness(cluster, artifact string) bool {
 		return x.Cluster == cluster && (x.OwnFault || lacksInstances)
 	})
 }
+
+// IsBroken reports whether the fault of an incident has not been seen to end.
+func (x Incident) IsBroken() bool {
+	if x.OwnFault || x.IsOnlyReported() {
+		return true
+	}
+	if !x.IsOpen() {
+		return x.RequiresAction
+	}
+	unresolved := x.State == IncidentBroken || x.State == IncidentSuspended
+	return unresolved && x.Result == "" && !x.DueAt.IsZero()
+}

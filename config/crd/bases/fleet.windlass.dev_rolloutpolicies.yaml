@@ -2007,6 +2007,55 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              episodes:
+                description: episodes are the faults, holds and pauses that last,
+                  or that have ended since the last RolloutRecord.
+                items:
+                  description: Episode is a period that a report has to know, and
+                    that leaves no other trace once it is over. No decision reads
+                    it.
+                  properties:
+                    cluster:
+                      description: cluster as <management cluster>/<namespace>/<name>.
+                        It is absent for a pause of the policy.
+                      maxLength: 512
+                      type: string
+                    from:
+                      description: from is when the hub saw it start.
+                      format: date-time
+                      type: string
+                    kind:
+                      description: kind is Broken, Hold or Pause.
+                      maxLength: 32
+                      type: string
+                    message:
+                      description: message is the fault, or the owner's reason.
+                      maxLength: 200
+                      type: string
+                    rollout:
+                      description: rollout is the name of the Rollout after whose
+                        upgrade the cluster broke.
+                      maxLength: 253
+                      type: string
+                    suspended:
+                      description: suspended is true if the fault has lasted long
+                        enough for the hub to act.
+                      type: boolean
+                    unrelated:
+                      description: unrelated is true if a user or a rollback has shown
+                        that the release was not the cause.
+                      type: boolean
+                    until:
+                      description: until is absent while it lasts.
+                      format: date-time
+                      type: string
+                  required:
+                  - from
+                  - kind
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               excluded:
                 description: excluded are the blocked and withdrawn versions of the
                   catalog. They stay excluded if that is deleted or replaced.

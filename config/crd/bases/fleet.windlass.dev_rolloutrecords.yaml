@@ -553,6 +553,54 @@ spec:
                 description: endedAt is when it ended.
                 format: date-time
                 type: string
+              episodes:
+                description: episodes are those of the policy when the rollout ended.
+                items:
+                  description: Episode is a period that a report has to know, and
+                    that leaves no other trace once it is over. No decision reads
+                    it.
+                  properties:
+                    cluster:
+                      description: cluster as <management cluster>/<namespace>/<name>.
+                        It is absent for a pause of the policy.
+                      maxLength: 512
+                      type: string
+                    from:
+                      description: from is when the hub saw it start.
+                      format: date-time
+                      type: string
+                    kind:
+                      description: kind is Broken, Hold or Pause.
+                      maxLength: 32
+                      type: string
+                    message:
+                      description: message is the fault, or the owner's reason.
+                      maxLength: 200
+                      type: string
+                    rollout:
+                      description: rollout is the name of the Rollout after whose
+                        upgrade the cluster broke.
+                      maxLength: 253
+                      type: string
+                    suspended:
+                      description: suspended is true if the fault has lasted long
+                        enough for the hub to act.
+                      type: boolean
+                    unrelated:
+                      description: unrelated is true if a user or a rollback has shown
+                        that the release was not the cause.
+                      type: boolean
+                    until:
+                      description: until is absent while it lasts.
+                      format: date-time
+                      type: string
+                  required:
+                  - from
+                  - kind
+                  type: object
+                maxItems: 200
+                type: array
+                x-kubernetes-list-type: atomic
               failed:
                 description: failed counts clusters that failed.
                 format: int32

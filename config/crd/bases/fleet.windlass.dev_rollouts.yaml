@@ -161,6 +161,58 @@ spec:
                 - reason
                 - supersedes
                 type: object
+              restart:
+                description: restart has the author and the reason of that Restart,
+                  for the record.
+                properties:
+                  at:
+                    description: at is when it was carried out.
+                    format: date-time
+                    type: string
+                  automatic:
+                    description: automatic is true for a recovery by the hub, which
+                      has no RolloutAction.
+                    type: boolean
+                  by:
+                    description: by is the author.
+                    maxLength: 256
+                    type: string
+                  message:
+                    description: message describes the effect.
+                    maxLength: 1024
+                    type: string
+                  name:
+                    description: name of the RolloutAction.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  reason:
+                    description: reason that its author gave.
+                    maxLength: 1024
+                    type: string
+                  reference:
+                    description: reference identifies a related change request, commit
+                      or incident.
+                    maxLength: 256
+                    type: string
+                  specHash:
+                    description: specHash identifies its spec, to recognize a copy.
+                    maxLength: 64
+                    type: string
+                  uid:
+                    description: uid of the RolloutAction.
+                    maxLength: 128
+                    type: string
+                  verb:
+                    description: verb is the type of the action.
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                required:
+                - at
+                - name
+                - verb
+                type: object
               rollback:
                 description: rollback is set if the Rollout repairs one cluster that
                   an upgrade has broken. It has the number of the Rollout that has

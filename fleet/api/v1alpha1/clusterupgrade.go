@@ -307,6 +307,9 @@ type Prediction struct {
 	// startAt is the expected start of the first machine.
 	// +optional
 	StartAt *metav1.Time `json:"startAt,omitempty"`
+	// earlierStartAt is set if the cluster would start in an earlier window, should the machines that are not measured yet be fast.
+	// +optional
+	EarlierStartAt *metav1.Time `json:"earlierStartAt,omitempty"`
 	// endAt is the expected verification of the last machine.
 	// +optional
 	EndAt *metav1.Time `json:"endAt,omitempty"`

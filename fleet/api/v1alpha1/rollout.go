@@ -145,6 +145,9 @@ type RolloutSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Action string `json:"action,omitempty"`
+	// restart has the author and the reason of that Restart, for the record.
+	// +optional
+	Restart *RecordedAction `json:"restart,omitempty"`
 
 	// Unreadable lists the values that could not be decoded. It is not stored.
 	Unreadable string `json:"-"`

@@ -74,6 +74,11 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=300
 	Artifacts []PolicyArtifact `json:"artifacts,omitempty"`
 
+	// episodes are the faults, holds and pauses that last, or that have ended since the last RolloutRecord.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	Episodes []Episode `json:"episodes,omitempty"`
 	// incidents are the clusters that have broken after their upgrade, and what has followed from that.
 	// +optional
 	// +listType=atomic

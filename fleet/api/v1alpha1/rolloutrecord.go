@@ -187,6 +187,11 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Freezes []RecordedFreeze `json:"freezes,omitempty"`
+	// episodes are those of the policy when the rollout ended.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=200
+	Episodes []Episode `json:"episodes,omitempty"`
 	// checkHistory lists the edits and failures of the checks.
 	// +optional
 	CheckHistory CheckHistory `json:"checkHistory,omitempty,omitzero"`

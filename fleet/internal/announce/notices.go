@@ -33,7 +33,7 @@ const (
 
 // topic is what one message is about.
 type topic struct {
-	policy, release, when string
+	policy, release, version, when string
 	// overrules means that the owners of its clusters defer them. Such a message has no window, since it is sent at once.
 	overrules bool
 }
@@ -57,41 +57,79 @@ type entry struct {
 // String returns the message about all clusters.
 func (n *Notice) String() string { return n.For(labels.Everything()) }
 
+// Page returns the path in the dashboard that shows the clusters of For.
+func (n *Notice) Page(selector labels.Selector) string { return pageOf(n.matching(selector)) }
+
+func (n *Notice) matching(selector labels.Selector) (all []*fleetv1.WorkloadCluster) {
+	for _, e := range n.entries {
+		if selector.Matches(labels.Set(e.cluster.Labels)) {
+			all = append(all, e.cluster)
+		}
+	}
+	return all
+}
+
 // For returns the message about the clusters that a selector matches. It is empty if there are none.
 func (n *Notice) For(selector labels.Selector) string {
-	var paths []string
+	clusters := n.matching(selector)
+	if len(clusters) == 0 {
+		return ""
+	}
 	var first time.Time
 	for _, e := range n.entries {
 		if selector.Matches(labels.Set(e.cluster.Labels)) {
-			paths = append(paths, e.cluster.Path())
-			first = policy.Earlier(first, cmp.Or(e.upgrade.Expected, e.upgrade.NotBefore))
+			first = policy.Earlier(first, cmp.Or(e.upgrade.Expected, e.upgrade.NotBefore)).UTC()
 		}
-	}
-	if len(paths) == 0 {
-		return ""
-	}
-	slices.Sort(paths)
-	names := strings.Join(paths[:min(len(paths), maxNames)], ", ")
-	if len(paths) > maxNames {
-		names += fmt.Sprintf(" and %d more", len(paths)-maxNames)
 	}
 	if n.overrules {
 		return fmt.Sprintf("%s will get %s from %s on despite a deferral or hold, because deferral.max is %s. To prevent that, ask the operators of the hub for a Freeze",
-			names, n.release, first.UTC().Format("Mon 2006-01-02"), text.Setting(n.deferral))
+			namesOf(clusters), n.release, first.Format("Mon 2006-01-02"), text.Setting(n.deferral))
 	}
-	message := fmt.Sprintf("%s is expected on %s in %s", n.release, n.when, names)
+	message := fmt.Sprintf("%s is expected on %s in %s", n.release, n.when, namesOf(clusters))
 	if n.movedUp {
 		message += ". That is earlier than announced"
 	}
 	if n.expedited != "" {
-		message += ". It is expedited " + n.expedited
+		message += ". It is expedited " + n.expedited + ", and starts at about " + first.Format("15:04 MST")
 	}
 	if n.deferral == 0 {
 		return message + ". The policy allows no deferral"
 	}
-	return message + fmt.Sprintf(". To defer a cluster for up to %s, annotate it in its management cluster: "+
-		"kubectl --context=… annotate clusters.cluster.x-k8s.io NAME -n NAMESPACE --overwrite %s='%s; REASON'",
-		text.Setting(n.deferral), fleetv1.DeferUntilAnnotation, first.Add(min(n.deferral, day)).UTC().Truncate(time.Minute).Format(time.RFC3339))
+	return message + fmt.Sprintf(". To defer a cluster for up to %s, annotate it in its management cluster: %s",
+		text.Setting(n.deferral), deferCommand(clusters, first.Add(min(n.deferral, day))))
+}
+
+// deferCommand has a placeholder only for what differs between the clusters. windlass register names a management cluster after its context.
+func deferCommand(clusters []*fleetv1.WorkloadCluster, until time.Time) string {
+	parts := strings.Split(clusters[0].Path(), "/")
+	for _, wc := range clusters {
+		for i, part := range strings.Split(wc.Path(), "/") {
+			if part != parts[i] {
+				parts[i] = [...]string{"…", "NAMESPACE", "NAME"}[i]
+			}
+		}
+	}
+	return fmt.Sprintf("kubectl --context=%s annotate clusters.cluster.x-k8s.io %s -n %s --overwrite %s='%s; REASON'",
+		parts[0], parts[2], parts[1], fleetv1.DeferUntilAnnotation, until.Truncate(time.Minute).Format(time.RFC3339))
+}
+
+func namesOf(clusters []*fleetv1.WorkloadCluster) string {
+	var paths []string
+	for _, wc := range clusters {
+		paths = append(paths, wc.Path())
+	}
+	slices.Sort(paths)
+	if len(paths) > maxNames {
+		return fmt.Sprintf("%s and %d more", strings.Join(paths[:maxNames], ", "), len(paths)-maxNames)
+	}
+	return strings.Join(paths, ", ")
+}
+
+func pageOf(clusters []*fleetv1.WorkloadCluster) string {
+	if len(clusters) != 1 {
+		return "/clusters"
+	}
+	return "/cluster/" + clusters[0].Namespace + "/" + clusters[0].Path()
 }
 
 // history has the topics that were announced for each cluster, with the start of their window.
@@ -157,7 +195,7 @@ func topicsOf(u *next.Upgrade, now time.Time) (all []topic, later time.Time) {
 	case u.Opens.Sub(now) > lead:
 		later = u.Opens.Add(-lead)
 	default:
-		all = append(all, topic{policy: u.Policy, release: u.Release, when: u.When()})
+		all = append(all, topic{policy: u.Policy, release: u.Release, version: u.Version, when: u.When()})
 	}
 	return all, later
 }

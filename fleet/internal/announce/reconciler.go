@@ -14,6 +14,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -27,6 +28,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/next"
+	"github.com/windlass-dev/windlass/fleet/notify"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/policy"
@@ -53,10 +55,11 @@ type Reconciler struct {
 	namespaces map[string]*memory
 }
 
-// memory is what a leader remembers about a namespace. A new leader may repeat a notice.
+// memory is what a leader remembers about a namespace. A new leader may repeat a notice, and does not know the results that are owed.
 type memory struct {
 	notBefore time.Time
 	told      history
+	promises  promises
 	// values has the annotation that this hub last wanted and saw on each cluster.
 	values map[types.UID]string
 	// isClean means that no policy announces, and that no annotation is left.
@@ -79,21 +82,39 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, fmt.Errorf("reading the hub: %w", err)
 	}
 	m.notBefore = now.Add(minInterval + time.Duration(len(s.WorkloadClusters))*intervalPerCluster)
-	entries, recheck := entriesOf(s, announces, now)
-	notices, told, nextNotice := m.told.due(entries, now)
-	m.told = told
-	for _, n := range notices {
-		p := s.Policy(req.Namespace, n.policy)
-		n.deferral = p.Spec.Settings().DeferralMax.Duration
-		// Without a related object, client-go would merge the events of several windows into the first.
-		r.Events.Eventf(p, n.entries[0].cluster, corev1.EventTypeNormal, "UpgradeAnnounced", "Announcing", "%s", n)
-	}
+	finder := next.NewFinder(s, now)
+	entries, recheck := entriesOf(s, finder, announces)
+	nextNotice := r.send(s, finder, m, entries, now)
 	retry := r.annotateAll(ctx, s, m, entries, now)
-	m.isClean = !announces && retry == 0
+	m.isClean = !announces && retry == 0 && len(m.promises) == 0
 	if recheck = policy.Earlier(recheck, nextNotice); !recheck.IsZero() {
 		retry = ratelimit.Soonest(retry, recheck.Sub(now))
 	}
 	return reconcile.Result{RequeueAfter: retry}, nil
+}
+
+// send sends the results and the notices that are due, and returns when the next one may be.
+func (r *Reconciler) send(s *hubstate.State, finder *next.Finder, m *memory, entries []entry, now time.Time) time.Time {
+	results, recheck := m.promises.review(s, finder, m.told, now)
+	for _, result := range results {
+		if result.String() != "" {
+			deleted := &fleetv1.RolloutPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: s.Namespace, Name: result.policy}}
+			p := cmp.Or(s.Policy(s.Namespace, result.policy), deleted)
+			r.Events.Eventf(p, result.promises[0].cluster, corev1.EventTypeNormal, "AnnouncementEnded", "Announcing", "%s", result)
+		} else if webhooks, is := r.Events.(*notify.Recorder); is {
+			webhooks.TellTeams(s.Namespace, result)
+		}
+	}
+	notices, told, nextNotice := m.told.due(entries, now)
+	m.told = told
+	for _, n := range notices {
+		p := s.Policy(s.Namespace, n.policy)
+		n.deferral = p.Spec.Settings().DeferralMax.Duration
+		m.promises.add(n, now)
+		// Without a related object, client-go would merge the events of several windows into the first.
+		r.Events.Eventf(p, n.entries[0].cluster, corev1.EventTypeNormal, "UpgradeAnnounced", "Announcing", "%s", n)
+	}
+	return policy.Earlier(recheck, nextNotice)
 }
 
 func (r *Reconciler) memoryOf(namespace string) *memory {
@@ -101,14 +122,13 @@ func (r *Reconciler) memoryOf(namespace string) *memory {
 		r.namespaces = map[string]*memory{}
 	}
 	if r.namespaces[namespace] == nil {
-		r.namespaces[namespace] = &memory{}
+		r.namespaces[namespace] = &memory{promises: promises{}}
 	}
 	return r.namespaces[namespace]
 }
 
 // entriesOf also returns when the first upgrade is outdated.
-func entriesOf(s *hubstate.State, announces bool, now time.Time) (all []entry, recheck time.Time) {
-	finder := next.NewFinder(s, now)
+func entriesOf(s *hubstate.State, finder *next.Finder, announces bool) (all []entry, recheck time.Time) {
 	for _, wc := range s.WorkloadClusters {
 		e := entry{cluster: wc}
 		if announces {

@@ -683,6 +683,12 @@ spec:
                 description: predicted is the expected time of the upgrade, if it
                   is known.
                 properties:
+                  earlierStartAt:
+                    description: earlierStartAt is set if the cluster would start
+                      in an earlier window, should the machines that are not measured
+                      yet be fast.
+                    format: date-time
+                    type: string
                   endAt:
                     description: endAt is the expected verification of the last machine.
                     format: date-time

@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package episode remembers the periods that would otherwise leave no trace. If a team holds its cluster for three weeks and then
+// removes the annotation, a report still has to say why that cluster was late.
+//
+// The status of a policy has its episodes until one of its RolloutRecords has their end.
+package episode
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/policy/release"
+)
+
+const (
+	maxMessage = 200
+	// relapse is the time within which a fault that returns continues its episode, so that one that flaps takes one entry.
+	relapse = time.Hour
+)
+
+// key identifies an episode while it lasts.
+type key struct {
+	kind             fleetv1.EpisodeKind
+	cluster, rollout string
+}
+
+func keyOf(e fleetv1.Episode) key { return key{e.Kind, e.Cluster, e.Rollout} }
+
+// observer has what a policy shows at one time.
+type observer struct {
+	observe.Series
+
+	incidents []release.Incident
+	now       time.Time
+}
+
+// Next returns the episodes of a policy with these incidents, and those among them whose cluster has just recovered.
+func Next(s observe.Series, incidents []release.Incident, now time.Time) (all, recovered []fleetv1.Episode) {
+	o := observer{s, incidents, now.Truncate(time.Second)}
+	current := append(o.faults(), o.stops()...)
+	all = slices.DeleteFunc(slices.Clone(s.Policy.Status.Episodes), o.isRecorded)
+	for i := range all {
+		e := &all[i]
+		k := slices.IndexFunc(current, func(c fleetv1.Episode) bool { return keyOf(c) == keyOf(*e) })
+		mayReturn := e.Kind == fleetv1.EpisodeBroken && o.now.Sub(fleetv1.Instant(e.Until)) < relapse
+		switch {
+		case e.Until != nil && !mayReturn:
+		case k >= 0:
+			e.Until = nil
+			e.Suspended = e.Suspended || current[k].Suspended
+			e.Unrelated = current[k].Unrelated
+			current = slices.Delete(current, k, k+1)
+		case e.Until == nil:
+			if o.end(e) {
+				recovered = append(recovered, *e)
+			}
+		}
+	}
+	return bounded(append(all, current...)), recovered
+}
+
+// bounded drops the oldest episodes that have ended, and then the newest that last.
+func bounded(all []fleetv1.Episode) []fleetv1.Episode {
+	surplus := len(all) - fleetv1.MaxEpisodes
+	all = slices.DeleteFunc(all, func(e fleetv1.Episode) bool {
+		if e.Until != nil {
+			surplus--
+		}
+		return e.Until != nil && surplus >= 0
+	})
+	return all[:min(len(all), fleetv1.MaxEpisodes)]
+}
+
+// isRecorded reports whether a Rollout has ended well after an episode. Its record is written before its end is.
+func (o observer) isRecorded(e fleetv1.Episode) bool {
+	return e.Until != nil && slices.ContainsFunc(o.Rollouts, func(ro *fleetv1.Rollout) bool {
+		return fleetv1.Instant(ro.Status.EndedAt).Sub(e.Until.Time) > relapse
+	})
+}
+
+func (o observer) faults() (all []fleetv1.Episode) {
+	for _, x := range o.incidents {
+		if !x.IsBroken() || x.Cause == release.CauseFinal {
+			continue
+		}
+		if cu := o.upgrade(x.Upgrade); cu != nil && o.cluster(x.Cluster) != nil {
+			all = append(all, fleetv1.Episode{
+				Kind: fleetv1.EpisodeBroken, Cluster: x.Cluster, Rollout: cu.Spec.Rollout.Name, From: metav1.NewTime(x.BrokeAt.Truncate(time.Second)),
+				Message: fleetv1.BoundTo(maxMessage, x.Message), Suspended: x.Suspensions > 0, Unrelated: x.OwnFault || x.Dismissed,
+			})
+		}
+	}
+	return all
+}
+
+func (o observer) stops() (all []fleetv1.Episode) {
+	add := func(kind fleetv1.EpisodeKind, cluster, reason string) {
+		all = append(all, fleetv1.Episode{Kind: kind, Cluster: cluster, From: metav1.NewTime(o.now), Message: fleetv1.BoundTo(maxMessage, reason)})
+	}
+	if o.Policy.Spec.Paused {
+		add(fleetv1.EpisodePause, "", "")
+	}
+	stopped := o.Series
+	stopped.Inventory.Clusters = slices.DeleteFunc(slices.Clone(o.Inventory.Clusters), func(wc *fleetv1.WorkloadCluster) bool {
+		return !observe.OwnerDefers(wc, o.now) && !isPaused(wc)
+	})
+	if len(stopped.Inventory.Clusters) == 0 || len(o.Policy.Spec.PatchedBy) > 0 { // Its patch policies have the same clusters.
+		return all
+	}
+	for _, wc := range stopped.Selected() {
+		if observe.OwnerDefers(wc, o.now) {
+			add(fleetv1.EpisodeHold, wc.Path(), cmp.Or(wc.Status.Hold, wc.Status.DeferReason))
+		}
+		if isPaused(wc) {
+			add(fleetv1.EpisodePause, wc.Path(), "")
+		}
+	}
+	slices.SortStableFunc(all, func(a, b fleetv1.Episode) int { return cmp.Compare(a.Cluster, b.Cluster) })
+	return all
+}
+
+func isPaused(wc *fleetv1.WorkloadCluster) bool {
+	return meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
+}
+
+// end ends an episode that no longer shows, and reports whether that is a recovery. An incident ends as soon as its cluster gets
+// another release, but the episode lasts until that cluster works.
+func (o observer) end(e *fleetv1.Episode) (recovered bool) {
+	wc, at := o.cluster(e.Cluster), o.now
+	switch {
+	case wc == nil:
+	case e.Kind == fleetv1.EpisodeBroken:
+		if recovered = o.works(wc, e); !recovered {
+			return false
+		}
+	case e.Kind == fleetv1.EpisodeHold && fleetv1.Instant(wc.Status.DeferUntil).After(e.From.Time):
+		at = policy.Earlier(at, wc.Status.DeferUntil.Time)
+	}
+	e.Until = fleetv1.WholeSeconds(at)
+	return recovered
+}
+
+// works reports whether the cluster of a fault is healthy, and has either passed a later upgrade or recovered without one.
+func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
+	if !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) {
+		return false
+	}
+	last := &fleetv1.ClusterUpgrade{}
+	for _, cu := range o.Inventory.Upgrades {
+		if cu.Spec.WorkloadCluster.Name == wc.Name && fleetv1.Instant(cu.Status.StartedAt).After(fleetv1.Instant(last.Status.StartedAt)) {
+			last = cu
+		}
+	}
+	if last.Name != "" && last.Spec.Rollout.Name != e.Rollout {
+		return last.Status.Phase == fleetv1.UpgradeSucceeded
+	}
+	// After a verdict against the release, nothing observes the cluster any more.
+	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })
+	return !hasVerdict || wc.Status.Verified.WentBack()
+}
+
+func (o observer) cluster(path string) *fleetv1.WorkloadCluster {
+	for _, wc := range o.Inventory.Clusters {
+		if wc.Status.Path == path {
+			return wc
+		}
+	}
+	return nil
+}
+
+func (o observer) upgrade(name string) *fleetv1.ClusterUpgrade {
+	for _, cu := range o.Inventory.Upgrades {
+		if cu.Name == name {
+			return cu
+		}
+	}
+	return nil
+}
