@@ -5,16 +5,15 @@ package board
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
@@ -24,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/fleet/record"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -61,6 +61,7 @@ type clusterView struct {
 	Findings  truncatedList[finding]
 	Preflight string
 	History   truncatedList[pastUpgrade]
+	Events    truncatedList[string]
 	Unread    unread
 }
 
@@ -72,10 +73,8 @@ type finding struct {
 
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
-	fleetv1.RecordedCluster
-	Rollout, Link, Version, Image, Repair string
-	// ended orders upgrades that never started.
-	ended *metav1.Time
+	period.HistoryEntry
+	Link string
 }
 
 func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
@@ -110,9 +109,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	b.addNextUpgrade(s, &page)
 	page.Checks = s.checksOf(c, current, runs)
 	page.Findings = first(findingsOf(c, page.Checks, page.Repository != ""), pageSize)
-	records, err := objects.List[fleetv1.RolloutRecord](ctx, s.hub, client.InNamespace(namespace))
-	page.Unread.add(err)
-	page.History = first(s.historyOf(c, records), pageSize/2)
+	b.addHistory(ctx, s, &page, runs)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
 }
@@ -279,39 +276,22 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 	return all
 }
 
-// historyOf returns the upgrades of a cluster that have ended, the latest first: from records, and from rollouts that have none yet.
-func (s *hubView) historyOf(c *cluster, records []*fleetv1.RolloutRecord) (history []pastUpgrade) {
-	same := func(uid types.UID) bool { return c.Object == nil || c.Object.Spec.Cluster.UID == uid }
-	heads, recorded := map[fleetv1.LocalRef]*fleetv1.RolloutRecordSpec{}, map[string]bool{}
-	for _, part := range records {
-		if part.Spec.Part == 1 {
-			heads[part.Spec.Rollout] = &part.Spec
-		}
+// addHistory adds what windlass report --cluster prints.
+func (b *board) addHistory(ctx context.Context, s *hubView, page *clusterView, runs []*fleetv1.CheckRun) {
+	state, err := b.stateWithRecords(ctx, s, page.Namespace)
+	if page.Unread.add(err); state == nil {
+		return
 	}
-	for _, part := range records {
-		for _, entry := range part.Spec.Clusters {
-			if name := part.Spec.Rollout.Name; entry.Name == c.Path && same(entry.UID) {
-				head := cmp.Or(heads[part.Spec.Rollout], &part.Spec)
-				image := cmp.Or(images.Changes(entry.Variables), images.Label(fleetv1.Target{Values: head.Values}))
-				history, recorded[name] = append(history, pastUpgrade{entry, name, "/record/" + c.Namespace + "/" + name, head.Version, image, head.Repair, head.EndedAt}), true
-			}
+	state.CheckRuns = runs
+	history, recorded := period.HistoryOf(state, page.Path, s.status.Time), observe.ByName(state.Records)
+	var upgrades []pastUpgrade
+	for _, e := range history.Upgrades {
+		link := rolloutLink(page.Namespace, e.Rollout)
+		if recorded[record.Name(e.Rollout, 1)] != nil {
+			link = "/record/" + page.Namespace + "/" + e.Rollout
 		}
+		upgrades = append(upgrades, pastUpgrade{e, link})
 	}
-	for _, cu := range s.UpgradesOf(c.Namespace, c.Path) {
-		name, status := cu.Spec.Rollout.Name, &cu.Status
-		if recorded[name] || !same(cu.Spec.Cluster.UID) || status.EndedAt == nil || len(cu.Spec.Owners) == 0 {
-			continue
-		}
-		history = append(history, pastUpgrade{Rollout: name, Link: rolloutLink(c.Namespace, name), Version: cu.Spec.Owners[0].Version, RecordedCluster: fleetv1.RecordedCluster{
-			Result: status.Phase, Reason: status.Reason, Message: status.Message, From: cu.Spec.From, StartedAt: status.StartedAt, EndedAt: status.EndedAt,
-			Commit: repositories.Hash(cu), Branch: repositories.Branch(cu),
-		}, Image: images.Changes(cu.Spec.Variables), Repair: cmp.Or(s.Rollout(c.Namespace, name), &fleetv1.Rollout{}).Spec.Rollback.Summary()})
-	}
-	slices.SortFunc(history, func(a, b pastUpgrade) int {
-		return cmp.Or(fleetv1.Instant(b.When()).Compare(fleetv1.Instant(a.When())), cmp.Compare(a.Rollout, b.Rollout))
-	})
-	return history
+	page.History = first(upgrades, pageSize/2)
+	page.Events = first(history.EventLines(), pageSize/2)
 }
-
-// When is the end of the upgrade, or else of its rollout.
-func (u pastUpgrade) When() *metav1.Time { return cmp.Or(u.EndedAt, u.ended) }

@@ -5,6 +5,7 @@ package board
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"html/template"
 	"net/http"
@@ -33,7 +34,7 @@ func reportRequest(r *http.Request) period.Request {
 	q := r.URL.Query()
 	return period.Request{
 		Since: cmp.Or(q.Get("since"), "30d"), Objective: cmp.Or(q.Get("objective"), period.DefaultObjective),
-		Policy: q.Get("policy"), Selector: q.Get("selector"), GroupBy: q.Get("group-by"),
+		Until: q.Get("until"), Period: q.Get("period"), Policy: q.Get("policy"), Selector: q.Get("selector"), GroupBy: q.Get("group-by"),
 	}
 }
 
@@ -50,22 +51,30 @@ func (s *hubView) reportNamespace(r *http.Request) string {
 	return cmp.Or(s.Namespace, r.URL.Query().Get("namespace"), cmp.Or(sets.List(s.namespaces())...), config.FleetNamespace)
 }
 
+// stateWithRecords returns a state of one namespace that the caller may modify. It is not nil if only the records are unreadable.
+func (o Options) stateWithRecords(ctx context.Context, s *hubView, namespace string) (state *hubstate.State, err error) {
+	state = &hubstate.State{Objects: s.Objects}
+	if s.Namespace == "" {
+		if state, err = hubstate.Read(ctx, s.hub, hubstate.Scope{Namespace: namespace, HubNamespace: o.HubNamespace, With: hubstate.Rollouts}); err != nil {
+			return nil, err
+		}
+		state.Leader = s.Leader
+	}
+	state.Records, err = objects.Shared[fleetv1.RolloutRecord](ctx, s.hub, namespace)
+	return state, err
+}
+
 func (o Options) buildReport(r *http.Request, s *hubView) (result period.Report, err error) {
 	if s.simulated != nil {
 		return result, notFound("A simulation has no records.")
 	}
-	state, fleet := &hubstate.State{Objects: s.Objects}, s.status
-	if s.Namespace == "" {
-		scope := hubstate.Scope{Namespace: s.reportNamespace(r), HubNamespace: o.HubNamespace, With: hubstate.Rollouts}
-		if state, err = hubstate.Read(r.Context(), s.hub, scope); err != nil {
-			return result, err
-		}
-		state.Leader = s.Leader
-		fleet = status.Of(state, o.Now())
-	}
-	state.Records, err = objects.Shared[fleetv1.RolloutRecord](r.Context(), s.hub, state.Namespace)
+	state, err := o.stateWithRecords(r.Context(), s, s.reportNamespace(r))
 	if err = cmp.Or(err, s.Unread["VersionCatalog"]); err != nil {
 		return result, err
+	}
+	fleet := s.status
+	if s.Namespace == "" {
+		fleet = status.Of(state, o.Now())
 	}
 	options, err := reportRequest(r).Parse(o.Now())
 	if err == nil {
@@ -79,7 +88,7 @@ func (o Options) buildReport(r *http.Request, s *hubView) (result period.Report,
 
 func (b *board) reportPage(r *http.Request, s *hubView) (string, any, error) {
 	const title = "Patch report"
-	page := reportView{Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()), CSVLink: link("/report.csv", r.URL.Query())}
+	page := reportView{Request: reportRequest(r), HTMLLink: link("/report.html", r.URL.Query()), CSVLink: link("/report-excel.csv", r.URL.Query())}
 	policies, keys := sets.New[string](), sets.New[string]()
 	for _, p := range s.Policies {
 		policies.Insert(p.Name)
@@ -113,7 +122,7 @@ func optionsOf(none string, values sets.Set[string]) []option {
 }
 
 // reportFile serves the report as a download. A file has no banner, so it requires a reachable hub.
-func (b *board) reportFile(output string) http.HandlerFunc {
+func (b *board) reportFile(output, extension string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		l, err := b.await(r.Context())
 		if err != nil || l.broken != "" {
@@ -129,8 +138,8 @@ func (b *board) reportFile(output string) http.HandlerFunc {
 			http.Error(w, err.Error(), status)
 			return
 		}
-		w.Header().Set("Content-Type", "text/"+output+"; charset=utf-8")
-		w.Header().Set("Content-Disposition", "attachment; filename=patch-report-"+result.To.Format("2006-01-02")+"."+output)
+		w.Header().Set("Content-Type", "text/"+extension+"; charset=utf-8")
+		w.Header().Set("Content-Disposition", "attachment; filename=patch-report-"+result.To.Format("2006-01-02")+"."+extension)
 		_ = result.Print(w, output) // It fails only if the client has gone.
 	}
 }

@@ -6,15 +6,18 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/windlass-dev/windlass/cmd/windlass/act"
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/status"
 )
 
@@ -22,23 +25,27 @@ import (
 type reportOptions struct {
 	*options
 	period.Request
-	output, hubNamespace string
+	cluster, output, hubNamespace string
 }
 
 func reportCommand(o *options) *cobra.Command {
 	r := &reportOptions{options: o}
 	command := &cobra.Command{
-		Use:   "report (<rollout> | --since <period>)",
-		Short: "Report how quickly the fleet was patched, or print the record of a rollout",
-		Long: "With --since, report shows the share of patches within an objective, the times to patch, who is behind now and why,\n" +
+		Use:   "report (<rollout> | --since <start> | --period <month> | --cluster <cluster>)",
+		Short: "Report how quickly the fleet was patched, or print the record of a rollout or a cluster",
+		Long: "With --since or --period, report shows the share of clusters and patches within an objective, who is behind and why,\n" +
 			"failures, rollbacks, and exceptions with their authors. -o html prints one file to mail or to print.\n\n" +
+			"With --cluster, it prints each upgrade of that cluster with its times, approvers, checks and exceptions.\n\n" +
 			"With a rollout, it prints its audit record: its approvals and actions, when each cluster was upgraded, and\n" +
 			"any upgrade outside a maintenance window. That also works after the rollout and its policy were deleted.",
-		Example: "  windlass report --since 30d --objective 14d\n  windlass report --since 90d --group-by region -o html > report.html\n" +
-			"  windlass report production-7c2f1 -o csv > clusters.csv",
+		Example: "  windlass report --since 30d --objective 14d\n  windlass report --period 2026-Q4 --group-by region -o html > report.html\n" +
+			"  windlass report --cluster eu-1\n  windlass report production-7c2f1 -o csv > clusters.csv",
 		Args:              checkReportArgs,
 		ValidArgsFunction: o.completeRecords,
 		RunE: func(c *cobra.Command, args []string) error {
+			if c.Flags().Changed("cluster") {
+				return r.printHistory(c)
+			}
 			if len(args) == 0 {
 				return r.printPeriod(c)
 			}
@@ -47,24 +54,38 @@ func reportCommand(o *options) *cobra.Command {
 	}
 	flags := command.Flags()
 	flags.StringVar(&r.Since, "since", "", "Start of the period, as a duration such as 30d or a date in UTC")
+	flags.StringVar(&r.Until, "until", "", "End of the period, as a time or the start of a date in UTC. Default: now")
+	flags.StringVar(&r.Period, "period", "", "A month or a quarter in UTC, such as 2026-12 or 2026-Q4")
+	flags.StringVar(&r.cluster, "cluster", "", "Print the history of this cluster")
 	flags.StringVar(&r.Objective, "objective", period.DefaultObjective, "How long a cluster may lack a patch")
 	flags.StringVar(&r.Policy, "policy", "", "Include only the clusters of this policy")
 	flags.StringVarP(&r.Selector, "selector", "l", "", "Include only the clusters with these labels")
 	flags.StringVar(&r.GroupBy, "group-by", "", "Add the figures for each value of this label")
-	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, and html with --since")
+	flags.StringVarP(&r.output, "output", "o", "text", "Output format: text, json, yaml or csv, and for a period html or excel")
 	hubNamespaceFlag(flags, &r.hubNamespace)
 	return command
 }
 
+var periodFlags = []string{"since", "until", "period", "objective", "policy", "selector", "group-by"}
+
 func checkReportArgs(c *cobra.Command, args []string) error {
-	if len(args) == 0 && c.Flags().Changed("since") {
+	has := c.Flags().Changed
+	switch {
+	case has("cluster"):
+		if len(args) > 0 || slices.ContainsFunc(periodFlags, has) {
+			return errors.New("--cluster prints the whole history of one cluster; omit the rollout and the flags of a period")
+		}
+		return nil
+	case has("period") && slices.ContainsFunc([]string{"since", "until"}, has):
+		return errors.New("--period has its own start and end; omit --since and --until")
+	case len(args) == 0 && slices.ContainsFunc([]string{"since", "period"}, has):
 		return nil
 	}
 	if len(args) != 1 {
 		return errors.New("specify one rollout; " + hint.ForHub("kubectl get", hubFlags(c)) + " rolloutrecords -n " + namespaceHint(c) +
 			" lists those that have ended. For a period, use --since 30d")
 	}
-	for _, name := range []string{"since", "objective", "policy", "selector", "group-by"} {
+	for _, name := range periodFlags {
 		if c.Flags().Changed(name) {
 			return fmt.Errorf("--%s is for a period, but %q names one rollout; for a policy, use --since 30d --policy %[2]s", name, args[0])
 		}
@@ -73,7 +94,7 @@ func checkReportArgs(c *cobra.Command, args []string) error {
 }
 
 func (r *reportOptions) printPeriod(c *cobra.Command) error {
-	if err := format.Check(r.output, "text", "csv", "html"); err != nil {
+	if err := format.Check(r.output, "text", "csv", "excel", "html"); err != nil {
 		return err
 	}
 	request, err := r.Parse(r.Now())
@@ -87,7 +108,7 @@ func (r *reportOptions) printPeriod(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	s, err := period.Read(c.Context(), hub, namespace, r.hubNamespace)
+	s, err := period.Read(c.Context(), hub, namespace, r.hubNamespace, 0)
 	if err != nil {
 		return withAdvice(err)
 	}
@@ -96,6 +117,27 @@ func (r *reportOptions) printPeriod(c *cobra.Command) error {
 		return fmt.Errorf("--%w", err)
 	}
 	return result.Print(c.OutOrStdout(), r.output)
+}
+
+func (r *reportOptions) printHistory(c *cobra.Command) error {
+	if err := format.Check(r.output, "text"); err != nil {
+		return err
+	}
+	hub, namespace, err := r.oneNamespace(c)
+	if err != nil {
+		return err
+	}
+	s, err := period.Read(c.Context(), hub, namespace, r.hubNamespace, hubstate.CheckRuns)
+	if err != nil {
+		return withAdvice(err)
+	}
+	warn(c.ErrOrStderr(), s.Warnings())
+	path, err := act.Cluster(r.cluster, "namespace "+namespace, period.Paths(s))
+	if err != nil {
+		return err
+	}
+	history := period.HistoryOf(s, path, r.Now())
+	return format.Print(c.OutOrStdout(), r.output, history, history.Text)
 }
 
 func (r *reportOptions) printRecord(c *cobra.Command, rollout string) error {

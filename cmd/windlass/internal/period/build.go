@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -17,8 +19,10 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/status"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 	"github.com/windlass-dev/windlass/policy/text"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // builder has the inputs of one report.
@@ -31,11 +35,22 @@ type builder struct {
 	// policies select each cluster now. Those that follow a catalog come first.
 	policies map[*fleetv1.WorkloadCluster][]string
 	status   *status.Fleet
+	// pauses are those of whole policies.
+	pauses  []episode
+	freezes []freeze
 }
 
 // Build returns the report of one namespace. The state needs hubstate.Rollouts and the records, and fleet has to include its clusters.
 // Its errors are like those of Parse.
 func Build(s *hubstate.State, fleet *status.Fleet, o Options) (Report, error) {
+	b, err := newBuilder(s, fleet, o)
+	if err != nil {
+		return Report{}, err
+	}
+	return b.report(), nil
+}
+
+func newBuilder(s *hubstate.State, fleet *status.Fleet, o Options) (*builder, error) {
 	b := &builder{
 		Options: o, state: s, rollouts: rolloutsOf(s, o.now), status: fleet,
 		policies: map[*fleetv1.WorkloadCluster][]string{},
@@ -54,11 +69,14 @@ func Build(s *hubstate.State, fleet *status.Fleet, o Options) (Report, error) {
 		known.Insert(r.Policy)
 	}
 	if o.policy != "" && !known.Has(o.policy) {
-		return Report{}, fmt.Errorf("policy %q does not exist in namespace %s, and has no records; the policies are: %s",
+		return nil, fmt.Errorf("policy %q does not exist in namespace %s, and has no records; the policies are: %s",
 			o.policy, s.Namespace, cmp.Or(text.Abbreviate(sets.List(known), 10), "none"))
 	}
-	b.clusters = slices.DeleteFunc(clustersOf(s.WorkloadClusters, b.rollouts), func(c *cluster) bool { return !b.includes(c) })
-	return b.report(), nil
+	episodes := o.episodesOf(s.Policies, b.rollouts)
+	b.pauses = episodes[""]
+	b.freezes = b.knownFreezes()
+	b.clusters = slices.DeleteFunc(clustersOf(s.WorkloadClusters, b.rollouts, episodes), func(c *cluster) bool { return !b.includes(c) })
+	return b, nil
 }
 
 func (b *builder) includes(c *cluster) bool {
@@ -77,37 +95,66 @@ func (b *builder) isInPolicy(c *cluster) bool {
 func (b *builder) report() Report {
 	r := Report{
 		APIVersion: report.APIVersion, Kind: "PatchReport", Namespace: b.state.Namespace, Policy: b.policy, Selector: b.selector.String(), GroupBy: b.groupBy,
-		From: b.from, To: b.now, Objective: secondsOf(b.objective), Rows: []Row{}, Limits: b.limits(),
+		From: b.from, To: b.to, isPast: b.isPast(), Objective: secondsOf(b.objective), Rows: []Row{}, Limits: b.limits(),
 	}
-	total, sizes, grouped := 0, map[string]int{}, map[string][]Row{}
+	total, groups := &tally{rows: r.Rows}, map[string]*tally{}
 	for _, c := range b.clusters {
-		group := b.groupOf(c)
-		for _, row := range b.rows(c) {
-			r.Rows = append(r.Rows, row)
-			grouped[group] = append(grouped[group], row)
-		}
-		if c.object == nil || !b.isInPolicy(c) {
+		rows, counts := b.rows(c), c.existedAt(b.to) && b.isInPolicy(c)
+		if !counts && len(rows) == 0 {
 			continue
 		}
-		total++
-		sizes[group]++
-		if len(b.policies[c.object]) == 0 {
-			r.Uncovered = append(r.Uncovered, c.path)
+		name, unsupported := b.groupOf(c), b.unsupported(c)
+		groups[name] = cmp.Or(groups[name], &tally{})
+		for _, t := range []*tally{total, groups[name]} {
+			if t.rows = append(t.rows, rows...); counts {
+				t.addCluster(rows, len(unsupported) > 0)
+			}
 		}
-		if !b.state.IsReachable(c.object) {
-			r.Unreachable = append(r.Unreachable, c.path)
+		if counts {
+			r.Unsupported = append(r.Unsupported, unsupported...)
+			b.addPresentState(&r, c)
 		}
 	}
+	r.Rows = total.rows
 	slices.SortStableFunc(r.Rows, func(x, y Row) int { return x.Since.Compare(y.Since) })
-	r.Figures = figuresOf(total, r.Rows)
+	r.Figures = total.figures()
 	if b.groupBy != "" {
 		r.Groups = map[string]Figures{}
-		for name := range sets.KeySet(sizes).Union(sets.KeySet(grouped)) {
-			r.Groups[name] = figuresOf(sizes[name], grouped[name])
+		for name, t := range groups {
+			r.Groups[name] = t.figures()
 		}
 	}
 	r.Failures, r.Exceptions = b.events()
 	return r
+}
+
+// addPresentState adds what the hub knows only of the present.
+func (b *builder) addPresentState(r *Report, c *cluster) {
+	if b.isPast() || c.object == nil {
+		return
+	}
+	if len(b.policies[c.object]) == 0 {
+		r.Uncovered = append(r.Uncovered, c.path)
+	}
+	if !b.state.IsReachable(c.object) {
+		r.Unreachable = append(r.Unreachable, c.path)
+	}
+}
+
+// unsupported returns an entry if the version that a cluster had at the end of the period was past its end of life.
+func (b *builder) unsupported(c *cluster) []Unsupported {
+	if c.object == nil {
+		return nil
+	}
+	runs, compared := c.versionAt(b.to), b.statusOf(c).Release.Compared
+	end := compared.EndOfLife
+	if catalog := b.state.Catalog(compared.Namespace, compared.Catalog); version.MinorOf(runs) != version.MinorOf(compared.Version) {
+		end, _ = time.Parse(time.DateOnly, cmp.Or(catalog, &fleetv1.VersionCatalog{}).EndOfLife(version.MinorOf(runs))) // An unknown date is zero.
+	}
+	if end.IsZero() || !end.Before(b.to) {
+		return nil
+	}
+	return []Unsupported{{Cluster: c.path, Version: runs, EndOfLife: end.Format(time.DateOnly)}}
 }
 
 func (b *builder) groupOf(c *cluster) string {
@@ -128,19 +175,63 @@ func (b *builder) rows(c *cluster) (all []Row) {
 		wants, _ := release.SplitArtifact(lag.Wants)
 		present = &sighting{at: b.now, since: lag.Since, version: observe.OldestKubelet(c.object), wants: wants}
 	}
-	for _, row := range rowsOf(c.upgrades, present, b.now) {
+	for _, row := range rowsOf(c, present, b.to, b.now) {
+		if cmp.Or(row.Since, row.endedBy).After(b.to) {
+			continue
+		}
 		row.Cluster = c.path
 		row.Group = b.groupOf(c)
-		if row.Result == Open {
+		if row = row.asOf(b.to); row.Result == Open {
 			row.Policy = cmp.Or(row.Policy, cmp.Or(b.policies[c.object]...))
-			row.Why = b.statusOf(c).WhyBehind()
 		}
 		isRequested := b.isInPolicy(c) || row.Policy == b.policy
 		if isRequested && !row.endedBy.Before(b.from) {
-			all = append(all, row.judged(secondsOf(b.objective)))
+			row = row.judged(secondsOf(b.objective))
+			row.Why = b.why(c, row)
+			all = append(all, row)
+		}
+		if row.Result == Open { // The lag of the next release starts earlier than this one ends, but a cluster is behind only once.
+			break
 		}
 	}
 	return all
+}
+
+// asOf returns a row as it was at a time.
+func (r Row) asOf(t time.Time) Row {
+	if r.Since.IsZero() || r.Behind <= secondsOf(t.Sub(r.Since)) {
+		return r
+	}
+	if !r.PatchedAt.IsZero() {
+		r.Why = "it was patched after the period, on " + r.PatchedAt.Format(time.DateOnly)
+	}
+	r.Why = cmp.Or(r.Why, "it is still behind")
+	r.Result = Open
+	r.PatchedAt = time.Time{}
+	r.Behind = secondsOf(t.Sub(r.Since))
+	r.endedBy = t
+	return r
+}
+
+// why adds to the explanation of a missed row what has stopped or broken its cluster meanwhile.
+func (b *builder) why(c *cluster, row Row) string {
+	if row.Result == Open && row.Why == "" {
+		row.Why = b.statusOf(c).WhyBehind()
+	}
+	if !row.Missed {
+		return row.Why
+	}
+	within := *b
+	within.from = row.Since
+	within.to = policy.Earlier(row.endedBy, b.to)
+	failures, exceptions := within.eventsOf(c)
+	parts := []string{row.Why}
+	for _, e := range inOrder(slices.Concat(failures, exceptions, within.stopsOf(c))) {
+		if e.Kind != outsideWindow {
+			parts = append(parts, e.brief())
+		}
+	}
+	return strings.TrimPrefix(strings.Join(parts, "; "), "; ")
 }
 
 // statusOf must not be called for a deleted cluster.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -15,36 +16,125 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+const (
+	outsideWindow = "OutsideWindow"
+	ownerDefers   = "its owner defers upgrades"
+	policyPaused  = "the policy is paused"
+)
+
 // events returns the failures and the exceptions in the period. Actions count if their rollout has a cluster of the report.
 func (b *builder) events() (failures, exceptions []Event) {
 	concerned := sets.New[*rollout]()
 	for _, c := range b.clusters {
-		for _, u := range c.upgrades {
-			if !b.isInPolicy(c) && u.in.Policy != b.policy {
-				continue
-			}
+		own, granted := b.eventsOf(c)
+		failures = append(failures, own...)
+		exceptions = append(exceptions, granted...)
+		for _, u := range b.upgradesOf(c) {
 			concerned.Insert(u.in)
-			failures = append(failures, u.failures()...)
-			if u.OutsideWindow != "" {
-				exceptions = append(exceptions, Event{At: u.at(), Kind: "OutsideWindow", Subject: u.Name, Message: u.OutsideWindow})
-			}
 		}
 	}
 	for r := range concerned {
-		for _, a := range r.Actions {
-			e := Event{At: a.At.Time, Kind: string(a.Verb), Subject: r.Rollout.Name, By: a.By, Message: a.Message, Reason: a.Reason, Reference: a.Reference}
-			switch {
-			case a.Verb == fleetv1.VerbRetry: // It is all that is left of a failure whose retry has succeeded.
+		for _, e := range b.inPeriod(append(r.actions(), r.objections()...)) {
+			if e.Kind == string(fleetv1.VerbRetry) { // It is all that is left of a failure whose retry has succeeded.
 				failures = append(failures, e)
-			case !a.Automatic:
+			} else {
 				exceptions = append(exceptions, e)
 			}
 		}
-		exceptions = append(exceptions, r.objections()...)
 	}
-	isEarlier := func(e Event) bool { return e.At.Before(b.from) }
-	exceptions = slices.Concat(slices.DeleteFunc(exceptions, isEarlier), b.freezes(concerned), b.currentStops())
-	return inOrder(slices.DeleteFunc(failures, isEarlier)), inOrder(exceptions)
+	return inOrder(failures), inOrder(append(exceptions, b.stopsOf(b.clusters...)...))
+}
+
+// upgradesOf returns those in the requested policy, if the cluster has left that, and otherwise all.
+func (b *builder) upgradesOf(c *cluster) []upgrade {
+	if b.isInPolicy(c) {
+		return c.upgrades
+	}
+	return slices.DeleteFunc(slices.Clone(c.upgrades), func(u upgrade) bool { return u.in.Policy != b.policy })
+}
+
+// eventsOf returns the events in the period whose subject is one cluster.
+func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
+	for _, u := range b.upgradesOf(c) {
+		failures = append(failures, u.failures()...)
+		if u.OutsideWindow != "" {
+			exceptions = append(exceptions, Event{At: u.at(), Kind: outsideWindow, Subject: u.Name, Message: u.OutsideWindow})
+		}
+	}
+	failures = b.inPeriod(failures)
+	exceptions = b.inPeriod(exceptions)
+	holdIsKnown := false
+	for _, e := range c.episodes {
+		switch {
+		case !e.overlaps(b.from, b.to):
+		case e.Kind == fleetv1.EpisodeBroken:
+			failures = append(failures, e.event(b.to))
+		default:
+			exceptions = append(exceptions, e.event(b.to))
+		}
+		if e.Kind == fleetv1.EpisodeHold && e.Until == nil {
+			holdIsKnown = true
+		}
+	}
+	if wc := c.object; !holdIsKnown && !b.isPast() && observe.OwnerDefers(wc, b.now) { // No policy selects it, or has seen that yet.
+		exceptions = append(exceptions, Event{Kind: string(fleetv1.EpisodeHold), Subject: c.path, Message: ownerDefers, Reason: cmp.Or(wc.Status.Hold, wc.Status.DeferReason)})
+	}
+	return failures, exceptions
+}
+
+func (b *builder) inPeriod(all []Event) []Event {
+	return slices.DeleteFunc(all, func(e Event) bool { return e.At.Before(b.from) || e.At.After(b.to) })
+}
+
+// actions returns those of users, and all retries.
+func (r *rollout) actions() (all []Event) {
+	for _, a := range r.Actions {
+		if a.Verb == fleetv1.VerbRetry || !a.Automatic {
+			all = append(all, Event{At: a.At.Time, Kind: string(a.Verb), Subject: r.Rollout.Name, By: a.By, Message: a.Message, Reason: a.Reason, Reference: a.Reference})
+		}
+	}
+	return all
+}
+
+// brief returns an event without its subject and its message.
+func (e Event) brief() string {
+	words := e.Kind + " " + e.dates()
+	if e.Reason != "" {
+		words += " (" + e.Reason + ")"
+	}
+	return words
+}
+
+func (e Event) dates() string {
+	from, until := e.At.Format(time.DateOnly), e.Until.Format(time.DateOnly)
+	lasts := slices.Contains([]fleetv1.EpisodeKind{fleetv1.EpisodeBroken, fleetv1.EpisodeHold, fleetv1.EpisodePause, freezeKind}, fleetv1.EpisodeKind(e.Kind))
+	switch {
+	case e.At.IsZero():
+		return "now"
+	case !lasts:
+		return from
+	case e.Until.IsZero():
+		return "since " + from
+	case until == from:
+		return from + ", for " + duration.HumanDuration(e.Until.Sub(e.At))
+	}
+	return from + " to " + until
+}
+
+// details returns an event without its subject and its dates.
+func (e Event) details() string {
+	details := e.Kind
+	if e.By != "" {
+		details += " by " + e.By
+	}
+	details += ": " + e.Message
+	if e.Reason != "" {
+		details += ". Reason: " + e.Reason
+	}
+	if e.Reference != "" {
+		details += ". Reference: " + e.Reference
+	}
+	return details
 }
 
 // inOrder sorts events by time, and puts those without one last.
@@ -87,56 +177,6 @@ func (r *rollout) objections() (all []Event) {
 			all = append(all, Event{
 				At: fleetv1.Instant(a.At), Kind: "Rejection", Subject: r.Rollout.Name, By: a.By, Message: "wave " + a.Wave, Reason: a.Reason, Reference: a.Reference,
 			})
-		}
-	}
-	return all
-}
-
-// freezes returns those that have covered a rollout in the period, each in its latest known state.
-func (b *builder) freezes(concerned sets.Set[*rollout]) (all []Event) {
-	type identity struct {
-		name string
-		from int64
-	}
-	latest := map[identity]fleetv1.RecordedFreeze{}
-	lastSeen := map[identity]time.Time{}
-	for r := range concerned {
-		seen := cmp.Or(fleetv1.Instant(r.EndedAt), b.now)
-		for _, f := range r.Freezes {
-			if id := (identity{f.Name, fleetv1.Instant(f.From).Unix()}); seen.After(lastSeen[id]) {
-				latest[id] = f
-				lastSeen[id] = seen
-			}
-		}
-	}
-	for id, f := range latest {
-		if cmp.Or(fleetv1.Instant(f.Until), lastSeen[id]).Before(b.from) {
-			continue
-		}
-		message := cmp.Or(f.Scope, "some clusters")
-		if f.Until != nil {
-			message += ", until " + f.Until.UTC().Format(timeLayout)
-		}
-		if f.LiftedBy != "" {
-			message += ", lifted by " + f.LiftedBy
-		}
-		all = append(all, Event{At: fleetv1.Instant(f.From), Kind: "Freeze", Subject: f.Name, By: f.By, Message: message, Reason: f.Reason, Reference: f.Reference})
-	}
-	return all
-}
-
-// currentStops returns the holds and pauses that apply now. They are edits, whose times and authors the hub does not learn.
-func (b *builder) currentStops() (all []Event) {
-	policies := sets.New[string]()
-	for _, c := range b.clusters {
-		policies.Insert(b.policies[c.object]...)
-		if wc := c.object; wc != nil && observe.OwnerDefers(wc, b.now) {
-			all = append(all, Event{Kind: "Hold", Subject: c.path, Message: "its owner defers upgrades", Reason: cmp.Or(wc.Status.Hold, wc.Status.DeferReason)})
-		}
-	}
-	for _, p := range b.state.Policies {
-		if p.Spec.Paused && policies.Has(p.Name) {
-			all = append(all, Event{Kind: "Pause", Subject: p.Name, Message: "the policy is paused"})
 		}
 	}
 	return all

@@ -7,8 +7,12 @@ import "slices"
 
 // Figures summarize rows.
 type Figures struct {
-	// Clusters counts those that exist now.
-	Clusters int `json:"clusters"`
+	// Clusters counts those that existed at the end of the period. WithoutMiss is the part of them that had no missed row and a supported
+	// version, and ClusterPercent its share, rounded down. Unsupported counts those past their end of life.
+	Clusters       int  `json:"clusters"`
+	WithoutMiss    int  `json:"clustersWithoutMiss"`
+	ClusterPercent *int `json:"percentOfClustersWithoutMiss,omitempty"`
+	Unsupported    int  `json:"unsupported"`
 	// Met, Late, Open and Unknown count the rows by result. Overdue counts the open ones that have missed the objective.
 	Met     int `json:"met"`
 	Late    int `json:"late"`
@@ -40,10 +44,27 @@ func (r Row) judged(objective Seconds) Row {
 	return r
 }
 
-func figuresOf(clusters int, rows []Row) Figures {
-	f := Figures{Clusters: clusters}
+// tally collects the clusters of a report or of a group.
+type tally struct {
+	Figures
+
+	rows []Row
+}
+
+func (t *tally) addCluster(rows []Row, unsupported bool) {
+	t.Clusters++
+	if unsupported {
+		t.Unsupported++
+	} else if !slices.ContainsFunc(rows, func(r Row) bool { return r.Missed }) {
+		t.WithoutMiss++
+	}
+	t.ClusterPercent = new(100 * t.WithoutMiss / t.Clusters)
+}
+
+func (t *tally) figures() Figures {
+	f := t.Figures
 	var times []Seconds
-	for _, r := range rows {
+	for _, r := range t.rows {
 		switch r.Result {
 		case Met:
 			f.Met++

@@ -23,6 +23,8 @@ type rollout struct {
 	missingParts int32
 	// recalled means that its version is blocked or withdrawn. valuesRecalled also covers a block of only its images.
 	recalled, valuesRecalled bool
+	// published is when the catalogs got each version that they still offer. All rollouts share the map.
+	published map[string]time.Time
 }
 
 // rolloutsOf returns the recorded and the running rollouts, the oldest first.
@@ -37,6 +39,7 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
 	}
 	slices.SortFunc(parts, func(a, b *fleetv1.RolloutRecord) int { return cmp.Compare(a.Spec.Part, b.Spec.Part) })
 	byName, namespace := map[string]*rollout{}, s.In(s.Namespace)
+	published := publicationTimes(namespace)
 	for _, part := range parts {
 		spec := &part.Spec
 		r := byName[spec.Rollout.Name]
@@ -44,6 +47,7 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
 			r = &rollout{RolloutRecordSpec: *spec, missingParts: spec.Parts}
 			r.recalled = namespace.Recalls(spec.Version, nil)
 			r.valuesRecalled = namespace.Recalls(spec.Version, spec.Values)
+			r.published = published
 			r.Clusters = nil
 			byName[spec.Rollout.Name] = r
 			all = append(all, r)
@@ -55,6 +59,18 @@ func rolloutsOf(s *hubstate.State, now time.Time) (all []*rollout) {
 		return cmp.Or(a.plannedAt().Compare(b.plannedAt()), cmp.Compare(a.Rollout.Name, b.Rollout.Name))
 	})
 	return all
+}
+
+func publicationTimes(namespace observe.Namespace) map[string]time.Time {
+	times := map[string]time.Time{}
+	for _, c := range namespace.Catalogs {
+		for _, v := range c.Status.Versions {
+			if !namespace.Recalls(v.Version, nil) {
+				times[v.Version] = policy.Later(times[v.Version], v.FirstSeen.Time)
+			}
+		}
+	}
+	return times
 }
 
 // provisionalRecord returns the record that a rollout would get now.
@@ -85,8 +101,8 @@ func (u upgrade) isRunning() bool {
 
 // at orders the upgrades of a cluster. Rollouts of two policies may reach it in another order than they were planned.
 func (u upgrade) at() time.Time {
-	if u.succeeded() {
-		return fleetv1.Instant(cmp.Or(u.StartedAt, u.EndedAt))
+	if u.succeeded() || u.Result == fleetv1.UpgradeRemoved {
+		return fleetv1.Instant(cmp.Or(u.StartedAt, u.EndedAt, u.in.CreatedAt))
 	}
 	return policy.Later(fleetv1.Instant(u.StartedAt), u.in.plannedAt())
 }
@@ -98,9 +114,32 @@ type cluster struct {
 	object *fleetv1.WorkloadCluster
 	// upgrades has the oldest first.
 	upgrades []upgrade
+	episodes []episode
 }
 
-func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*rollout) (all []*cluster) {
+// existedAt reports whether the hub is known to have had the cluster at a time.
+func (c *cluster) existedAt(t time.Time) bool {
+	wasPlanned := slices.ContainsFunc(c.upgrades, func(u upgrade) bool { return !u.in.plannedAt().After(t) })
+	if c.object != nil {
+		return wasPlanned || !c.object.CreationTimestamp.After(t)
+	}
+	return wasPlanned && slices.ContainsFunc(c.upgrades, func(u upgrade) bool { return u.at().After(t) })
+}
+
+// versionAt returns the oldest kubelet at a time: the one that its next upgrade has found, or else the present one.
+func (c *cluster) versionAt(t time.Time) string {
+	for _, u := range c.upgrades {
+		if u.started() && fleetv1.Instant(u.EndedAt).After(t) {
+			return cmp.Or(u.From...)
+		}
+	}
+	if c.object == nil {
+		return ""
+	}
+	return observe.OldestKubelet(c.object)
+}
+
+func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*rollout, episodes map[string][]episode) (all []*cluster) {
 	type identity struct {
 		path string
 		uid  types.UID
@@ -126,5 +165,10 @@ func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*rollout) (all [
 		slices.SortStableFunc(c.upgrades, func(a, b upgrade) int { return a.at().Compare(b.at()) })
 	}
 	slices.SortStableFunc(all, func(a, b *cluster) int { return cmp.Compare(a.path, b.path) })
+	for i, c := range all {
+		if i == 0 || all[i-1].path != c.path { // Of several with one name, the existing one is first.
+			c.episodes = episodes[c.path]
+		}
+	}
 	return all
 }

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/duration"
@@ -45,7 +46,8 @@ func layoutOf(r Report, maxRows, maxNames int) layout {
 	l := layout{Scope: r.scope(), Headlines: r.headlines(), Chart: r.chart(), Limits: r.Limits}
 	for _, s := range []section{
 		r.groupSection(),
-		r.rowSection("Behind now", Open, maxNames),
+		r.unsupportedSection(maxNames),
+		r.rowSection("Behind "+r.end(), Open, maxNames),
 		r.rowSection("Late", Late, maxNames),
 		r.rowSection("Unknown", Unknown, maxNames),
 		eventSection("Failures and rollbacks", r.Failures),
@@ -88,27 +90,62 @@ func (s Seconds) rounded() string {
 	}
 }
 
-func (f Figures) share() string {
-	if f.Percent == nil {
+func percent(share *int) string {
+	if share == nil {
 		return "-"
 	}
-	return strconv.Itoa(*f.Percent) + "%"
+	return strconv.Itoa(*share) + "%"
+}
+
+// end names the time to which the figures apply.
+func (r Report) end() string {
+	if r.isPast {
+		return "at the end"
+	}
+	return "now"
+}
+
+// clusterHeadline comes first. A cluster that is never patched has only one row, so the share of patches hides it.
+func (r Report) clusterHeadline() headline {
+	f := r.Figures
+	h := headline{Label: "Clusters without a miss", Value: percent(f.ClusterPercent), Detail: fmt.Sprintf("%d of %d", f.WithoutMiss, f.Clusters)}
+	if f.Unsupported > 0 {
+		h.Detail += fmt.Sprintf("; %d past end of life", f.Unsupported)
+	}
+	if f.WithoutMiss < f.Clusters {
+		h.Tone = missed
+	}
+	return h
+}
+
+func (r Report) unsupportedSection(maxNames int) section {
+	names, dates := map[string][]string{}, map[string]string{}
+	for _, c := range r.Unsupported {
+		names[c.Version] = append(names[c.Version], c.Cluster)
+		dates[c.Version] = c.EndOfLife
+	}
+	s := section{Title: "Past end of life", Prose: true, Header: []string{"Clusters", "Version", "Details"}}
+	for _, v := range slices.Sorted(maps.Keys(names)) {
+		s.Rows = append(s.Rows, []string{text.Abbreviate(names[v], maxNames), v, "it has had no patches since " + dates[v]})
+	}
+	return s
 }
 
 func (r Report) headlines() []headline {
 	f := r.Figures
-	share := headline{Label: "Patched within " + r.Objective.exact(), Value: f.share(), Detail: "none is measured or overdue"}
+	share := headline{Label: "Patched within " + r.Objective.exact(), Value: percent(f.Percent), Detail: "none is measured or overdue"}
 	if f.decided() > 0 {
 		share.Detail = fmt.Sprintf("%d of %d; %d late, %d overdue", f.Met, f.decided(), f.Late, f.Overdue)
 	}
 	if f.Unknown > 0 {
 		share.Detail += fmt.Sprintf("; %d more unknown", f.Unknown)
 	}
-	behind := headline{Label: "Clusters behind now", Value: strconv.Itoa(f.Open), Detail: fmt.Sprintf("%d overdue", f.Overdue)}
+	behind := headline{Label: "Clusters behind " + r.end(), Value: strconv.Itoa(f.Open), Detail: fmt.Sprintf("%d overdue", f.Overdue)}
 	if f.Overdue > 0 {
 		behind.Tone = missed
 	}
 	return []headline{
+		r.clusterHeadline(),
 		share,
 		{Label: "Median time to patch", Value: f.Median.rounded(), Detail: "of finished patches"},
 		{Label: "Worst time to patch", Value: f.Worst.rounded(), Detail: "of finished patches"},
@@ -117,11 +154,11 @@ func (r Report) headlines() []headline {
 }
 
 func (r Report) groupSection() section {
-	s := section{Title: "By " + r.GroupBy, Header: []string{"Value", "Clusters", "Within", "Met", "Late", "Overdue", "Unknown", "Median", "Worst"}}
+	s := section{Title: "By " + r.GroupBy, Header: []string{"Value", "Clusters", "No-miss", "Within", "Met", "Late", "Overdue", "Unknown", "Median", "Worst"}}
 	for _, name := range slices.Sorted(maps.Keys(r.Groups)) {
 		f := r.Groups[name]
 		s.Rows = append(s.Rows, []string{
-			name, strconv.Itoa(f.Clusters), f.share(), strconv.Itoa(f.Met), strconv.Itoa(f.Late), strconv.Itoa(f.Overdue), strconv.Itoa(f.Unknown),
+			name, strconv.Itoa(f.Clusters), percent(f.ClusterPercent), percent(f.Percent), strconv.Itoa(f.Met), strconv.Itoa(f.Late), strconv.Itoa(f.Overdue), strconv.Itoa(f.Unknown),
 			f.Median.rounded(), f.Worst.rounded(),
 		})
 	}
@@ -139,7 +176,7 @@ func (r Report) rowSection(title string, result Result, maxNames int) section {
 		f := facts{row.Behind.rounded(), cmp.Or(row.To, row.From) + ": " + row.Why}
 		switch {
 		case row.isMeasured():
-			f.details = "patched to " + row.To + " on " + row.PatchedAt.Format(time.DateOnly)
+			f.details = strings.TrimSuffix("patched to "+row.To+" on "+row.PatchedAt.Format(time.DateOnly)+"; "+row.Why, "; ")
 		case result == Unknown:
 			f.behind = "unknown"
 		case result == Late:
@@ -167,21 +204,7 @@ func eventSection(title string, events []Event) section {
 	}
 	s := section{Title: title, Prose: true, Header: []string{"Subject", "Date", "Details"}}
 	for _, e := range events {
-		date, details := "now", e.Kind
-		if !e.At.IsZero() {
-			date = e.At.Format(time.DateOnly)
-		}
-		if e.By != "" {
-			details += " by " + e.By
-		}
-		details += ": " + e.Message
-		if e.Reason != "" {
-			details += ". Reason: " + e.Reason
-		}
-		if e.Reference != "" {
-			details += ". Reference: " + e.Reference
-		}
-		s.Rows = append(s.Rows, []string{e.Subject, date, details})
+		s.Rows = append(s.Rows, []string{e.Subject, e.dates(), e.details()})
 	}
 	return s
 }

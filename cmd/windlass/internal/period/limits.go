@@ -4,6 +4,8 @@
 package period
 
 import (
+	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -34,14 +36,28 @@ func (b *builder) limits() (all []string) {
 			all = append(all, "The record of rollout "+r.Rollout.Name+" is incomplete.")
 		}
 	}
-	all = append(all, b.catalogLimits()...)
+	all = slices.Concat(all, b.episodeLimits(), b.catalogLimits())
+	if b.isPast() {
+		all = append(all, "Policies and blocked releases are those of today. A cluster that was deleted since may be missing.")
+	}
 	if b.groupBy != "" || !b.selector.Empty() {
 		all = append(all, "Labels are those of today. A deleted cluster has none, and matches no selector.")
 	}
 	return append(all,
 		"A cluster counts as behind from when the hub learned of a release for it. The release may have been published earlier.",
-		"Upgrades by other tools have no times, and may be missing.",
+		"Upgrades by other tools have no times, and may be missing. A deleted cluster has rows only for the rollouts that listed it.",
 		"Edits of policies, catalogs and Clusters, such as pauses, blocks and holds, have no recorded author. See Git or the audit log of the API server.")
+}
+
+func (b *builder) episodeLimits() []string {
+	isFull := slices.ContainsFunc(b.state.Policies, func(p *fleetv1.RolloutPolicy) bool { return len(p.Status.Episodes) == fleetv1.MaxEpisodes })
+	wasFull := slices.ContainsFunc(b.rollouts, func(r *rollout) bool {
+		return len(r.Episodes) == fleetv1.MaxEpisodes && fleetv1.Instant(r.EndedAt).After(b.from)
+	})
+	if !isFull && !wasFull {
+		return nil
+	}
+	return []string{fmt.Sprintf("Some faults, holds and pauses may be missing: a policy keeps %d between two rollouts.", fleetv1.MaxEpisodes)}
 }
 
 func (b *builder) catalogLimits() (all []string) {

@@ -27,11 +27,13 @@ var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("report.html").Funcs(template.FuncMap{"line": format.Line}).ParseFS(Assets, "*"))
 })
 
-// Print writes the report as text, csv, html, json or yaml. The HTML file has all rows, and loads nothing.
+// Print writes the report as text, csv, excel, html, json or yaml. The HTML file has all rows, and loads nothing.
 func (r Report) Print(w io.Writer, output string) error {
 	switch output {
 	case "csv":
-		return r.csv(w)
+		return sheet.Write(w, r.table(time.RFC3339))
+	case "excel":
+		return sheet.WriteForExcel(w, r.table(time.DateTime))
 	case "html":
 		return templates().Execute(visible.Writer{Writer: w}, layoutOf(r, math.MaxInt, math.MaxInt))
 	}
@@ -83,12 +85,13 @@ func (s section) rowsText() string {
 	return strings.Join(paragraphs, "")
 }
 
-func (r Report) csv(w io.Writer) error {
+// table returns the rows below a header, with their times in UTC.
+func (r Report) table(timeFormat string) [][]string {
 	stamp := func(t time.Time) string {
 		if t.IsZero() {
 			return ""
 		}
-		return t.Format(time.RFC3339)
+		return t.Format(timeFormat)
 	}
 	lines := [][]string{{"cluster", "group", "policy", "rollout", "from", "to", "behindSince", "patchedAt", "behindSeconds", "result", "missed", "why"}}
 	for _, row := range r.Rows {
@@ -101,5 +104,5 @@ func (r Report) csv(w io.Writer) error {
 			string(row.Result), strconv.FormatBool(row.Missed), row.Why,
 		})
 	}
-	return sheet.Write(w, lines)
+	return lines
 }

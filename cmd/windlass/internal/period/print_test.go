@@ -14,7 +14,7 @@ func TestUsersTextStaysText(t *testing.T) {
 	const hostile = "=1+1 <img src=x>\x1b[2J\u202e"
 	rows := []Row{{Cluster: "a/b/c", To: hostile, Why: hostile, Result: Open}}
 	r := Report{
-		Objective: day, Rows: rows, Figures: figuresOf(1, rows), Limits: []string{hostile},
+		Objective: day, Rows: rows, Figures: (&tally{rows: rows}).figures(), Limits: []string{hostile},
 		Exceptions: []Event{{By: hostile, Reason: hostile, Reference: hostile, Message: hostile}},
 	}
 	for output, c := range map[string]struct{ want, forbidden string }{
@@ -33,7 +33,7 @@ func TestTheChartSplitsAtTheObjective(t *testing.T) {
 	for _, took := range []Seconds{day + 1, 2 * day, 2*day + 1} {
 		r.Rows = append(r.Rows, Row{Since: on(1), PatchedAt: on(2), Behind: took}.judged(r.Objective))
 	}
-	r.Figures = figuresOf(4, r.Rows)
+	r.Figures = (&tally{rows: r.Rows}).figures()
 	want := []bar{{"up to 24h", "met", met, 0, 0}, {"24h to 2d", "met", met, 2, 100}, {"2d to 3d", "late", missed, 1, 50}, {"still behind", "overdue", missed, 1, 50}}
 	if diff := cmp.Diff(want, r.chart()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

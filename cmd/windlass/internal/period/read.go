@@ -20,9 +20,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// Read reads the objects that Build needs.
-func Read(ctx context.Context, hub client.Reader, namespace, hubNamespace string) (*hubstate.State, error) {
-	scope := hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.History | hubstate.Lease}
+// Read reads the objects that Build needs, and some more.
+func Read(ctx context.Context, hub client.Reader, namespace, hubNamespace string, more hubstate.Kinds) (*hubstate.State, error) {
+	scope := hubstate.Scope{Namespace: namespace, HubNamespace: hubNamespace, With: hubstate.Rollouts | hubstate.History | hubstate.Lease | more}
 	s, err := hubstate.Read(ctx, &recentReader{Reader: hub}, scope)
 	return s, cmp.Or(err, s.Unread["RolloutRecord"], s.Unread["VersionCatalog"])
 }

@@ -30,11 +30,24 @@ type Report struct {
 	// Failures includes retries, rollbacks and corrections. Exceptions are the departures from the policies.
 	Failures   []Event `json:"failures,omitempty"`
 	Exceptions []Event `json:"exceptions,omitempty"`
+	// Unsupported are the clusters whose minor version was past its end of life when the period ended.
+	Unsupported []Unsupported `json:"unsupported,omitempty"`
 	// Uncovered are the clusters that no policy selects.
 	Uncovered   []string `json:"uncovered,omitempty"`
 	Unreachable []string `json:"unreachable,omitempty"`
 	// Limits state what the report cannot know.
 	Limits []string `json:"limits"`
+
+	// isPast means that To is not the present.
+	isPast bool
+}
+
+// Unsupported is a cluster that gets no more patches, and so never lacks one.
+type Unsupported struct {
+	Cluster string `json:"cluster"`
+	Version string `json:"version"`
+	// EndOfLife is a date.
+	EndOfLife string `json:"endOfLife"`
 }
 
 // Seconds is a duration that is a number in JSON.
@@ -73,7 +86,7 @@ type Row struct {
 	Result Result  `json:"result"`
 	// Missed is true for a late row, and for an open one that is overdue.
 	Missed bool `json:"missed"`
-	// Why explains a row without a time to patch.
+	// Why explains a row without a time to patch, and names what has delayed one that missed the objective.
 	Why string `json:"why,omitempty"`
 
 	// endedBy is the latest time at which it can have ended.
@@ -83,7 +96,9 @@ type Row struct {
 // Event is a failure, a repair or an exception.
 type Event struct {
 	At time.Time `json:"at,omitzero"`
-	// Kind is Failed, Skipped, Rollback, Repair, Freeze, Rejection, OutsideWindow, Caveat, Hold, Pause, or the verb of an action.
+	// Until is the end of a fault, a hold, a pause or a Freeze. It is zero if that has none yet.
+	Until time.Time `json:"until,omitzero"`
+	// Kind is Broken, Failed, Skipped, Rollback, Repair, Freeze, Rejection, OutsideWindow, Caveat, Hold, Pause, or the verb of an action.
 	Kind string `json:"kind"`
 	// Subject is a cluster, a rollout, a policy or a Freeze.
 	Subject   string `json:"subject"`

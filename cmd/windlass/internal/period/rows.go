@@ -14,11 +14,16 @@ import (
 
 // Explanations of the rows that have ended without a time to patch.
 const (
-	noStart    = "its rollout has not recorded since when it was behind"
-	elsewhere  = "it was upgraded by another tool, or the record is missing"
-	unverified = "the hub no longer counts that lag, but no rollout has verified a patch"
-	deleted    = "it was deleted, moved or unregistered before it was patched"
+	noStart      = "its rollout has not recorded since when it was behind"
+	elsewhere    = "it was upgraded by another tool, or the record is missing"
+	unverified   = "the hub no longer counts that lag, but no rollout has verified a patch"
+	deleted      = "it was deleted, moved or unregistered before it was patched"
+	stillBroken  = "its upgrade has broken it, and no later one has repaired it"
+	olderRelease = "a minor upgrade has installed a release that is older than the pending patch"
 )
+
+// lagDelay is how long the hub may take to record a lag or a release.
+const lagDelay = 5 * time.Minute
 
 // sighting is the state of a cluster when a rollout was planned, or now.
 type sighting struct {
@@ -36,18 +41,82 @@ type ledger struct {
 	last upgrade
 	// touched means that an upgrade has started since the last success, which explains a new version.
 	touched bool
+	// unfixed is why the open row continues although the cluster has got a newer version, or empty.
+	unfixed string
 	// version and upgradedAt are from the last success.
 	version    string
 	upgradedAt time.Time
 }
 
-// rowsOf returns the rows of a cluster, without their comparison with the objective. present is nil for a deleted cluster.
-func rowsOf(upgrades []upgrade, present *sighting, now time.Time) []Row {
+// rowsOf returns the rows of a cluster, without their comparison with the objective. present is nil for a deleted cluster. An upgrade
+// counts as it did at the end of the period, whatever has happened to it since.
+func rowsOf(c *cluster, present *sighting, end, now time.Time) []Row {
 	l := &ledger{}
-	for _, u := range upgrades {
-		isUndone := slices.ContainsFunc(upgrades, func(other upgrade) bool { return other.in.Undoes == u.in.Rollout.Name && other.started() })
-		l.add(u, u.succeeded() && !isUndone)
+	for i, u := range c.upgrades {
+		isUndone := slices.ContainsFunc(c.upgrades, func(other upgrade) bool {
+			return other.in.Undoes == u.in.Rollout.Name && other.started() && !other.at().After(end)
+		})
+		if u.in.Undoes != "" { // A rollback is no patch.
+			continue
+		}
+		l.seePlan(u)
+		unfixed := ""
+		if u.started() && !isUndone && l.open != nil {
+			unfixed = c.whyUnfixed(i, present, end)
+		}
+		if l.add(u, u.succeeded() && !isUndone && unfixed == ""); u.started() {
+			l.unfixed = unfixed
+		}
 	}
+	l.finish(present, now)
+	return l.rows
+}
+
+// whyUnfixed returns why an upgrade has not ended the lag that it found, apart from its own result; empty if it has.
+func (c *cluster) whyUnfixed(i int, present *sighting, end time.Time) string {
+	u, later := c.upgrades[i], c.upgrades[i+1:]
+	for _, e := range c.episodes {
+		if e.Rollout != u.in.Rollout.Name || e.Unrelated || e.From.After(end) {
+			continue
+		}
+		// A fault that has ended without another upgrade was not that of the release.
+		if e.Until == nil || slices.ContainsFunc(later, func(next upgrade) bool { return next.started() && !e.endsBefore(next.at()) }) {
+			return stillBroken
+		}
+	}
+	if !u.succeeded() || !u.raisesMinor() {
+		return ""
+	}
+	ended, since := fleetv1.Instant(u.EndedAt), cmp.Or(present, &sighting{}).since
+	isOfNewMinor := func(next upgrade) bool {
+		return next.in.Repair == "" && version.Fits(cmp.Or(next.From...), version.MinorOf(u.in.Version))
+	}
+	if k := slices.IndexFunc(later, isOfNewMinor); k >= 0 {
+		since = fleetv1.Instant(later[k].BehindSince)
+	}
+	if !since.IsZero() && since.Sub(ended) < lagDelay { // It was behind on arrival.
+		return olderRelease
+	}
+	return ""
+}
+
+func (u upgrade) raisesMinor() bool { return version.LaterMinor(u.in.Version, cmp.Or(u.From...)) }
+
+// predatesPendingPatch reports whether a patch that the cluster lacked was published after the target of the upgrade.
+func (u upgrade) predatesPendingPatch() bool {
+	from := cmp.Or(u.From...)
+	targetAt, known := u.in.published[u.in.Version]
+	for patch, at := range u.in.published {
+		isPending := version.Newer(patch, from) && !version.LaterMinor(patch, from) && at.Before(u.at())
+		if known && isPending && at.Sub(targetAt) > lagDelay {
+			return true
+		}
+	}
+	return false
+}
+
+// finish ends the open row with what the cluster shows now.
+func (l *ledger) finish(present *sighting, now time.Time) {
 	if present != nil {
 		l.see(*present)
 	}
@@ -60,18 +129,18 @@ func rowsOf(upgrades []upgrade, present *sighting, now time.Time) []Row {
 		l.open.Result = Open
 		l.knownBehindUntil(now)
 		l.end(now)
+	case l.unfixed == stillBroken:
+		l.knownBehindUntil(now)
+		l.abandon(stillBroken, now)
 	default:
 		l.abandon(unverified, now)
 	}
-	return l.rows
 }
 
-// add reads one upgrade. holds means that it has succeeded, and was not rolled back.
-func (l *ledger) add(u upgrade, holds bool) {
+// seePlan reads the state in which the plan of an upgrade has found the cluster.
+func (l *ledger) seePlan(u upgrade) {
 	seen := sighting{at: u.in.plannedAt(), since: fleetv1.Instant(u.BehindSince), version: cmp.Or(u.From...), wants: u.in.Version}
 	switch {
-	case u.in.Undoes != "":
-		return // A rollback is no patch.
 	case u.in.Repair != "":
 		// A correction can end a row, but starts none.
 	case seen.at.Before(l.upgradedAt):
@@ -79,10 +148,14 @@ func (l *ledger) add(u upgrade, holds bool) {
 	default:
 		l.see(seen)
 	}
+}
+
+// add reads the result of an upgrade. holds means that it has succeeded, and has left the cluster patched and working.
+func (l *ledger) add(u upgrade, holds bool) {
 	l.touched = l.touched || u.started()
 	// An upgrade for a snap channel or from an old record has no start. A minor upgrade of a patched cluster needs no row.
-	if l.open == nil && holds && u.started() && u.in.Repair == "" && !version.LaterMinor(u.in.Version, seen.version) {
-		l.open = &Row{From: seen.version, Why: noStart}
+	if l.open == nil && holds && u.started() && u.in.Repair == "" && !u.raisesMinor() {
+		l.open = &Row{From: cmp.Or(u.From...), Why: noStart}
 	}
 	if l.open != nil {
 		l.extend(u, holds)
@@ -105,9 +178,13 @@ func (l *ledger) extend(u upgrade, holds bool) {
 	case !holds:
 	case !l.touched:
 		l.abandon(elsewhere, ended)
+	case u.raisesMinor() && u.predatesPendingPatch():
+		l.knownBehindUntil(ended)
+		l.abandon(olderRelease, ended) // Its minor version has no later release, which does not show that it has the fix.
 	default:
 		l.open.To = u.in.Version
 		l.open.PatchedAt = ended.UTC()
+		l.open.Behind = 0
 		l.knownBehindUntil(ended)
 		l.end(ended)
 	}
@@ -121,7 +198,7 @@ func (l *ledger) see(s sighting) {
 			l.open = &Row{From: l.version, To: s.version}
 			l.abandon(elsewhere, s.at)
 		}
-	case s.since.Equal(l.open.Since):
+	case s.since.Equal(l.open.Since), l.unfixed != "":
 	case l.last.isRunning():
 		// After its last machine, the lag is already that of the next release, if there is one.
 	case l.last.in.recalled, l.lackedOnlyRecalledImage():
@@ -165,6 +242,7 @@ func (l *ledger) end(at time.Time) {
 	l.open.endedBy = at
 	l.rows = append(l.rows, *l.open)
 	l.open = nil
+	l.unfixed = ""
 }
 
 // isNewer is false if a version is unknown.

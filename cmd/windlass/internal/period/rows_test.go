@@ -92,13 +92,60 @@ func TestUpgradesMergeIntoRows(t *testing.T) {
 				upgrades = append(upgrades, a.upgrade(fmt.Sprint(i)))
 			}
 			var got []string
-			for _, row := range rowsOf(upgrades, c.present, on(50)) {
+			for _, row := range rowsOf(&cluster{upgrades: upgrades}, c.present, on(50), on(50)) {
 				row = row.judged(14 * day)
 				line := string(row.Result) + " " + row.Behind.rounded()
 				if row.Missed {
 					line += " missed"
 				}
 				got = append(got, line)
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestAnUpgradeThatHasNotBroughtAWorkingFixDoesNotEndARow(t *testing.T) {
+	const ok = fleetv1.UpgradeSucceeded
+	patch := attempt{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 3, result: ok}
+	successor := attempt{from: "33.2", to: "33.3", since: 18, planned: 19, ended: 21, result: ok}
+	minor := attempt{from: "33.1", to: "34.1", since: 5, planned: 8, ended: 9, result: ok}
+	fault := func(until int, unrelated bool) []episode {
+		return []episode{{Episode: fleetv1.Episode{
+			Kind: fleetv1.EpisodeBroken, Rollout: "0", From: *fleetv1.WholeSeconds(on(4)), Until: fleetv1.WholeSeconds(on(until)), Unrelated: unrelated,
+		}}}
+	}
+	for name, c := range map[string]struct {
+		attempts  []attempt
+		episodes  []episode
+		published map[string]time.Time
+		want      []string
+	}{
+		"broken until the successor":      {[]attempt{patch, successor}, fault(21, false), nil, []string{"Late 20d"}},
+		"still broken":                    {[]attempt{patch}, fault(0, false), nil, []string{"Late 49d"}},
+		"healed by itself":                {[]attempt{patch, successor}, fault(5, false), nil, []string{"Met 2d", "Met 3d"}},
+		"broken by something else":        {[]attempt{patch, successor}, fault(21, true), nil, []string{"Met 2d", "Met 3d"}},
+		"a minor release of the same day": {[]attempt{minor}, nil, map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(5)}, []string{"Met 4d"}},
+		"an older minor release":          {[]attempt{minor}, nil, map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(1)}, []string{"Unknown 4d"}},
+		"only a new image was pending":    {[]attempt{minor}, nil, map[string]time.Time{"v1.33.1": on(1), "v1.34.1": on(1)}, []string{"Met 4d"}},
+		"an older minor release, and then its patch": {
+			[]attempt{minor, {from: "34.1", to: "34.2", since: 9, planned: 10, ended: 25, result: ok}}, nil, nil, []string{"Late 20d"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			history := &cluster{episodes: c.episodes}
+			present := &sighting{at: on(50)}
+			for i, a := range c.attempts {
+				u := a.upgrade(fmt.Sprint(i))
+				u.in.published = c.published
+				history.upgrades = append(history.upgrades, u)
+				present.version = u.in.Version
+			}
+			var got []string
+			for _, row := range rowsOf(history, present, on(50), on(50)) {
+				got = append(got, string(row.judged(14*day).Result)+" "+row.Behind.rounded())
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

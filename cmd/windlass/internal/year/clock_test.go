@@ -71,7 +71,7 @@ func (f *fleet) comeToRest(visit func()) {
 }
 
 // runStep lets policies and rollouts decide once, after the other controllers. Otherwise each write would cause a decision.
-// Announcements, which no decision reads, are written only for a sample of the views.
+// Announcements, which no decision reads, are written only before a jump.
 func (f *fleet) runStep() {
 	f.Hub.Stuck = []string{"announcements", "Rollout", "RolloutPolicy"}
 	f.Run(step)

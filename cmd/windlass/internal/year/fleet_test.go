@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -49,6 +51,8 @@ type fleet struct {
 	// onArrival is called when a node of a cluster gets a release. onMachine is called after any change of a Machine.
 	onArrival func(*cluster, *release)
 	onMachine func()
+	// onStart is called when the first node of a cluster gets a release.
+	onStart func(*cluster, *release)
 	// movedAt is when a Machine or a phase last changed, or a person has acted.
 	movedAt time.Time
 	// disturbedAt is when a person last acted, or an application broke or recovered.
@@ -66,6 +70,10 @@ type cluster struct {
 	// stays are the periods in which all its nodes ran one release, oldest first.
 	stays  []stay
 	broken bool
+	// got has each release that an upgrade has brought to any of its nodes.
+	got []*release
+	// lastListedAt is when the last rollout was planned for a cluster that has been deleted.
+	lastListedAt time.Time
 }
 
 type stay struct {
@@ -133,6 +141,11 @@ func (f *fleet) addCluster(region string, r *release) {
 func (f *fleet) removeCluster(c *cluster) {
 	f.note("%s is deleted", c.name)
 	c.exists.until = f.now()
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		if path.Base(cu.Path()) == c.name {
+			c.lastListedAt = policy.Later(c.lastListedAt, cu.CreationTimestamp.Time)
+		}
+	}
 	c.endStay(f.now())
 	f.RemoveCluster(mgmt, c.name)
 }
@@ -216,6 +229,7 @@ func (f *fleet) inspect(c *cluster) {
 	for name, r := range nodes {
 		if c.nodes[name] != r {
 			f.onArrival(c, r)
+			f.recordStart(c, r)
 		}
 		broken = broken || r.bad
 	}
@@ -231,6 +245,20 @@ func (f *fleet) inspect(c *cluster) {
 		c.stays = append(c.stays, stay{period{from: f.now()}, oldest})
 	}
 	f.onMachine()
+}
+
+func (f *fleet) recordStart(c *cluster, r *release) {
+	if len(c.got) > 0 && c.got[len(c.got)-1] == r {
+		return
+	}
+	c.got = append(c.got, r)
+	if !f.isOpen(c, f.now()) {
+		f.entries = append(f.entries, entry{"OutsideWindow", c.name, period{from: f.now()}})
+	}
+	if r.expedited.contains(f.now()) && r.minor == c.oldest().minor {
+		r.wasHastened = true
+	}
+	f.onStart(c, r)
 }
 
 func (f *fleet) setBroken(c *cluster, broken bool) {

@@ -16,6 +16,8 @@ type ledger struct {
 	vulnerabilities int
 	stops           []*stop
 	causes          []*cause
+	// entries are the actions of the user, and the starts outside a window.
+	entries []entry
 	// urgent are the repairs that the user has started outside their windows, by the name of their Rollout.
 	urgent []string
 	// minor is the latest minor upgrade that the user has started.

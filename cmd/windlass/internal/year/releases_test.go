@@ -26,6 +26,8 @@ type release struct {
 	// bad means that it breaks the application.
 	bad bool
 
+	// wasHastened means that a cluster was patched with it while it was expedited.
+	wasHastened bool
 	// These are decisions of the user.
 	blocked, expedited        period
 	accepted, bypassesWindows bool
@@ -84,7 +86,10 @@ func (v *vendor) publish(minor, patch int) *release {
 	v.note("%s is published", r)
 	if v.method != inPlace {
 		v.mustExecute("catalog", "add", v.catalog(), r.version(), "--check-version", "--value", v.value(r))
-	} else if minor == v.minor.to {
+		return r
+	}
+	v.schedule(90*time.Minute, func() {}) // The hub takes two polls to discover a version and read its snap, so the clock stops again.
+	if minor == v.minor.to {
 		v.addApprovalCause("the channel has moved")
 	}
 	return r

@@ -62,6 +62,9 @@ func (t *terminal) count(command string, args ...string) {
 
 func (t *terminal) windlass(verb string, args ...string) string {
 	t.count("windlass "+verb, args...)
+	if kind, found := map[string]string{"cancel": "Cancel", "restart": "Restart", "upgrade-now": "UpgradeNow"}[verb]; found {
+		t.entries = append(t.entries, entry{kind: kind, period: period{from: t.now()}})
+	}
 	out := t.mustExecute(append(strings.Fields(verb), args...)...)
 	if *showDetails {
 		t.note("\n%s%s", out.stdout, out.stderr)

@@ -90,13 +90,14 @@ func TestAMinorUpgradeInPlaceFinishesDespiteWeeklyRevisions(t *testing.T) {
 // year connects the fleet with those who act on it and those who judge it.
 type year struct {
 	*fleet
-	spec   spec
-	random *rand.Rand
-	vendor *vendor
-	user   *user
-	judge  *judge
-	calls  *callJudge
-	views  *viewJudge
+	spec    spec
+	random  *rand.Rand
+	vendor  *vendor
+	user    *user
+	judge   *judge
+	calls   *callJudge
+	views   *viewJudge
+	notices *noticeJudge
 }
 
 // live runs a year before its judges.
@@ -106,6 +107,8 @@ func live(t *testing.T, s spec) *year {
 	f := newFleet(t, s.method)
 	y := &year{fleet: f, spec: s, random: rand.New(rand.NewPCG(s.seed, 0)), vendor: newVendor(f), judge: newJudge(f), calls: newCallJudge(f)}
 	y.views = newViewJudge(f)
+	y.notices = &noticeJudge{fleet: f, shown: map[*cluster][]notice{}}
+	f.onStart = y.notices.judgeStart
 	y.user = newUser(f, y.vendor, s.seed)
 	y.user.setUp()
 	y.drawCalendar()
@@ -115,6 +118,8 @@ func live(t *testing.T, s spec) *year {
 		return isFinished || f.now().After(end)
 	}, y.visit)
 	y.judge.requireFinished(firstMinor + s.terms)
+	y.judgeReport()
+	y.notices.finish()
 	t.Logf("samples of the views by the figures that they had: %v", y.views.seen)
 	t.Logf("%d upgrades, %d commands %v, %d calls %v", f.upgrades, total(y.user.commands), y.user.commands, total(y.calls.byReason), y.calls.byReason)
 	return y
@@ -123,6 +128,7 @@ func live(t *testing.T, s spec) *year {
 // visit is called whenever the fleet is at rest.
 func (y *year) visit() {
 	y.judge.visit()
+	y.notices.visit()
 	y.views.visit()
 	for _, item := range y.calls.poll() {
 		y.user.page(item)

@@ -1,0 +1,189 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package period
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/format"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
+	"github.com/windlass-dev/windlass/cmd/windlass/report"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy/text"
+)
+
+// History is the output of windlass report --cluster. The page of a cluster in the dashboard shows it too.
+type History struct {
+	// APIVersion and Kind are constants. The kind is ClusterHistory.
+	APIVersion string `json:"apiVersion"`
+	Kind       string `json:"kind"`
+	Namespace  string `json:"namespace"`
+	Cluster    string `json:"cluster"`
+	// Upgrades has the latest first. It includes those of running rollouts, and those that never started.
+	Upgrades []HistoryEntry `json:"upgrades"`
+	// Events are its faults, holds, pauses and Freezes, the latest first.
+	Events []Event `json:"events,omitempty"`
+}
+
+// HistoryEntry is one upgrade of a cluster.
+type HistoryEntry struct {
+	fleetv1.RecordedCluster
+
+	Rollout string `json:"rollout"`
+	Version string `json:"version"`
+	// Image describes its node image or snap revision, and Repair a rollback or a correction.
+	Image  string `json:"image,omitempty"`
+	Repair string `json:"repair,omitempty"`
+	// Running means that its rollout has not ended.
+	Running   bool      `json:"running,omitempty"`
+	PlannedAt time.Time `json:"plannedAt"`
+	// Approvals are those that have let its wave start.
+	Approvals []fleetv1.RecordedApproval `json:"approvals,omitempty"`
+	// Exceptions are the actions on the cluster or on its whole rollout, and any work outside its windows.
+	Exceptions []Event `json:"exceptions,omitempty"`
+}
+
+// Paths returns the clusters that have a history, deleted ones too.
+func Paths(s *hubstate.State) []string {
+	all := sets.New[string]()
+	for _, wc := range s.WorkloadClusters {
+		all.Insert(wc.Path())
+	}
+	for _, cu := range s.ClusterUpgrades {
+		all.Insert(cu.Path())
+	}
+	for _, part := range s.Records {
+		for _, c := range part.Spec.Clusters {
+			all.Insert(c.Name)
+		}
+	}
+	return sets.List(all)
+}
+
+// HistoryOf returns the history of the last cluster with a path. The state is that of Build, with the CheckRuns.
+func HistoryOf(s *hubstate.State, path string, now time.Time) History {
+	h := History{APIVersion: report.APIVersion, Kind: "ClusterHistory", Namespace: s.Namespace, Cluster: path, Upgrades: []HistoryEntry{}}
+	b, _ := newBuilder(s, nil, Options{to: now, now: now, selector: labels.Everything()}) // It fails only for a named policy.
+	c := &cluster{}
+	for _, other := range b.clusters {
+		if other.path == path && c.object == nil {
+			c = other
+		}
+	}
+	for _, u := range slices.Backward(c.upgrades) {
+		h.Upgrades = append(h.Upgrades, u.entry())
+	}
+	for _, e := range c.episodes {
+		h.Events = append(h.Events, e.event(now))
+	}
+	h.Events = slices.DeleteFunc(inOrder(append(h.Events, b.stopsOf(c)...)), func(e Event) bool {
+		return c.object != nil && !e.Until.IsZero() && !c.existedAt(e.Until)
+	})
+	slices.Reverse(h.Events)
+	return h
+}
+
+func (u upgrade) entry() HistoryEntry {
+	e := HistoryEntry{
+		RecordedCluster: *u.RecordedCluster, Rollout: u.in.Rollout.Name, Version: u.in.Version, Repair: u.in.Repair, Running: u.in.EndedAt == nil,
+		Image: cmp.Or(images.Changes(u.Variables), images.Label(fleetv1.Target{Values: u.in.Values})), PlannedAt: u.in.plannedAt().UTC(),
+	}
+	for _, a := range u.in.Approvals {
+		counts := a.Used || a.Valid == fleetv1.CountedReason
+		if counts && a.Wave == u.Wave && a.Decision == fleetv1.DecisionApproved {
+			e.Approvals = append(e.Approvals, a)
+		}
+	}
+	own := *u.in
+	own.Actions = slices.DeleteFunc(slices.Clone(own.Actions), func(a fleetv1.RecordedAction) bool {
+		namesClusters := slices.Contains([]fleetv1.Verb{fleetv1.VerbRetry, fleetv1.VerbSkip, fleetv1.VerbUpgradeNow}, a.Verb)
+		return namesClusters && a.Name != u.Action
+	})
+	e.Exceptions = append(own.actions(), own.objections()...)
+	if u.OutsideWindow != "" {
+		e.Exceptions = append(e.Exceptions, Event{At: u.at(), Kind: outsideWindow, Subject: u.Name, Message: u.OutsideWindow})
+	}
+	e.Exceptions = inOrder(e.Exceptions)
+	return e
+}
+
+// Notes returns a line for each approval and exception.
+func (e HistoryEntry) Notes() (all []string) {
+	for _, a := range e.Approvals {
+		all = append(all, strings.TrimSuffix("Approved by "+a.By+" at "+stamp(a.At)+": "+a.Reason, ": "))
+	}
+	for _, exception := range e.Exceptions {
+		all = append(all, exception.details())
+	}
+	return all
+}
+
+// EventLines returns a line for each event.
+func (h History) EventLines() (all []string) {
+	for _, e := range h.Events {
+		all = append(all, e.dates()+": "+e.details())
+	}
+	return all
+}
+
+// Text prints the history.
+func (h History) Text(w io.Writer) error {
+	var b strings.Builder
+	lines := func(indent string, all ...string) {
+		for _, words := range all {
+			b.WriteString(format.Wrap(format.Width, indent, indent+"  ", format.Line(words)))
+		}
+	}
+	lines("", h.Cluster+" has been in "+text.Count(len(h.Upgrades), "rollout")+" that the hub has a record of.")
+	for _, e := range h.Upgrades {
+		b.WriteString("\n")
+		lines("", cmp.Or(e.Repair, strings.Join(e.From, ", ")+" to "+e.Version)+": "+string(e.Result))
+		lines("  ", append(e.facts(), e.Notes()...)...)
+	}
+	if len(h.Events) > 0 {
+		b.WriteString("\nFAULTS AND STOPS\n")
+		lines("  ", h.EventLines()...)
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+func (e HistoryEntry) facts() []string {
+	place := "Rollout " + e.Rollout
+	if e.Running {
+		place += " (still running)"
+	}
+	all := []string{strings.TrimSuffix(place+", wave "+e.Wave, ", wave "), "Planned " + e.PlannedAt.Format(timeLayout)}
+	if e.StartedAt != nil {
+		all[1] = "Started " + stamp(e.StartedAt)
+	}
+	if e.EndedAt != nil {
+		all[1] += ", ended " + stamp(e.EndedAt)
+	}
+	if e.Image != "" {
+		all = append(all, "With "+e.Image)
+	}
+	if e.Commit != "" {
+		all = append(all, "Commit "+e.Commit)
+	}
+	if e.Result != fleetv1.UpgradeSucceeded && e.Reason != "" {
+		all = append(all, e.Reason+": "+e.Message)
+	}
+	for _, c := range e.Checks {
+		all = append(all, fmt.Sprintf("Check %s at %s: %s", c.Name, c.At, c.Result))
+	}
+	return all
+}
+
+func stamp(t *metav1.Time) string { return fleetv1.Instant(t).UTC().Format(timeLayout) }
