@@ -22,6 +22,8 @@ type teamNotice struct{}
 
 func (teamNotice) String() string { return "all clusters" }
 
+func (teamNotice) Page(labels.Selector) string { return "/cluster/fleet/mgmt/shop/eu" }
+
 func (teamNotice) For(s labels.Selector) string {
 	if s.Matches(labels.Set{"team": "shop"}) {
 		return "your clusters"
@@ -48,10 +50,32 @@ func TestATeamGetsOnlyTheAnnouncementsOfItsClusters(t *testing.T) {
 	}
 	var got []string
 	for _, c := range teamChats("fleet", lines+"URL") {
-		own, err := c.partOf(message{only: teamNotice{}.For})
+		own, err := c.partOf(message{announcement: teamNotice{}})
 		got = append(got, fmt.Sprint(own.text, " ", err != nil))
 	}
 	if diff := cmp.Diff([]string{" false", " true", "your clusters false", "your clusters false"}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestAnAnnouncementLinksToTheDashboard(t *testing.T) {
+	told := make(chan string, 10)
+	r, _ := start(t, func(_ http.ResponseWriter, req *http.Request, body string) { told <- req.URL.Path + " " + body }, "")
+	secret := &corev1.Secret{}
+	if err := r.secrets.Get(t.Context(), client.ObjectKey{Namespace: "fleet", Name: SecretName}, secret); err != nil {
+		t.Fatal(err)
+	}
+	secret.Data[announcementsKey] = []byte(string(secret.Data["urls"]) + "/team team=shop")
+	secret.Data[dashboardKey] = []byte("https://windlass.example.com/\n")
+	if err := r.secrets.(client.Client).Update(t.Context(), secret); err != nil {
+		t.Fatal(err)
+	}
+	r.TellTeams("fleet", teamNotice{})
+	want := `/team {"text":"your clusters. See https://windlass.example.com/cluster/fleet/mgmt/shop/eu (2026-12-01T12:00:00Z)"}`
+	if diff := cmp.Diff(want, <-told); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+	if halted(r, "fleet", "for operators"); !strings.Contains(<-told, "for operators") {
+		t.Error("the operators have got the message of a team")
 	}
 }

@@ -60,13 +60,13 @@ func took(role fleetv1.OwnerRole, minutes ...int) func(*fleetv1.ClusterUpgrade) 
 
 func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 	half := owner("md", map[string]int32{channel: 2, "unknown": 1}, map[string]int32{"v1.33.9": 1, "v1.33.4": 2})
+	const timeout = 30 * time.Minute
 	work := func(cp, workers time.Duration) []policy.Work {
-		return []policy.Work{{Machines: 3, AtOnce: 1, Each: cp}, {Machines: 2, AtOnce: 2, Each: workers}}
+		return []policy.Work{{Machines: 3, AtOnce: 1, Each: cp, Unmeasured: cp == timeout}, {Machines: 2, AtOnce: 2, Each: workers, Unmeasured: workers == timeout}}
 	}
 	samples := func(n int32) func(*fleetv1.WorkloadCluster) {
 		return durations(fleetv1.RoleDuration{Role: fleetv1.RoleWorkers, P90: *lasting(7*time.Minute + time.Millisecond), Samples: n})
 	}
-	const timeout = 30 * time.Minute
 	cases := map[string]struct {
 		wc     func(*fleetv1.WorkloadCluster)
 		cu     func(*fleetv1.ClusterUpgrade)
@@ -94,7 +94,7 @@ func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 		},
 		"all, where each is to be refreshed once more": {
 			cu:   planned(func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Upgrade.RefreshedAfter = new(metav1.NewTime(now)) }),
-			want: []policy.Work{{Machines: 3, AtOnce: 1, Each: timeout}, {Machines: 3, AtOnce: 2, Each: timeout}},
+			want: []policy.Work{{Machines: 3, AtOnce: 1, Each: timeout, Unmeasured: true}, {Machines: 3, AtOnce: 2, Each: timeout, Unmeasured: true}},
 		},
 		"a control plane that Cluster API replaces is one unit, and uses replacement durations": {
 			wc: func(wc *fleetv1.WorkloadCluster) {
@@ -106,7 +106,7 @@ func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 				cu.Spec.ClusterAPI, cu.Spec.Upgrade = spec.Target.ClusterAPI, spec.Settings()
 			}),
 			want: []policy.Work{
-				{Machines: 1, AtOnce: 1, Each: 3 * timeout, Whole: true, WorkersWithin: fleetv1.DefaultWorkersWithin},
+				{Machines: 1, AtOnce: 1, Each: 3 * timeout, Unmeasured: true, Whole: true, WorkersWithin: fleetv1.DefaultWorkersWithin},
 				{Machines: 2, AtOnce: 1, Each: 20 * time.Minute},
 			},
 		},
@@ -116,7 +116,7 @@ func TestRemainingWorkUsesTheBestAvailableDuration(t *testing.T) {
 					{Name: "cp", Role: fleetv1.RoleControlPlane, Total: 3, Done: 3}, {Name: "md", Role: fleetv1.RoleWorkers, Total: 5, Done: 1},
 				}
 			}),
-			want: []policy.Work{{Machines: 4, AtOnce: 2, Each: timeout}},
+			want: []policy.Work{{Machines: 4, AtOnce: 2, Each: timeout, Unmeasured: true}},
 		},
 	}
 	for name, c := range cases {

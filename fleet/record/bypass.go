@@ -29,7 +29,7 @@ func bypassedWindows(h observe.Hub, upgrades []*fleetv1.ClusterUpgrade) map[stri
 		start := cu.Status.StartedAt.Time
 		switch open := timetable.Window(&policy.Cluster{ID: c.ID, Calendars: c.Calendars}, start); {
 		case !open.Contains(start):
-			found[c.ID] = "it started outside its maintenance windows, at " + start.UTC().Format(time.RFC3339) + ", " + bypassOf(cu)
+			found[c.ID] = "it started while its calendars were closed, at " + start.UTC().Format(time.RFC3339) + ", " + bypassOf(cu)
 		case cu.Status.EndedAt != nil && !open.Contains(cu.Status.EndedAt.Time):
 			found[c.ID] = "it continued after its maintenance window, which closed at " + open.End.UTC().Format(time.RFC3339) + ", " + bypassOf(cu)
 		}

@@ -4,6 +4,7 @@
 package rollout_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -301,7 +302,7 @@ func TestApprovalIsRequestedAsSoonAsThePreviousWaveCompletes(t *testing.T) {
 		}
 	}
 	h.settle(name)
-	if told := h.newEvents(); len(told) != 1 || !strings.Contains(told[0], "ApprovalWanted wave rest has 0 of 1") {
+	if told := h.newEvents(); len(told) != 1 || !regexp.MustCompile("ApprovalWanted v1.33.9: wave rest has 0 of 1 .* windlass approve "+name).MatchString(told[0]) {
 		t.Errorf("told %q", told)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,7 +35,12 @@ func (f *fixture) wantAnnotation(cluster, want string) {
 // wantNotices matches those since its last call.
 func (f *fixture) wantNotices(patterns ...string) {
 	f.t.Helper()
-	got := slices.DeleteFunc(f.Events[policyName], func(e string) bool { return !strings.Contains(e, "UpgradeAnnounced") })
+	f.wantPolicyEvents("UpgradeAnnounced", patterns...)
+}
+
+func (f *fixture) wantPolicyEvents(reason string, patterns ...string) {
+	f.t.Helper()
+	got := slices.DeleteFunc(f.Events[policyName], func(e string) bool { return !strings.Contains(e, reason) })
 	delete(f.Events, policyName)
 	if !slices.EqualFunc(got, patterns, func(e, pattern string) bool { return regexp.MustCompile(pattern).MatchString(e) }) {
 		f.t.Errorf("at %s, got the notices %q, want %q", f.Clock.Now(), got, patterns)
@@ -76,6 +82,47 @@ func TestAnEarlierWindowIsAnnouncedAgain(t *testing.T) {
 	f.StartHub()
 	f.Run(time.Minute)
 	f.wantAnnotation("us1", "")
+}
+
+func TestATeamHearsWhatBecameOfAnAnnouncedUpgrade(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		happens func(*fixture)
+		want    string
+	}{
+		"done": {func(*fixture) {}, "announced for Thu 2026-09-03 02:00 UTC – 06:00 UTC, is done in mgmt/shop/eu1, mgmt/shop/eu2$"},
+		"deferred": {func(f *fixture) {
+			f.Annotate(mgmt, "Cluster", "eu2", map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-05T00:00:00Z; sale"})
+		}, "is deferred in mgmt/shop/eu2, and is now expected on Thu 2026-09-10 .*. It is done in mgmt/shop/eu1$"},
+		"paused": {func(f *fixture) { f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }) }, "is deferred in mgmt/shop/eu1, mgmt/shop/eu2, and waits"},
+		"called off": {func(f *fixture) {
+			f.CreateFromYAML(&fleetv1.RolloutAction{}, fmt.Sprintf("{metadata: {name: stop}, spec: {verb: Cancel, reason: doubts, rollout: %s, by: %s}}",
+				f.rollout().Name, f.User))
+		}, "is called off in mgmt/shop/eu1, mgmt/shop/eu2$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := newRegionalFleet(t, "eu1", "eu2")
+			f.apply(replaceWith("good"), byRegion, announces)
+			f.passUntil(september(2, 9))
+			f.wantNotices("in mgmt/shop/eu1, mgmt/shop/eu2")
+			c.happens(f)
+			f.passUntil(september(3, 9))
+			f.wantPolicyEvents("AnnouncementEnded", c.want)
+		})
+	}
+}
+
+// By their timeouts, the machines of three clusters would need more than one window.
+func TestUnmeasuredClustersAreAnnouncedForTheEarlierWindow(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1", "eu2", "eu3", "us1")
+	f.apply(replaceWith("good"), byRegion, announces, func(s *fleetv1.RolloutPolicySpec) { s.Waves[0].MaxConcurrency = new(intstr.FromInt32(1)) })
+	f.passUntil(september(2, 9))
+	f.wantNotices("Thu 2026-09-03 02:00 .* in mgmt/shop/eu1, mgmt/shop/eu2, mgmt/shop/eu3",
+		"kubectl --context=mgmt annotate clusters.cluster.x-k8s.io us1 -n shop --overwrite .*defer-until='2026-09-04T08:00:00Z; REASON'")
+	f.passUntil(september(3, 7))
+	f.await(0, "eu3", "^Succeeded")
 }
 
 func TestARefusedAnnouncementStallsNothing(t *testing.T) {

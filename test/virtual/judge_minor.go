@@ -53,6 +53,9 @@ func (h *history) lacksMinorRecord(u *seenUpgrade) string {
 	if !u.raisesMinor || c.object == nil || c.recordedMinor().Version != "" {
 		return ""
 	}
+	if _, earlier := c.countNodesWith(target.Version); earlier == 0 { // Another policy has raised its minor version since the plan.
+		return ""
+	}
 	return "its Cluster does not record the minor upgrade to " + target.Version
 }
 

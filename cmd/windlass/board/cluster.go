@@ -109,7 +109,7 @@ func (b *board) clusterPage(r *http.Request, s *hubView) (string, any, error) {
 	b.addNextUpgrade(s, &page)
 	page.Checks = s.checksOf(c, current, runs)
 	page.Findings = first(findingsOf(c, page.Checks, page.Repository != ""), pageSize)
-	b.addHistory(ctx, s, &page, runs)
+	page.addHistory(ctx, b.Options, s, runs)
 	page.Page, page.Pager, err = paged(r, sortedMachines(c.Report), 2*pageSize)
 	return path, page, err
 }
@@ -277,8 +277,8 @@ func findingsOf(c *cluster, checks []*fleetv1.CheckRun, inGit bool) (all []findi
 }
 
 // addHistory adds what windlass report --cluster prints.
-func (b *board) addHistory(ctx context.Context, s *hubView, page *clusterView, runs []*fleetv1.CheckRun) {
-	state, err := b.stateWithRecords(ctx, s, page.Namespace)
+func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, runs []*fleetv1.CheckRun) {
+	state, err := o.stateWithRecords(ctx, s, page.Namespace)
 	if page.Unread.add(err); state == nil {
 		return
 	}

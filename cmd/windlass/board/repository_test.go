@@ -18,6 +18,7 @@ func TestTheClusterPageShowsTheRepositoryAndTheCommit(t *testing.T) {
 		in, others := sample()
 		in.WorkloadClusters[0].Status.GitOpsManager = "helm-controller"
 		if declared {
+			in.ClusterUpgrades[0].Spec.Repository = &fleetv1.UpgradeRepository{Name: "clusters"}
 			in.ClusterUpgrades[0].Status.Commit = &fleetv1.CommitStatus{Hash: hash, Adopted: true, AppliedAt: in.ClusterUpgrades[0].Status.EndedAt}
 			others = append(others, &fleetv1.ClusterRepository{ObjectMeta: named("clusters"), Spec: fleetv1.ClusterRepositorySpec{
 				URL: "https://git.example.com/a.git", Branch: "main", Path: "<b>/${cluster.name}", Clusters: &metav1.LabelSelector{},

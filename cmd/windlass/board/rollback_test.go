@@ -47,11 +47,14 @@ func TestThePagesFollowTheRollbackOfAPool(t *testing.T) {
 	wantTexts(t, b, [][2]string{
 		{page, "Rollout " + rollback + ": " + repair},
 		{page, rollback + " v1.33.9 " + repair + " Succeeded"},
-		{page, "!Rollback"},
+		{page, "Rollback by " + e.User},
 		{"/", "prod " + repair},
 		{"/clusters", "rolled back to v1.33.4 in eu-1-md"},
 		{"/rollouts", rollback + " prod " + repair},
 		{rolloutLink(virtual.Namespace, rollback), "Target " + repair + " after " + upgrade + ", requested by " + e.User},
 		{"/clusters?rollout=" + virtual.Namespace + "/" + upgrade, "rolled back to v1.33.4 in eu-1-md"},
 	}...)
+	if links := visit(t, b, page).attributes(".heading a", "href"); len(links) > 0 {
+		t.Errorf("the buttons are %q, want none after the rollback", links)
+	}
 }

@@ -117,9 +117,9 @@ func (all promises) review(s *hubstate.State, finder *next.Finder, told history,
 			default:
 				p.review(t, s.HistoryOf(wc), finder.OfRelease(wc, t.release), now)
 			}
-			if !p.settledAt.IsZero() {
+			if !p.settledAt.IsZero() && p.result.verb != "" {
 				delete(told[p.cluster.UID], t)
-			} else if !p.doubtedAt.IsZero() {
+			} else if p.settledAt.IsZero() && !p.doubtedAt.IsZero() {
 				recheck = policy.Earlier(recheck, p.doubtedAt.Add(doubt))
 			}
 		}

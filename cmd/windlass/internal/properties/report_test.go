@@ -26,6 +26,8 @@ type nodeJudge struct {
 	// lacks has the publications that each cluster lacks, the oldest first.
 	lacks            map[string][]publication
 	patched, deleted []time.Duration
+	// worst has the longest time that each cluster has been behind.
+	worst map[string]time.Duration
 }
 
 type publication struct {
@@ -43,6 +45,7 @@ func (j *nodeJudge) sample() {
 	j.f.After(time.Minute, j.sample)
 	for name, lacks := range j.lacks {
 		since := j.f.Clock.Since(lacks[0].at)
+		j.worst[name] = max(j.worst[name], since)
 		if !slices.Contains(j.f.clusters, name) {
 			j.deleted = append(j.deleted, since)
 			delete(j.lacks, name)
@@ -73,6 +76,12 @@ func (j *nodeJudge) figures(objective time.Duration) period.Figures {
 		Clusters: len(j.f.clusters), Met: n - over(j.patched), Late: over(j.patched) + over(j.deleted), Unknown: len(j.deleted) - over(j.deleted),
 		Open: len(open), Overdue: over(open), Median: period.Seconds((j.patched[(n-1)/2] + j.patched[n/2]).Seconds() / 2), Worst: period.Seconds(j.patched[n-1].Seconds()),
 	}
+	for _, name := range j.f.clusters {
+		if j.worst[name] <= objective {
+			f.WithoutMiss++
+		}
+	}
+	f.ClusterPercent = new(100 * f.WithoutMiss / f.Clusters)
 	f.Percent = new(100 * f.Met / (f.Met + f.Late + f.Overdue))
 	return f
 }
@@ -92,7 +101,7 @@ func TestTheReportOfASeasonEqualsWhatTheNodesShow(t *testing.T) {
 		f.editBoth(func(s *fleetv1.RolloutPolicySpec) { s.HistoryLimit = new(int32(1)) })
 		f.addClusters("lab", 1) // No policy patches it.
 		f.Run(time.Minute)
-		j := &nodeJudge{f: f, lacks: map[string][]publication{}}
+		j := &nodeJudge{f: f, lacks: map[string][]publication{}, worst: map[string]time.Duration{}}
 		j.sample()
 		release := func(v string, image virtual.Image, then time.Duration) {
 			f.publishImage(v, "first-"+v, image)
@@ -126,7 +135,7 @@ func TestTheReportOfASeasonEqualsWhatTheNodesShow(t *testing.T) {
 		}
 
 		f.want("report --since 30d --objective 3h --group-by tier", `Freeze by \S+: .*Reason: <b>migration</b>. Reference: CHG7`,
-			"NOT COVERED BY ANY POLICY mgmt/shop/l1", "lab 1 0% 0 0 1", `\(deleted\) 0`)
+			"NOT COVERED BY ANY POLICY mgmt/shop/l1", "lab 1 0% 0% 0 0 1", `\(deleted\) 0`)
 		f.want("report --since 30d --policy staging -o csv", "shop/s1", "!shop/[pl]")
 		f.want("report --since 30d -l team=p1", "1 cluster ", "!shop/[sl]")
 		f.want("report --since 30m -o csv", "Open", "!Met", "!shop/p3")

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package properties_test
+
+import (
+	"flag"
+	"testing"
+)
+
+// TestCasesThatASearchHasFound repeats cases of the property tests that once failed.
+func TestCasesThatASearchHasFound(t *testing.T) {
+	for name, c := range map[string]struct {
+		property func(*testing.T)
+		seed     string
+	}{
+		"the last rollout of a minor policy omits a half-upgraded cluster": {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "40522450"},
+		"another policy raises the minor version after a plan":             {TestDraftedSettingsTellTheTruthToo, "40522315"},
+		"a cluster has its fixed target, but lacks a release of a catalog": {TestAllViewsAgreeOnWhoIsBehind, "40522261"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv("WINDLASS_SAMPLE", "")
+			reduceChecks(t, func(int) int { return 1 })
+			seed := flag.Lookup("rapid.seed").Value
+			previous := seed.String()
+			if err := seed.Set(c.seed); err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { _ = seed.Set(previous) })
+			c.property(t)
+		})
+	}
+}

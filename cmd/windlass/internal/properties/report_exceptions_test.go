@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package properties_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/test/virtual"
+)
+
+func TestTheReportRemembersAFaultAfterItsRollout(t *testing.T) {
+	onRoutes(t, []route{inPlace, withImages}, func(f *stagedFleet) {
+		f.edit("staging", atOnce)
+		f.editBoth(func(s *fleetv1.RolloutPolicySpec) {
+			s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.Soak}}
+			s.Rollback = fleetv1.RollbackNever
+		})
+		f.publish(olderPatch)
+		f.await(3*time.Hour, olderPatch, "s1", "s2")
+		f.Run(30 * time.Minute)
+		f.SetWorkloads(mgmt, "s1", virtual.WorkloadsBroken)
+		f.Run(8 * time.Hour)
+		f.publish(urgentPatch)
+		f.await(6*time.Hour, urgentPatch, "s1")
+		f.require(!strings.Contains(fmt.Sprint(f.Events), "Recovered"), "a broken cluster is reported as recovered")
+		f.SetWorkloads(mgmt, "s1", virtual.WorkloadsAvailable)
+		f.Run(4 * time.Hour)
+		f.require(strings.Count(fmt.Sprint(f.Events), "Recovered") == 1, fmt.Sprint("want one recovery among ", f.Events))
+		f.want("report --since 30d --objective 6h", "mgmt/shop/s1 .* Broken: after its upgrade by rollout staging-")
+		f.want("report --since 30d --objective 6h -l team=s1 -o csv", "Late", "!Met")
+		f.want("report --cluster s1", "v1.33.8 to v1.33.9: Succeeded", "Check workloads at Soak", "FAULTS AND STOPS .* Broken")
+	})
+}
+
+func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		figures := func(flags string) period.Figures {
+			var r period.Report
+			f.require(json.Unmarshal([]byte(f.windlass("report --since 30d --objective 3h -o json"+flags)), &r) == nil, "that is no report")
+			return r.Figures
+		}
+		f.editBoth(atOnce)
+		f.Annotate(mgmt, "Cluster", "p3", map[string]string{fleetv1.HoldAnnotation: "=Prüfung"})
+		f.publish(urgentPatch)
+		f.Run(6 * time.Hour)
+		then, until := figures(""), f.Clock.Now().Format(time.RFC3339)
+		f.require(then.Overdue == 1 && then.WithoutMiss == 4, "want one overdue cluster")
+		f.want("report --cluster p2", "v1.33.4 to v1.33.9: Succeeded")
+
+		f.Run(time.Hour)
+		f.Annotate(mgmt, "Cluster", "p3", nil, fleetv1.HoldAnnotation)
+		f.await(3*time.Hour, urgentPatch, "p3")
+		f.Run(3 * time.Hour)
+		f.publish(laterPatch)
+		f.Run(4 * time.Hour)
+		for _, output := range []string{"text", "json", "csv", "excel", "html"} {
+			f.want("report --since 30d --objective 3h -o "+output, "Hold.*=Prüfung")
+		}
+		f.want("report --since 30d -o excel", "^\ufeff")
+		f.require(len(observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
+		diff := cmp.Diff(then, figures(" --until "+until))
+		f.require(diff == "", "(-at that time +afterwards):\n"+diff)
+	})
+}
+
+func TestTheReportNamesTheClustersThatWereExpeditedOutsideTheirWindow(t *testing.T) {
+	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
+		f.weekly("production", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
+		f.edit("production", func(s *fleetv1.RolloutPolicySpec) { s.Announce = true })
+		f.publish(urgentPatch)
+		f.Run(time.Hour)
+		f.want(expedite + " --bypass=calendar")
+		f.await(8*time.Hour, urgentPatch, f.clusters...)
+		f.Run(time.Hour)
+		f.want("report --since 30d", "Expedite", "shop/p1 .* because of an expedited release .*shop/p[23] .* because of an expedited release", "!shop/s")
+		f.want("report --cluster p3 -o json", `"outsideWindow": "it started while its calendars were closed`)
+		f.require(strings.Contains(fmt.Sprint(f.Events["production"]), "and starts at about"), fmt.Sprint("no notice has a time: ", f.Events["production"]))
+	})
+}
+
+func TestAClusterPastItsEndOfLifeIsAMiss(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.editBoth(atOnce)
+		f.publish(urgentPatch)
+		f.Run(4 * time.Hour)
+		f.want("report --since 30d", "without a miss: 100%")
+		virtual.Edit(f.Env, catalogName, func(c *fleetv1.VersionCatalog) {
+			c.Spec.Minors = []fleetv1.CatalogMinor{{Minor: "v1.33", EndOfLife: "2025-08-01"}}
+		})
+		f.Run(time.Minute)
+		f.want("report --since 30d", "without a miss: 0%", "END OF LIFE .*mgmt/shop/p1 .*2025-08-01")
+	})
+}
+
+func TestAClusterThatIsDeletedAfterItsPatchWasPatchedInTime(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = nil })
+		f.publish(urgentPatch)
+		f.wantOnly(3*time.Hour, urgentPatch, "s1")
+		f.RemoveCluster(mgmt, "s1")
+		f.Run(8 * time.Hour)
+		f.want("report --since 30d --objective 1h -o csv", `mgmt/shop/s1,\S*Met`, `!mgmt/shop/s1,\S*(Late|Unknown)`)
+	})
+}
