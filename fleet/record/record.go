@@ -115,6 +115,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		c.Repository, c.Commit = repo.Name, commit.Hash
 		if p := commit.Proposal; p != nil && p.Hash != "" {
 			c.Branch = p.Branch
+			c.AppliedAt = commit.AppliedAt
 		}
 	}
 	if s.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.

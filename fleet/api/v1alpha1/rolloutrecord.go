@@ -339,6 +339,9 @@ type RecordedCluster struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	Branch string `json:"branch,omitempty"`
+	// appliedAt is when the hub saw the merged proposal applied. startedAt is the start of its review.
+	// +optional
+	AppliedAt *metav1.Time `json:"appliedAt,omitempty"`
 	// to lists the kubelet versions at the end. It is absent if the cluster did not start.
 	// +optional
 	// +listType=atomic

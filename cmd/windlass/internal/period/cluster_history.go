@@ -112,7 +112,7 @@ func (u upgrade) entry() HistoryEntry {
 	})
 	e.Exceptions = append(own.actions(), own.objections()...)
 	if u.OutsideWindow != "" {
-		e.Exceptions = append(e.Exceptions, Event{At: u.at(), Kind: outsideWindow, Subject: u.Name, Message: u.OutsideWindow})
+		e.Exceptions = append(e.Exceptions, u.outsideWindowEvent())
 	}
 	e.Exceptions = inOrder(e.Exceptions)
 	return e

@@ -58,7 +58,7 @@ func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 	for _, u := range b.upgradesOf(c) {
 		failures = append(failures, u.failures()...)
 		if u.OutsideWindow != "" {
-			exceptions = append(exceptions, Event{At: u.at(), Kind: outsideWindow, Subject: u.Name, Message: u.OutsideWindow})
+			exceptions = append(exceptions, u.outsideWindowEvent())
 		}
 	}
 	failures = b.inPeriod(failures)
@@ -180,4 +180,8 @@ func (r *rollout) objections() (all []Event) {
 		}
 	}
 	return all
+}
+
+func (u upgrade) outsideWindowEvent() Event {
+	return Event{At: policy.Later(u.at(), fleetv1.Instant(u.AppliedAt)), Kind: outsideWindow, Subject: u.Name, Message: u.OutsideWindow}
 }

@@ -112,3 +112,17 @@ func TestAClusterThatIsDeletedAfterItsPatchWasPatchedInTime(t *testing.T) {
 		f.want("report --since 30d --objective 1h -o csv", `mgmt/shop/s1,\S*Met`, `!mgmt/shop/s1,\S*(Late|Unknown)`)
 	})
 }
+
+func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
+	onRoutes(t, []route{withReviews}, func(f *stagedFleet) {
+		f.edit("staging", atOnce)
+		f.weekly("staging", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
+		f.reviewerAway = true
+		f.publish(urgentPatch)
+		f.Run(3 * time.Hour)
+		f.want("report --since 30d", "EXCEPTIONS None are recorded")
+		f.reviewerAway = false
+		f.Run(time.Hour)
+		f.want("report --since 30d", "shop/s1 .* at 2026-09-01T15:0.* because its pull request was merged")
+	})
+}

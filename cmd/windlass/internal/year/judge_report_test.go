@@ -106,7 +106,7 @@ func (y *year) ownEntries() []entry {
 	}
 	for _, x := range y.causes {
 		if x.kind == badRelease {
-			all = append(all, entry{"Broken", x.detail, x.period})
+			all = append(all, entry{"Broken", x.detail, y.asChecked(y.cluster(x.detail), x.period)})
 		}
 	}
 	for _, s := range y.stops {
@@ -138,9 +138,7 @@ func (y *year) lagsOf(c *cluster) (all []entry) {
 		if isMinor { // From its first node on, it also lacks the later releases of the new minor version.
 			first := c.got[slices.IndexFunc(c.got, func(r *release) bool { return r.minor == s.release.minor })]
 			since = policy.Earlier(since, y.dueSince(c, first, period{c.stays[i].until, s.from}))
-			if stoppedAt := c.stays[i].until; s.from.Sub(stoppedAt) > day { // It has stopped midway, so some nodes lack the release of the others.
-				since = policy.Earlier(since, stoppedAt)
-			}
+			since = policy.Earlier(since, y.cancelledIn(period{c.stays[i].until, s.from}))
 		}
 		runs = s.release
 		earliest = cmp.Or(since, c.stays[i].until)
@@ -162,10 +160,33 @@ func (y *year) lagsOf(c *cluster) (all []entry) {
 // dueSince returns when, within a period, a cluster first lacked a successor of its release; zero if it never did.
 func (y *year) dueSince(c *cluster, runs *release, within period) time.Time {
 	for _, r := range y.releases[runs.number+1:] {
-		isDue := !r.blocked.contains(within.until) || slices.Contains(c.got, r) || r.at.Before(within.from)
+		isCorrected := slices.ContainsFunc(y.releases[r.number+1:], func(later *release) bool {
+			return y.method != inPlace && later.version() == r.version() && r.version() != runs.version()
+		})
+		isDue := isCorrected || !r.blocked.contains(within.until) || slices.Contains(c.got, r) || r.at.Before(within.from)
 		if r.minor == runs.minor && r.at.Before(within.until) && isDue {
 			return policy.Later(r.at, within.from)
 		}
 	}
 	return time.Time{}
+}
+
+// cancelledIn returns when a minor upgrade was cancelled during a period, or zero. From then on, a half-upgraded cluster is behind.
+func (y *year) cancelledIn(p period) time.Time {
+	for _, s := range y.stops {
+		if s.kind == cancellation && p.contains(s.from) {
+			return s.from
+		}
+	}
+	return time.Time{}
+}
+
+// asChecked returns the part of a fault that the policy can see. If machines are replaced, it checks the workloads after the last one.
+func (y *year) asChecked(c *cluster, fault period) period {
+	for _, s := range c.stays {
+		if y.method != inPlace && s.release.bad && fault.contains(s.from) {
+			return period{s.from, fault.until}
+		}
+	}
+	return fault
 }
