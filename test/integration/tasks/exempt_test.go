@@ -12,7 +12,7 @@ import (
 
 func exemptACluster(ctx SpecContext) {
 	page := readPage("tasks/pause-or-exempt.md", "Exempt a cluster")
-	const version, soak = "v1.35.7", time.Hour
+	const version, soak = "v1.35.9", time.Hour
 	start := time.Now()
 
 	By("seeing when the cluster is due, although it has no calendar")

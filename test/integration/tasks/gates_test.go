@@ -49,7 +49,7 @@ func checkApproveAndReport(ctx SpecContext) {
 	expectOrder(start, "eu-3", "us-3")
 
 	By("reporting")
-	for _, heading := range []string{"Report on a period", "List the clusters that lack a fix", "Use kubectl"} {
+	for _, heading := range []string{"Report on a period", "Show the history of one cluster", "List the clusters that lack a fix", "Use kubectl"} {
 		for page := readPage("tasks/reports.md", heading); len(page.examples) > 0; {
 			page.next("").await(ctx)
 		}

@@ -20,7 +20,7 @@ func findTheNextUpgrade(ctx SpecContext) {
 	const annotations = "kubectl get clusters.cluster.x-k8s.io ap-1 -n shop --context mgmt-ap -o jsonpath='{.metadata.annotations}'"
 
 	By("publishing a patch that waits for minAge")
-	resetCatalog(ctx, "v1.35.9")
+	resetCatalog(ctx, "v1.35.10")
 	run(ctx, "sed -i 's/minAge: 2s/minAge: 1h/' policy.yaml")
 	run(ctx, "kubectl apply -f policy.yaml")
 	page.next("kubectl describe").await(ctx)
@@ -28,8 +28,8 @@ func findTheNextUpgrade(ctx SpecContext) {
 	Expect(run(ctx, annotations)).To(ContainSubstring(opens.UTC().Format(time.RFC3339)))
 	expectForecast(ctx, "ap-1", opens)
 	expectForecast(ctx, "eu-1", start.Add(time.Hour))
-	Expect(run(ctx, "windlass status patches")).To(MatchRegexp(`mgmt-ap/shop/ap-1 .* v1.35.9 on `))
-	Eventually(ctx, output).WithArguments("kubectl get events").Should(MatchRegexp(`UpgradeAnnounced .* v1.35.9 is expected on .* JST in mgmt-ap/shop/ap-1`))
+	Expect(run(ctx, "windlass status patches")).To(MatchRegexp(`mgmt-ap/shop/ap-1 .* v1.35.10 on `))
+	Eventually(ctx, output).WithArguments("kubectl get events").Should(MatchRegexp(`UpgradeAnnounced .* v1.35.10 is expected on .* JST in mgmt-ap/shop/ap-1`))
 
 	By("deleting the policy")
 	run(ctx, "kubectl delete rolloutpolicy patches")

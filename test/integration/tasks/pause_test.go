@@ -15,7 +15,7 @@ import (
 
 func pauseEverything(ctx SpecContext) {
 	page := readPage("tasks/pause-or-exempt.md", "Pause everything")
-	const version = "v1.35.6"
+	const version = "v1.35.8"
 	start := time.Now()
 
 	By("waiting until the first machine of the canary is being refreshed")

@@ -36,14 +36,14 @@ func expediteAPatch(ctx SpecContext) {
 	awaitStatus(ctx, "minAge")
 
 	By("lacking the role")
-	_, err := output(ctx, "windlass expedite v1.35.10 --reason CVE --context approver")
+	_, err := output(ctx, "windlass expedite v1.35.6 --reason CVE --context approver")
 	Expect(err).To(MatchError(ContainSubstring("windlass-emergency")))
 
 	By("expediting")
 	page.next("windlass expedite").run(ctx)
 	page.next("windlass status").await(ctx)
-	Expect(dashboardPage(ctx, Default, "/")).To(ContainSubstring("v1.35.10 is expedited by operator@example.com"))
-	Eventually(ctx, fleet.Running).WithArguments("v1.35.10").Should(ConsistOf(stagedFleet))
+	Expect(dashboardPage(ctx, Default, "/")).To(ContainSubstring("v1.35.6 is expedited by operator@example.com"))
+	Eventually(ctx, fleet.Running).WithArguments("v1.35.6").Should(ConsistOf(stagedFleet))
 	expectOrder(start, stagedFleet...)
 	Expect(fleet.Refreshes("us-2", start)[0]).To(BeTemporally(">", fleet.Refreshes("us-1", start)[3].Add(10*time.Second)), "the canary soaks")
 	rollout := run(ctx, "kubectl get rolloutpolicy staging -o jsonpath={.status.rollout}")

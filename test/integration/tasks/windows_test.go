@@ -20,7 +20,7 @@ func useRegionalWindows(ctx SpecContext) {
 	By("mistyping a label")
 	page.next("kubectl label").run(ctx)
 	Eventually(ctx, output).WithArguments("kubectl get workloadclusters -l region=usa").Should(ContainSubstring("us-3"))
-	run(ctx, "windlass catalog add snap v1.35.8")
+	run(ctx, "windlass catalog add snap v1.35.7")
 	run(ctx, `sed -i -e 's|clusters: {all: true}|clusters: {names: [mgmt-eu/shop/eu-3, mgmt-us/shop/us-3, mgmt-ap/shop/ap-3]}|' `+
 		`-e 's|canaries: .*|canaries: {none: true}|' -e '/name: early/d' -e 's|, approval: {count: 1}||' policy.yaml`)
 	run(ctx, "kubectl apply -f policy.yaml")
