@@ -29,7 +29,7 @@ const FleetNamespace = "fleet"
 // Release is the name of the hub's Helm release.
 const Release = "windlass"
 
-// Chart returns the Helm chart that installs a hub. version is that of a release, such as v0.1.0, and image that of the hub, as
+// Chart returns the Helm chart that installs a hub. version names a release, such as v0.1.0, and image is what the hub runs, as
 // <repository>@<digest>. Without an image the user must name one.
 func Chart(version, image string) (*chart.Chart, error) {
 	return ChartWithDashboard(version, image, "")

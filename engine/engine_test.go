@@ -74,11 +74,11 @@ func TestSitesCanBeAddedAndRemoved(t *testing.T) {
 	upgraded := func(m *memory) {
 		g.Eventually(func() bool { return m.done(t) }, eventuallyTimeout, often).Should(BeTrue())
 	}
-	one, goes, other := newMemory(t, 2), newMemory(t, 2), newMemory(t, 2)
-	serving(t, e, "one", one)
+	first, goes, other := newMemory(t, 2), newMemory(t, 2), newMemory(t, 2)
+	serving(t, e, "one", first)
 	stop := serving(t, e, "goes", goes)
-	one.requestUpgrade(t)
-	upgraded(one)
+	first.requestUpgrade(t)
+	upgraded(first)
 	g.Expect(goes.watched()).To(Equal(len(fakeapi.Kinds.All())), "one handler for each kind")
 
 	stop()

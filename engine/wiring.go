@@ -26,7 +26,7 @@ type Controller[R comparable] interface {
 	Watches() []member.Watch[R]
 }
 
-// Controllers are those of one site, without queues and informers. Engine.Serve adds both, and a simulation has its own.
+// Controllers are the reconcilers of one site, without queues and informers. Engine.Serve adds both, and a simulation has its own.
 type Controllers struct {
 	Machines   Controller[reconcile.Request]
 	NodeGroups Controller[orchestrate.Request]

@@ -163,7 +163,7 @@ func minApprovals(n int) func(*policy.Fleet) {
 func TestARequestForApprovalNamesTheValuesOfItsWave(t *testing.T) {
 	const a, b = "v1.33.9 with image=a", "v1.33.9 with image=b"
 	for name, tc := range map[string]struct {
-		// artifacts are those of the canary, and of the clusters of the wave.
+		// artifacts lists what the canary installs, and then each cluster of the wave.
 		artifacts []string
 		approvals []policy.Approval
 		want      string

@@ -58,7 +58,7 @@ type artifact struct {
 
 func (a *artifact) passed() bool { return a.Evidence == EvidencePassed }
 
-// artifacts are those of a rollout, in the order of their first clusters.
+// artifacts tracks each artifact of a rollout, in the order of their first clusters.
 type artifacts struct {
 	all    []*artifact
 	byName map[string]*artifact

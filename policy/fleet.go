@@ -134,7 +134,7 @@ type Freeze struct {
 	// All means that the Freeze covers every cluster of the rollout. Otherwise it covers the IDs in Clusters.
 	All      bool
 	Clusters map[string]bool
-	// Named are those of Clusters that the Freeze lists by name. Each is an exception for one cluster, like a deferral by its owner.
+	// Named are the entries of Clusters that the Freeze lists by name. Each is an exception for one cluster, like a deferral by its owner.
 	Named map[string]bool
 }
 

@@ -64,24 +64,24 @@ func (t *tally) record(i int) (own counts) {
 func (t *tally) recount(i int) bool {
 	s, c := t.s, &t.s.Clusters[i]
 	w := &s.waves[s.assignment.wave[i]]
-	was := t.recorded(i)
+	previous := t.recorded(i)
 	w.addShare(t.shares[i], -1)
-	is := t.record(i)
+	current := t.record(i)
 	w.addShare(t.shares[i], 1)
-	s.notStarted += is.pending - was.pending
-	if is.pending != was.pending && s.schedules.frozenIndividually(c.ID) {
+	s.notStarted += current.pending - previous.pending
+	if current.pending != previous.pending && s.schedules.frozenIndividually(c.ID) {
 		w.frozen = nil
 	}
 	switch {
 	case s.waveOf(c) != w.index, c.Urgent != nil:
 		return false
-	case is.pending > was.pending && w.Deadline > 0 && len(s.Freezes) > 0: // Past Freezes of new clusters now stop the deadline.
+	case current.pending > previous.pending && w.Deadline > 0 && len(s.Freezes) > 0: // Past Freezes of new clusters now stop the deadline.
 		return false
-	case is.succeeded > was.succeeded && was.final() == 0:
+	case current.succeeded > previous.succeeded && previous.final() == 0:
 		s.addHealth(c)
 		return t.likeEarlierSuccess(i)
 	}
-	return is.outcomes() == was.outcomes()
+	return current.outcomes() == previous.outcomes()
 }
 
 func (n *counts) outcomes() [4]int { return [...]int{n.succeeded, n.failed, n.skipped, n.gone} }
@@ -115,15 +115,15 @@ func (t *tally) recorded(i int) (own counts) {
 // updateSlots takes or releases the slots of a changed cluster, and reports whether it released them.
 func (t *tally) updateSlots(i int) bool {
 	c := &t.s.Clusters[i]
-	was, is := t.slotted.has(i), c.InFlight()
-	t.slotted.set(i, is)
+	previous, current := t.slotted.has(i), c.InFlight()
+	t.slotted.set(i, current)
 	switch {
-	case is && !was:
+	case current && !previous:
 		t.s.slots.take(c, t.s.decisionTime)
-	case was && !is:
+	case previous && !current:
 		t.s.slots.release(c, t.s.decisionTime)
 	}
-	return was && !is
+	return previous && !current
 }
 
 // deadlineChanged reports whether the deadline of the current wave has started or stopped running.

@@ -8,7 +8,7 @@ import "slices"
 // Most reasons for which a cluster is deferred are found by its upgrade. This file has those that only the rollout can see. It passes
 // them to the upgrade as a hold, and that defers the cluster, so that the waves continue.
 
-// keptBack finds those reasons.
+// keptBack finds the reasons for which a rollout defers a cluster.
 type keptBack struct {
 	schedules *scheduleCache
 	slots     *slots

@@ -227,7 +227,7 @@ func TestPercentageLimitsApplyAtEveryFleetSize(t *testing.T) {
 			{Name: "tenth", Percent: 10, MaxConcurrency: plan.Amount{Value: 25, Percent: true}},
 			{Name: "rest", Rest: true, MaxConcurrency: plan.Amount{Value: 25, Percent: true}},
 		}
-		made, err := plan.Make(in)
+		planned, err := plan.Make(in)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -239,7 +239,7 @@ func TestPercentageLimitsApplyAtEveryFleetSize(t *testing.T) {
 		var got []string
 		var f policy.Fleet
 		f.Committed, f.Members = true, map[string]policy.Member{"m": {Ready: true, Upgrade: true}}
-		for i, w := range made.Waves {
+		for i, w := range planned.Waves {
 			got = append(got, fmt.Sprintf("%s %d at once %d", w.Name, w.Planned, w.MaxConcurrency))
 			f.Waves = append(f.Waves, policy.Wave{Name: w.Name, Planned: w.Planned, MaxConcurrency: w.MaxConcurrency})
 			for _, c := range w.Clusters {

@@ -181,9 +181,9 @@ func TestRolloutsWithCalendarsFinishByFollowingRecheck(t *testing.T) {
 			moved := false
 			for i := range f.Clusters {
 				c := &f.Clusters[i]
-				was := *c
+				previous := *c
 				advance(c, "ok", w.now)
-				moved = moved || !cmp.Equal(was, *c)
+				moved = moved || !cmp.Equal(previous, *c)
 			}
 			if !moved {
 				w.now = policy.Decide(w.fleet, w.now).Recheck

@@ -126,7 +126,7 @@ func (w *simulation) run(events events) string {
 		}
 		for i := range w.fleet.Clusters {
 			c := &w.fleet.Clusters[i]
-			was := *c
+			previous := *c
 			event := events[c.Path][minute]
 			switch event {
 			case "sick":
@@ -135,7 +135,7 @@ func (w *simulation) run(events events) string {
 				c.Health, c.HealthSince = policy.Healthy, w.now
 			}
 			advance(c, event, w.now)
-			if c.Phase != was.Phase || c.Reason != was.Reason {
+			if c.Phase != previous.Phase || c.Reason != previous.Reason {
 				fmt.Fprintf(&log, "            %s    %s", padded(c.ID), c.Phase)
 				if c.Reason != "" {
 					fmt.Fprintf(&log, " (%s)", c.Reason)

@@ -60,7 +60,7 @@ func tenMinutes() policy.Calendar {
 
 func TestMachineStartsOnlyIfItCanFinishInTheWindow(t *testing.T) {
 	edits := []func(*policy.Fleet){sets(done), calendars(tenMinutes()), work(40, 8*time.Minute)}
-	one := func(words string) []func(*policy.Fleet) { return append(edits, sets(done, words)) }
+	withState := func(words string) []func(*policy.Fleet) { return append(edits, sets(done, words)) }
 	until := func(text string) func(*policy.Fleet) {
 		return func(f *policy.Fleet) { f.Clusters[1].NotAfter = utc(text) }
 	}
@@ -78,25 +78,25 @@ func TestMachineStartsOnlyIfItCanFinishInTheWindow(t *testing.T) {
 			outcome{Waiting: "NotEnoughTimeLeft until 2027-01-01T02:00:00Z", Recheck: "2026-12-01T02:10:00Z"},
 		},
 		"a started cluster is held after the deadline": {
-			build(fleet(1, 1), append(one("Run Progressing"), until("2026-12-01T02:02:00Z"))...), "2026-12-01T02:03:00Z",
+			build(fleet(1, 1), append(withState("Run Progressing"), until("2026-12-01T02:02:00Z"))...), "2026-12-01T02:03:00Z",
 			outcome{
 				Intents: "c1=Hold until 2026-12-01T02:02:00Z", Holds: "c1:NotEnoughTimeLeft until 2027-01-01T02:00:00Z",
 				Recheck: "2026-12-01T02:10:00Z",
 			},
 		},
 		"after the window, it waits for the next one": {
-			build(fleet(1, 1), one("Hold Holding")...), "2026-12-01T02:10:00Z",
+			build(fleet(1, 1), withState("Hold Holding")...), "2026-12-01T02:10:00Z",
 			outcome{
 				Waiting: "WindowClosed until 2027-01-01T02:00:00Z", Holds: "c1:WindowClosed until 2027-01-01T02:00:00Z",
 				Recheck: "2027-01-01T02:00:00Z",
 			},
 		},
 		"it continues in the next window": {
-			build(fleet(1, 1), one("Hold Progressing")...), "2027-01-01T02:00:00Z",
+			build(fleet(1, 1), withState("Hold Progressing")...), "2027-01-01T02:00:00Z",
 			outcome{Intents: "c1=Run until 2027-01-01T02:02:00Z", Recheck: "2027-01-01T02:02:00.000000001Z"},
 		},
 		"verification needs no window": {
-			build(fleet(1, 1), append(one("Run Verifying"), until("2026-12-01T02:02:00Z"))...), "2026-12-01T03:00:00Z", outcome{},
+			build(fleet(1, 1), append(withState("Run Verifying"), until("2026-12-01T02:02:00Z"))...), "2026-12-01T03:00:00Z", outcome{},
 		},
 		"no window within a year is long enough": {
 			build(fleet(1, 1), sets(done), calendars(tenMinutes()), work(1, 11*time.Minute)), "2026-12-01T02:01:00Z",

@@ -7,7 +7,7 @@ import "strings"
 
 // Infrastructure describes where a kind of an infrastructure provider has its node image.
 type Infrastructure struct {
-	// Name is that of the provider, and in lower case a valid label value.
+	// Name identifies the provider. In lower case it is a valid label value.
 	Name string
 	// Kind has the form of TemplateKind.
 	Kind string

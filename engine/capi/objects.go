@@ -61,7 +61,7 @@ type Cluster struct {
 	DesiredWorkers int32
 	// Pools are the MachineDeployments and then the MachinePools of spec.topology, in their order there.
 	Pools []TopologyPool
-	// Variables are those of spec.topology, and then the overrides of its node groups.
+	// Variables lists spec.topology.variables, and then the overrides of its node groups.
 	Variables []Variable
 	// PoolsCoOwned means that the field manager of Windlass owns entries of Pools, so that no other one can remove them by server-side apply.
 	PoolsCoOwned bool
@@ -79,7 +79,7 @@ type Cluster struct {
 type TopologyStatus struct {
 	// Stale means that the condition is about an earlier generation.
 	Stale bool
-	// Reason and Message are those of a condition that is not True.
+	// Reason and Message explain a condition that is not True.
 	Reason, Message string
 }
 
@@ -119,7 +119,7 @@ type TopologyPool struct {
 	MachinePool bool
 	// Held means that Windlass has deferred the upgrade of the pool.
 	Held bool
-	// HeldReplicas are those in the entry of a held pool. Cluster API does not pass them on during the deferral.
+	// HeldReplicas is the size in the topology entry of a held pool. Cluster API does not pass it on during the deferral.
 	HeldReplicas int32
 	// DeferredBy is the annotation with which another client has deferred the upgrade, if any.
 	DeferredBy string
@@ -181,7 +181,7 @@ type ControlPlane struct {
 	AirGapped bool
 	// ConfigHash changes with its MachineConfig. It is empty if there is none.
 	ConfigHash string
-	// Flags are those that its spec gives to the components, if ReadsFlags is true for its kind.
+	// Flags are the arguments that its spec gives to the components, if ReadsFlags is true for its kind.
 	Flags    []Flag
 	Settings Settings
 	// RenewsCertificates means that it replaces machines before their certificates expire.
@@ -258,7 +258,7 @@ type Machine struct {
 	// Problem is why its bootstrap config, its infrastructure or a control plane component is not ready.
 	Problem Problem
 	Update  Update
-	// ProviderID is also that of its Node. OSImage and Kernel are reported by that.
+	// ProviderID links the Machine to its Node, which reports OSImage and Kernel.
 	ProviderID, OSImage, Kernel string
 	// HasAddress is true if it has no providerID yet, but an address, which also shows an instance.
 	HasAddress bool

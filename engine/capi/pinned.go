@@ -81,7 +81,7 @@ func Preinstalled(u *unstructured.Unstructured) bool {
 	})
 }
 
-// airGappedFields are those of the control planes of RKE2 and k3s, and of their bootstrap templates.
+// airGappedFields locate the setting airGapped in the control planes of RKE2 and k3s, and in their bootstrap templates.
 var airGappedFields = [...][]string{
 	{"spec", "agentConfig", "airGapped"},
 	{"spec", "kthreesConfigSpec", "agentConfig", "airGapped"},

@@ -21,7 +21,7 @@ const (
 
 // Provider describes a control plane provider.
 type Provider struct {
-	// Name is that of the distribution, and a valid label value.
+	// Name identifies the distribution, and is a valid label value.
 	Name  string
 	Group string
 	Kinds []string

@@ -21,7 +21,7 @@ func of(set string, deleting bool) capi.Machine {
 }
 
 func TestPoolRollsOutWhileSeveralMachineSetsAreActive(t *testing.T) {
-	none, one := new(int32(0)), new(int32(1))
+	none, single := new(int32(0)), new(int32(1))
 	cases := map[string]struct {
 		pool     capi.MachineDeployment
 		sets     []capi.MachineSet
@@ -29,23 +29,23 @@ func TestPoolRollsOutWhileSeveralMachineSetsAreActive(t *testing.T) {
 		want     string
 	}{
 		"nothing is known":               {},
-		"one set":                        {sets: []capi.MachineSet{set("new", one, 1)}},
-		"an old set that is kept, empty": {sets: []capi.MachineSet{set("old", none, 0), set("new", one, 1)}},
+		"one set":                        {sets: []capi.MachineSet{set("new", single, 1)}},
+		"an old set that is kept, empty": {sets: []capi.MachineSet{set("old", none, 0), set("new", single, 1)}},
 		"a new set that has no machine yet": {
-			sets: []capi.MachineSet{set("old", one, 1), set("new", one, 0)},
+			sets: []capi.MachineSet{set("old", single, 1), set("new", single, 0)},
 			want: "pool a has machines in 2 MachineSets: new, old",
 		},
 		"an old set that loses its last machine": {
-			sets: []capi.MachineSet{set("old", none, 1), set("new", one, 1)},
+			sets: []capi.MachineSet{set("old", none, 1), set("new", single, 1)},
 			want: "pool a has machines in 2 MachineSets: new, old",
 		},
 		"a machine of an old set is being deleted": {
-			sets:     []capi.MachineSet{set("old", none, 0), set("new", one, 1)},
+			sets:     []capi.MachineSet{set("old", none, 0), set("new", single, 1)},
 			machines: []capi.Machine{of("old", true), of("new", false)},
 			want:     "pool a has machines in 2 MachineSets: new, old",
 		},
 		"a machine of the only set is being deleted": {
-			sets: []capi.MachineSet{set("new", one, 1)}, machines: []capi.Machine{of("new", true), of("new", false)},
+			sets: []capi.MachineSet{set("new", single, 1)}, machines: []capi.Machine{of("new", true), of("new", false)},
 		},
 		"a condition reports it": {
 			pool: capi.MachineDeployment{RollingOut: capi.True}, want: "pool a is replacing its machines",

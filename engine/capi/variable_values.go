@@ -25,7 +25,7 @@ var (
 	// plainName is the pattern of IsPlainName in fleet/api.
 	plainName = regexp.MustCompile(`^[A-Za-z0-9/](:*[-A-Za-z0-9._/@+]| (- )?[A-Za-z0-9])*:*$`)
 	plainKey  = regexp.MustCompile(`^[-\w]+$`)
-	// integer matches those that survive a conversion to JSON unchanged.
+	// integer matches the numbers that survive a conversion to JSON unchanged.
 	integer = regexp.MustCompile(`^(0|[1-9][0-9]{0,14})$`)
 )
 

@@ -27,7 +27,7 @@ type Observation struct {
 	Marks   protocol.Marks
 	// SnapFolders are the node directories from which a snap file may be installed.
 	SnapFolders protocol.SnapFolders
-	// Plan and Goal are those on the node group. PlanErr is set if one cannot be parsed.
+	// Plan and Goal are read from the annotations of the node group. PlanErr is set if one cannot be parsed.
 	Plan    protocol.Plan
 	Goal    protocol.Goal
 	PlanErr error

@@ -71,7 +71,7 @@ func (r *Reconciler) activeOwnersOfMachine(ctx context.Context, o *unstructured.
 	return r.without(ctx, r.ownersOfMachine(ctx, o), protocol.IsIdle)
 }
 
-// finishedOwnersOfMachine returns those with a finished request, which warn of a machine that joins with an older version.
+// finishedOwnersOfMachine returns the node groups with a finished request, which warn of a machine that joins with an older version.
 func (r *Reconciler) finishedOwnersOfMachine(ctx context.Context, o *unstructured.Unstructured) []Request {
 	return r.without(ctx, r.ownersOfMachine(ctx, o), func(annotations map[string]string) bool {
 		return !hasFinishedRequest(onOwner.Read(annotations))

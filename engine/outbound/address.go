@@ -46,10 +46,10 @@ func (r *Rules) AddFlags(f *flag.FlagSet) {
 }
 
 func (r *Rules) allow(text string) error {
-	for one := range strings.SplitSeq(text, ",") {
-		network, err := netip.ParsePrefix(strings.TrimSpace(one))
+	for entry := range strings.SplitSeq(text, ",") {
+		network, err := netip.ParsePrefix(strings.TrimSpace(entry))
 		if err != nil {
-			return fmt.Errorf("%q must be a network, for example 127.0.0.0/8", one)
+			return fmt.Errorf("%q must be a network, for example 127.0.0.0/8", entry)
 		}
 		r.Allow = append(r.Allow, network)
 	}

@@ -20,7 +20,7 @@ type Installed struct {
 	Target string `json:"target,omitempty"`
 	// Version is the kubelet version after the refresh, if it was known by then.
 	Version string `json:"version,omitempty"`
-	// Revision is the one that the Node reported, or else the one that the target was expected to install, if any.
+	// Revision is the snap revision that the Node reported, or else the one that the target was expected to install, if any.
 	Revision string `json:"revision,omitempty"`
 	// Undone is set if snapd has undone a refresh, and has completed none since.
 	Undone Undo `json:"undone,omitzero"`

@@ -108,7 +108,7 @@ func (a access) lacking(mc *fleetv1.ManagementCluster) (names []string) {
 	return names
 }
 
-// flags returns those that grant the access, and revoke none.
+// flags returns the arguments of windlass register that grant the access, and revoke none.
 func (a access) flags(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadCluster) []string {
 	flags := []string{"--access=Upgrade"}
 	if a.clusterAPI {

@@ -41,7 +41,7 @@ type Item struct {
 	Steps []Step `json:"steps"`
 	// Hold is set for the reason PoolHeld.
 	Hold *Hold `json:"hold,omitempty"`
-	// CausedHolds are those that the problem has left behind, and that have no item of their own. The last steps release them.
+	// CausedHolds are the holds on pools that the problem has left behind, and that have no item of their own. The last steps release them.
 	CausedHolds []Hold `json:"-"`
 }
 
@@ -139,7 +139,7 @@ type subject struct {
 	dismissal string
 	// undone is a cluster whose status has an undone refresh.
 	undone *fleetv1.WorkloadCluster
-	// failures are those that the hub knows only from their clusters.
+	// failures are the failed artifacts that the hub knows only from their clusters.
 	failures []release.Failure
 	// expiring are the clusters near their end of life.
 	expiring []expiringCluster

@@ -45,7 +45,7 @@ type expiringCluster struct {
 	upgrade *minorPolicy
 }
 
-// expiringClusters returns those of all following policies, sorted by policy.
+// expiringClusters returns the clusters near their end of life in all following policies, sorted by policy.
 func expiringClusters(a advisor) (all []expiringCluster) {
 	for _, p := range a.Policies {
 		s := a.subjectOf(p)

@@ -16,6 +16,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The hub holds the pools of a cluster while its control plane is upgraded. If a user then cancels, removing the holds would let Cluster
+// API install the cancelled release, so they stay. This file reports such holds, with the steps that release them and what those would
+// install.
+
 // Hold keeps Cluster API from replacing machines. An upgrade that stops leaves it on purpose.
 type Hold struct {
 	// Namespace is the namespace on the hub. Cluster has the form <management cluster>/<namespace>/<name>.

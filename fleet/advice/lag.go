@@ -18,6 +18,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
+// Each wait can look harmless while a cluster still gets no patch for months, for example because every image is replaced before it
+// qualifies. This file is the safety net: it reports a long lag that no other required action explains.
+
 // suggestedRetention is the least spec.keepValuesFor that a step suggests.
 const suggestedRetention = 30 * 24 * time.Hour
 

@@ -53,7 +53,7 @@ func asMinorPolicy(a advisor, p *fleetv1.RolloutPolicy) *minorPolicy {
 	return m
 }
 
-// minorPolicies returns those of a namespace, sorted by name.
+// minorPolicies returns the policies for minor upgrades in a namespace, sorted by name.
 func minorPolicies(a advisor, namespace string) (all []*minorPolicy) {
 	for _, p := range a.Policies {
 		if m := asMinorPolicy(a, p); m != nil && p.Namespace == namespace {

@@ -136,7 +136,7 @@ func (u *abandonedUpgrade) subject() subject {
 	return s
 }
 
-// minorPolicy returns one that could continue the upgrade, or nil. It prefers the policy that has started it.
+// minorPolicy returns a policy that could continue the upgrade, or nil. It prefers the policy that has started it.
 func (u *abandonedUpgrade) minorPolicy() (found *minorPolicy) {
 	for _, m := range minorPolicies(u.advisor, u.namespace) {
 		isBetter := found == nil || m.name == u.record.Policy

@@ -14,6 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A step such as windlass retry continues an upgrade. If its release has been blocked since, following that advice would install it after
+// all. This file finds what speaks against a step, so that the advice can say so.
+
 // objectionTo returns the end of the sentence of a step that would install a bad artifact. It is empty for any other step.
 func (s subject) objectionTo(step Step) string {
 	for _, cu := range s.continuedBy(step) {

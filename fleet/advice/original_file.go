@@ -15,6 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
+// After the hub has upgraded a cluster to v1.35.6, the manifest that created it still says v1.35.4, and applying it again would undo the
+// upgrade. This file lists the edits that make such a manifest current.
+
 // FileEdit has the values that one object needs in the manifest, chart or code that declares a cluster.
 type FileEdit struct {
 	Kind string `json:"kind"`

@@ -27,7 +27,7 @@ func (s subject) awaitsRepair(reason string, clusters []*fleetv1.ClusterUpgrade)
 	return reason == policy.ReasonReviewTimedOut && len(clusters) == 1 && (s.ownRollout().IsRollback() || clusters[0].Spec.Repair)
 }
 
-// proposal returns that of the subject's first cluster unless it was merged, or else nil.
+// proposal returns the proposed commit of the subject's first cluster unless it was merged, or else nil.
 func (s subject) proposal() *fleetv1.Proposal {
 	if len(s.clusters) == 0 {
 		return nil

@@ -84,7 +84,7 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	return append(items, s.withCancelIfRetrying(waiting, why.Reason, stopped)...)
 }
 
-// waitingUpgrades returns those of a rollout that require action for another reason than the covered ones.
+// waitingUpgrades returns the ClusterUpgrades of a rollout that require action for another reason than the covered ones.
 func (a advisor) waitingUpgrades(ro *fleetv1.Rollout, covered []string, retryExpected bool) []*fleetv1.ClusterUpgrade {
 	return a.unsettled(ro, func(cu *fleetv1.ClusterUpgrade) bool {
 		heldUntilRetry := retryExpected && policy.ReasonIs(cu.Status.Reason, policy.NamesFailure)

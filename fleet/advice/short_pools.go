@@ -18,6 +18,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Cluster API creates no machine for a pool that the hub holds. If a worker is deleted while an upgrade waits a week for its next window,
+// the pool stays short for that week. This file reports such pools.
+
 // shortPoolPatience is how long a held pool may lack a machine. It covers the usual wait for a control plane.
 const shortPoolPatience = 30 * time.Minute
 

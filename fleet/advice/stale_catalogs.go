@@ -67,7 +67,7 @@ func addFirstReleasesOrEdit(s subject) (steps []Step) {
 	return steps
 }
 
-// unlistedMinors returns those of a following policy's clusters for which a catalog without a source has no release.
+// unlistedMinors returns the minor versions of a following policy's clusters for which a catalog without a source has no release.
 func (s subject) unlistedMinors() (minors []minorVersion) {
 	if c := s.Catalog(s.namespace, s.follow().Catalog); c == nil || c.Spec.Source != "" {
 		return nil

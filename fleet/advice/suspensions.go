@@ -12,6 +12,9 @@ import (
 	releases "github.com/windlass-dev/windlass/policy/release"
 )
 
+// A broken staging cluster suspends a release in production too. That is one problem, and staging either reports it or recovers from it.
+// This file keeps the waiting policy from requiring a second action.
+
 // awaitsRetryInStaging reports whether the policy in follow.after suspends releases only because of clusters that it retries.
 func (s subject) awaitsRetryInStaging() bool {
 	after := s.Policy(s.namespace, s.follow().After)

@@ -17,6 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Production waits until staging has verified a release. If production still runs v1.34 and staging has no such cluster, that never
+// happens. This file tells such a wait from one that ends by itself.
+
 // unverifiable finds a release that the policy in follow.after is never going to verify.
 func (s subject) unverifiable(own, after observe.Series) []Item {
 	target := own.Target(s.version)

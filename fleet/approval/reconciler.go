@@ -42,7 +42,7 @@ type Reconciler struct {
 	approved map[types.NamespacedName]settings
 }
 
-// settings are those of a plan, with the digest of the plan.
+// settings pairs the text of a plan's settings with the digest of that plan.
 type settings struct{ digest, text string }
 
 // Reconcile updates the status, and requeues for when the Approval expires.

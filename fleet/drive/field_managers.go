@@ -41,7 +41,7 @@ func (m Member) LastWriter(ctx context.Context, seen capi.Cluster, owners []Owne
 	return text, nil
 }
 
-// compareEntries puts those that hold an annotation of ours after the others, then compares their times.
+// compareEntries puts the managed fields entries that hold an annotation of ours after the others, then compares their times.
 func compareEntries(a, b metav1.ManagedFieldsEntry) int {
 	return cmp.Or(policy.CompareBools(ownsWindlassAnnotation(a), ownsWindlassAnnotation(b)), fleetv1.Instant(a.Time).Compare(fleetv1.Instant(b.Time)))
 }

@@ -27,7 +27,7 @@ type Migration struct {
 }
 
 // Migrations returns the conversions that the objects of this holder need, node groups first. hub is the ID of the
-// hub whose engine works in the management cluster, or empty for an agent. target is that of the upgrade.
+// hub whose engine works in the management cluster, or empty for an agent. target is what the upgrade installs.
 func (m Member) Migrations(w member.World, hub, target string, now time.Time) []Migration {
 	if m.Format1Agent {
 		return nil
@@ -54,8 +54,8 @@ func (m Member) Migrations(w member.World, hub, target string, now time.Time) []
 
 // Migrate writes conversions. Each is one patch, after which the object needs none, so it can be interrupted and repeated.
 func (m Member) Migrate(ctx context.Context, all []Migration) error {
-	for _, one := range all {
-		if err := m.patch(ctx, one.gvk, one.object, one.changes); err != nil {
+	for _, item := range all {
+		if err := m.patch(ctx, item.gvk, item.object, item.changes); err != nil {
 			return err
 		}
 	}

@@ -67,8 +67,8 @@ func (m Member) sendHolds(ctx context.Context, gvk schema.GroupVersionKind, seen
 // sameHolders reports whether an object still has the claim and the pauses on which a decision was based.
 func sameHolders(seen capi.Meta, now *unstructured.Unstructured) bool {
 	for _, key := range []string{ClaimKey, workload.HeldKey, capi.PausedAnnotation} {
-		was, had := seen.Annotations[key]
-		if is, has := now.GetAnnotations()[key]; is != was || has != had {
+		previous, had := seen.Annotations[key]
+		if current, has := now.GetAnnotations()[key]; current != previous || has != had {
 			return false
 		}
 	}

@@ -30,7 +30,7 @@ const (
 	CheckRuns
 	// History is RolloutActions and RolloutRecords.
 	History
-	// Lease is that of the hub's leader.
+	// Lease shows which replica of the hub leads.
 	Lease
 )
 

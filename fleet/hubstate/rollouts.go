@@ -125,7 +125,7 @@ func (s *State) In(ns string) observe.Namespace {
 	}
 }
 
-// Outlooks returns that of each policy, in the order of Policies.
+// Outlooks returns, in the order of Policies, which releases the clusters of each policy can be behind.
 func (s *State) Outlooks() (all []observe.Outlook) {
 	for _, p := range s.Policies {
 		all = append(all, s.Series(p).Outlook())

@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// Objects are those of a hub, in any order. They may belong to a cache, and must not be modified.
+// Objects holds what was read from a hub, in any order. The items may belong to a cache, and must not be modified.
 type Objects struct {
 	// Namespace is empty for all.
 	Namespace string

@@ -34,7 +34,7 @@ type toolContext struct {
 	ref gitops.Ref
 	// declared means that a ClusterRepository declares the cluster.
 	declared bool
-	// version is that of the topology.
+	// version is spec.topology.version.
 	version string
 	// claimed means that an upgrade is in progress, whose commit may change what the tool reports.
 	claimed bool

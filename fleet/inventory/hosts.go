@@ -40,12 +40,12 @@ func (r *Reconciler) isHub(ctx context.Context, fingerprints []string) bool {
 	return fingerprint.Overlap(own.fingerprints, fingerprints)
 }
 
-// keepFingerprints keeps those of replaced machines during an upgrade, because Nodes are read less often than Machines.
+// keepFingerprints keeps the fingerprints of replaced machines during an upgrade, because Nodes are read less often than Machines.
 func keepFingerprints(next, previous *fleetv1.WorkloadClusterStatus) {
 	if next.ClaimedBy == "" {
 		return
 	}
-	added := slices.DeleteFunc(next.Fingerprints, func(one string) bool { return slices.Contains(previous.Fingerprints, one) })
+	added := slices.DeleteFunc(next.Fingerprints, func(item string) bool { return slices.Contains(previous.Fingerprints, item) })
 	if all := slices.Concat(previous.Fingerprints, added); len(all) <= fingerprint.Max {
 		next.Fingerprints = all
 	} else {

@@ -100,7 +100,7 @@ func writerOf(o *unstructured.Unstructured, field string, declarer *fleetv1.Decl
 	return &fleetv1.Declarer{Name: fleetv1.BoundTo(maxManager, name)}
 }
 
-// lastOf returns the one among some field managers, other than the hub, that has written an object last.
+// lastOf returns which of some field managers, other than the hub, has written an object last.
 func lastOf(o *unstructured.Unstructured, managers []string) string {
 	var last metav1.ManagedFieldsEntry
 	for _, e := range o.GetManagedFields() {

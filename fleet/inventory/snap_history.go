@@ -23,7 +23,7 @@ const maxRefreshedOutside = 20
 
 // snapHistory is the state of a cluster's snaps at its last reconcile. It is kept only in memory.
 type snapHistory struct {
-	// machines has those with a Node.
+	// machines omits any Machine without a Node.
 	machines map[types.UID]machineSnap
 	claimed  bool
 	// nodesRead means that a read of the Nodes has succeeded, and claimedSinceRead that a rollout may have changed them since.
@@ -40,7 +40,7 @@ type machineSnap struct {
 	kubelet string
 	// record is the engine's annotation about its last refresh.
 	record string
-	// revision is that of the Node. It is empty if the machine has changed since that was read.
+	// revision is what the Node has reported. It is empty if the machine has changed since that was read.
 	revision         string
 	refreshedOutside bool
 	// requestedAt is when the machine last had the annotations of an upgrade, as from a user of the engine. revisionMayMove means that

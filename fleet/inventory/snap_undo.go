@@ -15,6 +15,13 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/snap"
 )
 
+// A failed refresh can leave k8sd half started, while its cluster looks healthy. Suppose that a control plane node is refreshed from
+// revision 4100 to 4200, and snapd undoes that. The k8sd of 4100 runs its post-refresh step again, and tries to create the Upgrade object
+// for 4100. If that still exists from last month, the step fails, and this k8sd never starts its controllers.
+//
+// No status reports that, so this file infers it: from the Machine's record of the undo, from k8sd's Upgrade objects, and from whether
+// its leader election Lease is still renewed. The result is status.undoneRefresh of the WorkloadCluster.
+
 // leaseStaleAfter is how long k8sd's Lease must stay the same. A leader renews it within seconds, and k8sd restarts within a minute.
 const leaseStaleAfter = 3 * time.Minute
 
@@ -119,7 +126,7 @@ func (u *undoWatch) conclude(next *fleetv1.UndoneRefresh, known fleetv1.K8sdCont
 	return next
 }
 
-// finishedUpgrade returns the one that has the revision of the node, or the newest if the Node reports none.
+// finishedUpgrade returns k8sd's finished Upgrade that has the revision of the node, or the newest if the Node reports none.
 func (u *undoWatch) finishedUpgrade() (found snap.Upgrade) {
 	revision := u.state.Revisions[u.node]
 	for _, upgrade := range u.state.Upgrades {

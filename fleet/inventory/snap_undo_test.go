@@ -28,7 +28,7 @@ func TestTheStateOfK8sdAfterAnUndo(t *testing.T) {
 	stale, byOther := []snap.Lease{lease("node", 0), lease("node", 0)}, []snap.Lease{lease("other", 0), lease("other", 4)}
 	for name, tc := range map[string]struct {
 		upgrades snap.Upgrades
-		// leases are those of reads that are four minutes apart.
+		// leases are the results of reads that are four minutes apart.
 		leases              []snap.Lease
 		noAccess, restarted bool
 		previous, want      fleetv1.K8sdControllers

@@ -44,8 +44,8 @@ func addStability(next, last *fleetv1.WorkloadClusterStatus, w member.World, now
 		c.Reason = fleetv1.ScalingReason
 	}
 	// A soak that an earlier release has started must not restart when this condition first appears.
-	if was := meta.FindStatusCondition(last.Conditions, fleetv1.HealthyCondition); was != nil && was.Status == c.Status && s.lastStable() == nil {
-		c.LastTransitionTime = was.LastTransitionTime
+	if previous := meta.FindStatusCondition(last.Conditions, fleetv1.HealthyCondition); previous != nil && previous.Status == c.Status && s.lastStable() == nil {
+		c.LastTransitionTime = previous.LastTransitionTime
 	}
 	next.Conditions = append(next.Conditions, c)
 	return s.expires
@@ -106,15 +106,15 @@ func (s *scaling) explains(g member.Owner, machines []capi.Machine) bool {
 	case slices.ContainsFunc(machines, s.comesOrGoes):
 		return true
 	}
-	was, replicas, stable := s.lastStatusOf(g), ptr.Deref(g.Replicas, 0), s.lastStable()
-	if stable == nil || stable.Status != metav1.ConditionTrue || g.ReadyReplicas < min(was.Ready, replicas) {
+	previous, replicas, stable := s.lastStatusOf(g), ptr.Deref(g.Replicas, 0), s.lastStable()
+	if stable == nil || stable.Status != metav1.ConditionTrue || g.ReadyReplicas < min(previous.Ready, replicas) {
 		return false
 	}
 	if stable.Reason == fleetv1.ScalingReason {
 		unhealthy := meta.FindStatusCondition(s.last.Conditions, fleetv1.HealthyCondition)
 		return unhealthy != nil && s.tolerates(unhealthy.LastTransitionTime.Time)
 	}
-	return replicas != was.Replicas && s.tolerates(s.now)
+	return replicas != previous.Replicas && s.tolerates(s.now)
 }
 
 func (s *scaling) lastStatusOf(g member.Owner) fleetv1.OwnerStatus {

@@ -27,7 +27,7 @@ type reading struct {
 	configs map[capi.Ref]configReading
 	// named are the image fields of policies at that time.
 	named []fleetv1.TemplateImage
-	// generation is that of the ManagementCluster, with which permissions can change.
+	// generation belongs to the ManagementCluster, whose edits can change permissions.
 	generation int64
 	// next is when the first is read again; zero for never.
 	next time.Time

@@ -110,8 +110,8 @@ func (c objectCache) List(_ context.Context, out client.ObjectList, opts ...clie
 	}
 	list := out.(*unstructured.UnstructuredList)
 	list.Items = make([]unstructured.Unstructured, 0, len(found))
-	for _, one := range found {
-		list.Items = append(list.Items, *read(one, o.UnsafeDisableDeepCopy))
+	for _, item := range found {
+		list.Items = append(list.Items, *read(item, o.UnsafeDisableDeepCopy))
 	}
 	return nil
 }
@@ -200,7 +200,7 @@ func (k *kindCache) all() []*cachedObject {
 func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 	all := k.objects.List
 	if o.LabelSelector != nil && o.Namespace != "" {
-		if name, one := o.LabelSelector.RequiresExactMatch(capi.ClusterNameLabel); one {
+		if name, isExact := o.LabelSelector.RequiresExactMatch(capi.ClusterNameLabel); isExact {
 			found, err := k.objects.ByIndex(clusterIndex, o.Namespace+"/"+name)
 			if wanted, _ := o.LabelSelector.Requirements(); err != nil || len(wanted) == 1 {
 				return found, err
@@ -209,10 +209,10 @@ func (k *kindCache) find(o *client.ListOptions) ([]any, error) {
 		}
 	}
 	var selected []any
-	for _, one := range all() {
-		c := one.(*cachedObject)
+	for _, isExact := range all() {
+		c := isExact.(*cachedObject)
 		if c.isIn(o.Namespace) && (o.LabelSelector == nil || o.LabelSelector.Matches(labels.Set(c.shared().GetLabels()))) {
-			selected = append(selected, one)
+			selected = append(selected, isExact)
 		}
 	}
 	return selected, nil

@@ -225,7 +225,7 @@ func (m *Member) chooseOptionalKinds(ctx context.Context, r reviewer, mapper met
 	return err
 }
 
-// coreKinds are those that the hub uses in management clusters without discovery.
+// coreKinds maps the built-in kinds that the hub uses in management clusters, so that it needs no discovery.
 var coreKinds = func() meta.RESTMapper {
 	m := meta.NewDefaultRESTMapper(nil)
 	for _, kind := range []string{"Secret", "ConfigMap", "Event", "ServiceAccount"} {

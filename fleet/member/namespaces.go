@@ -17,7 +17,7 @@ import (
 
 var listClusters = permission{verb: "list", resource: schema.GroupResource{Group: capi.Group, Resource: "clusters"}}
 
-// forbiddenNamespaces returns those in which the hub may not list Clusters. It returns none if no other would remain, since the
+// forbiddenNamespaces returns the namespaces in which the hub may not list Clusters. It returns none if no other would remain, since the
 // whole management cluster is unauthorized then.
 func (r reviewer) forbiddenNamespaces(ctx context.Context) ([]string, error) {
 	registered := len(r.namespaces)

@@ -81,7 +81,7 @@ type Member struct {
 	// MachinePoolsUnread means that it serves MachinePools, and the hub may not list them.
 	MachinePoolsUnread bool
 
-	// namespaces are those of its registration; empty for all.
+	// namespaces come from the registration; empty for all.
 	namespaces []string
 }
 

@@ -41,7 +41,7 @@ func isUnreviewed(err error) bool {
 	return is
 }
 
-// missing returns those of some permissions that the hub lacks, in the same order, each with the first namespace that lacks it.
+// missing returns the needed permissions that the hub lacks, in the same order, each with the first namespace that lacks it.
 func (r reviewer) missing(ctx context.Context, needed []permission) ([]missingPermission, error) {
 	ctx, cancel := context.WithTimeout(ctx, r.provider.reviewTimeout(r.namespaces))
 	defer cancel()

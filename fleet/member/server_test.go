@@ -75,7 +75,7 @@ type server struct {
 	kubeadm bool
 	// tokens handles requests before the rest of the server, and reports whether it has answered.
 	tokens func(http.ResponseWriter, *http.Request) bool
-	// leaseLabels are those of every Lease.
+	// leaseLabels are set on every Lease.
 	leaseLabels map[string]string
 	// changes receives the number of watch events to send for the first cluster.
 	changes chan int
@@ -306,8 +306,8 @@ func (s *server) discover(w http.ResponseWriter, path string) {
 	for gv := range groups {
 		if group, v, found := strings.Cut(gv, "/"); found && !(s.withoutAPI && group == "cluster.x-k8s.io") &&
 			(s.kubeadm || !strings.HasPrefix(group, "controlplane")) {
-			one := object{"groupVersion": gv, "version": v}
-			list = append(list, object{"name": group, "versions": []object{one}, "preferredVersion": one})
+			entry := object{"groupVersion": gv, "version": v}
+			list = append(list, object{"name": group, "versions": []object{entry}, "preferredVersion": entry})
 		}
 	}
 	switch {

@@ -18,13 +18,13 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// rollout is one that runs, or that a policy is going to create.
+// rollout is a Rollout that runs, or that a policy is going to create.
 type rollout struct {
 	*fleetv1.Rollout
 	exists    bool
 	fleet     policy.Fleet
 	timetable policy.Timetable
-	// clusters are those that it has yet to upgrade, by path. upgrades are by name.
+	// clusters maps a path to a cluster that the rollout has yet to upgrade. upgrades are by name.
 	clusters map[string]*policy.Cluster
 	upgrades map[string]*fleetv1.ClusterUpgrade
 	// from is its earliest start, or else now.

@@ -25,7 +25,7 @@ func (r *rollout) awaitsEstimate(cu *fleetv1.ClusterUpgrade) bool {
 	return cu.Spec.Predicted == nil && r.now.Sub(r.CreationTimestamp.Time) < estimatePatience
 }
 
-// upgrade returns that of a cluster in a rollout.
+// upgrade describes when the rollout will upgrade a cluster, and what could delay that.
 func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgrade {
 	cu := r.upgrades[c.ID]
 	u := &Upgrade{

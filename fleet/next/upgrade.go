@@ -16,7 +16,7 @@ import (
 
 // Upgrade is the next upgrade of a cluster.
 type Upgrade struct {
-	// Namespace is that on the hub, and Cluster is <management cluster>/<namespace>/<name>.
+	// Namespace is the namespace on the hub, and Cluster is <management cluster>/<namespace>/<name>.
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 	// Release is a version, such as "v1.35.6" or "v1.35.5 with a new image".

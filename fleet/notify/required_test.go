@@ -52,7 +52,7 @@ func TestAnExpiringTokenIsPosted(t *testing.T) {
 
 func TestHowOftenARequiredActionIsReported(t *testing.T) {
 	for name, tc := range map[string]struct {
-		// minutes are those with and without the action, in turn.
+		// minutes are the periods with and without the action, in turn.
 		minutes []int
 		want    int
 	}{

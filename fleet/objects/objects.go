@@ -36,11 +36,11 @@ func init() { utilruntime.Must(fleetv1.AddToScheme(scheme)) }
 // List returns the objects of a kind, such as List[fleetv1.Rollout].
 func List[T any, P object[T]](ctx context.Context, c client.Reader, opts ...client.ListOption) ([]P, error) {
 	kind := reflect.TypeFor[T]().Name()
-	made, err := scheme.New(fleetv1.GroupVersion.WithKind(kind + "List"))
+	empty, err := scheme.New(fleetv1.GroupVersion.WithKind(kind + "List"))
 	if err != nil {
 		return nil, err
 	}
-	list := made.(client.ObjectList)
+	list := empty.(client.ObjectList)
 	if err := c.List(ctx, list, opts...); err != nil {
 		return nil, fmt.Errorf("listing %s objects: %w", kind, err)
 	}

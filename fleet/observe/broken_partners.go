@@ -15,6 +15,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// A perLabel limit of one keeps the two clusters of a pair from being upgraded together. If an upgrade has left the first one broken, the
+// second is the only one that works, and must not start either. This file finds such pairs.
+
 // brokenByLabel returns policy.Limit.Broken. Clusters without the label share a slot, but are not partners.
 func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 	last := map[*fleetv1.WorkloadCluster]*fleetv1.ClusterUpgrade{}

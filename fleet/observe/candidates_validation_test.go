@@ -52,18 +52,18 @@ func TestStoredConcurrencyLimitsAreValidatedAndResolved(t *testing.T) {
 				Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{None: new(true)},
 				Waves: []fleetv1.Wave{w},
 			}
-			var made plan.Plan
+			var planned plan.Plan
 			if err == nil {
-				made, err = plans(spec, clusters(tc.of))
+				planned, err = plans(spec, clusters(tc.of))
 			}
 			if tc.want == 0 {
 				if err == nil {
-					t.Fatalf("%s is taken for %d", tc.stored, made.Waves[0].MaxConcurrency)
+					t.Fatalf("%s is taken for %d", tc.stored, planned.Waves[0].MaxConcurrency)
 				}
 				return
 			}
-			if err != nil || made.Waves[0].MaxConcurrency != tc.want {
-				t.Errorf("%s of %d is %v (%v), want %d", tc.stored, tc.of, made.Waves, err, tc.want)
+			if err != nil || planned.Waves[0].MaxConcurrency != tc.want {
+				t.Errorf("%s of %d is %v (%v), want %d", tc.stored, tc.of, planned.Waves, err, tc.want)
 			}
 		})
 	}
@@ -125,11 +125,11 @@ func TestCanariesAreNeverSkippedSilently(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			made, err := plans(spec, fleetOf(tc.canary...))
+			planned, err := plans(spec, fleetOf(tc.canary...))
 			if err != nil {
 				t.Fatal(err)
 			}
-			if first := made.Waves[0]; !first.Canary || first.Selected != 1 || first.Planned != tc.planned {
+			if first := planned.Waves[0]; !first.Canary || first.Selected != 1 || first.Planned != tc.planned {
 				t.Errorf("the first wave is %+v, want the canaries, of which %d are planned", first, tc.planned)
 			}
 		})
@@ -244,12 +244,12 @@ func TestClustersWhoseNamesConcatenateAlikeStayDistinct(t *testing.T) {
 		Clusters: fleetv1.ClusterSelection{All: new(true)}, Canaries: fleetv1.Canaries{Names: []string{"m1/a/b-c"}},
 		Waves: []fleetv1.Wave{{Name: "one", Names: []string{"m2/a-b/c"}}, {Name: "rest", Rest: new(true)}},
 	}
-	made, err := plans(spec, inv)
+	planned, err := plans(spec, inv)
 	if err != nil {
 		t.Fatal(err)
 	}
 	got := map[string][]string{}
-	for _, w := range made.Waves {
+	for _, w := range planned.Waves {
 		for _, c := range w.Clusters {
 			got[w.Name] = append(got[w.Name], c.ID)
 		}
@@ -260,7 +260,7 @@ func TestClustersWhoseNamesConcatenateAlikeStayDistinct(t *testing.T) {
 	}
 	slices.Reverse(inv.Clusters)
 	again, err := plans(spec, inv)
-	if err != nil || again.Hash != made.Hash {
+	if err != nil || again.Hash != planned.Hash {
 		t.Errorf("the order of listing changed the plan (%v)", err)
 	}
 }

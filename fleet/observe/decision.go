@@ -26,7 +26,7 @@ type Decision struct {
 	Rollbacks []fleetv1.RolloutSpec
 	// Next has the Rollout to create, and why the policy is not ready. Only a policy with several versions has its other fields.
 	Next Steps
-	// Current, Behind and Withheld are those of VersionStep, for a policy with one version.
+	// Current, Behind and Withheld mean the same as in VersionStep, for a policy with one version.
 	Current  *fleetv1.Rollout
 	Behind   *fleetv1.ClustersBehind
 	Withheld policy.Waiting
@@ -116,7 +116,7 @@ func (s Series) DueRollbacks(now time.Time) []fleetv1.RolloutSpec {
 	return c.rollbacks(c.state.Reviewed(now).DueRollbacks())
 }
 
-// ComingRollbacks returns those that the policy would create if each stored fault lasted. It needs no results of checks.
+// ComingRollbacks returns the rollbacks that the policy would create if each stored fault lasted. It needs no results of checks.
 func (s Series) ComingRollbacks() []fleetv1.RolloutSpec {
 	c := s.convert()
 	for i := range c.state.Status.Incidents {

@@ -13,6 +13,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// If Git declares a cluster, the hub edits marked lines, and a chart may turn them into any field. It therefore cannot derive from the
+// policy which fields change. This file derives what the cluster should show afterwards, such as the image ami-2 in one of its variables.
+
 // DeclaredTarget is ClusterTarget for a cluster that Git declares. Markers decide what changes there, so the result only has
 // expectations: a ClusterClass, variables and images, and in clusterAPI.values the names of the values that the inventory does not show.
 // Its values are the cluster's own. The target must have clusterAPI.

@@ -12,6 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// A user approves a wave that upgrades two clusters at once. If someone then raises that to 20, the approval must stop counting, while
+// lowering it to one is harmless. This file collects the settings that an approval covers.
+
 // ApprovalDigest returns the digest and the settings that an Approval of the rollout covers. They do not change as long as edits
 // allow no more than was approved. Both are empty until the plan is committed.
 func ApprovalDigest(h Hub, f policy.Fleet) (digest string, covered plan.Settings) {

@@ -21,6 +21,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// A window closes in 40 minutes, and a cluster has six machines left. Whether another one starts depends on how long a machine takes.
+// This file takes that from earlier machines of the cluster or of the rollout, or else from the policy.
+
 // These constants bound the number of samples in a duration estimate.
 const (
 	minClusterSamples = 3

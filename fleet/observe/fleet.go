@@ -26,9 +26,9 @@ type Hub struct {
 	Rollout *fleetv1.Rollout
 	// Policy is the policy of the rollout. It is nil if that was deleted, even if another policy now has its name.
 	Policy *fleetv1.RolloutPolicy
-	// Catalog is the one that the policy follows, if that exists.
+	// Catalog is the VersionCatalog that the policy follows, if that exists.
 	Catalog *fleetv1.VersionCatalog
-	// Catalogs are those of the namespace, among which Relate finds Catalog.
+	// Catalogs has all VersionCatalogs of the namespace, among which Relate finds Catalog.
 	Catalogs []*fleetv1.VersionCatalog
 	// Superseded means that the policy has a newer Rollout, or no longer has the version of this step.
 	Superseded bool
@@ -41,19 +41,19 @@ type Hub struct {
 	// PlanReason and PlanMessage explain why planning is blocked.
 	PlanReason, PlanMessage string
 
-	// WorkloadClusters, Repositories, Calendars and Approvals are those of the namespace.
+	// WorkloadClusters, Repositories, Calendars and Approvals cover the whole namespace.
 	WorkloadClusters []*fleetv1.WorkloadCluster
 	Repositories     []*fleetv1.ClusterRepository
 	Calendars        []*fleetv1.MaintenanceCalendar
 	Approvals        []*fleetv1.Approval
-	// Checks and CheckRuns are those of the namespace, if the rollout has checks.
+	// Checks and CheckRuns cover the whole namespace, if the rollout has checks.
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun
-	// Freezes are those of the namespace and of the hub's own namespace, which apply to every namespace.
+	// Freezes come from the namespace, and from the hub's own, whose Freezes apply to every namespace.
 	Freezes []*fleetv1.Freeze
 	// Actions are the RolloutActions of the rollout that have no result yet, oldest first.
 	Actions []*fleetv1.RolloutAction
-	// Rollouts and Policies are those of the namespace. They are used to find rollouts that compete for the same
+	// Rollouts and Policies cover the whole namespace. They are used to find rollouts that compete for the same
 	// clusters.
 	Rollouts []*fleetv1.Rollout
 	Policies []*fleetv1.RolloutPolicy

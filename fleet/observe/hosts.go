@@ -20,8 +20,8 @@ type Hosts struct {
 func NewHosts(members map[string]*fleetv1.ManagementCluster) Hosts {
 	h := Hosts{slices.Sorted(maps.Keys(members)), map[string][]string{}}
 	for name, mc := range members {
-		for _, one := range mc.Status.Fingerprints {
-			h.byFingerprint[one] = append(h.byFingerprint[one], name)
+		for _, fingerprint := range mc.Status.Fingerprints {
+			h.byFingerprint[fingerprint] = append(h.byFingerprint[fingerprint], name)
 		}
 	}
 	return h
@@ -38,8 +38,8 @@ func (h Hosts) Manages(wc *fleetv1.WorkloadCluster) (names []string) {
 	case wc.Status.RunsManagementCluster != "":
 		return []string{wc.Status.RunsManagementCluster}
 	}
-	for _, one := range wc.Status.Fingerprints {
-		names = append(names, h.byFingerprint[one]...)
+	for _, fingerprint := range wc.Status.Fingerprints {
+		names = append(names, h.byFingerprint[fingerprint]...)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)

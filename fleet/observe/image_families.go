@@ -142,7 +142,7 @@ func (f *families) usualFor(c fleetv1.VariableChange) []string {
 func (f *families) lineage(image string) []string {
 	published := f.series.publishedWith(image, f.target)
 	belongs := remembered(func(other string) bool {
-		return slices.ContainsFunc(published, func(one string) bool { return fleetv1.SameImageFamily(one, other) })
+		return slices.ContainsFunc(published, func(candidate string) bool { return fleetv1.SameImageFamily(candidate, other) })
 	})
 	var current, replaced []string
 	for _, wc := range f.clusters {
@@ -242,7 +242,7 @@ func onePerFamily(images []string) (first []string) {
 			continue
 		}
 		visited[image] = true
-		if fleetv1.ImageFamily(image) != "" && !slices.ContainsFunc(first, func(one string) bool { return fleetv1.SameImageFamily(one, image) }) {
+		if fleetv1.ImageFamily(image) != "" && !slices.ContainsFunc(first, func(other string) bool { return fleetv1.SameImageFamily(other, image) }) {
 			first = append(first, image)
 		}
 	}
@@ -256,13 +256,13 @@ func mostCommon(images []string) []string {
 		count[image]++
 	}
 	first, byFamily, most := onePerFamily(slices.Sorted(maps.Keys(count))), map[string]int{}, 0
-	for _, one := range first {
+	for _, item := range first {
 		for image, n := range count {
-			if fleetv1.SameImageFamily(one, image) {
-				byFamily[one] += n
+			if fleetv1.SameImageFamily(item, image) {
+				byFamily[item] += n
 			}
 		}
-		most = max(most, byFamily[one])
+		most = max(most, byFamily[item])
 	}
-	return slices.DeleteFunc(first, func(one string) bool { return byFamily[one] < most })
+	return slices.DeleteFunc(first, func(item string) bool { return byFamily[item] < most })
 }

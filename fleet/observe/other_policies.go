@@ -14,6 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// A patch of v1.35 soaks in its canary, while a minor upgrade wants to take the same cluster to v1.36. Each rollout decides alone, so
+// this file tells it what the other is doing, in policy.Cluster.Others.
+
 // otherPolicies finds what the upgrades of other rollouts mean for the clusters of this one, where a patch and a minor upgrade meet.
 type otherPolicies struct {
 	hub      *Hub

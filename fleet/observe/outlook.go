@@ -17,7 +17,7 @@ type Outlook struct {
 	selected  func() map[*fleetv1.WorkloadCluster]*release.Workload
 }
 
-// Outlook returns that of the policy. It costs nothing until it is used.
+// Outlook says which releases the clusters of the policy can be behind. It costs nothing until it is used.
 func (s Series) Outlook() Outlook {
 	c := s.convert()
 	return Outlook{
@@ -70,7 +70,7 @@ func foundObject(t release.Target, found bool) (fleetv1.Target, bool) {
 	return objectOf(t), true
 }
 
-// outlooks are those of several policies.
+// outlooks has an Outlook for each of several policies.
 type outlooks []Outlook
 
 // abandonVersion reports whether a policy that selects a cluster has abandoned a version for it.

@@ -17,6 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
+// Two policies select the same cluster, and both have a release. Only one can claim it, and that should not depend on which reconcile
+// runs first. This file finds the rollout that has precedence, as long as that is able to start clusters.
+
 // contender is a rollout that may start clusters now and has priority over this one.
 type contender struct {
 	policy  *fleetv1.RolloutPolicy

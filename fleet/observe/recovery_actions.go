@@ -17,6 +17,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// A cloud quota delays a machine beyond its timeout, and an hour later the cluster is healthy. With automatic recovery, the hub retries
+// it once by itself. This file decides when, and describes each recovery as an action, so that the record shows it.
+
 // These are the names of the recorded recoveries.
 const (
 	supersededName, standInName, verifiedName = "recovery-supersede", "recovery-canary", "recovery-verify"

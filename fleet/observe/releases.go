@@ -130,7 +130,7 @@ type ArtifactProgress struct {
 	Message string `json:"message,omitempty"`
 	// TriedIn is the path of the cluster that went first, or that has caused the suspension.
 	TriedIn string `json:"triedIn,omitempty"`
-	// Clusters counts those that the artifact is for, and Installed those of them that run it.
+	// Clusters is how many clusters the artifact is for, and Installed how many of them run it.
 	Clusters  int `json:"clusters"`
 	Installed int `json:"installed"`
 }

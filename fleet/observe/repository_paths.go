@@ -16,6 +16,9 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
+// The hub edits all markers below the path of a cluster. If eu-1 has clusters/eu and eu-2 has clusters/eu/2, a commit for the former
+// would also upgrade the latter. This file expands the paths, and finds such overlaps.
+
 const examplePath = "clusters/${cluster.namespace}/${cluster.name}"
 
 var pathVariable = regexp.MustCompile(`\$(\{[^}]*\})?`)

@@ -18,7 +18,7 @@ type Series struct {
 	// Catalog and After are the objects that the target references. Each is nil if it does not exist.
 	Catalog *fleetv1.VersionCatalog
 	After   *fleetv1.RolloutPolicy
-	// Rollouts are those of the policy. Inventory includes the ClusterUpgrades of the namespace.
+	// Rollouts belong to the policy. Inventory includes the ClusterUpgrades of the namespace.
 	Rollouts  []*fleetv1.Rollout
 	Inventory Inventory
 	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace.
@@ -42,7 +42,7 @@ type Namespace struct {
 	Rollouts  []*fleetv1.Rollout
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun
-	// Freezes includes those of the hub's own namespace.
+	// Freezes includes the Freezes of the hub's own namespace.
 	Freezes []*fleetv1.Freeze
 	// RunningSince is when the hub has started, or zero for one that has always run.
 	RunningSince time.Time
@@ -82,7 +82,7 @@ func named[P metav1.Object](all []P, name string) (found P) {
 	return found
 }
 
-// series returns that of the Rollout's policy, with some clusters. A deleted policy has no settings.
+// series returns the input for decisions about the Rollout's policy, with some clusters. A deleted policy has no settings.
 func (h Hub) series(inv Inventory) Series {
 	inv.Upgrades = h.Upgrades
 	p := h.Policy

@@ -76,7 +76,7 @@ func HasUnjoinedControlPlane(wc *fleetv1.WorkloadCluster) bool {
 		slices.ContainsFunc(cp.ByKubelet, func(c fleetv1.VersionCount) bool { return c.Name == unknown })
 }
 
-// architecturesFor returns those of the clusters of a policy, and of all policies that wait for its result.
+// architecturesFor returns the CPU architectures of the clusters of a policy, and of all policies that wait for its result.
 func architecturesFor(s Series) (all []string) {
 	policies := append([]*fleetv1.RolloutPolicy{s.Policy}, s.Followers...)
 	for i := 0; i < len(policies); i++ {

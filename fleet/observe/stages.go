@@ -16,7 +16,7 @@ import (
 
 // Stages are the objects that show what the policies along follow.after are doing.
 type Stages struct {
-	// Policies and Rollouts are those of the namespace. Freezes includes those of the hub's own namespace.
+	// Policies and Rollouts cover the whole namespace. Freezes also covers the hub's own namespace.
 	Policies []*fleetv1.RolloutPolicy
 	Rollouts []*fleetv1.Rollout
 	Freezes  []*fleetv1.Freeze

@@ -14,6 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// If the canary is deleted, or stays paused, its rollout would wait forever. With automatic recovery, another cluster stands in for it.
+// This file provides the facts for that decision.
+
 // pause returns policy.Cluster.PausedSince and UnpausedAt. wc may be nil.
 func pause(wc *fleetv1.WorkloadCluster) (pausedSince, unpausedAt time.Time) {
 	if wc == nil {

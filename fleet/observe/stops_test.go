@@ -147,9 +147,9 @@ func TestOnlyApprovalsThatNameTheRolloutAreIncluded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var all []policy.Approval
 			if c.change != nil {
-				one := want
-				c.change(&one)
-				all = append(all, one)
+				item := want
+				c.change(&item)
+				all = append(all, item)
 			}
 			if diff := cmp.Diff(all, of(c.approval)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

@@ -14,11 +14,14 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// A target names one machine template for all clusters. If eu-1 has small machines and eu-2 has large ones, the upgrade would also resize
+// one of them. This file finds such cases for windlass plan.
+
 // merge collects the node groups that a target gives the same machine template.
 type merge struct {
 	name                string
 	clusters, templates []string
-	// sources are those of the templates that were read.
+	// sources say where each template that was read gets its kubelet.
 	sources []*fleetv1.KubeletSource
 }
 

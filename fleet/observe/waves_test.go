@@ -22,7 +22,7 @@ func lasting(d time.Duration) *metav1.Duration { return &metav1.Duration{Duratio
 
 // The totals stay those of the commit. A wave that was removed from the policy does not change.
 func TestPolicyEditsApplyToWavesImmediately(t *testing.T) {
-	half, one := intstr.FromString("50%"), intstr.FromInt32(1)
+	half, single := intstr.FromString("50%"), intstr.FromInt32(1)
 	early := policy.Wave{Name: "early", Planned: 4, MaxConcurrency: 2, MaxFailures: 1}
 	gone := plan.Settings{Waves: []plan.WaveSettings{{
 		Name: "early", Soak: time.Hour, Approvals: 2, Deadline: 8 * time.Hour, DeadlineContinue: true,
@@ -42,7 +42,7 @@ func TestPolicyEditsApplyToWavesImmediately(t *testing.T) {
 		},
 		"soak, deadline and approval": {
 			[]fleetv1.Wave{{
-				Name: "early", MaxConcurrency: &one, SoakDuration: lasting(time.Hour), Deadline: lasting(8 * time.Hour),
+				Name: "early", MaxConcurrency: &single, SoakDuration: lasting(time.Hour), Deadline: lasting(8 * time.Hour),
 				OnDeadline: fleetv1.OnDeadlineContinue, Approval: &fleetv1.ApprovalGate{Count: 2},
 			}},
 			plan.Settings{},

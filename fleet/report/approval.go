@@ -20,7 +20,7 @@ import (
 
 // Gate holds the inputs that determine whether an Approval counts.
 type Gate struct {
-	// Rollout is the one that the Approval names, or nil.
+	// Rollout is the object that the Approval names, or nil.
 	Rollout *fleetv1.Rollout
 	// RequestedBy is the user who requested the change, and may not approve it. RequesterUnknown means that the policy
 	// names no requester.

@@ -13,10 +13,10 @@ import (
 // IncidentChanges returns an event for each witness that has suspended or failed an artifact, or no longer suspends it. None requires action.
 func IncidentChanges(before, after []release.Incident) (all []Event) {
 	for _, x := range after {
-		var was release.Incident
+		var previous release.Incident
 		for _, other := range before {
 			if other.Cluster == x.Cluster && other.Artifact == x.Artifact {
-				was = other
+				previous = other
 			}
 		}
 		unchanged := slices.ContainsFunc(before, func(other release.Incident) bool { return other.Upgrade == x.Upgrade && other.State == x.State })
@@ -25,7 +25,7 @@ func IncidentChanges(before, after []release.Incident) (all []Event) {
 		}
 		e := Event{Type: eventNormal, Action: "Observing"}
 		switch {
-		case x.State == release.IncidentSuspended && x.Suspensions > was.Suspensions:
+		case x.State == release.IncidentSuspended && x.Suspensions > previous.Suspensions:
 			e.What = "Suspended"
 			e.Message = x.Artifact + " is suspended, because of " + x.Cluster + ": " + x.Summary()
 		case x.State == release.IncidentFailed:

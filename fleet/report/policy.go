@@ -132,9 +132,9 @@ func setEffectiveValues(s *fleetv1.RolloutPolicyStatus, ro *fleetv1.Rollout) {
 
 // AffectsPolicy reports whether a change of a Rollout can change the status of its policy.
 func AffectsPolicy(before, after *fleetv1.Rollout) bool {
-	var was, is fleetv1.RolloutPolicyStatus
-	setEffectiveValues(&was, before)
-	setEffectiveValues(&is, after)
+	var previous, current fleetv1.RolloutPolicyStatus
+	setEffectiveValues(&previous, before)
+	setEffectiveValues(&current, after)
 	a, b := &before.Status, &after.Status
-	return a.Plan == nil || a.Phase != b.Phase || a.Failed != b.Failed || !a.EndedAt.Equal(b.EndedAt) || !equality.Semantic.DeepEqual(was, is)
+	return a.Plan == nil || a.Phase != b.Phase || a.Failed != b.Failed || !a.EndedAt.Equal(b.EndedAt) || !equality.Semantic.DeepEqual(previous, current)
 }

@@ -38,7 +38,7 @@ type Input struct {
 	Claimed bool
 	// States are the protocol states of the machines, by name.
 	States map[string]string
-	// Evidence is that of the node groups, by their IDs.
+	// Evidence maps the ID of a node group to what has verified its upgrade.
 	Evidence map[string][]fleetv1.Evidence
 	// Commit is stored before the action PushCommit.
 	Commit *fleetv1.CommitStatus

@@ -17,20 +17,20 @@ import (
 // AfterRetry returns the status of a failed ClusterUpgrade that is retried, with its attempts and errors reset. The
 // node groups are kept, because a release that was removed from them may have to be restored.
 func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgradeStatus {
-	was := *cu.Status.DeepCopy()
+	previous := *cu.Status.DeepCopy()
 	switch {
-	case IsReverted(&was), was.Commit.RevertHash() != "": // The operator has seen that change, and wants it overwritten.
-		write.Record(&was, write.Reset, now)
-		was.Commit = nil
-	case cu.Spec.Repository != nil && cu.Spec.Repository.SinceRetry > was.Retries: // Its direct writes have not reached Git.
-		write.Record(&was, write.Reset, now)
-	case was.Commit == nil:
-		write.Record(&was, write.Abandon, now)
+	case IsReverted(&previous), previous.Commit.RevertHash() != "": // The operator has seen that change, and wants it overwritten.
+		write.Record(&previous, write.Reset, now)
+		previous.Commit = nil
+	case cu.Spec.Repository != nil && cu.Spec.Repository.SinceRetry > previous.Retries: // Its direct writes have not reached Git.
+		write.Record(&previous, write.Reset, now)
+	case previous.Commit == nil:
+		write.Record(&previous, write.Abandon, now)
 	}
 	s := fleetv1.ClusterUpgradeStatus{
 		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "retried: " + cu.Spec.Action,
-		Retries: cu.Spec.Retries, Starts: was.Starts, Owners: was.Owners, Windows: was.Windows,
-		MaxAttempts: was.MaxAttempts, Conditions: was.Conditions, Commit: was.Commit, UnreadyBefore: was.UnreadyBefore,
+		Retries: cu.Spec.Retries, Starts: previous.Starts, Owners: previous.Owners, Windows: previous.Windows,
+		MaxAttempts: previous.MaxAttempts, Conditions: previous.Conditions, Commit: previous.Commit, UnreadyBefore: previous.UnreadyBefore,
 	}
 	return statusAfterAction(cu, s, now)
 }

@@ -40,10 +40,10 @@ func wasGranted(s fleetv1.ClusterUpgradeStatus) bool {
 // rewrite.
 func Refused(before, after fleetv1.ClusterUpgradeStatus) fleetv1.ClusterUpgradeStatus {
 	after.Rewrites, after.Owners = min(before.Rewrites, after.Rewrites), slices.Clone(after.Owners)
-	for _, was := range before.Owners {
-		if i := slices.IndexFunc(after.Owners, func(o fleetv1.OwnerProgress) bool { return o.Kind == was.Kind && o.Name == was.Name }); i >= 0 {
-			after.Owners[i].GrantedAt, after.Owners[i].TemplateSince = was.GrantedAt, was.TemplateSince
-			after.Owners[i].Write = was.Write
+	for _, previous := range before.Owners {
+		if i := slices.IndexFunc(after.Owners, func(o fleetv1.OwnerProgress) bool { return o.Kind == previous.Kind && o.Name == previous.Name }); i >= 0 {
+			after.Owners[i].GrantedAt, after.Owners[i].TemplateSince = previous.GrantedAt, previous.TemplateSince
+			after.Owners[i].Write = previous.Write
 		}
 	}
 	return after

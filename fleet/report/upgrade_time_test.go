@@ -232,7 +232,7 @@ func TestADeferralByTheOwnerIsTimed(t *testing.T) {
 // A machine whose end was not observed has no start.
 func TestMachineStartAndEndTimesAreRecorded(t *testing.T) {
 	row := func(h *history) fleetv1.MachineProgress { return h.cu.Status.Machines[0] }
-	one := func(m cluster.Machine) report.Input {
+	inputWith := func(m cluster.Machine) report.Input {
 		l := working(m)
 		l.Owners[0].Target = "t"
 		return l
@@ -243,16 +243,16 @@ func TestMachineStartAndEndTimesAreRecorded(t *testing.T) {
 		inputs                []report.Input
 		machineStarted, ended *metav1.Time
 	}{
-		"started and verified":         {[]report.Input{one(inFlight("cp-1")), one(proven("cp-1"))}, at(0), at(1)},
-		"refreshed and verified later": {[]report.Input{one(inFlight("cp-1")), one(sick), one(proven("cp-1"))}, at(0), at(2)},
-		"verified from the start":      {[]report.Input{one(proven("cp-1"))}, nil, at(0)},
-		"its end was not seen":         {[]report.Input{one(inFlight("cp-1")), away, one(proven("cp-1"))}, nil, at(2)},
-		"its request was revoked":      {[]report.Input{one(inFlight("cp-1")), one(waitingMachine("cp-1"))}, nil, nil},
+		"started and verified":         {[]report.Input{inputWith(inFlight("cp-1")), inputWith(proven("cp-1"))}, at(0), at(1)},
+		"refreshed and verified later": {[]report.Input{inputWith(inFlight("cp-1")), inputWith(sick), inputWith(proven("cp-1"))}, at(0), at(2)},
+		"verified from the start":      {[]report.Input{inputWith(proven("cp-1"))}, nil, at(0)},
+		"its end was not seen":         {[]report.Input{inputWith(inFlight("cp-1")), away, inputWith(proven("cp-1"))}, nil, at(2)},
+		"its request was revoked":      {[]report.Input{inputWith(inFlight("cp-1")), inputWith(waitingMachine("cp-1"))}, nil, nil},
 		"unhealthy for a while later": {
-			[]report.Input{one(inFlight("cp-1")), one(proven("cp-1")), one(sick), one(proven("cp-1"))}, nil, at(3),
+			[]report.Input{inputWith(inFlight("cp-1")), inputWith(proven("cp-1")), inputWith(sick), inputWith(proven("cp-1"))}, nil, at(3),
 		},
 		"refreshed once more": {
-			[]report.Input{one(inFlight("cp-1")), one(proven("cp-1")), one(inFlight("cp-1")), one(proven("cp-1"))}, at(2), at(3),
+			[]report.Input{inputWith(inFlight("cp-1")), inputWith(proven("cp-1")), inputWith(inFlight("cp-1")), inputWith(proven("cp-1"))}, at(2), at(3),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -313,16 +313,16 @@ func TestAPartlyUpgradedClusterIsCountedButHasNotSucceeded(t *testing.T) {
 func TestMachinesCreatedAfterTheWindowAreNamed(t *testing.T) {
 	h := newHistory()
 	h.cu.Spec.Intent, h.cu.Spec.NotAfter = fleetv1.IntentHold, at(10)
-	made := func(name string, minute int) cluster.Machine {
+	created := func(name string, minute int) cluster.Machine {
 		m := proven(name)
 		m.Created = at(minute).Time
 		return m
 	}
-	h.report(20, working(made("in-time", 9), made("at-once", 10)))
+	h.report(20, working(created("in-time", 9), created("at-once", 10)))
 	if c := meta.FindStatusCondition(h.cu.Status.Conditions, fleetv1.OutsideWindowCondition); c != nil {
 		t.Errorf("%+v", c)
 	}
-	h.report(30, working(made("in-time", 9), made("late", 12)))
+	h.report(30, working(created("in-time", 9), created("late", 12)))
 	c := meta.FindStatusCondition(h.cu.Status.Conditions, fleetv1.OutsideWindowCondition)
 	if c == nil || c.Status != metav1.ConditionTrue || !strings.Contains(c.Message, "created late after the maintenance window ended at 2026-11-30T") {
 		t.Errorf("%+v", c)

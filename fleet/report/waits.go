@@ -33,9 +33,9 @@ func TimedWaits(clocks []policy.WaitClock) (all []fleetv1.TimedWait) {
 
 // failedStops returns an event for a stop that has failed. Package notify reports the waits that are overdue, once for each cause.
 func failedStops(before, after *fleetv1.RolloutStatus) []Event {
-	was, is := ptr.Deref(before.Waiting, fleetv1.Waiting{}), ptr.Deref(after.Waiting, fleetv1.Waiting{})
-	if is.Reason != policy.ReasonStopFailed || was.Reason == is.Reason {
+	previous, current := ptr.Deref(before.Waiting, fleetv1.Waiting{}), ptr.Deref(after.Waiting, fleetv1.Waiting{})
+	if current.Reason != policy.ReasonStopFailed || previous.Reason == current.Reason {
 		return nil
 	}
-	return []Event{{Type: eventWarning, What: "Stalled", Action: "Deciding", Message: fleetv1.Bound("action required: " + is.Reason + ": " + is.Message)}}
+	return []Event{{Type: eventWarning, What: "Stalled", Action: "Deciding", Message: fleetv1.Bound("action required: " + current.Reason + ": " + current.Message)}}
 }

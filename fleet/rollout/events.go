@@ -56,12 +56,12 @@ func needsAttention(missed *policy.Missed, before *fleetv1.RolloutStatus) bool {
 
 // calendarsRemoved reports whether the policy named calendars before and now sets anyTime.
 func calendarsRemoved(before, after string) bool {
-	was, err := plan.ParseSettings(before)
-	if err != nil || was.AnyTime {
+	previous, err := plan.ParseSettings(before)
+	if err != nil || previous.AnyTime {
 		return false
 	}
-	is, err := plan.ParseSettings(after)
-	return err == nil && is.AnyTime
+	current, err := plan.ParseSettings(after)
+	return err == nil && current.AnyTime
 }
 
 // countNotStarted counts the clusters that have not been started yet.

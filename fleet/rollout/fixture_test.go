@@ -47,7 +47,7 @@ type hub struct {
 	atWrite func() error
 	made    atomic.Int64
 	events  *events.FakeRecorder
-	// waveEvents counts those that newEvents has omitted, because no webhook gets them.
+	// waveEvents counts the events that newEvents has omitted, because no webhook gets them.
 	waveEvents int
 	// verified means that the authors of Approvals are verified; verifyErr, that this is unknown.
 	verified  bool

@@ -44,11 +44,11 @@ func identityOf(t *testing.T, spec, values string) [3]string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	made, err := plan.Make(in)
-	if err != nil || made.Patch != 1 {
-		t.Fatalf("the plan is %+v: %v", made, err)
+	planned, err := plan.Make(in)
+	if err != nil || planned.Patch != 1 {
+		t.Fatalf("the plan is %+v: %v", planned, err)
 	}
-	return [3]string{rollout.Name(p, target, 1), record.TargetHash(target), plan.Digest("uid", made.Hash, plan.Settings{})[:20]}
+	return [3]string{rollout.Name(p, target, 1), record.TargetHash(target), plan.Digest("uid", planned.Hash, plan.Settings{})[:20]}
 }
 
 // The expected values were recorded with release 94c51d1.

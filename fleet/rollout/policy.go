@@ -46,7 +46,7 @@ type PolicyReconciler struct {
 	Events events.EventRecorder
 	// HubNamespace is the hub's own namespace: its Freezes apply to every namespace. It may be empty.
 	HubNamespace string
-	// UnverifiedAction is that of Reconciler, for Expedite actions.
+	// UnverifiedAction does for Expedite actions what Reconciler.UnverifiedAction does for the others.
 	UnverifiedAction func(context.Context, *fleetv1.RolloutAction) (string, error)
 
 	compiled observe.Calendars

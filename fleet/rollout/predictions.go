@@ -190,8 +190,8 @@ func (w writer) writePredictions(
 // keepStart returns the prediction with the start and the window that were predicted before, if the cluster has already
 // been started.
 func keepStart(cu *fleetv1.ClusterUpgrade, p fleetv1.Prediction) *fleetv1.Prediction {
-	if was := cu.Spec.Predicted; was != nil && !observe.NotStarted(cu) {
-		p.StartAt, p.Window = was.StartAt, was.Window
+	if previous := cu.Spec.Predicted; previous != nil && !observe.NotStarted(cu) {
+		p.StartAt, p.Window = previous.StartAt, previous.Window
 	}
 	return &p
 }
@@ -214,12 +214,12 @@ func keepSlotFree(next *fleetv1.ClusterUpgrade) {
 }
 
 // predictionChanged reports whether a prediction differs enough to be written again.
-func predictionChanged(was, is *fleetv1.Prediction) bool {
-	if was == nil || is == nil {
-		return was != is
+func predictionChanged(previous, current *fleetv1.Prediction) bool {
+	if previous == nil || current == nil {
+		return previous != current
 	}
-	return was.Window != is.Window || timeChanged(was.StartAt, is.StartAt) || timeChanged(was.EndAt, is.EndAt) ||
-		timeChanged(was.EarlierStartAt, is.EarlierStartAt)
+	return previous.Window != current.Window || timeChanged(previous.StartAt, current.StartAt) || timeChanged(previous.EndAt, current.EndAt) ||
+		timeChanged(previous.EarlierStartAt, current.EarlierStartAt)
 }
 
 func timeChanged(a, b *metav1.Time) bool {

@@ -12,7 +12,7 @@ import (
 )
 
 // Refusal returns why the hub would refuse an action on a Rollout now, or an empty string. It applies the preconditions of the hub
-// itself, except for the user's permissions. series is that of the policy, and only a Restart needs it.
+// itself, except for the user's permissions. series describes the policy, and only a Restart needs it.
 func Refusal(h observe.Hub, series observe.Series, a *fleetv1.RolloutAction, now time.Time) string {
 	restarts := a.Spec.Verb == fleetv1.VerbRestart
 	if restarts {

@@ -246,20 +246,20 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 }
 
 // onlyDetailsChanged reports whether a status may be written later. Requesters and failed checks could not be derived again.
-func onlyDetailsChanged(was, is *fleetv1.RolloutStatus) bool {
-	return is.Phase == was.Phase && is.Wave == was.Wave && is.EndedAt == nil && slices.Equal(is.RequestedBy, was.RequestedBy) &&
-		len(is.CheckHistory.Failures) == len(was.CheckHistory.Failures)
+func onlyDetailsChanged(previous, current *fleetv1.RolloutStatus) bool {
+	return current.Phase == previous.Phase && current.Wave == previous.Wave && current.EndedAt == nil && slices.Equal(current.RequestedBy, previous.RequestedBy) &&
+		len(current.CheckHistory.Failures) == len(previous.CheckHistory.Failures)
 }
 
 // precedesStarts reports whether a status has to be stored before the starts that follow from it.
-func precedesStarts(was, is *fleetv1.RolloutStatus) bool {
-	return report.Closes(*was, *is) || evidenceChanged(was, is)
+func precedesStarts(previous, current *fleetv1.RolloutStatus) bool {
+	return report.Closes(*previous, *current) || evidenceChanged(previous, current)
 }
 
 // evidenceChanged reports whether an artifact has a new result, which is written before the starts that follow from it.
-func evidenceChanged(was, is *fleetv1.RolloutStatus) bool {
-	return slices.ContainsFunc(is.Artifacts, func(a fleetv1.RolloutArtifact) bool {
-		return a.Cluster != "" && a.Artifact != was.Artifact(a.Name)
+func evidenceChanged(previous, current *fleetv1.RolloutStatus) bool {
+	return slices.ContainsFunc(current.Artifacts, func(a fleetv1.RolloutArtifact) bool {
+		return a.Cluster != "" && a.Artifact != previous.Artifact(a.Name)
 	})
 }
 

@@ -54,8 +54,8 @@ func TestAPlanIsCommittedWhenAllUpgradesExist(t *testing.T) {
 	if _, err := h.reconcile(name); err != nil {
 		t.Fatal(err)
 	}
-	if made := h.upgrades(); len(made) != 3 || h.plan(name) != nil || h.running() != 0 {
-		t.Errorf("at first: %d made, plan %+v, %d run", len(made), h.plan(name), h.running())
+	if created := h.upgrades(); len(created) != 3 || h.plan(name) != nil || h.running() != 0 {
+		t.Errorf("at first: %d made, plan %+v, %d run", len(created), h.plan(name), h.running())
 	}
 	if _, err := h.reconcile(name); err != nil {
 		t.Fatal(err)
@@ -156,8 +156,8 @@ func TestThePlanFollowsTheInventoryUntilTheCommit(t *testing.T) {
 	}
 	h.remove("c")
 	h.settle(name)
-	if made := slices.Sorted(maps.Keys(uids(h.upgrades()))); !slices.Equal(made, []string{name + "-a", name + "-b"}) {
-		t.Errorf("before: %v", made)
+	if created := slices.Sorted(maps.Keys(uids(h.upgrades()))); !slices.Equal(created, []string{name + "-a", name + "-b"}) {
+		t.Errorf("before: %v", created)
 	}
 	committed := h.plan(name)
 	h.remove("b")

@@ -39,9 +39,9 @@ type desiredSpec struct {
 
 // stops reports whether the change ends or shortens the time in which machines may start.
 func (w desiredSpec) stops() bool {
-	was, is := w.cu.Spec, w.spec
-	earlier := is.NotAfter != nil && (was.NotAfter == nil || is.NotAfter.Before(was.NotAfter))
-	return was.Intent == fleetv1.IntentRun && (is.Intent != fleetv1.IntentRun || earlier)
+	previous, current := w.cu.Spec, w.spec
+	earlier := current.NotAfter != nil && (previous.NotAfter == nil || current.NotAfter.Before(previous.NotAfter))
+	return previous.Intent == fleetv1.IntentRun && (current.Intent != fleetv1.IntentRun || earlier)
 }
 
 // writeStops writes all stops in parallel. They are the first writes of a decision.

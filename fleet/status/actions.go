@@ -10,7 +10,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// requiredActions are those of the fleet, and the clusters that they name.
+// requiredActions holds what the fleet needs from a user, and the clusters that each action names.
 type requiredActions struct {
 	items []advice.Item
 	named map[key]bool

@@ -44,10 +44,10 @@ type key struct{ namespace, name string }
 
 // Cluster is the status of one workload cluster.
 type Cluster struct {
-	// Namespace is that on the hub. Name is <management cluster>/<namespace>/<name>.
+	// Namespace is the namespace on the hub. Name is <management cluster>/<namespace>/<name>.
 	Namespace, Name string
 	Object          *fleetv1.WorkloadCluster
-	// Policies are those that select it, except for a minor upgrade that has nothing to do there.
+	// Policies select the cluster. A minor upgrade that has nothing to do there is omitted.
 	Policies []*fleetv1.RolloutPolicy
 
 	Health Health

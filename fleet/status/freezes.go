@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
-// Freeze is one that is active or scheduled.
+// Freeze describes an active or scheduled stop of upgrades.
 type Freeze struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -22,7 +22,7 @@ type Freeze struct {
 	Until  time.Time `json:"until,omitzero"`
 	Reason string    `json:"reason,omitempty"`
 	By     string    `json:"by,omitempty"`
-	// Policies are those that its scope names. It does not stop other policies in their clusters.
+	// Policies are named in its scope. It does not stop other policies in their clusters.
 	Policies []string `json:"policies,omitempty"`
 	// Clusters are the paths of those that it covers.
 	Clusters []string `json:"clusters"`

@@ -23,7 +23,7 @@ import (
 
 // Incident is a fault that a cluster has had since an upgrade.
 type Incident struct {
-	// Namespace is that of Policy on the hub, and Cluster is a path.
+	// Namespace contains Policy on the hub, and Cluster is a path.
 	Namespace, Policy, Cluster string
 	// Artifact is the version and the values that the cluster got.
 	Artifact string
@@ -93,7 +93,7 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 	return append(all, f.unlistedFaults(p, byCluster)...)
 }
 
-// shownIncidents returns the one that says most about each cluster.
+// shownIncidents returns the incident that says most about each cluster.
 func (f *Fleet) shownIncidents(p *fleetv1.RolloutPolicy, stored []release.Incident) map[string]release.Incident {
 	byCluster := map[string]release.Incident{}
 	for _, incident := range stored {

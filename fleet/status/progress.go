@@ -42,14 +42,14 @@ var activities = []Activity{Upgrading, Failed, Holding, Deferred, Waiting, Await
 // Progress is what is happening to a cluster.
 type Progress struct {
 	Activity Activity
-	// Upgrades are those in rollouts that have not ended, in the order of their activity. Without any, it has the last upgrade, if
+	// Upgrades are its ClusterUpgrades in rollouts that have not ended, in the order of their activity. Without any, it has the last upgrade, if
 	// there is one.
 	Upgrades []*fleetv1.ClusterUpgrade
 	// Pending are the releases that its policies have yet to start.
 	Pending []PendingRelease
 	// CatchesUpIn is a policy that is going to upgrade it in a rollout for the clusters that its last one has missed, or nil.
 	CatchesUpIn *fleetv1.RolloutPolicy
-	// Freezes are those of the fleet that cover it.
+	// Freezes has each Freeze of the fleet that covers the cluster.
 	Freezes []*Freeze
 }
 

@@ -251,7 +251,7 @@ func (all *comparison) blockedIn(c *Cluster) string {
 	return last.Spec.Artifact
 }
 
-// recalledArtifacts returns those of a Rollout's policy that are blocked or withdrawn, if its own release has any.
+// recalledArtifacts returns the artifacts of a Rollout's policy that are blocked or withdrawn, if its own release has any.
 func (all *comparison) recalledArtifacts(ro *fleetv1.Rollout) (names []string) {
 	s, target := all.State, ro.Spec.Target
 	p := s.Policy(ro.Namespace, ro.Spec.Policy.Name)

@@ -7,10 +7,10 @@ import "time"
 
 // Row is the status of a cluster as windlass clusters and the dashboard list it.
 type Row struct {
-	// Namespace is that on the hub. Cluster is <management cluster>/<namespace>/<name>.
+	// Namespace is the namespace on the hub. Cluster is <management cluster>/<namespace>/<name>.
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
-	// Version is that of its oldest kubelet.
+	// Version is what its oldest kubelet runs.
 	Version string `json:"version"`
 	// Health is Healthy, Unhealthy, Broken or Unknown.
 	Health Health `json:"health"`

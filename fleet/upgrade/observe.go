@@ -35,14 +35,14 @@ type clusterSnapshot struct {
 	method method.Method
 	checks hubobserve.Checks
 	runs   []*fleetv1.CheckRun
-	// evidence is that of each node group, by its ID. workloadRead means that a read of the workload cluster was attempted for it.
+	// evidence says what has verified each node group, by its ID. workloadRead means that a read of the workload cluster was attempted.
 	evidence     map[string][]fleetv1.Evidence
 	workloadRead bool
 	// nodes is the read of the workload cluster that the observation is based on; zero if it needs none.
 	nodes workloadResult
 	// whole is State with the machines that k8sd refuses.
 	whole member.World
-	// k8sdUpgrade is the one that Observation.K8sd describes.
+	// k8sdUpgrade is k8sd's Upgrade object that Observation.K8sd describes.
 	k8sdUpgrade snap.Upgrade
 	// keptTemplates names the pools whose release the hub does not set despite its permission.
 	keptTemplates string

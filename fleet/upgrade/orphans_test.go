@@ -80,12 +80,12 @@ func (a *orphan) mark(name string, change func(map[string]string)) {
 // clusterState returns the current state of the cluster.
 func (a *orphan) clusterState() member.World {
 	a.t.Helper()
-	one := func(name, pool string) capi.Machine {
+	machine := func(name, pool string) capi.Machine {
 		m := healthy(name, pool, "v1.33.4", nil)
 		m.Meta = capi.ParseMachine(a.server.Get(kinds.Machine, name)).Meta
 		return m
 	}
-	w := stateWith(one("cp-1", ""), one("md-1", "md"), one("md-2", "md"))
+	w := stateWith(machine("cp-1", ""), machine("md-1", "md"), machine("md-2", "md"))
 	w.Cluster = capi.ParseCluster(a.server.Get(kinds.Cluster, "eu-1"))
 	w.Owners[0].Meta = capi.ParseControlPlane(a.server.Get(cpKind, "cp")).Meta
 	w.Owners[1].Meta = capi.ParseMachineDeployment(a.server.Get(mdKind, "md")).Meta

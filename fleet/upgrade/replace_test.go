@@ -19,7 +19,7 @@ import (
 // desired number of machines, all healthy and created for that version. Cluster API's conditions are ignored
 // because they lag.
 func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
-	made := func(name, version string) capi.Machine {
+	created := func(name, version string) capi.Machine {
 		m := healthy(name, "", version, nil)
 		m.Version = version
 		return m
@@ -41,31 +41,31 @@ func TestReplacementIsInProgressUntilAllMachinesAreNew(t *testing.T) {
 		machines     []capi.Machine
 		want         state
 	}{
-		"not requested yet": {plain(before), []capi.Machine{made("a", before)}, state{Next: true}},
-		"just requested":    {plain(after), []capi.Machine{made("a", before)}, state{Asked: true, AtWork: true}},
+		"not requested yet": {plain(before), []capi.Machine{created("a", before)}, state{Next: true}},
+		"just requested":    {plain(after), []capi.Machine{created("a", before)}, state{Asked: true, AtWork: true}},
 		"requested in the topology, but not propagated to the control plane": {
-			topology(after), []capi.Machine{made("a", before)}, state{Asked: true, AtWork: true},
+			topology(after), []capi.Machine{created("a", before)}, state{Asked: true, AtWork: true},
 		},
 		"only the control plane has the version of a ClusterClass cluster": {
-			func(w *member.World) { plain(after)(w); topology(before)(w) }, []capi.Machine{made("a", after)}, state{Next: true},
+			func(w *member.World) { plain(after)(w); topology(before)(w) }, []capi.Machine{created("a", after)}, state{Next: true},
 		},
-		"a surge machine exists": {both, []capi.Machine{made("a", after), made("b", before)}, state{Asked: true, AtWork: true}},
+		"a surge machine exists": {both, []capi.Machine{created("a", after), created("b", before)}, state{Asked: true, AtWork: true}},
 		"the new machine is not ready": {both, []capi.Machine{func() capi.Machine {
-			m := made("a", after)
+			m := created("a", after)
 			m.NodeReady = capi.False
 			return m
 		}()}, state{Asked: true, AtWork: true}},
-		"all is done": {both, []capi.Machine{made("a", after)}, state{Done: true}},
-		"it has the version, and another machine template": {from("ubuntu-v1.33.4"), []capi.Machine{made("a", after)}, state{Next: true}},
-		"it has both": {from("ubuntu-v1.34.2"), []capi.Machine{made("a", after)}, state{Done: true}},
+		"all is done": {both, []capi.Machine{created("a", after)}, state{Done: true}},
+		"it has the version, and another machine template": {from("ubuntu-v1.33.4"), []capi.Machine{created("a", after)}, state{Next: true}},
+		"it has both": {from("ubuntu-v1.34.2"), []capi.Machine{created("a", after)}, state{Done: true}},
 		"it has both, but is not reconciled yet": {
 			func(w *member.World) { from("ubuntu-v1.34.2")(w); w.Owners[0].SpecNotObserved = true },
-			[]capi.Machine{made("a", after)},
+			[]capi.Machine{created("a", after)},
 			state{Asked: true},
 		},
 		"machine templates of a ClusterClass are its own": {
 			func(w *member.World) { both(w); w.Owners[0].Template.Name = "quick-start" },
-			[]capi.Machine{made("a", after)},
+			[]capi.Machine{created("a", after)},
 			state{Done: true},
 		},
 	} {

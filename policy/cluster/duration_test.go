@@ -29,8 +29,8 @@ func TestP90CoversNineOfTenDurations(t *testing.T) {
 		})
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		one := rapid.Map(rapid.IntRange(0, 100), func(n int) time.Duration { return time.Duration(n) })
-		of := rapid.SliceOfN(one, 1, 40).Draw(t, "of")
+		duration := rapid.Map(rapid.IntRange(0, 100), func(n int) time.Duration { return time.Duration(n) })
+		of := rapid.SliceOfN(duration, 1, 40).Draw(t, "of")
 		p90, within, below := cluster.P90(of), 0, 0
 		for _, d := range of {
 			if d <= p90 {

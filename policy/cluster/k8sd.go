@@ -16,7 +16,7 @@ type K8sd struct {
 	MayWrite bool
 	// Unread is why the workload cluster was not read, if the upgrade depends on that.
 	Unread string
-	// State is that of the Upgrade which the next step depends on. Message describes it, and Command resolves it.
+	// State summarizes the Upgrade which the next step depends on. Message describes it, and Command resolves it.
 	State            K8sdState
 	Message, Command string
 	// Missing are the verified Nodes that the Upgrade waits for.

@@ -19,7 +19,7 @@ const WithdrawalTimeout = 2 * time.Minute
 // Proposal is the state of a commit that people merge. Until then the commit is in the phase CommitDue, and no pool is held.
 type Proposal struct {
 	State ProposalState
-	// Branch is that of the proposal, and Into the one that the GitOps tool applies.
+	// Branch holds the proposal, and Into is the branch that the GitOps tool applies.
 	Branch, Into string
 	// Since is when the review or the withdrawal started.
 	Since         time.Time

@@ -14,9 +14,9 @@ type turn int
 
 const (
 	controlPlaneTurn turn = iota
-	// urgentTurn is that of a pool that starts without waiting for another one.
+	// urgentTurn ranks a pool that starts without waiting for another one.
 	urgentTurn
-	// replacingTurn and releasedTurn are those of a running pool with and without the version.
+	// replacingTurn and releasedTurn rank a running pool with and without the version.
 	replacingTurn
 	releasedTurn
 	waitingTurn

@@ -31,15 +31,15 @@ func sortedChecks(checks []CheckSettings) (sorted []CheckSettings) {
 
 // checks reports each covered check that was removed, narrowed or edited. A new one only adds a condition.
 func (d *settingsDiff) checks() {
-	for _, was := range d.was.Checks {
-		i := slices.IndexFunc(d.is.Checks, func(c CheckSettings) bool { return c.Name == was.Name && c.At == was.At })
+	for _, previous := range d.previous.Checks {
+		i := slices.IndexFunc(d.current.Checks, func(c CheckSettings) bool { return c.Name == previous.Name && c.At == previous.At })
 		if i < 0 {
-			d.addIf(true, "check %s no longer runs at %s", was.Name, was.At)
+			d.addIf(true, "check %s no longer runs at %s", previous.Name, previous.At)
 			continue
 		}
-		is := d.is.Checks[i]
-		lost := func(wave string) bool { return !slices.Contains(is.Waves, wave) }
-		d.addIf(len(is.Waves) > 0 && (len(was.Waves) == 0 || slices.ContainsFunc(was.Waves, lost)), "check %s runs in fewer waves", is.Name)
-		d.addIf(is.Hash != "" && is.Hash != was.Hash, "check %s was edited", is.Name)
+		current := d.current.Checks[i]
+		lost := func(wave string) bool { return !slices.Contains(current.Waves, wave) }
+		d.addIf(len(current.Waves) > 0 && (len(previous.Waves) == 0 || slices.ContainsFunc(previous.Waves, lost)), "check %s runs in fewer waves", current.Name)
+		d.addIf(current.Hash != "" && current.Hash != previous.Hash, "check %s was edited", current.Name)
 	}
 }

@@ -53,12 +53,12 @@ func TestClusterWithAClusterClassRequiresAllowManagedTopology(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			in.AllowManagedTopology = c.allow
-			made, err := plan.Make(in)
+			planned, err := plan.Make(in)
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := outcome{Planned: members(made)["rest"], AtTarget: made.AtTarget}
-			for _, i := range made.Ineligible {
+			got := outcome{Planned: members(planned)["rest"], AtTarget: planned.AtTarget}
+			for _, i := range planned.Ineligible {
 				got.Ineligible = append(got.Ineligible, i.Path+" "+i.Reason)
 				if !strings.Contains(i.Message, "ClusterClass quick-start") || !strings.Contains(i.Message, "managedTopology: Allow") {
 					t.Errorf("the message does not say why, or what to do: %s", i.Message)
@@ -81,7 +81,7 @@ func TestWaveAndLimitPercentagesApplyToSmallFleets(t *testing.T) {
 	} {
 		t.Run(fmt.Sprintf("%d clusters", clusters), func(t *testing.T) {
 			quarter, tenth := plan.Amount{Value: 25, Percent: true}, plan.Amount{Value: 10, Percent: true}
-			made, err := planned(t, target, []plan.WaveSpec{
+			result, err := planned(t, target, []plan.WaveSpec{
 				{Name: "tenth", Percent: 10, MaxConcurrency: quarter, MaxFailures: tenth},
 				{Name: "rest", Rest: true, MaxConcurrency: quarter, MaxFailures: tenth},
 			}, numbered("a", clusters)...)
@@ -89,7 +89,7 @@ func TestWaveAndLimitPercentagesApplyToSmallFleets(t *testing.T) {
 				t.Fatal(err)
 			}
 			var got []wave
-			for _, w := range made.Waves {
+			for _, w := range result.Waves {
 				got = append(got, wave{w.Planned, w.MaxConcurrency, w.MaxFailures})
 			}
 			if diff := cmp.Diff(want, got); diff != "" {
@@ -103,7 +103,7 @@ func TestPlanRequiresItsCanaries(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
 	can, a, b := candidate("m/ns/can-1", canary), candidate("m/ns/a"), candidate("m/ns/b")
 	t.Run("a canary that is absent is named, and nothing is planned", func(t *testing.T) {
-		made, err := plan.Make(plan.Input{
+		result, err := plan.Make(plan.Input{
 			Target: target, Waves: rest, Candidates: []plan.Candidate{can, a, b}, AbsentCanaries: []string{"m/ns/can-typo"},
 		})
 		why := planErrorOf(t, err)
@@ -111,14 +111,14 @@ func TestPlanRequiresItsCanaries(t *testing.T) {
 			strings.Contains(why.Message, "m/ns/can-1") {
 			t.Errorf("%s: %s", why.Reason, why.Message)
 		}
-		if diff := cmp.Diff(plan.Plan{}, made); diff != "" {
+		if diff := cmp.Diff(plan.Plan{}, result); diff != "" {
 			t.Errorf("there is a plan (-want +got):\n%s", diff)
 		}
 	})
 	t.Run("canaries at the target form an empty first wave and verify their version", func(t *testing.T) {
 		at := candidate("m/ns/can-1", canary, atTarget)
 		at.Kubelets = map[string]string{"amd64": "v1.33.9"}
-		made, err := planned(t, target, rest, at, a, b)
+		result, err := planned(t, target, rest, at, a, b)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -128,19 +128,19 @@ func TestPlanRequiresItsCanaries(t *testing.T) {
 				{ID: "m-ns-a", Path: "m/ns/a", Member: "m", Position: 1}, {ID: "m-ns-b", Path: "m/ns/b", Member: "m", Position: 2},
 			}},
 		}
-		if diff := cmp.Diff(want, made.Waves); diff != "" {
+		if diff := cmp.Diff(want, result.Waves); diff != "" {
 			t.Errorf("waves (-want +got):\n%s", diff)
 		}
-		if diff := cmp.Diff(map[string]string{"amd64": "v1.33.9"}, made.Proven); diff != "" {
+		if diff := cmp.Diff(map[string]string{"amd64": "v1.33.9"}, result.Proven); diff != "" {
 			t.Errorf("proven (-want +got):\n%s", diff)
 		}
 	})
 	t.Run("an unverified canary is upgraded first", func(t *testing.T) {
-		made, err := planned(t, target, rest, can, a, b)
+		result, err := planned(t, target, rest, can, a, b)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff([]string{"m/ns/can-1"}, members(made)["canaries"]); diff != "" {
+		if diff := cmp.Diff([]string{"m/ns/can-1"}, members(result)["canaries"]); diff != "" {
 			t.Errorf("canaries (-want +got):\n%s", diff)
 		}
 	})
@@ -148,13 +148,13 @@ func TestPlanRequiresItsCanaries(t *testing.T) {
 
 func TestWavesRunInListOrder(t *testing.T) {
 	t.Run("1, 2, 10 and not 1, 10, 2", func(t *testing.T) {
-		made, err := planned(t, target, []plan.WaveSpec{{Name: "1"}, {Name: "2"}, {Name: "10"}},
+		result, err := planned(t, target, []plan.WaveSpec{{Name: "1"}, {Name: "2"}, {Name: "10"}},
 			candidate("m/ns/z", wave(0)), candidate("m/ns/y", wave(1)), candidate("m/ns/x", wave(2)))
 		if err != nil {
 			t.Fatal(err)
 		}
 		var got []string
-		for _, w := range made.Waves {
+		for _, w := range result.Waves {
 			for _, c := range w.Clusters {
 				got = append(got, fmt.Sprintf("%d %s %s", c.Position, w.Name, c.Path))
 			}
@@ -164,7 +164,7 @@ func TestWavesRunInListOrder(t *testing.T) {
 		}
 	})
 	t.Run("the first match wins, and later waves count the overlap", func(t *testing.T) {
-		made, err := planned(t, target, []plan.WaveSpec{{Name: "one"}, {Name: "half", Percent: 50}, {Name: "two"}},
+		result, err := planned(t, target, []plan.WaveSpec{{Name: "one"}, {Name: "half", Percent: 50}, {Name: "two"}},
 			candidate("m/ns/0", canary, wave(0)), candidate("m/ns/1", wave(0), wave(2)), candidate("m/ns/2", wave(2)),
 			candidate("m/ns/3", wave(2)), candidate("m/ns/4", wave(2)))
 		if err != nil {
@@ -173,11 +173,11 @@ func TestWavesRunInListOrder(t *testing.T) {
 		want := map[string][]string{
 			"canaries": {"m/ns/0"}, "one": {"m/ns/1"}, "half": {"m/ns/2", "m/ns/3"}, "two": {"m/ns/4"},
 		}
-		if diff := cmp.Diff(want, members(made)); diff != "" {
+		if diff := cmp.Diff(want, members(result)); diff != "" {
 			t.Errorf("waves (-want +got):\n%s", diff)
 		}
 		lost := map[string]int{}
-		for _, w := range made.Waves {
+		for _, w := range result.Waves {
 			lost[w.Name] = w.TakenBefore
 		}
 		if diff := cmp.Diff(map[string]int{"canaries": 0, "one": 1, "half": 0, "two": 3}, lost); diff != "" {
@@ -203,9 +203,9 @@ func TestWavesRunInListOrder(t *testing.T) {
 }
 
 func TestCatchUpIsAValidNameForTheOnlyWave(t *testing.T) {
-	made, err := planned(t, target, []plan.WaveSpec{{Name: "catch-up", Rest: true}}, numbered("m", 2)...)
-	if err != nil || len(made.Waves) != 1 || made.Waves[0].Planned != 2 {
-		t.Errorf("%v, %v", made.Waves, err)
+	result, err := planned(t, target, []plan.WaveSpec{{Name: "catch-up", Rest: true}}, numbered("m", 2)...)
+	if err != nil || len(result.Waves) != 1 || result.Waves[0].Planned != 2 {
+		t.Errorf("%v, %v", result.Waves, err)
 	}
 }
 
@@ -241,7 +241,7 @@ func TestRecreatedClusterChangesThePlan(t *testing.T) {
 
 func TestClustersWithTheSameNameAreDistinguished(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
-	made, err := planned(t, target, rest, named("1", "m1", "a-b", "c"), named("2", "m1", "a", "b-c"),
+	result, err := planned(t, target, rest, named("1", "m1", "a-b", "c"), named("2", "m1", "a", "b-c"),
 		named("3", "m2", "a-b", "c"))
 	if err != nil {
 		t.Fatal(err)
@@ -251,16 +251,16 @@ func TestClustersWithTheSameNameAreDistinguished(t *testing.T) {
 		{ID: "3", Path: "m2/a-b/c", Member: "m2", Position: 2},
 		{ID: "2", Path: "m1/a/b-c", Member: "m1", Position: 3},
 	}
-	if diff := cmp.Diff(want, made.Waves[0].Clusters); diff != "" {
+	if diff := cmp.Diff(want, result.Waves[0].Clusters); diff != "" {
 		t.Errorf("clusters (-want +got):\n%s", diff)
 	}
-	one := named("2", "m1", "a", "b-c")
-	single(&one)
-	made, err = planned(t, target, rest, named("1", "m1", "a-b", "c"), one, named("3", "m2", "a-b", "c"))
+	first := named("2", "m1", "a", "b-c")
+	single(&first)
+	result, err = planned(t, target, rest, named("1", "m1", "a-b", "c"), first, named("3", "m2", "a-b", "c"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(made.Ineligible) != 1 || made.Ineligible[0].Path != "m1/a/b-c" || made.Waves[0].Planned != 2 {
-		t.Errorf("what is wrong with one touches others: %v, %d planned", made.Ineligible, made.Waves[0].Planned)
+	if len(result.Ineligible) != 1 || result.Ineligible[0].Path != "m1/a/b-c" || result.Waves[0].Planned != 2 {
+		t.Errorf("what is wrong with one touches others: %v, %d planned", result.Ineligible, result.Waves[0].Planned)
 	}
 }

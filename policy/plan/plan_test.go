@@ -123,11 +123,11 @@ func TestEachClusterIsInExactlyOneWave(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tc.in.Target = target
-			made, err := plan.Make(tc.in)
+			planned, err := plan.Make(tc.in)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(tc.want, members(made)); diff != "" {
+			if diff := cmp.Diff(tc.want, members(planned)); diff != "" {
 				t.Errorf("waves (-want +got):\n%s", diff)
 			}
 		})
@@ -193,10 +193,10 @@ func TestMakeRejectsInvalidOrIncompleteInput(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tc.in.Target = target
-			made, err := plan.Make(tc.in)
+			planned, err := plan.Make(tc.in)
 			var why *plan.Error
 			if !errors.As(err, &why) || why.Reason != tc.reason || !strings.Contains(why.Message, tc.names) {
-				t.Errorf("got plan %v, error %v; want %s naming %q", made, err, tc.reason, tc.names)
+				t.Errorf("got plan %v, error %v; want %s naming %q", planned, err, tc.reason, tc.names)
 			}
 		})
 	}
@@ -248,7 +248,7 @@ func TestIneligibleClustersAreListedAndNotPlanned(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			made, err := plan.Make(plan.Input{
+			planned, err := plan.Make(plan.Input{
 				Target: tc.target, Order: tc.order, NoCanaries: true, Waves: []plan.WaveSpec{{Name: "rest", Rest: true}},
 				Candidates: []plan.Candidate{candidate("a/ns/1", tc.edit)},
 			})
@@ -256,18 +256,18 @@ func TestIneligibleClustersAreListedAndNotPlanned(t *testing.T) {
 				t.Fatal(err)
 			}
 			got := ""
-			if len(made.Ineligible) > 0 {
-				got = made.Ineligible[0].Reason
+			if len(planned.Ineligible) > 0 {
+				got = planned.Ineligible[0].Reason
 			}
-			if got != tc.want || made.Waves[0].Planned+len(made.Ineligible) != 1 {
-				t.Errorf("ineligible %q (%d planned), want %q: %v", got, made.Waves[0].Planned, tc.want, made.Ineligible)
+			if got != tc.want || planned.Waves[0].Planned+len(planned.Ineligible) != 1 {
+				t.Errorf("ineligible %q (%d planned), want %q: %v", got, planned.Waves[0].Planned, tc.want, planned.Ineligible)
 			}
 		})
 	}
 }
 
 func TestPlanCountsAndLimits(t *testing.T) {
-	made, err := plan.Make(plan.Input{
+	planned, err := plan.Make(plan.Input{
 		Target: plan.Target{Text: target.Text, Version: "v1.33", MinorUpgrade: true},
 		Waves: []plan.WaveSpec{{
 			Name: "rest", Rest: true, MaxConcurrency: plan.Amount{Value: 50, Percent: true},
@@ -291,10 +291,10 @@ func TestPlanCountsAndLimits(t *testing.T) {
 		Proven                                                              map[string]string
 		Positions                                                           []int
 	}
-	rest := made.Waves[1]
+	rest := planned.Waves[1]
 	got := counts{
-		made.Patch, made.Minor, made.Total, rest.Planned, rest.Selected, rest.MaxConcurrency, rest.MaxFailures, made.AtTarget,
-		len(made.Ineligible), made.Proven, nil,
+		planned.Patch, planned.Minor, planned.Total, rest.Planned, rest.Selected, rest.MaxConcurrency, rest.MaxFailures, planned.AtTarget,
+		len(planned.Ineligible), planned.Proven, nil,
 	}
 	for _, c := range rest.Clusters {
 		got.Positions = append(got.Positions, c.Position)
@@ -333,7 +333,7 @@ func TestPlansAreDeterministicPartitions(t *testing.T) {
 			{Name: "w2", Percent: rapid.IntRange(1, 100).Draw(t, "percent")},
 			{Name: "w3", Rest: true},
 		}
-		made, err := plan.Make(in)
+		planned, err := plan.Make(in)
 		if err != nil {
 			var why *plan.Error
 			if in.NoCanaries || !errors.As(err, &why) || why.Reason != policy.ReasonCanaryIneligible {
@@ -343,7 +343,7 @@ func TestPlansAreDeterministicPartitions(t *testing.T) {
 		}
 		seen := map[string]int{}
 		position := 0
-		for _, w := range made.Waves {
+		for _, w := range planned.Waves {
 			for _, c := range w.Clusters {
 				seen[c.Path]++
 				if position++; c.Position != position {
@@ -351,13 +351,13 @@ func TestPlansAreDeterministicPartitions(t *testing.T) {
 				}
 			}
 		}
-		for _, c := range made.Ineligible {
+		for _, c := range planned.Ineligible {
 			seen[c.Path]++
 		}
-		for _, path := range made.AtTarget {
+		for _, path := range planned.AtTarget {
 			seen[path]++
 		}
-		if len(seen) != len(in.Candidates) || made.Total != len(in.Candidates) {
+		if len(seen) != len(in.Candidates) || planned.Total != len(in.Candidates) {
 			t.Fatalf("%d of %d clusters are in the plan", len(seen), len(in.Candidates))
 		}
 		for path, times := range seen {
@@ -374,12 +374,12 @@ func TestPlansAreDeterministicPartitions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(made, again); diff != "" {
+		if diff := cmp.Diff(planned, again); diff != "" {
 			t.Fatalf("the order of listing changed the plan:\n%s", diff)
 		}
 		in.Waves[3].MaxConcurrency = plan.Amount{Value: 77}
 		other, err := plan.Make(in)
-		if err != nil || other.Hash == made.Hash {
+		if err != nil || other.Hash == planned.Hash {
 			t.Fatalf("another limit, the same hash %s (%v)", other.Hash, err)
 		}
 	})

@@ -100,7 +100,7 @@ func TestVersionsDetermineEligibility(t *testing.T) {
 		"build metadata is ignored":                {versions: at("v1.33.4+k8s1"), target: channelOf("v1.33.4")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			made, err := plan.Make(plan.Input{
+			planned, err := plan.Make(plan.Input{
 				Target: tc.target, Order: tc.order, NoCanaries: true, Waves: []plan.WaveSpec{{Name: "rest", Rest: true}},
 				Candidates: []plan.Candidate{candidate("m/ns/c", tc.versions)},
 			})
@@ -108,13 +108,13 @@ func TestVersionsDetermineEligibility(t *testing.T) {
 				t.Fatal(err)
 			}
 			var got plan.Ineligible
-			if len(made.Ineligible) > 0 {
-				got = made.Ineligible[0]
+			if len(planned.Ineligible) > 0 {
+				got = planned.Ineligible[0]
 			}
-			if got.Reason != tc.reason || !strings.Contains(got.Message, tc.wantText) || made.Waves[0].Planned+len(made.Ineligible) != 1 {
-				t.Errorf("got %s (%s), %d planned; want %q: %s", got.Reason, got.Message, made.Waves[0].Planned, tc.reason, tc.wantText)
+			if got.Reason != tc.reason || !strings.Contains(got.Message, tc.wantText) || planned.Waves[0].Planned+len(planned.Ineligible) != 1 {
+				t.Errorf("got %s (%s), %d planned; want %q: %s", got.Reason, got.Message, planned.Waves[0].Planned, tc.reason, tc.wantText)
 			}
-			if diff := cmp.Diff(tc.skewed, made.Skewed); diff != "" {
+			if diff := cmp.Diff(tc.skewed, planned.Skewed); diff != "" {
 				t.Errorf("skewed (-want +got):\n%s", diff)
 			}
 		})
@@ -138,18 +138,18 @@ func TestInvalidVersionPreventsPlanning(t *testing.T) {
 
 func TestCachedEligibilityDependsOnTheLastRefresh(t *testing.T) {
 	rest := []plan.WaveSpec{{Name: "rest", Rest: true}}
-	made, err := planned(t, channelOf("v1.33.9"), rest, candidate("m/ns/1", carrying(version.CarriedByAll, "v1.33.10")),
+	result, err := planned(t, channelOf("v1.33.9"), rest, candidate("m/ns/1", carrying(version.CarriedByAll, "v1.33.10")),
 		candidate("m/ns/2", carrying(version.CarriedByNone, "v1.33.10")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(map[string][]string{"rest": {"m/ns/1"}}, members(made)); diff != "" {
+	if diff := cmp.Diff(map[string][]string{"rest": {"m/ns/1"}}, members(result)); diff != "" {
 		t.Errorf("planned (-want +got):\n%s", diff)
 	}
 }
 
 func TestCachedEligibilityDependsOnVersions(t *testing.T) {
-	made, err := plan.Make(plan.Input{
+	planned, err := plan.Make(plan.Input{
 		Target: channelOf("v1.33"), NoCanaries: true, Waves: []plan.WaveSpec{{Name: "rest", Rest: true}},
 		Candidates: []plan.Candidate{
 			candidate("m/ns/1", running("v1.32.1", "v1.31.1 v1.32.1")), candidate("m/ns/2", running("v1.32.1", "v1.31.1 v1.32.1")),
@@ -163,10 +163,10 @@ func TestCachedEligibilityDependsOnVersions(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := map[string][]string{"rest": {"m/ns/1", "m/ns/2", "m/ns/4", "m/ns/7"}}
-	if diff := cmp.Diff(want, members(made)); diff != "" {
+	if diff := cmp.Diff(want, members(planned)); diff != "" {
 		t.Errorf("planned (-want +got):\n%s", diff)
 	}
-	if made.Minor != 2 || made.Patch != 2 {
-		t.Errorf("%d leave their minor and %d do not, want 2 and 2", made.Minor, made.Patch)
+	if planned.Minor != 2 || planned.Patch != 2 {
+		t.Errorf("%d leave their minor and %d do not, want 2 and 2", planned.Minor, planned.Patch)
 	}
 }

@@ -31,7 +31,7 @@ type Settings struct {
 	AnyTime bool `json:"anyTime,omitempty"`
 	// ByCluster is the sorted calendarsByCluster of the policy. Those that select a cluster are also in Calendars.
 	ByCluster []string `json:"byCluster,omitempty"`
-	// PatchedBy is that of the policy. The calendars of those policies are in Calendars.
+	// PatchedBy is copied from the policy. The calendars of the policies that it names are in Calendars.
 	PatchedBy []string `json:"patchedBy,omitempty"`
 	// Calendars lists the calendars that apply to the rollout, in any order. A calendar with several time zones appears once.
 	Calendars []CalendarSettings `json:"calendars,omitempty"`

@@ -19,8 +19,8 @@ func Widens(covered, now Settings) bool { return len(Wider(covered, now)) > 0 }
 
 // Wider returns a message for each setting that allows more than the covered one, such as "wave early: maxConcurrency 5, was 2".
 func Wider(covered, now Settings) []string {
-	d := settingsDiff{was: covered.canonical(), is: now.canonical()}
-	if reflect.DeepEqual(d.was, d.is) {
+	d := settingsDiff{previous: covered.canonical(), current: now.canonical()}
+	if reflect.DeepEqual(d.previous, d.current) {
 		return nil
 	}
 	d.waves()
@@ -35,8 +35,8 @@ func Wider(covered, now Settings) []string {
 
 // settingsDiff compares two sets of settings, and collects a message for each one that was widened.
 type settingsDiff struct {
-	was, is canonical
-	wider   []string
+	previous, current canonical
+	wider             []string
 }
 
 func (d *settingsDiff) addIf(wider bool, format string, args ...any) {
@@ -46,24 +46,24 @@ func (d *settingsDiff) addIf(wider bool, format string, args ...any) {
 }
 
 func (d *settingsDiff) waves() {
-	if !slices.EqualFunc(d.was.Waves, d.is.Waves, func(a, b WaveSettings) bool { return a.Name == b.Name }) {
+	if !slices.EqualFunc(d.previous.Waves, d.current.Waves, func(a, b WaveSettings) bool { return a.Name == b.Name }) {
 		d.addIf(true, "the waves are different")
 		return
 	}
-	for i, is := range d.is.Waves {
-		d.wave(d.was.Waves[i], is)
-		before, now := d.was.MaxUnknowns[i], d.is.MaxUnknowns[i]
+	for i, is := range d.current.Waves {
+		d.wave(d.previous.Waves[i], is)
+		before, now := d.previous.MaxUnknowns[i], d.current.MaxUnknowns[i]
 		d.addIf(now > before, "wave %s: maxUnknown %d, was %d", is.Name, now, before)
 	}
 }
 
 func (d *settingsDiff) trials() {
 	switch {
-	case d.was.Trials == nil:
-	case d.is.Trials == nil:
+	case d.previous.Trials == nil:
+	case d.current.Trials == nil:
 		d.addIf(true, "the policy no longer has canaries")
 	default:
-		d.wave(d.was.Trials.asWave(), d.is.Trials.asWave())
+		d.wave(d.previous.Trials.asWave(), d.current.Trials.asWave())
 	}
 }
 
@@ -71,16 +71,16 @@ func (t TrialSettings) asWave() WaveSettings {
 	return WaveSettings{Name: CanaryWave, Soak: t.Soak, Approvals: t.Approvals}
 }
 
-func (d *settingsDiff) wave(was, is WaveSettings) {
-	d.addIf(is.MaxConcurrency > was.MaxConcurrency, "wave %s: maxConcurrency %d, was %d", is.Name, is.MaxConcurrency,
-		was.MaxConcurrency)
-	d.addIf(is.MaxFailures > was.MaxFailures, "wave %s: maxFailures %d, was %d", is.Name, is.MaxFailures, was.MaxFailures)
-	d.addIf(is.Soak < was.Soak, "wave %s: soakDuration %s, was %s", is.Name, text.Setting(is.Soak), text.Setting(was.Soak))
-	d.addIf(is.Approvals < was.Approvals, "wave %s: %s, was %d", is.Name, text.Count(is.Approvals, "approval"), was.Approvals)
+func (d *settingsDiff) wave(previous, current WaveSettings) {
+	d.addIf(current.MaxConcurrency > previous.MaxConcurrency, "wave %s: maxConcurrency %d, was %d", current.Name, current.MaxConcurrency,
+		previous.MaxConcurrency)
+	d.addIf(current.MaxFailures > previous.MaxFailures, "wave %s: maxFailures %d, was %d", current.Name, current.MaxFailures, previous.MaxFailures)
+	d.addIf(current.Soak < previous.Soak, "wave %s: soakDuration %s, was %s", current.Name, text.Setting(current.Soak), text.Setting(previous.Soak))
+	d.addIf(current.Approvals < previous.Approvals, "wave %s: %s, was %d", current.Name, text.Count(current.Approvals, "approval"), previous.Approvals)
 	// With Continue the next wave starts at the deadline, so neither an earlier nor a later one is always stricter.
-	same := is.Deadline == was.Deadline && is.DeadlineContinue == was.DeadlineContinue
-	d.addIf(!same && (is.DeadlineContinue || longer(is.Deadline, was.Deadline)), "wave %s: deadline %s, was %s", is.Name,
-		is.deadline(), was.deadline())
+	same := current.Deadline == previous.Deadline && current.DeadlineContinue == previous.DeadlineContinue
+	d.addIf(!same && (current.DeadlineContinue || longer(current.Deadline, previous.Deadline)), "wave %s: deadline %s, was %s", current.Name,
+		current.deadline(), previous.deadline())
 }
 
 func (w WaveSettings) deadline() string {
@@ -100,16 +100,16 @@ func longer(a, b time.Duration) bool {
 }
 
 func (d *settingsDiff) limits() {
-	for _, was := range d.was.Limits {
-		per := cmp.Or(was.Label, "ManagementCluster")
-		i := slices.IndexFunc(d.is.Limits, func(l LimitSettings) bool { return l.Label == was.Label })
+	for _, previous := range d.previous.Limits {
+		per := cmp.Or(previous.Label, "ManagementCluster")
+		i := slices.IndexFunc(d.current.Limits, func(l LimitSettings) bool { return l.Label == previous.Label })
 		if i < 0 {
-			d.addIf(true, "limit per %s: none, was %d", per, was.Max)
+			d.addIf(true, "limit per %s: none, was %d", per, previous.Max)
 			continue
 		}
-		d.addIf(d.is.Limits[i].Max > was.Max, "limit per %s: %d, was %d", per, d.is.Limits[i].Max, was.Max)
+		d.addIf(d.current.Limits[i].Max > previous.Max, "limit per %s: %d, was %d", per, d.current.Limits[i].Max, previous.Max)
 	}
-	d.addIf(d.was.ReserveBudget && !d.is.ReserveBudget, "failureBudget Observed, was Reserved")
+	d.addIf(d.previous.ReserveBudget && !d.current.ReserveBudget, "failureBudget Observed, was Reserved")
 }
 
 // calendars reports calendars that were removed, narrowed or edited in any way. An added or invalid calendar only restricts the rollout.
@@ -117,44 +117,44 @@ func (d *settingsDiff) calendars() {
 	unspecified := func(c canonical) bool {
 		return !c.AnyTime && !hasPolicyCalendar(c.Calendars) && len(c.ByCluster)+len(c.PatchedBy) == 0
 	}
-	d.addIf(unspecified(d.was) || unspecified(d.is), "neither calendars nor anyTime is set")
-	d.addIf(!slices.Equal(d.was.PatchedBy, d.is.PatchedBy), "patchedBy was changed")
-	if len(d.was.ByCluster) > 0 { // Either change opens clusters that had no calendar.
-		d.addIf(len(d.is.ByCluster) == 0, "calendarsByCluster was removed")
-		for _, name := range d.is.ByCluster {
-			d.addIf(!slices.Contains(d.was.ByCluster, name), "calendar %s was added to calendarsByCluster", name)
+	d.addIf(unspecified(d.previous) || unspecified(d.current), "neither calendars nor anyTime is set")
+	d.addIf(!slices.Equal(d.previous.PatchedBy, d.current.PatchedBy), "patchedBy was changed")
+	if len(d.previous.ByCluster) > 0 { // Either change opens clusters that had no calendar.
+		d.addIf(len(d.current.ByCluster) == 0, "calendarsByCluster was removed")
+		for _, name := range d.current.ByCluster {
+			d.addIf(!slices.Contains(d.previous.ByCluster, name), "calendar %s was added to calendarsByCluster", name)
 		}
 	}
-	for _, was := range d.was.Calendars {
-		if slices.ContainsFunc(d.is.Calendars, func(is CalendarSettings) bool { return is.restricts(was) }) {
+	for _, previous := range d.previous.Calendars {
+		if slices.ContainsFunc(d.current.Calendars, func(current CalendarSettings) bool { return current.restricts(previous) }) {
 			continue
 		}
-		i := slices.IndexFunc(d.is.Calendars, func(is CalendarSettings) bool { return is.Name == was.Name })
+		i := slices.IndexFunc(d.current.Calendars, func(current CalendarSettings) bool { return current.Name == previous.Name })
 		switch {
 		case i < 0:
-			d.addIf(true, "calendar %s no longer applies", was.Name)
-		case d.is.Calendars[i].BySelector && !was.BySelector:
-			d.addIf(true, "calendar %s applies to fewer clusters", was.Name)
+			d.addIf(true, "calendar %s no longer applies", previous.Name)
+		case d.current.Calendars[i].BySelector && !previous.BySelector:
+			d.addIf(true, "calendar %s applies to fewer clusters", previous.Name)
 		default:
-			d.addIf(true, "calendar %s was edited", was.Name)
+			d.addIf(true, "calendar %s was edited", previous.Name)
 		}
 	}
 }
 
 // startConditions compares the settings that keep clusters from starting.
 func (d *settingsDiff) startConditions() {
-	was, is := d.was, d.is
-	d.addIf(is.Grace < was.Grace, "unreachable.grace %s, was %s", text.Setting(is.Grace), text.Setting(was.Grace))
-	slower := is.BeforeStart == was.BeforeStart || was.BeforeStart == beforeStartCatchUp &&
-		(is.BeforeStart == beforeStartWait || is.BeforeStart == beforeStartFail)
-	d.addIf(!slower, "unreachable.beforeStart %s, was %s", is.BeforeStart, was.BeforeStart)
-	d.addIf(is.DeferralMax < was.DeferralMax, "deferral.max %s, was %s", text.Setting(is.DeferralMax), text.Setting(was.DeferralMax))
-	d.addIf(longer(is.CatchUpFor, was.CatchUpFor), "catchUp.until %s, was %s", formatLimit(is.CatchUpFor),
-		formatLimit(was.CatchUpFor))
-	d.addIf(was.OnMovedHalt && !is.OnMovedHalt, "target.onMoved Continue, was Halt")
-	d.addIf(is.Priority > was.Priority, "priority %d, was %d", is.Priority, was.Priority)
-	d.addIf(is.RequestedBy != was.RequestedBy && was.RequestedBy != "", "change.requestedBy %q, was %q", is.RequestedBy,
-		was.RequestedBy)
+	previous, current := d.previous, d.current
+	d.addIf(current.Grace < previous.Grace, "unreachable.grace %s, was %s", text.Setting(current.Grace), text.Setting(previous.Grace))
+	slower := current.BeforeStart == previous.BeforeStart || previous.BeforeStart == beforeStartCatchUp &&
+		(current.BeforeStart == beforeStartWait || current.BeforeStart == beforeStartFail)
+	d.addIf(!slower, "unreachable.beforeStart %s, was %s", current.BeforeStart, previous.BeforeStart)
+	d.addIf(current.DeferralMax < previous.DeferralMax, "deferral.max %s, was %s", text.Setting(current.DeferralMax), text.Setting(previous.DeferralMax))
+	d.addIf(longer(current.CatchUpFor, previous.CatchUpFor), "catchUp.until %s, was %s", formatLimit(current.CatchUpFor),
+		formatLimit(previous.CatchUpFor))
+	d.addIf(previous.OnMovedHalt && !current.OnMovedHalt, "target.onMoved Continue, was Halt")
+	d.addIf(current.Priority > previous.Priority, "priority %d, was %d", current.Priority, previous.Priority)
+	d.addIf(current.RequestedBy != previous.RequestedBy && previous.RequestedBy != "", "change.requestedBy %q, was %q", current.RequestedBy,
+		previous.RequestedBy)
 }
 
 func formatLimit(d time.Duration) string {
@@ -166,12 +166,12 @@ func formatLimit(d time.Duration) string {
 
 // clusters compares the settings for the upgrade of one cluster.
 func (d *settingsDiff) clusters() {
-	was, is := d.was, d.is
-	d.addIf(is.Order != was.Order, "upgrade.order %s, was %s", is.Order, was.Order)
-	d.addIf(is.MachinesAtOnce > was.MachinesAtOnce, "upgrade.maxConcurrentMachines %d, was %d", is.MachinesAtOnce,
-		was.MachinesAtOnce)
-	slower := is.SingleControlPlane == was.SingleControlPlane || is.SingleControlPlane == singleRefuse ||
-		was.SingleControlPlane == singleAllow && is.SingleControlPlane == singleAllowMarked
-	d.addIf(!slower, "upgrade.singleControlPlane %s, was %s", is.SingleControlPlane, was.SingleControlPlane)
-	d.addIf(is.AllowManagedTopology && !was.AllowManagedTopology, "upgrade.managedTopology Allow, was Refuse")
+	previous, current := d.previous, d.current
+	d.addIf(current.Order != previous.Order, "upgrade.order %s, was %s", current.Order, previous.Order)
+	d.addIf(current.MachinesAtOnce > previous.MachinesAtOnce, "upgrade.maxConcurrentMachines %d, was %d", current.MachinesAtOnce,
+		previous.MachinesAtOnce)
+	slower := current.SingleControlPlane == previous.SingleControlPlane || current.SingleControlPlane == singleRefuse ||
+		previous.SingleControlPlane == singleAllow && current.SingleControlPlane == singleAllowMarked
+	d.addIf(!slower, "upgrade.singleControlPlane %s, was %s", current.SingleControlPlane, previous.SingleControlPlane)
+	d.addIf(current.AllowManagedTopology && !previous.AllowManagedTopology, "upgrade.managedTopology Allow, was Refuse")
 }

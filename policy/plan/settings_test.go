@@ -315,22 +315,22 @@ func TestEverySettingAffectsTheDigestAndWidening(t *testing.T) {
 }
 
 func TestDigestIdentifiesAPlanAndItsSettings(t *testing.T) {
-	one := plan.Digest("uid", "plan", approved())
-	if len(one) != 64 || strings.Trim(one, "0123456789abcdef") != "" {
-		t.Errorf("%q is no whole SHA-256: two plans with the same shorter one can be found", one)
+	digest := plan.Digest("uid", "plan", approved())
+	if len(digest) != 64 || strings.Trim(digest, "0123456789abcdef") != "" {
+		t.Errorf("%q is no whole SHA-256: two plans with the same shorter one can be found", digest)
 	}
-	if one != plan.Digest("uid", "plan", approved()) {
+	if digest != plan.Digest("uid", "plan", approved()) {
 		t.Error("the same settings have two digests")
 	}
-	if one == plan.Digest("uid", "another plan", approved()) {
+	if digest == plan.Digest("uid", "another plan", approved()) {
 		t.Error("two plans have one digest")
 	}
-	if one == plan.Digest("another uid", "plan", approved()) {
+	if digest == plan.Digest("another uid", "plan", approved()) {
 		t.Error("two rollouts have one digest")
 	}
 	// A digest that changed between hub versions would invalidate all existing approvals.
-	if want := "8611f1de4b58ddb4b7eb8292353008853a32b59edba913514affb9623a5c3f35"; one != want {
-		t.Errorf("the digest of settings that did not change is %s, was %s", one, want)
+	if want := "8611f1de4b58ddb4b7eb8292353008853a32b59edba913514affb9623a5c3f35"; digest != want {
+		t.Errorf("the digest of settings that did not change is %s, was %s", digest, want)
 	}
 	if a, b := plan.ContentHash("a", "bc"), plan.ContentHash("ab", "c"); a == b || len(a) != 64 {
 		t.Errorf("contents %s and %s are not told apart", a, b)
@@ -353,22 +353,22 @@ func TestEquivalentSettingsHaveTheSameDigest(t *testing.T) {
 		"a redundant calendar selector":    func(s *plan.Settings) { s.Calendars = append(s.Calendars, bound(s.Calendars[0])) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			was, is := approved(), approved()
+			previous, current := approved(), approved()
 			if strings.HasPrefix(name, "a limit of none") {
-				was.Limits = append(was.Limits, plan.LimitSettings{Label: "rack", Max: 1})
+				previous.Limits = append(previous.Limits, plan.LimitSettings{Label: "rack", Max: 1})
 			}
-			edit(&is)
-			if plan.Digest("uid", "h", was) != plan.Digest("uid", "h", is) {
-				t.Errorf("%v and %v have two digests", was, is)
+			edit(&current)
+			if plan.Digest("uid", "h", previous) != plan.Digest("uid", "h", current) {
+				t.Errorf("%v and %v have two digests", previous, current)
 			}
 		})
 	}
-	none, one := approved(), approved()
-	none.MachinesAtOnce, one.MachinesAtOnce = 0, 1
-	none.SingleControlPlane, one.SingleControlPlane = "", "Refuse"
-	none.MaxUnknown, one.MaxUnknown = -1, 6
-	none.Waves, one.Waves = none.Waves[2:], one.Waves[2:]
-	if plan.Digest("uid", "h", none) != plan.Digest("uid", "h", one) {
+	none, explicit := approved(), approved()
+	none.MachinesAtOnce, explicit.MachinesAtOnce = 0, 1
+	none.SingleControlPlane, explicit.SingleControlPlane = "", "Refuse"
+	none.MaxUnknown, explicit.MaxUnknown = -1, 6
+	none.Waves, explicit.Waves = none.Waves[2:], explicit.Waves[2:]
+	if plan.Digest("uid", "h", none) != plan.Digest("uid", "h", explicit) {
 		t.Error("defaults that are said have another digest")
 	}
 }

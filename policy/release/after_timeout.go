@@ -35,7 +35,7 @@ type Stage struct {
 	Status    Status
 	CreatedAt time.Time
 	Paused    bool
-	// Freezes are those that cover any of its clusters.
+	// Freezes has each Freeze that covers any of the stage's clusters.
 	Freezes  []policy.Freeze
 	Rollouts []*Record
 	// Excluded are the versions that its catalog blocks or has withdrawn.

@@ -10,6 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A snap channel moves separately for each architecture. If it has v1.35.6 for amd64 and v1.35.5 for arm64, either the arm64 build is
+// late, or it was withdrawn. This file tells them apart by whether v1.35.6 has ever had that architecture.
+
 // isAhead reports whether a snap channel still has an older release for an architecture that counts.
 func (c *Catalog) isAhead(v Seen) bool {
 	return c.isPartlyWithdrawn(v) || len(c.awaitedArchitectures(v)) > 0

@@ -11,6 +11,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// A canary fails, and its rollout halts. With automatic recovery, the hub rolls the canary back and waits for the next release, so
+// calling a user to the halted rollout would be a false alarm. This file recognizes such rollouts, and describes what they wait for.
+
 // awaitIncidents returns the wait of a rollout that only incidents have stopped, which requires no action: they and their rollbacks
 // report their own problems, and lag those of the catalog. Otherwise it returns nil.
 func (s *State) awaitIncidents(r *Record, w policy.Waiting) *policy.Waiting {

@@ -14,6 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
+// The plan of a rollout is fixed. A cluster that is created with v1.35.4 one day after the plan of v1.35.5 is therefore not upgraded by
+// that rollout. This file finds such clusters, and prepares the catch-up rollout for them.
+
 // catchUpWave is the only wave of the plan that counts the clusters which are behind.
 const catchUpWave = "catch-up"
 

@@ -16,6 +16,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// The next release is not always the newest version. After v1.35.6 is blocked, a new image of v1.35.5 has to start, and with daily images
+// an older one reaches minAge first. This file lists the releases that may follow the last rollout.
+
 // candidateReleases returns the releases that may follow the last rollout of a step, the newest first. It omits older versions
 // that no cluster needs, since they would hide why a newer one waits. values is the Target.Fingerprint of that rollout.
 func (s *State) candidateReleases(versions []plan.Release, last Rollout, values string, now time.Time) (all []plan.Release) {

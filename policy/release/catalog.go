@@ -38,7 +38,7 @@ type Catalog struct {
 	Seen   []Seen
 	// Inherited are the exclusions that a policy has kept from earlier catalogs.
 	Inherited []Exclusion
-	// Architectures returns those of the clusters for which the catalog is read. If it is nil or returns none, all count.
+	// Architectures returns the CPU architectures of the clusters for which the catalog is read. If it is nil or returns none, all count.
 	Architectures func() []string
 }
 
@@ -65,7 +65,7 @@ type Seen struct {
 // RevisionSet is the snap revisions that a version has had since a time.
 type RevisionSet struct {
 	Revisions Revisions
-	// Pairs has them as NAME=VALUE.
+	// Pairs has the same revisions as NAME=VALUE.
 	Pairs []string
 	Since time.Time
 }

@@ -14,8 +14,11 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// A snap channel installs whatever it has at the time. A cluster is therefore either refreshed by revision, or only while the
-// channel has the release that qualified. With onMoved: Continue, a rollout that exists accepts any release that is not blocked.
+// A snap channel installs whatever it has at the time. Suppose that the canary gets revision 4100 on Tuesday, the channel moves to 4200
+// on Thursday, and the last wave has its window on Saturday. Its clusters would install what no canary has run.
+//
+// A cluster is therefore refreshed by revision where that is possible (WhyByChannel), and otherwise only while the channel still has the
+// release of its rollout (Channel). With onMoved: Continue, a rollout that exists accepts any release that is not blocked.
 
 // channelReadValidFor is twice the interval at which a catalog is read during a rollout.
 const channelReadValidFor = 10 * time.Minute
@@ -66,7 +69,7 @@ type channelOffer struct {
 	blocked bool
 }
 
-// Channel returns that of a rollout.
+// Channel compares the release of a rollout with what its snap channel offers now. Without a followed catalog, it reports no move.
 func (s *State) Channel(r *Record) Channel {
 	c, catalog := Channel{target: r.Target}, &s.Catalog
 	if !s.follows() {

@@ -20,7 +20,7 @@ type correction struct {
 	artifact string
 }
 
-// correctionFor returns the one for the cluster of an upgrade, if the catalog has one that nothing speaks against.
+// correctionFor returns a corrected image for the cluster of an upgrade, if the catalog has one that nothing speaks against.
 func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool) {
 	c.target = s.rollout(u.Rollout).Target.Resolver.Current()
 	isSetBack := u.WritesVersion && !w.hasVersion(u.Version)
@@ -36,7 +36,7 @@ func (s *State) correctionFor(u *Upgrade, w *Workload) (c correction, found bool
 	return c, offered && !had && !sameRevisions && s.findings(finding.CorrectWith, c.target).Allows(finding.CorrectWith, c.artifact, u.Path)
 }
 
-// dueCorrection returns the one that the policy installs now, or nil.
+// dueCorrection returns the correction that the policy installs now, or nil.
 func (s *State) dueCorrection(x Incident, u *Upgrade, w *Workload) *Rollback {
 	if !s.Settings.RollsBackPatches || !x.staysBroken(u, w) {
 		return nil

@@ -28,7 +28,7 @@ type Currency struct {
 	Stale bool
 }
 
-// CurrencyOf returns that of a version. snap means that the clusters run the snap, whose catalogs then replace the others.
+// CurrencyOf compares a version with the catalogs. snap means that the clusters run the snap, whose catalogs then replace the others.
 // abandoned are the versions that their policies no longer install.
 func CurrencyOf(running string, snap bool, catalogs []*Catalog, abandoned []string, now time.Time) Currency {
 	related := func(v Seen) bool {

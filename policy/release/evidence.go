@@ -12,6 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Rollouts are pruned, but what they have shown has to last. If the image ami-eu2 has passed its trial, a catch-up next month needs no
+// second trial, and if it has failed, that catch-up must not install it. The ledger in the policy's status keeps these results.
+
 // MaxEntries limits the length of a Ledger.
 const MaxEntries = 300
 

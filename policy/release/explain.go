@@ -14,6 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A step that starts nothing can have several true reasons, of which only one helps. If all clusters run v1.35.5 and v1.35.6 waits for
+// staging, the status has to name the latter. This file chooses the reason to show, and changes no decision.
+
 // explained returns the outcome of a step for the status. If it has nothing to start, that names a release which needs a user.
 func (s *step) explained() Outcome {
 	if isComplete(s) {

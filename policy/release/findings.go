@@ -17,7 +17,7 @@ import (
 // This file turns all that is stored against an artifact into findings. The table of package finding says what follows from them.
 // They are collected for each question, since callers change the fields of a State.
 
-// findings returns those that can stop a use of a release. If sources are named, it reads only these.
+// findings returns the facts that can stop a use of a release. If sources are named, it reads only these.
 func (s *State) findings(use finding.Use, t Target, only ...finding.Source) finding.List {
 	return finding.Collect(use, func(source finding.Source) finding.List {
 		if len(only) > 0 && !slices.Contains(only, source) {

@@ -9,6 +9,9 @@ import (
 	"time"
 )
 
+// If a pipeline publishes an image every day and minAge is three days, the current image never qualifies. With keepValuesFor, a catalog
+// therefore keeps replaced images installable for a while. This file decides which ones.
+
 const (
 	// maxPublications and maxPublishedValues limit the history of one version (invariant "Bounded objects and writes").
 	maxPublications    = 100

@@ -95,7 +95,7 @@ type Incident struct {
 
 	State IncidentState
 	Since time.Time
-	// Number is that of the policy's last rollout when the state changed or the cluster recovered. Later ones have considered that.
+	// Number identifies the policy's last rollout when the state changed or the cluster recovered. Later ones have considered that.
 	Number int64
 	// DueAt is when the upgrade is undone, or the soak ends. Time without observation moves it, which ObservedAt shows.
 	DueAt, ObservedAt time.Time
@@ -226,7 +226,7 @@ func (x Incident) waiting(where string) policy.Waiting {
 	return w
 }
 
-// incidentOf returns that of the current attempt of an upgrade.
+// incidentOf returns the stored incident of the current attempt of an upgrade.
 func (s *State) incidentOf(u *Upgrade) (Incident, bool) {
 	return lists.Last(s.Status.Incidents, func(x Incident) bool { return x.isOf(u) })
 }

@@ -12,6 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A cluster misses the image of March, which the image of April then replaces in the catalog. It has still been behind since March,
+// although no object has that date any more. The lag is therefore computed from the known releases together with its own previous value.
+
 const (
 	// LagGrace is how long a lag may exceed the minAges until it requires action.
 	LagGrace = 7 * 24 * time.Hour
@@ -32,7 +35,7 @@ type Published struct {
 type LagInput struct {
 	// Kubelet is its oldest version.
 	Kubelet string
-	// Releases are those that are still known, the newest first.
+	// Releases has each publication that is still known, the newest first.
 	Releases []Published
 	// Installed reports whether the cluster has the values of a release, by index. Artifact names what it installs from one,
 	// and is empty if a value is missing. Both are costly, so LagOf asks only about the releases that matter.

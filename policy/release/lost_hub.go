@@ -23,7 +23,7 @@ import (
 type Leftover struct {
 	// Cluster is a path.
 	Cluster string
-	// Failures are those that it has recorded. KeepsFailed means that its specs still have one of their artifacts.
+	// Failures are recorded on the Cluster. KeepsFailed means that its specs still have one of their artifacts.
 	Failures    []Failure
 	KeepsFailed bool
 }
@@ -97,7 +97,7 @@ func (s *State) MayReturnTo(w *Workload, v string, images []string) bool {
 	return w.hasVersion(v) && !slices.ContainsFunc(w.Failures, hasFailed) && !slices.ContainsFunc(s.Catalog.Listed, blocks)
 }
 
-// InheritedFailures returns those for which a version waits with policy.ReasonReleaseFailed.
+// InheritedFailures returns the failures on Clusters for which a version waits with policy.ReasonReleaseFailed.
 func (s *State) InheritedFailures(v string) []Failure {
 	current := s.Target(v)
 	for _, e := range slices.Insert(s.retained(current), 0, Edition{Target: current}) {

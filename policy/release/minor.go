@@ -96,7 +96,7 @@ func (s *State) allowsMinorUpgradeTo(minor int) bool {
 	return s.Policy.Sequential && (!s.follows() || minor <= s.highestMinor())
 }
 
-// minors returns those of the policy's steps in ascending order.
+// minors returns the minor versions of the policy's steps in ascending order.
 func (s *State) minors(clusters []Cluster) (all []int) {
 	if s.Policy.OnlyMinorUpgrade {
 		return []int{MinorPolicy{s}.minor()}
@@ -130,7 +130,7 @@ func lastOfStep(rollouts []*Record, minor int) *Record {
 // NewestFirst orders versions for lists.
 func NewestFirst(a, b string) int { return version.CompareReleases(b, a) }
 
-// LaterMinors returns those of some versions whose steps follow that of another one.
+// LaterMinors keeps the versions that have a later minor version than after.
 func LaterMinors(versions []string, after string) []string {
 	return slices.DeleteFunc(slices.Clone(versions), func(v string) bool { return !version.LaterMinor(v, after) })
 }

@@ -12,6 +12,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// A policy with clusters on v1.34 and v1.35 has a step for each minor version, and both may have a release at once. rules.go decides each
+// step alone. This file decides which of them starts now, and why the others wait.
+
 // choose returns the rollout to create now. It updates the outcomes of the steps that have to wait for their turn.
 func (p *Policy) choose(steps []*step) (chosen *Proposal) {
 	var turn *step // If the steps are sequential, the others wait for this one.

@@ -10,6 +10,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// v1.35.6 has failed in the canary, so all other clusters stay on v1.35.5. Reporting them as behind would ask users to install a release
+// that the hub has given up. This file finds the release with which a cluster should be compared instead.
+
 // Outlook says which releases of a policy a cluster can be behind. An abandoned one does not count: it is blocked or withdrawn, has
 // failed, or was rolled back. An Outlook is not safe for concurrent use.
 type Outlook struct {
@@ -22,7 +25,7 @@ type Outlook struct {
 	findings map[string]finding.List
 }
 
-// Outlook returns that of the policy.
+// Outlook says which releases the clusters of the policy can be behind.
 func (s *State) Outlook() *Outlook {
 	return &Outlook{state: s, rollouts: s.releases(), timelines: s.timelines(), releases: map[string][]Target{}, findings: map[string]finding.List{}}
 }

@@ -23,7 +23,7 @@ type Progress struct {
 	State, Message string
 	// TriedIn is the path of the cluster that went first, or that has caused the suspension.
 	TriedIn string
-	// Clusters counts those that the artifact is for, and Installed those of them that run it.
+	// Clusters is how many clusters the artifact is for, and Installed how many of them run it.
 	Clusters, Installed int
 }
 

@@ -54,7 +54,7 @@ type Record struct {
 // Undo names the upgrade that a rollback undoes.
 type Undo struct {
 	Rollout, Upgrade string
-	// Retries is that of the upgrade when it failed.
+	// Retries is how often the upgrade had been retried when it failed.
 	Retries int
 	// Dropped counts the earlier rollbacks of the attempt that may have been dropped: after a recovery, or an edit of the policy.
 	Dropped int
@@ -148,7 +148,7 @@ type Upgrade struct {
 	Declined bool
 	// BypassesChecks means that a user has let it succeed without its checks.
 	BypassesChecks bool
-	// Failures counts those of the cluster in earlier rollouts.
+	// Failures is how often the cluster has failed in earlier rollouts.
 	Retries, Failures int
 	RolledBackBy      string
 
@@ -181,7 +181,7 @@ type Upgrade struct {
 
 // Details are the changes of an Upgrade.
 type Details struct {
-	// Changes are those of variables and image fields, and Markers those in Git, whose Field is the ID of the marker.
+	// Changes are edits of variables and image fields. Markers are edits in Git, whose Field is the ID of the marker.
 	Changes, Markers []Change
 	// Ineffective means that its commit was never applied, or was reverted.
 	Ineffective bool
@@ -203,7 +203,7 @@ type GroupHistory struct {
 	Joined bool
 }
 
-// Change is that of one field. An empty Pool stands for all without a change of their own.
+// Change is the edit of one field. An empty Pool stands for all without a change of their own.
 type Change struct{ Field, Pool, From, To string }
 
 func (u *Upgrade) succeeded() bool { return u.Phase == policy.Succeeded }

@@ -8,9 +8,12 @@ import (
 	"sync"
 )
 
+// An upgrade normally requires a healthy cluster. If v1.35.6 has left the workers of the canary NotReady, that rule would keep the fix in
+// v1.35.7 from the one cluster that needs it. This file finds the clusters that are exempt from it.
+
 // Repairs finds the clusters for which a rollout may be the cure. They go first in their waves, and start despite unhealthy workers.
 type Repairs struct {
-	// Failures counts those of each cluster in the policy's earlier rollouts since its last success, by its ID.
+	// Failures is how often each cluster has failed in the policy's earlier rollouts since its last success, by its ID.
 	Failures map[string]int
 
 	state   *State
@@ -25,7 +28,7 @@ type Repairs struct {
 	adopts func() map[string]MinorUpgrade
 }
 
-// Repairs returns those of a rollout that is being planned.
+// Repairs finds the damaged clusters that a rollout, which is being planned, may cure.
 func (s *State) Repairs(r *Record) Repairs {
 	return Repairs{
 		Failures: s.earlierFailures(r), state: s, rollout: r,

@@ -40,7 +40,7 @@ type Lapse struct {
 	HasFailures, InSoak bool
 }
 
-// lapseOf returns that of a rollout. A failure that still counts keeps it halted, and a cluster that is still broken keeps it waiting.
+// lapseOf says why a rollout may be repeated. A failure that still counts keeps it halted, and a broken cluster keeps it waiting.
 func (s *State) lapseOf(r *Record) (l Lapse) { //nolint:cyclop // Each case has a name.
 	lacksCluster := false
 	for _, x := range s.Status.Incidents {

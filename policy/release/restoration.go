@@ -12,13 +12,16 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A rollback needs a target. A cluster has gone from the image A to the bad B, and then to the correction C, which has failed too. It has
+// to return to A, which no catalog may list any more. This file derives that target from the cluster's own upgrades.
+
 // Restoration is what a cluster had before some upgrades.
 type Restoration struct {
 	// Images are the previous values of the fields that those upgrades have changed, in the order of Workload.Images.
 	Images []Image
 	// Markers reverse their commits.
 	Markers []Change
-	// Values are those of Images that differ from the current ones.
+	// Values are the entries of Images that differ from the current ones.
 	Values []string
 	// Groups is set if only some node groups return, or if they return to a patch or a named template.
 	Groups []GroupRestoration

@@ -33,7 +33,7 @@ type Rollback struct {
 // Goal names what the cluster gets.
 func (r Rollback) Goal() string { return cmp.Or(r.Artifact, r.To.String()) }
 
-// DueRollbacks returns those that the policy creates now. Each suspension has one.
+// DueRollbacks returns the rollbacks that the policy creates now. Each suspension has one.
 func (s *State) DueRollbacks() (all []Rollback) {
 	for _, x := range s.Status.Incidents {
 		if !x.needsUndo() && x.Rollback == "" {

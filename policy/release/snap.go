@@ -18,7 +18,7 @@ import (
 // unconfirmed stands in NodeGroup.Refreshes for a refresh without a known result, which may have installed any source.
 const unconfirmed = "unconfirmed"
 
-// Revisions are those of a snap, by architecture.
+// Revisions maps an architecture to a revision of the snap.
 type Revisions map[string]string
 
 // revisionComparison counts machines by their revision in relation to a target.

@@ -13,6 +13,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// Staging verifies a release on Tuesday, and one of its clusters breaks on Thursday. Production must not install that release on
+// Saturday. This file reviews the upgraded clusters of a policy, and returns the incidents and suspensions that it and its followers
+// obey.
+
 // Staging is what the upgraded clusters of a policy show, to itself and to the policies that follow it.
 type Staging struct {
 	// ObservedSince, Incidents and Suspensions are the new values for Status.
@@ -117,7 +121,7 @@ func (s *Status) incidentBehind(cluster, artifact string) (Incident, bool) {
 	return lists.Last(s.Incidents, func(x Incident) bool { return x.suspends() && x.Cluster == cluster && x.Artifact == artifact })
 }
 
-// reviewOtherSuspensions returns those for cancellations and late trials. One that an earlier release has stored for a broken cluster
+// reviewOtherSuspensions returns the suspensions for cancellations and late trials. One that an earlier release has stored for a broken cluster
 // lasts until that is seen to be well, or gets an incident.
 func (o *observer) reviewOtherSuspensions() []Suspension {
 	var installations []Installation

@@ -18,9 +18,9 @@ type State struct {
 	Policy   Policy
 	Settings Settings
 	Catalog  Catalog
-	// Rollouts are those of the policy, in any order.
+	// Rollouts belong to the policy, and are in any order.
 	Rollouts []*Record
-	// Status is that of the policy. After is that of the policy in follow.after, and nil if there is none.
+	// Status is what the policy has stored. After is the same for the policy in follow.after, and nil if there is none.
 	Status Status
 	After  *Status
 	// Stages are the policy in follow.after and those that it follows, in that order. Only follow.afterTimeout needs them.
@@ -41,7 +41,7 @@ type State struct {
 // Settings are the fields of a policy that Policy does not have.
 type Settings struct {
 	CreatedAt time.Time
-	// Versions are those that the policy names. It is empty if the policy follows a catalog.
+	// Versions lists the targets that the policy names. It is empty if the policy follows a catalog.
 	Versions []string
 	// UpTo and MaxMinorsBehind limit the minor upgrades of a policy that follows a catalog.
 	UpTo            string
@@ -54,7 +54,7 @@ type Settings struct {
 	Order                        policy.Order
 	// HasCanaries is false for canaries: {none: true}. RollsBack is rollback: Images or Patches, and RollsBackPatches only the latter.
 	HasCanaries, RollsBack, RollsBackPatches bool
-	// Soak is that of the canaries.
+	// Soak is canaries.soakDuration.
 	Soak time.Duration
 	// Dismissals are the faults that a user has declared unrelated, as Incident.Dismissal returns them.
 	Dismissals []string
@@ -66,7 +66,7 @@ type Settings struct {
 
 // Status is what a policy has stored about its releases.
 type Status struct {
-	// Name is that of the policy.
+	// Name identifies the policy.
 	Name string
 	// Number and Rollout identify its newest rollout, which may have been deleted since. HadTarget means that this had the
 	// current target of a policy with one version.
@@ -107,7 +107,7 @@ type StepStatus struct {
 // Follower is a policy that installs what another one has verified.
 type Follower struct {
 	Recovers, HasCanaries bool
-	// Minors are those of its steps.
+	// Minors has the minor version of each of its steps.
 	Minors   []int
 	Verified []Verification
 	Lags     []Lag
@@ -121,7 +121,7 @@ type Fleet interface {
 	Selected() []*Workload
 	Workloads() []*Workload
 	Workload(id string) *Workload
-	// Upgrades returns those of all policies in the namespace.
+	// Upgrades returns the ClusterUpgrades of all policies in the namespace.
 	Upgrades() []*Upgrade
 	// Accepts reports whether the distribution of any selected cluster has versions of this form, such as v1.34.2+rke2r1.
 	Accepts(version string) bool

@@ -9,6 +9,9 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
+// A rollout of v1.35.6 has halted, and v1.35.7 is published. If the new release waited for the end of that rollout, the fleet would get
+// no patch until a user cancels it. This file decides when a stopped rollout gives way.
+
 // WhyStopped returns why a newer release may supersede a rollout, such as "was halted (CanaryFailed)". It is
 // empty if that release must wait for its end.
 func (p *Policy) WhyStopped(r Rollout) string {

@@ -46,7 +46,7 @@ type Installation struct {
 	// Problem is why the cluster is worse than before, if it is. It counts SuspendAfter after ProblemSince, or at once without that.
 	Problem      string
 	ProblemSince time.Time
-	// GraceUntil becomes that of a new Suspension. The hub does not set it.
+	// GraceUntil is copied to a new Suspension. The hub does not set it.
 	GraceUntil time.Time
 	// Unknown means that the absence of a problem shows nothing.
 	Unknown bool

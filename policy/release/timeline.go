@@ -19,7 +19,7 @@ type timeline struct {
 	upgrades []*Upgrade
 }
 
-// timelines returns that of each cluster, by its ID.
+// timelines returns the upgrade history of each cluster, by its ID.
 func (s *State) timelines() map[string]timeline { return timelinesOf(s, s.Fleet.Upgrades()) }
 
 func timelinesOf(s *State, upgrades []*Upgrade) map[string]timeline {
@@ -30,7 +30,7 @@ func timelinesOf(s *State, upgrades []*Upgrade) map[string]timeline {
 	return all
 }
 
-// timeline returns that of the cluster with an ID.
+// timeline returns the upgrade history of the cluster with an ID.
 func (s *State) timeline(cluster string) timeline {
 	return timeline{s, s.Fleet.Upgrades()}.where(func(u *Upgrade) bool { return u.Cluster == cluster })
 }

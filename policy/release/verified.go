@@ -14,6 +14,9 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// Production installs only what staging has verified, often days after staging's Rollout has ended or was pruned. This file maintains
+// that list in the status. An entry includes its values, so that a result for the image of March does not admit the image of April.
+
 // MaxVerified and maxUnverified limit the lists of a policy.
 const MaxVerified, maxUnverified = 60, 10
 

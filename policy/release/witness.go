@@ -12,6 +12,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/internal/lists"
 )
 
+// A Deployment fails two days after an upgrade. In the canary, that is evidence against the release. In one of 300 production clusters,
+// it probably is not. A cluster whose faults count is called a witness. This file decides which clusters are witnesses, how long each
+// cluster is observed, and what it shows now.
+
 // observer has the inputs of one review of a policy's clusters.
 type observer struct {
 	*State

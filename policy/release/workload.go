@@ -42,7 +42,7 @@ type Workload struct {
 	// automatic rollout may repeat it.
 	RevertedAt time.Time
 	LeftAlone  string
-	// Failures are those that its Cluster records. Interrupted means that it has a hold, or machines from before a copy of a
+	// Failures are the failed artifacts that its Cluster records. Interrupted means that it has a hold, or machines from before a copy of a
 	// template or a change of variables.
 	Failures    []Failure
 	Interrupted bool
@@ -64,7 +64,7 @@ type Image struct{ Field, Pool, Value string }
 type NodeGroup struct {
 	Kind, Name   string
 	ControlPlane bool
-	// Version and Template are those of its spec. Pool is its name in Image.Pool.
+	// Version and Template come from its spec. Pool is its name in Image.Pool.
 	Version, Template, Pool string
 	// Outdated counts the machines that Cluster API has yet to replace. It also counts those of a group that is paused or not ready.
 	Replicas, Outdated int

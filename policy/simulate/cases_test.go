@@ -148,11 +148,11 @@ func TestCanaryFailureOrTimeoutLeavesOtherClustersUntouched(t *testing.T) {
 func TestEachWaveHasItsOwnDeadline(t *testing.T) {
 	for _, deadline := range []time.Duration{time.Hour, 90 * time.Minute} {
 		w := policy.Wave{MaxConcurrency: 1, Deadline: deadline, DeadlineContinue: true}
-		one, two := w, w
-		one.Name, two.Name = "one", "two"
-		two.MaxConcurrency = 2
-		s := newScenario().wave(one, "eu/shop/1", "eu/shop/2", "eu/shop/3", "eu/shop/4").
-			wave(two, "us/shop/1", "us/shop/2", "us/shop/3", "us/shop/4").catchUp()
+		first, second := w, w
+		first.Name, second.Name = "one", "two"
+		second.MaxConcurrency = 2
+		s := newScenario().wave(first, "eu/shop/1", "eu/shop/2", "eu/shop/3", "eu/shop/4").
+			wave(second, "us/shop/1", "us/shop/2", "us/shop/3", "us/shop/4").catchUp()
 		s.each(func(c *policy.Cluster) { c.Work = []policy.Work{{Machines: 2, AtOnce: 1, Each: 20 * time.Minute}} })
 		r := runChecked(t, s)
 		for i, w := range r.Waves[:2] {

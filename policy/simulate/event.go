@@ -32,7 +32,7 @@ type Event struct {
 	// Version is the version that clusters of this Architecture get from now on. The default architecture is amd64.
 	Version      string `json:"version,omitempty"`
 	Architecture string `json:"architecture,omitempty"`
-	// Values are those of a published release, by name. The pointer keeps Event comparable.
+	// Values belong to a published release, by name. The pointer keeps Event comparable.
 	Values *map[string]string `json:"values,omitempty"`
 }
 

@@ -91,14 +91,14 @@ func (r *rollout) store(d policy.Decision) bool {
 	changed := false
 	for i, state := range d.Waves {
 		wave := &r.fleet.Waves[i]
-		was := *wave
+		previous := *wave
 		wave.SoakClock = state.SoakClock
 		wave.DeadlineClock = wave.DeadlineClock.Run(state.DeadlineRuns, cmp.Or(state.DeadlineStoppedAt, r.now))
 		if state.Closed && wave.ClosedAt.IsZero() {
 			wave.ClosedAt = r.now
 		}
-		changed = changed || wave.SoakClock != was.SoakClock || wave.DeadlineClock != was.DeadlineClock ||
-			wave.ClosedAt != was.ClosedAt
+		changed = changed || wave.SoakClock != previous.SoakClock || wave.DeadlineClock != previous.DeadlineClock ||
+			wave.ClosedAt != previous.ClosedAt
 		r.waves[i].update(state, r.now)
 	}
 	r.fleet.Proven = d.Proven
@@ -116,14 +116,14 @@ func (r *rollout) store(d policy.Decision) bool {
 
 // setWaiting stores the wait that is shown, and reports whether it changed.
 func (r *rollout) setWaiting(w *policy.Waiting) bool {
-	was := r.fleet.LastWaiting
+	previous := r.fleet.LastWaiting
 	if w == nil {
 		r.fleet.LastWaiting = nil
-		return was != nil
+		return previous != nil
 	}
-	shown := w.Carry(was, r.now)
+	shown := w.Carry(previous, r.now)
 	r.fleet.LastWaiting = &shown
-	return was == nil || *was != shown
+	return previous == nil || *previous != shown
 }
 
 // update records when a wave was complete and when its soak ended.

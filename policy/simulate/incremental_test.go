@@ -209,17 +209,17 @@ func runWith(ins []simulate.Input, change func(*simulate.Input)) []simulate.Resu
 
 // randomRollouts returns one rollout, two of different policies, or two versions of one policy.
 func randomRollouts(seed uint64) []simulate.Input {
-	one := variedScenario(seed)
+	scenario := variedScenario(seed)
 	if seed%5 > 0 {
-		return []simulate.Input{one}
+		return []simulate.Input{scenario}
 	}
-	two := variedScenario(seed + 1_000_000)
-	one.Name, two.Name, one.Priority, two.Priority = "one", "two", int(seed%3), 1
-	one.Until = policy.Earlier(one.Until, two.Until)
+	second := variedScenario(seed + 1_000_000)
+	scenario.Name, second.Name, scenario.Priority, second.Priority = "one", "two", int(seed%3), 1
+	scenario.Until = policy.Earlier(scenario.Until, second.Until)
 	if seed%2 == 0 {
-		two.Name, one.Step, two.Step = one.Name, "v1.32.1", "v1.33.1"
+		second.Name, scenario.Step, second.Step = scenario.Name, "v1.32.1", "v1.33.1"
 	}
-	return []simulate.Input{one, two}
+	return []simulate.Input{scenario, second}
 }
 
 // variedScenario adds workersWithin, checks, a large canary wave, a long outage, hosts or a Freeze of most clusters to some random scenarios.

@@ -71,7 +71,7 @@ type Input struct {
 
 // Details is the state of a cluster at Input.From that no decision about the rollout depends on.
 type Details struct {
-	// Architectures are those of its machines.
+	// Architectures are the CPU architectures of its machines.
 	Architectures []string
 	// NodeGroups name the items of its work in messages.
 	NodeGroups []NodeGroup

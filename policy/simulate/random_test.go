@@ -47,13 +47,13 @@ func TestInvariantsHoldInRandomScenarios(t *testing.T) {
 func TestOnlyOneRolloutUpgradesAClusterAtATime(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(runs / 10) {
-		one, two := randomScenario(seed), randomScenario(seed+1_000_000)
-		one.Name, two.Name = "one", "two"
-		one.Priority, two.Priority = int(seed%3), 1
-		two.Until, two.Lag = time.Time{}, 0
+		first, second := randomScenario(seed), randomScenario(seed+1_000_000)
+		first.Name, second.Name = "one", "two"
+		first.Priority, second.Priority = int(seed%3), 1
+		second.Until, second.Lag = time.Time{}, 0
 		running := map[string][]simulate.Batch{}
-		checkers := []*checker{newChecker(&one.Input, running), newChecker(&two.Input, running)}
-		for i, r := range simulate.RunAll([]simulate.Input{one.Input, two.Input}) {
+		checkers := []*checker{newChecker(&first.Input, running), newChecker(&second.Input, running)}
+		for i, r := range simulate.RunAll([]simulate.Input{first.Input, second.Input}) {
 			if found := checkers[i].violations(r); len(found) > 0 {
 				t.Fatalf("seed %d, rollout %d:\n%s\n%s", seed, i+1, strings.Join(found, "\n"), r.Timeline())
 			}

@@ -191,7 +191,7 @@ func (rc *rolloutCluster) requeueAt(at time.Time) {
 
 // report logs a changed status and sends it to the hub.
 func (rc *rolloutCluster) report(step cluster.Step) {
-	was, status := rc.status, rc.status
+	previous, status := rc.status, rc.status
 	status.Phase, status.Reason, status.Message = step.Phase, step.Reason, step.Message
 	status.Until, status.NeedsPerson = step.WaitUntil, step.NeedsPerson
 	status.LastError, status.Settled = step.LastError, step.Settled
@@ -201,10 +201,10 @@ func (rc *rolloutCluster) report(step cluster.Step) {
 	status.PausedSince = rc.pausedSince
 	status.UnpausedAt = rc.unpausedAt
 	status.Removed = status.Removed || rc.deleted && rc.fleet.Recovers
-	if cluster.Final(status.Phase) && !cluster.Final(was.Phase) {
+	if cluster.Final(status.Phase) && !cluster.Final(previous.Phase) {
 		rc.recordEnd(&status)
 	}
-	if status.Phase != was.Phase || status.Reason != was.Reason {
+	if status.Phase != previous.Phase || status.Reason != previous.Reason {
 		status.Since = policy.Later(rc.now, rc.in.From) // A later step has not waited before it exists.
 		rc.lastChange, rc.idleDecisions = rc.now, 0
 		rc.logPhase(status)
@@ -230,18 +230,18 @@ func (rc *rolloutCluster) receive(status policy.Cluster, reportNumber int, relea
 	}
 	rc.lastReceived = reportNumber
 	c := &rc.fleet.Clusters[rc.index]
-	was := *c
+	previous := *c
 	*c = status
-	c.Trial = was.Trial
-	c.AnyTime = was.AnyTime
-	c.Others = was.Others
+	c.Trial = previous.Trial
+	c.AnyTime = previous.AnyTime
+	c.Others = previous.Others
 	if c.Phase == policy.Ineligible {
-		c.LeftMinor = was.LeftMinor || version.LaterMinor(rc.startedTarget, rc.in.Target)
+		c.LeftMinor = previous.LeftMinor || version.LaterMinor(rc.startedTarget, rc.in.Target)
 	}
-	c.Wave, c.Intent, c.NotAfter, c.Rival, c.Groups = was.Wave, was.Intent, was.NotAfter, was.Rival, was.Groups
-	c.ReleasingSlot = was.ReleasingSlot && !released
+	c.Wave, c.Intent, c.NotAfter, c.Rival, c.Groups = previous.Wave, previous.Intent, previous.NotAfter, previous.Rival, previous.Groups
+	c.ReleasingSlot = previous.ReleasingSlot && !released
 	rc.changed(rc.index)
-	rc.needsDecision = rc.needsDecision || affectsDecision(was, *c)
+	rc.needsDecision = rc.needsDecision || affectsDecision(previous, *c)
 }
 
 // affectsDecision reports whether a decision can depend on the difference.

@@ -12,14 +12,14 @@ import (
 
 // sharedCluster is the state of a cluster that does not depend on the rollout.
 type sharedCluster struct {
-	// checks are those that events have changed, by name.
+	// checks has the state of each check that an event has changed, by name.
 	checks       map[string]checkState
 	path, member string
 	health       policy.Health
 	healthSince  time.Time
 	// paused is set while the Cluster is paused, gone when it is deleted.
 	paused, deleted bool
-	// pausedSince and unpausedAt are those of policy.Cluster.
+	// pausedSince and unpausedAt are copied to policy.Cluster.
 	pausedSince, unpausedAt time.Time
 	// claimedBy is another hub that upgrades the cluster. ownerRequest is the cluster owner's deferral or hold.
 	claimedBy    string

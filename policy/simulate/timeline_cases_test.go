@@ -65,10 +65,10 @@ begun, goes to catch-up; eu/shop/2, which is in flight, goes on and counts. Wave
 cluster.`,
 			end: "Succeeded",
 			rollouts: func() []*scenario {
-				one := policy.Wave{Name: "one", MaxConcurrency: 1, Deadline: 2 * time.Hour, DeadlineContinue: true}
-				two := one
-				two.Name, two.MaxConcurrency = "two", 2
-				s := newScenario().wave(one, "eu/shop/1", "eu/shop/2", "eu/shop/3").wave(two, "us/shop/1").catchUp()
+				single := policy.Wave{Name: "one", MaxConcurrency: 1, Deadline: 2 * time.Hour, DeadlineContinue: true}
+				second := single
+				second.Name, second.MaxConcurrency = "two", 2
+				s := newScenario().wave(single, "eu/shop/1", "eu/shop/2", "eu/shop/3").wave(second, "us/shop/1").catchUp()
 				return only(s.events(simulate.Event{
 					At: at("01 19:00"), Kind: simulate.ClusterSlow, Cluster: "eu/shop/2", Takes: time.Hour,
 				}))

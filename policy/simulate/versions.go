@@ -46,7 +46,7 @@ func (rc *rolloutCluster) reachedVersions() map[string]string {
 	return versions
 }
 
-// architectures returns those of the cluster. If they are unknown, it returns those of the rollout.
+// architectures returns the CPU architectures of the cluster, or of the whole rollout if the former are unknown.
 func (rc *rolloutCluster) architectures() []string {
 	if own := rc.in.Details[rc.result.ID].Architectures; len(own) > 0 {
 		return own

@@ -9,9 +9,9 @@ import "strings"
 // It is empty if there is none.
 func Nearest(name string, known []string) string {
 	best, least := "", min(3, len(name)/2)+1
-	for _, one := range known {
-		if d := Distance(strings.ToLower(name), strings.ToLower(one)); d < least {
-			best, least = one, d
+	for _, candidate := range known {
+		if d := Distance(strings.ToLower(name), strings.ToLower(candidate)); d < least {
+			best, least = candidate, d
 		}
 	}
 	return best

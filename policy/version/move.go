@@ -53,7 +53,7 @@ type Move struct {
 	KeepControlPlane, KeepWorkers bool
 	// AllowMinor allows machines to get another minor version.
 	AllowMinor bool
-	// LiftWorkers allows that for workers, up to the minor version that their whole control plane already runs.
+	// LiftWorkers allows another minor version for workers, up to the minor version that their whole control plane already runs.
 	LiftWorkers bool
 }
 

@@ -87,7 +87,7 @@ func receiverName(f *ast.FuncDecl) string {
 	return ""
 }
 
-// operators returns those of an expression, unless it is part of one that was visited.
+// operators returns the binary operators of an expression, unless it is part of one that was visited.
 func operators(node ast.Node, visited map[ast.Node]bool) []token.Token {
 	switch n := node.(type) {
 	case *ast.ParenExpr:

@@ -60,7 +60,7 @@ destinations: [{server: "*", namespace: "*"}]
 // Application applies a directory of the branch gitserver.Branch.
 type Application struct {
 	Name, RepoURL, Path string
-	// Project is one that SetProject has created. Default: default.
+	// Project is an AppProject that SetProject has created. Default: default.
 	Project string
 	// Settings are further fields of its spec in YAML, such as syncPolicy.
 	Settings string

@@ -74,9 +74,9 @@ func forecastFacts(document json.RawMessage) ([]string, error) {
 		return nil, err
 	}
 	if series.Versions == nil {
-		var one rollout
-		err := json.Unmarshal(document, &one)
-		return prefixed(one.Policy+" "+one.Version+" ", one.facts()), err
+		var single rollout
+		err := json.Unmarshal(document, &single)
+		return prefixed(single.Policy+" "+single.Version+" ", single.facts()), err
 	}
 	var facts []string
 	for i, step := range series.Steps {

@@ -140,8 +140,8 @@ func TestLostNodeReadinessPropagatesToMachineAndOwners(t *testing.T) {
 		ready, _, _ := unstructured.NestedInt64(u.Object, "status", "readyReplicas")
 		return ready == 2
 	})
-	one := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1"}}
-	await(t, shared.current.Client, one, func(c *clusterv1.Cluster) bool {
+	item := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1"}}
+	await(t, shared.current.Client, item, func(c *clusterv1.Cluster) bool {
 		return meta.IsStatusConditionFalse(c.Status.Conditions, clusterv1.ClusterAvailableCondition) &&
 			*c.Status.Workers.ReadyReplicas == 1
 	})
@@ -194,8 +194,8 @@ func TestAKubeletAloneDoesNotChangeItsMachineDeployment(t *testing.T) {
 	}
 	before := pool()
 	setVersion(t, c, "eu-1-a-0", "v1.33.9")
-	one := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1"}}
-	await(t, shared.current.Client, one, func(c *clusterv1.Cluster) bool { // the mirror writes it last
+	item := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "eu-1"}}
+	await(t, shared.current.Client, item, func(c *clusterv1.Cluster) bool { // the mirror writes it last
 		return c.Status.Workers.Versions[0].Version == "v1.33.9"
 	})
 	if diff := cmp.Diff(before, pool()); diff != "" {

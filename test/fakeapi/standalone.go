@@ -98,12 +98,12 @@ func (s *standalone) Watch(_ context.Context, list client.ObjectList, opts ...cl
 	}
 	matches := func(o client.Object) bool { return o != nil && KindOf(o) == kind && selected.matches(o) }
 	s.watchers = append(s.watchers, func(before, after client.Object) {
-		switch was, is := matches(before), matches(after); {
-		case was && is:
+		switch previous, current := matches(before), matches(after); {
+		case previous && current:
 			w.Modify(clone(after))
-		case is:
+		case current:
 			w.Add(clone(after))
-		case was:
+		case previous:
 			w.Delete(clone(before))
 		}
 	})

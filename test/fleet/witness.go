@@ -113,13 +113,13 @@ func (w *Witness) upgrade(e watch.Event) {
 		delete(w.upgrades, cu.UID)
 	}
 	active := map[string]int{}
-	for _, one := range w.upgrades {
-		if !runs(one) {
+	for _, candidate := range w.upgrades {
+		if !runs(candidate) {
 			continue
 		}
-		active[one.Spec.Wave]++
-		if !one.Spec.Canary && !w.canariesSucceeded(one.Spec.Rollout) {
-			w.recordViolation("%s of wave %s is in flight before the canary has succeeded", one.Path(), one.Spec.Wave)
+		active[candidate.Spec.Wave]++
+		if !candidate.Spec.Canary && !w.canariesSucceeded(candidate.Spec.Rollout) {
+			w.recordViolation("%s of wave %s is in flight before the canary has succeeded", candidate.Path(), candidate.Spec.Wave)
 		}
 	}
 	for wave, n := range active {

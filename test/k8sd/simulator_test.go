@@ -398,8 +398,8 @@ func (w *fixture) writes(n int) []string {
 	var got []string
 	for range n {
 		select {
-		case one := <-w.nodes.wrote:
-			got = append(got, one)
+		case written := <-w.nodes.wrote:
+			got = append(got, written)
 		case <-time.After(10 * time.Second):
 			w.t.Fatalf("only %v written", got)
 		}

@@ -39,7 +39,7 @@ func (h helper) patch(ctx context.Context, o *unstructured.Unstructured) error {
 		}
 	}
 	for key, value := range after {
-		if before, was := h.before[key]; !was || before != value {
+		if before, existed := h.before[key]; !existed || before != value {
 			change[key] = value
 		}
 	}

@@ -22,7 +22,7 @@ type Controller struct {
 	Kind schema.GroupVersionKind
 }
 
-// Controllers returns those that Run gives to a manager, for tests that run one reconcile after another.
+// Controllers returns the reconcilers that Run gives to a manager, for tests that run one reconcile after another.
 func Controllers(c client.Client, n nodes, kinds capi.Kinds, clk clock.Clock, r record.EventRecorder) []Controller {
 	m := member{client: c, nodes: n, kinds: kinds, requeue: DefaultRequeue, clock: clk}
 	var all []Controller

@@ -111,7 +111,7 @@ func given(t *testing.T, with func(build.ClusterSpec) build.ClusterSpec) *fixtur
 	return w
 }
 
-// objects are those of a healthy cluster, with the Secrets that lead to it.
+// objects returns a healthy cluster, with the Secrets that lead to it.
 func objects(t *testing.T, spec build.ClusterSpec) []client.Object {
 	t.Helper()
 	tokens := map[string][]byte{"value": []byte("token")}

@@ -53,7 +53,7 @@ type memberSnapshot struct {
 	// Objects have only their name, UID and annotations.
 	Objects []metav1.PartialObjectMetadata `json:"objects"`
 	Locks   []corev1.ConfigMap             `json:"locks,omitempty"`
-	// Specs are those that have changed since their creation, by "<kind>/<name>".
+	// Specs has each spec that has changed since its creation, by "<kind>/<name>".
 	Specs map[string]json.RawMessage `json:"specs,omitempty"`
 }
 

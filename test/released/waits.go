@@ -48,7 +48,7 @@ type waitingPolicy struct {
 	policy string
 	// prepare may be nil.
 	prepare func(f *Fleet, ctx context.Context, policy string) error
-	// reason is that of its Rollout or of its step afterwards. It is empty if releases differ.
+	// reason is why its Rollout or its step waits afterwards. It is empty if releases differ.
 	reason string
 }
 
@@ -140,7 +140,7 @@ func (f *Fleet) startWaits(ctx context.Context, scenario []*unstructured.Unstruc
 	return nil
 }
 
-// reasons returns those of the steps of a policy, and of its newest Rollout.
+// reasons returns why the steps of a policy and its newest Rollout wait.
 func (f *Fleet) reasons(ctx context.Context, name string) (all []string) {
 	var p fleetv1.RolloutPolicy
 	_ = f.Hub.Client.Get(ctx, client.ObjectKey{Namespace: env.HubNamespace, Name: name}, &p) // It is read again.

@@ -73,9 +73,9 @@ func Compare(rules []authorizationv1.ResourceRule, requests []auditv1.Event) Dif
 			used[permission("list", group, resource, "")], used[permission("list", group, "*", "")] = true, true
 		}
 	}
-	for _, one := range list(rules) {
-		if !used[one] {
-			d.Unused = append(d.Unused, one)
+	for _, rule := range list(rules) {
+		if !used[rule] {
+			d.Unused = append(d.Unused, rule)
 		}
 	}
 	slices.Sort(d.Forbidden)

@@ -48,7 +48,7 @@ type summary struct {
 	// mu guards the other fields while progress is reported.
 	mu  sync.Mutex
 	out io.Writer
-	// packages are those that are running.
+	// packages has the result so far of each package that is running.
 	packages map[string]*result
 	all      counts
 	ended    int

@@ -53,9 +53,9 @@ func permitted(mc ManagementCluster, before, after *unstructured.Unstructured) b
 	if after == nil {
 		return !mc.OldPermissions && text(before, "status", "nodeRef", "name") == ""
 	}
-	was, is := variablesOf(before), variablesOf(after)
-	for _, at := range changedVariables(was, is) {
-		if _, existed := was[at]; !existed || !slices.Contains(mc.Variables, at.field) || !plainName.MatchString(is[at]) {
+	previous, current := variablesOf(before), variablesOf(after)
+	for _, at := range changedVariables(previous, current) {
+		if _, existed := previous[at]; !existed || !slices.Contains(mc.Variables, at.field) || !plainName.MatchString(current[at]) {
 			return false
 		}
 	}

@@ -32,7 +32,7 @@ func (f *fixture) wantAnnotation(cluster, want string) {
 	}
 }
 
-// wantNotices matches those since its last call.
+// wantNotices matches the announcements since its last call.
 func (f *fixture) wantNotices(patterns ...string) {
 	f.t.Helper()
 	f.wantPolicyEvents("UpgradeAnnounced", patterns...)

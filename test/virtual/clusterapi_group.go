@@ -241,7 +241,7 @@ func (g *group) reconcileMachines() (next time.Time) {
 
 const architectureAnnotation = "virtual.example.com/architecture"
 
-// SetArchitecture sets that of the current and future machines of a MachineDeployment without a Snap.
+// SetArchitecture sets the CPU architecture of the current and future machines of a MachineDeployment without a Snap.
 func (e *Env) SetArchitecture(managementCluster, pool, architecture string) {
 	e.Annotate(managementCluster, "MachineDeployment", pool, map[string]string{architectureAnnotation: architecture})
 }

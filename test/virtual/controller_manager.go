@@ -109,7 +109,7 @@ func (c workloadClient) List(ctx context.Context, into client.ObjectList, opts .
 	return c.Client.List(ctx, into, opts...)
 }
 
-// readyPods returns those that the test has given to the workloads, whether or not their status shows that yet.
+// readyPods returns the Pods that the test has given to the workloads, whether or not their status shows that yet.
 func (c workloadClient) readyPods() (all []corev1.Pod) {
 	add := func(workload client.Object, count int32) {
 		for i := range count {

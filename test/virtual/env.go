@@ -91,7 +91,7 @@ type Env struct {
 	// OnRefresh is called when a node receives a request to refresh.
 	OnRefresh func(node, target string)
 
-	// Errors are those that controllers have returned, Conflicts counts the writes that were based on stale objects, and Points the
+	// Errors collects what controllers have returned, Conflicts counts the writes that were based on stale objects, and Points the
 	// calls of AtPoint.
 	Errors            []string
 	Conflicts, Points int
@@ -105,7 +105,7 @@ type Env struct {
 	Progress map[string][]string
 
 	t T
-	// objects are those of the API servers, and cached the trimmed copies of Cluster API objects that the hub reads.
+	// objects is the storage of the API servers, and cached has the trimmed copies of Cluster API objects that the hub reads.
 	objects, cached store
 	storages        map[string]*fakeapi.Storage
 	version         int

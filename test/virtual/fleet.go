@@ -55,7 +55,7 @@ type ManagementCluster struct {
 	// OldPermissions is a registration whose role and admission policy allow neither to annotate a MachineDeployment as paused nor to
 	// delete a Machine.
 	OldPermissions bool
-	// Variables are those that Windlass may change, such as amiID or node.image.name.
+	// Variables are the ClusterClass variables that Windlass may change, such as amiID or node.image.name.
 	Variables []string
 	// CopyTemplates are the kinds of machine templates that Windlass may list, create and delete.
 	CopyTemplates []string

@@ -15,7 +15,7 @@ import (
 
 // GitBranch is a branch that Windlass has created.
 type GitBranch struct {
-	// Cluster is the one whose file the commit of Windlass changes.
+	// Cluster is the cluster whose file the commit of Windlass changes.
 	Name, Cluster string
 	Tip           GitCommit
 	CreatedAt     time.Time

@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/inventory"
 )
 
-// fingerprintsOf returns those of a management cluster, whose only Node has its name as the provider ID.
+// fingerprintsOf identifies a management cluster, whose only Node has its name as the provider ID.
 func fingerprintsOf(name string) []string {
 	var s fleetv1.ManagementClusterStatus
 	inventory.DescribeInstallation(&s, []*unstructured.Unstructured{object(schema.GroupVersionKind{Kind: "Node"}, name, nil, fields{"providerID": name})})

@@ -204,7 +204,7 @@ func (h *Hub) triggerObserver(before, after client.Object) {
 	if !isRun || !run.Spec.Observes || run.Status.Result == "" || run.Labels[observe.PolicyLabel] == "" {
 		return
 	}
-	if was, existed := before.(*fleetv1.CheckRun); existed && after != nil && reportsTheSame(was, run) {
+	if previous, existed := before.(*fleetv1.CheckRun); existed && after != nil && reportsTheSame(previous, run) {
 		return
 	}
 	h.trigger(key{hubServer, "RolloutPolicy", run.Namespace, run.Labels[observe.PolicyLabel]}, nil)
@@ -212,10 +212,10 @@ func (h *Hub) triggerObserver(before, after client.Object) {
 
 // reportsTheSame mirrors the predicate with which the hub watches CheckRuns.
 func reportsTheSame(a, b *fleetv1.CheckRun) bool {
-	was, is := &a.Status, &b.Status
-	sameResult := was.Result == is.Result && was.Since.Equal(is.Since) && was.FinalAt.Equal(is.FinalAt)
-	sameState := a.Spec.Stopped == b.Spec.Stopped && was.Running == is.Running && was.Overdue == is.Overdue && was.Done == is.Done
-	sameMessage := is.Result == fleetv1.CheckPassed || was.Message == is.Message
+	previous, current := &a.Status, &b.Status
+	sameResult := previous.Result == current.Result && previous.Since.Equal(current.Since) && previous.FinalAt.Equal(current.FinalAt)
+	sameState := a.Spec.Stopped == b.Spec.Stopped && previous.Running == current.Running && previous.Overdue == current.Overdue && previous.Done == current.Done
+	sameMessage := current.Result == fleetv1.CheckPassed || previous.Message == current.Message
 	return sameResult && sameState && sameMessage
 }
 

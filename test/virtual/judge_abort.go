@@ -76,7 +76,7 @@ func (w judgedWrite) lowersSpec(late bool) string {
 	return fmt.Sprintf("it downgrades the spec from %s to %q, and %s", from, to, why)
 }
 
-// rollback returns the one that makes the write, or nil. It may have released its claim before a late write.
+// rollback returns the rollback upgrade that makes the write, or nil. It may have released its claim before a late write.
 func (w judgedWrite) rollback(late bool) *seenUpgrade {
 	h := w.was.env.history
 	holder, _ := w.was.claim()

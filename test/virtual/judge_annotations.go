@@ -18,7 +18,7 @@ import (
 func (w judgedWrite) changedAnnotations() (set, removed []string) {
 	before, after := w.before.GetAnnotations(), w.after.GetAnnotations()
 	for _, key := range slices.Sorted(maps.Keys(after)) {
-		if was, found := before[key]; !found || was != after[key] {
+		if previous, found := before[key]; !found || previous != after[key] {
 			set = append(set, key)
 		}
 	}
@@ -50,8 +50,8 @@ func (w judgedWrite) changesForeignAnnotation() string {
 		}
 	}
 	after := deferrals(w.after)
-	for pool, was := range deferrals(w.before) {
-		if was != nil && *was != byWindlass && !reflect.DeepEqual(was, after[pool]) {
+	for pool, previous := range deferrals(w.before) {
+		if previous != nil && *previous != byWindlass && !reflect.DeepEqual(previous, after[pool]) {
 			return "it changes a deferral of another client"
 		}
 	}
@@ -117,9 +117,9 @@ func (w judgedWrite) onlyStopsOrRecords() bool {
 }
 
 func (w judgedWrite) takesClaim() string {
-	was, claimed := w.was.claim()
-	if is, stays := w.is.claim(); claimed && was.String() != is.String() && (stays || was.Hub != HubID) {
-		return "it takes over the claim of " + was.String()
+	previous, claimed := w.was.claim()
+	if current, stays := w.is.claim(); claimed && previous.String() != current.String() && (stays || previous.Hub != HubID) {
+		return "it takes over the claim of " + previous.String()
 	}
 	return ""
 }

@@ -101,7 +101,7 @@ func checksOf(p *fleetv1.RolloutPolicySpec, at fleetv1.CheckPoint, waves []strin
 	return names
 }
 
-// requiredChecks omits those that were added to the policy when their point may have been over. Before its upgrade and in the
+// requiredChecks omits the checks that were added to the policy when their point may have been over. Before its upgrade and in the
 // end, a rollback needs the Jobs and webhooks of the upgrade that it undoes.
 func (h *history) requiredChecks(u *seenUpgrade, at fleetv1.CheckPoint, waves []string) []string {
 	onlyEffects := h.isRollback(u) && at != fleetv1.AfterMachine && at != fleetv1.AfterCluster && at != fleetv1.Soak

@@ -75,10 +75,10 @@ type seenUpgrade struct {
 	hadTarget bool
 	// before has the nodeSpecs of each node group at its start.
 	before map[string][]nodeSpec
-	// specsAfter are those of its node groups after its success, and revertedAt is when another client set one back.
+	// specsAfter are the specs of its node groups after its success, and revertedAt is when another client set one back.
 	specsAfter map[string]nodeSpec
 	revertedAt time.Time
-	// imagesBefore and versionBefore are those of its nodes at its start. undone means that a rollback of it has started.
+	// imagesBefore and versionBefore are what its nodes ran at its start. undone means that a rollback of it has started.
 	imagesBefore  []string
 	versionBefore string
 	undone        bool

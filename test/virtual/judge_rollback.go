@@ -64,7 +64,7 @@ func (h *history) sinceWorking(u *seenUpgrade) []*seenUpgrade {
 // nodeSpec is what a machine is created from.
 type nodeSpec struct{ version, image string }
 
-// nodeSpecs returns that of a node group, and then those of its machines.
+// nodeSpecs returns the spec of a node group, and then the spec of each machine.
 func (g *group) nodeSpecs() []nodeSpec {
 	all := []nodeSpec{{g.version(), g.image()}}
 	for _, m := range g.machines {

@@ -101,7 +101,7 @@ func (c clusterView) kubelets(nodes []string) []string {
 // goal is what Cluster API replaces the machines of a node group with.
 type goal struct{ version, template string }
 
-// goals returns those of the node groups that have machines to replace and no hold, by name. It includes a group that has not arrived.
+// goals returns the targets of the node groups that have machines to replace and no hold, by name. It includes a group that has not arrived.
 func (c clusterView) goals() map[string]goal {
 	all := map[string]goal{}
 	if c.object == nil || deleting(c.object) {

@@ -100,11 +100,11 @@ func (e *Env) judged(k key, late bool, write func() error) error {
 	case !found:
 		return write()
 	}
-	was := j.view(cmp.Or(before.GetLabels()[clusterNameLabel], k.name))
+	previous := j.view(cmp.Or(before.GetLabels()[clusterNameLabel], k.name))
 	err := write()
 	if after := e.objects.get(k); after != client.Object(before) {
 		next, _ := after.(*unstructured.Unstructured)
-		j.write(judgedWrite{before, cmp.Or(next, before), was, j.view(was.name)}, late)
+		j.write(judgedWrite{before, cmp.Or(next, before), previous, j.view(previous.name)}, late)
 	}
 	return err
 }

@@ -83,7 +83,7 @@ type Node struct {
 	DisruptionBudget string
 	// Cordoned means that a user has cordoned it.
 	Cordoned bool
-	// DrainTime replaces that of the Settings, if it is set.
+	// DrainTime overrides Settings.DrainTime, if it is set.
 	DrainTime time.Duration
 
 	// Image is the machine template that it was created from, or the value of the variable in that template.

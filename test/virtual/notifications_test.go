@@ -38,7 +38,7 @@ func TestEachRequiredActionHasOneNotification(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		cause func(*fixture)
-		// reason is that of the action, and want are those of the events.
+		// reason belongs to the required action, and want lists the reasons of the events.
 		reason string
 		want   []string
 	}{

@@ -43,19 +43,19 @@ func nextUpgradeOf(o client.Object) string {
 // observe is called after each write. window returns the start of the current window of a cluster as its team writes it, and may be nil.
 func (p *promises) observe(before, after client.Object, now time.Time, window func(cluster string) string) {
 	if text := nextUpgradeOf(after); after != nil && text != nextUpgradeOf(before) {
-		one := promise{at: now}
-		if err := json.Unmarshal([]byte(cmp.Or(text, "{}")), &one); err != nil {
+		seen := promise{at: now}
+		if err := json.Unmarshal([]byte(cmp.Or(text, "{}")), &seen); err != nil {
 			p.broken = append(p.broken, text+": "+err.Error())
 		}
 		if p.read == nil {
 			p.read = map[string][]promise{}
 		}
-		p.read[after.GetName()] = append(p.read[after.GetName()], one)
+		p.read[after.GetName()] = append(p.read[after.GetName()], seen)
 		p.writes++
 	}
-	was, existed := before.(*fleetv1.ClusterUpgrade)
-	if is, exists := after.(*fleetv1.ClusterUpgrade); existed && exists && hasStarted(is) && !hasStarted(was) {
-		p.judgeStart(is, now, window)
+	previous, existed := before.(*fleetv1.ClusterUpgrade)
+	if current, exists := after.(*fleetv1.ClusterUpgrade); existed && exists && hasStarted(current) && !hasStarted(previous) {
+		p.judgeStart(current, now, window)
 	}
 }
 
@@ -66,12 +66,12 @@ func (p *promises) judgeStart(cu *fleetv1.ClusterUpgrade, now time.Time, window 
 		return
 	}
 	var dayBefore promise
-	for _, one := range p.read[name] {
-		if now.Before(one.NotBefore) {
-			p.broken = append(p.broken, fmt.Sprintf("%s starts %s at %s, although it read %+v at %s", name, cu.Spec.Artifact, now, one, one.at))
+	for _, seen := range p.read[name] {
+		if now.Before(seen.NotBefore) {
+			p.broken = append(p.broken, fmt.Sprintf("%s starts %s at %s, although it read %+v at %s", name, cu.Spec.Artifact, now, seen, seen.at))
 		}
-		if now.Sub(one.at) >= day {
-			dayBefore = one
+		if now.Sub(seen.at) >= day {
+			dayBefore = seen
 		}
 	}
 	p.starts++

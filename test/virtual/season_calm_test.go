@@ -26,7 +26,7 @@ import (
 // calmSeason has a fleet that starts with the newest release, good releases from a mirror, and only outages that end by themselves.
 type calmSeason struct {
 	*season
-	// patch is that of the newest release of v1.33.
+	// patch is the patch number of the newest release of v1.33.
 	patch atomic.Int32
 	// sourceIsDown also means that an outage is in progress. lacksMarker removes the file of v1.32 from the mirror.
 	sourceIsDown, lacksMarker atomic.Bool
@@ -108,9 +108,9 @@ func (s *calmSeason) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // planOutages puts outages at the first window of a policy's first rollout, into upgrades, and into the soaks after them.
 func (s *calmSeason) planOutages(before, after client.Object) {
 	s.observe(before, after)
-	switch is := after.(type) {
+	switch current := after.(type) {
 	case *fleetv1.Rollout:
-		if before == nil && is.Spec.Number == 1 {
+		if before == nil && current.Spec.Number == 1 {
 			opens := s.Clock.Now().Truncate(day).Add(windowOpens)
 			if isNight(s.Clock.Now()) {
 				opens = s.Clock.Now()
@@ -118,13 +118,13 @@ func (s *calmSeason) planOutages(before, after client.Object) {
 			s.After(opens.Sub(s.Clock.Now())-time.Minute, func() { s.startOutage("eu") })
 		}
 	case *fleetv1.ClusterUpgrade:
-		was, found := before.(*fleetv1.ClusterUpgrade)
-		start := func() { s.startOutage(is.Spec.ManagementCluster) }
+		previous, found := before.(*fleetv1.ClusterUpgrade)
+		start := func() { s.startOutage(current.Spec.ManagementCluster) }
 		switch {
 		case !found:
-		case hasStarted(is) && !hasStarted(was):
+		case hasStarted(current) && !hasStarted(previous):
 			s.After(10*time.Second, start)
-		case is.Status.EndedAt != nil && was.Status.EndedAt == nil && is.Spec.Canary:
+		case current.Status.EndedAt != nil && previous.Status.EndedAt == nil && current.Spec.Canary:
 			s.After(90*time.Minute, start)
 		}
 	}

@@ -259,41 +259,41 @@ func (s *season) note(text string) {
 // observe is called after each write.
 func (s *season) observe(before, after client.Object) {
 	s.promises.observe(before, after, s.Clock.Now(), nil)
-	switch is := cmp.Or(after, before).(type) {
+	switch current := cmp.Or(after, before).(type) {
 	case *unstructured.Unstructured:
-		if is.GetKind() == "Machine" {
+		if current.GetKind() == "Machine" {
 			s.movedAt = s.Clock.Now()
 			s.inspectSoon()
 		}
 	case *fleetv1.ClusterUpgrade:
-		if was, found := before.(*fleetv1.ClusterUpgrade); found && was.Status.Phase != is.Status.Phase {
-			s.observePhase(is)
+		if previous, found := before.(*fleetv1.ClusterUpgrade); found && previous.Status.Phase != current.Status.Phase {
+			s.observePhase(current)
 		}
 	case *fleetv1.RolloutPolicy:
-		if was, found := before.(*fleetv1.RolloutPolicy); found {
-			s.observeIncidents(was, is)
+		if previous, found := before.(*fleetv1.RolloutPolicy); found {
+			s.observeIncidents(previous, current)
 		}
 	case *fleetv1.Rollout:
-		was, found := before.(*fleetv1.Rollout)
+		previous, found := before.(*fleetv1.Rollout)
 		if !found {
 			return
 		}
-		for _, a := range is.Status.Actions[len(was.Status.Actions):] {
+		for _, a := range current.Status.Actions[len(previous.Status.Actions):] {
 			s.recoveries[a.Verb]++
-			s.note("  " + is.Name + ": " + a.Reason)
+			s.note("  " + current.Name + ": " + a.Reason)
 		}
-		if was.Status.Phase != is.Status.Phase {
-			s.note(fmt.Sprintf("  %s of %s is %s", is.Name, releaseOf(is), is.Status.Phase))
+		if previous.Status.Phase != current.Status.Phase {
+			s.note(fmt.Sprintf("  %s of %s is %s", current.Name, releaseOf(current), current.Status.Phase))
 		}
 	}
 }
 
-func (s *season) observeIncidents(was, is *fleetv1.RolloutPolicy) {
-	for _, x := range is.Status.Incidents {
+func (s *season) observeIncidents(previous, current *fleetv1.RolloutPolicy) {
+	for _, x := range current.Status.Incidents {
 		unchanged := func(old fleetv1.Incident) bool {
 			return old.Upgrade == x.Upgrade && old.State == x.State && old.Result == x.Result
 		}
-		if !slices.ContainsFunc(was.Status.Incidents, unchanged) {
+		if !slices.ContainsFunc(previous.Status.Incidents, unchanged) {
 			s.note(fmt.Sprintf("  the incident of %s with %s is %s (%s) %s", x.Cluster, x.Artifact, x.State, x.Cause, x.Result))
 		}
 	}

@@ -102,7 +102,7 @@ var (
 	}
 )
 
-// drawIncidents returns those of a build. Each has one, and every third a second one.
+// drawIncidents returns the faults of a build. Each has one, and every third a second one.
 func (s *season) drawIncidents(build int) (all []incident) {
 	if s.incidents != nil {
 		return s.incidents[build]
@@ -294,7 +294,7 @@ func (s *season) hasOutage(c *seasonCluster) bool {
 	return isDown || s.has(c, applicationOutage) || s.Clock.Now().Before(c.damagedUntil)
 }
 
-// endRepairedFaults ends those that new machines have removed.
+// endRepairedFaults ends the faults that new machines have removed.
 func (s *season) endRepairedFaults(c *seasonCluster) {
 	if dead := s.faultOf(c, deadWorker); dead != nil && !slices.Contains(s.Nodes(), dead.node) {
 		dead.until = s.Clock.Now()

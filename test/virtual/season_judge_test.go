@@ -125,7 +125,7 @@ func (s *season) readHub() *hubstate.State {
 	return state
 }
 
-// requiredActions returns them also as JSON.
+// requiredActions returns what a user has to do, also as JSON.
 func (s *season) requiredActions(state *hubstate.State) ([]advice.Item, []byte) {
 	items := advice.Required(state, s.Clock.Now())
 	listed, _ := json.Marshal(items) //nolint:errchkjson // They are the output of windlass status -o json.

@@ -64,7 +64,7 @@ func (s *season) arrival(c *seasonCluster, build int) time.Time {
 	return cmp.Or(c.exists.until, s.lasts.until)
 }
 
-// usualArrival is that of the last cluster of the tier if a correction has brought the build early. Another run may break another cluster.
+// usualArrival is when the tier's last cluster got a build, if a correction has brought it early. Another run may break another cluster.
 func (s *season) usualArrival(c *seasonCluster, build int) time.Time {
 	usual := s.arrival(c, build)
 	for _, other := range s.clusters {
@@ -148,7 +148,7 @@ func (s *season) lacksStaging(b *build, t time.Time) bool {
 	})
 }
 
-// missedWindows counts those after the usual arrival of a build, less those that are excused.
+// missedWindows counts the windows after the usual arrival of a build, less those that are excused.
 func (s *season) missedWindows(w wait, usual time.Time) int {
 	c := w.cluster
 	missed := s.windows(c, period{usual, w.until})

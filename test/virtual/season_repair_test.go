@@ -23,7 +23,7 @@ const (
 	corrected repairKind = "corrected"
 )
 
-// repairs counts those of a kind. longest is timed from when the repair was possible, without the Freeze.
+// repairs counts the repairs of a kind. longest is timed from when the repair was possible, without the Freeze.
 type repairs struct {
 	count   int
 	longest time.Duration

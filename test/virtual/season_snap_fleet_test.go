@@ -51,7 +51,7 @@ type snapSeason struct {
 	climbed map[*seasonCluster]time.Time
 	// refused are the clusters in which k8sd has refused a join.
 	refused map[*seasonCluster]bool
-	// crashing are those whose revision breaks the application.
+	// crashing are the clusters whose revision breaks the application.
 	crashing map[*seasonCluster]bool
 	// exposures counts how often a bad build has reached a production cluster with a new machine.
 	exposures     int
@@ -70,7 +70,7 @@ var (
 		{"k8sd", virtual.ManagementCluster{Refresh: fleetv1.RefreshK8sd}},
 		{"agent", virtual.ManagementCluster{Agent: true}},
 	}
-	// snapSeasonShapes are those of the clusters of a tier, in turn.
+	// snapSeasonShapes are given to the clusters of a tier, in turn.
 	snapSeasonShapes = []struct {
 		controlPlane  int
 		architectures map[string]string
@@ -272,7 +272,7 @@ func (s *snapSeason) observeSnapWrite(before, after client.Object) {
 		s.observe(before, after)
 	case *fleetv1.ClusterUpgrade:
 		s.observe(before, after)
-		if was, found := before.(*fleetv1.ClusterUpgrade); found && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
+		if previous, found := before.(*fleetv1.ClusterUpgrade); found && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
 			s.judgeSuccess(o)
 		}
 	default:

@@ -44,9 +44,9 @@ func draftedFleet(t *testing.T, names ...string) *applications {
 }
 
 func (a *applications) notice(before, after client.Object) {
-	was, existed := before.(*fleetv1.ClusterUpgrade)
+	previous, existed := before.(*fleetv1.ClusterUpgrade)
 	cu, exists := after.(*fleetv1.ClusterUpgrade)
-	if !existed || !exists || was.Status.Phase == cu.Status.Phase || cu.Status.Phase != fleetv1.UpgradeVerifying {
+	if !existed || !exists || previous.Status.Phase == cu.Status.Phase || cu.Status.Phase != fleetv1.UpgradeVerifying {
 		return
 	}
 	cluster, image := cu.Spec.Cluster.Name, cu.Spec.ClusterAPI.VariableList()[0].Value

@@ -53,9 +53,9 @@ func (f *fixture) addImages(minors ...string) {
 func (f *fixture) recordSteps() map[string]string {
 	steps := map[string]string{}
 	f.OnChange = func(before, after client.Object) {
-		was, _ := before.(*fleetv1.ClusterUpgrade)
-		if is, _ := after.(*fleetv1.ClusterUpgrade); was != nil && is != nil && was.Status.Phase != is.Status.Phase && is.Status.Phase == fleetv1.UpgradeSucceeded {
-			steps[is.Spec.Cluster.Name] = strings.TrimSpace(steps[is.Spec.Cluster.Name] + " " + is.Spec.Owners[0].Version)
+		previous, _ := before.(*fleetv1.ClusterUpgrade)
+		if current, _ := after.(*fleetv1.ClusterUpgrade); previous != nil && current != nil && previous.Status.Phase != current.Status.Phase && current.Status.Phase == fleetv1.UpgradeSucceeded {
+			steps[current.Spec.Cluster.Name] = strings.TrimSpace(steps[current.Spec.Cluster.Name] + " " + current.Spec.Owners[0].Version)
 		}
 	}
 	return steps

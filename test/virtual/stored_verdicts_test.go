@@ -55,7 +55,7 @@ func (f *fixture) upgradeFromHubWithoutIncidents() {
 	f.StartHub()
 }
 
-// wantCausesOfIncidents compares those of the policy.
+// wantCausesOfIncidents compares the causes in the status of the policy.
 func (f *fixture) wantCausesOfIncidents(want ...release.Cause) {
 	f.t.Helper()
 	var got []release.Cause

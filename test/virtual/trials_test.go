@@ -52,9 +52,9 @@ func trialFleet(t *testing.T, names ...string) *fixture {
 }
 
 func (f *fixture) crashApplications(before, after client.Object) {
-	was, existed := before.(*fleetv1.ClusterUpgrade)
+	previous, existed := before.(*fleetv1.ClusterUpgrade)
 	cu, exists := after.(*fleetv1.ClusterUpgrade)
-	if !existed || !exists || was.Status.Phase == cu.Status.Phase || cu.Status.Phase != fleetv1.UpgradeVerifying {
+	if !existed || !exists || previous.Status.Phase == cu.Status.Phase || cu.Status.Phase != fleetv1.UpgradeVerifying {
 		return
 	}
 	state := virtual.WorkloadsAvailable

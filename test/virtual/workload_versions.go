@@ -116,7 +116,7 @@ type nodeLister struct {
 	items     []corev1.Node
 	workloads Workloads
 	otherPods []corev1.Pod
-	// lease returns that of k8sd. It is nil without a Snap.
+	// lease returns the leader election Lease of k8sd. It is nil without a Snap.
 	lease func() *coordinationv1.Lease
 }
 

@@ -55,7 +55,7 @@ func listVersions(ctx context.Context, c client.Reader, want Fingerprint) resour
 	return versions
 }
 
-// read returns those objects of a fingerprint that exist. Each policy has a binding of the same name.
+// read returns the objects of a fingerprint that exist. Each policy has a binding of the same name.
 func read(ctx context.Context, c client.Reader, want Fingerprint) (Objects, error) {
 	var o Objects
 	var err error

@@ -41,7 +41,7 @@ spec:
 `
 )
 
-// path is that of a file about a program, for example windlass_v0.1.0_linux_amd64.tar.gz.
+// path returns the location of a program's file, for example windlass_v0.1.0_linux_amd64.tar.gz.
 func (r Release) path(program, ending string) string {
 	name, platform := strings.TrimSuffix(filepath.Base(program), ".exe"), filepath.Base(filepath.Dir(program))
 	return filepath.Join(r.Dist, name+"_"+r.Version+"_"+platform+ending)

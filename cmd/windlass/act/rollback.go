@@ -93,7 +93,7 @@ func requestedRollback(state *hubstate.State, wc *fleetv1.WorkloadCluster) (flee
 	return fleetv1.RolloutSpec{}, &RefusedError{message}
 }
 
-// upgradingPolicies returns those that have started an upgrade of a cluster, the last one first.
+// upgradingPolicies returns the policies that have started an upgrade of a cluster, the last one first.
 func upgradingPolicies(state *hubstate.State, wc *fleetv1.WorkloadCluster) (all []*fleetv1.RolloutPolicy) {
 	upgrades := slices.SortedStableFunc(slices.Values(state.UpgradesOf(wc.Namespace, wc.Path())), func(a, b *fleetv1.ClusterUpgrade) int {
 		return fleetv1.Instant(b.Status.StartedAt).Compare(fleetv1.Instant(a.Status.StartedAt))

@@ -36,7 +36,7 @@ type clusterView struct {
 	Incident *report.Why
 	// Pending is the next patch that its policy has yet to start.
 	Pending *nextVersion
-	// Actions are those that concern it, except for that of Problem. RequiresAction includes that one.
+	// Actions are the required actions that concern the cluster, without the one in Problem. RequiresAction counts that too.
 	Actions        []requiredAction
 	RequiresAction bool
 	Labels         map[string]string
@@ -57,7 +57,7 @@ type clusterView struct {
 	Page   []report.Machine
 	Pager  pager
 	Checks []*fleetv1.CheckRun
-	// Findings are those of Checks and of the inventory. Preflight is the command that looks for more.
+	// Findings come from Checks and from the inventory. Preflight is the command that looks for more.
 	Findings  truncatedList[finding]
 	Preflight string
 	History   truncatedList[pastUpgrade]

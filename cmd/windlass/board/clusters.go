@@ -232,8 +232,8 @@ func (s *hubView) plainTable(clusters []*cluster) clusterTable {
 
 func (s *hubView) filterFields(q url.Values) []field {
 	ofStates := func(list []state) (options []option) {
-		for _, one := range list {
-			options = append(options, option{Value: string(one), Label: one.Label()})
+		for _, item := range list {
+			options = append(options, option{Value: string(item), Label: item.Label()})
 		}
 		return options
 	}

@@ -50,7 +50,7 @@ func (s *hubView) rollout(namespace, name string) (*fleetv1.Rollout, *report.Rol
 	return ro, new(report.RolloutFrom(s.status, ro)), nil
 }
 
-// accepted returns those of the steps in a namespace that the hub would carry out.
+// accepted filters steps in a namespace, and keeps only what the hub would carry out.
 func (s *hubView) accepted(namespace string, steps ...advice.Step) (all []advice.Step) {
 	for _, step := range steps {
 		if step.Namespace = namespace; advice.Accepts(s.State, step, s.report.Time.Time) {

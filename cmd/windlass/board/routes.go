@@ -115,7 +115,7 @@ func (b *board) authenticate(w http.ResponseWriter, r *http.Request) bool {
 // frame is the part that all pages have in common.
 type frame struct {
 	Title string
-	// Section is the path of the entry of the navigation that the page belongs to. URL is that of the page itself.
+	// Section is the path of the entry of the navigation that the page belongs to. URL addresses the page itself.
 	Section, URL string
 	// Namespace is empty for all.
 	Namespace string

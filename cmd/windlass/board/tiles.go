@@ -177,7 +177,7 @@ func merge(groups []group, keep int, q url.Values) (kept []group) {
 
 // countOf returns the number of clusters in a state.
 func countOf(shares []share, s state) int {
-	if i := slices.IndexFunc(shares, func(one share) bool { return one.value == string(s) }); i >= 0 {
+	if i := slices.IndexFunc(shares, func(other share) bool { return other.value == string(s) }); i >= 0 {
 		return shares[i].Count
 	}
 	return 0

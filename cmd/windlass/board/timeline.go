@@ -34,7 +34,7 @@ type chart struct {
 	Line, Area  string
 	// Forecast is empty if there is none.
 	Forecast string
-	// Closed covers the time in which all clusters are outside of their windows. Freezes are those of all clusters.
+	// Closed covers the time in which all clusters are outside of their windows. Freezes stop all clusters.
 	Closed  string
 	Freezes []bar
 }

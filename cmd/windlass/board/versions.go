@@ -83,17 +83,17 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 	page.Unread.add(s.Unread["VersionCatalog"])
 	var catalogs []catalog
 	for _, c := range slices.SortedFunc(slices.Values(s.Catalogs), byName) {
-		one := catalog{Name: s.Qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
+		row := catalog{Name: s.Qualify(c.Namespace, c.Name), Source: cmp.Or(string(c.Spec.Source), "spec.versions")}
 		if len(c.Status.Versions) > 0 {
-			one.Newest = c.Status.Versions[0].Version
+			row.Newest = c.Status.Versions[0].Version
 		}
 		if since := observe.StaleSince(c, b.Now()); !since.IsZero() {
-			one.Problem = &metav1.Condition{LastTransitionTime: metav1.NewTime(since), Message: "it has no source, and has had no new release"}
+			row.Problem = &metav1.Condition{LastTransitionTime: metav1.NewTime(since), Message: "it has no source, and has had no new release"}
 		}
 		if ready := meta.FindStatusCondition(c.Status.Conditions, fleetv1.ReadyCondition); ready != nil && ready.Status != metav1.ConditionTrue {
-			one.Problem = ready
+			row.Problem = ready
 		}
-		catalogs = append(catalogs, one)
+		catalogs = append(catalogs, row)
 	}
 	page.Catalogs = first(catalogs, pageSize/2)
 	page.Releases = first(s.releaseRows(b.Now()), maxReleases)
@@ -105,7 +105,7 @@ func (b *board) versionsPage(r *http.Request, s *hubView) (string, any, error) {
 // releaseRow is an artifact in one policy.
 type releaseRow struct {
 	releases.Progress
-	// Name is that of the policy, without its namespace.
+	// Name identifies the policy, without its namespace.
 	Name, Values, Tone string
 	// Verified means that the policy has verified the version for its followers. Only a way has it.
 	Verified bool

@@ -41,7 +41,7 @@ type fleetView struct {
 	Pager    pager
 	Timeline timeline
 	Unread   unread
-	// Matches are those of Search.
+	// Search is the user's query, and Matches lists the clusters that it finds.
 	Search  string
 	Matches clusterTable
 	More    int

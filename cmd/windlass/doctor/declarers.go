@@ -13,7 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 )
 
-// omittedReason is that of the clusters which a policy omits.
+// omittedReason explains why a policy omits some clusters.
 var omittedReason = Clusters{
 	Reason:  "Omitted",
 	Message: "a tool keeps applying their version, so they need a ClusterRepository (docs/platforms/original-files.md)",

@@ -103,7 +103,7 @@ func cluster(managementCluster, name string) *fleetv1.WorkloadCluster {
 	}
 }
 
-// admissionPolicies are those that windlass init installs.
+// admissionPolicies returns the ValidatingAdmissionPolicies that windlass init installs.
 func admissionPolicies(t *testing.T) []*admissionv1.ValidatingAdmissionPolicy {
 	t.Helper()
 	var all []*admissionv1.ValidatingAdmissionPolicy

@@ -56,7 +56,7 @@ func (f *follower) sharesValues(source fleetv1.VersionSource) bool {
 	})
 }
 
-// catalog returns one with a source, or a new one with a free name. Clusters with other images need other values, and so a catalog
+// catalog returns the VersionCatalog with a source, or a new one with a free name. Clusters with other images need other values, and so a catalog
 // of their own. A drafted catalog is shared only by distributions with the same end-of-life dates.
 func (f *follower) catalog(spec fleetv1.VersionCatalogSpec, provider capi.Provider, d *draft) (c *fleetv1.VersionCatalog, exists bool) {
 	if named := observe.ByName(f.existing)[d.FromCatalog]; named != nil {

@@ -68,7 +68,7 @@ type draft struct {
 	Clusters  string
 	// prefix tells the default names in a mixed fleet apart.
 	prefix string
-	// suffix is that of the group.
+	// suffix distinguishes the names in this draft's group of clusters.
 	suffix string
 	// Calendar is the name of an existing calendar, or an example.
 	Calendar string
@@ -97,7 +97,7 @@ type Request struct {
 	// for that of each cluster, or empty for UTC.
 	Window, Zone string
 
-	// calendarName is that of the calendar for Window.
+	// calendarName names the MaintenanceCalendar that is drafted for Window.
 	calendarName string
 }
 

@@ -23,7 +23,7 @@ var now = time.Date(2026, 12, 1, 9, 30, 0, 0, time.UTC)
 // cluster returns a WorkloadCluster with the given kubelet version and last release.
 func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.WorkloadCluster {
 	healthy := metav1.Condition{Type: fleetv1.HealthyCondition, Status: metav1.ConditionTrue}
-	one := func(name string) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: name, Count: 3}} }
+	threeOf := func(name string) []fleetv1.VersionCount { return []fleetv1.VersionCount{{Name: name, Count: 3}} }
 	return &fleetv1.WorkloadCluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "fleet", Name: "mgmt-eu-" + name, UID: types.UID(name), Labels: labels},
 		Spec: fleetv1.WorkloadClusterSpec{
@@ -32,7 +32,7 @@ func cluster(name, kubelet, release string, labels map[string]string) *fleetv1.W
 		Status: fleetv1.WorkloadClusterStatus{
 			ObservedTime: &metav1.Time{Time: now}, Conditions: []metav1.Condition{healthy},
 			ControlPlane: &fleetv1.OwnerStatus{
-				Kind: "CK8sControlPlane", Name: name, Replicas: 3, Ready: 3, ByKubelet: one(kubelet), ByRelease: one(release), ByArchitecture: one("amd64"),
+				Kind: "CK8sControlPlane", Name: name, Replicas: 3, Ready: 3, ByKubelet: threeOf(kubelet), ByRelease: threeOf(release), ByArchitecture: threeOf("amd64"),
 			},
 		},
 	}

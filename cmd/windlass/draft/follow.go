@@ -40,9 +40,9 @@ func (f following) Minor() string { return version.MinorOf(f.Current) }
 // follower has the catalogs that exist or are already drafted.
 type follower struct {
 	existing, drafted []*fleetv1.VersionCatalog
-	// withValues are those in which a group has its images.
+	// withValues are the catalogs in which a group has its images.
 	withValues []*fleetv1.VersionCatalog
-	// groups are those of the whole fleet.
+	// groups covers the whole fleet.
 	groups []group
 }
 
@@ -119,7 +119,7 @@ func minorOf(wc *fleetv1.WorkloadCluster) map[string]int {
 	return map[string]int{version.MinorOf(oldest): 1}
 }
 
-// chooseCanaries picks one in each minor version, among the clusters that a future patch could upgrade.
+// chooseCanaries picks a cluster in each minor version, among the clusters that a future patch could upgrade.
 func (d *draft) chooseCanaries(objects *files.Objects, provider capi.Provider, current version.Version, _ []valueCount, now time.Time) error {
 	var canaries []*fleetv1.WorkloadCluster
 	var rejected error

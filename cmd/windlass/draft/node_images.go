@@ -32,7 +32,7 @@ func kubeletSource(wc *fleetv1.WorkloadCluster) string { return wc.Labels[fleetv
 type nodeImages struct {
 	// Variables and Images are the entries of those fields, as YAML.
 	Variables, Images []string
-	// Values are those that each release needs.
+	// Values lists what each release has to provide.
 	Values []releaseValue
 }
 

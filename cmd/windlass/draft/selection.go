@@ -15,7 +15,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// indent is that of the fields of a selector.
+// indent precedes each field of a selector.
 const indent = "      "
 
 // selection is the draft of spec.clusters. The zero value selects all.

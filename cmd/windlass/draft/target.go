@@ -66,8 +66,8 @@ func newestPatch(objects *files.Objects, like string, now time.Time) (newest str
 	}
 	for _, c := range objects.Catalogs {
 		for _, seen := range observe.WithListed(c, nil, now) {
-			was, known := usable[seen.Version]
-			usable[seen.Version] = (was || !known) && !seen.Withdrawn && !c.Blocks(seen.Version)
+			previous, known := usable[seen.Version]
+			usable[seen.Version] = (previous || !known) && !seen.Withdrawn && !c.Blocks(seen.Version)
 		}
 	}
 	for _, v := range slices.SortedFunc(maps.Keys(usable), version.CompareReleases) {

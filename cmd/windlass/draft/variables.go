@@ -35,7 +35,7 @@ func imageVariables(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	return append(all, companions...)
 }
 
-// changingVariables returns those among some variables, and those of the kubelet sources, that a draft can set.
+// changingVariables returns the variables that a draft can set, among the given ones and the cluster's kubelet sources.
 func changingVariables(wc *fleetv1.WorkloadCluster, variables []fleetv1.ClusterVariable) (all []fleetv1.ClusterVariable) {
 	source := kubeletSource(wc)
 	hasVariable := anySource(wc, func(s *fleetv1.KubeletSource) bool { return s.Variable != "" })

@@ -20,7 +20,7 @@ const (
 	minRestConcurrency, maxRestConcurrency = 10, 20
 )
 
-// waves are those of a fleet that is large enough for percentages. The concurrencies are percentages too.
+// waves sizes the waves of a fleet that is large enough for percentages. The concurrencies are percentages too.
 type waves struct {
 	EarlyShare, EarlyConcurrency, RestConcurrency int
 }

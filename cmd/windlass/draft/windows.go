@@ -47,15 +47,15 @@ func (r Request) calendar(existing []*fleetv1.MaintenanceCalendar) (string, []*f
 	if !strings.EqualFold(r.Zone, ownZones) {
 		data.Zone = cmp.Or(r.Zone, "UTC")
 	}
-	for one := range strings.SplitSeq(r.Window, ";") {
-		w, ok := parseWindow(one)
+	for part := range strings.SplitSeq(r.Window, ";") {
+		w, ok := parseWindow(part)
 		if !ok {
-			return "", nil, fmt.Errorf("--window %q must have days and at least 15 minutes, for example 'Sat 22:00-04:00', 'Mon-Fri 01:00-05:00' or 'daily 02:00-04:00'", one)
+			return "", nil, fmt.Errorf("--window %q must have days and at least 15 minutes, for example 'Sat 22:00-04:00', 'Mon-Fri 01:00-05:00' or 'daily 02:00-04:00'", part)
 		}
 		if _, _, err := window.Compile(window.Spec{TimeZone: data.Zone, Windows: []window.Recurrence{w}}); err != nil {
 			return "", nil, fmt.Errorf("--zone %q is not a time zone; use a region such as Europe/Berlin, UTC, or cluster for that of each cluster", r.Zone)
 		}
-		data.Windows = append(data.Windows, fmt.Sprintf("{schedule: %q, duration: %s} # %s", w.Schedule, policytext.Setting(w.Duration), strings.Join(strings.Fields(one), " ")))
+		data.Windows = append(data.Windows, fmt.Sprintf("{schedule: %q, duration: %s} # %s", w.Schedule, policytext.Setting(w.Duration), strings.Join(strings.Fields(part), " ")))
 	}
 	var b strings.Builder
 	if err := policyTemplate.ExecuteTemplate(&b, "calendar", data); err != nil {
@@ -139,7 +139,7 @@ func (r Request) windowsField(objects *files.Objects) string {
 	return "calendarsByCluster: [" + strings.Join(names, ", ") + "]"
 }
 
-// afterTimeout returns that of the policy which follows a drafted one.
+// afterTimeout returns follow.afterTimeout of the policy which follows a drafted one.
 func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, error) {
 	p, err := d.parse()
 	if err != nil {

@@ -33,7 +33,7 @@ type Objects struct {
 	Approvals []*fleetv1.Approval
 	// Repositories declare clusters in Git.
 	Repositories []*fleetv1.ClusterRepository
-	// Rollouts and Upgrades are those of a hub, which a forecast continues.
+	// Rollouts and Upgrades were read from a hub, so that a forecast continues them.
 	Rollouts []*fleetv1.Rollout
 	Upgrades []*fleetv1.ClusterUpgrade
 	// Notes name the files and objects that were skipped.

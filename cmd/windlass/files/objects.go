@@ -170,9 +170,9 @@ func decode[T any](object *T, unknown func(*T) []string, values map[string]any) 
 		}
 		misspelled = append(misspelled, spelling.Field(object, path))
 	}
-	for _, one := range unknownFields {
+	for _, item := range unknownFields {
 		var field kjson.FieldError
-		if errors.As(one, &field) && !strings.HasPrefix(field.FieldPath(), "status.") {
+		if errors.As(item, &field) && !strings.HasPrefix(field.FieldPath(), "status.") {
 			misspelled = append(misspelled, spelling.Field(object, field.FieldPath()))
 		}
 	}

@@ -20,7 +20,7 @@ type registrations struct {
 	missing []Missing
 	// assumed are the commands that register those of an inventory without a hub.
 	assumed []string
-	// optional are those that allow its upgrades, but not all of its rollbacks.
+	// optional are the registrations that allow its upgrades, but not all of its rollbacks.
 	optional []Missing
 	// declarers are about the other clients that declare the clusters.
 	declarers []declarers.Note

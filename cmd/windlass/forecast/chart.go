@@ -40,12 +40,12 @@ func (o SeriesSummary) Chart(zone *time.Location) gantt.Chart {
 		Span: window.Span{Start: o.From, End: end.Add(chartMargin)},
 	}
 	for i, step := range o.Steps {
-		one := step.Rollout.chart(step.Result, chart.Span)
-		for _, group := range one.Groups {
+		stepChart := step.Rollout.chart(step.Result, chart.Span)
+		for _, group := range stepChart.Groups {
 			group.Name = fmt.Sprintf("%d. %s %s", i+1, step.Version, group.Name)
 			chart.Groups = append(chart.Groups, group)
 		}
-		for _, f := range one.Freezes {
+		for _, f := range stepChart.Freezes {
 			if !slices.Contains(chart.Freezes, f) {
 				chart.Freezes = append(chart.Freezes, f)
 			}

@@ -39,7 +39,7 @@ type Commit struct {
 	// Started means that a running rollout is pushing the commit, or has pushed it as Hash.
 	Started bool   `json:"started,omitempty"`
 	Hash    string `json:"hash,omitempty"`
-	// Branch is that of its proposal, once that is pushed. Hash is then absent until the merge.
+	// Branch holds the proposal, once that is pushed. Hash is then absent until the merge.
 	Branch string `json:"branch,omitempty"`
 	// Reason and Message are set if the hub would refuse the cluster.
 	Reason  string `json:"reason,omitempty"`

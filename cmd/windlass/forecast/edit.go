@@ -67,9 +67,9 @@ func effectOn(s *Series, ro *fleetv1.Rollout) (lines []string) {
 }
 
 // changedFields returns the names of the fields that differ.
-func changedFields(was, is *fleetv1.RolloutPolicySpec) map[effect][]string {
+func changedFields(previous, current *fleetv1.RolloutPolicySpec) map[effect][]string {
 	changed := map[effect][]string{}
-	before, after := fieldsOf(was), fieldsOf(is)
+	before, after := fieldsOf(previous), fieldsOf(current)
 	all := maps.Clone(before)
 	maps.Copy(all, after)
 	for _, name := range slices.Sorted(maps.Keys(all)) {

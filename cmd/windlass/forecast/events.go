@@ -55,9 +55,9 @@ func (r *Rollout) ReadEvents(path string) ([]simulate.Event, error) {
 			return fmt.Errorf("%s: not a list of events; write, for example, [{at: 2026-12-07T18:00:00Z, kind: MemberSilent, member: mgmt-a}]",
 				path)
 		}
-		for _, one := range list {
+		for _, entry := range list {
 			var event simulate.Event
-			data, err := json.Marshal(one)
+			data, err := json.Marshal(entry)
 			if err == nil {
 				event, err = r.event(data)
 			}
@@ -110,8 +110,8 @@ func (r *Rollout) event(data []byte) (simulate.Event, error) {
 	case err != nil:
 		return simulate.Event{}, err
 	}
-	for _, one := range unknown {
-		if field := kjson.FieldError(nil); errors.As(one, &field) {
+	for _, item := range unknown {
+		if field := kjson.FieldError(nil); errors.As(item, &field) {
 			return simulate.Event{}, errors.New(spelling.Field(&h, field.FieldPath()))
 		}
 	}

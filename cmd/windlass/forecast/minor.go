@@ -18,7 +18,7 @@ const revisionInterval = 7 * 24 * time.Hour
 
 func isMinorPolicy(p *fleetv1.RolloutPolicy) bool { return len(p.Spec.PatchedBy) > 0 }
 
-// patchPolicies returns those in patchedBy of a policy.
+// patchPolicies returns the policies that p names in patchedBy.
 func patchPolicies(p *fleetv1.RolloutPolicy, all []*fleetv1.RolloutPolicy) []*fleetv1.RolloutPolicy {
 	return slices.DeleteFunc(slices.Clone(all), func(other *fleetv1.RolloutPolicy) bool { return !slices.Contains(p.Spec.PatchedBy, other.Name) })
 }

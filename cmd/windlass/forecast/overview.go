@@ -48,7 +48,7 @@ type Overview struct {
 	Limits []Limit `json:"limits,omitempty"`
 	// ReserveBudget is true if clusters in progress count as failures until they are done.
 	ReserveBudget bool `json:"reserveBudget,omitempty"`
-	// Calendars and Freezes are those that apply to clusters of the plan.
+	// Calendars and Freezes list only the objects that apply to clusters of the plan.
 	Calendars []Calendar `json:"calendars,omitempty"`
 	Freezes   []Freeze   `json:"freezes,omitempty"`
 	// Checks are the checks of the policy.
@@ -59,7 +59,7 @@ type Overview struct {
 	Skewed []string `json:"skewed,omitempty"`
 	// Templates are the changes of machine templates and ClusterClasses.
 	Templates []TemplateChange `json:"templates,omitempty"`
-	// Values are those of the release that the target uses, and Variables the changes of ClusterClass variables.
+	// Values lists what the target uses from the release, and Variables the changes of ClusterClass variables.
 	Values    []fleetv1.ReleaseValue `json:"values,omitempty"`
 	Variables []VariableChange       `json:"variables,omitempty"`
 	// Reviews is set if upgrades are proposed.

@@ -105,7 +105,7 @@ func (c cadence) gaps() (gaps []time.Duration) {
 	return gaps
 }
 
-// median returns that of the recent gaps. It needs at least two, and prefers the longer one.
+// median returns the typical gap between recent releases. It needs at least two gaps, and prefers the longer one.
 func median(gaps []time.Duration) (interval time.Duration, found bool) {
 	if len(gaps) < 2 {
 		return 0, false

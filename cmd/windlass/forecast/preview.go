@@ -103,17 +103,17 @@ func (r *Rollout) previewOf(t *Simulation) Preview {
 
 // preview returns the expected upgrade of a cluster with these calendars.
 func (r *Rollout) preview(c simulate.ClusterResult, calendars []string) PreviewCluster {
-	one := PreviewCluster{Path: c.Path}
+	row := PreviewCluster{Path: c.Path}
 	if c.Phase != policy.Succeeded {
-		one.Reason, one.Message = cmp.Or(c.Reason, string(cmp.Or(c.Phase, policy.Pending))), c.Message
-		return one
+		row.Reason, row.Message = cmp.Or(c.Reason, string(cmp.Or(c.Phase, policy.Pending))), c.Message
+		return row
 	}
-	one.Start, one.End, one.Windows = c.Began, c.Ended, c.Windows
+	row.Start, row.End, row.Windows = c.Began, c.Ended, c.Windows
 	if !c.Window.Start.IsZero() && !c.Window.End.IsZero() {
 		zone := observe.FirstZone(&r.Fleet, calendars)
-		one.WindowStart, one.WindowEnd = new(c.Window.Start.In(zone)), new(c.Window.End.In(zone))
+		row.WindowStart, row.WindowEnd = new(c.Window.Start.In(zone)), new(c.Window.End.In(zone))
 	}
-	return one
+	return row
 }
 
 // owners returns the node groups of a cluster in the order in which they are upgraded.

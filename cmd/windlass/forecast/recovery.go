@@ -128,9 +128,9 @@ func (s *seriesStep) noteStandstill(step simulate.Step) {
 func (s *seriesStep) nextStandstill(now time.Time, policies []*fleetv1.RolloutPolicy) time.Time {
 	mayHaveExpired := func(step fleetv1.PolicyStep) bool { return step.AfterClock != nil && step.NotBefore == nil }
 	isDue := slices.ContainsFunc(policies, func(p *fleetv1.RolloutPolicy) bool { return slices.ContainsFunc(p.Status.Steps, mayHaveExpired) })
-	for _, one := range s.standstills {
-		if matters := isDue || !one.isRoutine; matters && one.at.After(now) {
-			return one.at
+	for _, stop := range s.standstills {
+		if matters := isDue || !stop.isRoutine; matters && stop.at.After(now) {
+			return stop.at
 		}
 	}
 	return time.Time{}
@@ -138,15 +138,15 @@ func (s *seriesStep) nextStandstill(now time.Time, policies []*fleetv1.RolloutPo
 
 // applyStandstill gives a Rollout and its ClusterUpgrades the status of this instant, from which the hub's code decides on a recovery.
 func (s *Series) applyStandstill(step *seriesStep) {
-	for _, one := range slices.Backward(step.standstills) {
-		if one.at.After(s.now) {
+	for _, stop := range slices.Backward(step.standstills) {
+		if stop.at.After(s.now) {
 			continue
 		}
 		status := &step.Hub.Rollout.Status
-		one.status.Actions, one.status.CheckHistory = status.Actions, status.CheckHistory
-		*status = one.status
-		step.Hub.RecordRecoveries(status, one.at)
-		for i, c := range one.clusters {
+		stop.status.Actions, stop.status.CheckHistory = status.Actions, status.CheckHistory
+		*status = stop.status
+		step.Hub.RecordRecoveries(status, stop.at)
+		for i, c := range stop.clusters {
 			cu := &step.Hub.Upgrades[i].Status
 			cu.Phase, cu.Reason = fleetv1.UpgradePhase(cmp.Or(c.Phase, policy.Pending)), c.Reason
 			cu.Since = fleetv1.WholeSeconds(policy.Later(c.Since, step.At))

@@ -52,7 +52,7 @@ func (r *Rollout) replaced() (all []replacement) {
 
 // writtenDirectly omits the clusters that Git declares, whose markers decide which fields change.
 func (r *Rollout) writtenDirectly() []replacement {
-	return slices.DeleteFunc(r.replaced(), func(one replacement) bool { return one.upgrade.Spec.Repository != nil })
+	return slices.DeleteFunc(r.replaced(), func(candidate replacement) bool { return candidate.upgrade.Spec.Repository != nil })
 }
 
 func (r *Rollout) templateChanges() []TemplateChange {
@@ -65,8 +65,8 @@ func (r *Rollout) templateChanges() []TemplateChange {
 		}
 		all[index[key]].Objects = append(all[index[key]].Objects, object)
 	}
-	for _, one := range r.writtenDirectly() {
-		wc, target := one.cluster, one.target
+	for _, replaced := range r.writtenDirectly() {
+		wc, target := replaced.cluster, replaced.target
 		if changesClass(wc, target) {
 			add(TemplateChange{Class: true, From: wc.Status.ClusterClass, To: target.ClusterClass}, wc.Path())
 		}
@@ -127,18 +127,18 @@ func (r *Rollout) warnings() []string {
 	clusters := r.replaced()
 	all := slices.Concat(r.recoveryWarnings(), r.checkWarnings(), r.partialUpgrades(), r.missingDrain(), r.snapWarnings(), unsetVariables(clusters))
 	var direct []*fleetv1.WorkloadCluster
-	for _, one := range r.writtenDirectly() {
-		direct = append(direct, one.cluster)
-		if warning := declarers.Undone(one.cluster); warning != "" {
+	for _, replaced := range r.writtenDirectly() {
+		direct = append(direct, replaced.cluster)
+		if warning := declarers.Undone(replaced.cluster); warning != "" {
 			all = append(all, warning)
 		}
 	}
 	all = append(all, observe.TemplateMerges(r.Hub.Rollout.Spec.Target, direct)...)
 	for _, w := range replacementWarnings {
 		var paths []string
-		for _, one := range clusters {
-			if one.cluster.Status.ControlPlane != nil && w.applies(one.cluster, one.target) {
-				paths = append(paths, one.cluster.Path())
+		for _, replaced := range clusters {
+			if replaced.cluster.Status.ControlPlane != nil && w.applies(replaced.cluster, replaced.target) {
+				paths = append(paths, replaced.cluster.Path())
 			}
 		}
 		if len(paths) > 0 {

@@ -132,15 +132,15 @@ func soakFailures(step simulate.Step) (all []fleetv1.CheckFailure) {
 	return all
 }
 
-// recordSoakFailures adds those until now to the history of a Rollout, from which the hub's code decides on a rollback.
+// recordSoakFailures adds the failed soaks until now to the history of a Rollout, from which the hub's code decides on a rollback.
 func (s *seriesStep) recordSoakFailures(now time.Time) {
 	history := &s.Hub.Rollout.Status.CheckHistory
-	for _, one := range s.standstills {
-		for _, f := range one.soakFailures {
+	for _, stop := range s.standstills {
+		for _, f := range stop.soakFailures {
 			same := func(other fleetv1.CheckFailure) bool {
 				return other.Cluster == f.Cluster && other.RecordedCheck == f.RecordedCheck && !other.PassedLater
 			}
-			if !one.at.After(now) && !slices.ContainsFunc(history.Failures, same) {
+			if !stop.at.After(now) && !slices.ContainsFunc(history.Failures, same) {
 				history.Failures = append(history.Failures, f)
 			}
 		}

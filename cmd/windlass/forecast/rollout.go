@@ -46,11 +46,11 @@ type Rollout struct {
 
 	// continued means that Hub has the objects of a hub, and At is when the forecast continues them.
 	continued bool
-	// zone is that of event times without an offset; nil means UTC.
+	// zone applies to event times without an offset; nil means UTC.
 	zone *time.Location
-	// repositories are those of the inventory. They are not known if the rollout is continued.
+	// repositories come from the inventory. They are not known if the rollout is continued.
 	repositories []*fleetv1.ClusterRepository
-	// catalogs are those that events may name.
+	// catalogs are the VersionCatalogs that events may name.
 	catalogs []*fleetv1.VersionCatalog
 	// initial are the details of the clusters at the first simulation. A series changes their objects later.
 	initial map[string]simulate.Details
@@ -92,9 +92,9 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	if err != nil {
 		return nil, fmt.Errorf("RolloutPolicy %s: %w", p.Name, err)
 	}
-	made, err := plan.Make(in)
+	result, err := plan.Make(in)
 	if err == nil {
-		err = made.CheckUseful()
+		err = result.CheckUseful()
 	}
 	if problem := (*plan.Error)(nil); errors.As(err, &problem) {
 		return nil, fmt.Errorf("RolloutPolicy %s cannot be planned: %s: %w", p.Name, problem.Reason, problem)
@@ -102,11 +102,11 @@ func planned(hub observe.Hub, inv observe.Inventory, at time.Time) (*Rollout, er
 	if err != nil {
 		return nil, err
 	}
-	hub = observe.Committed(hub, inv, made, report.Committed(hub.Rollout.Status, made, at))
+	hub = observe.Committed(hub, inv, result, report.Committed(hub.Rollout.Status, result, at))
 	hub.Upgrades = observe.OwnUpgrades(hub)
 	makeNamesUnique(hub.Upgrades)
 	r := newRollout(hub, at)
-	r.Plan = made
+	r.Plan = result
 	r.repositories = inv.Repositories
 	observe.AddDeferrals(&r.Fleet, hub, at)
 	r.awaitObstacles(at)
@@ -193,7 +193,7 @@ type Simulation struct {
 	from  time.Time
 	zone  *time.Location
 	waits *waitLog
-	// reviewTime is that of the input.
+	// reviewTime is how long the input assumes that a pull request stays open.
 	reviewTime time.Duration
 	// rolledBack is the message of the wait RolledBack, without its reason.
 	rolledBack string

@@ -24,7 +24,7 @@ import (
 // Series simulates the rollouts of a policy, and of the policies that it follows or that patch its clusters.
 // The hub's own code decides which rollout starts.
 type Series struct {
-	// HubFlags and Progress are those of each Rollout.
+	// HubFlags and Progress are passed on to each Rollout.
 	HubFlags string
 	Progress func(done, total int)
 	// Zone is the time zone in which ReadEvents reads times without an offset; nil means UTC.

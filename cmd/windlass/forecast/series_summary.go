@@ -54,7 +54,7 @@ type SeriesSummary struct {
 
 // StepSummary is one rollout of a Series. plan sets Plan, and simulate Simulation.
 type StepSummary struct {
-	// Name is that of the Rollout, which identifies the step. The hub gives a new Rollout another name.
+	// Name identifies the step by its Rollout. The hub gives a new Rollout another name.
 	Name       string    `json:"rollout"`
 	Policy     string    `json:"policy"`
 	Version    string    `json:"version"`
@@ -90,27 +90,27 @@ func (s *Series) summary() SeriesSummary {
 		}
 		step.applyLaterStatus()
 		t := step.simulation
-		one := StepSummary{
+		item := StepSummary{
 			Policy: step.Policy.Name, Version: step.Hub.Rollout.Spec.Target.Version, Planned: step.Plan.Patch + step.Plan.Minor, StartedAt: step.At,
 			Name: step.Hub.Rollout.Name, EndedAt: t.EndedAt, Phase: string(t.Phase), Message: cmp.Or(t.Stopped, t.Message), Rollout: step.Rollout, Result: t,
 			Image: images.Label(step.Hub.Rollout.Spec.Target),
 		}
 		if undo := step.Hub.Rollout.Spec.Rollback; undo != nil {
-			one.RollbackOf = undo.Rollout
-			one.Correction = undo.Correction
+			item.RollbackOf = undo.Rollout
+			item.Correction = undo.Correction
 		}
 		for _, c := range t.Clusters {
 			if c.Phase == policy.Succeeded {
-				one.Succeeded++
+				item.Succeeded++
 			}
 		}
 		if s.in.Quiet {
-			one.Plan = new(step.previewOf(t))
-			one.Plan.Warnings = append(one.Plan.Warnings, s.paceWarnings(step)...)
+			item.Plan = new(step.previewOf(t))
+			item.Plan.Warnings = append(item.Plan.Warnings, s.paceWarnings(step)...)
 		} else {
-			one.Simulation = new(step.Summary(t))
+			item.Simulation = new(step.Summary(t))
 		}
-		o.Steps = append(o.Steps, one.with(needed))
+		o.Steps = append(o.Steps, item.with(needed))
 	}
 	o.Upcoming = s.upcoming()
 	if !o.hasRollout(o.Policy) {

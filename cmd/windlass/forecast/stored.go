@@ -142,20 +142,20 @@ func (s *Series) continued(p *fleetv1.RolloutPolicy, ro *fleetv1.Rollout, upgrad
 // committedPlan reconstructs the plan from the objects of the hub.
 func (r *Rollout) committedPlan(inv observe.Inventory) plan.Plan {
 	counts := r.Hub.Rollout.Status.Plan
-	made := plan.Plan{Hash: counts.Hash, Patch: int(counts.Patch), Minor: int(counts.Minor), Total: int(counts.Total + counts.AtTarget + counts.Ineligible)}
+	committed := plan.Plan{Hash: counts.Hash, Patch: int(counts.Patch), Minor: int(counts.Minor), Total: int(counts.Total + counts.AtTarget + counts.Ineligible)}
 	byWave, inPlan := map[string][]plan.Cluster{}, map[string]bool{}
 	for _, cu := range r.Hub.Upgrades {
 		id := cu.Spec.WorkloadCluster.Name
 		inPlan[cu.Path()] = true
 		if why := cu.Spec.Ineligible; why != nil {
-			made.Ineligible = append(made.Ineligible, plan.Ineligible{ID: id, Path: cu.Path(), Reason: why.Reason, Message: why.Message})
+			committed.Ineligible = append(committed.Ineligible, plan.Ineligible{ID: id, Path: cu.Path(), Reason: why.Reason, Message: why.Message})
 		} else {
 			byWave[cu.Spec.Wave] = append(byWave[cu.Spec.Wave], plan.Cluster{ID: id, Path: cu.Path(), Position: int(cu.Spec.Position)})
 		}
 	}
 	for _, w := range r.Fleet.Waves {
 		if clusters := byWave[w.Name]; !w.CatchUp || len(clusters) > 0 {
-			made.Waves = append(made.Waves, plan.Wave{
+			committed.Waves = append(committed.Waves, plan.Wave{
 				Name: w.Name, Canary: w.Canary, Clusters: clusters, Planned: len(clusters), Selected: len(clusters),
 				MaxConcurrency: w.MaxConcurrency, MaxFailures: w.MaxFailures,
 			})
@@ -164,7 +164,7 @@ func (r *Rollout) committedPlan(inv observe.Inventory) plan.Plan {
 	// The hub only counts the clusters that were at the target. They stay unnamed if the policy can no longer be planned.
 	if in, err := r.Hub.PlanInput(inv); err == nil {
 		current, _ := plan.Make(in)
-		made.AtTarget = slices.DeleteFunc(current.AtTarget, func(path string) bool { return inPlan[path] })
+		committed.AtTarget = slices.DeleteFunc(current.AtTarget, func(path string) bool { return inPlan[path] })
 	}
-	return made
+	return committed
 }

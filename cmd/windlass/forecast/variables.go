@@ -32,14 +32,14 @@ func (r *Rollout) variableChanges() (all []VariableChange) {
 		inTemplate bool
 	}
 	index := map[key]int{}
-	for _, one := range r.replaced() {
-		for _, c := range images.Planned(one.upgrade, one.cluster) {
-			k := key{c, one.cluster.Status.ClusterClass == ""}
+	for _, replaced := range r.replaced() {
+		for _, c := range images.Planned(replaced.upgrade, replaced.cluster) {
+			k := key{c, replaced.cluster.Status.ClusterClass == ""}
 			if _, found := index[k]; !found {
 				index[k] = len(all)
 				all = append(all, VariableChange{VariableChange: c, InTemplate: k.inTemplate})
 			}
-			all[index[k]].Clusters = append(all[index[k]].Clusters, one.cluster.Path())
+			all[index[k]].Clusters = append(all[index[k]].Clusters, replaced.cluster.Path())
 		}
 	}
 	return all
@@ -69,14 +69,14 @@ func (r replacement) markerCanSet(v fleetv1.ClusterVariable) bool {
 // unsetVariables warns about each variable that may keep an old node image.
 func unsetVariables(clusters []replacement) (warnings []string) {
 	paths := map[string][]string{}
-	for _, one := range clusters {
-		seen := slices.Clone(one.upgrade.Spec.ClusterAPI.VariableList())
-		for _, v := range append(images.Variables(one.cluster), images.Hidden(one.cluster)...) {
-			if images.Has(seen, v.Field()) || one.markerCanSet(v) || isStockImage(one.cluster, v) {
+	for _, replaced := range clusters {
+		seen := slices.Clone(replaced.upgrade.Spec.ClusterAPI.VariableList())
+		for _, v := range append(images.Variables(replaced.cluster), images.Hidden(replaced.cluster)...) {
+			if images.Has(seen, v.Field()) || replaced.markerCanSet(v) || isStockImage(replaced.cluster, v) {
 				continue
 			}
-			finding := describeUnset(one.cluster, v)
-			seen, paths[finding] = append(seen, v), append(paths[finding], one.cluster.Path())
+			finding := describeUnset(replaced.cluster, v)
+			seen, paths[finding] = append(seen, v), append(paths[finding], replaced.cluster.Path())
 		}
 	}
 	for _, finding := range slices.Sorted(maps.Keys(paths)) {

@@ -111,7 +111,7 @@ const shortHold = time.Hour
 
 // phaseChanged records that a cluster was deferred, holds or failed.
 func (l *waitLog) phaseChanged(at time.Time, c *policy.Cluster, wave string) {
-	if since, was := l.holdingSince[c.ID]; was {
+	if since, wasHolding := l.holdingSince[c.ID]; wasHolding {
 		delete(l.holdingSince, c.ID)
 		if at.Sub(since) < shortHold {
 			l.remove(since, c.Path)

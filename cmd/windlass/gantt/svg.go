@@ -106,7 +106,7 @@ func (d *drawing) box(class string, s window.Span, y, height, minWidth float64, 
 
 func (d *drawing) legend() {
 	x := 14.0
-	for _, one := range []struct{ class, name string }{
+	for _, entry := range []struct{ class, name string }{
 		{"done", "upgraded"},
 		{"active", "in progress"},
 		{"failed", "failed"},
@@ -114,10 +114,10 @@ func (d *drawing) legend() {
 		{"closed", "calendar closed"},
 		{"freeze", "freeze"},
 	} {
-		d.printf(`<rect class="%s" x="%.0f" y="54" width="12" height="10"/>`, one.class, x)
-		d.printf(`<text class="note" x="%.0f" y="63">%s</text>`+"\n", x+16, one.name)
+		d.printf(`<rect class="%s" x="%.0f" y="54" width="12" height="10"/>`, entry.class, x)
+		d.printf(`<text class="note" x="%.0f" y="63">%s</text>`+"\n", x+16, entry.name)
 		const letter = 6.2
-		x += 36 + letter*float64(len(one.name))
+		x += 36 + letter*float64(len(entry.name))
 	}
 }
 

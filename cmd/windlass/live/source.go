@@ -28,7 +28,7 @@ type Source struct {
 	leader    atomic.Pointer[hubstate.Leader]
 	hub       client.WithWatch
 	namespace string
-	// informers are those that Next waits for.
+	// Next waits for these informers.
 	informers []*informer
 	// changed contains a value if an object has changed.
 	changed    chan struct{}

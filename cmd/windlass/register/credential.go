@@ -120,7 +120,7 @@ func (h Hub) deleteReplaced(ctx context.Context, mc *fleetv1.ManagementCluster) 
 	return h.update(ctx, mc, s.writeTo)
 }
 
-// ownSecrets returns those of the names that register has created for a ManagementCluster.
+// ownSecrets filters names of Secrets, and keeps what register has created for a ManagementCluster.
 func ownSecrets(mc *fleetv1.ManagementCluster, names ...string) []string {
 	prefix := Registration{Name: mc.Name}.secretPrefix()
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !strings.HasPrefix(name, prefix) })

@@ -18,7 +18,7 @@ import (
 
 const guard = "windlass-member-guard" + suffix
 
-// guardedNamespaces returns those of the guard's binding: "*" for all, and "" if there is no binding.
+// guardedNamespaces returns the namespaces of the guard's binding: "*" for all, and "" if there is no binding.
 func (w *fixture) guardedNamespaces() string {
 	w.t.Helper()
 	var b admissionv1.ValidatingAdmissionPolicyBinding

@@ -102,9 +102,9 @@ func (m Member) Credential(ctx context.Context, name string, lasts time.Duration
 
 // remove deletes the objects with a value of registered.Label, except the given ones.
 func (m Member) remove(ctx context.Context, label string, except map[string]bool) error {
-	made, err := registered.Objects(ctx, m, client.MatchingLabels{registered.Label: label})
+	created, err := registered.Objects(ctx, m, client.MatchingLabels{registered.Label: label})
 	if err != nil {
 		return err
 	}
-	return registered.Delete(ctx, m, slices.DeleteFunc(made, func(o *unstructured.Unstructured) bool { return except[registered.Key(o)] }))
+	return registered.Delete(ctx, m, slices.DeleteFunc(created, func(o *unstructured.Unstructured) bool { return except[registered.Key(o)] }))
 }

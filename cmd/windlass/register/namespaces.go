@@ -19,7 +19,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/text"
 )
 
-// namespaces returns those of a changed registration; nil for all.
+// namespaces returns spec.namespaces for a changed registration; nil for all.
 func (s Settings) namespaces(old *fleetv1.ManagementCluster) []string {
 	kept := old.Spec.Namespaces
 	if len(s.Namespaces) > 0 {

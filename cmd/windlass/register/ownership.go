@@ -31,7 +31,7 @@ type ownership struct {
 	clusterID string
 	// own, legacy and agent have no name if they do not exist.
 	own, legacy, agent corev1.ServiceAccount
-	// legacyNamespaces are those that the legacy identity is limited to.
+	// legacyNamespaces limit the legacy identity.
 	legacyNamespaces []string
 }
 

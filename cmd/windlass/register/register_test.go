@@ -160,8 +160,8 @@ func TestTheHubGetsATokenAndNoUserCredentials(t *testing.T) {
 	if err := p.Register(t.Context(), mc, register.Options{}); err == nil || !strings.Contains(err.Error(), "--member-server https://") {
 		t.Errorf("a loopback address: %v", err)
 	}
-	if made := w.createdObjects(); made != nil {
-		t.Errorf("made in spite of that: %q", made)
+	if created := w.createdObjects(); created != nil {
+		t.Errorf("made in spite of that: %q", created)
 	}
 	p.Member.Server = "https://mgmt.example.com:6443"
 	if err := p.Register(t.Context(), mc, register.Options{}); err != nil {

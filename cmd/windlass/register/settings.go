@@ -99,9 +99,9 @@ func checkRollbackPatches(r Registration) error {
 
 // keepsSecrets reports whether the hub keeps its access to Secrets after a change. It does not if the access may have been
 // granted for a feature that is being disabled.
-func keepsSecrets(was, is fleetv1.ManagementClusterSpec) bool {
+func keepsSecrets(previous, current fleetv1.ManagementClusterSpec) bool {
 	const read = fleetv1.WorkloadAccessRead
-	return was.Refresh == is.Refresh && was.Engine == is.Engine && (is.WorkloadAccess.Allows(read) || !was.WorkloadAccess.Allows(read))
+	return previous.Refresh == current.Refresh && previous.Engine == current.Engine && (current.WorkloadAccess.Allows(read) || !previous.WorkloadAccess.Allows(read))
 }
 
 // agent returns the settings of the agent with those that are given.

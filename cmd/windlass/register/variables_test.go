@@ -35,7 +35,7 @@ func addVariableOnTheHub(w *fixture) error {
 	return w.hub.Patch(w.t.Context(), mc, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"variables":["ami","os"]}}`)))
 }
 
-// variables returns those of the ManagementCluster and those of the admission policy.
+// variables returns the variables that the ManagementCluster and the admission policy each allow.
 func (w *fixture) variables() string {
 	w.t.Helper()
 	var p admissionv1.ValidatingAdmissionPolicy

@@ -45,8 +45,8 @@ func Changes(before, after Report) []Change {
 	}
 	var list []Change
 	for _, c := range lines(after) {
-		was, known := old[c.id]
-		same := known && was.Phase == c.Phase && (was.Why == c.Why || was.uneventful && c.uneventful)
+		previous, known := old[c.id]
+		same := known && previous.Phase == c.Phase && (previous.Why == c.Why || previous.uneventful && c.uneventful)
 		if same || !known && c.uneventful {
 			continue
 		}

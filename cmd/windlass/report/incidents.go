@@ -14,7 +14,7 @@ import (
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
-// incidents converts those of the chosen policy.
+// incidents converts the stored incidents of the chosen policy.
 func (x *index) incidents() (all []Incident) {
 	for _, in := range x.status.Incidents {
 		if x.chosen(in.Policy) {
@@ -41,7 +41,7 @@ func (p *page) withVerdict(ro Rollout) *Why {
 	return &why
 }
 
-// incidents prints all those of one policy, or else the first of the fleet.
+// incidents prints every incident of one policy, or else the first few of the fleet.
 func (p *page) incidents(all bool) {
 	listed := p.Incidents
 	if !all && p.Policy == "" {

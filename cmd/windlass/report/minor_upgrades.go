@@ -21,7 +21,7 @@ func (p *page) policyWith(ro Rollout) Policy {
 	return Policy{}
 }
 
-// without returns those of some clusters that the plan of a rollout lacks.
+// without returns the paths that the plan of a rollout lacks.
 func (ro Rollout) without(paths []string) []string {
 	if len(paths) == 0 || ro.Plan == nil {
 		return nil
@@ -33,7 +33,7 @@ func (ro Rollout) without(paths []string) []string {
 	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return planned[path] })
 }
 
-// remainingClusters names those of each minor upgrade that no running rollout shows.
+// remainingClusters names the clusters that each minor upgrade has left, unless a running rollout shows them.
 func (p *page) remainingClusters() {
 	for _, entry := range p.Policies {
 		i := slices.IndexFunc(p.Rollouts, func(ro Rollout) bool { return ro.Namespace == entry.Namespace && ro.Name == entry.Rollout })

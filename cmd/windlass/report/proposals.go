@@ -18,7 +18,7 @@ import (
 
 // Proposal is an upgrade that awaits the merge of its branch.
 type Proposal struct {
-	// Namespace is that of Rollout and Repository on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	// Namespace contains Rollout and Repository on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
 	Namespace  string `json:"namespace"`
 	Rollout    string `json:"rollout"`
 	Cluster    string `json:"cluster"`

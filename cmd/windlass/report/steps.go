@@ -52,9 +52,9 @@ func (p *page) nextVersions() {
 	p.remainingClusters()
 	p.lags()
 	p.warnings()
-	for _, one := range p.Policies {
-		if all := one.Ineligible; all != nil {
-			p.wrap("\n", "", fmt.Sprintf("Policy %s cannot upgrade %s:", p.name(one.Namespace, one.Name), format.Plural(int(all.Count), "selected cluster")))
+	for _, entry := range p.Policies {
+		if all := entry.Ineligible; all != nil {
+			p.wrap("\n", "", fmt.Sprintf("Policy %s cannot upgrade %s:", p.name(entry.Namespace, entry.Name), format.Plural(int(all.Count), "selected cluster")))
 			for _, message := range all.Messages {
 				p.wrap("  ", "    ", format.Line(message))
 			}

@@ -40,7 +40,7 @@ type Report struct {
 	// Broken lists the clusters that an upgrade has left with a fault, and Blocked those that run a blocked release. Both are sorted by name.
 	Broken  []BrokenCluster  `json:"broken,omitempty"`
 	Blocked []BlockedCluster `json:"blocked,omitempty"`
-	// Freezes lists those that are active or scheduled, in the order of their start.
+	// Freezes lists the Freezes that are active or scheduled, in the order of their start.
 	Freezes []status.Freeze `json:"freezes,omitempty"`
 	// ManagementClusters is sorted by name. The report of a policy only includes those with clusters in its rollouts.
 	ManagementClusters []ManagementCluster `json:"managementClusters"`
@@ -68,9 +68,9 @@ type Report struct {
 	OtherClusters []Cluster `json:"otherClusters,omitempty"`
 }
 
-// BrokenCluster is one that an upgrade has left with a fault.
+// BrokenCluster is a cluster that an upgrade has left with a fault.
 type BrokenCluster struct {
-	// Namespace is that on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	// Namespace is the namespace on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 	// Fault describes what is wrong.
@@ -79,9 +79,9 @@ type BrokenCluster struct {
 	WaitsUntil time.Time `json:"waitsUntil,omitzero"`
 }
 
-// BlockedCluster is one that runs a release which its catalog has blocked or withdrawn.
+// BlockedCluster is a cluster that runs a release which its catalog has blocked or withdrawn.
 type BlockedCluster struct {
-	// Namespace is that on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	// Namespace is the namespace on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
 	Namespace string `json:"namespace"`
 	Cluster   string `json:"cluster"`
 	// Release is a version, with its values if only those are blocked.
@@ -90,7 +90,7 @@ type BlockedCluster struct {
 
 // Incident is a fault that a cluster has had since an upgrade.
 type Incident struct {
-	// Namespace is that of Policy on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
+	// Namespace contains Policy on the hub. Cluster has the form <management cluster>/<namespace>/<name>.
 	Namespace string `json:"namespace"`
 	Policy    string `json:"policy"`
 	Cluster   string `json:"cluster"`
@@ -219,7 +219,7 @@ type Policy struct {
 	// Remaining lists the clusters that a minor upgrade has yet to upgrade. Continues means that the hub is going to upgrade at least one.
 	Remaining []string `json:"remaining,omitempty"`
 	Continues bool     `json:"continues,omitempty"`
-	// Steps and Ineligible are those of a policy with several versions.
+	// Steps and Ineligible are set only for a policy with several versions.
 	Steps      []fleetv1.PolicyStep        `json:"steps,omitempty"`
 	Ineligible *fleetv1.IneligibleClusters `json:"ineligible,omitempty"`
 	// Catalog is the VersionCatalog that it follows, if any.

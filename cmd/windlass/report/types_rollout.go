@@ -24,7 +24,7 @@ type Rollout struct {
 	// Target has the format of the upgrade annotation. Version is the version of an upgraded cluster.
 	Target  string `json:"target"`
 	Version string `json:"version,omitempty"`
-	// Image distinguishes the rollouts of one version, and Values are those of the release that the target uses.
+	// Image distinguishes the rollouts of one version, and Values lists what the target uses from the release.
 	Image  string                 `json:"image,omitempty"`
 	Values []fleetv1.ReleaseValue `json:"values,omitempty"`
 	// RollbackOf is the name of the rollout whose upgrade of one cluster it undoes or corrects. It is empty for other rollouts.
@@ -153,7 +153,7 @@ type Cluster struct {
 	MaxAttempts int `json:"maxAttempts"`
 	// Why explains the phase or the wait.
 	Why *Why `json:"why,omitempty"`
-	// Branch is that of its proposal, while that awaits a merge.
+	// Branch holds the cluster's proposal, while that awaits a merge.
 	Branch string `json:"branch,omitempty"`
 	// Machine is the machine that is in progress or has failed. LastError is the last error from k8sd.
 	Machine   string `json:"machine,omitempty"`

@@ -227,7 +227,7 @@ func (in InRollout) wait(where string) string {
 	return "waits in " + where
 }
 
-// conditions prints those that are not met, or else all. The first that is not met is why the cluster waits.
+// conditions prints the gates that are not met, or else all. The first that is not met is why the cluster waits.
 func (p *page) conditions(all []policy.Condition) {
 	if !slices.ContainsFunc(all, func(c policy.Condition) bool { return c.Waiting != nil }) {
 		p.printf("All start conditions are met: it starts at the hub's next reconcile.")

@@ -39,7 +39,7 @@ const (
 	answer mode = iota
 	// postpone keeps requests waiting while a hub claims the cluster.
 	postpone
-	// leave returns them to Canonical's controllers.
+	// leave returns requests to Canonical's controllers.
 	leave
 	// unknown changes nothing.
 	unknown

@@ -121,7 +121,7 @@ func (r *Reconciler) write(ctx context.Context, c change) error {
 	return nil
 }
 
-// events returns those about a change that the engine's other controllers do not record.
+// events returns the Kubernetes events about a change that the engine's other controllers do not record.
 func (c change) events() []member.Event {
 	request := theirs.Read(c.Annotations)
 	_, endsRequest := c.patch[theirs.To]

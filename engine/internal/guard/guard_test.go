@@ -40,7 +40,7 @@ func TestCheck(t *testing.T) {
 	}
 	arm := worker("v1.33.10", record, got(target))
 	arm.Architecture = "arm64"
-	one := func(m capi.Machine) []capi.Machine { return []capi.Machine{m} }
+	only := func(m capi.Machine) []capi.Machine { return []capi.Machine{m} }
 	for name, c := range map[string]struct {
 		machine  capi.Machine
 		expected string
@@ -64,16 +64,16 @@ func TestCheck(t *testing.T) {
 		"its release is from a template":     {worker("v1.33.10", protocol.Provider.Release, target), "v1.33.9", nil, downgrade},
 		"the same target is requested again": {requested(target), "v1.33.9", nil, allowed},
 		"another target was requested since": {requested(other), "v1.33.9", nil, downgrade},
-		"a peer got that patch":              {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", record, got(target))), allowed},
-		"a peer got a later patch":           {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.11", record, got(target))), allowed},
-		"a peer got an earlier patch":        {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.9", record, got(target))), downgrade},
-		"a peer got an earlier build":        {worker("v1.33.10+k8s2"), "v1.33.9", one(worker("v1.33.10+k8s1", record, got(target))), downgrade},
-		"a peer got it from another target":  {worker("v1.33.10"), "v1.33.9", one(worker("v1.33.10", record, got(other))), downgrade},
-		"a peer of another architecture":     {worker("v1.33.10"), "v1.33.9", one(arm), downgrade},
+		"a peer got that patch":              {worker("v1.33.10"), "v1.33.9", only(worker("v1.33.10", record, got(target))), allowed},
+		"a peer got a later patch":           {worker("v1.33.10"), "v1.33.9", only(worker("v1.33.11", record, got(target))), allowed},
+		"a peer got an earlier patch":        {worker("v1.33.10"), "v1.33.9", only(worker("v1.33.9", record, got(target))), downgrade},
+		"a peer got an earlier build":        {worker("v1.33.10+k8s2"), "v1.33.9", only(worker("v1.33.10+k8s1", record, got(target))), downgrade},
+		"a peer got it from another target":  {worker("v1.33.10"), "v1.33.9", only(worker("v1.33.10", record, got(other))), downgrade},
+		"a peer of another architecture":     {worker("v1.33.10"), "v1.33.9", only(arm), downgrade},
 		"a control plane, one minor":         {controlPlane("v1.32.1"), "v1.33.9", nil, allowed},
 		"a control plane, two minors":        {controlPlane("v1.31.1"), "v1.33", nil, skew},
-		"a control plane with an older peer": {controlPlane("v1.32.1"), "v1.33.9", one(controlPlane("v1.31.1")), skew},
-		"a worker, three minors":             {worker("v1.30.1"), "v1.33.9", one(controlPlane("v1.33.1")), allowed},
+		"a control plane with an older peer": {controlPlane("v1.32.1"), "v1.33.9", only(controlPlane("v1.31.1")), skew},
+		"a worker, three minors":             {worker("v1.30.1"), "v1.33.9", only(controlPlane("v1.33.1")), allowed},
 		"a worker before its control plane":  {worker("v1.32.1"), "v1.33.9", []capi.Machine{controlPlane("v1.33.9"), controlPlane("v1.32.1")}, skew},
 		"a control plane machine is booting": {worker("v1.32.1"), "v1.33.9", []capi.Machine{controlPlane(""), controlPlane("v1.33.9")}, allowed},
 	} {

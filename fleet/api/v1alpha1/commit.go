@@ -30,7 +30,7 @@ type UpgradeRepository struct {
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
 	SyncTimeout metav1.Duration `json:"syncTimeout"`
-	// values are those of the release for this cluster, with which markers are filled.
+	// values fill the markers. They come from the release, and apply to this cluster.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=64
 	Values map[string]string `json:"values,omitempty"`

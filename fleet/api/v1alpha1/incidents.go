@@ -59,7 +59,7 @@ type Incident struct {
 	// since is when it got this state.
 	// +required
 	Since metav1.Time `json:"since"`
-	// number is that of the policy's last Rollout when the state changed or the cluster recovered.
+	// number identifies the policy's last Rollout when the state changed or the cluster recovered.
 	// +optional
 	Number int64 `json:"number,omitempty"`
 	// dueAt is when the upgrade is undone or requires action, or when the soak ends. Time without observation moves it.

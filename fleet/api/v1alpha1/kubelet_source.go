@@ -79,7 +79,7 @@ type KubeletSource struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	TemplateKind string `json:"templateKind,omitempty"`
-	// templateAPIVersion is the one with which the ClusterClass refers to that kind. It is set if the class fixes the image.
+	// templateAPIVersion is the API version with which the ClusterClass refers to that kind. It is set if the class fixes the image.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	TemplateAPIVersion string `json:"templateAPIVersion,omitempty"`

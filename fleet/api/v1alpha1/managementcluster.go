@@ -303,7 +303,7 @@ type ManagementClusterStatus struct {
 	// they were already known.
 	// +optional
 	ClustersUntil *metav1.Time `json:"clustersUntil,omitempty"`
-	// forbiddenNamespaces are those of spec.namespaces that the hub may not read, while it can read the others. Their clusters are
+	// forbiddenNamespaces are the entries of spec.namespaces that the hub may not read, while it can read the others. Their clusters are
 	// unreachable.
 	// +optional
 	// +listType=set

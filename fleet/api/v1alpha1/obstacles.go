@@ -32,7 +32,7 @@ const MaxClassVariables = 20
 
 // ClassInputs are the inputs from which a ClusterClass generates an object.
 type ClassInputs struct {
-	// variables are those of the Cluster that the patches of that object use.
+	// variables lists the Cluster's variables that the patches of that object use.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20

@@ -12,7 +12,7 @@ import (
 // The revisions of a snap are the values of its release, such as revisionAmd64=4200.
 
 var (
-	// snapArchitectures are those for which snaps are built, as a Node reports them.
+	// snapArchitectures are the CPU architectures for which snaps are built, as a Node reports them.
 	snapArchitectures = []string{"amd64", "arm", "arm64", "ppc64le", "riscv64", "s390x"}
 	revisionNumber    = regexp.MustCompile(`^[1-9][0-9]{0,9}$`)
 )

@@ -298,7 +298,7 @@ type RolloutStatus struct {
 	// endedAt is when the rollout reached its end.
 	// +optional
 	EndedAt *metav1.Time `json:"endedAt,omitempty"`
-	// checks are those of the policy. They stay when it is deleted or gets another target.
+	// checks are copied from the policy. They stay when it is deleted or gets another target.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10

@@ -139,7 +139,7 @@ type RolloutActionSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule=`self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')`,message="spec.policy: must be the name of a RolloutPolicy, for example production"
 	Policy string `json:"policy,omitempty"`
-	// releases are those to expedite. A version with images or snap revisions is followed by their fingerprint, which windlass expedite
+	// releases are the versions to expedite. A version with images or snap revisions is followed by their fingerprint, which windlass expedite
 	// looks up. Only with Expedite.
 	// +optional
 	// +listType=set

@@ -209,7 +209,7 @@ type MinorUpgrade string
 const (
 	// MinorUpgradeRefuse makes clusters of another minor Ineligible(MinorUpgradeNotAllowed). It is the default.
 	MinorUpgradeRefuse MinorUpgrade = "Refuse"
-	// MinorUpgradeAllow upgrades them, one minor at a time.
+	// MinorUpgradeAllow upgrades clusters of an earlier minor version, one minor at a time.
 	MinorUpgradeAllow MinorUpgrade = "Allow"
 )
 
@@ -304,7 +304,7 @@ type Target struct {
 	// minorUpgrade selects whether a cluster may change its minor version. Default: Refuse.
 	// +optional
 	MinorUpgrade MinorUpgrade `json:"minorUpgrade,omitempty"`
-	// architecture is that of the machines, such as amd64, and is required with revision. Clusters with another one are
+	// architecture is the CPU architecture of the machines, such as amd64, and is required with revision. Clusters with another one are
 	// ineligible.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32

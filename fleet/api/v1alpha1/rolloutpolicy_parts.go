@@ -104,9 +104,9 @@ type Behind string
 
 // Values of catchUp.behind.
 const (
-	// BehindReport shows them on the policy and changes nothing. It is the default.
+	// BehindReport shows the clusters that are behind on the policy and changes nothing. It is the default.
 	BehindReport Behind = "Report"
-	// BehindUpgrade upgrades them in a further rollout, at the earliest an hour after the last one has ended.
+	// BehindUpgrade upgrades the clusters that are behind in a further rollout, at the earliest an hour after the last one has ended.
 	BehindUpgrade Behind = "Upgrade"
 )
 

@@ -103,7 +103,7 @@ type RolloutRecordSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=330
 	Target string `json:"target,omitempty"`
-	// values are those of the release that the rollout used.
+	// values lists what the rollout used from its release, such as node images.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
@@ -187,7 +187,7 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Freezes []RecordedFreeze `json:"freezes,omitempty"`
-	// episodes are those of the policy when the rollout ended.
+	// episodes are the faults, holds and pauses that the policy had stored when the rollout ended.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200

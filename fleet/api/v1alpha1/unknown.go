@@ -131,9 +131,9 @@ func decode(data []byte, into any) []string {
 	if err != nil {
 		paths = append(paths, UnreadablePrefix+err.Error())
 	}
-	for _, one := range misspelt {
+	for _, item := range misspelt {
 		var field json.FieldError
-		if errors.As(one, &field) {
+		if errors.As(item, &field) {
 			paths = append(paths, "spec."+field.FieldPath())
 		}
 	}

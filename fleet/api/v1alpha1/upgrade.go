@@ -33,9 +33,9 @@ type SingleControlPlane string
 const (
 	// SingleControlPlaneRefuse makes such clusters Ineligible(SingleControlPlane). It is the default.
 	SingleControlPlaneRefuse SingleControlPlane = "Refuse"
-	// SingleControlPlaneAllow upgrades them.
+	// SingleControlPlaneAllow upgrades clusters with one control plane machine.
 	SingleControlPlaneAllow SingleControlPlane = "Allow"
-	// SingleControlPlaneAllowMarked upgrades those whose Cluster carries AllowSingleControlPlaneAnnotation.
+	// SingleControlPlaneAllowMarked upgrades such a cluster if it carries AllowSingleControlPlaneAnnotation.
 	SingleControlPlaneAllowMarked SingleControlPlane = "AllowMarked"
 )
 
@@ -52,7 +52,7 @@ type ManagedTopology string
 const (
 	// ManagedTopologyRefuse makes such clusters Ineligible(ManagedTopology). It is the default.
 	ManagedTopologyRefuse ManagedTopology = "Refuse"
-	// ManagedTopologyAllow upgrades them.
+	// ManagedTopologyAllow upgrades clusters with a ClusterClass.
 	ManagedTopologyAllow ManagedTopology = "Allow"
 )
 

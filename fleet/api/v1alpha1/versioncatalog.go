@@ -177,7 +177,7 @@ type VersionCatalogStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=600
 	Versions []SeenVersion `json:"versions,omitempty"`
-	// minors are those of endOfLifeURL.
+	// minors has the end-of-life dates that were read from endOfLifeURL.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

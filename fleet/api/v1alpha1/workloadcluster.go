@@ -194,14 +194,14 @@ type WorkloadClusterStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
 	Variables []ClusterVariable `json:"variables,omitempty"`
-	// previousValues are those of the variables before the hub changed them, as FIELD=VALUE, until the machines are replaced. They are
+	// previousValues are the values of the variables before the hub changed them, as FIELD=VALUE, until the machines are replaced. They are
 	// from an annotation of the Cluster.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200
 	// +kubebuilder:validation:items:MaxLength=512
 	PreviousValues []string `json:"previousValues,omitempty"`
-	// failedArtifacts are those in the annotation windlass.dev/failed-artifacts of the Cluster.
+	// failedArtifacts are read from the annotation windlass.dev/failed-artifacts of the Cluster.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
@@ -372,7 +372,7 @@ type OwnerStatus struct {
 	// flagsUnread is true if its kubeadm configuration could not be read.
 	// +optional
 	FlagsUnread bool `json:"flagsUnread,omitempty"`
-	// settings are those of its provider that can obstruct an upgrade.
+	// settings are the fields of its provider that can obstruct an upgrade.
 	// +optional
 	Settings ProviderSettings `json:"settings,omitzero"`
 	// flagsFromClass is set if it has removedFlags or an etcdTag from a ClusterClass that generates them regardless of the version.

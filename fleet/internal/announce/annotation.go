@@ -44,19 +44,19 @@ func annotationFor(u *next.Upgrade, hub, stored string, now time.Time) string {
 	if u == nil {
 		return ""
 	}
-	was := parse(stored)
-	is := annotation{
+	previous := parse(stored)
+	current := annotation{
 		Release: u.Release, NotBefore: u.NotBefore.UTC(), Expected: u.When(), OverrulesDeferral: u.OverrulesDeferral,
 		Policy: u.Namespace + "/" + u.Policy, Hub: hub,
 	}
-	if u.Estimating && was.Release == is.Release {
-		is.Expected = was.Expected
+	if u.Estimating && previous.Release == current.Release {
+		current.Expected = previous.Expected
 	}
-	stillHolds := !was.NotBefore.IsZero() && !is.NotBefore.IsZero() && !was.NotBefore.After(policy.Later(is.NotBefore, now))
-	saysAsMuch := !is.NotBefore.After(now) || was.NotBefore.Truncate(day).Equal(is.NotBefore.Truncate(day))
-	if stillHolds && saysAsMuch && was.Release == is.Release {
-		is.NotBefore = was.NotBefore
+	stillHolds := !previous.NotBefore.IsZero() && !current.NotBefore.IsZero() && !previous.NotBefore.After(policy.Later(current.NotBefore, now))
+	saysAsMuch := !current.NotBefore.After(now) || previous.NotBefore.Truncate(day).Equal(current.NotBefore.Truncate(day))
+	if stillHolds && saysAsMuch && previous.Release == current.Release {
+		current.NotBefore = previous.NotBefore
 	}
-	text, _ := json.Marshal(is) // These types cannot fail.
+	text, _ := json.Marshal(current) // These types cannot fail.
 	return string(text)
 }

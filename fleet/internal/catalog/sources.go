@@ -49,7 +49,7 @@ func (e *statusError) Error() string { return fmt.Sprintf("the server returned s
 // the release is unknown.
 type offers map[string][]string
 
-// revisions are those that the channels of a snap offer, by version.
+// revisions holds what the channels of a snap offer, by version.
 type revisions map[string][]fleetv1.ReleaseValue
 
 // nodeArchitectures has the architectures that the snap store and Kubernetes name differently.

@@ -34,15 +34,15 @@ func awaitsJob(s *fleetv1.CheckRunStatus) bool { return s.Job != nil && !s.Job.C
 
 // advance returns the status of a run after an evaluation that started at now.
 func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, now time.Time) fleetv1.CheckRunStatus {
-	was, at := &run.Status, run.Spec.At
+	previous, at := &run.Status, run.Spec.At
 	now = now.Truncate(time.Second)
-	started, since := carriedTimes(was, &next, now)
-	if next.Job != nil && (was.Job == nil || *was.Job != *next.Job) || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
+	started, since := carriedTimes(previous, &next, now)
+	if next.Job != nil && (previous.Job == nil || *previous.Job != *next.Job) || next.Result == fleetv1.CheckPassed && at == fleetv1.Soak {
 		started = now
 	}
-	next.Baseline = cmp.Or(next.Baseline, was.Baseline)
-	if next.Job = cmp.Or(next.Job, was.Job); next.APIServers == nil {
-		next.APIServers = was.APIServers
+	next.Baseline = cmp.Or(next.Baseline, previous.Baseline)
+	if next.Job = cmp.Or(next.Job, previous.Job); next.APIServers == nil {
+		next.APIServers = previous.APIServers
 	}
 	next.StartedAt, next.Since, next.ObservedAt = fleetv1.WholeSeconds(started), fleetv1.WholeSeconds(since), fleetv1.WholeSeconds(now)
 	next.Overdue = next.Result != fleetv1.CheckPassed && now.Sub(started) >= timeout
@@ -58,15 +58,15 @@ func advance(run *fleetv1.CheckRun, next builtin.Result, timeout time.Duration, 
 }
 
 // carriedTimes returns when a run started and since when it has had a result. Time in which it was not evaluated does not count.
-func carriedTimes(was, next *fleetv1.CheckRunStatus, now time.Time) (started, since time.Time) {
-	started, since = cmp.Or(fleetv1.Instant(was.StartedAt), now), now
-	switch gap := now.Sub(cmp.Or(fleetv1.Instant(was.ObservedAt), now)); {
-	case gap > maxGap && awaitsJob(was): // checkJob needs the earliest time at which the Job may have been created
+func carriedTimes(previous, next *fleetv1.CheckRunStatus, now time.Time) (started, since time.Time) {
+	started, since = cmp.Or(fleetv1.Instant(previous.StartedAt), now), now
+	switch gap := now.Sub(cmp.Or(fleetv1.Instant(previous.ObservedAt), now)); {
+	case gap > maxGap && awaitsJob(previous): // checkJob needs the earliest time at which the Job may have been created
 	case gap > maxGap:
 		started = started.Add(gap)
-	case next.Running && !was.Running: // It follows an error, whose long interval would delay the result.
-	case was.Result == next.Result:
-		since = cmp.Or(fleetv1.Instant(was.Since), now)
+	case next.Running && !previous.Running: // It follows an error, whose long interval would delay the result.
+	case previous.Result == next.Result:
+		since = cmp.Or(fleetv1.Instant(previous.Since), now)
 	}
 	return started, since
 }

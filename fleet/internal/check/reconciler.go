@@ -75,8 +75,8 @@ func (r *Reconciler) Setup(mgr ctrl.Manager) error {
 		return err
 	}
 	changed := objects.Changed(func(before, after *fleetv1.Rollout) bool {
-		was, is := &before.Status, &after.Status
-		return !was.EndedAt.Equal(is.EndedAt) || !slices.EqualFunc(was.Checks, is.Checks, func(a, b fleetv1.PolicyCheck) bool { return a.Name == b.Name })
+		previous, current := &before.Status, &after.Status
+		return !previous.EndedAt.Equal(current.EndedAt) || !slices.EqualFunc(previous.Checks, current.Checks, func(a, b fleetv1.PolicyCheck) bool { return a.Name == b.Name })
 	})
 	ofRollout := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, ro client.Object) []reconcile.Request {
 		return objects.Requests(ctx, r.Hub, ro.GetNamespace(), func(run *fleetv1.CheckRun) bool {
@@ -235,16 +235,16 @@ func (r *Reconciler) report(ctx context.Context, s subject, ro *fleetv1.Rollout,
 	if runs.IsSampled(run) && result.Result == run.Status.Result {
 		return nil
 	}
-	was := observe.RunState(run, s.path())
+	previous := observe.RunState(run, s.path())
 	next := s.withRecoveryPeriod(ro, advance(run, result, s.spec.TimeoutOrDefault(), now))
 	if _, err := objects.WriteStatus(ctx, r.Hub, run, &run.Status, asObservation(run, next), client.MergeFromWithOptimisticLock{}); err != nil {
 		return err
 	}
-	is := observe.RunState(run, s.path())
-	hasIncident := is.Result == policy.CheckFailed && s.isPartOfSequence(ro)
-	isIgnored := is.Result == policy.CheckFailed && run.Spec.RecordsBaseline
-	if ro != nil && is.Stuck() && !was.Stuck() && !hasIncident && !isIgnored {
-		r.notify(ro, is, now)
+	current := observe.RunState(run, s.path())
+	hasIncident := current.Result == policy.CheckFailed && s.isPartOfSequence(ro)
+	isIgnored := current.Result == policy.CheckFailed && run.Spec.RecordsBaseline
+	if ro != nil && current.Stuck() && !previous.Stuck() && !hasIncident && !isIgnored {
+		r.notify(ro, current, now)
 	}
 	return nil
 }

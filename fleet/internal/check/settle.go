@@ -30,7 +30,7 @@ var errNoLeader = errors.New("waiting until kube-controller-manager renews its L
 // settling is the wait of one run for a current status. It is kept only in memory: after a restart of the hub, it starts again.
 type settling struct {
 	run types.UID
-	// firstVersion is that of the Lease when the run started.
+	// firstVersion is the resource version of the Lease when the run started.
 	firstVersion string
 	// endsAt is zero until the Lease has changed.
 	endsAt time.Time

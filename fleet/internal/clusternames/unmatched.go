@@ -59,7 +59,7 @@ func Find(s observe.Series) Unmatched {
 	return Unmatched{Never: describeAll(slices.Concat(gated, others), existing), Unknown: describeAll(unknown, existing), Blocks: len(gated) > 0}
 }
 
-// unreadManagementClusters returns those that may have clusters which the inventory lacks (invariant "Isolated outages").
+// unreadManagementClusters returns the management clusters that may have clusters which the inventory lacks (invariant "Isolated outages").
 func unreadManagementClusters(inv observe.Inventory) sets.Set[string] {
 	recorded := map[string]int32{}
 	for _, wc := range inv.Clusters {

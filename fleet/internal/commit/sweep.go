@@ -21,7 +21,7 @@ type Sweep struct {
 	Repository types.NamespacedName
 	// ID identifies the state of the hub for which it runs. It becomes Specs of the result.
 	ID string
-	// Prefixes are those below which branches are listed.
+	// Prefixes limit which branches are listed.
 	Prefixes []string
 	// Obsolete is called with their names immediately before the deletions, and returns those to delete.
 	Obsolete func(context.Context, []string) ([]string, error)

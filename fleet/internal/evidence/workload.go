@@ -30,7 +30,7 @@ type Workload struct {
 // Node is a Node with the version of its kubelet.
 type Node struct {
 	Name, Kubelet string
-	// Revision is that of its snap, if it reports one.
+	// Revision identifies the installed snap, if the Node reports it.
 	Revision string
 	// Pool is the MachinePool that Cluster API has annotated it with, if any.
 	Pool string

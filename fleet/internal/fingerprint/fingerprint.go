@@ -40,7 +40,7 @@ func hashes(texts []string) (all []string) {
 
 // Overlap reports whether two lists are of the same cluster.
 func Overlap(a, b []string) bool {
-	return slices.ContainsFunc(a, func(one string) bool { return slices.Contains(b, one) })
+	return slices.ContainsFunc(a, func(fingerprint string) bool { return slices.Contains(b, fingerprint) })
 }
 
 // OfCluster uses the machines of the control plane, or workers if there are none.

@@ -29,7 +29,7 @@ type remoteBranch struct {
 	limits limits
 	clock  clock.PassiveClock
 	secret map[string][]byte
-	// token is that of a GitHub App, and mayPush means that the server has offered a push. Both are for the current secret.
+	// token authenticates a GitHub App, and mayPush means that the server has offered a push. Both are for the current secret.
 	token   appToken
 	mayPush bool
 

@@ -70,7 +70,7 @@ type Commit struct {
 	Files          []File
 	Message, Email string
 	Time           time.Time
-	// Name is that of the author. Default: DefaultAuthor.
+	// Name identifies the author of commits. Default: DefaultAuthor.
 	Name string
 }
 

@@ -25,7 +25,7 @@ const maxRedirects = 3
 type httpsTransport struct {
 	client                      http.Client
 	url, service, authorization string
-	// body is that of the last response.
+	// body belongs to the last response.
 	body io.ReadCloser
 }
 

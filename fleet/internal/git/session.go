@@ -115,7 +115,7 @@ func (s *session) readReferences(lines *pktline.Scanner) error {
 	return cmp.Or(lines.Err(), errProtocol)
 }
 
-// supported returns those of the capabilities that the server has, as a request lists them.
+// supported returns the wanted capabilities that the server has, as a request lists them.
 func (s *session) supported(wanted ...string) string {
 	return strings.Join(slices.DeleteFunc(wanted, func(c string) bool { return !slices.Contains(s.capabilities, c) }), " ")
 }

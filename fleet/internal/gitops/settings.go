@@ -29,7 +29,7 @@ var rules = []func(Tool, object) difference{
 	otherRevision, slowValues, helmUpgrade, clientSideApply, kustomizationWait, manualSync, otherRepository, unsignedCommits, slowSource,
 }
 
-// differences describes those that a function selects.
+// differences describes the settings of the tool that a function selects.
 func (t Tool) differences(selects func(difference) bool) (all []string) {
 	for _, rule := range rules {
 		for _, o := range t.chain {

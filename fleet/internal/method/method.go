@@ -88,7 +88,7 @@ type Upgrade struct {
 
 // Templates has the current machine templates of a cluster.
 type Templates struct {
-	// Read lacks those that do not exist or could not be read. Err is the first error of a read that may succeed later.
+	// Read lacks the templates that do not exist or could not be read. Err is the first error of a read that may succeed later.
 	Read map[capi.Ref]*unstructured.Unstructured
 	Err  error
 	// Registration decides which kinds may be copied.
@@ -109,9 +109,9 @@ type Repository struct {
 	DeletionError string
 	// RevertsOnTimeout means that onSyncTimeout is Revert, and has an effect.
 	RevertsOnTimeout bool
-	// VerifiedValues are those of fleetv1.CommittedValuesAnnotation.
+	// VerifiedValues are read from fleetv1.CommittedValuesAnnotation.
 	VerifiedValues map[string]string
-	// ReplacedValues are those of fleetv1.ReplacedValuesAnnotation.
+	// ReplacedValues are read from fleetv1.ReplacedValuesAnnotation.
 	ReplacedValues []string
 	// Hub reads the ClusterRepository and its Secret.
 	Hub client.Reader

@@ -31,7 +31,7 @@ func isText(l capi.Leaf) bool {
 	return hasWords || strings.Contains(l.Value, "\n") || describesMachine.MatchString(l.Path())
 }
 
-// candidates returns those that are named like an image first.
+// candidates returns the fields that could hold a node image. A field that is named like an image comes first.
 func candidates(o *unstructured.Unstructured, leaves []capi.Leaf) []candidate {
 	var named, others []candidate
 	copied := recordOf(o)

@@ -23,7 +23,7 @@ type Group struct {
 	// Pool is the value of ${pool}, and Name the whole name of a MachineDeployment.
 	Pool, Name string
 	Source     *fleetv1.KubeletSource
-	// Version is that of its spec. Only Copy needs it.
+	// Version comes from the spec of the node group. Only Copy needs it.
 	Version string
 }
 
@@ -47,7 +47,7 @@ func PoolOf(cluster, kind, name string) string {
 	return fleetv1.ControlPlanePool
 }
 
-// Groups returns those of a cluster in the inventory. With a ClusterClass it has none.
+// Groups returns the node groups of a cluster in the inventory. With a ClusterClass it has none.
 func Groups(cluster string, s *fleetv1.WorkloadClusterStatus) (all []Group) {
 	if s.ClusterClass != "" || s.ControlPlane == nil {
 		return nil

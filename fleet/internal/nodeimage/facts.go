@@ -20,7 +20,7 @@ import (
 type Facts struct {
 	// Found is false if the object does not exist or was not read. Unread means the latter.
 	Found, Unread bool
-	// Flags are those of a kubeadm configuration.
+	// Flags are the component arguments of a kubeadm configuration.
 	Flags []capi.Flag
 	// Images are the image fields of a machine template or of an infrastructure pool.
 	Images []fleetv1.ImageField
@@ -39,7 +39,7 @@ type Facts struct {
 	candidates []candidate
 	// hasLookupOwner means that a template limits the provider's lookup to the images of one account.
 	hasLookupOwner bool
-	// apiVersions are those with which a ClusterClass refers to each kind.
+	// apiVersions maps each kind to the API version with which a ClusterClass refers to it.
 	apiVersions map[string]string
 
 	settings string

@@ -21,7 +21,7 @@ type match struct {
 	object, text string
 	// unless describes how the upgrade could work nevertheless, which makes this a warning.
 	unless string
-	// fix completes that of the rule.
+	// fix completes the advice of the rule.
 	fix string
 	// unknown is set if the fact could not be read, and describes how to provide it.
 	unknown string

@@ -16,7 +16,7 @@ import (
 
 // Upgrade is the planned upgrade of one cluster.
 type Upgrade struct {
-	// Name is that of the Cluster.
+	// Name identifies the Cluster.
 	Name       string
 	Cluster    *fleetv1.WorkloadClusterStatus
 	Management *fleetv1.ManagementCluster
@@ -28,7 +28,7 @@ type Upgrade struct {
 	ClusterAPI *fleetv1.ClusterAPITarget
 	// Committed are the values of a commit. From is empty unless an earlier commit was verified.
 	Committed []fleetv1.VariableChange
-	// ImageCheck, Restores and UsualChanges are those of the ClusterUpgrade.
+	// ImageCheck, Restores and UsualChanges are copied from the ClusterUpgrade.
 	ImageCheck   fleetv1.ImageCheck
 	Restores     bool
 	UsualChanges []fleetv1.VariableChange
@@ -146,7 +146,9 @@ func (s subject) applies() bool {
 // has reports whether a version has a change, given the first version with it of each minor version. A version without a patch may have it.
 func has(v string, first []string) bool {
 	return version.LaterMinor(v, first[len(first)-1]) ||
-		slices.ContainsFunc(first, func(one string) bool { return version.Fits(v, one) || version.OnlyMinor(v) && version.Fits(one, v) })
+		slices.ContainsFunc(first, func(listed string) bool {
+			return version.Fits(v, listed) || version.OnlyMinor(v) && version.Fits(listed, v)
+		})
 }
 
 func (s subject) finding(m match) fleetv1.Finding {

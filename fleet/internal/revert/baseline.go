@@ -15,8 +15,12 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
-// This file derives from ClusterUpgrades what an object must not return to. It does not take the present values as verified, since
-// the cluster may have gone back before the hub has recorded its upgrade.
+// The hub upgrades a cluster from the image ubuntu-jan to ubuntu-feb. A week later, its owner applies the original manifest, and Cluster
+// API reinstalls ubuntu-jan. To report that as a revert, the hub has to know that ubuntu-jan is an earlier value, since images have no
+// order.
+//
+// This file keeps that baseline in status.verified: for each object, its verified version and the values that upgrades have replaced. It
+// reads them from ClusterUpgrades and not from the object, which may have gone back before the hub has recorded its upgrade.
 
 // The limits of the API.
 const maxEarlier, maxVersion, maxValue = 16, 128, 1024

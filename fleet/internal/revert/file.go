@@ -60,7 +60,7 @@ func isShared(entries []metav1.ManagedFieldsEntry) bool {
 // fieldSet is the format FieldsV1.
 type fieldSet map[string]fieldSet
 
-// paths returns those of the leaves. They omit each level that is named spec, since the API versions of Cluster API differ in those.
+// paths returns the path of each leaf. It omits each level that is named spec, since the API versions of Cluster API differ there.
 func (s fieldSet) paths(prefix string) (all []string) {
 	for key, children := range s {
 		switch {

@@ -19,7 +19,7 @@ type Cluster struct {
 	// Last is its stored status.verified, which may be nil.
 	Last    *fleetv1.VerifiedUpgrade
 	Objects []Object
-	// Upgrades are those by replacement.
+	// Upgrades has only the ClusterUpgrades that replace machines.
 	Upgrades []*fleetv1.ClusterUpgrade
 	// Claimed means that an upgrade is in progress, which reports a revert of its own writes.
 	Claimed bool

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// LeaseName is that of the Lease in kube-system with which the k8sd of the control plane nodes elect the one that runs the controllers.
+// LeaseName names the Lease in kube-system with which the k8sd of the control plane nodes elect the one that runs the controllers.
 const LeaseName = "oy6981cu.controller-coordinator"
 
 // Lease is the state of that Lease.

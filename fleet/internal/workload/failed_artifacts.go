@@ -24,7 +24,7 @@ type failureRecord struct {
 
 var artifactName = regexp.MustCompile(`^v?[0-9][\pL\pM\pN[:print:]]*$`)
 
-// FailedArtifacts returns those that the annotation of a Cluster records, the oldest first. Its owner can edit that, so invalid text
+// FailedArtifacts returns the failures that the annotation of a Cluster records, the oldest first. Its owner can edit that, so invalid text
 // is ignored.
 func FailedArtifacts(c capi.Cluster) []fleetv1.FailedArtifact {
 	text := c.Annotations[fleetv1.FailedArtifactsAnnotation]

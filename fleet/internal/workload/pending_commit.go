@@ -85,6 +85,6 @@ func (w *ClusterState) TemplateChanged(before map[string]string) bool {
 
 // TemplateChanged reports whether the node group has got another template since TemplateNames returned before.
 func (o NodeGroup) TemplateChanged(before map[string]string) bool {
-	was, found := before[o.ID()]
-	return found && was != o.templateNames()
+	previous, found := before[o.ID()]
+	return found && previous != o.templateNames()
 }

@@ -137,7 +137,7 @@ type Summary struct {
 	FromNodes bool
 	// Oldest is when the oldest machine of a control plane was created; zero if it has none.
 	Oldest time.Time
-	// Machines are those of a control plane.
+	// Machines is set only for a control plane.
 	Machines []capi.Machine
 	// Nodes are the names of a MachinePool's Nodes.
 	Nodes []string

@@ -48,10 +48,10 @@ func (w *ClusterState) searchID(r variableRecord, g NodeGroup) string {
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Appendln(nil, g.templateNames(), g.ConfigHash, w.changedValues(r, g))))
 }
 
-// findings returns those for the current templates and values of a node group, or nil.
+// findings returns what is recorded for the current templates and values of a node group, or nil.
 func (w *ClusterState) findings(r variableRecord, g NodeGroup) map[string]Finding {
-	if was := r[g.ID()]; was.FoundIn == w.searchID(r, g) {
-		return was.Found
+	if previous := r[g.ID()]; previous.FoundIn == w.searchID(r, g) {
+		return previous.Found
 	}
 	return nil
 }
@@ -121,16 +121,16 @@ func (w *ClusterState) GroupsToSearch() (all []NodeGroup) {
 func (w *ClusterState) RecordFindings(configs map[string]Config) string {
 	r := w.variableRecord()
 	for _, g := range w.GroupsToSearch() {
-		was := r[g.ID()]
-		was.Found, was.FoundIn = map[string]Finding{}, w.searchID(r, g)
+		previous := r[g.ID()]
+		previous.Found, previous.FoundIn = map[string]Finding{}, w.searchID(r, g)
 		for field, value := range w.changedValues(r, g) {
-			found, _ := configs[g.ID()].Find([]string{was.Values[field]}, []string{value})
-			if found == HasPrevious && w.hasImageVariable(g, was.Values[field]) {
+			found, _ := configs[g.ID()].Find([]string{previous.Values[field]}, []string{value})
+			if found == HasPrevious && w.hasImageVariable(g, previous.Values[field]) {
 				found, _ = configs[g.ID()].Find(nil, []string{value})
 			}
-			was.Found[field] = found
+			previous.Found[field] = found
 		}
-		r[g.ID()] = was
+		r[g.ID()] = previous
 	}
 	return r.String()
 }

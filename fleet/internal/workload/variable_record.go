@@ -56,14 +56,14 @@ func (r groupRecord) includes(m capi.Machine) bool {
 
 // rotated reports whether a recorded node group has got another template since.
 func (r variableRecord) rotated(g NodeGroup) bool {
-	was, found := r[g.ID()]
-	return found && (was.Template != g.Template.Name || was.Bootstrap != g.Bootstrap)
+	previous, found := r[g.ID()]
+	return found && (previous.Template != g.Template.Name || previous.Bootstrap != g.Bootstrap)
 }
 
 // reconfigured reports whether the spec of a recorded control plane describes other machines since.
 func (r variableRecord) reconfigured(g NodeGroup) bool {
-	was := r[g.ID()].Config
-	return was != nil && *was != g.ConfigHash
+	previous := r[g.ID()].Config
+	return previous != nil && *previous != g.ConfigHash
 }
 
 // outdates reports whether a machine must be replaced or updated for the write. Its own condition lags or is missing. Not every change
@@ -110,20 +110,20 @@ func (w *ClusterState) RecordVariables(changes []fleetv1.VariableChange) string 
 	}
 	earlier, next := w.variableRecord(), variableRecord{}
 	for _, g := range w.Owners {
-		switch was, recorded := earlier[g.ID()]; {
+		switch previous, recorded := earlier[g.ID()]; {
 		case len(w.changesOf(g, changes)) > 0:
 			r := w.recordGroup(g, w.previousValues(earlier, g, changes))
-			if maps.Equal(r.Values, was.Values) {
+			if maps.Equal(r.Values, previous.Values) {
 				// The findings hold until the changes arrive. Before a commit, the hub would otherwise remove and add them for ever.
-				r.Found = was.Found
-				r.FoundIn = was.FoundIn
+				r.Found = previous.Found
+				r.FoundIn = previous.FoundIn
 			}
 			next[g.ID()] = r
 		case recorded && slices.ContainsFunc(w.Owners, NodeGroup.LacksValues): // The earlier write is not verified yet.
-			next[g.ID()] = was
+			next[g.ID()] = previous
 		case earlier.rotated(g), earlier.reconfigured(g): // Its machines may still have to be replaced.
-			was.Values, was.Found, was.FoundIn = nil, nil, ""
-			next[g.ID()] = was
+			previous.Values, previous.Found, previous.FoundIn = nil, nil, ""
+			next[g.ID()] = previous
 		}
 	}
 	return next.String()

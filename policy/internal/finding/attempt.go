@@ -11,7 +11,7 @@ type Attempt struct {
 	PassedElsewhere bool
 }
 
-// State returns that of its finding, or an empty one if it says nothing against the artifact.
+// State classifies the attempt as a finding. It is empty if the attempt says nothing against the artifact.
 func (a Attempt) State() State {
 	switch {
 	case a.MayBlameArtifact && a.PassedElsewhere:

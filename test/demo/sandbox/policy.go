@@ -41,7 +41,7 @@ type dailyWindow struct {
 
 // Times are the settings in which the policies of the sandbox, the demo and the tests differ.
 type Times struct {
-	// Soak is that of the canary. After MachineTimeout, BadVersion fails there.
+	// Soak is how long the canary soaks. After MachineTimeout, BadVersion fails there.
 	Soak, MachineTimeout time.Duration
 	// LateWindow is the minute in which the window of LateRegion opens. The other windows are open.
 	LateWindow time.Time

@@ -123,7 +123,7 @@ func (s *Sandbox) running() map[string]*machine {
 	return maps.Clone(s.machines)
 }
 
-// Addresses returns those of the running nodes of a cluster.
+// Addresses returns the IP addresses of the running nodes of a cluster.
 func (s *Sandbox) Addresses(cluster string) []string {
 	return s.addresses(func(m *machine) bool { return m.cluster == cluster })
 }

@@ -41,7 +41,7 @@ const (
 
 // Sandbox is a management cluster of one node, whose Cluster API creates more nodes.
 type Sandbox struct {
-	// Kubeconfig is that of the management cluster's administrator.
+	// Kubeconfig gives administrator access to the management cluster.
 	Kubeconfig []byte
 	// K8sd simulates the API of k8sd on each node. A refresh really replaces the kubelet and the control plane.
 	K8sd *k8sd.Simulator

@@ -300,5 +300,5 @@ var _ = DescribeTable("an accepted timestamp can be decoded", func(ctx SpecConte
 	Entry(nil, "2199-12-31T23:59:59Z"),
 )
 
-// expediteFields are those that an Expedite needs in place of a rollout.
+// expediteFields is what an Expedite needs in place of a rollout.
 const expediteFields = `rollout: null, policy: production, releases: [v1.36.5], soak: 30m, until: "2026-12-01T06:00:00Z"`

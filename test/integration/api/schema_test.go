@@ -87,13 +87,13 @@ func (p place) misspelling(field string) string {
 
 // in returns the object at the location in a spec, and creates it if it is missing. In a list, it uses the first
 // element.
-func (p place) in(spec map[string]any) (at map[string]any, made bool) {
+func (p place) in(spec map[string]any) (at map[string]any, created bool) {
 	at = spec
 	for i := 0; i < len(p.steps); i++ {
 		name := p.steps[i]
 		isList := i+1 < len(p.steps) && p.steps[i+1] == element
 		if _, found := at[name]; !found {
-			made = true
+			created = true
 			at[name] = map[string]any{}
 			if isList {
 				at[name] = []any{map[string]any{}}
@@ -105,13 +105,13 @@ func (p place) in(spec map[string]any) (at map[string]any, made bool) {
 			at = at[name].(map[string]any)
 		}
 	}
-	return at, made
+	return at, created
 }
 
 // mutated returns a deep copy of a spec, with the object at the place in it changed.
-func (p place) mutated(spec map[string]any, change func(map[string]any)) (changed map[string]any, made bool) {
+func (p place) mutated(spec map[string]any, change func(map[string]any)) (changed map[string]any, created bool) {
 	changed = runtime.DeepCopyJSON(spec)
-	at, made := p.in(changed)
+	at, created := p.in(changed)
 	change(at)
-	return changed, made
+	return changed, created
 }

@@ -93,7 +93,7 @@ func createInGitea(ctx context.Context, clusters ...*reviewed) gitserver.Endpoin
 
 func (c *reviewed) file() string { return "clusters/" + c.Name + "/cluster.yaml" }
 
-// branches returns those of the hub for this cluster.
+// branches returns the proposal branches of the hub for this cluster.
 func (c *reviewed) branches() []string { return c.repository.Branches("windlass/" + c.path() + "/") }
 
 // awaitProposal returns the branch that awaits a merge, and its new pull request.

@@ -97,11 +97,11 @@ var _ = BeforeSuite(func() {
 
 	making, cancelMaking := context.WithTimeout(ctx, 30*time.Minute) // on a busy machine
 	defer cancelMaking()
-	var made errgroup.Group
+	var creations errgroup.Group
 	for _, spec := range clusters() {
-		made.Go(func() error { return stack.Cluster(making, spec) })
+		creations.Go(func() error { return stack.Cluster(making, spec) })
 	}
-	Expect(made.Wait()).To(Succeed())
+	Expect(creations.Wait()).To(Succeed())
 	fmt.Fprintf(os.Stderr, "%d clusters ready in %s\n", len(clusters()), time.Since(begin).Round(100*time.Millisecond))
 	startEngine()
 })

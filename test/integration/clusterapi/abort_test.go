@@ -129,7 +129,7 @@ func (c canary) expectRefusal(ctx context.Context, why string) {
 	Expect(c.rollbacks(ctx)).To(BeEmpty())
 }
 
-// images returns those of the machines of a cluster with a ClusterClass.
+// images returns the node images of the machines of a cluster with a ClusterClass.
 func (c canary) images(ctx context.Context) (all []string, err error) {
 	list := capi.List(devTemplateKind.GroupVersion().WithKind("DevMachine"))
 	err = stack.Client.List(ctx, list, client.InNamespace(string(c)))
@@ -142,7 +142,7 @@ func (c canary) images(ctx context.Context) (all []string, err error) {
 // deletion is a request to delete the stuck machine after the write of an abort. Observed means that the control plane has observed that write.
 type deletion struct{ ByHub, Observed bool }
 
-// delayStuckDeletion denies those requests for ten seconds. The control plane sends one as soon as it has reset kubeadm-config, and does
+// delayStuckDeletion denies the deletion requests for ten seconds. The control plane sends one as soon as it has reset kubeadm-config, and does
 // not report the write as observed while that fails. That gives the hub time to delete the machine too early.
 func delayStuckDeletion(ctx context.Context, c canary) (seen func() []deletion) {
 	GinkgoHelper()

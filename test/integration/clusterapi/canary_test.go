@@ -254,7 +254,7 @@ func (c canary) controlPlane(ctx context.Context) (*controlplanev1.KubeadmContro
 	return &list.Items[0], nil
 }
 
-// version returns that of spec.topology, or else of the control plane.
+// version returns the Kubernetes version of spec.topology, or else of the control plane.
 func (c canary) version(ctx context.Context) (string, error) {
 	var cluster clusterv1.Cluster
 	err := stack.Client.Get(ctx, client.ObjectKey{Namespace: string(c), Name: string(c)}, &cluster)

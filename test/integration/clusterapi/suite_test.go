@@ -79,8 +79,8 @@ var _ = BeforeSuite(func() {
 	stack, err = capistack.Start(ctx, hub.World, member)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return stack.Close() })
-	var made errgroup.Group
-	made.SetLimit(5) // all at once make requests to the API server time out
+	var creations errgroup.Group
+	creations.SetLimit(5) // all at once make requests to the API server time out
 	for _, c := range slices.Concat(canaries(), modeledClusters(), []capistack.ClusterSpec{
 		{Name: pooled, PoolWorkers: 2},
 		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
@@ -101,9 +101,9 @@ var _ = BeforeSuite(func() {
 		{Name: second, ClusterClass: true, Workers: 1, MoreWorkers: 1},
 	}) {
 		c.Namespace, c.Version, c.ControlPlane = c.Name, cmp.Or(c.Version, before), cmp.Or(c.ControlPlane, 1)
-		made.Go(func() error { return stack.Cluster(ctx, c) })
+		creations.Go(func() error { return stack.Cluster(ctx, c) })
 	}
-	Expect(made.Wait()).To(Succeed())
+	Expect(creations.Wait()).To(Succeed())
 	spec := fleetv1.ManagementClusterSpec{
 		Access: fleetv1.AccessUpgrade, ClusterAPI: true, Engine: fleetv1.EngineAgent, Refresh: fleetv1.RefreshK8sd,
 		Variables: []string{"node.image"}, CopyTemplates: []string{devTemplateKind.Kind}, RollbackPatches: true,

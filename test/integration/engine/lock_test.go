@@ -65,13 +65,13 @@ func createContenders(ctx context.Context) (capi.Cluster, []capi.Machine) {
 	Expect(testEnv.member.Client.Create(ctx, namespace)).To(Succeed())
 	spec := build.Cluster(namespace.Name, "race").ControlPlane(acquirers)
 	machines := make([]capi.Machine, acquirers)
-	made := spec.Machines()
+	planned := spec.Machines()
 	together(func(i int) error {
-		made[i].OwnerReferences = nil // Their owners do not exist.
-		if err := testEnv.member.Client.Create(ctx, made[i]); err != nil {
+		planned[i].OwnerReferences = nil // Their owners do not exist.
+		if err := testEnv.member.Client.Create(ctx, planned[i]); err != nil {
 			return err
 		}
-		machines[i] = capi.Machine{Meta: capi.Meta{Namespace: namespace.Name, Name: made[i].Name, UID: made[i].UID}}
+		machines[i] = capi.Machine{Meta: capi.Meta{Namespace: namespace.Name, Name: planned[i].Name, UID: planned[i].UID}}
 		return nil
 	})
 	return capi.Cluster{Meta: capi.Meta{Namespace: namespace.Name, Name: "race", UID: "uid-race"}}, machines

@@ -121,9 +121,9 @@ func kubeconfigOf(servers ...*env.Server) string {
 	GinkgoHelper()
 	all := clientcmdapi.NewConfig()
 	for _, s := range servers {
-		one, err := clientcmd.Load(s.Kubeconfig())
+		loaded, err := clientcmd.Load(s.Kubeconfig())
 		Expect(err).NotTo(HaveOccurred())
-		all.Clusters[s.Name], all.AuthInfos[s.Name], all.Contexts[s.Name] = one.Clusters[s.Name], one.AuthInfos[s.Name], one.Contexts[s.Name]
+		all.Clusters[s.Name], all.AuthInfos[s.Name], all.Contexts[s.Name] = loaded.Clusters[s.Name], loaded.AuthInfos[s.Name], loaded.Contexts[s.Name]
 	}
 	all.CurrentContext = servers[0].Name
 	file := filepath.Join(testEnv.Dir(), all.CurrentContext+".kubeconfig")

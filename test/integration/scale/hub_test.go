@@ -58,7 +58,7 @@ type hub struct {
 	flags   []string
 	// clusterAPI registers management clusters for replacement.
 	clusterAPI bool
-	// workloadAccess is that of their registrations.
+	// workloadAccess is set in each registration.
 	workloadAccess fleetv1.WorkloadAccess
 	// peak is the most memory that it was seen to use.
 	peak float64

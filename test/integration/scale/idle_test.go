@@ -35,9 +35,9 @@ func BenchmarkIdle(b *testing.B) {
 	for b.Loop() {
 		after := all.usageAfter(quiet)
 		for _, build := range slices.Sorted(maps.Keys(all)) {
-			u, was, minutes := after[build], before[build], quiet.Minutes()
+			u, previous, minutes := after[build], before[build], quiet.Minutes()
 			b.Logf("%.3f idle-CPU-s/min  %.0f hub-calls/min  %.0f member-calls/min  %.2f MB/member  %4.0f MB  %s",
-				(u.cpu-was.cpu)/minutes, (u.hubCalls-was.hubCalls)/minutes, (u.calls-was.calls)/minutes,
+				(u.cpu-previous.cpu)/minutes, (u.hubCalls-previous.hubCalls)/minutes, (u.calls-previous.calls)/minutes,
 				(u.memory-base[build].memory)/float64(members-1)/1e6, u.memory/1e6, build)
 		}
 		before = after

@@ -104,8 +104,8 @@ func (h *hub) writes() map[string]int {
 // waits for the Lease; expire may shorten that.
 func (h *hub) restart(f figures, expire func()) {
 	ctx, last := h.tb.Context(), name(upgraded-1)
-	all, one := policy("all", ""), policy("one", "")
-	all.Spec.Paused, one.Spec.Clusters = true, fleetv1.ClusterSelection{Names: []string{last + "/" + last + "/" + clusterName(1)}}
+	all, single := policy("all", ""), policy("one", "")
+	all.Spec.Paused, single.Spec.Clusters = true, fleetv1.ClusterSelection{Names: []string{last + "/" + last + "/" + clusterName(1)}}
 	must(h.tb, h.Hub.Create(ctx, all))
 	count := func(is func(*fleetv1.ClusterUpgrade) bool) (n float64) {
 		list := &fleetv1.ClusterUpgradeList{}
@@ -135,11 +135,11 @@ func (h *hub) restart(f figures, expire func()) {
 	leader := h.RunningHub()
 	h.run(h.StartNextHub)
 	h.usageAfter(time.Duration(len(h.members)) * 30 * time.Millisecond) // it fills its caches
-	must(h.tb, h.Hub.Create(ctx, one))
+	must(h.tb, h.Hub.Create(ctx, single))
 	until(h.tb, 100*time.Millisecond, func() bool { return permission().After(time.Now()) })
 	leader.Kill()
 	killed := time.Now()
-	pause(h.tb, h.Hub, one, true)
+	pause(h.tb, h.Hub, single, true)
 	begun := h.machinesWith(last, clusterName(1), protocol.Own.To, protocol.Provider.Release)
 	for _, m := range h.members {
 		m.Probes.Store(0)

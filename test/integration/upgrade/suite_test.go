@@ -74,7 +74,7 @@ func (in installation) withKubectl(ctx context.Context) {
 // hubNamespace is the line of install.yaml that is not part of the Helm release.
 var hubNamespace = regexp.MustCompile(`(?m)^.*"kind":"Namespace","metadata":\{"name":"` + config.Namespace + `".*$`)
 
-// withHelm installs them as a Helm release, as windlass init did.
+// withHelm installs the manifests as a Helm release, as windlass init did.
 func (in installation) withHelm(ctx context.Context) {
 	GinkgoHelper()
 	manifests, err := os.ReadFile(filepath.Join(in.Dir, "install.yaml"))

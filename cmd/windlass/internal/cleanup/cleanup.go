@@ -82,7 +82,7 @@ func (c Cleaner) clean(ctx context.Context, namespaces []string) error {
 	return err
 }
 
-// namespaces returns those to clean. In a shared management cluster there is no default, since other tenants may be upgrading.
+// namespaces returns where to clean up. In a shared management cluster there is no default, since other tenants may be upgrading.
 func (c Cleaner) namespaces(ctx context.Context) ([]string, error) {
 	const advice = "specify the namespaces of your clusters, for example --namespaces shop, or --namespaces '*' for all"
 	all := []string{corev1.NamespaceAll}

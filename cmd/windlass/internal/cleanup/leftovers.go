@@ -20,7 +20,7 @@ import (
 type leftovers struct {
 	// paths are JSON pointers of the fields to remove.
 	paths []string
-	// names describes those fields, and warnings lists the remaining manual steps.
+	// names describes the fields in paths, and warnings lists the remaining manual steps.
 	names, warnings []string
 }
 

@@ -27,7 +27,7 @@ import (
 
 // obstacleCase gives the cluster eu one obstacle.
 type obstacleCase struct {
-	// kind is that of its control plane. The defaults are kubeadm, v1.33.4 and v1.34.1.
+	// kind selects the control plane provider. The defaults are kubeadm, v1.33.4 and v1.34.1.
 	kind, from, to string
 	clusterAPI     string
 	// spec has fields of its control plane, and machineStatus fields of its Machines.

@@ -158,8 +158,8 @@ func complete[T any, P interface {
 		return nil, cobra.ShellCompDirectiveError
 	}
 	var words []string
-	for _, one := range all {
-		words = append(words, word(one))
+	for _, candidate := range all {
+		words = append(words, word(candidate))
 	}
 	slices.Sort(words)
 	return slices.Compact(words), cobra.ShellCompDirectiveNoFileComp

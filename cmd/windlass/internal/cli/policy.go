@@ -95,7 +95,7 @@ func (o *options) draftPolicy(c *cobra.Command, request draft.Request, paths []s
 	return err
 }
 
-// printWarnings prints those of a draft as comments.
+// printWarnings prints the warnings of a draft as comments.
 func printWarnings(c *cobra.Command, result draft.Result) {
 	for _, warning := range result.Warnings {
 		c.PrintErrln("# Warning:", format.Line(warning))

@@ -32,7 +32,7 @@ var presetGrants = map[string]string{ //nolint:gosec // --renew-token is a flag,
 // preset is the flag --preset of register.
 type preset struct {
 	name string
-	// flags are those that it has set.
+	// flags lists what the preset has set.
 	flags []string
 }
 

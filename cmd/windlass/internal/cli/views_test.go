@@ -17,7 +17,7 @@ import (
 
 const followsSnaps = "target: {follow: {catalog: k8s, revisions: true, minAge: %s}, channel: '${minor}-classic/stable', snapsHeld: true}"
 
-// viewSituations are those in which views could disagree. Each returns a fleet whose transcript has them all.
+// viewSituations are the states of a fleet in which views could disagree. Each returns a fleet whose transcript has them all.
 var viewSituations = map[string]func(*testing.T) *views{
 	"worker-not-ready": func(t *testing.T) *views {
 		v := newSnapViews(t, "a", "b")

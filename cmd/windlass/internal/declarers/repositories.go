@@ -49,7 +49,7 @@ type repository struct {
 	clusters []*fleetv1.WorkloadCluster
 }
 
-// repositories drafts those of the omitted clusters.
+// repositories drafts ClusterRepositories for the omitted clusters.
 func (s Selection) repositories() (all []repository) {
 	users := map[place]int{}
 	for _, wc := range s.Inventory.Clusters {
@@ -122,7 +122,7 @@ func (s Selection) Declared() observe.Inventory {
 	return inv
 }
 
-// Repositories returns the steps after which the policies select the omitted clusters. namespace is that of the policies.
+// Repositories returns the steps after which the policies select the omitted clusters. namespace contains the policies.
 func (s Selection) Repositories(namespace, hubFlags string) (notes []Note) {
 	for _, r := range s.repositories() {
 		path := r.path

@@ -67,7 +67,7 @@ func (r *Request) Includes(p *fleetv1.RolloutPolicy) bool {
 	return len(r.Policies) == 0 || slices.Contains(r.Policies, p.Name)
 }
 
-// spec returns that of the action for a policy, without its author and reason.
+// spec describes the RolloutAction for a policy, without its author and reason.
 func (r *Request) spec(policyName string, releases []string) fleetv1.RolloutActionSpec {
 	spec := fleetv1.RolloutActionSpec{
 		Verb: fleetv1.VerbExpedite, Policy: policyName, Releases: slices.Compact(slices.Sorted(slices.Values(releases))),

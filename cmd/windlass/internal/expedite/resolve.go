@@ -24,7 +24,7 @@ import (
 
 // Plan is a request that is resolved against the objects of a namespace.
 type Plan struct {
-	// Actions has one for each policy that has something to expedite.
+	// Actions has an entry for each policy that has something to expedite.
 	Actions []fleetv1.RolloutActionSpec
 
 	request Request

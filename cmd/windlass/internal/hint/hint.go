@@ -16,7 +16,7 @@ import (
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 
-// Flags returns those of the named flags that have a value, quoted for a shell.
+// Flags formats each of the named flags that has a value, quoted for a shell.
 func Flags(set *pflag.FlagSet, names ...string) string {
 	var words []string
 	for _, name := range names {

@@ -54,7 +54,7 @@ func (f *file) movedFrom(e entry) []*ics.IANAProperty {
 
 var (
 	calendarStart = regexp.MustCompile(`(?m)^BEGIN:VCALENDAR`)
-	// names are those of components and properties, which are case-insensitive.
+	// names matches the names of components and properties, which are case-insensitive.
 	names = regexp.MustCompile(`(?mi)^(?:BEGIN:|END:)?[a-z-]+`)
 	// trailingSpace is at the end of a line that is not continued.
 	trailingSpace = regexp.MustCompile(`[ \t]+(\r?\n[^ \t])`)
@@ -82,11 +82,11 @@ func parse(data []byte) (*file, error) {
 		if i+1 < len(starts) {
 			end = starts[i+1][0]
 		}
-		one := bytes.TrimSpace(data[start[0]:end])
-		if !bytes.HasSuffix(one, []byte("END:VCALENDAR")) {
+		part := bytes.TrimSpace(data[start[0]:end])
+		if !bytes.HasSuffix(part, []byte("END:VCALENDAR")) {
 			return nil, errors.New("the file is incomplete: it must end with END:VCALENDAR")
 		}
-		calendar, err := ics.ParseCalendar(bytes.NewReader(one))
+		calendar, err := ics.ParseCalendar(bytes.NewReader(part))
 		if err != nil {
 			return nil, fmt.Errorf("parsing the iCalendar file: %w", err)
 		}

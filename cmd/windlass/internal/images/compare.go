@@ -70,7 +70,7 @@ func allIn[P metav1.Object](all []P, namespace string) []P {
 	return slices.DeleteFunc(slices.Clone(all), func(o P) bool { return !inNamespace(o, namespace) })
 }
 
-// Outlooks returns that of each policy.
+// Outlooks returns, for each policy, which releases its clusters can be behind.
 func Outlooks(o *files.Objects) (all []observe.Outlook) {
 	for _, p := range o.Policies {
 		all = append(all, seriesOf(p, o).Outlook())

@@ -42,7 +42,7 @@ func UsageOf(c *fleetv1.VersionCatalog, o *files.Objects) Usage {
 	return u
 }
 
-// Policies returns those that use the catalog.
+// Policies returns the RolloutPolicies that use the catalog.
 func (u Usage) Policies() []*fleetv1.RolloutPolicy { return u.policies }
 
 // Selected returns the clusters of one of them.
@@ -50,7 +50,7 @@ func (u Usage) Selected(p *fleetv1.RolloutPolicy) []*fleetv1.WorkloadCluster { r
 
 // Reach is the effect of one entry among the values of a release.
 type Reach struct {
-	// Clusters counts those that get the entry with the release, or have it already.
+	// Clusters is how many clusters get the entry with the release, or have it already.
 	Clusters int
 
 	entry fleetv1.ReleaseValue

@@ -23,8 +23,8 @@ func (u Usage) CurrentImages(release, value string) (all []Running) {
 				continue
 			}
 			for _, c := range observe.VariableChanges(target, wc) {
-				if one := (Running{c.From, Version(wc)}); c.To == value && !slices.Contains(all, one) {
-					all = append(all, one)
+				if running := (Running{c.From, Version(wc)}); c.To == value && !slices.Contains(all, running) {
+					all = append(all, running)
 				}
 			}
 		}

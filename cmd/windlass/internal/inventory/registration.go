@@ -56,7 +56,7 @@ func allowImages(mc *fleetv1.ManagementCluster, clusters []*fleetv1.WorkloadClus
 	extend(mc, &mc.Spec.CopyTemplates, kinds)
 }
 
-// extend appends those entries to a list of a registration that its CRD accepts, since the other commands validate their input.
+// extend appends entries to a list of a registration if its CRD accepts them, since the other commands validate their input.
 func extend(mc *fleetv1.ManagementCluster, list *[]string, entries []string) {
 	for _, entry := range slices.Compact(slices.Sorted(slices.Values(entries))) {
 		previous := *list

@@ -100,9 +100,9 @@ func values(p part, yield func(part, error) bool) bool {
 			return yield(rest, nil)
 		}
 		end := int(decoder.InputOffset()) - read
-		one := rest.slice(end-int(value), end)
-		one.json = true
-		if !yield(one, nil) {
+		item := rest.slice(end-int(value), end)
+		item.json = true
+		if !yield(item, nil) {
 			return false
 		}
 		rest, read = rest.slice(end, len(rest.text)), read+end

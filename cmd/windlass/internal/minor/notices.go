@@ -52,7 +52,7 @@ func versionOf(f release.Fix) string {
 	return v
 }
 
-// lastFixes returns those of some patch policies for an upgrade to a version.
+// lastFixes returns the latest fixes that some patch policies have expedited, for an upgrade to a version.
 func lastFixes(policies []*fleetv1.RolloutPolicy, to string) (last fixes) {
 	var all []release.Fix
 	for _, p := range policies {
@@ -71,7 +71,7 @@ func lastFixes(policies []*fleetv1.RolloutPolicy, to string) (last fixes) {
 	return last
 }
 
-// patchPolicies returns those in patchedBy.
+// patchPolicies returns the policies named in patchedBy.
 func patchPolicies(s observe.Series) []*fleetv1.RolloutPolicy {
 	return slices.DeleteFunc(slices.Clone(s.Stages.Policies), func(p *fleetv1.RolloutPolicy) bool { return !slices.Contains(s.Policy.Spec.PatchedBy, p.Name) })
 }

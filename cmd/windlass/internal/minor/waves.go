@@ -28,7 +28,7 @@ const (
 type wave struct {
 	fleetv1.Wave
 	comment string
-	// checks are those that its clusters have for patches.
+	// checks are copied from the patch policies of the wave's clusters.
 	checks []fleetv1.PolicyCheck
 }
 

@@ -30,12 +30,12 @@ type builder struct {
 	Options
 	state    *hubstate.State
 	rollouts []*rollout
-	// clusters are those within the selector and the policy.
+	// clusters is limited by the requested selector and policy.
 	clusters []*cluster
 	// policies select each cluster now. Those that follow a catalog come first.
 	policies map[*fleetv1.WorkloadCluster][]string
 	status   *status.Fleet
-	// pauses are those of whole policies.
+	// pauses are the periods in which a whole policy was paused.
 	pauses  []episode
 	freezes []freeze
 }
@@ -167,7 +167,7 @@ func (b *builder) groupOf(c *cluster) string {
 	return cmp.Or(c.object.Labels[b.groupBy], "(none)")
 }
 
-// rows returns those of a cluster that are in the period. Of a cluster that has left the requested policy, they are those in it.
+// rows returns the lags of a cluster during the period. If it has left the requested policy, only its lags in that policy count.
 func (b *builder) rows(c *cluster) (all []Row) {
 	var present *sighting
 	if c.object != nil {

@@ -48,7 +48,7 @@ type HistoryEntry struct {
 	// Running means that its rollout has not ended.
 	Running   bool      `json:"running,omitempty"`
 	PlannedAt time.Time `json:"plannedAt"`
-	// Approvals are those that have let its wave start.
+	// Approvals have let the cluster's wave start.
 	Approvals []fleetv1.RecordedApproval `json:"approvals,omitempty"`
 	// Exceptions are the actions on the cluster or on its whole rollout, and any work outside its windows.
 	Exceptions []Event `json:"exceptions,omitempty"`

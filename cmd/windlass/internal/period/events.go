@@ -45,7 +45,7 @@ func (b *builder) events() (failures, exceptions []Event) {
 	return inOrder(failures), inOrder(append(exceptions, b.stopsOf(b.clusters...)...))
 }
 
-// upgradesOf returns those in the requested policy, if the cluster has left that, and otherwise all.
+// upgradesOf returns all upgrades of a cluster. If it has left the requested policy, only the upgrades by that policy count.
 func (b *builder) upgradesOf(c *cluster) []upgrade {
 	if b.isInPolicy(c) {
 		return c.upgrades
@@ -86,7 +86,7 @@ func (b *builder) inPeriod(all []Event) []Event {
 	return slices.DeleteFunc(all, func(e Event) bool { return e.At.Before(b.from) || e.At.After(b.to) })
 }
 
-// actions returns those of users, and all retries.
+// actions returns an event for each action of a user, and for each retry.
 func (r *rollout) actions() (all []Event) {
 	for _, a := range r.Actions {
 		if a.Verb == fleetv1.VerbRetry || !a.Automatic {

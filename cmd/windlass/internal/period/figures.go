@@ -7,7 +7,7 @@ import "slices"
 
 // Figures summarize rows.
 type Figures struct {
-	// Clusters counts those that existed at the end of the period. WithoutMiss is the part of them that had no missed row and a supported
+	// Clusters counts the clusters that existed at the end of the period. WithoutMiss is the part of them that had no missed row and a supported
 	// version, and ClusterPercent its share, rounded down. Unsupported counts those past their end of life.
 	Clusters       int  `json:"clusters"`
 	WithoutMiss    int  `json:"clustersWithoutMiss"`

@@ -107,7 +107,7 @@ func (u upgrade) at() time.Time {
 	return policy.Later(fleetv1.Instant(u.StartedAt), u.in.plannedAt())
 }
 
-// cluster is one that exists, or that a rollout lists.
+// cluster is a workload cluster that exists, or that a rollout lists.
 type cluster struct {
 	path string
 	// object is nil if it was deleted, even if another cluster has its name now.

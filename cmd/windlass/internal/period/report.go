@@ -25,7 +25,7 @@ type Report struct {
 	Figures Figures `json:"figures"`
 	// Groups has the figures for each value of the label in GroupBy.
 	Groups map[string]Figures `json:"groups,omitempty"`
-	// Rows are those that have ended in the period or are still open, the oldest first.
+	// Rows are the lags that have ended in the period or are still open, the oldest first.
 	Rows []Row `json:"rows"`
 	// Failures includes retries, rollbacks and corrections. Exceptions are the departures from the policies.
 	Failures   []Event `json:"failures,omitempty"`

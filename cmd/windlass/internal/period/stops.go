@@ -28,7 +28,7 @@ type freeze struct {
 	spec *fleetv1.FreezeSpec
 }
 
-// knownFreezes returns those that exist, and those that only records have.
+// knownFreezes returns the existing Freezes, and the deleted ones that a record has.
 func (b *builder) knownFreezes() []freeze {
 	type identity struct {
 		name string

@@ -42,9 +42,9 @@ func (f *randomFleet) upgradeOfCanary() *fleetv1.ClusterUpgrade {
 }
 
 func (f *randomFleet) setWorkloads(name string, state virtual.Workloads) {
-	if was := f.Workloads(mgmt, name); name == canaryName && was != state {
+	if previous := f.Workloads(mgmt, name); name == canaryName && previous != state {
 		f.canary.damaged = ""
-		if cu := f.upgradeOfCanary(); cu != nil && was == virtual.WorkloadsAvailable && state == virtual.WorkloadsBroken &&
+		if cu := f.upgradeOfCanary(); cu != nil && previous == virtual.WorkloadsAvailable && state == virtual.WorkloadsBroken &&
 			f.canary.changedAt.Before(cu.CreationTimestamp.Time) && !f.canary.weakChecks {
 			f.canary.damaged = cu.Spec.Cluster.UID
 		}

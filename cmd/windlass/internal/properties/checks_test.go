@@ -53,8 +53,8 @@ func (f *randomFleet) checkEvents() []fleetEvent {
 
 // judgeRun compares a result with the workload cluster, at the instant at which it is written.
 func (f *randomFleet) judgeRun(before client.Object, run *fleetv1.CheckRun) {
-	was, is := before.(*fleetv1.CheckRun)
-	if !is || was.Status.Result == run.Status.Result || run.Status.Result == fleetv1.CheckUnknown || run.Spec.Cluster == nil {
+	previous, is := before.(*fleetv1.CheckRun)
+	if !is || previous.Status.Result == run.Status.Result || run.Status.Result == fleetv1.CheckUnknown || run.Spec.Cluster == nil {
 		return
 	}
 	name := run.Spec.Cluster.Name

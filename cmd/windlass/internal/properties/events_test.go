@@ -115,7 +115,7 @@ func (f *randomFleet) timeOutWrite() {
 	f.TimeOutWrite(mgmt, timeout)
 }
 
-// command runs one that may be refused.
+// command runs a windlass command that may be refused.
 func (f *randomFleet) command(args ...string) {
 	out, _ := f.windlass(append(args, "--reason=test", "--timeout=1ms")...)
 	f.t.Log(out)
@@ -228,7 +228,7 @@ func (f *randomFleet) ownerEvents() []fleetEvent {
 	}
 }
 
-// pools are those of a cluster that are not being deleted.
+// pools returns the names of a cluster's pools that are not being deleted.
 func (f *randomFleet) pools(cluster, kind string) []string {
 	return slices.DeleteFunc(f.names(kind), func(pool string) bool {
 		return !strings.HasPrefix(pool, cluster+"-") || f.Object(mgmt, kind, pool).GetDeletionTimestamp() != nil

@@ -42,7 +42,7 @@ type randomFleet struct {
 	lies     []string
 	writes   map[writePeriod]int
 	commands int
-	// checks are those of the policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
+	// checks apply to all policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
 	checks   []fleetv1.PolicyCheck
 	provenAt map[string]time.Time
 	canary   canaryState
@@ -71,7 +71,7 @@ type knownRollout struct {
 // replacedKinds have a control plane of each shape.
 var replacedKinds = []string{virtual.Kubeadm, virtual.Kubeadm, virtual.Talos, virtual.K0s, virtual.Kamaji, virtual.GKE}
 
-// images are those beside the initial one.
+// images returns the node images that exist beside the initial one.
 func (f *randomFleet) images() map[string]virtual.Image {
 	return map[string]virtual.Image{
 		"good": {}, "other": {}, "never-boots": {NeverBoots: true}, "old-kubelet": {Kubelet: f.release(virtual.InitialVersion)}, "broken-class": {BrokenClass: true},
@@ -215,7 +215,7 @@ func (f *randomFleet) release(version string) string {
 	return version
 }
 
-// versions are those of targets.
+// versions returns what a target can be drawn from.
 func (f *randomFleet) versions() []string {
 	if f.builds {
 		return []string{"v1.33.9+rke2r1", "v1.33.9+rke2r2", "v1.33.9+rke2r10", "v1.33.4+rke2r2", "v1.34.2+rke2r1"}
@@ -329,7 +329,7 @@ func (f *randomFleet) names(kind string) []string {
 	return names
 }
 
-// clusters are those that are not being moved.
+// clusters omits any cluster that is being moved.
 func (f *randomFleet) clusters() []string {
 	return slices.DeleteFunc(f.names("Cluster"), func(name string) bool { return f.movedAt[name].After(f.Clock.Now()) })
 }

@@ -29,7 +29,7 @@ type forecastCase struct {
 	*randomFleet
 
 	policy *fleetv1.RolloutPolicy
-	// minor and patch are those of the first target version.
+	// minor and patch make up the first target version.
 	minor, patch int
 	paths        []string
 	// follows means that the policy follows a catalog, and images that its releases have values.

@@ -106,18 +106,18 @@ func (c *forecastCase) outcomes(at time.Time) (all []rolloutOutcome) {
 	})
 	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int { return cmp.Compare(a.Spec.Position, b.Spec.Position) })
 	for _, ro := range rollouts {
-		one := rolloutOutcome{Version: ro.Spec.Target.Version, Phase: string(ro.Status.Phase), End: fleetv1.Instant(ro.Status.EndedAt)}
-		one.Start = policy.Later(ro.CreationTimestamp.Time, at)
-		one.Succeeded = int(ro.Status.Done)
-		one.Rollback = ro.IsRollback()
-		one.RolledBack = c.bad != nil && c.bad.rolledBack && ro == rollouts[0]
+		outcome := rolloutOutcome{Version: ro.Spec.Target.Version, Phase: string(ro.Status.Phase), End: fleetv1.Instant(ro.Status.EndedAt)}
+		outcome.Start = policy.Later(ro.CreationTimestamp.Time, at)
+		outcome.Succeeded = int(ro.Status.Done)
+		outcome.Rollback = ro.IsRollback()
+		outcome.RolledBack = c.bad != nil && c.bad.rolledBack && ro == rollouts[0]
 		for _, cu := range upgrades {
 			if c.bad == nil && cu.Spec.Rollout.UID == ro.UID && cu.Spec.Ineligible == nil {
-				one.Clusters = append(one.Clusters, clusterOutcome{cu.Path(), cu.Spec.Wave, fleetv1.Instant(cu.Status.StartedAt), fleetv1.Instant(cu.Status.EndedAt)})
+				outcome.Clusters = append(outcome.Clusters, clusterOutcome{cu.Path(), cu.Spec.Wave, fleetv1.Instant(cu.Status.StartedAt), fleetv1.Instant(cu.Status.EndedAt)})
 			}
 		}
-		if one.End.IsZero() || one.End.After(at) {
-			all = append(all, one)
+		if outcome.End.IsZero() || outcome.End.After(at) {
+			all = append(all, outcome)
 		}
 	}
 	return all
@@ -136,17 +136,17 @@ func (c *forecastCase) forecast(file string, more ...client.Object) (all []rollo
 	}
 	for i, step := range c.steps("simulate", file, flags...) {
 		result := step.Simulation
-		one := rolloutOutcome{
+		outcome := rolloutOutcome{
 			Version: result.Version, Phase: result.Phase, Start: result.From, End: result.EndedAt,
 			Rollback: step.RollbackOf != "", RolledBack: strings.HasPrefix(result.Message, policy.ReasonRolledBack),
 		}
 		for _, wave := range result.Waves {
-			one.Succeeded += wave.Succeeded
+			outcome.Succeeded += wave.Succeeded
 		}
 		if c.bad == nil {
-			one.Clusters = clustersOf(plans[i].Plan)
+			outcome.Clusters = clustersOf(plans[i].Plan)
 		}
-		all = append(all, one)
+		all = append(all, outcome)
 	}
 	return all
 }

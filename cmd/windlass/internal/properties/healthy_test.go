@@ -91,7 +91,7 @@ func (f *healthyFleet) add(name, tier, version string) {
 	f.AddCluster(mgmt, c)
 }
 
-// addCluster adds one with an old patch of the minor version that the policies end at.
+// addCluster adds a cluster with an old patch of the minor version that the policies end at.
 func (f *healthyFleet) addCluster() {
 	name := fmt.Sprint("new-", len(f.names("Cluster")))
 	f.note("add cluster %s", name)

@@ -86,7 +86,7 @@ func (f *randomFleet) checkStops() {
 		f.Run(2 * time.Hour)
 		f.checkJudges()
 		for _, cu := range f.needlessStops() {
-			if slices.ContainsFunc(first, func(was *fleetv1.ClusterUpgrade) bool { return was.UID == cu.UID }) {
+			if slices.ContainsFunc(first, func(previous *fleetv1.ClusterUpgrade) bool { return previous.UID == cu.UID }) {
 				f.violates("needless stop", "%s is %s with %s, although nothing is wrong with %s: %s",
 					cu.Name, cu.Status.Phase, cu.Status.Reason, cu.Spec.Cluster.Name, cu.Status.Message)
 			}

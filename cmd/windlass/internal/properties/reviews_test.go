@@ -41,7 +41,7 @@ const (
 // reviews is the test's own record of what reviewers have done, by cluster.
 type reviews struct {
 	mode gitMode
-	// dismissed are those whose branch was deleted unmerged, and mergedInStop those that were merged while a Rollout had stopped.
+	// dismissed are the proposals whose branch was deleted unmerged, and mergedInStop those that were merged while a Rollout had stopped.
 	dismissed, mergedInStop []string
 }
 

@@ -108,7 +108,7 @@ func (f *randomFleet) observe(before, after client.Object) {
 			f.lies = append(f.lies, "the inventory has the password of "+o.Name)
 		}
 	case *fleetv1.ClusterUpgrade:
-		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
+		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
 			f.failedAt[o.Name] = f.Clock.Now()
 			f.failures[o.Name+" "+o.Status.Reason]++
 		}
@@ -142,12 +142,12 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 	}
 	switch o := after.(type) {
 	case *fleetv1.Rollout:
-		if was, is := before.(*fleetv1.Rollout); is && (was.Status.Plan == nil || o.Status.EndedAt != nil) {
+		if previous, is := before.(*fleetv1.Rollout); is && (previous.Status.Plan == nil || o.Status.EndedAt != nil) {
 			f.acceptWeakChecks()
 		}
 		// A step or a rollback has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
 		hasAll := !o.Spec.Step && !o.IsRollback()
-		if was, is := before.(*fleetv1.Rollout); is && was.Status.Plan == nil && o.Status.Plan != nil && hasAll && !f.stops.unreachable {
+		if previous, is := before.(*fleetv1.Rollout); is && previous.Status.Plan == nil && o.Status.Plan != nil && hasAll && !f.stops.unreachable {
 			for _, c := range f.Objects(mgmt, "Cluster") {
 				planned := func(cu *fleetv1.ClusterUpgrade) bool {
 					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()
@@ -158,11 +158,11 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 			}
 		}
 	case *fleetv1.ClusterUpgrade:
-		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
+		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
 			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name)
 			f.judgeChecks(o)
 		}
-		if was, is := before.(*fleetv1.ClusterUpgrade); is && was.Spec.Intent == fleetv1.IntentWait && o.Spec.Intent == fleetv1.IntentRun {
+		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Spec.Intent == fleetv1.IntentWait && o.Spec.Intent == fleetv1.IntentRun {
 			f.judgeWaveStart(o)
 		}
 	case *fleetv1.CheckRun:

@@ -24,7 +24,7 @@ const (
 	westernDelay            = 20 * time.Minute
 )
 
-// draftedSettings are those of windlass policy new that a randomFleet may have.
+// draftedSettings are the settings of windlass policy new that a randomFleet may have.
 type draftedSettings struct{ calendarsByCluster, finishInWindow, announce, minorPolicy bool }
 
 func (f *randomFleet) drawSettings() {
@@ -75,7 +75,7 @@ func (f *randomFleet) addMinorPolicy() {
 	f.createPolicy(minorPolicy, target, patchPolicy)
 }
 
-// drawTargetOf draws one that is valid for a policy.
+// drawTargetOf draws a target that is valid for a policy.
 func (f *randomFleet) drawTargetOf(policy string) fleetv1.Target {
 	if policy != minorPolicy {
 		return f.drawTarget()

@@ -37,7 +37,7 @@ type Registration struct {
 	Name string
 	// Accounts has the hub's ServiceAccount, unless it is deleted. Others are the remaining objects, in the order of deletion.
 	Accounts, Others []*unstructured.Unstructured
-	// Namespaces are those that the hub may read. An empty name means all.
+	// Namespaces lists where the hub may read. An empty name means all.
 	Namespaces []string
 	// Guards is true if it has the admission policy of --guard-versions.
 	Guards bool

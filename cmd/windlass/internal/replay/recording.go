@@ -86,16 +86,16 @@ func (r *Recording) needsStatus(step *simulate.Step) bool {
 		}
 		return w.Reason
 	}
-	was, is := r.decisions.last().fleet, &step.After
-	return unusual(was.LastWaiting) != unusual(is.LastWaiting) || was.BesideActive != is.BesideActive ||
-		!slices.EqualFunc(was.Limits, is.Limits, func(a, b policy.Limit) bool { return maps.Equal(a.Elsewhere, b.Elsewhere) })
+	previous, current := r.decisions.last().fleet, &step.After
+	return unusual(previous.LastWaiting) != unusual(current.LastWaiting) || previous.BesideActive != current.BesideActive ||
+		!slices.EqualFunc(previous.Limits, current.Limits, func(a, b policy.Limit) bool { return maps.Equal(a.Elsewhere, b.Elsewhere) })
 }
 
 // recordCluster records a cluster unless only its progress has changed, which the batches show.
 func (r *Recording) recordCluster(at time.Time, i int, c *policy.Cluster) {
-	was := r.clusters[i].last()
-	same := was.Trial == c.Trial && was.Changed == c.Changed && was.Phase == c.Phase && was.Reason == c.Reason && was.Intent == c.Intent && was.Settled == c.Settled && was.ReleasingSlot == c.ReleasingSlot &&
-		was.Health == c.Health && was.Until.Equal(c.Until) && (was.Message == c.Message || c.Phase == policy.Progressing) && slices.Equal(was.Checks, c.Checks)
+	previous := r.clusters[i].last()
+	same := previous.Trial == c.Trial && previous.Changed == c.Changed && previous.Phase == c.Phase && previous.Reason == c.Reason && previous.Intent == c.Intent && previous.Settled == c.Settled && previous.ReleasingSlot == c.ReleasingSlot &&
+		previous.Health == c.Health && previous.Until.Equal(c.Until) && (previous.Message == c.Message || c.Phase == policy.Progressing) && slices.Equal(previous.Checks, c.Checks)
 	if !same {
 		r.clusters[i].set(at, *c)
 	}

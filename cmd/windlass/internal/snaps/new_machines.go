@@ -222,7 +222,7 @@ func (r release) differsFrom(group fleetv1.OwnerStatus) bool {
 	return !version.Same(group.Version, r.version)
 }
 
-// channel returns that of the target, or else the stable one.
+// channel returns the snap channel of the target, or else the stable one.
 func (r release) channel() string {
 	if t := parse(r.target); t.Option == protocol.Channel {
 		return t.Value

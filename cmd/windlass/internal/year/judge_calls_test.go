@@ -61,7 +61,7 @@ func (f *fleet) addApprovalCause(detail string) {
 	}
 }
 
-// endCauses ends those of a kind. An empty detail matches all.
+// endCauses ends the causes of a kind. An empty detail matches all.
 func (f *fleet) endCauses(kind causeKind, detail string) {
 	for _, x := range f.causes {
 		matches := detail == "" || x.detail == detail

@@ -72,7 +72,7 @@ func entriesOf(r patchreport.Report) (all []entry) {
 	return all
 }
 
-// withoutExpedites judges those entries, of which each expedited rollout has one, and returns the others.
+// withoutExpedites judges the Expedite entries, of which each expedited rollout has one, and returns the others.
 func (y *year) withoutExpedites(got []entry) []entry {
 	others := slices.Clone(got)
 	for _, r := range y.releases {

@@ -12,7 +12,7 @@ import (
 type ledger struct {
 	// releases are in the order of their publication.
 	releases []*release
-	// vulnerabilities counts those that have been fixed so far.
+	// vulnerabilities is how many have been fixed so far.
 	vulnerabilities int
 	stops           []*stop
 	causes          []*cause

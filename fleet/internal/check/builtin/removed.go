@@ -50,7 +50,7 @@ func removedAPIs(ctx context.Context, c *Cluster, r Request) (Result, error) {
 	return usage.judge(r, servers), nil
 }
 
-// countAPIServers counts those that renew their identity Lease. Older and managed clusters may show none.
+// countAPIServers counts the API servers that renew their identity Lease. Older and managed clusters may show none.
 func countAPIServers(ctx context.Context, c client.Reader, now time.Time) (n int, err error) {
 	const renewedWithin = 5 * time.Minute
 	err = Each(ctx, c, &coordinationv1.LeaseList{}, func(l *coordinationv1.Lease) error {

@@ -31,21 +31,21 @@ func newBaseline(stored *fleetv1.Baseline, subjects []subject) baseline {
 		return b
 	}
 	exists, created := map[string]bool{}, map[string]string{}
-	for _, was := range stored.Workloads {
-		b.pods[objectOf(was)] = was
+	for _, previous := range stored.Workloads {
+		b.pods[objectOf(previous)] = previous
 	}
 	for _, s := range subjects {
 		if exists[s.Object] = true; b.pods[s.Object].Name == "" {
 			created[s.pods.Name] = s.Object
 		}
 	}
-	for _, was := range stored.Workloads {
-		switch successor := created[was.Name]; {
-		case exists[objectOf(was)]:
+	for _, previous := range stored.Workloads {
+		switch successor := created[previous.Name]; {
+		case exists[objectOf(previous)]:
 		case successor != "":
-			b.pods[successor] = was
-		case was.Available > 0:
-			b.deleted = append(b.deleted, was)
+			b.pods[successor] = previous
+		case previous.Available > 0:
+			b.deleted = append(b.deleted, previous)
 		}
 	}
 	return b
@@ -54,8 +54,8 @@ func newBaseline(stored *fleetv1.Baseline, subjects []subject) baseline {
 // withDamage compares with the state at the start of the upgrade instead of the last good one, so that only new damage holds a repair.
 func (b baseline) withDamage() baseline {
 	if b.stored != nil {
-		for _, was := range b.stored.Damaged {
-			b.pods[objectOf(was)] = was
+		for _, damaged := range b.stored.Damaged {
+			b.pods[objectOf(damaged)] = damaged
 		}
 	}
 	return b
@@ -66,17 +66,17 @@ func objectOf(w fleetv1.WorkloadPods) string { return w.Kind + " " + w.Name }
 // regression describes how a subject is worse than before; empty if it is not. A workload is worse if it has fewer available Pods and also
 // lacks more, so that scaling it up or down alone changes nothing.
 func (b baseline) regression(s subject) string {
-	was, known := b.pods[s.Object]
+	previous, known := b.pods[s.Object]
 	switch available := s.pods.Available + s.starting; {
 	case !known && b.exempts(s), s.starting > 0 && available >= s.pods.Desired:
 		return ""
 	case !known:
 		return s.Problem
-	case available >= was.Available:
+	case available >= previous.Available:
 		return ""
 	case s.pods.Kind == daemonSet && s.pods.Desired == 0:
-		return "matches no node, and had " + text.Count(was.Available, "Pod")
-	case available > 0 && s.pods.Desired-available <= was.Desired-was.Available:
+		return "matches no node, and had " + text.Count(previous.Available, "Pod")
+	case available > 0 && s.pods.Desired-available <= previous.Desired-previous.Available:
 		return ""
 	}
 	return s.Problem
@@ -105,9 +105,9 @@ func (b baseline) compare(subjects []subject) Result {
 	if degraded > 0 {
 		passed += fmt.Sprintf(", %d incomplete but no worse than before", degraded)
 	}
-	for _, was := range b.deleted {
-		deleted = append(deleted, objectOf(was))
-		findings = append(findings, fleetv1.Finding{Object: objectOf(was), Problem: "was deleted", Fix: "restore it unless that was intended", Warning: true})
+	for _, previous := range b.deleted {
+		deleted = append(deleted, objectOf(previous))
+		findings = append(findings, fleetv1.Finding{Object: objectOf(previous), Problem: "was deleted", Fix: "restore it unless that was intended", Warning: true})
 	}
 	if len(deleted) > 0 {
 		passed += "; deleted: " + policy.JoinNames(deleted)
@@ -121,13 +121,13 @@ func (b baseline) next(subjects []subject, unchecked bool) (Result, error) {
 	var complete []fleetv1.WorkloadPods
 	for _, s := range subjects {
 		newest = policy.Later(newest, s.created)
-		switch was, known := b.pods[s.Object]; {
+		switch previous, known := b.pods[s.Object]; {
 		case unchecked && b.regression(s) != "":
 			if s.pods.Name != "" && len(next.Damaged) < fleetv1.MaxBaselineWorkloads {
 				next.Damaged = append(next.Damaged, s.pods)
 			}
 			if s.pods.Available = s.pods.Desired; known {
-				s.pods.Available, s.pods.Desired = was.Available, was.Desired
+				s.pods.Available, s.pods.Desired = previous.Available, previous.Desired
 			}
 		case s.Problem != "":
 			next.Exceptions = append(next.Exceptions, s.hash())

@@ -85,18 +85,18 @@ func rulesOf(rules []fleetv1.PolicyCheck, name string) []fleetv1.PolicyCheck {
 	return slices.DeleteFunc(slices.Clone(rules), func(r fleetv1.PolicyCheck) bool { return r.Name != name })
 }
 
-func editOfRules(was, is []fleetv1.PolicyCheck) edit {
+func editOfRules(previous, current []fleetv1.PolicyCheck) edit {
 	switch {
-	case equality.Semantic.DeepEqual(was, is):
+	case equality.Semantic.DeepEqual(previous, current):
 		return edit{}
-	case len(is) == 0:
+	case len(current) == 0:
 		return edit{message: "was removed from the policy"}
 	}
 	var points []string
-	for _, r := range is {
+	for _, r := range current {
 		points = append(points, strings.TrimSuffix(fmt.Sprintf("%s in %s", r.At, strings.Join(r.Waves, ", ")), " in "))
 	}
-	return edit{message: "now runs at " + strings.Join(points, " and "), revises: len(was) == 0 || !covers(is, was), addsCondition: !covers(was, is)}
+	return edit{message: "now runs at " + strings.Join(points, " and "), revises: len(previous) == 0 || !covers(current, previous), addsCondition: !covers(previous, current)}
 }
 
 // covers reports whether a check runs everywhere with some rules where it does with others.
@@ -110,24 +110,24 @@ func covers(rules, others []fleetv1.PolicyCheck) bool {
 }
 
 // editOfContent compares a Check with its stored revision. A missing Check never passes, so its deletion needs no new revision.
-func editOfContent(was fleetv1.CheckRevision, name string, checks []*fleetv1.Check) (fleetv1.CheckRevision, edit) {
-	is, spec := was, []byte(nil)
-	is.Check, is.Generation = name, 0
+func editOfContent(previous fleetv1.CheckRevision, name string, checks []*fleetv1.Check) (fleetv1.CheckRevision, edit) {
+	current, spec := previous, []byte(nil)
+	current.Check, current.Generation = name, 0
 	if i := slices.IndexFunc(checks, func(c *fleetv1.Check) bool { return c.Name == name }); i >= 0 {
-		is.Hash, is.Generation = plan.ContentHash(&checks[i].Spec), max(1, checks[i].Generation)
+		current.Hash, current.Generation = plan.ContentHash(&checks[i].Spec), max(1, checks[i].Generation)
 		spec, _ = json.Marshal(checks[i].Spec) // it was JSON
 	}
 	switch {
-	case is == was, was.Check == "":
-		return is, edit{}
-	case is.Generation == 0:
-		return is, edit{message: "was deleted"}
-	case was.Hash == "":
-		return is, edit{message: "was created as " + string(spec), revises: true}
-	case is.Hash != was.Hash:
-		return is, edit{message: "was changed to " + string(spec), revises: true, addsCondition: true}
+	case current == previous, previous.Check == "":
+		return current, edit{}
+	case current.Generation == 0:
+		return current, edit{message: "was deleted"}
+	case previous.Hash == "":
+		return current, edit{message: "was created as " + string(spec), revises: true}
+	case current.Hash != previous.Hash:
+		return current, edit{message: "was changed to " + string(spec), revises: true, addsCondition: true}
 	}
-	return is, edit{message: "was restored; no other content was evaluated"}
+	return current, edit{message: "was restored; no other content was evaluated"}
 }
 
 // restartSoak resets the soak of the last wave that has started, if one of the rules checks the result of its

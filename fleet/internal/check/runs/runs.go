@@ -87,8 +87,8 @@ func Sync(ctx context.Context, hub client.Writer, wanted, existing []*fleetv1.Ch
 // Changed filters out evaluations that change no decision and no message.
 func Changed() predicate.TypedPredicate[*fleetv1.CheckRun] {
 	return predicate.TypedFuncs[*fleetv1.CheckRun]{UpdateFunc: func(e event.TypedUpdateEvent[*fleetv1.CheckRun]) bool {
-		was, is := &e.ObjectOld.Status, &e.ObjectNew.Status
-		return e.ObjectOld.Spec.Stopped != e.ObjectNew.Spec.Stopped || was.Result != is.Result || !was.Since.Equal(is.Since) || !was.FinalAt.Equal(is.FinalAt) ||
-			was.Running != is.Running || was.Overdue != is.Overdue || was.Done != is.Done || is.Result != fleetv1.CheckPassed && was.Message != is.Message
+		previous, current := &e.ObjectOld.Status, &e.ObjectNew.Status
+		return e.ObjectOld.Spec.Stopped != e.ObjectNew.Spec.Stopped || previous.Result != current.Result || !previous.Since.Equal(current.Since) || !previous.FinalAt.Equal(current.FinalAt) ||
+			previous.Running != current.Running || previous.Overdue != current.Overdue || previous.Done != current.Done || current.Result != fleetv1.CheckPassed && previous.Message != current.Message
 	}}
 }

@@ -167,8 +167,8 @@ func (m Marker) spell(placeholder, text string) string {
 	if !strings.HasPrefix(placeholder, "${version") || !strings.Contains(text, "+") {
 		return text
 	}
-	was := m.parts()[placeholder]
-	if dashed := m.Version() == "" && strings.Contains(was, "-") && !strings.Contains(was, "+"); dashed || m.role.restricted() {
+	previous := m.parts()[placeholder]
+	if dashed := m.Version() == "" && strings.Contains(previous, "-") && !strings.Contains(previous, "+"); dashed || m.role.restricted() {
 		return strings.ReplaceAll(text, "+", "-")
 	}
 	return text

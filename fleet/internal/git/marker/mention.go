@@ -21,7 +21,7 @@ const (
 	maxIgnored = 10
 	// likeName matches the word windlass with common typos.
 	likeName = `(?i:\bw[indly]{2,4}[- ]?[ldae]{1,3}s+\b)`
-	// likePlaceholder also matches one with an escape, spaces or a missing brace.
+	// likePlaceholder also matches a placeholder with an escape, spaces or a missing brace.
 	likePlaceholder = `\$+\{+[ \t]*(?:version\b|minor\b|values?\.)`
 )
 

@@ -128,7 +128,8 @@ func (Method) NewCommit(u method.Upgrade) *fleetv1.CommitStatus {
 	return c
 }
 
-// replacedValues includes those of earlier commits that were never verified. A node group without a marker still has the oldest.
+// replacedValues returns the old values of the edits, and of earlier commits that were never verified. A node group without a marker
+// still has the oldest.
 func replacedValues(u method.Upgrade, edits []marker.Edit) (values []string) {
 	for _, e := range edits {
 		if e.Version() == "" {

@@ -42,7 +42,7 @@ func readConfig(ctx context.Context, u method.Upgrade, g workload.NodeGroup) (wo
 	return config, nil
 }
 
-// configs are those of node groups, by their IDs.
+// configs maps the ID of a node group to its configuration.
 type configs map[string]workload.Config
 
 // readConfigs omits the node groups that have no template, or that have yet to get those of the topology.
