@@ -10,7 +10,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -67,7 +67,7 @@ func (a advisor) syncProblem(wc *fleetv1.WorkloadCluster) string {
 
 // hasWrittenVersion reports whether an upgrade has given a cluster another version by a direct write.
 func hasWrittenVersion(cu *fleetv1.ClusterUpgrade) bool {
-	direct := observe.Traits(cu).WritesVersion && cu.Spec.Repository == nil && write.First(&cu.Status).Started() && len(cu.Spec.Owners) > 0
+	direct := observe.Traits(cu).WritesVersion && cu.Spec.Repository == nil && writestate.First(&cu.Status).Started() && len(cu.Spec.Owners) > 0
 	return direct && slices.ContainsFunc(cu.Spec.From, func(v string) bool { return version.Newer(cu.Spec.Owners[0].Version, v) })
 }
 

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/text"
@@ -95,7 +95,7 @@ func (a advisor) shortPool(wc *fleetv1.WorkloadCluster, pool fleetv1.ShortPool) 
 // lastStarted returns the latest upgrade of a cluster that has started, or nil.
 func (a advisor) lastStarted(wc *fleetv1.WorkloadCluster) *fleetv1.ClusterUpgrade {
 	for _, cu := range slices.Backward(a.reportedUpgrades(wc)) {
-		if cu.Status.StartedAt != nil || write.First(&cu.Status).Started() {
+		if cu.Status.StartedAt != nil || writestate.First(&cu.Status).Started() {
 			return cu
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -28,7 +28,7 @@ func (s *State) HistoryOf(wc *fleetv1.WorkloadCluster) ClusterHistory {
 // LastChange returns the upgrade that has most recently written its target or has succeeded, or nil.
 func (h ClusterHistory) LastChange() (last *fleetv1.ClusterUpgrade) {
 	for _, cu := range h {
-		hasChanged := cu.Status.Phase == fleetv1.UpgradeSucceeded || write.First(&cu.Status).Started()
+		hasChanged := cu.Status.Phase == fleetv1.UpgradeSucceeded || writestate.First(&cu.Status).Started()
 		if !hasChanged {
 			continue
 		}

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -23,7 +23,7 @@ func (b *builder) brokenByLabel(label string) (byValue map[string][]string) {
 	last := map[*fleetv1.WorkloadCluster]*fleetv1.ClusterUpgrade{}
 	for _, cu := range b.hub.Upgrades {
 		wc := b.recorded(cu)
-		hasEffect := cu.Spec.Skip || InFlight(cu) || write.First(&cu.Status).Started()
+		hasEffect := cu.Spec.Skip || InFlight(cu) || writestate.First(&cu.Status).Started()
 		if wc == nil || wc.Labels[label] == "" || !hasEffect {
 			continue
 		}

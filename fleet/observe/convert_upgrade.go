@@ -11,7 +11,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -36,7 +36,7 @@ func (c *converter) upgrade(cu *fleetv1.ClusterUpgrade) *release.Upgrade {
 		Phase: policy.ClusterPhase(status.Phase), Reason: status.Reason, Message: status.Message, Summary: failureSummary(status),
 		CreatedAt: cu.CreationTimestamp.Time, StartedAt: fleetv1.Instant(status.StartedAt), EndedAt: fleetv1.Instant(status.EndedAt),
 		Since: fleetv1.Instant(status.Since), Machine: status.CurrentMachine,
-		Written: write.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
+		Written: writestate.First(status).Started(), Proven: status.ProvenSince != nil, Contradicted: cu.Contradicted(),
 		LocalFailure: value(status.LocalFailure).Reason, FinalAt: finalAtOfUpgrade(cu), Settled: status.Settled,
 		Canary: spec.Canary, BypassesChecks: bypassesChecks(cu), NoInstance: status.NoInstance, Declined: isDeclined(status),
 		FailedJob: func() bool { return c.hasFailedJob(cu) },

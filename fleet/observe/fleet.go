@@ -15,7 +15,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/revert"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
@@ -312,7 +312,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 		}
 		wc := b.recorded(cu)
 		c := clusterOf(cu, wave)
-		c.Changed = write.First(&cu.Status).Started()
+		c.Changed = writestate.First(&cu.Status).Started()
 		c.ByRevision = value(cu.Spec.Snap).ByRevision || b.hub.Rollout.Spec.Target.Revision != nil
 		if !c.ByRevision {
 			c.ChannelMoved = channel.Moved(func() []string { return snapArchitecturesOf(wc) })

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -112,7 +112,7 @@ func (o *otherPolicies) restartSoak(c *policy.Cluster, minor, patch *fleetv1.Clu
 	h, ro := o.hub, o.rollouts[patch.Spec.Rollout.Name]
 	changedAt := cmp.Or(patch.Status.EndedAt, patch.Status.StartedAt).Time
 	isLater := release.SameMinor(ro.Spec.Target.Version, h.Rollout.Spec.Target.Version) && !patch.Status.StartedAt.Time.Before(c.EndedAt)
-	if !allowsMinor(h.Rollout) || allowsMinor(ro) || !isLater || !write.First(&patch.Status).Started() {
+	if !allowsMinor(h.Rollout) || allowsMinor(ro) || !isLater || !writestate.First(&patch.Status).Started() {
 		return
 	}
 	c.HealthSince = policy.Later(c.HealthSince, changedAt)
@@ -147,7 +147,7 @@ func (o *otherPolicies) leaveMinor(c *policy.Cluster, patch, minor *fleetv1.Clus
 	// Within one policy, a minor upgrade waits for no soak, and without automatic recovery no other cluster would try the patch.
 	wouldStall := h.Siblings[minor.Spec.Rollout.UID] && !h.Policy.RecoversAutomatically()
 	hasResult := wentFirst(patch) && !o.isTrying(patch)
-	if isLater && write.First(&minor.Status).Started() && !wouldStall && !hasResult {
+	if isLater && writestate.First(&minor.Status).Started() && !wouldStall && !hasResult {
 		c.LeftMinor = true
 		loseArtifact(c)
 	}

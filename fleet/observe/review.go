@@ -9,7 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -54,7 +54,7 @@ func reviewOf(repos []*fleetv1.ClusterRepository, cu *fleetv1.ClusterUpgrade, st
 	proposes := slices.ContainsFunc(repos, func(r *fleetv1.ClusterRepository) bool {
 		return r.Name == cu.Spec.Repository.Name && r.Spec.PushBranch != ""
 	})
-	if proposes && startsControlPlane() && !write.First(&cu.Status).Started() {
+	if proposes && startsControlPlane() && !writestate.First(&cu.Status).Started() {
 		return policy.ReviewDue
 	}
 	return policy.ReviewNone

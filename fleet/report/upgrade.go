@@ -17,7 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -251,8 +251,8 @@ func groupProgress(o cluster.Owner, last fleetv1.OwnerProgress, evidence []fleet
 func recordWrites(p *fleetv1.OwnerProgress, o cluster.Owner, in Input, at metav1.Time) {
 	step := in.Step
 	o.GrantedAt = fleetv1.Instant(p.GrantedAt)
-	p.Written, p.Hold = o.Replacement.Spec != 0, write.Status(p.Hold, write.OfHold(o, step), at.Time)
-	write.Store(p, write.OfTarget(o, step, in.Together), at.Time)
+	p.Written, p.Hold = o.Replacement.Spec != 0, writestate.Status(p.Hold, writestate.OfHold(o, step), at.Time)
+	writestate.Store(p, writestate.OfTarget(o, step, in.Together), at.Time)
 	if grants := step.Action == cluster.GrantOwner || step.Action == cluster.PushCommit; !grants || step.Owner != o.ID() {
 		return
 	}

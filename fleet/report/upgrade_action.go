@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -20,12 +20,12 @@ func AfterRetry(cu *fleetv1.ClusterUpgrade, now time.Time) fleetv1.ClusterUpgrad
 	previous := *cu.Status.DeepCopy()
 	switch {
 	case IsReverted(&previous), previous.Commit.RevertHash() != "": // The operator has seen that change, and wants it overwritten.
-		write.Record(&previous, write.Reset, now)
+		writestate.Record(&previous, writestate.Reset, now)
 		previous.Commit = nil
 	case cu.Spec.Repository != nil && cu.Spec.Repository.SinceRetry > previous.Retries: // Its direct writes have not reached Git.
-		write.Record(&previous, write.Reset, now)
+		writestate.Record(&previous, writestate.Reset, now)
 	case previous.Commit == nil:
-		write.Record(&previous, write.Abandon, now)
+		writestate.Record(&previous, writestate.Abandon, now)
 	}
 	s := fleetv1.ClusterUpgradeStatus{
 		Phase: fleetv1.UpgradePending, Reason: policy.ReasonWaiting, Message: "retried: " + cu.Spec.Action,

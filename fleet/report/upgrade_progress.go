@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 )
 
@@ -33,7 +33,7 @@ func isRoutine(s fleetv1.ClusterUpgradeStatus) bool {
 // wasGranted reports whether this rollout requested the upgrade, as opposed to another client
 // (invariant "Unknown is never success").
 func wasGranted(s fleetv1.ClusterUpgradeStatus) bool {
-	return write.First(&s).Started()
+	return writestate.First(&s).Started()
 }
 
 // Refused returns the status after a step whose write was rejected. The step counts neither as a request nor as a

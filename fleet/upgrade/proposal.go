@@ -11,7 +11,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -68,8 +68,8 @@ func isMerge(before, after *fleetv1.ClusterUpgradeStatus) bool {
 
 // recordMerge stores what the push of a direct commit does: from now on, the upgrade has changed the cluster.
 func recordMerge(s *fleetv1.ClusterUpgradeStatus, now time.Time) {
-	write.Record(s, write.Send, now)
-	write.Record(s, write.Acknowledge, now)
+	writestate.Record(s, writestate.Send, now)
+	writestate.Record(s, writestate.Acknowledge, now)
 	if i := slices.IndexFunc(s.Owners, func(o fleetv1.OwnerProgress) bool { return o.Role == fleetv1.RoleControlPlane }); i >= 0 {
 		s.Owners[i].GrantedAt = fleetv1.WholeSeconds(now)
 	}

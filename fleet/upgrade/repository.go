@@ -24,7 +24,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/git"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
@@ -97,7 +97,7 @@ func (c *committer) withRepository(ctx context.Context, s *clusterSnapshot, ro *
 // updateCommit stores the result of a push.
 func updateCommit(s *fleetv1.ClusterUpgradeStatus, confirmed *fleetv1.CommitStatus, now time.Time) {
 	if s.Commit != nil && confirmed == nil {
-		write.Record(s, write.Reset, now)
+		writestate.Record(s, writestate.Reset, now)
 	}
 	before := fleetv1.ClusterUpgradeStatus{Commit: s.Commit}
 	if s.Commit = confirmed; isMerge(&before, s) {

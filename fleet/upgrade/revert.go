@@ -18,7 +18,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
 	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -90,6 +90,6 @@ func checkRecordedEdits(decided, current method.Upgrade) error {
 // next attempt, so that its late arrival is recognized.
 func resetRevertedWrites(s *fleetv1.ClusterUpgradeStatus, now time.Time) {
 	if s.Commit.RevertHash() != "" && s.Settled && s.Reason == policy.ReasonCommitReverted {
-		write.Record(s, write.Reset, now)
+		writestate.Record(s, writestate.Reset, now)
 	}
 }

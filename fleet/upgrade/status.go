@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -172,7 +172,7 @@ func (u *uncached) recordWrite(step cluster.Step, before, after fleetv1.ClusterU
 	case refused, err != nil && step.Action == cluster.SetPermission && step.Rewrites: // its repetition is counted instead
 		u.status = new(report.Refused(before, after))
 	case err == nil && step.Action == cluster.GrantOwner:
-		write.Record(&after, write.Acknowledge, now)
+		writestate.Record(&after, writestate.Acknowledge, now)
 		u.status = &after
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	hubobserve "github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -40,7 +40,7 @@ func withoutRefusedMachines(cu *fleetv1.ClusterUpgrade, reach Reach, w workload.
 // refusesJoins reports whether k8sd refuses a new control plane machine: during an in-place upgrade, while the versions of two Nodes
 // differ, or if it has another patch version. Otherwise the machine is about to join, which a refresh would prevent.
 func refusesJoins(cu *fleetv1.ClusterUpgrade, reach Reach, joined *workload.ClusterState) bool {
-	if reach.OpenUpgrade || cu.Spec.Repair || write.First(&cu.Status).Started() {
+	if reach.OpenUpgrade || cu.Spec.Repair || writestate.First(&cu.Status).Started() {
 		return true
 	}
 	cp := joined.Owners[0]

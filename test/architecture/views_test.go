@@ -14,7 +14,7 @@ import (
 
 // views are the packages that print the status of clusters.
 var views = []string{
-	"cmd/windlass/board", "cmd/windlass/internal/cli", "cmd/windlass/internal/period", "cmd/windlass/live", "cmd/windlass/report", "cmd/windlass/why",
+	"cmd/windlass/board", "cmd/windlass/internal/cli", "cmd/windlass/internal/patchreport", "cmd/windlass/live", "cmd/windlass/report", "cmd/windlass/why",
 	"fleet/metrics",
 }
 

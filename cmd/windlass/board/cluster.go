@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/declarers"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/releases"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/repositories"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
@@ -73,7 +73,7 @@ type finding struct {
 
 // pastUpgrade is an entry in the history of a cluster.
 type pastUpgrade struct {
-	period.HistoryEntry
+	patchreport.HistoryEntry
 	Link string
 }
 
@@ -283,7 +283,7 @@ func (page *clusterView) addHistory(ctx context.Context, o Options, s *hubView, 
 		return
 	}
 	state.CheckRuns = runs
-	history, recorded := period.HistoryOf(state, page.Path, s.status.Time), observe.ByName(state.Records)
+	history, recorded := patchreport.HistoryOf(state, page.Path, s.status.Time), observe.ByName(state.Records)
 	var upgrades []pastUpgrade
 	for _, e := range history.Upgrades {
 		link := rolloutLink(page.Namespace, e.Rollout)

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/visible"
 )
 
@@ -41,7 +41,7 @@ func (b *board) newRoutes() http.Handler {
 	routes.HandleFunc("GET /report.html", b.reportFile("html", "html"))
 	routes.HandleFunc("GET /report.csv", b.reportFile("csv", "csv"))
 	routes.HandleFunc("GET /report-excel.csv", b.reportFile("excel", "csv"))
-	routes.Handle("GET /report.css", http.FileServerFS(period.Assets))
+	routes.Handle("GET /report.css", http.FileServerFS(patchreport.Assets))
 	routes.HandleFunc("GET /fleet", b.page("fleet.html", b.fleetPage))
 	routes.HandleFunc("GET /rollout/{namespace}/{name}", b.page("rollout.html", b.rolloutPage))
 	routes.HandleFunc("GET /record/{namespace}/{name}", b.page("record.html", b.recordPage))

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -47,9 +47,9 @@ func (d *Diagnosis) nextReleases(in *hubstate.State, now time.Time) {
 		}
 		series := in.Series(p)
 		unplanned := slices.DeleteFunc(series.Selected(), func(wc *fleetv1.WorkloadCluster) bool { return nextUpgrade(in, wc) != nil })
-		found = append(found, upcoming.Windows(series, in.CalendarsIn(p.Namespace), now)...)
-		found = append(found, upcoming.Obstacles(series, unplanned, now)...)
-		for _, merge := range upcoming.Merges(series) {
+		found = append(found, nextrelease.Windows(series, in.CalendarsIn(p.Namespace), now)...)
+		found = append(found, nextrelease.Obstacles(series, unplanned, now)...)
+		for _, merge := range nextrelease.Merges(series) {
 			found = append(found, "policy "+in.Qualify(p.Namespace, p.Name)+": "+format.Line(merge))
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	policytext "github.com/windlass-dev/windlass/policy/text"
@@ -148,5 +148,5 @@ func (d draft) afterTimeout(objects *files.Objects, now time.Time) (string, erro
 	p.Spec.Clusters.ContinuouslyApplied = "" // They may be declared in Git later.
 	inv := observe.Inventory{Members: observe.ByName(objects.Members), Clusters: objects.Clusters}
 	const shortest = 7 * 24 * time.Hour
-	return policytext.Setting(max(shortest, upcoming.TimeoutFor(upcoming.TimeToVerify(p, inv, objects.Calendars, now)))), nil
+	return policytext.Setting(max(shortest, nextrelease.TimeoutFor(nextrelease.TimeToVerify(p, inv, objects.Calendars, now)))), nil
 }

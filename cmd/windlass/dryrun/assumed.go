@@ -12,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/images"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -87,7 +87,7 @@ func nextPatches(clusters []*fleetv1.WorkloadCluster, source fleetv1.VersionSour
 	byMinor := map[string]string{}
 	for _, wc := range clusters {
 		runs := observe.OldestKubelet(wc)
-		next := upcoming.NextPatch(runs)
+		next := nextrelease.NextPatch(runs)
 		if next == "" {
 			continue
 		}
@@ -105,7 +105,7 @@ func nextPatches(clusters []*fleetv1.WorkloadCluster, source fleetv1.VersionSour
 func exampleRelease(usage images.Usage, v string) fleetv1.ListedVersion {
 	byName := map[string]fleetv1.ReleaseValue{}
 	for _, p := range usage.Policies() {
-		for _, value := range upcoming.WithExampleValues(p.Spec.Target.ForVersion(v), usage.Selected(p)...).Values {
+		for _, value := range nextrelease.WithExampleValues(p.Spec.Target.ForVersion(v), usage.Selected(p)...).Values {
 			if !capi.IsInteger(byName[value.Name].Value) {
 				byName[value.Name] = value
 			}

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
@@ -66,7 +66,7 @@ func outrunByChannel(s observe.Series, calendars []*fleetv1.MaintenanceCalendar,
 		return nil
 	}
 	interval, published, cause := expectedRevisions(s, waiting[0], now)
-	route := upcoming.NewRoute(s, waiting, calendars)
+	route := nextrelease.NewRoute(s, waiting, calendars)
 	var longest time.Duration
 	for _, at := range published {
 		longest = max(longest, route.Takes(at))

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -123,9 +123,9 @@ func (s *Series) upcoming() []string {
 	if isMinorPolicy(s.chosen()) { // It patches nothing.
 		others = nil
 	}
-	found := upcoming.Obstacles(series, others, s.now)
+	found := nextrelease.Obstacles(series, others, s.now)
 	if len(planned) == 0 {
-		found = append(found, upcoming.Merges(series)...)
+		found = append(found, nextrelease.Merges(series)...)
 	}
 	return append(found, unheldSnaps(s.chosen(), series.Selected())...)
 }

@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/warnings"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
@@ -49,7 +49,7 @@ func (o *SeriesSummary) AddSurprises(of *Series) {
 			s.addOverlap(other.Name, slices.DeleteFunc(shared, func(wc *fleetv1.WorkloadCluster) bool { return selected[wc.Name] == nil }))
 		}
 	}
-	o.warn(p, slices.Concat(upcoming.Windows(series, calendars, o.From), outrunByChannel(series, calendars, o.From), s.found.Lines()))
+	o.warn(p, slices.Concat(nextrelease.Windows(series, calendars, o.From), outrunByChannel(series, calendars, o.From), s.found.Lines()))
 }
 
 // warn adds warnings about a policy as a whole.

@@ -22,7 +22,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/git/marker"
 	"github.com/windlass-dev/windlass/fleet/internal/gitops"
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -140,7 +140,7 @@ func Planned(g workload.NodeGroup, target, version string) fleetv1.UpgradeOwner 
 func (u Upgrade) ObserveGroup(p fleetv1.UpgradeOwner) (workload.NodeGroup, cluster.Owner) {
 	o := cluster.Owner{Kind: p.Kind, Name: p.Name, Role: cluster.Role(p.Role), Target: p.Target, Version: p.Version}
 	stored := u.Progress(o)
-	o.GrantedAt, o.Write = fleetv1.Instant(stored.GrantedAt), write.Stored(&u.Object.Status, stored)
+	o.GrantedAt, o.Write = fleetv1.Instant(stored.GrantedAt), writestate.Stored(&u.Object.Status, stored)
 	o.MovedAt = fleetv1.Instant(u.Object.Status.LastProgressAt) // The status lists only some machines.
 	for _, m := range u.Object.Status.Machines {
 		for _, at := range [...]time.Time{fleetv1.Instant(m.StartedAt), fleetv1.Instant(m.EndedAt)} {

@@ -10,7 +10,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/nodeimage"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
@@ -35,7 +35,7 @@ func isRepair(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Restores || cu.S
 // newUpgrades returns the upgrades that may have changed the cluster since a record, the oldest first.
 func newUpgrades(upgrades []*fleetv1.ClusterUpgrade, record *fleetv1.VerifiedUpgrade) []*fleetv1.ClusterUpgrade {
 	upgrades = slices.DeleteFunc(slices.Clone(upgrades), func(cu *fleetv1.ClusterUpgrade) bool {
-		changed := isVerified(cu) || write.First(&cu.Status).Started()
+		changed := isVerified(cu) || writestate.First(&cu.Status).Started()
 		return !changed || !record.Time.Before(cmp.Or(cu.Status.EndedAt, cu.Status.StartedAt, &cu.CreationTimestamp))
 	})
 	slices.SortFunc(upgrades, func(a, b *fleetv1.ClusterUpgrade) int {

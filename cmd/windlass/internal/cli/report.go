@@ -16,7 +16,7 @@ import (
 	"github.com/windlass-dev/windlass/cmd/windlass/audit"
 	"github.com/windlass-dev/windlass/cmd/windlass/format"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/fleet/status"
 )
@@ -24,7 +24,7 @@ import (
 // reportOptions holds the options of the report command.
 type reportOptions struct {
 	*options
-	period.Request
+	patchreport.Request
 	cluster, output, hubNamespace string
 }
 
@@ -57,7 +57,7 @@ func reportCommand(o *options) *cobra.Command {
 	flags.StringVar(&r.Until, "until", "", "End of the period, as a time or the start of a date in UTC. Default: now")
 	flags.StringVar(&r.Period, "period", "", "A month or a quarter in UTC, such as 2026-12 or 2026-Q4")
 	flags.StringVar(&r.cluster, "cluster", "", "Print the history of this cluster")
-	flags.StringVar(&r.Objective, "objective", period.DefaultObjective, "How long a cluster may lack a patch")
+	flags.StringVar(&r.Objective, "objective", patchreport.DefaultObjective, "How long a cluster may lack a patch")
 	flags.StringVar(&r.Policy, "policy", "", "Include only the clusters of this policy")
 	flags.StringVarP(&r.Selector, "selector", "l", "", "Include only the clusters with these labels")
 	flags.StringVar(&r.GroupBy, "group-by", "", "Add the figures for each value of this label")
@@ -108,11 +108,11 @@ func (r *reportOptions) printPeriod(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	s, err := period.Read(c.Context(), hub, namespace, r.hubNamespace, 0)
+	s, err := patchreport.Read(c.Context(), hub, namespace, r.hubNamespace, 0)
 	if err != nil {
 		return withAdvice(err)
 	}
-	result, err := period.Build(s, status.Of(s, r.Now()), request)
+	result, err := patchreport.Build(s, status.Of(s, r.Now()), request)
 	if err != nil {
 		return fmt.Errorf("--%w", err)
 	}
@@ -127,16 +127,16 @@ func (r *reportOptions) printHistory(c *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	s, err := period.Read(c.Context(), hub, namespace, r.hubNamespace, hubstate.CheckRuns)
+	s, err := patchreport.Read(c.Context(), hub, namespace, r.hubNamespace, hubstate.CheckRuns)
 	if err != nil {
 		return withAdvice(err)
 	}
 	warn(c.ErrOrStderr(), s.Warnings())
-	path, err := act.Cluster(r.cluster, "namespace "+namespace, period.Paths(s))
+	path, err := act.Cluster(r.cluster, "namespace "+namespace, patchreport.Paths(s))
 	if err != nil {
 		return err
 	}
-	history := period.HistoryOf(s, path, r.Now())
+	history := patchreport.HistoryOf(s, path, r.Now())
 	return format.Print(c.OutOrStdout(), r.output, history, history.Text)
 }
 

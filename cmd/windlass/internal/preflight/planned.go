@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/next"
 	"github.com/windlass-dev/windlass/fleet/observe"
@@ -33,7 +33,7 @@ func (f Fleet) UpgradesOf(name, hubNamespace string) (map[string]Upgrade, error)
 		case f.To != "" && planned.Target != f.To && version.MinorOf(planned.Target) != f.To:
 			u = f.upgradeBy(p, wc, f.To)
 		case len(rollouts) == 0:
-			patch := upcoming.Upgrade(f.hub.Series(p), wc, f.now)
+			patch := nextrelease.Upgrade(f.hub.Series(p), wc, f.now)
 			u = Upgrade{PlannedUpgrade: patch, ineligible: whyIneligible(patch), Budgets: f.budgetsOf(p)}
 		default:
 			continue

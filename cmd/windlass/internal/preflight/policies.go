@@ -11,7 +11,7 @@ import (
 
 	"github.com/windlass-dev/windlass/cmd/windlass/files"
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/hint"
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/upcoming"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/nextrelease"
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/inventory"
@@ -105,7 +105,7 @@ func (f Fleet) Upgrade(wc *fleetv1.WorkloadCluster) Upgrade {
 func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, to string) Upgrade {
 	series := f.hub.Series(p)
 	to = forProvider(wc, cmp.Or(newestRelease(series.Catalog, to), to))
-	planned, missing := upcoming.UpgradeTo(series, wc, to, f.now)
+	planned, missing := nextrelease.UpgradeTo(series, wc, to, f.now)
 	u := Upgrade{PlannedUpgrade: planned, ineligible: whyIneligible(planned), Budgets: f.budgetsOf(p)}
 	if cu := f.planOf(series, to)[wc.Name]; cu != nil && len(missing) == 0 {
 		if omitted := cu.Spec.Ineligible; omitted != nil {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -44,8 +44,8 @@ func TestTheReportRemembersAFaultAfterItsRollout(t *testing.T) {
 
 func TestTheReportRemembersAHoldAndHasTheFiguresOfAPastPeriod(t *testing.T) {
 	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
-		figures := func(flags string) period.Figures {
-			var r period.Report
+		figures := func(flags string) patchreport.Figures {
+			var r patchreport.Report
 			f.require(json.Unmarshal([]byte(f.windlass("report --since 30d --objective 3h -o json"+flags)), &r) == nil, "that is no report")
 			return r.Figures
 		}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -62,7 +62,7 @@ func (j *nodeJudge) sample() {
 	}
 }
 
-func (j *nodeJudge) figures(objective time.Duration) period.Figures {
+func (j *nodeJudge) figures(objective time.Duration) patchreport.Figures {
 	over := func(all []time.Duration) int {
 		return len(slices.DeleteFunc(slices.Clone(all), func(d time.Duration) bool { return d <= objective }))
 	}
@@ -72,9 +72,9 @@ func (j *nodeJudge) figures(objective time.Duration) period.Figures {
 	}
 	slices.Sort(j.patched)
 	n := len(j.patched)
-	f := period.Figures{
+	f := patchreport.Figures{
 		Clusters: len(j.f.clusters), Met: n - over(j.patched), Late: over(j.patched) + over(j.deleted), Unknown: len(j.deleted) - over(j.deleted),
-		Open: len(open), Overdue: over(open), Median: period.Seconds((j.patched[(n-1)/2] + j.patched[n/2]).Seconds() / 2), Worst: period.Seconds(j.patched[n-1].Seconds()),
+		Open: len(open), Overdue: over(open), Median: patchreport.Seconds((j.patched[(n-1)/2] + j.patched[n/2]).Seconds() / 2), Worst: patchreport.Seconds(j.patched[n-1].Seconds()),
 	}
 	for _, name := range j.f.clusters {
 		if j.worst[name] <= objective {
@@ -88,10 +88,10 @@ func (j *nodeJudge) figures(objective time.Duration) period.Figures {
 
 // compare allows for the judge's interval, and for the time that the hub takes to verify a cluster.
 func (j *nodeJudge) compare(objective time.Duration) {
-	var got period.Report
+	var got patchreport.Report
 	out := j.f.windlass("report --since 90d -o json --objective " + objective.String())
 	j.f.require(json.Unmarshal([]byte(out), &got) == nil, "that is no report")
-	diff := cmp.Diff(j.figures(objective), got.Figures, cmp.Comparer(func(a, b period.Seconds) bool { return max(a-b, b-a) <= 90 }))
+	diff := cmp.Diff(j.figures(objective), got.Figures, cmp.Comparer(func(a, b patchreport.Seconds) bool { return max(a-b, b-a) <= 90 }))
 	j.f.require(diff == "", "(-nodes +report):\n"+diff)
 }
 

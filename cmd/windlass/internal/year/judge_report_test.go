@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	patchreport "github.com/windlass-dev/windlass/cmd/windlass/internal/period"
+	"github.com/windlass-dev/windlass/cmd/windlass/internal/patchreport"
 	"github.com/windlass-dev/windlass/policy"
 )
 

@@ -13,7 +13,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -80,7 +80,7 @@ func observeGroup(u method.Upgrade, p fleetv1.UpgradeOwner) (cluster.Owner, prot
 	refreshAgain(u.Object, &o)
 	plan.Only = observeBatch(u, g, &o, plan.MaxConcurrentMachines)
 	o.PlanMatches = g.Annotations[protocol.PlanKey] == plan.Format() && g.Annotations[protocol.GoalKey] == v.goal.Format()
-	o.Write = write.Next(o.Write, seeRequest(o))
+	o.Write = writestate.Next(o.Write, seeRequest(o))
 	return o, plan
 }
 
@@ -107,14 +107,14 @@ func wasInProgress(s *fleetv1.ClusterUpgradeStatus, machine string) bool {
 }
 
 // seeRequest compares a node group with its upgrade request. The engine removes the target when it has finished, and the hub the holder.
-func seeRequest(o cluster.Owner) write.Event {
+func seeRequest(o cluster.Owner) writestate.Event {
 	switch {
 	case o.InProgress():
-		return write.Present
+		return writestate.Present
 	case o.Ours && o.Finished, o.Upgraded():
-		return write.Matching
+		return writestate.Matching
 	}
-	return write.Missing
+	return writestate.Missing
 }
 
 // parseWaiting returns the wait and the problem that the engine reports for a node group. Invalid text is ignored.

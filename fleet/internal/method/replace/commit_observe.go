@@ -11,7 +11,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/commit"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -43,7 +43,7 @@ func observePush(u method.Upgrade) *cluster.Commit {
 		return c
 	}
 	c.Hash, c.Since, c.SyncTimeout = stored.Hash, stored.Since.Time, u.Object.Spec.Repository.SyncTimeout.Duration
-	switch state := write.Next(cluster.WriteSent, seeCommit(stored, true)); {
+	switch state := writestate.Next(cluster.WriteSent, seeCommit(stored, true)); {
 	case !state.Confirmed():
 		c.Phase = cluster.CommitUnconfirmed
 		return c

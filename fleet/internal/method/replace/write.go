@@ -6,53 +6,53 @@ package replace
 import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/method"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
 
 // started reports whether the status records a write to any node group.
-func started(u method.Upgrade) bool { return write.First(&u.Object.Status).Started() }
+func started(u method.Upgrade) bool { return writestate.First(&u.Object.Status).Started() }
 
 // writeState returns the current state of the write that gives the group its target. hasTarget means that its spec has that.
 func (g group) writeState(hasTarget bool) cluster.WriteState {
 	u, state := g.upgrade, g.observed.Write
 	if together(u) && !state.Started() { // It may have been added since.
-		state = write.First(&u.Object.Status)
+		state = writestate.First(&u.Object.Status)
 	}
 	if u.Repository != nil {
-		return write.Next(state, seeCommit(u.Object.Status.Commit, hasTarget))
+		return writestate.Next(state, seeCommit(u.Object.Status.Commit, hasTarget))
 	}
-	return write.Next(state, g.seePatch(hasTarget))
+	return writestate.Next(state, g.seePatch(hasTarget))
 }
 
 // seePatch relies on the annotation that is part of each direct write.
-func (g group) seePatch(hasTarget bool) write.Event {
+func (g group) seePatch(hasTarget bool) writestate.Event {
 	switch marked := marks(g.upgrade, g.target()); {
 	case marked && hasTarget:
-		return write.Present
+		return writestate.Present
 	case marked:
-		return write.Overwritten
+		return writestate.Overwritten
 	case hasTarget:
-		return write.Matching
+		return writestate.Matching
 	case g.versionWritten():
-		return write.Partial
+		return writestate.Partial
 	}
-	return write.Missing
+	return writestate.Missing
 }
 
 // seeCommit relies on the stored commit. It is nil before a push, and if the upgrade continues the rollout of an earlier commit.
-func seeCommit(c *fleetv1.CommitStatus, hasTarget bool) write.Event {
+func seeCommit(c *fleetv1.CommitStatus, hasTarget bool) writestate.Event {
 	switch {
 	case c == nil && hasTarget:
-		return write.Matching
+		return writestate.Matching
 	case c == nil, c.Hash == "":
-		return write.Unknown
+		return writestate.Unknown
 	case c.AppliedAt == nil:
-		return write.Acknowledge
+		return writestate.Acknowledge
 	case hasTarget:
-		return write.Present
+		return writestate.Present
 	}
-	return write.Overwritten
+	return writestate.Overwritten
 }
 
 // isOwn reports whether the target of the group comes from this upgrade, which announces a commit before it sends it.

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package write_test
+package writestate_test
 
 import (
 	"strings"
@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/write"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
 )
@@ -20,21 +20,21 @@ import (
 func TestEachEventInEachState(t *testing.T) {
 	//nolint:dupword // A row has a column for each state.
 	after := [...]string{
-		write.Unknown:     "Due      Sent     Accepted  Applied   Reverted  Abandoned",
-		write.Send:        "Sent     Sent     Sent      Applied   Sent      Sent",
-		write.Acknowledge: "Due      Accepted Accepted  Applied   Reverted  Abandoned",
-		write.Abandon:     "Due      Sent     Abandoned Abandoned Abandoned Abandoned",
-		write.Reset:       "Due      Due      Due       Due       Due       Due",
-		write.Present:     "Applied  Applied  Applied   Applied   Applied   Applied",
-		write.Matching:    "Due      Applied  Applied   Applied   Applied   Applied",
-		write.Missing:     "Due      Sent     Accepted  Reverted  Reverted  Abandoned",
-		write.Partial:     "Due      Sent     Accepted  Reverted  Reverted  Reverted",
-		write.Overwritten: "Reverted Reverted Reverted  Reverted  Reverted  Reverted",
+		writestate.Unknown:     "Due      Sent     Accepted  Applied   Reverted  Abandoned",
+		writestate.Send:        "Sent     Sent     Sent      Applied   Sent      Sent",
+		writestate.Acknowledge: "Due      Accepted Accepted  Applied   Reverted  Abandoned",
+		writestate.Abandon:     "Due      Sent     Abandoned Abandoned Abandoned Abandoned",
+		writestate.Reset:       "Due      Due      Due       Due       Due       Due",
+		writestate.Present:     "Applied  Applied  Applied   Applied   Applied   Applied",
+		writestate.Matching:    "Due      Applied  Applied   Applied   Applied   Applied",
+		writestate.Missing:     "Due      Sent     Accepted  Reverted  Reverted  Abandoned",
+		writestate.Partial:     "Due      Sent     Accepted  Reverted  Reverted  Reverted",
+		writestate.Overwritten: "Reverted Reverted Reverted  Reverted  Reverted  Reverted",
 	}
 	for event, want := range after {
 		var got []string
-		for state := range strings.FieldsSeq(after[write.Unknown]) {
-			got = append(got, string(write.Next(cluster.WriteState(state), write.Event(event))))
+		for state := range strings.FieldsSeq(after[writestate.Unknown]) {
+			got = append(got, string(writestate.Next(cluster.WriteState(state), writestate.Event(event))))
 		}
 		if diff := cmp.Diff(strings.Fields(want), got); diff != "" {
 			t.Errorf("event %d (-want +got):\n%s", event, diff)
@@ -62,7 +62,7 @@ func TestTheStateOfAnEarlierReleaseFollowsFromItsFields(t *testing.T) {
 		"announced":            {running, fleetv1.OwnerProgress{Written: true}, cluster.WriteDue},
 		"being pushed":         {status{StartedAt: start, Commit: &fleetv1.CommitStatus{}}, written, cluster.WriteSent},
 	} {
-		if got := write.Stored(&tc.status, tc.group); got != tc.want {
+		if got := writestate.Stored(&tc.status, tc.group); got != tc.want {
 			t.Errorf("%s: got %s, want %s", name, got, tc.want)
 		}
 	}

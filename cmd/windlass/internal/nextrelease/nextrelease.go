@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package upcoming predicts what a policy does with a release that is not published yet.
-package upcoming
+// Package nextrelease predicts what a policy does with a release that is not published yet.
+package nextrelease
 
 import (
 	"cmp"

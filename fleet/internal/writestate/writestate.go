@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package write tracks whether a write of the hub has happened, and whether it is still there. Upgrade requests, changes of specs,
+// Package writestate tracks whether a write of the hub has happened, and whether it is still there. Upgrade requests, changes of specs,
 // commits and holds have the same states and transitions. They differ only in how they find out what has happened.
-package write
+package writestate
 
 import (
 	"cmp"

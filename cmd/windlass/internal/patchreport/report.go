@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Package period reports how quickly a fleet was patched over a period, for windlass report --since and the dashboard.
+// Package patchreport reports how quickly a fleet was patched over a period, for windlass report --since and the dashboard.
 //
 //	records and running rollouts ──history.go──▶ upgrades of each cluster ──rows.go──▶ rows ──figures.go──▶ figures
-package period
+package patchreport
 
 import "time"
 

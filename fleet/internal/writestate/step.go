@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package write
+package writestate
 
 import (
 	"github.com/windlass-dev/windlass/policy"
