@@ -86,7 +86,7 @@ func (a advisor) problems() []Item {
 		case ro.Status.Phase == fleetv1.RolloutHalted:
 			halted = append(halted, a.unfinished(ro)...)
 		default:
-			open = slices.Concat(open, a.unfinished(ro), skippedWindows(a, ro))
+			open = slices.Concat(open, a.unfinished(ro), a.skippedWindows(ro))
 		}
 	}
 	stops := slices.Concat(a.hub(), failing, each(s.WorkloadClusters, a.failedCleanup), halted,
@@ -95,18 +95,18 @@ func (a advisor) problems() []Item {
 	holds := each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.heldPools(wc, open) })
 	listed := a.withReverts(slices.Concat(stops, catalogs, each(s.Checks, a.check), Undecodable(s), ended, holds))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.incidents(p, listed) })...)
-	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return returnedRelease(a, wc, listed) })...)
+	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.returnedRelease(wc, listed) })...)
 	listed = append(listed, a.lastingFaults(listed)...)
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.broken(wc, listed) })...)
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.leftBroken(p, listed) })...)
-	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return withoutCalendar(a, p, listed) })...)
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.withoutCalendar(p, listed) })...)
 	overdue := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.overdue(p, listed) })
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)
-	listed = withUnfinishedMinorUpgrades(a, a.withCausedHolds(listed))
-	listed = withoutRepeats(a, slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
-	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return stalledMinorUpgrade(a, p, listed) })...)
-	return slices.Concat(listed, each(s.Catalogs, a.staleCatalog), endsOfLife(a, listed))
+	listed = a.withUnfinishedMinorUpgrades(a.withCausedHolds(listed))
+	listed = a.withoutRepeats(slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
+	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.stalledMinorUpgrade(p, listed) })...)
+	return slices.Concat(listed, each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed))
 }
 
 type advisor struct {

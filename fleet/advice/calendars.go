@@ -15,7 +15,7 @@ import (
 )
 
 // withoutCalendar returns an item for the clusters that none of the calendarsByCluster of a policy selects, even before a release waits.
-func withoutCalendar(a advisor, p *fleetv1.RolloutPolicy, listed []Item) []Item {
+func (a advisor) withoutCalendar(p *fleetv1.RolloutPolicy, listed []Item) []Item {
 	if len(p.Spec.CalendarsByCluster) == 0 || a.Unread["MaintenanceCalendar"] != nil {
 		return nil
 	}

@@ -46,7 +46,7 @@ type expiringCluster struct {
 }
 
 // expiringClusters returns the clusters near their end of life in all following policies, sorted by policy.
-func expiringClusters(a advisor) (all []expiringCluster) {
+func (a advisor) expiringClusters() (all []expiringCluster) {
 	for _, p := range a.Policies {
 		s := a.subjectOf(p)
 		s.policyName = p.Name
@@ -54,7 +54,7 @@ func expiringClusters(a advisor) (all []expiringCluster) {
 		if catalog == nil || len(catalog.Spec.Minors)+len(catalog.Status.Minors) == 0 || hasPatchPolicies(p) {
 			continue
 		}
-		upgrades := minorPolicies(a, p.Namespace)
+		upgrades := a.minorPolicies(p.Namespace)
 		for _, wc := range s.Series(p).Selected() {
 			c := expiringCluster{WorkloadCluster: wc, patchPolicy: s, minor: minorOf(observe.OldestKubelet(wc))}
 			c.end = observe.EndOfSupport(catalog, wc, c.minor.String())
@@ -77,7 +77,7 @@ func expiringClusters(a advisor) (all []expiringCluster) {
 func (c expiringCluster) upgradeAmong(all []*minorPolicy) (found *minorPolicy) {
 	for _, m := range all {
 		// While a patch policy is missing, it selects nothing.
-		wouldSelect := slices.Contains(m.object.Spec.PatchedBy, c.patchPolicy.name) && len(missingPolicies(m.advisor, m.object)) > 0
+		wouldSelect := slices.Contains(m.object.Spec.PatchedBy, c.patchPolicy.name) && len(m.missingPolicies(m.object)) > 0
 		switch {
 		case m.selected()[c.Name] == nil && !wouldSelect:
 		case m.to == c.minor+1 && m.takes(c.WorkloadCluster):
@@ -107,7 +107,7 @@ func (c expiringCluster) support() string {
 // EndOfLifeWarnings points to the minor upgrades that take some clusters off a minor version near its end of life. They require no action.
 func EndOfLifeWarnings(s *hubstate.State, clusters []*fleetv1.WorkloadCluster, now time.Time) (warnings []string) {
 	paths := map[string][]string{}
-	for _, c := range expiringClusters(advisor{s, now}) {
+	for _, c := range (advisor{s, now}).expiringClusters() {
 		if !c.isUnderWay() || !slices.Contains(clusters, c.WorkloadCluster) {
 			continue
 		}
@@ -128,11 +128,11 @@ func EndOfLifeWarnings(s *hubstate.State, clusters []*fleetv1.WorkloadCluster, n
 }
 
 // endsOfLife returns one item for the patch policies of a catalog, since one draft upgrades them all, and one for each policy that climbs.
-func endsOfLife(a advisor, listed []Item) (items []Item) {
+func (a advisor) endsOfLife(listed []Item) (items []Item) {
 	groups := map[string][]expiringCluster{}
-	for _, c := range expiringClusters(a) {
+	for _, c := range a.expiringClusters() {
 		isListed := c.upgrade != nil && slices.ContainsFunc(listed, func(item Item) bool { return item.Affects(c.upgrade.object) })
-		if isListed || c.isUnderWay() || isInMinorUpgrade(a, c.Namespace, c.Path()) {
+		if isListed || c.isUnderWay() || a.isInMinorUpgrade(c.Namespace, c.Path()) {
 			continue
 		}
 		key := c.Namespace + "/patches/" + c.patchPolicy.catalogName()
@@ -206,7 +206,7 @@ func leaveMinorVersions(s subject) (steps []Step) {
 
 // startMinorUpgrade advises no draft beside a running upgrade, since both would select its remaining clusters.
 func startMinorUpgrade(s subject, to minorVersion) []Step {
-	for _, m := range minorPolicies(s.advisor, s.namespace) {
+	for _, m := range s.minorPolicies(s.namespace) {
 		isActive := m.isRunning() || m.hasNextRelease()
 		if m.to == to && isActive && len(m.remaining()) > 0 {
 			when := fmt.Sprintf("Policy %s upgrades other clusters to %s. To include these, change its spec.clusters", m.name, to)

@@ -14,7 +14,7 @@ import (
 )
 
 // skippedWindows returns an item for a rollout whose clusters let short windows pass for weeks, because finishInWindow waits for a long one.
-func skippedWindows(a advisor, ro *fleetv1.Rollout) []Item {
+func (a advisor) skippedWindows(ro *fleetv1.Rollout) []Item {
 	waitsForWindow := policy.ReasonIs(waitOf(ro).Reason, policy.ForWindow)
 	finishesInWindow := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Upgrade.FinishInWindow }
 	if !waitsForWindow || !slices.ContainsFunc(a.UpgradesIn(ro), finishesInWindow) {

@@ -237,7 +237,7 @@ func hasFailedInLinkedPolicy(s subject, version string) bool {
 }
 
 // addSuspendedPolicies names a policy in the items of a linked one whose failure has suspended its rollout, since it has no item of its own.
-func addSuspendedPolicies(a advisor, items []Item) {
+func (a advisor) addSuspendedPolicies(items []Item) {
 	for _, ro := range a.Rollouts {
 		if ro.Status.EndedAt != nil || waitOf(ro).Reason != policy.ReasonVersionSuspended {
 			continue

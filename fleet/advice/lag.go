@@ -43,7 +43,7 @@ func (a advisor) overdue(p *fleetv1.RolloutPolicy, listed []Item) (items []Item)
 			reasons = append(reasons, Cause{l.Cluster.Path(), why})
 			continue
 		}
-		if explained || isInMinorUpgrade(a, p.Namespace, l.Cluster.Path()) {
+		if explained || a.isInMinorUpgrade(p.Namespace, l.Cluster.Path()) {
 			continue
 		}
 		switch cause, cu := l.Overdue(s.circumstances(l), a.now), a.upgradeIn(stepOf(p, l).Rollout, l.Cluster); {

@@ -44,7 +44,7 @@ func (a advisor) leftBehind(ro *fleetv1.Rollout) []Item {
 
 // isTakenCareOf reports whether another rollout is going to upgrade a cluster, or its minor upgrade has an item of its own.
 func isTakenCareOf(s subject, path string) bool {
-	return s.planned(s.namespace, path) || isInMinorUpgrade(s.advisor, s.namespace, path)
+	return s.planned(s.namespace, path) || s.isInMinorUpgrade(s.namespace, path)
 }
 
 // awaitsNextRelease reports whether a cluster was not part of a rollout, and the next release that its policy follows includes it.

@@ -24,8 +24,8 @@ func (item Item) Affects(p *fleetv1.RolloutPolicy) bool {
 }
 
 // withoutRepeats omits the items of a minor upgrade that one of its patch policies has too.
-func withoutRepeats(a advisor, items []Item) (distinct []Item) {
-	addSuspendedPolicies(a, items)
+func (a advisor) withoutRepeats(items []Item) (distinct []Item) {
+	a.addSuspendedPolicies(items)
 	repeated := map[int]bool{}
 	for i, item := range items {
 		p := a.Policy(item.Namespace, item.Policy)
@@ -33,7 +33,7 @@ func withoutRepeats(a advisor, items []Item) (distinct []Item) {
 			continue
 		}
 		for j, other := range items {
-			if other.Namespace == p.Namespace && slices.Contains(p.Spec.PatchedBy, other.Policy) && !repeated[j] && i != j && hasSameCause(a, item, other) {
+			if other.Namespace == p.Namespace && slices.Contains(p.Spec.PatchedBy, other.Policy) && !repeated[j] && i != j && a.hasSameCause(item, other) {
 				items[j].OtherPolicies = append(items[j].OtherPolicies, p.Name)
 				repeated[i] = true
 			}
@@ -47,7 +47,7 @@ func withoutRepeats(a advisor, items []Item) (distinct []Item) {
 	return distinct
 }
 
-func hasSameCause(a advisor, minor, patch Item) bool {
+func (a advisor) hasSameCause(minor, patch Item) bool {
 	reason := minor.rootReason()
 	switch {
 	case reason == policy.ReasonPatchPolicyPaused:
@@ -55,7 +55,7 @@ func hasSameCause(a advisor, minor, patch Item) bool {
 	case reason != patch.rootReason(), minor.Hold != nil, len(minor.CausedHolds) > 0:
 		return false
 	case reason == policy.ReasonInvalid: // Without staging, production is invalid too.
-		return len(missingPolicies(a, a.Policy(patch.Namespace, patch.Policy))) > 0
+		return len(a.missingPolicies(a.Policy(patch.Namespace, patch.Policy))) > 0
 	case policy.ReasonIs(reason, policy.SharedCause):
 		return true
 	}
@@ -84,7 +84,7 @@ func (item Item) clusters() (paths []string) {
 }
 
 // missingPolicies returns the names in patchedBy and follow.after that do not exist. p may be nil.
-func missingPolicies(a advisor, p *fleetv1.RolloutPolicy) []string {
+func (a advisor) missingPolicies(p *fleetv1.RolloutPolicy) []string {
 	if p == nil {
 		return nil
 	}
@@ -93,7 +93,7 @@ func missingPolicies(a advisor, p *fleetv1.RolloutPolicy) []string {
 }
 
 func applyMissingPolicies(s subject) []Step {
-	missing := missingPolicies(s.advisor, s.ownPolicy())
+	missing := s.missingPolicies(s.ownPolicy())
 	return stepsIf(len(missing) > 0, kubectl("apply the manifest of RolloutPolicy "+policy.JoinNames(missing), "apply", nil, "-f", "…")...)
 }
 
@@ -141,7 +141,7 @@ func newestPatch(s subject) string {
 
 // tryInStaging plans the rollout again if a staging cluster is left, which then becomes its canary.
 func tryInStaging(s subject) []Step {
-	m := asMinorPolicy(s.advisor, s.ownPolicy())
+	m := s.asMinorPolicy(s.ownPolicy())
 	if m == nil || s.rollout == "" {
 		return nil
 	}

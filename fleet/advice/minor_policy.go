@@ -38,7 +38,7 @@ func climbs(p *fleetv1.RolloutPolicy) bool {
 }
 
 // asMinorPolicy returns nil for any other policy, and for nil.
-func asMinorPolicy(a advisor, p *fleetv1.RolloutPolicy) *minorPolicy {
+func (a advisor) asMinorPolicy(p *fleetv1.RolloutPolicy) *minorPolicy {
 	if p == nil || p.Spec.Target.MinorUpgrade != fleetv1.MinorUpgradeAllow || climbs(p) || !p.DeletionTimestamp.IsZero() {
 		return nil
 	}
@@ -54,9 +54,9 @@ func asMinorPolicy(a advisor, p *fleetv1.RolloutPolicy) *minorPolicy {
 }
 
 // minorPolicies returns the policies for minor upgrades in a namespace, sorted by name.
-func minorPolicies(a advisor, namespace string) (all []*minorPolicy) {
+func (a advisor) minorPolicies(namespace string) (all []*minorPolicy) {
 	for _, p := range a.Policies {
-		if m := asMinorPolicy(a, p); m != nil && p.Namespace == namespace {
+		if m := a.asMinorPolicy(p); m != nil && p.Namespace == namespace {
 			all = append(all, m)
 		}
 	}
@@ -67,7 +67,7 @@ func minorPolicies(a advisor, namespace string) (all []*minorPolicy) {
 // RemainingInMinorUpgrade returns the sorted paths of the clusters that the policy of a minor upgrade has yet to take to its minor version.
 // continues means that the hub is going to upgrade at least one. It returns nothing for a policy that also installs patches.
 func RemainingInMinorUpgrade(s *hubstate.State, p *fleetv1.RolloutPolicy, now time.Time) (paths []string, continues bool) {
-	m := asMinorPolicy(advisor{s, now}, p)
+	m := (advisor{s, now}).asMinorPolicy(p)
 	if m == nil {
 		return nil, false
 	}
@@ -191,7 +191,7 @@ func draftMinorUpgrade(s subject, to minorVersion, when string) Step {
 // approvesAllWaves reports whether the subject's rollout is a minor upgrade, which is one decision for all of its waves.
 func approvesAllWaves(s subject) bool {
 	ro := s.ownRollout()
-	if ro.IsRollback() || waitOf(ro).Reason == policy.ReasonApprovalRejected || asMinorPolicy(s.advisor, s.ownPolicy()) == nil {
+	if ro.IsRollback() || waitOf(ro).Reason == policy.ReasonApprovalRejected || s.asMinorPolicy(s.ownPolicy()) == nil {
 		return false
 	}
 	return hasPatchPolicies(s.ownPolicy()) || cmp.Or(ro.Status.Plan, &fleetv1.RolloutPlan{}).Minor > 0
@@ -214,8 +214,8 @@ func whyApproveAgain(s subject) string {
 }
 
 // restartsWithNewerRelease reports whether a minor upgrade has ended, and its restart would install another release.
-func restartsWithNewerRelease(a advisor, ro *fleetv1.Rollout) bool {
-	m := asMinorPolicy(a, a.Policy(ro.Namespace, ro.Spec.Policy.Name))
+func (a advisor) restartsWithNewerRelease(ro *fleetv1.Rollout) bool {
+	m := a.asMinorPolicy(a.Policy(ro.Namespace, ro.Spec.Policy.Name))
 	if m == nil || !hasPatchPolicies(m.object) || m.last != ro || m.isRunning() {
 		return false
 	}

@@ -24,8 +24,8 @@ import (
 const maxIdleSuccessors = 2
 
 // stalledMinorUpgrade returns the item of a policy with patchedBy whose successors make no progress, unless a listed one explains that.
-func stalledMinorUpgrade(a advisor, p *fleetv1.RolloutPolicy, listed []Item) []Item {
-	m := asMinorPolicy(a, p)
+func (a advisor) stalledMinorUpgrade(p *fleetv1.RolloutPolicy, listed []Item) []Item {
+	m := a.asMinorPolicy(p)
 	if m == nil || !hasPatchPolicies(p) || m.isStopped(listed) {
 		return nil
 	}

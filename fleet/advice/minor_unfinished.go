@@ -29,7 +29,7 @@ const (
 )
 
 // isInMinorUpgrade reports whether a minor upgrade keeps patches from a cluster. A policy that climbs continues with its next release.
-func isInMinorUpgrade(a advisor, namespace, path string) bool {
+func (a advisor) isInMinorUpgrade(namespace, path string) bool {
 	record, found := a.UnfinishedMinorUpgrade(namespace, path)
 	return found && !climbs(cmp.Or(a.Policy(namespace, record.Policy), &fleetv1.RolloutPolicy{}))
 }
@@ -44,20 +44,20 @@ type abandonedUpgrade struct {
 }
 
 // withUnfinishedMinorUpgrades gives each abandoned cluster one item. That is the item of its failure, if it has one.
-func withUnfinishedMinorUpgrades(a advisor, listed []Item) []Item {
+func (a advisor) withUnfinishedMinorUpgrades(listed []Item) []Item {
 	byPolicy := map[string]*abandonedUpgrade{}
 	for _, wc := range a.WorkloadClusters {
-		if !isAbandoned(a, wc) {
+		if !a.isAbandoned(wc) {
 			continue
 		}
 		u := &abandonedUpgrade{advisor: a, namespace: wc.Namespace, clusters: []*fleetv1.WorkloadCluster{wc}}
 		u.record, _ = a.UnfinishedMinorUpgrade(wc.Namespace, wc.Path())
-		listed, u.holds = splitHolds(a, listed, wc)
+		listed, u.holds = a.splitHolds(listed, wc)
 		key := wc.Namespace + "/" + u.record.Policy + "/" + minorOf(u.record.Version).String()
-		switch i := slices.IndexFunc(listed, func(item Item) bool { return reportsCluster(a, item, wc) }); {
+		switch i := slices.IndexFunc(listed, func(item Item) bool { return a.reportsCluster(item, wc) }); {
 		case i >= 0:
 			u.addTo(&listed[i])
-		case isStopping(a, wc):
+		case a.isStopping(wc):
 		case byPolicy[key] == nil:
 			byPolicy[key] = u
 		default:
@@ -71,8 +71,8 @@ func withUnfinishedMinorUpgrades(a advisor, listed []Item) []Item {
 	return listed
 }
 
-func isAbandoned(a advisor, wc *fleetv1.WorkloadCluster) bool {
-	if !isInMinorUpgrade(a, wc.Namespace, wc.Path()) {
+func (a advisor) isAbandoned(wc *fleetv1.WorkloadCluster) bool {
+	if !a.isInMinorUpgrade(wc.Namespace, wc.Path()) {
 		return false
 	}
 	for _, cu := range a.UpgradesOf(wc.Namespace, wc.Path()) {
@@ -85,11 +85,11 @@ func isAbandoned(a advisor, wc *fleetv1.WorkloadCluster) bool {
 		}
 	}
 	record, _ := a.UnfinishedMinorUpgrade(wc.Namespace, wc.Path())
-	return !slices.ContainsFunc(minorPolicies(a, wc.Namespace), func(m *minorPolicy) bool { return m.to == minorOf(record.Version) && m.takes(wc) })
+	return !slices.ContainsFunc(a.minorPolicies(wc.Namespace), func(m *minorPolicy) bool { return m.to == minorOf(record.Version) && m.takes(wc) })
 }
 
 // isStopping reports whether the last upgrade of a cluster has no final result yet. A rollout reacts to a failure a moment later.
-func isStopping(a advisor, wc *fleetv1.WorkloadCluster) bool {
+func (a advisor) isStopping(wc *fleetv1.WorkloadCluster) bool {
 	cu := a.lastStarted(wc)
 	if cu == nil || a.rolloutOf(cu).Status.EndedAt != nil {
 		return false
@@ -102,7 +102,7 @@ func isStopping(a advisor, wc *fleetv1.WorkloadCluster) bool {
 }
 
 // splitHolds takes the holds of a cluster out of a list, unless a pool lacks machines. That is more urgent than the minor upgrade.
-func splitHolds(a advisor, listed []Item, wc *fleetv1.WorkloadCluster) (others, holds []Item) {
+func (a advisor) splitHolds(listed []Item, wc *fleetv1.WorkloadCluster) (others, holds []Item) {
 	for _, item := range listed {
 		if item.Hold != nil && item.concerns(wc) && len(a.shortPools(wc)) == 0 {
 			holds = append(holds, item)
@@ -114,7 +114,7 @@ func splitHolds(a advisor, listed []Item, wc *fleetv1.WorkloadCluster) (others, 
 }
 
 // reportsCluster includes a halt, which may name its cluster only in its message.
-func reportsCluster(a advisor, item Item, wc *fleetv1.WorkloadCluster) bool {
+func (a advisor) reportsCluster(item Item, wc *fleetv1.WorkloadCluster) bool {
 	cu := a.lastStarted(wc)
 	isItsFailure := cu != nil && isFailed(cu) && a.reportsFailure(item, cu)
 	return isItsFailure || item.concerns(wc)
@@ -138,7 +138,7 @@ func (u *abandonedUpgrade) subject() subject {
 
 // minorPolicy returns a policy that could continue the upgrade, or nil. It prefers the policy that has started it.
 func (u *abandonedUpgrade) minorPolicy() (found *minorPolicy) {
-	for _, m := range minorPolicies(u.advisor, u.namespace) {
+	for _, m := range u.minorPolicies(u.namespace) {
 		isBetter := found == nil || m.name == u.record.Policy
 		if isBetter && m.to == minorOf(u.record.Version) && m.selected()[u.clusters[0].Name] != nil {
 			found = m

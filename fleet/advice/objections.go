@@ -43,7 +43,7 @@ func (s subject) continuedBy(step Step) []*fleetv1.ClusterUpgrade {
 	case "cleanup":
 		return slices.DeleteFunc(s.stoppedChanges(), func(cu *fleetv1.ClusterUpgrade) bool { return !s.holdsTarget(cu) })
 	case "restart", "resume", "promote":
-		if ro := s.Rollout(s.namespace, step.Args[0]); ro != nil && !restartsWithNewerRelease(s.advisor, ro) {
+		if ro := s.Rollout(s.namespace, step.Args[0]); ro != nil && !s.restartsWithNewerRelease(ro) {
 			return withDistinctArtifacts(s.UpgradesIn(ro))
 		}
 	}

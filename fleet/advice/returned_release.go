@@ -18,7 +18,7 @@ import (
 // the release again. That is no downgrade, so the guard admits it, and no revert of an upgrade, so the hub does not repeat its write.
 
 // returnedRelease returns an item for a cluster that has got an undone release again from another client. It omits a listed cluster.
-func returnedRelease(a advisor, wc *fleetv1.WorkloadCluster, listed []Item) []Item {
+func (a advisor) returnedRelease(wc *fleetv1.WorkloadCluster, listed []Item) []Item {
 	history := a.UpgradesOf(wc.Namespace, wc.Path())
 	i := slices.IndexFunc(history, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.RolledBackBy != "" })
 	if i < 0 || wc.Status.ClaimedBy != "" {

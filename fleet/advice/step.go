@@ -132,7 +132,7 @@ func (a advisor) restartable(namespace, name string) bool {
 		})
 	}
 	p := a.Policy(namespace, ro.Spec.Policy.Name)
-	if restartsWithNewerRelease(a, ro) {
+	if a.restartsWithNewerRelease(ro) {
 		return true
 	}
 	return p != nil && p.DeletionTimestamp.IsZero() && report.Ended(ro.Status.Phase) && (a.IsCurrent(ro) || p.WaitsForRestart() || inheritsCancellation(p, ro)) &&

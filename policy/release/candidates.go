@@ -22,7 +22,7 @@ import (
 // candidateReleases returns the releases that may follow the last rollout of a step, the newest first. It omits older versions
 // that no cluster needs, since they would hide why a newer one waits. values is the Target.Fingerprint of that rollout.
 func (s *State) candidateReleases(versions []plan.Release, last Rollout, values string, now time.Time) (all []plan.Release) {
-	isSkipped := func(r plan.Release) bool { return r.Version != last.Version && isSkippedRebuild(s, r.Version) }
+	isSkipped := func(r plan.Release) bool { return r.Version != last.Version && s.isSkippedRebuild(r.Version) }
 	for _, r := range slices.DeleteFunc(slices.Clone(versions), isSkipped) {
 		target := s.Target(r.Version)
 		if !s.Settings.UsesValues {
@@ -146,8 +146,8 @@ func (s *State) withEachValues(base plan.Release, current Target, in plan.Input,
 // withVerification adds the result of the policy in follow.after to a release.
 func (s *State) withVerification(r plan.Release, t Target) plan.Release {
 	r.Restored = r.Restored || s.Accepted(t)
-	r.ExpeditedUntil = expeditedUntil(s, t)
-	r.Suspended = linkedSuspension(s, finding.Start, t)
+	r.ExpeditedUntil = s.expeditedUntil(t)
+	r.Suspended = s.linkedSuspension(finding.Start, t)
 	if s.Policy.OnlyMinorUpgrade && r.Suspended.Reason == "" {
 		r.Suspended = MinorPolicy{s}.whyNotYet(t)
 	}

@@ -13,7 +13,7 @@ import (
 // An expedited release does not wait for minAge, nor for the end of an older patch rollout. It still waits for staging.
 
 // expeditedUntil is zero for a release whose rollout would take a cluster to another minor version.
-func expeditedUntil(s *State, t Target) time.Time {
+func (s *State) expeditedUntil(t Target) time.Time {
 	until := s.Status.Expedited[t.Name()]
 	if until.IsZero() || !t.Plan.MinorUpgrade {
 		return until

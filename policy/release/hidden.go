@@ -56,6 +56,6 @@ func (w *Workload) SkipsRebuild(v string) bool {
 }
 
 // isSkippedRebuild reports whether each cluster that lacks a version skips it.
-func isSkippedRebuild(s *State, v string) bool {
+func (s *State) isSkippedRebuild(v string) bool {
 	return slices.ContainsFunc(s.Fleet.Selected(), func(w *Workload) bool { return w.SkipsRebuild(v) }) && !s.Needs(v)
 }

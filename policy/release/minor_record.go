@@ -158,7 +158,7 @@ func (w *Workload) MixesMinors() bool {
 }
 
 // leaveToOtherPolicies takes the clusters out of a plan that another policy has to finish.
-func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
+func (s *State) leaveToOtherPolicies(in *plan.Input, r *Record) {
 	unfinished, timelines := LeftToMinorUpgrade(s), s.timelines()
 	busy := map[string]bool{}
 	for i := range in.Candidates {
@@ -169,7 +169,7 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 			busy[c.ID] = true
 		}
 		last := timelines[c.ID].lastStarted()
-		if !isCounterpart(s, r, last) {
+		if !s.isCounterpart(r, last) {
 			continue
 		}
 		// A minor upgrade and a patch policy meet in this cluster. While one changes it, it seems to lack every release of the other.
@@ -180,7 +180,7 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 		}
 		if last.AllowsMinor && last.succeeded() { // Its checks and its soak are those of the minor upgrade.
 			c.Unchecked = false
-			c.AtTarget = c.AtTarget || isOnlyUnchecked(s, r, w, last)
+			c.AtTarget = c.AtTarget || s.isOnlyUnchecked(r, w, last)
 		}
 	}
 	others := slices.DeleteFunc(slices.Clone(in.Candidates), func(c plan.Candidate) bool { return busy[c.ID] })
@@ -191,11 +191,11 @@ func leaveToOtherPolicies(s *State, in *plan.Input, r *Record) {
 }
 
 // isCounterpart reports whether an upgrade, which may be nil, is a patch of the minor version to which a rollout upgrades, or the reverse.
-func isCounterpart(s *State, r *Record, u *Upgrade) bool {
+func (s *State) isCounterpart(r *Record, u *Upgrade) bool {
 	return u != nil && u.Policy != s.Status.Name && SameMinor(u.Version, r.Version) && u.AllowsMinor != s.Policy.Sequential
 }
 
 // isOnlyUnchecked reports whether a cluster is no reason to start a patch rollout, because its minor upgrade has installed that release.
-func isOnlyUnchecked(s *State, r *Record, w *Workload, minor *Upgrade) bool {
+func (s *State) isOnlyUnchecked(r *Record, w *Workload, minor *Upgrade) bool {
 	return r.draft && minor.Artifact == r.Target.artifact(w) && s.standing(w, r.Target) != Lacks
 }

@@ -105,13 +105,13 @@ func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) 
 		return in, err
 	}
 	if !r.Step {
-		leaveToOtherPolicies(s, &in, r)
+		s.leaveToOtherPolicies(&in, r)
 		return in, nil
 	}
 	in.Candidates = slices.DeleteFunc(in.Candidates, func(c plan.Candidate) bool { return !inStep(&c, in.Target) })
 	in.Candidates = slices.DeleteFunc(in.Candidates, s.hasLaterImage(r.Target))
-	omitLeavingMinor(s, &in, r)
-	leaveToOtherPolicies(s, &in, r)
+	s.omitLeavingMinor(&in, r)
+	s.leaveToOtherPolicies(&in, r)
 	s.omitMoved(&in, r)
 	s.finishFirst(&in, r)
 	if s.Policy.OnlyMinorUpgrade {
@@ -123,7 +123,7 @@ func (s *State) StepInput(r *Record, clusters []*Workload, upgrades []*Upgrade) 
 }
 
 // omitLeavingMinor removes the clusters in which any policy has started a later minor version, although no kubelet may show that yet.
-func omitLeavingMinor(s *State, in *plan.Input, r *Record) {
+func (s *State) omitLeavingMinor(in *plan.Input, r *Record) {
 	leaving := map[string]bool{}
 	for _, u := range s.Fleet.Upgrades() {
 		onlyProposed := u.Declared && !u.Written

@@ -91,7 +91,7 @@ func (s *State) namedVersion(minor int) Offer {
 	if waiting := s.WhyWithheld(v); waiting.Reason != "" && s.Needs(v) {
 		return Offer{Version: v, Waiting: waiting}
 	}
-	return Offer{Version: v, ExpeditedUntil: expeditedUntil(s, s.Target(v))}
+	return Offer{Version: v, ExpeditedUntil: s.expeditedUntil(s.Target(v))}
 }
 
 // withdrawnRelease returns a release that a step would start, also for clusters that are behind, if a user accepted it.
@@ -119,7 +119,7 @@ func (s *State) onlyStep() (step Step, current *Record, withheld policy.Waiting)
 			withheld = why
 		}
 	}
-	step = Step{Named: Offer{Version: v, Waiting: withheld, ExpeditedUntil: expeditedUntil(s, s.Target(v))}}
+	step = Step{Named: Offer{Version: v, Waiting: withheld, ExpeditedUntil: s.expeditedUntil(s.Target(v))}}
 	switch {
 	case newest != nil && newest.Number >= s.Status.Number && newest.Wanted:
 		current = newest

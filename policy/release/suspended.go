@@ -28,11 +28,11 @@ func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 			return lists.First(s.After.Suspensions, Installation{Artifact: artifact, Cluster: f.Cluster}.causes).Waiting(s.After.Name)
 		}
 	}
-	return linkedSuspension(s, use, t)
+	return s.linkedSuspension(use, t)
 }
 
 // linkedSuspension returns why a fault in a minor upgrade stops the same release as a patch, or the reverse.
-func linkedSuspension(s *State, use finding.Use, t Target) policy.Waiting {
+func (s *State) linkedSuspension(use finding.Use, t Target) policy.Waiting {
 	f, stops := s.findings(use, t, finding.LinkedPolicy).Stops(use, "", "")
 	if !stops {
 		return policy.Waiting{}

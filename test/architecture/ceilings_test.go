@@ -6,6 +6,7 @@ package architecture_test
 import (
 	"go/ast"
 	"go/token"
+	"go/types"
 	"maps"
 	"os"
 	"path"
@@ -20,7 +21,8 @@ import (
 // maxMethods is what a type may have without a ceiling.
 const maxMethods = 50
 
-// TestCeilingsOnlyFall limits the conditions that mix && and || in each package, and the methods of large types.
+// TestCeilingsOnlyFall limits the conditions that mix && and || in each package, and the methods of large types. A function that is
+// called with the type as its first argument counts as a method. A rule that a table lists does not.
 func TestCeilingsOnlyFall(t *testing.T) {
 	const file = "testdata/ceilings.txt"
 	text, err := os.ReadFile(file)
@@ -53,8 +55,11 @@ func TestMixedConditionsAndMethodsAreCounted(t *testing.T) {
 	var _, _ = a && b && c, a || f(b && c)
 	var _, _ = a && b || c && d, a && !(b || c)
 	func (small) m() {}
+	func disguised(ctx context.Context, l *large) { disguised(ctx, l) }
+	func rule(l *large) {}
+	var rules = []func(*large){rule}
 	` + strings.Repeat("func (*large) m() {}\n", maxMethods+1)
-	want := map[string]int{"mixed conditions in p": 2, "methods of p.large": maxMethods + 1}
+	want := map[string]int{"mixed conditions in p": 2, "methods of p.large": maxMethods + 2}
 	if diff := cmp.Diff(want, measure(map[string]*ast.File{"p/p.go": parseSource(t, source)})); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -62,11 +67,14 @@ func TestMixedConditionsAndMethodsAreCounted(t *testing.T) {
 
 func measure(files map[string]*ast.File) map[string]int {
 	counts, methods := map[string]int{}, map[string]int{}
+	called := calledFunctions(files)
 	for name, file := range files {
 		visited := map[ast.Node]bool{}
 		for node := range ast.Preorder(file) {
 			if f, is := node.(*ast.FuncDecl); is && f.Recv != nil {
 				methods["methods of "+path.Dir(name)+"."+receiverName(f)]++
+			} else if is && subjectOf(f) != "" && (f.Name.IsExported() || called[path.Dir(name)+"."+f.Name.Name]) {
+				methods["methods of "+path.Dir(name)+"."+subjectOf(f)]++
 			}
 			if all := operators(node, visited); slices.Contains(all, token.LAND) && slices.Contains(all, token.LOR) {
 				counts["mixed conditions in "+path.Dir(name)]++
@@ -76,6 +84,33 @@ func measure(files map[string]*ast.File) map[string]int {
 	maps.DeleteFunc(methods, func(_ string, count int) bool { return count <= maxMethods })
 	maps.Copy(counts, methods)
 	return counts
+}
+
+// calledFunctions returns <package>.<name> for each function that its own package calls by name.
+func calledFunctions(files map[string]*ast.File) map[string]bool {
+	called := map[string]bool{}
+	for name, file := range files {
+		for node := range ast.Preorder(file) {
+			if call, is := node.(*ast.CallExpr); is {
+				called[path.Dir(name)+"."+types.ExprString(call.Fun)] = true
+			}
+		}
+	}
+	return called
+}
+
+// subjectOf returns the type of a function's first parameter after any context, if its own package declares that type.
+func subjectOf(f *ast.FuncDecl) string {
+	for _, parameter := range f.Type.Params.List {
+		switch name := strings.TrimPrefix(types.ExprString(parameter.Type), "*"); {
+		case name == "context.Context":
+		case token.IsIdentifier(name) && types.Universe.Lookup(name) == nil:
+			return name
+		default:
+			return ""
+		}
+	}
+	return ""
 }
 
 func receiverName(f *ast.FuncDecl) string {
