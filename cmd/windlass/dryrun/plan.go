@@ -152,15 +152,23 @@ func (p Plan) print(out io.Writer, r request, stored *fleetv1.RolloutPolicy, pla
 			p.Inspect(step.Plan.Repositories)
 		}
 	}
-	if cmp.Or(p.Output, "text") == "text" {
-		register = o.Register
-		o.Register = nil
-		for i, step := range o.Steps {
-			step.Plan.Register = nil
-			if step.Policy != o.Policy && slices.Contains(planned, step.Policy) { // The plan of staging is printed once, as its own.
-				o.Steps[i].Plan = nil
-			}
+	if cmp.Or(p.Output, "text") != "text" {
+		return nil, p.printForecast(out, r, o)
+	}
+	return o.Register, p.printText(out, r, o, planned)
+}
+
+func (p Plan) printText(out io.Writer, r request, o forecast.SeriesSummary, planned []string) error {
+	o.Register = nil
+	for i, step := range o.Steps {
+		step.Plan.Register = nil
+		if step.Policy != o.Policy && slices.Contains(planned, step.Policy) { // The plan of staging is printed once, as its own.
+			o.Steps[i].Plan = nil
 		}
 	}
-	return register, p.printForecast(out, r, o)
+	if err := p.printForecast(out, r, o); err != nil {
+		return err
+	}
+	_, err := io.WriteString(out, lacksRecommended(&observe.ByName(r.objects.Policies)[o.Policy].Spec))
+	return err
 }

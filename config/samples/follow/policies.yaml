@@ -15,6 +15,9 @@ spec:
   canaries: {names: [mgmt-eu-1/prod/eu-1-01-shop], soakDuration: 48h}
   waves: [{name: rest, rest: true}]
   anyTime: true
+  catchUp: {behind: Upgrade}
+  recovery: Automatic
+  rollback: Patches
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -25,3 +28,6 @@ spec:
   canaries: {none: true}
   waves: [{name: rest, rest: true, maxConcurrency: 10}]
   anyTime: true
+  catchUp: {behind: Upgrade}
+  recovery: Automatic
+  rollback: Patches

@@ -16,6 +16,8 @@ spec:
   upgrade: {machine: {expected: 10m}}
   recovery: Automatic
   anyTime: true
+  catchUp: {behind: Upgrade}
+  rollback: Patches
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -35,3 +37,5 @@ spec:
   calendars: [weeknights]
   upgrade: {machine: {expected: 10m}}
   recovery: Automatic
+  catchUp: {behind: Upgrade}
+  rollback: Patches

@@ -19,6 +19,7 @@ spec:
   recovery: Automatic
   rollback: Patches
   anyTime: true
+  catchUp: {behind: Upgrade}
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -34,3 +35,4 @@ spec:
   recovery: Automatic
   rollback: Patches
   anyTime: true
+  catchUp: {behind: Upgrade}

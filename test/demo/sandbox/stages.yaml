@@ -18,6 +18,8 @@ spec:
   upgrade: {machine: {expected: 5s}}
   recovery: Automatic
   anyTime: true
+  catchUp: {behind: Upgrade}
+  rollback: Patches
 ---
 apiVersion: fleet.windlass.dev/v1alpha1
 kind: RolloutPolicy
@@ -33,3 +35,5 @@ spec:
   upgrade: {machine: {expected: 5s}}
   recovery: Automatic
   anyTime: true
+  catchUp: {behind: Upgrade}
+  rollback: Patches
