@@ -766,8 +766,8 @@ spec:
                   values:
                     additionalProperties:
                       type: string
-                    description: values are those of the release for this cluster,
-                      with which markers are filled.
+                    description: values fill the markers. They come from the release,
+                      and apply to this cluster.
                     maxProperties: 64
                     type: object
                 required:

@@ -150,7 +150,7 @@ spec:
                   rule: self.trim() != ''
               releases:
                 description: |-
-                  releases are those to expedite. A version with images or snap revisions is followed by their fingerprint, which windlass expedite
+                  releases are the versions to expedite. A version with images or snap revisions is followed by their fingerprint, which windlass expedite
                   looks up. Only with Expedite.
                 items:
                   maxLength: 1024

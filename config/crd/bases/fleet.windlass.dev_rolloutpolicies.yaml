@@ -740,7 +740,7 @@ spec:
                 properties:
                   architecture:
                     description: |-
-                      architecture is that of the machines, such as amd64, and is required with revision. Clusters with another one are
+                      architecture is the CPU architecture of the machines, such as amd64, and is required with revision. Clusters with another one are
                       ineligible.
                     maxLength: 32
                     type: string
@@ -2198,7 +2198,7 @@ spec:
                       maxLength: 512
                       type: string
                     number:
-                      description: number is that of the policy's last Rollout when
+                      description: number identifies the policy's last Rollout when
                         the state changed or the cluster recovered.
                       format: int64
                       type: integer

@@ -348,7 +348,7 @@ spec:
                 properties:
                   architecture:
                     description: |-
-                      architecture is that of the machines, such as amd64, and is required with revision. Clusters with another one are
+                      architecture is the CPU architecture of the machines, such as amd64, and is required with revision. Clusters with another one are
                       ineligible.
                     maxLength: 32
                     type: string
@@ -1149,8 +1149,8 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               checks:
-                description: checks are those of the policy. They stay when it is
-                  deleted or gets another target.
+                description: checks are copied from the policy. They stay when it
+                  is deleted or gets another target.
                 items:
                   description: PolicyCheck runs a Check at one point of a rollout.
                   properties:

@@ -427,7 +427,7 @@ spec:
                 x-kubernetes-list-type: atomic
               forbiddenNamespaces:
                 description: |-
-                  forbiddenNamespaces are those of spec.namespaces that the hub may not read, while it can read the others. Their clusters are
+                  forbiddenNamespaces are the entries of spec.namespaces that the hub may not read, while it can read the others. Their clusters are
                   unreachable.
                 items:
                   maxLength: 63

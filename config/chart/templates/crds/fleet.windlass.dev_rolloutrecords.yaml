@@ -331,6 +331,11 @@ spec:
                         the cluster.
                       maxLength: 253
                       type: string
+                    appliedAt:
+                      description: appliedAt is when the hub saw the merged proposal
+                        applied. startedAt is the start of its review.
+                      format: date-time
+                      type: string
                     attempts:
                       description: attempts is the highest number of attempts of any
                         machine.
@@ -550,7 +555,8 @@ spec:
                 format: date-time
                 type: string
               episodes:
-                description: episodes are those of the policy when the rollout ended.
+                description: episodes are the faults, holds and pauses that the policy
+                  had stored when the rollout ended.
                 items:
                   description: Episode is a period that a report has to know, and
                     that leaves no other trace once it is over. No decision reads
@@ -808,7 +814,8 @@ spec:
                 maxLength: 253
                 type: string
               values:
-                description: values are those of the release that the rollout used.
+                description: values lists what the rollout used from its release,
+                  such as node images.
                 items:
                   description: ReleaseValue is a name that belongs to a release and
                     cannot be derived from its version, such as the ID of a node image.

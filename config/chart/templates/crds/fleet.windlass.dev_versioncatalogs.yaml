@@ -360,7 +360,8 @@ spec:
                 maxLength: 64
                 type: string
               minors:
-                description: minors are those of endOfLifeURL.
+                description: minors has the end-of-life dates that were read from
+                  endOfLifeURL.
                 items:
                   description: CatalogMinor is the end of life of a minor version.
                     It is reported, and forces nothing.

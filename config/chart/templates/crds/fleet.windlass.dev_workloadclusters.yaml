@@ -296,8 +296,8 @@ spec:
                       the version.
                     properties:
                       variables:
-                        description: variables are those of the Cluster that the patches
-                          of that object use.
+                        description: variables lists the Cluster's variables that
+                          the patches of that object use.
                         items:
                           maxLength: 512
                           type: string
@@ -416,8 +416,8 @@ spec:
                         maxLength: 1024
                         type: string
                       templateAPIVersion:
-                        description: templateAPIVersion is the one with which the
-                          ClusterClass refers to that kind. It is set if the class
+                        description: templateAPIVersion is the API version with which
+                          the ClusterClass refers to that kind. It is set if the class
                           fixes the image.
                         maxLength: 512
                         type: string
@@ -550,8 +550,8 @@ spec:
                       which costs the quorum.
                     type: boolean
                   settings:
-                    description: settings are those of its provider that can obstruct
-                      an upgrade.
+                    description: settings are the fields of its provider that can
+                      obstruct an upgrade.
                     properties:
                       datastore:
                         description: datastore is the datastoreType of Canonical Kubernetes.
@@ -761,7 +761,7 @@ spec:
                 - role
                 x-kubernetes-list-type: map
               failedArtifacts:
-                description: failedArtifacts are those in the annotation windlass.dev/failed-artifacts
+                description: failedArtifacts are read from the annotation windlass.dev/failed-artifacts
                   of the Cluster.
                 items:
                   description: FailedArtifact is a version with its values that has
@@ -1066,8 +1066,8 @@ spec:
                         of the version.
                       properties:
                         variables:
-                          description: variables are those of the Cluster that the
-                            patches of that object use.
+                          description: variables lists the Cluster's variables that
+                            the patches of that object use.
                           items:
                             maxLength: 512
                             type: string
@@ -1187,9 +1187,9 @@ spec:
                           maxLength: 1024
                           type: string
                         templateAPIVersion:
-                          description: templateAPIVersion is the one with which the
-                            ClusterClass refers to that kind. It is set if the class
-                            fixes the image.
+                          description: templateAPIVersion is the API version with
+                            which the ClusterClass refers to that kind. It is set
+                            if the class fixes the image.
                           maxLength: 512
                           type: string
                         templateKind:
@@ -1321,8 +1321,8 @@ spec:
                         which costs the quorum.
                       type: boolean
                     settings:
-                      description: settings are those of its provider that can obstruct
-                        an upgrade.
+                      description: settings are the fields of its provider that can
+                        obstruct an upgrade.
                       properties:
                         datastore:
                           description: datastore is the datastoreType of Canonical
@@ -1460,7 +1460,7 @@ spec:
                 x-kubernetes-list-type: map
               previousValues:
                 description: |-
-                  previousValues are those of the variables before the hub changed them, as FIELD=VALUE, until the machines are replaced. They are
+                  previousValues are the values of the variables before the hub changed them, as FIELD=VALUE, until the machines are replaced. They are
                   from an annotation of the Cluster.
                 items:
                   maxLength: 512
