@@ -3168,6 +3168,10 @@ func (in *RecordedCluster) DeepCopyInto(out *RecordedCluster) {
 		*out = make([]VariableChange, len(*in))
 		copy(*out, *in)
 	}
+	if in.AppliedAt != nil {
+		in, out := &in.AppliedAt, &out.AppliedAt
+		*out = (*in).DeepCopy()
+	}
 	if in.To != nil {
 		in, out := &in.To, &out.To
 		*out = make([]string, len(*in))
