@@ -216,7 +216,9 @@ func TestPlanShowsTheFullScheduleWithReadOnlyAccess(t *testing.T) {
 		"plan":     func(path string) string { return planned(t, dryrun.Plan{Common: common(path)}) },
 		"simulate": func(path string) string { return simulated(t, dryrun.Simulation{Common: common(path), Approve: true}) },
 	} {
-		if diff := cmp.Diff(run(fleet)+missing, run(path)); diff != "" {
+		allowed := run(fleet)
+		schedule, _, _ := strings.Cut(allowed, "\nTo run unattended")
+		if diff := cmp.Diff(schedule+missing+allowed[len(schedule):], run(path)); diff != "" {
 			t.Errorf("%s (-with all rights +without):\n%s", command, diff)
 		}
 	}

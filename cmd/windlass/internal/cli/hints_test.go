@@ -74,7 +74,7 @@ func TestEveryPrintedCommandHasItsNamespaceAndContext(t *testing.T) {
 			flagged := strings.Contains(c, withFlags) || strings.Contains(c, "{{with hubFlags}}")
 			c = strings.ReplaceAll(c, withFlags, "")
 			switch {
-			case prose.MatchString(c), strings.HasPrefix(c, "kubectl --context=… "):
+			case prose.MatchString(c), strings.HasPrefix(c, "kubectl --context=… "), strings.HasPrefix(c, "kubectl --context=%s "):
 			case !flagged && !quotedInMessages.MatchString(where):
 				t.Errorf("%s: %q lacks the flags that select the hub; use hint.ForHub", where, c)
 			case strings.HasPrefix(c, "kubectl") && !hubResource.MatchString(c):

@@ -5,7 +5,6 @@ package preflight
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
@@ -124,8 +123,8 @@ func (f Fleet) upgradeBy(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadCluster, 
 	}
 	u.unpublished = &fleetv1.Finding{
 		Object: "the node image of " + to, Problem: "is not in VersionCatalog " + series.Catalog.Name + " yet", Warning: true,
-		Fix: fmt.Sprintf("%s %s %s -n %s --value %s=…", hint.ForHub("windlass catalog add", f.HubFlags), series.Catalog.Name, release, wc.Namespace,
-			strings.Join(missing, "=… --value ")),
+		Fix: hint.ForHub("windlass catalog add "+series.Catalog.Name+" "+release+" -n "+wc.Namespace, f.HubFlags) +
+			" --value " + strings.Join(missing, "=… --value ") + "=…",
 	}
 	return u
 }
