@@ -36,6 +36,9 @@ type History struct {
 	Events []Event `json:"events,omitempty"`
 }
 
+// notStarted is the result of a cluster that a rollout has never reached.
+const notStarted fleetv1.UpgradePhase = "NotStarted"
+
 // HistoryEntry is one upgrade of a cluster.
 type HistoryEntry struct {
 	fleetv1.RecordedCluster
@@ -98,6 +101,11 @@ func (u upgrade) entry() HistoryEntry {
 	e := HistoryEntry{
 		RecordedCluster: *u.RecordedCluster, Rollout: u.in.Rollout.Name, Version: u.in.Version, Repair: u.in.Repair, Running: u.in.EndedAt == nil,
 		Image: cmp.Or(images.Changes(u.Variables), images.Label(fleetv1.Target{Values: u.in.Values})), PlannedAt: u.in.plannedAt().UTC(),
+	}
+	if !e.Running && e.Result == fleetv1.UpgradePending { // The record has its last state, as if it were still waiting.
+		e.Result = notStarted
+		e.Reason = string(u.in.Phase)
+		e.Message = "its rollout has ended before its turn"
 	}
 	for _, a := range u.in.Approvals {
 		counts := a.Used || a.Valid == fleetv1.CountedReason

@@ -126,3 +126,15 @@ func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
 		f.want("report --since 30d", "shop/s1 .* at 2026-09-01T15:0.* because its pull request was merged")
 	})
 }
+
+func TestTheHistoryOfAClusterDoesNotWaitForACancelledRollout(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Target.Follow.MinAge = nil })
+		f.publish(urgentPatch)
+		f.wantOnly(time.Hour, urgentPatch, "s1")
+		f.want("report --cluster s2", "v1.33.9: Pending")
+		f.want("cancel staging --reason=doubts")
+		f.Run(time.Minute)
+		f.want("report --cluster s2", "v1.33.9: NotStarted", "Cancel by .* Reason: doubts", "!waiting")
+	})
+}
