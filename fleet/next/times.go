@@ -50,10 +50,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.NotBefore = r.timetable.NotBefore(c, policy.Later(r.from, r.deferralEnd(cu, wc)))
 	if u.NotBefore.IsZero() {
-		u.Delays = []string{"the end of a Freeze"}
-		if closed := r.timetable.Closed(c); closed != nil && closed.Reason != policy.ReasonFrozen {
-			u.Delays = []string{"a maintenance window (" + closed.Reason + ")"}
-		}
+		u.Delays = []string{r.endlessWait(c)}
 		return u
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
@@ -73,6 +70,14 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.Warnings = append(u.Warnings, r.poolWarnings(u, c)...)
 	return u
+}
+
+// endlessWait describes what keeps a cluster from ever having a window.
+func (r *rollout) endlessWait(c *policy.Cluster) string {
+	if closed := r.timetable.Closed(c); closed != nil && closed.Reason != policy.ReasonFrozen {
+		return "a maintenance window (" + closed.Reason + ")"
+	}
+	return "the end of a Freeze"
 }
 
 func (r *rollout) release(cu *fleetv1.ClusterUpgrade) string {

@@ -17,7 +17,6 @@ import (
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	nodes "go.yaml.in/yaml/v3"
 
 	"github.com/windlass-dev/windlass/test/e2e/sandbox"
 )
