@@ -10,6 +10,10 @@ import (
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
+// A cluster may have the new version in its specs while a machine is still joining, so "does it have the release?" has four answers. A
+// new plan omits only a healthy cluster that Has it. A finished rollout counts a cluster as behind if it Lacks the release; if it is
+// Changing, after an unfinished upgrade or while machines are outdated; and if it is Unknown, only after an unfinished upgrade in place.
+
 // Standing is the answer to "does this cluster have the release?". Health is no part of it.
 type Standing string
 

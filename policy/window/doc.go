@@ -11,4 +11,8 @@
 //	Spec ──Compile──▶ Calendar ──NewSet──▶ Set ──▶ Open, ClosesAt, Next, Fits, Pack
 //
 // Time zone data is embedded, for images without it. All returned times are in UTC.
+//
+// The package parses cron and RRULE itself. The common libraries give poor errors, iterate from the first occurrence, are unmaintained,
+// or give up before the next leap day. Both forms become rules on wall-clock times, which one file maps to instants. An independent
+// minute-by-minute evaluator and a fuzz test check them.
 package window

@@ -3,6 +3,9 @@
 
 // Package argocd runs the real Argo CD for an API server of a test environment. Its application controller, its repo server and Redis
 // are child processes that end with the environment. They connect only to that API server and to the repositories that a test adds.
+//
+// They listen on loopback or on Unix sockets, except for the controller's metrics, whose address has no flag. Argo CD polls every five
+// seconds, and its CRDs have no schema. Charts and ApplicationSets are not tested.
 package argocd
 
 import (

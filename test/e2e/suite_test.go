@@ -4,6 +4,10 @@
 //go:build e2e
 
 // Package e2e_test installs Windlass as the README says, and upgrades real kubeadm nodes. Run it with make test-e2e.
+//
+// Cluster API runs beside the management cluster, not in it. Node images differ only in the name that kubelets report, and the images of
+// Kubernetes link to binaries that all nodes share. k8sd is simulated, but its refresh restarts the real kubelet, API server and
+// kube-controller-manager. The judge reads only Nodes and /version, and a client calls an application throughout.
 package e2e_test
 
 import (

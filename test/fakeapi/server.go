@@ -5,6 +5,13 @@
 // tests, New simulates a management cluster, Hub the hub, and NewBuilder any other cluster.
 //
 // It does not use controller-runtime's fake client, which serializes objects on every request and is too slow for the property test.
+//
+// It implements preconditions, finalizers, generations, dry runs, the status subresource, server-side apply, field indexes and watches.
+// test/integration/api/fakeapi_test.go compares its responses with those of a real API server; add a row there when you extend it.
+//
+// It has no schema validation, defaulting, garbage collection, pagination or strategic merge patches, and a watch does not replay
+// earlier changes. Updates are recorded in managedFields only for unstructured objects, after their first apply. An unstructured kind
+// has a status subresource only with WithStatusSubresource, or for the processes of Windlass in test/virtual.
 package fakeapi
 
 import (

@@ -7,6 +7,59 @@
 //
 // The engine is triggered by its own watches, through a cache that a test may delay. A hub controller is triggered when anything that
 // it has read changes, so its watches are tested only on real API servers.
+//
+// The hub polls for required actions only in the tests of notifications, and every node has a k8sd-proxy Pod.
+//
+// # Git
+//
+// Git is one branch in memory. A model of a GitOps tool applies it after a delay, to a Cluster with a ClusterClass or to a chart. It can
+// apply a stale artifact, or wait and roll back. The model does not correct drift, and the hub's Git requests run inside the reconcile
+// instead of in the background.
+//
+// # Machine templates
+//
+// Infrastructure gives a cluster the machine templates of any provider:
+//
+//	e.AddCluster("mgmt", virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1,
+//		Infrastructure: &virtual.Infrastructure{
+//			Kind: "VSphereMachineTemplate", Spec: `{template: "${image}", numCPUs: 4}`,
+//		}})
+//	e.PublishImage("node-v1.36.9", virtual.Image{Kubelet: "v1.36.9"})
+//
+// A new machine boots the image in the field that "${image}" marks. It runs the kubelet of that image, unless its distribution or its
+// bootstrap commands install another. An image that is not published never boots. The model does not use the hub's table of providers,
+// so a wrong row there fails the test. It has no provider webhooks, and an edit of bootstrap commands replaces no machine.
+//
+// # Snaps
+//
+// Snap gives a Canonical Kubernetes cluster nodes that install revisions:
+//
+//		e.AddCluster("mgmt", virtual.Cluster{Name: "eu", ControlPlane: 3, Pools: []int{2},
+//			Snap: &virtual.Snap{Held: true, Architectures: map[string]string{"md": virtual.ARM64}}})
+//		e.PublishSnap("v1.36.9")               // a revision for each architecture in 1.36-classic/stable
+//		catalog.Spec.URL = e.ServeSnapStore(t) // the hub reads it over HTTP
+//
+//	  - snapd: Without a hold, it returns to its channel's revision within six hours. A refresh by revision keeps the channel, and
+//	    installs even the current revision again.
+//	  - kube-controller-manager: From the refresh of a control plane node until a minute after it, its Lease and the status of workloads
+//	    are frozen. That also applies without a Snap.
+//	  - k8sd's Upgrade: The first refreshed control plane node opens it. Workers count only at that revision. If a finished one has its
+//	    name, the hook fails and the Node keeps showing its old revision.
+//	  - Control plane joins: They are refused during an in-place Upgrade, with another patch version, and while the Nodes' versions
+//	    differ.
+//	  - New machines: They install the release annotation of their template, else the snap of their config, else the stable channel of
+//	    spec.version.
+//	  - Template annotations: They keep overwriting those of the Machines. A removal reaches only workers.
+//
+// The judge reports a refresh to the installed revision, or by revision to another minor version. It accepts a write to an Upgrade or a
+// machine template only if the registration allows it. Counting nodes or setting a release also requires that the nodes run the target.
+//
+// The model of snapd follows its source code and a manual check. An edit of the control plane's config replaces no machine. During an
+// outage of the store, k8sd answers a refresh with exit status 1, and snapd creates no change. DownloadFails creates one whose download
+// fails.
+//
+// test/k8sd has revisions and their Node annotation, and test/provider copies the annotations of the control plane's template. Neither
+// has Upgrades or new machines.
 package virtual
 
 import (

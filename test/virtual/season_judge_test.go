@@ -19,6 +19,43 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// Each season also has a calm run, with the same good and bad releases and the same Freeze, but no other event. Besides the invariants
+// of the judge, a season checks four outcomes against the nodes and the applications:
+//
+//   - A bad release stops. The season fails if: A cluster starts an image while a staging cluster, a canary or a trial has been broken
+//     with it for ten minutes. An image whose fault shows within the soak breaks a second cluster of a tier, or a third if it gets no
+//     instance. A broken cluster is not back when the first window closes after its two hours or, if it cannot go back, after a good
+//     image of its version. It stays broken for 30 hours without a call.
+//   - A good release arrives. The season fails if: A cluster gets it more than two of its windows later than in the calm run, or waits
+//     more than eight windows in the calm run (eleven with several images a week).
+//   - status is true. The season fails if: It lists an action whose cause has been over for an hour, shows a cluster with a dead node
+//     as healthy or a well one as broken, or disagrees with the nodes about who is behind. It omits a faulty cluster that has failed
+//     without a rollback or has been deferred for days, or a paused one that is 12 days behind.
+//   - One call for each cause. The season fails if: A cause has a second call, or any call although it ended by itself in time. The
+//     benchmark counts these instead of failing.
+//
+// A call is a new item in windlass status. Its cause is a fault, the damage of an image in one cluster, or a week beyond minAge in which
+// bad images have kept a tier unpatched. selfHealing in season_calls_test.go has the time after which each may require action, such as
+// two hours for an outage, a day for a blocked drain and a week for a pause.
+//
+// Windows in a Freeze, or during the cluster's own fault, do not count. The other clusters may be later by the length of a sudden Freeze
+// or of an outage of the hub. A cluster that a correction has reached early in the calm run is compared with the last one of its tier.
+// There are these exceptions:
+//
+//   - An image corrupts data. Expectation: Action is required. The cluster is back once its owner has restored the data. Reason: No
+//     image repairs that.
+//   - An owner pauses a canary or a trial during its upgrade or soak. Expectation: The others may be later by up to a day. Reason: The
+//     image may be why it was paused.
+//   - No staging cluster is without a fault, or the only one was rebuilt. Expectation: Production may wait eight days from the
+//     publication. Reason: It waits for follow.afterTimeout.
+//   - A fault stays in doubt: it follows a new version, it flaps, it is a lack of quota, or no other witness of that tier has the image
+//     while a Deployment is down. Expectation: That image may be lost, if action is required. The next one is on time. Reason: No
+//     rollback tells the fault from a bad image.
+//   - A cluster has the image, but no upgrade has verified it. Expectation: It may be reported as behind. Reason: Its upgrade is
+//     repeated.
+//
+// The pool of a dead worker has two machines, since the death of a pool's only machine looks like a bad image.
+
 // fail lets the season continue, since one run takes long. It reports the events since the previous problem.
 func (s *season) fail(problem string) {
 	s.tb.Helper()

@@ -15,6 +15,18 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// The season fails if:
+//
+//   - a rollout sends production a build that staging has not had, or sends a bad one to a second cluster;
+//   - a cluster waits more than eight windows for a good revision, or sixteen for the minor version;
+//   - a cluster succeeds with an open Upgrade, or from then on a node or its next worker lacks the target;
+//   - by revision, its next worker would get a later revision than a rollout has sent to it;
+//   - action is required although no cluster has got a bad revision or has had an outage of two hours, or none names a cluster that a
+//     rollout has broken for a day.
+//
+// A new machine that installs a channel gets its current revision, even a bad one. That applies to control plane machines, and by
+// channel to workers. The season applies that damage and counts it, but does not fail, because no rollout is involved.
+
 // snapSeasonWindows is the most that a cluster waits for a good build: the two minAges, and two nights for each tier.
 const snapSeasonWindows = 8
 
@@ -30,7 +42,8 @@ func (s *snapSeason) judgeRefresh(c *seasonCluster, node, target string) {
 		s.neededAt = s.Clock.Now() // The clock may have jumped since judgeActions last saw the bad build.
 	}
 	s.sent[c] = b
-	switch sameMinor := virtual.MinorsAhead(version, s.NodeState(node).Kubelet) == 0; {
+	oldest, _ := s.VersionRange(c.member, c.name) // A cluster has one target, and any node that changes its minor version needs the channel.
+	switch sameMinor := virtual.MinorsAhead(version, oldest) == 0; {
 	case sameMinor && s.spec.byRevision != strings.HasPrefix(target, "revision="):
 		s.fail(fmt.Sprintf("%s is refreshed to %s, and snapsHeld is %t", node, target, s.spec.byRevision))
 	case c.tier == "staging":

@@ -3,6 +3,22 @@
 
 // Package writestate tracks whether a write of the hub has happened, and whether it is still there. Upgrade requests, changes of specs,
 // commits and holds have the same states and transitions. They differ only in how they find out what has happened.
+//
+// Each node group has one state for the write that gives it the target, in status.owners[].write. With a ClusterClass or a commit, one
+// write reaches all of them.
+//
+//	      intent           acknowledged            seen in the           removed or changed
+//	      stored           by the server           cluster               by another client
+//	Due ─────────▶ Sent ─────────────▶ Accepted ────────────▶ Applied ──────────────────▶ Reverted
+//	 ▲             │ ▲ │                                      ▲ ▲   │ retried or             │
+//	 ├─────────────┘ │ └────── seen without a response ───────┘ │   ▼ withdrawn              │
+//	 │  no effect    └──────── sent again ───────────────────  Abandoned                     │
+//	 └──────────────────────── retried after ChangedByOther ─────────────────────────────────┘
+//
+// A write that is missing in the state Sent is repeated; one that is missing after Applied is another client's change. A direct write
+// passes Accepted at once, and a commit stays there until the GitOps tool has applied it. A hold has the same states in
+// status.owners[].hold, and counts only when it is Applied. The package also derives the state of an upgrade that an earlier release has
+// started.
 package writestate
 
 import (

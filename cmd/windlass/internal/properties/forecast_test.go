@@ -27,6 +27,16 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// A forecast is compared with the controllers before a rollout, and on exports in mid-rollout. The rollouts, their results, and the
+// waves and order of their clusters must be equal. Starts and ends may differ by 90 seconds, because the simulator omits the polling
+// intervals of the controllers. A machine takes four minutes, so that tolerance hides neither a machine nor a window. Windows end
+// between two machines: if one only just fits, those seconds decide its window. For the same reason, a policy with two versions has
+// checks only before and after each cluster.
+//
+// With a bad image, only simulate is compared, by rollout, because plan takes no events. A rollback may end earlier than its forecast,
+// which assumes that every machine is replaced. The test draws no approvals, failing checks, follow.after, or windows together with a
+// bad image.
+
 // forecastTolerance covers the polls and rate limits of the controllers, which the simulator omits. It is less than half of a
 // machine, so times that match imply the same order and the same windows.
 const forecastTolerance = 90 * time.Second

@@ -23,6 +23,24 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
+// Each case draws up to three clusters, and up to seven events and faults. A copy of the fleet keeps these faults for up to two days.
+// The case itself repairs them, and runs the commands that windlass status prints until all rollouts have ended. After a rollback, it
+// publishes a correction or cancels the rollout. A case fails if:
+//
+//   - a cluster succeeds while a machine of an included node group has the old version or image, or a rollback while one of its node
+//     groups has the new one;
+//   - the judge finds a violation, or an object is written 150 times within five minutes;
+//   - a Rollout's values differ from those of the catalog at its creation, a new image gets no rollout, or a password in a variable
+//     reaches the inventory;
+//   - Git differs from a cluster that has succeeded;
+//   - a wave starts after a canary whose upgrade broke its application, without a recorded override;
+//   - while faults persist, a rollout makes no progress for hours and requires no action;
+//   - a rollout does not finish, or a printed command is refused or has no effect;
+//   - status, doctor, the dashboard and the metrics list different actions, a copy of the hub refuses an offered step, or a rollout
+//     that can finish gets only cancel;
+//   - a healthy cluster does not reach a feasible target, even if the operator could cancel or skip it;
+//   - something is left behind that windlass status does not list.
+
 const (
 	machineTimeout = 10 * time.Minute
 	// catchUp outlasts all events.

@@ -2,6 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package inplace upgrades machines through the engine, which follows the annotations that the hub writes on node groups.
+//
+// In place, the engine orders machines in all configurations, and only the Refresher differs, so that each rule exists once. It enforces
+// quorum and order itself, since users may annotate node groups directly. The hub field of the plan annotation assigns a node group to
+// one engine, so the hub's engine needs no Lease in the management cluster. Machine templates overwrite the release annotation, so the
+// engine and the hub judge a machine by capi.Machine.Runs: its kubelet, the revision of its Node, and the engine's own record of the
+// last refresh. Snap revisions are the values of a release, so that trials, staging and blocks need no second implementation.
 package inplace
 
 import (

@@ -3,6 +3,56 @@
 
 // Package replace upgrades a cluster by writing the version and the node image where Cluster API reads them. Cluster API then replaces
 // the machines. For a cluster that Git declares, the files commit*.go and edits.go prepare and observe a commit instead of that write.
+//
+// Replacement counts and checks machines, because Cluster API's conditions lag and never report a failure. Holds use server-side apply
+// with their own field manager, so that they can be removed without a trace; one that another manager owns, as after a restore, is
+// removed by its value. The hub then removes its ownership of the deferred entries of spec.topology from managedFields, or their owner
+// could not delete them by server-side apply. A control plane is not held, since pausing the Cluster would also stop its status updates
+// and remediation. The admission policy requires the RBAC verb replace on Clusters for version changes.
+//
+// # Commits
+//
+// Git is a second writer of replacement. A commit changes all node groups at once and the hub cannot withdraw it, so its steps have a
+// fixed order:
+//
+//   - Hold all pools, and annotate the Cluster with windlass.dev/pending-commit. After a crash: Repeated. The annotation keeps the
+//     holds even if the Rollout is deleted.
+//   - Store the head of the branch in status.commit. After a crash: The hub searches the later commits for its trailer. It pushes again
+//     after two minutes without one, since a push without a response may still arrive.
+//   - Decide again on the uncached cluster, and push. After a crash: The same. A push names the head that it expects, so of two on one
+//     head at most one succeeds.
+//   - Store the hash, and wait until the specs have the target. After a crash: The wait continues.
+//
+// fleet/internal/commit runs Git requests outside the controller's workers, with one queue and one in-memory copy for each repository.
+// fleet/internal/gitops reads the objects of Flux or Argo CD where it can, but any tool can apply the commit. For a value that no spec
+// shows, the hub waits for a template with a new name, and searches all of them for the previous value.
+//
+// # Proposals
+//
+// With pushBranch, the same commit goes to a branch of its own, and status.commit.proposal has its state. The upgrade has a claim and a
+// slot, but until the merge its write is Due: it holds no pool, no deadline runs, and it has not changed the cluster for any rule about
+// releases.
+//
+//   - Record the previous variables on the Cluster. After a crash: Repeated, also if they change during the review.
+//   - Store the name of the branch, and push. After a crash: The hub looks for that branch, and pushes again after two minutes without
+//     it. It never rewrites a commit that it has only found.
+//   - Read the repository each minute. All reviews share one fetch. After a crash: The review continues.
+//   - When the marked values or the specs change, store the head as the commit. Hold the pools, and announce the commit. After a crash:
+//     Repeated. From here on it is a pushed commit, and other values than the target are a revert.
+//
+// These rules apply to a review:
+//
+//   - Windows do not apply before the merge. The rollout marks such an intent with notAfterFor and no notAfter, so that it cannot start
+//     a pool or a direct push before it is decided again.
+//   - Stops reach the upgrade in spec.hold, also after a timeout has freed its slot. A merge under any hold is unexpected. The pools of
+//     a late merge get the next free slot.
+//   - A rewrite happens only if a marked line or its neighbor has changed, since only then would the commit conflict or miss a marker.
+//     The baseline of checks is recorded again every six hours.
+//   - Only one controller deletes branches, that of the ClusterRepository. An upgrade first stores withdrawnAt, so a branch that is
+//     missing without it was deleted by a user. Each name ends with a checksum of the hub's ID, by which the hub finds its branches
+//     after their upgrades are gone.
+//   - A deleted branch can be restored. An upgrade that has ended watches its cluster for another reviewTimeout, or until a later one
+//     starts there. After a merge it holds the pools, which is the only write of an upgrade whose Rollout has ended.
 package replace
 
 import (
