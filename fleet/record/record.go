@@ -87,7 +87,7 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	bypassed := bypassedWindows(h, mine)
 	for _, cu := range mine {
 		c := cluster(cu)
-		c.OutsideWindow = cmp.Or(c.OutsideWindow, bypassed[cu.Name])
+		c.OutsideWindow = cmp.Or(bypassed[cu.Name], c.OutsideWindow)
 		for _, run := range observe.Latest(h.Rollout.Status.Checks, slices.Concat(runs[cu.Name], runs[""]), cu) {
 			c.Checks = append(c.Checks, fleetv1.RecordedCheck{
 				Name: run.Spec.Check, At: run.Spec.At, Result: run.Status.Result, Message: fleetv1.BoundTo(history.MaxMessage, run.Status.Message),

@@ -98,7 +98,7 @@ func TestAClusterPastItsEndOfLifeIsAMiss(t *testing.T) {
 			c.Spec.Minors = []fleetv1.CatalogMinor{{Minor: "v1.33", EndOfLife: "2025-08-01"}}
 		})
 		f.Run(time.Minute)
-		f.want("report --since 30d", "without a miss: 0%", "END OF LIFE .*mgmt/shop/p1 .*2025-08-01")
+		f.want("report --since 30d", "without a miss: 0%", "END OF LIFE .*mgmt/shop/p1, .*2025-08-01")
 	})
 }
 
