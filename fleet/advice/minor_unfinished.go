@@ -153,6 +153,9 @@ func (u *abandonedUpgrade) item() Item {
 	item := u.subject().item(policy.ReasonMinorUpgradeUnfinished, what)
 	for _, wc := range u.clusters {
 		parts := []string{u.whyStopped(wc), "it runs " + strings.Join(hubstate.Kubelets(wc, policy.ControlPlaneFirst), " and ")}
+		if last := cmp.Or(u.lastStarted(wc), &fleetv1.ClusterUpgrade{}); item.Kind == "Rollout" && item.Name != last.Spec.Rollout.Name {
+			parts = slices.Insert(parts, 1, "rollout "+item.Name+" has not continued it")
+		}
 		for _, h := range HoldsOf(wc, nil) {
 			parts = append(parts, h.Describe())
 		}
@@ -166,8 +169,6 @@ func (u *abandonedUpgrade) whyStopped(wc *fleetv1.WorkloadCluster) string {
 	switch cu := u.lastStarted(wc); {
 	case u.Policy(u.namespace, u.record.Policy) == nil:
 		return "policy " + u.record.Policy + " was deleted"
-	case cu == nil && u.minorPolicy() != nil && u.minorPolicy().last != nil:
-		return "rollout " + u.minorPolicy().last.Name + " does not include it"
 	case cu == nil:
 		return "no rollout of policy " + u.record.Policy + " includes it"
 	case isFailed(cu):
