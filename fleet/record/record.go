@@ -109,6 +109,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
 		return c
 	}
+	c.BehindAtStart = cu.Spec.BehindAtStart
 	c.Variables = boundVariables(cu.Spec.Variables)
 	if repo := cu.Spec.Repository; repo != nil {
 		commit := cmp.Or(s.Commit, &fleetv1.CommitStatus{})

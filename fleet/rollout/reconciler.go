@@ -301,6 +301,7 @@ func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (s
 		spec.WindowEnd = windowEnd(cu)
 		spec.Trial = isTrial(cu, d)
 		spec.AnyTime = anyTime(cu, spec.Intent)
+		spec.BehindAtStart = observe.BehindAtStart(cu, spec.Intent, h.Rollout.Spec.Target.Version, h.Policies)
 		wants = append(wants, desiredSpec{cu, spec})
 	}
 	for _, cu := range h.Upgrades {

@@ -104,6 +104,11 @@ spec:
                   installs; see status.artifacts of the Rollout.
                 maxLength: 512
                 type: string
+              behindAtStart:
+                description: behindAtStart is like behindSince, but as of the start
+                  of a minor upgrade, which may be weeks after its plan.
+                format: date-time
+                type: string
               behindSince:
                 description: behindSince is when the cluster first lacked a patch,
                   as of planning. It is absent if it lacked none, or if that is unknown.

@@ -220,6 +220,9 @@ type ClusterUpgradeSpec struct {
 	// behindSince is when the cluster first lacked a patch, as of planning. It is absent if it lacked none, or if that is unknown.
 	// +optional
 	BehindSince *metav1.Time `json:"behindSince,omitempty"`
+	// behindAtStart is like behindSince, but as of the start of a minor upgrade, which may be weeks after its plan.
+	// +optional
+	BehindAtStart *metav1.Time `json:"behindAtStart,omitempty"`
 	// variables are the changes of variables that were planned. Without a ClusterClass, they are those of image fields in machine
 	// templates, and name is the field.
 	// +optional

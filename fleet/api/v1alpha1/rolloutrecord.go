@@ -322,6 +322,9 @@ type RecordedCluster struct {
 	// behindSince is when it first lacked a patch, as in the ClusterUpgrade.
 	// +optional
 	BehindSince *metav1.Time `json:"behindSince,omitempty"`
+	// behindAtStart is like behindSince, but as of the start of a minor upgrade.
+	// +optional
+	BehindAtStart *metav1.Time `json:"behindAtStart,omitempty"`
 	// variables are the first planned changes of its variables or of the image fields in its machine templates.
 	// +optional
 	// +listType=atomic

@@ -1191,6 +1191,10 @@ func (in *ClusterUpgradeSpec) DeepCopyInto(out *ClusterUpgradeSpec) {
 		in, out := &in.BehindSince, &out.BehindSince
 		*out = (*in).DeepCopy()
 	}
+	if in.BehindAtStart != nil {
+		in, out := &in.BehindAtStart, &out.BehindAtStart
+		*out = (*in).DeepCopy()
+	}
 	if in.Variables != nil {
 		in, out := &in.Variables, &out.Variables
 		*out = make([]VariableChange, len(*in))
@@ -3161,6 +3165,10 @@ func (in *RecordedCluster) DeepCopyInto(out *RecordedCluster) {
 	}
 	if in.BehindSince != nil {
 		in, out := &in.BehindSince, &out.BehindSince
+		*out = (*in).DeepCopy()
+	}
+	if in.BehindAtStart != nil {
+		in, out := &in.BehindAtStart, &out.BehindAtStart
 		*out = (*in).DeepCopy()
 	}
 	if in.Variables != nil {

@@ -25,6 +25,9 @@ const (
 // events returns the failures and the exceptions in the period. Actions count if their rollout has a cluster of the report.
 func (b *builder) events() (failures, exceptions []Event) {
 	concerned := sets.New[*rollout]()
+	if b.policy == "" && b.selector.Empty() { // A restart may have found no cluster to plan.
+		concerned.Insert(b.rollouts...)
+	}
 	for _, c := range b.clusters {
 		own, granted := b.eventsOf(c)
 		failures = append(failures, own...)

@@ -102,9 +102,8 @@ func (c *cluster) whyUnfixed(i int, present *sighting, end time.Time) string {
 
 func (u upgrade) raisesMinor() bool { return version.LaterMinor(u.in.Version, cmp.Or(u.From...)) }
 
-// predatesPendingPatch reports whether a patch that the cluster lacked was published after the target of the upgrade.
-func (u upgrade) predatesPendingPatch() bool {
-	from := cmp.Or(u.From...)
+// predatesPendingPatch reports whether a patch that a cluster with a version lacked was published after the target of the upgrade.
+func (u upgrade) predatesPendingPatch(from string) bool {
 	targetAt, known := u.in.published[u.in.Version]
 	for patch, at := range u.in.published {
 		isPending := version.Newer(patch, from) && !version.LaterMinor(patch, from) && at.Before(u.at())
@@ -137,7 +136,7 @@ func (l *ledger) finish(present *sighting, now time.Time) {
 	}
 }
 
-// seePlan reads the state in which the plan of an upgrade has found the cluster.
+// seePlan reads the state in which the plan of an upgrade, and then its start, have found the cluster.
 func (l *ledger) seePlan(u upgrade) {
 	seen := sighting{at: u.in.plannedAt(), since: fleetv1.Instant(u.BehindSince), version: cmp.Or(u.From...), wants: u.in.Version}
 	switch {
@@ -147,6 +146,9 @@ func (l *ledger) seePlan(u upgrade) {
 		// Its plan describes the cluster before the last success.
 	default:
 		l.see(seen)
+	}
+	if l.open == nil && u.started() && u.BehindAtStart != nil {
+		l.see(sighting{at: u.at(), since: u.BehindAtStart.Time, version: cmp.Or(l.version, seen.version), wants: u.in.Version})
 	}
 }
 
@@ -178,7 +180,7 @@ func (l *ledger) extend(u upgrade, holds bool) {
 	case !holds:
 	case !l.touched:
 		l.abandon(elsewhere, ended)
-	case u.raisesMinor() && u.predatesPendingPatch():
+	case u.raisesMinor() && u.predatesPendingPatch(l.open.From):
 		l.knownBehindUntil(ended)
 		l.abandon(olderRelease, ended) // Its minor version has no later release, which does not show that it has the fix.
 	default:

@@ -26,6 +26,7 @@ type attempt struct {
 	from, to              string
 	since, planned, ended int
 	result                fleetv1.UpgradePhase
+	atStart               int
 	unstarted, recalled   bool
 	repair, undoes        string
 }
@@ -38,6 +39,7 @@ func (a attempt) upgrade(name string) upgrade {
 	c := &fleetv1.RecordedCluster{From: []string{"v1." + a.from}, Result: a.result, BehindSince: fleetv1.WholeSeconds(on(a.since)), EndedAt: r.EndedAt}
 	if !a.unstarted {
 		c.StartedAt = r.CreatedAt
+		c.BehindAtStart = fleetv1.WholeSeconds(on(a.atStart))
 		c.To = []string{r.Version}
 	}
 	return upgrade{c, r}
@@ -130,6 +132,10 @@ func TestAnUpgradeThatHasNotBroughtAWorkingFixDoesNotEndARow(t *testing.T) {
 		"a minor release of the same day": {[]attempt{minor}, nil, map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(5)}, []string{"Met 4d"}},
 		"an older minor release":          {[]attempt{minor}, nil, map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(1)}, []string{"Unknown 4d"}},
 		"only a new image was pending":    {[]attempt{minor}, nil, map[string]time.Time{"v1.33.1": on(1), "v1.34.1": on(1)}, []string{"Met 4d"}},
+		"a patch that no plan has seen": {
+			[]attempt{{from: "33.1", to: "34.1", atStart: 5, planned: 8, ended: 9, result: ok}}, nil,
+			map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(1)}, []string{"Unknown 4d"},
+		},
 		"an older minor release, and then its patch": {
 			[]attempt{minor, {from: "34.1", to: "34.2", since: 9, planned: 10, ended: 25, result: ok}}, nil, nil, []string{"Late 20d"},
 		},

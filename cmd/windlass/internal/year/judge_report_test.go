@@ -140,13 +140,17 @@ func (y *year) lagsOf(c *cluster) (all []entry) {
 			since = policy.Earlier(since, y.dueSince(c, first, period{c.stays[i].until, s.from}))
 			since = policy.Earlier(since, y.cancelledIn(period{c.stays[i].until, s.from}))
 		}
+		patchedAt := s.from
+		if isMinor && y.lacksNewerPatch(runs, s) { // Nothing shows that the older release has that fix.
+			patchedAt = time.Time{}
+		}
 		runs = s.release
 		earliest = cmp.Or(since, c.stays[i].until)
 		if later := y.dueSince(c, runs, period{earliest, s.from}); isMinor && !later.IsZero() { // It has not brought the latest fixes.
 			continue
 		}
 		if !since.IsZero() {
-			all = append(all, entry{behind, c.name, period{since, s.from}})
+			all = append(all, entry{behind, c.name, period{since, patchedAt}})
 		}
 		since = time.Time{}
 	}
@@ -161,7 +165,7 @@ func (y *year) lagsOf(c *cluster) (all []entry) {
 func (y *year) dueSince(c *cluster, runs *release, within period) time.Time {
 	for _, r := range y.releases[runs.number+1:] {
 		isCorrected := slices.ContainsFunc(y.releases[r.number+1:], func(later *release) bool {
-			return y.method != inPlace && later.version() == r.version() && r.version() != runs.version()
+			return later.version() == r.version() && r.version() != runs.version()
 		})
 		isDue := isCorrected || !r.blocked.contains(within.until) || slices.Contains(c.got, r) || r.at.Before(within.from)
 		if r.minor == runs.minor && r.at.Before(within.until) && isDue {
@@ -189,4 +193,14 @@ func (y *year) asChecked(c *cluster, fault period) period {
 		}
 	}
 	return fault
+}
+
+// lacksNewerPatch reports whether a cluster has left its minor version without a patch that is newer than the version it went to.
+func (y *year) lacksNewerPatch(left *release, arrival stay) bool {
+	firstAt := func(r *release) time.Time {
+		return y.releases[slices.IndexFunc(y.releases, func(other *release) bool { return other.version() == r.version() })].at
+	}
+	return slices.ContainsFunc(y.releases, func(r *release) bool {
+		return r.minor == left.minor && r.patch > left.patch && r.at.Before(arrival.from) && firstAt(r).Sub(firstAt(arrival.release)) > time.Minute
+	})
 }

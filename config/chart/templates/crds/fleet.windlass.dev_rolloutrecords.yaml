@@ -342,6 +342,11 @@ spec:
                       format: int32
                       minimum: 0
                       type: integer
+                    behindAtStart:
+                      description: behindAtStart is like behindSince, but as of the
+                        start of a minor upgrade.
+                      format: date-time
+                      type: string
                     behindSince:
                       description: behindSince is when it first lacked a patch, as
                         in the ClusterUpgrade.
