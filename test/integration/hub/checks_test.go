@@ -4,7 +4,6 @@
 package hub_test
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -138,9 +137,8 @@ func (c checkedCluster) guide(ctx context.Context) {
 	page, err := os.ReadFile(filepath.Join(world.World.Root(), "docs", "reference", "check-rules.md"))
 	c.Expect(err).NotTo(HaveOccurred())
 	// With automatic recovery, the checks would observe the cluster for three more days. The spec of the incident covers that.
-	page = bytes.ReplaceAll(page, []byte("recovery: Automatic"), []byte("recovery: Manual"))
 	page = []byte(strings.NewReplacer("tier: prod", specLabel+": "+checked, `canary: "true"`, specLabel+": "+checked, "soakDuration: 30m", "soakDuration: 5s",
-		"1.36", "1.33").Replace(string(page)))
+		"1.36", "1.33", "recovery: Automatic", "recovery: Manual").Replace(string(page)))
 	c.deploy(ctx, "guide", 2, 2)
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(page), -1) {
 		for document := range strings.SplitSeq(block[1], "---\n") {
