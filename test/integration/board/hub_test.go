@@ -205,7 +205,7 @@ var _ = Describe("the dashboard of a hub", Ordered, func() {
 		Eventually(address).Should(HavePrefix("/record/"))
 		inspect("6-record", get[string](`location.pathname`), someScreens, "vera@example.com", "in repair", "disk replaced")
 		open(clusterPath("canary"))
-		Eventually(text("[aria-labelledby=history] tbody tr")).Should(MatchRegexp(`^k8s-1-33-\w+ v\S+ v1.33.9 Succeeded .* named: Passed$`))
+		Eventually(text("[aria-labelledby=history] tbody tr")).Should(MatchRegexp(`^k8s-1-33-\w+ v\S+ v1.33.9 Succeeded .* named: Passed Promote by vera@example.com: `))
 	})
 
 	It("keeps the page and the focus while the hub is unreachable, and continues afterwards", func(ctx SpecContext) {

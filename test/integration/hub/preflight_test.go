@@ -127,8 +127,11 @@ func (c checkedCluster) preflight(ctx context.Context) {
 		c.Expect(code).To(Equal(2))
 		all := map[string]string{}
 		for _, r := range results {
-			// The flags on nodes that are upgraded in place are not read.
-			c.Expect(r.Result == "Unknown").To(Equal(r.Check == "KnownObstacles"), "%+v", r)
+			c.Expect(r.Result).NotTo(Equal("Unknown"), "%+v", r)
+			if r.Check == "KnownObstacles" { // The machines run v1.33, so each of these targets skips a minor version.
+				c.Expect(r.Findings).To(ContainElement(And(HaveField("Problem", ContainSubstring("SkewTooWide")), HaveField("Warning", false))))
+				continue
+			}
 			for _, f := range r.Findings {
 				c.Expect(f.Fix).NotTo(BeEmpty())
 				if !f.Warning {
