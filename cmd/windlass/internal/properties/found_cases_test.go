@@ -16,6 +16,8 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 	}{
 		"the last rollout of a minor policy omits a half-upgraded cluster": {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "40522450"},
 		"a half-upgraded cluster was skipped by another policy":            {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "77504754"},
+		"a half-upgraded cluster has failed in another policy":             {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "77702927"},
+		"another policy has ended without a half-upgraded cluster":         {TestDraftedSettingsTellTheTruthToo, "78102557"},
 		"another policy raises the minor version after a plan":             {TestDraftedSettingsTellTheTruthToo, "40522315"},
 		"a cluster has its fixed target, but lacks a release of a catalog": {TestAllViewsAgreeOnWhoIsBehind, "40522261"},
 	} {

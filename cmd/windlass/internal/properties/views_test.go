@@ -219,13 +219,12 @@ func (f *viewedFleet) checkViews() {
 	}
 	behind, lagging := f.behindInVersions()
 	expect("versions", lacking, behind)
-	expect("dashboard", lacking, f.behindInDashboard())
-	if f.failed { // The patch lag continues until a correction is installed, or the release is blocked.
-		expect("patch lag", f.clusters(), lagging)
-	} else {
-		expect("patch lag", lacking, lagging)
+	unpatched := lacking
+	if f.failed { // A cluster counts as behind until a correction is installed, or the release is blocked.
+		unpatched = f.clusters()
 	}
-
+	expect("dashboard", unpatched, f.behindInDashboard())
+	expect("patch lag", unpatched, lagging)
 	expect("status", lacking, decoded[report.Report](f, "status").Policies[0].BehindClusters)
 	expect("explain", lacking, slices.DeleteFunc(f.clusters(), func(name string) bool {
 		out := f.run("explain", name)
