@@ -147,7 +147,9 @@ func (l *ledger) seePlan(u upgrade) {
 	default:
 		l.see(seen)
 	}
-	if l.open == nil && u.started() && u.BehindAtStart != nil {
+	// Seconds after a patch, the policy still shows the lag that this patch has ended.
+	isOver := slices.ContainsFunc(l.rows, func(r Row) bool { return r.Since.Equal(fleetv1.Instant(u.BehindAtStart)) })
+	if l.open == nil && u.started() && u.BehindAtStart != nil && !isOver {
 		l.see(sighting{at: u.at(), since: u.BehindAtStart.Time, version: cmp.Or(l.version, seen.version), wants: u.in.Version})
 	}
 }

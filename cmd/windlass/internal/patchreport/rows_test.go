@@ -133,8 +133,13 @@ func TestAnUpgradeThatHasNotBroughtAWorkingFixDoesNotEndARow(t *testing.T) {
 		"an older minor release":          {[]attempt{minor}, nil, map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(1)}, []string{"Unknown 4d"}},
 		"only a new image was pending":    {[]attempt{minor}, nil, map[string]time.Time{"v1.33.1": on(1), "v1.34.1": on(1)}, []string{"Met 4d"}},
 		"a patch that no plan has seen": {
-			[]attempt{{from: "33.1", to: "34.1", atStart: 5, planned: 8, ended: 9, result: ok}}, nil,
-			map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(1)}, []string{"Unknown 4d"},
+			[]attempt{{from: "33.1", to: "34.1", atStart: 5, planned: 8, ended: 9, result: ok}},
+			nil,
+			map[string]time.Time{"v1.33.2": on(5), "v1.34.1": on(1)},
+			[]string{"Unknown 4d"},
+		},
+		"a minor upgrade that starts with the lag that a patch has just ended": {
+			[]attempt{patch, {from: "33.2", to: "34.1", atStart: 1, planned: 3, ended: 4, result: ok}}, nil, nil, []string{"Met 2d"},
 		},
 		"an older minor release, and then its patch": {
 			[]attempt{minor, {from: "34.1", to: "34.2", since: 9, planned: 10, ended: 25, result: ok}}, nil, nil, []string{"Late 20d"},
