@@ -13,7 +13,7 @@ import (
 )
 
 // bypassedWindows describes, by name, the upgrades that a user's action or merge has let work while their calendars were closed. The condition
-// OutsideWindow covers only work that nobody has allowed.
+// OutsideWindow covers only work without such a bypass.
 func bypassedWindows(h observe.Hub, upgrades []*fleetv1.ClusterUpgrade) map[string]string {
 	if !slices.ContainsFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return bypassOf(cu) != "" }) {
 		return nil

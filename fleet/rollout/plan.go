@@ -70,8 +70,8 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 		return false, err
 	}
 	wanted := observe.Committed(*h, inv, p, report.Committed(ro.Status, p, pl.clock.Now()))
-	synced, err := pl.syncUpgrades(ctx, h, inv, wanted)
-	if err != nil || synced {
+	wroteUpgrades, err := pl.syncUpgrades(ctx, h, inv, wanted)
+	if err != nil || wroteUpgrades {
 		return false, err
 	}
 	pl.backlog.of(ro).prediction = prediction{}
