@@ -4,7 +4,6 @@
 package observe
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"strings"
@@ -15,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -150,20 +148,4 @@ func (s Series) unfinishedIn(rollout string) (names []string) {
 		}
 	}
 	return names
-}
-
-// BehindAtStart returns spec.behindAtStart for an upgrade whose intent changes. A patch that is published while a cluster waits for its
-// minor upgrade may never get a plan for that cluster, so a report would not know that the cluster has lacked it.
-func BehindAtStart(cu *fleetv1.ClusterUpgrade, next fleetv1.Intent, target string, policies []*fleetv1.RolloutPolicy) *metav1.Time {
-	starts := next == fleetv1.IntentRun && cu.Status.StartedAt == nil
-	if !starts || release.SameMinor(target, cmp.Or(cu.Spec.From...)) {
-		return cu.Spec.BehindAtStart
-	}
-	var since time.Time
-	for _, p := range policies {
-		if lagOf := recordedLags(p); lagOf != nil && len(p.Spec.PatchedBy) == 0 {
-			since = policy.Earlier(since, lagOf(cu.Spec.WorkloadCluster.Name).Since)
-		}
-	}
-	return fleetv1.WholeSeconds(since)
 }

@@ -84,10 +84,8 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 		runs[run.Spec.ClusterUpgrade] = append(runs[run.Spec.ClusterUpgrade], run)
 	}
 	list := make([]fleetv1.RecordedCluster, 0, len(mine))
-	bypassed := bypassedWindows(h, mine)
 	for _, cu := range mine {
 		c := cluster(cu)
-		c.OutsideWindow = cmp.Or(bypassed[cu.Name], c.OutsideWindow)
 		for _, run := range observe.Latest(h.Rollout.Status.Checks, slices.Concat(runs[cu.Name], runs[""]), cu) {
 			c.Checks = append(c.Checks, fleetv1.RecordedCheck{
 				Name: run.Spec.Check, At: run.Spec.At, Result: run.Status.Result, Message: fleetv1.BoundTo(history.MaxMessage, run.Status.Message),
@@ -131,6 +129,9 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	}
 	if outside := meta.FindStatusCondition(s.Conditions, fleetv1.OutsideWindowCondition); outside != nil {
 		c.OutsideWindow = fleetv1.BoundTo(fleetv1.MaxText, outside.Message)
+	}
+	if s.StartedAt != nil {
+		c.OutsideWindow = cmp.Or(cu.Spec.OutsideWindow, c.OutsideWindow)
 	}
 	if urgent := cu.Spec.Urgent; urgent != nil && s.StartedAt.Before(&urgent.Until) {
 		c.Bypass = urgent.Bypass

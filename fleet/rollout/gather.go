@@ -30,6 +30,7 @@ func (r *Reconciler) gather(ctx context.Context, ro *fleetv1.Rollout) (h observe
 	inv, err = inventory(ctx, r.Hub, ro.Namespace)
 	h.Members, h.WorkloadClusters, h.HealthAsOf = inv.Members, inv.Clusters, r.healthAsOf(inv)
 	h.Repositories = inv.Repositories
+	err = cmp.Or(err, readAll(ctx, r.Hub, ro.Namespace, &h.Catalogs))
 	return h, inv, true, err
 }
 

@@ -70,7 +70,7 @@ func (pl planner) plan(ctx context.Context, h *observe.Hub, inv observe.Inventor
 		return false, err
 	}
 	wanted := observe.Committed(*h, inv, p, report.Committed(ro.Status, p, pl.clock.Now()))
-	wroteUpgrades, err := pl.syncUpgrades(ctx, h, inv, wanted)
+	wroteUpgrades, err := pl.syncUpgrades(ctx, h, wanted)
 	if err != nil || wroteUpgrades {
 		return false, err
 	}
@@ -120,7 +120,7 @@ func missingInventory(inv observe.Inventory) string {
 
 // syncUpgrades creates and deletes ClusterUpgrades until they match the plan, in batches. It reports whether anything
 // is left to do: the plan is committed only when a later reconcile finds that they match.
-func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, inv observe.Inventory, wanted observe.Hub) (bool, error) {
+func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, wanted observe.Hub) (bool, error) {
 	want := observe.ByName(observe.OwnUpgrades(wanted))
 	left := false
 	var stale []*fleetv1.ClusterUpgrade // These are not in the plan, or differ from it.
@@ -136,31 +136,17 @@ func (pl planner) syncUpgrades(ctx context.Context, h *observe.Hub, inv observe.
 	if err := objects.Delete(ctx, pl.hub, firstBatch(stale)...); err != nil || len(want) == 0 {
 		return left, err
 	}
-	if err := pl.setBehindSince(ctx, h, inv, want); err != nil {
-		return false, err
-	}
 	m := pl.backlog.of(h.Rollout)
 	m.toCreate = slices.SortedFunc(maps.Values(want), func(a, b *fleetv1.ClusterUpgrade) int {
 		return cmp.Compare(a.Spec.Position, b.Spec.Position)
 	})
+	for name, since := range lagsOf(*h, m.toCreate, pl.clock.Now()) {
+		want[name].Spec.BehindSince = since
+	}
 	if now := pl.clock.Now(); m.prediction.result == nil || now.Sub(m.prediction.at) >= predictionInterval {
 		m.prediction = predict(observe.Fleet(wanted), "", now)
 	}
 	return true, pl.createBatch(ctx, m)
-}
-
-// setBehindSince stores the start of each cluster's lag for windlass report, since it cannot be observed after the upgrade.
-func (pl planner) setBehindSince(ctx context.Context, h *observe.Hub, inv observe.Inventory, upgrades map[string]*fleetv1.ClusterUpgrade) error {
-	inv.Upgrades = h.Upgrades
-	n := observe.Namespace{Inventory: inv, Policies: h.Policies, Rollouts: h.Rollouts}
-	if err := readAll(ctx, pl.hub, h.Rollout.Namespace, &n.Catalogs); err != nil {
-		return err
-	}
-	lags := n.Lags(pl.clock.Now())
-	for _, cu := range upgrades {
-		cu.Spec.BehindSince = fleetv1.WholeSeconds(lags[cu.Path()].Since)
-	}
-	return nil
 }
 
 // createBatch creates the next ClusterUpgrades with their predictions, once these are known. Those that cannot be

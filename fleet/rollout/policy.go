@@ -18,6 +18,7 @@ import (
 
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/episode"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
@@ -49,7 +50,8 @@ type PolicyReconciler struct {
 	// UnverifiedAction does for Expedite actions what Reconciler.UnverifiedAction does for the others.
 	UnverifiedAction func(context.Context, *fleetv1.RolloutAction) (string, error)
 
-	compiled observe.Calendars
+	compiled  observe.Calendars
+	sightings episode.Sightings
 	// runningSince is the time of the first reconcile.
 	runningSince time.Time
 	started      sync.Once
@@ -61,6 +63,7 @@ func (r *PolicyReconciler) Reconcile(ctx context.Context, req reconcile.Request)
 	p := &fleetv1.RolloutPolicy{}
 	switch err := r.Hub.Get(ctx, req.NamespacedName, p); {
 	case apierrors.IsNotFound(err):
+		r.sightings.Forget(req.NamespacedName)
 		return reconcile.Result{}, r.refuseOrphanedExpedites(ctx, req.NamespacedName)
 	case err != nil, !p.DeletionTimestamp.IsZero():
 		return reconcile.Result{}, err

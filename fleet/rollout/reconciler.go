@@ -15,7 +15,6 @@ import (
 	"sync"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
@@ -279,83 +278,6 @@ func (r *Reconciler) status(h observe.Hub, f policy.Fleet, d policy.Decision, no
 		s.ETA = observe.ETA(h)
 	}
 	return s
-}
-
-// intents returns the specs that change: those that stop a cluster, and the others. A start is written on the hub
-// before anything is written to a management cluster (invariant "Intent before effect").
-func intents(h observe.Hub, f policy.Fleet, d policy.Decision, now time.Time) (stops, others []desiredSpec) {
-	windowEnd, anyTime := windowEnds(f, now), calendarBypasses(f, now)
-	held := map[string]*fleetv1.Waiting{}
-	for _, hold := range d.Held {
-		held[hold.ID] = report.Hold(hold.Waiting)
-	}
-	byName, changed := observe.ByName(h.Upgrades), map[string]bool{}
-	var wants []desiredSpec
-	for _, change := range d.Intents {
-		changed[change.ID] = true
-		cu := byName[change.ID]
-		spec := cu.Spec
-		spec.Intent, spec.Hold = fleetv1.Intent(change.Intent), held[cu.Name]
-		spec.NotAfter = fleetv1.WholeSeconds(change.NotAfter)
-		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
-		spec.WindowEnd = windowEnd(cu)
-		spec.Trial = isTrial(cu, d)
-		spec.AnyTime = anyTime(cu, spec.Intent)
-		spec.BehindAtStart = observe.BehindAtStart(cu, spec.Intent, h.Rollout.Spec.Target.Version, h.Policies)
-		wants = append(wants, desiredSpec{cu, spec})
-	}
-	for _, cu := range h.Upgrades {
-		if cu.Spec.Rollout.UID != h.Rollout.UID || changed[cu.Name] {
-			continue
-		}
-		spec := cu.Spec
-		spec.NotAfterFor, spec.NotAfterPool = deadlineFor(h, cu, spec)
-		spec.Hold, spec.WindowEnd = held[cu.Name], windowEnd(cu)
-		spec.Trial = isTrial(cu, d)
-		spec.AnyTime = anyTime(cu, spec.Intent)
-		if mayDiffer(&spec, &cu.Spec) {
-			wants = append(wants, desiredSpec{cu, spec})
-		}
-	}
-	for _, w := range wants {
-		switch {
-		case equality.Semantic.DeepEqual(w.spec, w.cu.Spec):
-		case w.stops():
-			stops = append(stops, w)
-		default:
-			others = append(others, w)
-		}
-	}
-	return stops, others
-}
-
-// mayDiffer compares the fields that change without the intent. Most upgrades have no hold, and need no deep comparison.
-func mayDiffer(a, b *fleetv1.ClusterUpgradeSpec) bool {
-	return a.Trial != b.Trial || a.AnyTime != b.AnyTime || a.Hold != b.Hold || a.NotAfterFor != b.NotAfterFor || a.NotAfterPool != b.NotAfterPool ||
-		a.WindowEnd != b.WindowEnd
-}
-
-func isTrial(cu *fleetv1.ClusterUpgrade, d policy.Decision) bool {
-	if trial, changes := d.TrialChanges[cu.Name]; changes {
-		return trial
-	}
-	return cu.Spec.Trial
-}
-
-// deadlineFor returns the role, and the MachinePool if any, for which notAfter is computed: those that start next.
-func deadlineFor(h observe.Hub, cu *fleetv1.ClusterUpgrade, spec fleetv1.ClusterUpgradeSpec) (role fleetv1.OwnerRole, pool string) {
-	if spec.Intent == fleetv1.IntentRun && spec.NotAfter == nil && observe.PrecedesMerge(h, cu) {
-		return fleetv1.RoleControlPlane, ""
-	}
-	if spec.NotAfter == nil {
-		return "", ""
-	}
-	if spec.Intent == fleetv1.IntentRun {
-		if role, pool = observe.NextGroup(h, cu); role != "" {
-			return role, pool
-		}
-	}
-	return spec.NotAfterFor, spec.NotAfterPool
 }
 
 // controlsFingerprint identifies the versions of the objects with which users stop a rollout.

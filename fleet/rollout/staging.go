@@ -27,12 +27,14 @@ func (r *PolicyReconciler) storeStaging(ctx context.Context, s observe.Series, s
 	p := s.Policy
 	before, status := observe.Incidents(p), *p.Status.DeepCopy()
 	staging.StoreIn(&status)
-	episodes, recovered := episode.Next(s, observe.Incidents(&fleetv1.RolloutPolicy{Status: status}), r.Clock.Now())
+	key, now := client.ObjectKeyFromObject(p), r.Clock.Now()
+	episodes, recovered := episode.Next(s, observe.Incidents(&fleetv1.RolloutPolicy{Status: status}), r.sightings.Last(key), now)
 	status.Episodes = episodes
 	// The lock keeps a stale cache from repeating a step of an incident.
 	if _, err := objects.WriteStatus(ctx, r.Hub, p, &p.Status, status, client.MergeFromWithOptimisticLock{}); err != nil {
 		return client.IgnoreNotFound(err)
 	}
+	r.sightings.Keep(key, s.Inventory, now)
 	for _, e := range append(report.IncidentChanges(before, observe.Incidents(p)), recoveryEvents(recovered)...) {
 		if r.Events != nil {
 			r.Events.Eventf(p, nil, e.Type, e.What, e.Action, "%s", e.Message)

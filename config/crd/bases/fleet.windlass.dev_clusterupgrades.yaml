@@ -606,6 +606,12 @@ spec:
                   computed, if any. Another one waits until it is recomputed.
                 maxLength: 253
                 type: string
+              outsideWindow:
+                description: |-
+                  outsideWindow describes work that a user's action or merge has allowed while the calendars of the cluster were closed. The condition
+                  OutsideWindow covers work that nobody has allowed.
+                maxLength: 256
+                type: string
               owners:
                 description: owners lists the node groups in upgrade order, each with
                   its target.

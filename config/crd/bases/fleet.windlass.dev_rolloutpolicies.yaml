@@ -2008,8 +2008,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               episodes:
-                description: episodes are the faults, holds and pauses that last,
-                  or that have ended since the last RolloutRecord.
+                description: episodes are the faults, holds, pauses and lags of deleted
+                  clusters that last, or that have ended since the last RolloutRecord.
                 items:
                   description: Episode is a period that a report has to know, and
                     that leaves no other trace once it is over. No decision reads
@@ -2024,8 +2024,13 @@ spec:
                       description: from is when the hub saw it start.
                       format: date-time
                       type: string
+                    has:
+                      description: has is the version that the deleted cluster ran.
+                      maxLength: 64
+                      type: string
                     kind:
-                      description: kind is Broken, Hold or Pause.
+                      description: kind is Broken, Hold, Pause, or Behind for a cluster
+                        that lacked a release until it was deleted.
                       maxLength: 32
                       type: string
                     message:
@@ -2041,6 +2046,11 @@ spec:
                       description: suspended is true if the fault has lasted long
                         enough for the hub to act.
                       type: boolean
+                    uid:
+                      description: uid identifies the deleted Cluster, since another
+                        one may get its name.
+                      maxLength: 128
+                      type: string
                     unrelated:
                       description: unrelated is true if a user or a rollback has shown
                         that the release was not the cause.
@@ -2048,6 +2058,10 @@ spec:
                     until:
                       description: until is absent while it lasts.
                       format: date-time
+                      type: string
+                    wants:
+                      description: wants is the version that it lacked.
+                      maxLength: 64
                       type: string
                   required:
                   - from

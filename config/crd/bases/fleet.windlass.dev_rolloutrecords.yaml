@@ -564,8 +564,8 @@ spec:
                 format: date-time
                 type: string
               episodes:
-                description: episodes are the faults, holds and pauses that the policy
-                  had stored when the rollout ended.
+                description: episodes are the faults, holds, pauses and lags of deleted
+                  clusters that the policy had stored when the rollout ended.
                 items:
                   description: Episode is a period that a report has to know, and
                     that leaves no other trace once it is over. No decision reads
@@ -580,8 +580,13 @@ spec:
                       description: from is when the hub saw it start.
                       format: date-time
                       type: string
+                    has:
+                      description: has is the version that the deleted cluster ran.
+                      maxLength: 64
+                      type: string
                     kind:
-                      description: kind is Broken, Hold or Pause.
+                      description: kind is Broken, Hold, Pause, or Behind for a cluster
+                        that lacked a release until it was deleted.
                       maxLength: 32
                       type: string
                     message:
@@ -597,6 +602,11 @@ spec:
                       description: suspended is true if the fault has lasted long
                         enough for the hub to act.
                       type: boolean
+                    uid:
+                      description: uid identifies the deleted Cluster, since another
+                        one may get its name.
+                      maxLength: 128
+                      type: string
                     unrelated:
                       description: unrelated is true if a user or a rollback has shown
                         that the release was not the cause.
@@ -604,6 +614,10 @@ spec:
                     until:
                       description: until is absent while it lasts.
                       format: date-time
+                      type: string
+                    wants:
+                      description: wants is the version that it lacked.
+                      maxLength: 64
                       type: string
                   required:
                   - from

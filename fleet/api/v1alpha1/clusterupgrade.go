@@ -279,6 +279,11 @@ type ClusterUpgradeSpec struct {
 	// anyTime means that an Expedite action has let it work outside its maintenance windows. That lasts while it is in progress.
 	// +optional
 	AnyTime bool `json:"anyTime,omitempty"`
+	// outsideWindow describes work that a user's action or merge has allowed while the calendars of the cluster were closed. The condition
+	// OutsideWindow covers work that nobody has allowed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	OutsideWindow string `json:"outsideWindow,omitempty"`
 	// action is the name of the last RolloutAction about the cluster.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

@@ -3,7 +3,10 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+)
 
 // MaxEpisodes bounds the episodes of a policy and of a record.
 const MaxEpisodes = 200
@@ -19,11 +22,13 @@ const (
 	EpisodeHold EpisodeKind = "Hold"
 	// EpisodePause means that the Cluster or the policy was paused.
 	EpisodePause EpisodeKind = "Pause"
+	// EpisodeBehind means that a cluster lacked a release until it was deleted. The lag of an existing cluster is in status.lag.
+	EpisodeBehind EpisodeKind = "Behind"
 )
 
 // Episode is a period that a report has to know, and that leaves no other trace once it is over. No decision reads it.
 type Episode struct {
-	// kind is Broken, Hold or Pause.
+	// kind is Broken, Hold, Pause, or Behind for a cluster that lacked a release until it was deleted.
 	// +required
 	// +kubebuilder:validation:MaxLength=32
 	Kind EpisodeKind `json:"kind"`
@@ -51,4 +56,17 @@ type Episode struct {
 	// unrelated is true if a user or a rollback has shown that the release was not the cause.
 	// +optional
 	Unrelated bool `json:"unrelated,omitempty"`
+	// uid identifies the deleted Cluster, since another one may get its name.
+	// +optional
+	// +kubebuilder:validation:Type=string
+	// +kubebuilder:validation:MaxLength=128
+	UID types.UID `json:"uid,omitempty"`
+	// has is the version that the deleted cluster ran.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Has string `json:"has,omitempty"`
+	// wants is the version that it lacked.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Wants string `json:"wants,omitempty"`
 }

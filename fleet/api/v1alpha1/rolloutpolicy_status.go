@@ -74,7 +74,7 @@ type RolloutPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=300
 	Artifacts []PolicyArtifact `json:"artifacts,omitempty"`
 
-	// episodes are the faults, holds and pauses that last, or that have ended since the last RolloutRecord.
+	// episodes are the faults, holds, pauses and lags of deleted clusters that last, or that have ended since the last RolloutRecord.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200

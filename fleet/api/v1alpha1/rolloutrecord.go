@@ -187,7 +187,7 @@ type RolloutRecordSpec struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Freezes []RecordedFreeze `json:"freezes,omitempty"`
-	// episodes are the faults, holds and pauses that the policy had stored when the rollout ended.
+	// episodes are the faults, holds, pauses and lags of deleted clusters that the policy had stored when the rollout ended.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=200

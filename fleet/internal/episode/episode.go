@@ -23,6 +23,7 @@ import (
 
 const (
 	maxMessage = 200
+	maxVersion = 64
 	// relapse is the time within which a fault that returns continues its episode, so that one that flaps takes one entry.
 	relapse = time.Hour
 )
@@ -44,7 +45,7 @@ type observer struct {
 }
 
 // Next returns the episodes of a policy with these incidents, and those among them whose cluster has just recovered.
-func Next(s observe.Series, incidents []release.Incident, now time.Time) (all, recovered []fleetv1.Episode) {
+func Next(s observe.Series, incidents []release.Incident, last Sighting, now time.Time) (all, recovered []fleetv1.Episode) {
 	o := observer{s, incidents, now.Truncate(time.Second)}
 	current := append(o.faults(), o.stops()...)
 	all = slices.DeleteFunc(slices.Clone(s.Policy.Status.Episodes), o.isRecorded)
@@ -65,19 +66,31 @@ func Next(s observe.Series, incidents []release.Incident, now time.Time) (all, r
 			}
 		}
 	}
-	return bounded(append(all, current...)), recovered
+	// A write without a response may have stored a lag already.
+	lags := slices.DeleteFunc(o.lagsOfDeleted(last), func(lag fleetv1.Episode) bool {
+		return slices.ContainsFunc(all, func(e fleetv1.Episode) bool { return e.UID == lag.UID && e.From.Equal(&lag.From) })
+	})
+	return bounded(slices.Concat(all, current, lags)), recovered
 }
 
-// bounded drops the oldest episodes that have ended, and then the newest that last.
+// bounded drops the oldest lags of deleted clusters first, so that short-lived clusters displace no fault. It then drops the oldest
+// episodes that have ended, and last the newest that still apply.
 func bounded(all []fleetv1.Episode) []fleetv1.Episode {
-	surplus := len(all) - fleetv1.MaxEpisodes
-	all = slices.DeleteFunc(all, func(e fleetv1.Episode) bool {
-		if e.Until != nil {
-			surplus--
-		}
-		return e.Until != nil && surplus >= 0
-	})
+	all = withoutSurplus(all, func(e fleetv1.Episode) bool { return e.Kind == fleetv1.EpisodeBehind })
+	all = withoutSurplus(all, func(e fleetv1.Episode) bool { return e.Until != nil })
 	return all[:min(len(all), fleetv1.MaxEpisodes)]
+}
+
+// withoutSurplus deletes the first episodes that may be dropped, until the list fits.
+func withoutSurplus(all []fleetv1.Episode, mayDrop func(fleetv1.Episode) bool) []fleetv1.Episode {
+	surplus := len(all) - fleetv1.MaxEpisodes
+	return slices.DeleteFunc(all, func(e fleetv1.Episode) bool {
+		if surplus <= 0 || !mayDrop(e) {
+			return false
+		}
+		surplus--
+		return true
+	})
 }
 
 // isRecorded reports whether a Rollout has ended well after an episode. Its record is written before its end is.

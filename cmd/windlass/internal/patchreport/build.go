@@ -84,7 +84,8 @@ func (b *builder) includes(c *cluster) bool {
 	if !matches && !b.selector.Empty() {
 		return false
 	}
-	return b.isInPolicy(c) || slices.ContainsFunc(c.upgrades, func(u upgrade) bool { return u.in.Policy == b.policy })
+	wasInPolicy := c.lastLag != nil && c.lastLag.policy == b.policy
+	return b.isInPolicy(c) || wasInPolicy || slices.ContainsFunc(c.upgrades, func(u upgrade) bool { return u.in.Policy == b.policy })
 }
 
 // isInPolicy reports whether the requested policy, if any, selects a cluster now.

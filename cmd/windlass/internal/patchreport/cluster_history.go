@@ -74,7 +74,7 @@ func Paths(s *hubstate.State) []string {
 	return sets.List(all)
 }
 
-// HistoryOf returns the history of the last cluster with a path. The state is that of Build, with the CheckRuns.
+// HistoryOf returns the history of the last cluster with a path. The state needs the same objects as for Build, and the CheckRuns.
 func HistoryOf(s *hubstate.State, path string, now time.Time) History {
 	h := History{APIVersion: report.APIVersion, Kind: "ClusterHistory", Namespace: s.Namespace, Cluster: path, Upgrades: []HistoryEntry{}}
 	b, _ := newBuilder(s, nil, Options{to: now, now: now, selector: labels.Everything()}) // It fails only for a named policy.

@@ -14,7 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// episode is a fault, a hold or a pause, with a policy that has seen it.
+// episode is a fault, a hold, a pause or the last lag of a deleted cluster, with a policy that has seen it.
 type episode struct {
 	fleetv1.Episode
 
@@ -64,7 +64,7 @@ func (o Options) episodesOf(policies []*fleetv1.RolloutPolicy, rollouts []*rollo
 // merged appends an episode, unless it is one that another policy of the cluster has seen too.
 func merged(earlier []episode, e episode) []episode {
 	for i, other := range earlier {
-		if e.Cluster == "" || other.Kind != e.Kind || other.Rollout != e.Rollout || other.endsBefore(e.From.Time) {
+		if e.Cluster == "" || other.Kind != e.Kind || other.Rollout != e.Rollout || other.UID != e.UID || other.endsBefore(e.From.Time) {
 			continue
 		}
 		if other.Until != nil && !e.endsBefore(other.Until.Time) {
@@ -82,6 +82,7 @@ func (e episode) event(at time.Time) Event {
 		event.Until = e.Until.UTC()
 	}
 	switch e.Kind {
+	case fleetv1.EpisodeBehind: // It is a row of the report, and no event.
 	case fleetv1.EpisodeBroken:
 		event.Message = "after its upgrade by rollout " + e.Rollout + ": " + e.Message
 		if e.Unrelated {

@@ -107,14 +107,16 @@ func (u upgrade) at() time.Time {
 	return policy.Later(fleetv1.Instant(u.StartedAt), u.in.plannedAt())
 }
 
-// cluster is a workload cluster that exists, or that a rollout lists.
+// cluster is a workload cluster that exists, that a rollout lists, or that was deleted while it was behind.
 type cluster struct {
 	path string
 	// object is nil if it was deleted, even if another cluster has its name now.
 	object *fleetv1.WorkloadCluster
 	// upgrades has the oldest first.
 	upgrades []upgrade
+	// episodes are its faults, holds and pauses. lastLag is nil unless it was deleted while it was behind.
 	episodes []episode
+	lastLag  *episode
 }
 
 // existedAt reports whether the hub is known to have had the cluster at a time.
@@ -122,6 +124,10 @@ func (c *cluster) existedAt(t time.Time) bool {
 	wasPlanned := slices.ContainsFunc(c.upgrades, func(u upgrade) bool { return !u.in.plannedAt().After(t) })
 	if c.object != nil {
 		return wasPlanned || !c.object.CreationTimestamp.After(t)
+	}
+	if lag := c.lastLag; lag != nil {
+		wasKnown := wasPlanned || !lag.From.After(t)
+		return wasKnown && lag.Until.After(t)
 	}
 	return wasPlanned && slices.ContainsFunc(c.upgrades, func(u upgrade) bool { return u.at().After(t) })
 }
@@ -161,13 +167,21 @@ func clustersOf(existing []*fleetv1.WorkloadCluster, rollouts []*rollout, episod
 			c.upgrades = append(c.upgrades, upgrade{&r.Clusters[i], r})
 		}
 	}
+	isLag := func(e episode) bool { return e.Kind == fleetv1.EpisodeBehind }
+	for path, list := range episodes {
+		for _, e := range list {
+			if isLag(e) {
+				find(identity{path, e.UID}).lastLag = &e
+			}
+		}
+	}
 	for _, c := range all {
 		slices.SortStableFunc(c.upgrades, func(a, b upgrade) int { return a.at().Compare(b.at()) })
 	}
 	slices.SortStableFunc(all, func(a, b *cluster) int { return cmp.Compare(a.path, b.path) })
 	for i, c := range all {
 		if i == 0 || all[i-1].path != c.path { // Of several with one name, the existing one is first.
-			c.episodes = episodes[c.path]
+			c.episodes = slices.DeleteFunc(slices.Clone(episodes[c.path]), isLag)
 		}
 	}
 	return all

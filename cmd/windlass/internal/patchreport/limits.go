@@ -45,7 +45,7 @@ func (b *builder) limits() (all []string) {
 	}
 	return append(all,
 		"A cluster counts as behind from when the hub learned of a release for it. The release may have been published earlier.",
-		"Upgrades by other tools have no times, and may be missing. A deleted cluster has rows only for the rollouts that listed it.",
+		"Upgrades by other tools have no times, and may be missing. So may a deleted cluster that no policy selected.",
 		"Edits of policies, catalogs and Clusters, such as pauses, blocks and holds, have no recorded author. See Git or the audit log of the API server.")
 }
 
@@ -57,7 +57,7 @@ func (b *builder) episodeLimits() []string {
 	if !isFull && !wasFull {
 		return nil
 	}
-	return []string{fmt.Sprintf("Some faults, holds and pauses may be missing: a policy keeps %d between two rollouts.", fleetv1.MaxEpisodes)}
+	return []string{fmt.Sprintf("Some faults, holds, pauses and deleted clusters may be missing: a policy keeps %d between two rollouts.", fleetv1.MaxEpisodes)}
 }
 
 func (b *builder) catalogLimits() (all []string) {

@@ -68,6 +68,9 @@ func rowsOf(c *cluster, present *sighting, end, now time.Time) []Row {
 			l.unfixed = unfixed
 		}
 	}
+	if present == nil && c.lastLag != nil {
+		l.seeDeletion(c.lastLag)
+	}
 	l.finish(present, now)
 	return l.rows
 }
@@ -114,6 +117,21 @@ func (u upgrade) predatesPendingPatch(from string) bool {
 	return false
 }
 
+// seeDeletion ends the rows of a cluster that was behind when it was deleted.
+func (l *ledger) seeDeletion(lag *episode) {
+	if l.hasRowSince(lag.From.Time) { // It was deleted seconds after its patch.
+		return
+	}
+	l.see(sighting{at: lag.Until.Time, since: lag.From.Time, version: lag.Has, wants: lag.Wants})
+	l.open.Policy = cmp.Or(l.open.Policy, lag.policy)
+	l.abandon(deleted, lag.Until.Time)
+}
+
+// hasRowSince reports whether a lag with that start has ended already.
+func (l *ledger) hasRowSince(since time.Time) bool {
+	return slices.ContainsFunc(l.rows, func(r Row) bool { return r.Since.Equal(since) })
+}
+
 // finish ends the open row with what the cluster shows now.
 func (l *ledger) finish(present *sighting, now time.Time) {
 	if present != nil {
@@ -147,9 +165,8 @@ func (l *ledger) seePlan(u upgrade) {
 	default:
 		l.see(seen)
 	}
-	// Seconds after a patch, the policy still shows the lag that this patch has ended.
-	isOver := slices.ContainsFunc(l.rows, func(r Row) bool { return r.Since.Equal(fleetv1.Instant(u.BehindAtStart)) })
-	if l.open == nil && u.started() && u.BehindAtStart != nil && !isOver {
+	// Seconds after a patch, the WorkloadCluster may still show the lag that this patch has ended.
+	if l.open == nil && u.started() && u.BehindAtStart != nil && !l.hasRowSince(u.BehindAtStart.Time) {
 		l.see(sighting{at: u.at(), since: u.BehindAtStart.Time, version: cmp.Or(l.version, seen.version), wants: u.in.Version})
 	}
 }

@@ -164,3 +164,35 @@ func TestAnUpgradeThatHasNotBroughtAWorkingFixDoesNotEndARow(t *testing.T) {
 		})
 	}
 }
+
+func TestTheLastLagOfADeletedClusterEndsItsRows(t *testing.T) {
+	patch := attempt{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 5, result: fleetv1.UpgradeSucceeded}
+	waited := attempt{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 5, result: fleetv1.UpgradePending, unstarted: true}
+	for name, c := range map[string]struct {
+		attempts       []attempt
+		has            string
+		since, deleted int
+		want           []string
+	}{
+		"no rollout has listed it":      {nil, "v1.33.1", 1, 21, []string{"Late 20d"}},
+		"its rollout had ended":         {[]attempt{waited}, "v1.33.1", 1, 21, []string{"Late 20d"}},
+		"it lacked the next patch":      {[]attempt{patch}, "v1.33.2", 18, 21, []string{"Met 4d", "Unknown 3d"}},
+		"it was deleted with its patch": {[]attempt{patch}, "v1.33.1", 1, 5, []string{"Met 4d"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			history := &cluster{lastLag: &episode{Episode: fleetv1.Episode{
+				Kind: fleetv1.EpisodeBehind, From: *fleetv1.WholeSeconds(on(c.since)), Until: fleetv1.WholeSeconds(on(c.deleted)), Has: c.has,
+			}}}
+			for i, a := range c.attempts {
+				history.upgrades = append(history.upgrades, a.upgrade(fmt.Sprint(i)))
+			}
+			var got []string
+			for _, row := range rowsOf(history, nil, on(50), on(50)) {
+				got = append(got, string(row.judged(14*day).Result)+" "+row.Behind.rounded())
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

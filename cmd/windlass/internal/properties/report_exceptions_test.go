@@ -113,6 +113,48 @@ func TestAClusterThatIsDeletedAfterItsPatchWasPatchedInTime(t *testing.T) {
 	})
 }
 
+func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) {
+	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
+		f.publish(urgentPatch)
+		f.Run(8 * time.Hour) // The release waits for minAge.
+		f.StartHub()
+		f.RemoveCluster(mgmt, "p3")
+		f.clusters = f.clusters[:4]
+		f.Run(5 * time.Minute)
+		const row = `mgmt/shop/p3,,production,,v1.33.4,v1.33.9,\S*,,2\d{4},Late,true,"it was deleted`
+		f.want("report --since 30d --objective 4h -o csv", row)
+
+		f.editBoth(atOnce)
+		f.await(6*time.Hour, urgentPatch, "p1", "p2")
+		f.Run(2 * time.Hour)
+		f.publish(laterPatch)
+		f.await(6*time.Hour, laterPatch, "p1", "p2")
+		f.Run(time.Hour)
+		f.require(len(observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
+		f.want("report --since 30d --objective 4h --policy production -o csv", row, "!shop/p3,.*shop/p3,")
+		f.want("report --since 30d --policy staging -o csv", "!shop/p3")
+	})
+}
+
+func TestEditingACalendarDoesNotChangeWhoWasUpgradedOutsideIt(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		setSchedule := func(schedule string) {
+			virtual.Edit(f.Env, "staging", func(c *fleetv1.MaintenanceCalendar) { c.Spec.Windows[0].Schedule = new(fleetv1.Schedule(schedule)) })
+		}
+		f.weekly("staging", f.Clock.Now().Add(72*time.Hour), 4*time.Hour)
+		f.publish(urgentPatch)
+		f.Run(time.Hour)
+		f.want(expedite + " --bypass=calendar")
+		f.await(time.Hour, urgentPatch, "s1")
+		f.Run(time.Minute)
+		setSchedule("0 */4 * * *") // It is always open, while the canary still soaks.
+		f.await(8*time.Hour, urgentPatch, "s2")
+		setSchedule("0 0 1 1 *")
+		f.Run(time.Hour)
+		f.want("report --since 30d", "shop/s1 .* because of an expedited release", "!shop/s2 +OutsideWindow")
+	})
+}
+
 func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
 	onRoutes(t, []route{withReviews}, func(f *stagedFleet) {
 		f.edit("staging", atOnce)
@@ -123,7 +165,7 @@ func TestTheReportNamesAMergeOutsideAWindow(t *testing.T) {
 		f.want("report --since 30d", "EXCEPTIONS None are recorded")
 		f.reviewerAway = false
 		f.Run(time.Hour)
-		f.want("report --since 30d", "shop/s1 .* at 2026-09-01T15:0.* because its pull request was merged")
+		f.want("report --since 30d", "2026-09-01 .*shop/s1 .* because its pull request was merged")
 	})
 }
 

@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -17,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
@@ -72,8 +70,6 @@ type cluster struct {
 	broken bool
 	// got has each release that an upgrade has brought to any of its nodes.
 	got []*release
-	// lastListedAt is when the last rollout was planned for a cluster that has been deleted.
-	lastListedAt time.Time
 }
 
 type stay struct {
@@ -141,11 +137,6 @@ func (f *fleet) addCluster(region string, r *release) {
 func (f *fleet) removeCluster(c *cluster) {
 	f.note("%s is deleted", c.name)
 	c.exists.until = f.now()
-	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-		if path.Base(cu.Path()) == c.name {
-			c.lastListedAt = policy.Later(c.lastListedAt, cu.CreationTimestamp.Time)
-		}
-	}
 	c.endStay(f.now())
 	f.RemoveCluster(mgmt, c.name)
 }

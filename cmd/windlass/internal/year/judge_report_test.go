@@ -154,8 +154,7 @@ func (y *year) lagsOf(c *cluster) (all []entry) {
 		}
 		since = time.Time{}
 	}
-	// The report says that it knows a deleted cluster only from the rollouts that listed it.
-	if since = cmp.Or(since, y.dueSince(c, runs, period{earliest, cmp.Or(c.lastListedAt, y.now())})); !since.IsZero() {
+	if since = cmp.Or(since, y.dueSince(c, runs, period{earliest, cmp.Or(c.exists.until, y.now())})); !since.IsZero() {
 		all = append(all, entry{behind, c.name, period{from: since}})
 	}
 	return all
