@@ -104,6 +104,7 @@ func (f *randomFleet) violates(invariant, format string, args ...any) {
 
 // observe is called after each write by any client.
 func (f *randomFleet) observe(before, after client.Object) {
+	f.trace(before, after)
 	switch o := after.(type) {
 	case nil:
 		if cu, is := before.(*fleetv1.ClusterUpgrade); is {
