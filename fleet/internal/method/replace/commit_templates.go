@@ -130,10 +130,12 @@ func (all configs) previousValue(u method.Upgrade, previous []string) string {
 	return ""
 }
 
-// lacksNewTemplates reports whether only new templates could show the commit, and there are none.
+// lacksNewTemplates reports whether only new templates could show the commit, and there are none. A hosted control plane without
+// pools has no template, so a new image would never show there, and no machine lacks it.
 func lacksNewTemplates(u method.Upgrade) bool {
 	c := u.Object.Status.Commit
-	return c.OnlyTemplates && !u.State.TemplateChanged(c.Templates)
+	hasMachines := slices.ContainsFunc(u.State.Owners, func(g workload.NodeGroup) bool { return !g.Hosted() })
+	return c.OnlyTemplates && hasMachines && !u.State.TemplateChanged(c.Templates)
 }
 
 // shellSyntax matches the characters of a release's values that a shell interprets.
