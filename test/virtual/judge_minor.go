@@ -72,17 +72,30 @@ func (h *history) continuesMinorUpgrade(u *seenUpgrade) string {
 	return fmt.Sprintf("policy %s has not finished its minor upgrade to %s", record.Policy, record.Version)
 }
 
-// observeDeparture ends the soak of another policy's patch when a minor upgrade changes its witness, as a revert does.
+// observeDeparture ends the soak of another policy's patch when a minor upgrade changes its witness, as a revert does. Another
+// cluster may leave only before the soak of its wave has started, so that the last one still soaks.
 func (h *history) observeDeparture(minor *seenUpgrade) {
 	if !minor.raisesMinor {
 		return
 	}
 	for _, patch := range h.upgrades {
 		isInstalled := patch.clusterUID == minor.clusterUID && patch.changed && patch.phase == fleetv1.UpgradeSucceeded
-		if isInstalled && patch.policy != minor.policy && h.isWitness(patch) && h.whyNotPassed(patch) != "" {
+		if !isInstalled || patch.policy == minor.policy {
+			continue
+		}
+		leavesTrial := h.isWitness(patch) && h.whyNotPassed(patch) != ""
+		leavesWave := !patch.isCanary() && !patch.trial && h.hasUnfinishedWave(patch)
+		if leavesTrial || leavesWave {
 			patch.revertedAt = earlier(patch.revertedAt, h.env.Clock.Now())
 		}
 	}
+}
+
+// hasUnfinishedWave reports whether another cluster in the wave of an upgrade is waiting or in progress.
+func (h *history) hasUnfinishedWave(u *seenUpgrade) bool {
+	return slices.ContainsFunc(h.upgrades, func(other *seenUpgrade) bool {
+		return other.rollout == u.rollout && other.wave == u.wave && (other.inProgress || other.phase == fleetv1.UpgradePending)
+	})
 }
 
 // patchPolicies returns the existing policies in the patchedBy of an upgrade, in that order.

@@ -164,7 +164,8 @@ func (c clusterView) needlessHold() string {
 	}
 	values := valuesIn(c.env.Git.File(FileOf(c.name)))
 	for _, g := range c.groups {
-		if c.holds(g) && len(g.machines) > 0 && !g.changesWith(values) && !slices.ContainsFunc(g.machines, g.outdated) {
+		lacksTopology := specVersion(c.object) != "" && specVersion(c.object) != g.version() // Cluster API does not follow a late revert.
+		if c.holds(g) && len(g.machines) > 0 && !lacksTopology && !g.changesWith(values) && !slices.ContainsFunc(g.machines, g.outdated) {
 			return fmt.Sprintf("%s is held during the review", g.object.GetName())
 		}
 	}

@@ -20,6 +20,10 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 		"another policy has ended without a half-upgraded cluster":         {TestDraftedSettingsTellTheTruthToo, "78102557"},
 		"another policy raises the minor version after a plan":             {TestDraftedSettingsTellTheTruthToo, "40522315"},
 		"a cluster has its fixed target, but lacks a release of a catalog": {TestAllViewsAgreeOnWhoIsBehind, "40522261"},
+		"a minor upgrade takes a cluster before its wave soaks":            {TestDraftedSettingsTellTheTruthToo, "78201036"},
+		"minor upgrades wait for a patch that was reverted halfway":        {TestDraftedSettingsTellTheTruthToo, "91300037"},
+		"a new image is committed for a hosted cluster without pools":      {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "77202347"},
+		"a pool stays held in a second review after a late revert":         {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "77302017"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("WINDLASS_SAMPLE", "")

@@ -98,13 +98,25 @@ func (f *randomFleet) needlessStops() (all []*fleetv1.ClusterUpgrade) {
 	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
 		for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
 			cluster := f.Object(mgmt, "Cluster", cu.Spec.Cluster.Name)
-			if cu.Spec.Rollout.UID == ro.UID && f.stopped(ro, cu) && !f.asksOperator(cu) && cluster != nil && cluster.GetUID() == cu.Spec.Cluster.UID &&
+			if cu.Spec.Rollout.UID == ro.UID && f.stopped(ro, cu) && !f.asksOperator(cu) && !f.awaitsRetryOfOther(cu) && cluster != nil && cluster.GetUID() == cu.Spec.Cluster.UID &&
 				f.Obstacle(mgmt, cluster.GetName(), ro.Spec.Target) == "" && len(f.notAtTarget(ro.Name, cluster.GetName())) > 0 {
 				all = append(all, cu)
 			}
 		}
 	}
 	return all
+}
+
+// awaitsRetryOfOther reports whether Cluster API refuses a version because a running rollout has left the cluster halfway. Its holds
+// are not listed, so the operator has to retry or cancel that rollout first.
+func (f *randomFleet) awaitsRetryOfOther(cu *fleetv1.ClusterUpgrade) bool {
+	if cu.Status.Reason != policy.ReasonVersionRefused {
+		return false
+	}
+	return slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(other *fleetv1.ClusterUpgrade) bool {
+		isRunning := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return ro.UID == other.Spec.Rollout.UID })
+		return other.Spec.Cluster == cu.Spec.Cluster && isRunning && slices.Contains(revertReasons, other.Status.Reason)
+	})
 }
 
 // asksOperator reports whether an upgrade has stopped for a decision that the hub leaves to the operator: whether to overwrite an image
