@@ -353,7 +353,7 @@ const (
 
 // Rival is another rollout that would upgrade the same cluster.
 type Rival struct {
-	// Rollout is "<namespace>/<name>"; Priority is that of its policy.
+	// Rollout is "<namespace>/<name>"; Priority is spec.priority of its policy.
 	Rollout  string
 	Priority int
 	// From is when its next maintenance window opens, if it waits for that.

@@ -134,7 +134,7 @@ func (f *Fleet) ownerStop(d *Decision) *Waiting {
 	return &w
 }
 
-// isRolloutWait reports whether a reason is that of a rollout as a whole. Other reasons are timed by the clusters that have them.
+// isRolloutWait reports whether a reason applies to a rollout as a whole. Other reasons are timed by the clusters that have them.
 func isRolloutWait(reason string) bool { return isOf(reason, OfRollout) || isOf(reason, OfPlanning) }
 
 func isOf(reason string, of Subject) bool {

@@ -163,7 +163,7 @@ func hurryRepair(s subject) []Step {
 	return bypass("calendar", "start its repair now, even outside its maintenance windows")(s)
 }
 
-// isExplained reports whether an incident stands for the failure of an upgrade, or for that of its rollback.
+// isExplained reports whether an incident already reports the failure of an upgrade, or the failure of its rollback.
 func (a advisor) isExplained(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 	p := a.Policy(ro.Namespace, ro.Spec.Policy.Name)
 	if !p.RecoversAutomatically() {

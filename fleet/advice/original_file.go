@@ -21,7 +21,7 @@ import (
 // FileEdit has the values that one object needs in the manifest, chart or code that declares a cluster.
 type FileEdit struct {
 	Kind string `json:"kind"`
-	// Name of a machine template is that of the original, from which the hub has made its copies.
+	// Name is the name in the user's file. For a machine template, that is the original which the hub has copied.
 	Name   string      `json:"name"`
 	Fields []FileField `json:"fields"`
 }

@@ -149,7 +149,7 @@ func (r reverted) withoutCluster(item Item) Item {
 	return item
 }
 
-// isCauseOf reports whether an item is that of a rollout which the revert has stopped, in the upgrade of the cluster or in its soak.
+// isCauseOf reports whether an item is about a rollout that the revert has stopped, during the cluster's upgrade or its soak.
 func (r reverted) isCauseOf(item Item) bool {
 	if item.Kind != "Rollout" || item.Namespace != r.namespace {
 		return false

@@ -78,7 +78,7 @@ func (c Claim) By() string {
 	return fmt.Sprintf("rollout %s of hub %s", c.Rollout, c.Hub)
 }
 
-// HeldBy reports whether a claim is that of a holder.
+// HeldBy reports whether a claim names the same hub and ClusterUpgrade as a holder.
 func (c Claim) HeldBy(h Holder) bool { return c.Hub == h.Hub && c.UID == h.UID }
 
 // newClaim returns the annotation value of a new claim.

@@ -24,7 +24,7 @@ type hubIdentity struct {
 	next         time.Time
 }
 
-// isHub reports whether fingerprints are those of the hub's cluster. After an error it uses the last ones.
+// isHub reports whether fingerprints identify the hub's own cluster. After an error it compares them with the last ones that it has read.
 func (r *Reconciler) isHub(ctx context.Context, fingerprints []string) bool {
 	own := r.hubIdentity
 	own.mu.Lock()

@@ -48,7 +48,7 @@ func (d eventDecoder) Decode(text []byte, kind *schema.GroupVersionKind, into ru
 	return d.Serializer.Decode(text, kind, into)
 }
 
-// isBookmark reports whether an object without a name is that of a bookmark, which an idle watch receives every minute.
+// isBookmark reports whether an object without a name comes from a bookmark event, which an idle watch receives every minute.
 func isBookmark(u *unstructured.Unstructured) bool {
 	return u.GetResourceVersion() != "" && u.GetKind() != "" && u.GetKind() != "Status" && !u.IsList()
 }

@@ -196,7 +196,7 @@ func (s *series) calendar(c *fleetv1.MaintenanceCalendar) {
 	s.at(nextWindow, first, c.Namespace, c.Name)
 }
 
-// run is the newest Rollout of a policy, with those of all its steps and their ClusterUpgrades.
+// run is the newest Rollout of a policy, with the newest Rollout of each step, and their ClusterUpgrades.
 type run struct {
 	*fleetv1.Rollout
 

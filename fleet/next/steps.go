@@ -99,7 +99,7 @@ func (f *Finder) startOf(p *fleetv1.RolloutPolicy, step fleetv1.PolicyStep) (fro
 		}
 		return from, ""
 	case policy.ReasonVersionNotVerified:
-		// Staging could verify it now. The time of the step is that of afterTimeout.
+		// Staging could verify it now. The time in the step's status is only when afterTimeout expires.
 		verified := f.now.Add(ptr.Deref(follow.MinAge, metav1.Duration{}).Duration)
 		if follow.AfterTimeout == nil || verified.Before(from) {
 			from = verified

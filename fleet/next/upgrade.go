@@ -24,7 +24,7 @@ type Upgrade struct {
 	// Policy installs it. Rollout is empty until that exists.
 	Policy  string `json:"policy"`
 	Rollout string `json:"rollout,omitempty"`
-	// Started means that the upgrade is in progress. Continues means that it has stopped midway, and that the times are those of its rest.
+	// Started means that the upgrade is in progress. Continues means that it has stopped midway, and that the times say when it resumes.
 	Started   bool `json:"started,omitempty"`
 	Continues bool `json:"continues,omitempty"`
 	// NotBefore is a promise: only a user or a repair starts the cluster earlier. It is zero if a Freeze or a calendar closes it for good.

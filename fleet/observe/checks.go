@@ -264,7 +264,7 @@ func finalAtOfRun(s *fleetv1.CheckRunStatus) time.Time {
 }
 
 // Latest returns the last run with a result of each check of a cluster, including those for its whole wave, in the order of the policy.
-// runs are those of the cluster and of waves.
+// runs has the CheckRuns of the cluster and of whole waves.
 func Latest(rules []fleetv1.PolicyCheck, runs []*fleetv1.CheckRun, cu *fleetv1.ClusterUpgrade) (latest []*fleetv1.CheckRun) {
 	for _, rule := range rules {
 		var last *fleetv1.CheckRun

@@ -22,7 +22,7 @@ type Declaration struct {
 	Path, Problem string
 }
 
-// RepositoryOf returns the first repository by name that declares a cluster, or nil. The repositories are those of its namespace.
+// RepositoryOf returns the first repository by name that declares a cluster, or nil. Pass the repositories of the cluster's namespace.
 // One whose selector cannot be read declares all clusters, so that none is written directly by mistake.
 func RepositoryOf(repos []*fleetv1.ClusterRepository, wc *fleetv1.WorkloadCluster) *fleetv1.ClusterRepository {
 	return indexRepositories(repos).of(wc)

@@ -21,7 +21,7 @@ type Series struct {
 	// Rollouts belong to the policy. Inventory includes the ClusterUpgrades of the namespace.
 	Rollouts  []*fleetv1.Rollout
 	Inventory Inventory
-	// Followers are the policies that name this one in follow.after. Checks and CheckRuns are those of the namespace.
+	// Followers are the policies that name this one in follow.after. Checks and CheckRuns cover the whole namespace.
 	Followers []*fleetv1.RolloutPolicy
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun

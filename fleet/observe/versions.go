@@ -37,7 +37,7 @@ type FleetVersion struct {
 }
 
 // OldestKubelet returns the oldest version that a machine of a cluster runs, or an empty string if none is known. It
-// has no patch if it is that of a hosted control plane whose provider does not report one.
+// has no patch if it comes from a hosted control plane whose provider does not report one.
 func OldestKubelet(wc *fleetv1.WorkloadCluster) string {
 	return release.OldestKubelet(machinesOf(wc).Groups)
 }

@@ -61,7 +61,7 @@ func (c *Cluster) isConcernedBy(item advice.Item) bool {
 			return p.Name == item.Name || slices.Contains(item.OtherPolicies, p.Name)
 		})
 	}
-	// A cause without a cluster is that of the whole rollout. Its message may name the one that has failed.
+	// A cause without a cluster concerns the whole rollout. Its message may name the cluster that has failed.
 	return item.Kind == "Rollout" && hasCause("") && slices.ContainsFunc(c.Progress.Upgrades, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Rollout.Name == item.Name && c.activityIn(cu) != Idle
 	})

@@ -75,8 +75,8 @@ func (s *clusterSnapshot) otherRevisions() string {
 	return "other snap revisions: " + policy.JoinNames(others)
 }
 
-// applyK8sd sets Observation.K8sd, and returns the evidence of k8sd's Upgrades and a note about what it does not cover. The arguments
-// are those of applyEvidence.
+// applyK8sd sets Observation.K8sd, and returns the evidence of k8sd's Upgrades and a note about what it does not cover. It takes the same
+// arguments as applyEvidence.
 func (s *clusterSnapshot) applyK8sd(w *evidence.Workload, unread string) (found []fleetv1.Evidence, note string) {
 	o := &s.Observation
 	if w == nil {

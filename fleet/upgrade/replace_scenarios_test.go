@@ -25,7 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/test/golden"
 )
 
-const was, next = "v1.33.4", "v1.34.2"
+const previous, next = "v1.33.4", "v1.34.2"
 
 // replacementFixture is a cluster with three control plane machines and the pools a and b of two machines each. Cluster API replaces one
 // machine a minute, the control plane first, and the pools of a ClusterClass one after another,
@@ -45,20 +45,20 @@ type replacementFixture struct {
 
 func newReplacementFixture(t *testing.T, class bool) *replacementFixture {
 	t.Helper()
-	w := &replacementFixture{t: t, machines: map[string][]string{"cp": {was, was, was}, "a": {was, was}, "b": {was, was}}}
+	w := &replacementFixture{t: t, machines: map[string][]string{"cp": {previous, previous, previous}, "a": {previous, previous}, "b": {previous, previous}}}
 	c, pool := fakeapi.Object(kinds.Cluster, "eu-1"), func(name string) *unstructured.Unstructured {
 		o := fakeapi.Object(mdKind, name)
-		o.Object["spec"] = map[string]any{"template": map[string]any{"spec": map[string]any{"version": was}}}
+		o.Object["spec"] = map[string]any{"template": map[string]any{"spec": map[string]any{"version": previous}}}
 		o.SetLabels(map[string]string{"topology.cluster.x-k8s.io/deployment-name": name})
 		return o
 	}
 	if class {
 		c.Object["spec"] = map[string]any{"topology": map[string]any{
-			"classRef": map[string]any{"name": "quick-start"}, "version": was, "workers": poolsInGit(),
+			"classRef": map[string]any{"name": "quick-start"}, "version": previous, "workers": poolsInGit(),
 		}}
 	}
 	cp := fakeapi.Object(cpKind, "cp")
-	cp.Object["spec"] = map[string]any{"version": was}
+	cp.Object["spec"] = map[string]any{"version": previous}
 	w.server = fakeapi.New(t, c, cp, pool("a"), pool("b"))
 	w.server.Clock.SetTime(start)
 
@@ -159,7 +159,7 @@ func (w *replacementFixture) clusterState() member.World {
 			}
 			m := healthy(fmt.Sprintf("%s-%d", name, i), pool, v, nil)
 			m.Version = v
-			if m.Name == w.unhealthyMachine && v == was {
+			if m.Name == w.unhealthyMachine && v == previous {
 				m.NodeHealthy = capi.False
 			}
 			seen.Machines = append(seen.Machines, m)
@@ -225,7 +225,7 @@ func TestReplacementScenariosMatchGoldenLogs(t *testing.T) {
 		w.cu.Spec.Intent, w.cu.Spec.Hold = fleetv1.IntentHold, &fleetv1.Waiting{Reason: "WindowClosed", Message: "closed until 02:00"}
 	}
 	cancelled := func(w *replacementFixture) { w.cu.Spec.Intent = fleetv1.IntentWithdraw }
-	reverted := func(w *replacementFixture) { w.set(cpKind, "cp", was, "version") }
+	reverted := func(w *replacementFixture) { w.set(cpKind, "cp", previous, "version") }
 	unhealthyMachine := func(w *replacementFixture) { w.unhealthyMachine = "b-0" }
 	for name, c := range map[string]struct {
 		class bool

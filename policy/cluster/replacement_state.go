@@ -41,7 +41,7 @@ type Replacement struct {
 	Blocker Blocker
 	// MissingNode is the last new machine that had no Node, even if it is gone. The caller stores it until another machine is upgraded.
 	MissingNode string
-	// Hosted means that ProgressDeadline is that of a control plane without Nodes.
+	// Hosted means that ProgressDeadline applies to a control plane without Nodes.
 	Hosted bool
 	// PoolNodes is the size of a MachinePool without Machines that is in progress, by which ProgressDeadline was multiplied; otherwise 0.
 	PoolNodes int

@@ -142,7 +142,7 @@ func Versions(groups []NodeGroup, t plan.Target) (all []string) {
 }
 
 // OldestKubelet returns the oldest version that a machine of the node groups runs, or an empty string if none is known. It has no
-// patch if it is that of a hosted control plane whose provider chooses one.
+// patch if it comes from a hosted control plane whose provider chooses one.
 func OldestKubelet(groups []NodeGroup) (oldest string) {
 	for _, g := range groups {
 		for _, kubelet := range g.Kubelets {

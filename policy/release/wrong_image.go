@@ -24,7 +24,7 @@ func (g NodeGroup) strays(kubelet string) bool {
 	return MinorNumber(kubelet) >= 0 && !SameMinor(kubelet, g.Version) && g.followsSpec()
 }
 
-// writtenKubelets returns the versions of a node group, with that of its spec for each kubelet that strays.
+// writtenKubelets returns the kubelet versions of a node group. A kubelet from a wrong image counts with the version in the spec.
 func (g NodeGroup) writtenKubelets() []string {
 	all := slices.Clone(g.Kubelets)
 	for i, kubelet := range all {

@@ -101,7 +101,7 @@ func rolloutsMeantBy(s *hubstate.State, name string) []*fleetv1.Rollout {
 
 func isNamed(path, name string) bool { return path == name || strings.HasSuffix(path, "/"+name) }
 
-// withRolloutOfCluster lets an action on clusters omit the rollout, if its first name is that of a cluster which only one has yet to upgrade.
+// withRolloutOfCluster lets a command name only a cluster, as in windlass skip eu-1, if exactly one rollout has yet to upgrade it.
 func (p *Commands) withRolloutOfCluster(ctx context.Context, a Action) (Action, error) {
 	if !AboutClusters(a.Verb) {
 		return a, nil

@@ -75,8 +75,8 @@ func (p rollbackCommand) rollBack(ctx context.Context, a Action) error {
 	return nil
 }
 
-// requestedRollback asks the policies that have upgraded a cluster. Only the one that has changed it last can accept. If none does, the
-// error is that of the last one to start.
+// requestedRollback asks the policies that have upgraded a cluster. Only the one that has changed it last can accept. If none does, it
+// returns the refusal of the policy whose upgrade has started last.
 func requestedRollback(state *hubstate.State, wc *fleetv1.WorkloadCluster) (fleetv1.RolloutSpec, error) {
 	var refusals []string
 	for _, of := range upgradingPolicies(state, wc) {

@@ -40,7 +40,7 @@ func ServeShared(ctx context.Context, o Options, s Sharing) error {
 	return Serve(ctx, Options{Hub: o.Hub, Namespace: o.Namespace, HubNamespace: o.HubNamespace, Port: o.Port, Out: o.Out, Now: o.Now, Zone: o.Zone, sharing: &s})
 }
 
-// admit answers a request that a shared dashboard refuses, and then returns false. The port is that of a proxy or a port-forward.
+// admit answers a request that a shared dashboard refuses, and then returns false. It ignores the port, which a proxy or a port-forward chooses.
 func (s *Sharing) admit(w http.ResponseWriter, r *http.Request) bool {
 	host := strings.ToLower((&url.URL{Host: r.Host}).Hostname())
 	switch {

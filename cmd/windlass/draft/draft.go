@@ -94,7 +94,7 @@ type Request struct {
 	// HubFlags select the hub in the commands of Steps. They may be empty.
 	HubFlags string
 	// Window has maintenance windows such as "Sat 22:00-04:00", separated by semicolons. Zone is their time zone: a region, "cluster"
-	// for that of each cluster, or empty for UTC.
+	// for each cluster's own zone, or empty for UTC.
 	Window, Zone string
 
 	// calendarName names the MaintenanceCalendar that is drafted for Window.

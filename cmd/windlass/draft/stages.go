@@ -55,7 +55,7 @@ func stagesOf(clusters []*fleetv1.WorkloadCluster, d draft, base following) []st
 	return []stage{staging, production}
 }
 
-// stageLabel returns a label that has values of both stages, and those of staging.
+// stageLabel returns a label that tells staging from production, such as tier, and its values that mean staging.
 func stageLabel(clusters []*fleetv1.WorkloadCluster) (key string, values []string) {
 	staging, production := map[string][]string{}, map[string]bool{}
 	for _, wc := range clusters {

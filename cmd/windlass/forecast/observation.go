@@ -66,7 +66,7 @@ func (s *Series) lastCheckEvent(cluster, check string, at time.Time) (last simul
 	return last, found
 }
 
-// recordChecks gives a Rollout its checks, and those that have failed an upgrade. A failure is final only if it is that of a Job or a webhook.
+// recordChecks gives a Rollout its checks, and the runs that have failed an upgrade. Only a Job or a webhook fails finally.
 func (s *Series) recordChecks(step *seriesStep) {
 	status := &step.Hub.Rollout.Status
 	status.Checks = step.Hub.CheckRules()

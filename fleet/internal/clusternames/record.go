@@ -41,7 +41,7 @@ func fieldsOf(spec *fleetv1.RolloutPolicySpec) []field {
 	return fields
 }
 
-// Record returns status.clusterNames of a policy. It is never nil, because a status without it is that of an earlier release.
+// Record returns status.clusterNames of a policy. It is never nil, because only an earlier release writes a status without it.
 func Record(s observe.Series) *fleetv1.ClusterNames {
 	status, named := &s.Policy.Status, sets.New[string]()
 	for _, f := range fieldsOf(&s.Policy.Spec) {

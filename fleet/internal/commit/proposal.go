@@ -64,7 +64,7 @@ func IsOwnBranch(hub, namespace, name string) bool {
 	return end > 0 && name[end:] == digest(hub, namespace, name[:end])[:shortHash]
 }
 
-// Proposed is the commit that this process has pushed to the branch of a proposal. The fields are those of fleetv1.Proposal.
+// Proposed is the commit that this process has pushed to the branch of a proposal. fleetv1.Proposal describes the fields.
 type Proposed struct {
 	Hash, Edits string
 	Values      []string

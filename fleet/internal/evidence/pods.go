@@ -19,7 +19,7 @@ import (
 const (
 	// podStartupTime is how long a new Pod may be unready without counting as broken.
 	podStartupTime = 5 * time.Minute
-	// maxUnreadyWorkloads is the limit of status.unreadyBefore. maxKindLength and maxNameLength are those of its entries.
+	// maxUnreadyWorkloads is the limit of status.unreadyBefore. maxKindLength and maxNameLength limit its entries.
 	maxUnreadyWorkloads, maxKindLength, maxNameLength = 100, 16, 320
 )
 

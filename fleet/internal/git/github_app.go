@@ -53,7 +53,7 @@ func isApp(secret map[string][]byte) bool {
 	return false
 }
 
-// renewToken requests a token if the Secret is that of a GitHub App, unless the last one outlasts the next request.
+// renewToken requests a token if the Secret has the key of a GitHub App, unless the last token outlasts the next request.
 func (b *remoteBranch) renewToken(ctx context.Context, client *http.Client, repository *url.URL) error {
 	now := b.clock.Now()
 	if !isApp(b.secret) || b.token.ExpiresAt.After(now.Add(5*time.Minute)) {

@@ -103,7 +103,7 @@ type Repository struct {
 	Deleted bool
 	// Spec is the current one of the ClusterRepository; zero if it is deleted.
 	Spec fleetv1.ClusterRepositorySpec
-	// Rollback means that the upgrade is that of a rollback or a correction.
+	// Rollback means that the upgrade belongs to a rollback or a correction.
 	Rollback bool
 	// DeletionError is why the hub could not delete a branch of the repository.
 	DeletionError string

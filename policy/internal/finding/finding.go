@@ -34,7 +34,7 @@ const (
 	Correction Source = "Correction"
 	// Cluster is the last upgrade of a cluster to the artifact, by any policy.
 	Cluster Source = "Cluster"
-	// OtherWitness is Cluster for those of its clusters that have gone first in another policy.
+	// OtherWitness is like Cluster, but covers only the policy's clusters that have gone first in another policy.
 	OtherWitness Source = "OtherWitness"
 	// Owner is another client that has undone the upgrade of a cluster.
 	Owner Source = "Owner"

@@ -190,7 +190,7 @@ func edit(when, kind, name, namespace string) []advice.Step {
 	return []advice.Step{{When: when, Tool: advice.Kubectl, Verb: "edit", Args: []string{kind, name}, Namespace: namespace}}
 }
 
-// toExpedite returns the current release, and that of a running rollout if it differs only for the clusters of other policies.
+// toExpedite returns the current release, and a running rollout's release if the two differ only for the clusters of other policies.
 func (s *scope) toExpedite() (releases []string) {
 	if s.obstacle != "" {
 		return nil

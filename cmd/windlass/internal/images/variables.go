@@ -46,7 +46,7 @@ func explainedImages(wc *fleetv1.WorkloadCluster) (all []string) {
 	return all
 }
 
-// Candidates returns the variables of a cluster that contain its version, are named like an image, or are that of a node group.
+// Candidates returns the variables of a cluster that contain its version, are named like an image, or hold the image of a node group.
 func Candidates(wc *fleetv1.WorkloadCluster) []fleetv1.ClusterVariable {
 	return slices.DeleteFunc(slices.Clone(wc.Status.Variables), func(v fleetv1.ClusterVariable) bool {
 		isSource := func(o fleetv1.OwnerStatus) bool {

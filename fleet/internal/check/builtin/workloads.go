@@ -152,7 +152,7 @@ func startingPods(ctx context.Context, c client.Reader, s subject, now time.Time
 	return min(n, max(1, s.pods.Desired/10)), err
 }
 
-// removedByAutoscaler reports whether a taint is that of a node which Cluster Autoscaler or Karpenter is removing.
+// removedByAutoscaler reports whether a taint marks a node that Cluster Autoscaler or Karpenter is removing.
 func removedByAutoscaler(t corev1.Taint) bool {
 	return t.Key == "ToBeDeletedByClusterAutoscaler" || t.Key == "karpenter.sh/disrupted"
 }

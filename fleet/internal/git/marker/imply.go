@@ -18,7 +18,7 @@ type Release struct {
 	Values  map[string]string
 }
 
-// Imply lets each marker stand for a version if its value is that of only one. Such a value can be the name of a template that has the
+// Imply lets each marker stand for a version if only one version has its value. Such a value can be the name of a template that has the
 // version built in, or the number of a vendor's release.
 func Imply(markers []Marker, releases []Release) {
 	for i, m := range markers {

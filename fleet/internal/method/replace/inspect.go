@@ -162,7 +162,7 @@ func unmetPrecondition(ctx context.Context, u method.Upgrade, outdated []group) 
 	return "", nil
 }
 
-// dryRun tries the next write, and that of the first MachinePool, which needs other permissions.
+// dryRun tries the next write, and the write to the first MachinePool, which needs other permissions.
 func dryRun(ctx context.Context, u method.Upgrade, outdated []group) (string, error) {
 	why, err := u.Writer.Refusal(ctx, u.State.Cluster, outdated[0].writable(), outdated[0].wanted())
 	i := slices.IndexFunc(outdated, func(g group) bool { return g.GVK.Kind == capi.MachinePoolKind })
