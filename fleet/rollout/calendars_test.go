@@ -302,7 +302,7 @@ func TestApprovalIsRequestedAsSoonAsThePreviousWaveCompletes(t *testing.T) {
 		}
 	}
 	h.settle(name)
-	if told := h.newEvents(); len(told) != 1 || !regexp.MustCompile("ApprovalWanted v1.33.9: wave rest has 0 of 1 .* windlass approve "+name).MatchString(told[0]) {
+	if told := h.newEvents(); len(told) != 1 || !regexp.MustCompile("ApprovalWanted v1.33.9: wave rest has 0 of 1 .* windlass approve "+name+" rest --digest=[0-9a-f]{12} -n ").MatchString(told[0]) {
 		t.Errorf("told %q", told)
 	}
 }

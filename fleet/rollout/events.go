@@ -32,7 +32,7 @@ func (r *Reconciler) reportStatus(
 			e.Message += ". For the next steps, run windlass status " + ro.Spec.Policy.Name + " -n " + ro.Namespace
 		}
 		if e.What == "ApprovalWanted" {
-			e.Message = fmt.Sprintf(`%s: %s. To approve it, run windlass approve %s -n %s --reason="…"`, ro.Spec.Target.Version, e.Message, ro.Name, ro.Namespace)
+			e.Message = fmt.Sprintf("%s: %s. To approve it, run %s", ro.Spec.Target.Version, e.Message, approveCommand(ro))
 		}
 		r.event(ro, e)
 	}
@@ -43,6 +43,19 @@ func (r *Reconciler) reportStatus(
 		r.event(ro, report.AnyTime(pending))
 	}
 	return nil
+}
+
+// approveCommand names the wave and the digest, so that a message from last week approves neither a later wave nor an edited plan.
+// During catch-up, windlass approve finds the wave.
+func approveCommand(ro *fleetv1.Rollout) string {
+	command := "windlass approve " + ro.Name
+	if wave := ro.Status.Wave; wave != "" && wave != fleetv1.WaveCatchUp {
+		command += " " + wave
+	}
+	if digest := ro.Status.Digest; digest != "" {
+		command += " --digest=" + policy.ShortDigest(digest)
+	}
+	return command + " -n " + ro.Namespace + ` --reason="…"`
 }
 
 // needsAttention reports whether a window was missed because the hub was down or action was required. Other waits, such as a soak, end
