@@ -76,9 +76,14 @@ func (n *Notice) For(selector labels.Selector) string {
 		return ""
 	}
 	var first time.Time
+	var waiting []*fleetv1.WorkloadCluster
 	for _, e := range n.entries {
-		if selector.Matches(labels.Set(e.cluster.Labels)) {
-			first = policy.Earlier(first, cmp.Or(e.upgrade.Expected, e.upgrade.NotBefore)).UTC()
+		if !selector.Matches(labels.Set(e.cluster.Labels)) {
+			continue
+		}
+		first = policy.Earlier(first, cmp.Or(e.upgrade.Expected, e.upgrade.NotBefore)).UTC()
+		if !e.upgrade.Started {
+			waiting = append(waiting, e.cluster)
 		}
 	}
 	if n.overrules {
@@ -92,11 +97,14 @@ func (n *Notice) For(selector labels.Selector) string {
 	if n.expedited != "" {
 		message += ". It is expedited " + n.expedited + ", and starts at about " + first.Format("15:04 MST")
 	}
+	if len(waiting) == 0 {
+		return message + ". The upgrade has started, and can no longer be deferred"
+	}
 	if n.deferral == 0 {
 		return message + ". The policy allows no deferral"
 	}
 	return message + fmt.Sprintf(". To defer a cluster for up to %s, annotate it in its management cluster: %s",
-		text.Setting(n.deferral), deferCommand(clusters, first.Add(min(n.deferral, day))))
+		text.Setting(n.deferral), deferCommand(waiting, first.Add(min(n.deferral, day))))
 }
 
 // deferCommand has a placeholder only for what differs between the clusters. windlass register names a management cluster after its context.
