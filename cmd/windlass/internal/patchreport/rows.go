@@ -9,6 +9,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
 )
 
@@ -39,6 +40,8 @@ type ledger struct {
 	// open is nil while the cluster is not known to be behind. last is the latest upgrade within it.
 	open *Row
 	last upgrade
+	// due means that the open row has a release that was neither blocked nor withdrawn.
+	due bool
 	// touched means that an upgrade has started since the last success, which explains a new version.
 	touched bool
 	// unfixed is why the open row continues although the cluster has got a newer version, or empty.
@@ -191,6 +194,7 @@ func (l *ledger) add(u upgrade, holds bool) {
 // extend adds an upgrade to the open row.
 func (l *ledger) extend(u upgrade, holds bool) {
 	l.last = u
+	l.due = l.due || !l.lastWasRecalled()
 	l.open.Policy = u.in.Policy
 	l.open.Rollout = u.in.Rollout.Name
 	switch ended := fleetv1.Instant(u.EndedAt); {
@@ -222,14 +226,15 @@ func (l *ledger) see(s sighting) {
 	case s.since.Equal(l.open.Since), l.unfixed != "":
 	case l.last.isRunning():
 		// After its last machine, the lag is already that of the next release, if there is one.
-	case l.last.in.recalled, l.lackedOnlyRecalledImage():
+	case !l.due:
 		l.open = nil // The cluster was not due to get that release.
 	case isNewer(s.version, l.open.From) && !l.touched:
 		l.abandon(elsewhere, s.at)
 	case isNewer(s.version, l.open.From) && !s.since.IsZero():
 		l.abandon(unverified, s.at)
 	default:
-		// The hub counts anew after a rollback, a restore or a new policy, but the cluster has got nothing. The row keeps its start.
+		// The hub counts anew after a rollback, a restore or a new policy, but the cluster has got nothing. The row keeps the earlier start.
+		l.open.Since = policy.Earlier(l.open.Since, s.since.UTC())
 	}
 	l.version = ""
 	if s.since.IsZero() {
@@ -243,8 +248,10 @@ func (l *ledger) see(s sighting) {
 	l.knownBehindUntil(s.at)
 }
 
-func (l *ledger) lackedOnlyRecalledImage() bool {
-	return l.last.in.valuesRecalled && l.open.From == l.open.To
+// lastWasRecalled reports whether the version of the last upgrade is recalled, or the image that was all it would have changed.
+func (l *ledger) lastWasRecalled() bool {
+	isRecalledImage := l.last.in.valuesRecalled && l.open.From == l.open.To
+	return l.last.in.recalled || isRecalledImage
 }
 
 func (l *ledger) knownBehindUntil(at time.Time) {
@@ -263,6 +270,7 @@ func (l *ledger) end(at time.Time) {
 	l.open.endedBy = at
 	l.rows = append(l.rows, *l.open)
 	l.open = nil
+	l.due = false
 	l.unfixed = ""
 }
 

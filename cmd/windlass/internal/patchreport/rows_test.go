@@ -60,6 +60,7 @@ func TestUpgradesMergeIntoRows(t *testing.T) {
 	waited := attempt{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 5, result: fleetv1.UpgradePending, unstarted: true}
 	blocked := waited
 	blocked.recalled = true
+	blockedLater := attempt{from: "33.1", to: "33.3", since: 10, planned: 10, ended: 11, result: fleetv1.UpgradePending, unstarted: true, recalled: true}
 	rollback := attempt{from: "33.2", to: "33.1", planned: 6, ended: 7, result: ok, repair: "rollback", undoes: "0"}
 	later := attempt{from: "33.1", to: "33.3", since: 18, planned: 19, ended: 21, result: ok}
 	for name, c := range map[string]struct {
@@ -67,26 +68,28 @@ func TestUpgradesMergeIntoRows(t *testing.T) {
 		present  *sighting
 		want     []string
 	}{
-		"exactly in time":               {[]attempt{with(func(a *attempt) { a.ended = 15 })}, runs("33.2", 0), []string{"Met 14d"}},
-		"behind again":                  {[]attempt{patch}, runs("33.2", 45), []string{"Met 4d", "Open 5d"}},
-		"never planned":                 {nil, runs("33.1", 1), []string{"Open 49d missed"}},
-		"a new policy counts anew":      {[]attempt{failed, later}, runs("33.3", 0), []string{"Late 20d missed"}},
-		"a rollback is no patch":        {[]attempt{patch, rollback}, runs("33.1", 7), []string{"Open 49d missed"}},
-		"patched after a rollback":      {[]attempt{patch, rollback, later}, runs("33.3", 0), []string{"Late 20d missed"}},
-		"corrected":                     {[]attempt{failed, {from: "33.1", to: "33.2", planned: 6, ended: 7, result: ok, repair: "correction"}}, runs("33.2", 0), []string{"Met 6d"}},
-		"a blocked release is not due":  {[]attempt{blocked, later}, runs("33.3", 0), []string{"Met 3d"}},
-		"an old record":                 {[]attempt{with(func(a *attempt) { a.since = 0 })}, runs("33.2", 0), []string{"Unknown -"}},
-		"another tool during a rollout": {[]attempt{with(func(a *attempt) { a.unstarted = true })}, runs("33.2", 0), []string{"Unknown 24h"}},
-		"another tool after a wait":     {[]attempt{waited}, runs("33.2", 0), []string{"Unknown 24h"}},
-		"another tool after a patch":    {[]attempt{patch}, runs("33.3", 0), []string{"Met 4d", "Unknown -"}},
-		"a failed check":                {[]attempt{failed}, runs("33.2", 0), []string{"Unknown 24h"}},
-		"being verified":                {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 0), []string{"Open 5d"}},
-		"verifying, and behind again":   {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 48), []string{"Open 5d"}},
-		"deleted in time":               {[]attempt{with(func(a *attempt) { a.result = fleetv1.UpgradeRemoved })}, nil, []string{"Unknown 4d"}},
-		"deleted when overdue":          {[]attempt{{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 31, result: fleetv1.UpgradeRemoved}}, nil, []string{"Late 30d missed"}},
-		"a minor upgrade is no patch":   {[]attempt{patch, {from: "33.2", to: "34.1", planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
-		"a minor upgrade ends a lag":    {[]attempt{waited, {from: "33.1", to: "34.1", since: 1, planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 8d"}},
-		"a plan from before the patch":  {[]attempt{patch, {from: "33.1", to: "34.1", since: 1, planned: 3, ended: 30, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
+		"exactly in time":                {[]attempt{with(func(a *attempt) { a.ended = 15 })}, runs("33.2", 0), []string{"Met 14d"}},
+		"behind again":                   {[]attempt{patch}, runs("33.2", 45), []string{"Met 4d", "Open 5d"}},
+		"never planned":                  {nil, runs("33.1", 1), []string{"Open 49d missed"}},
+		"a new policy counts anew":       {[]attempt{failed, later}, runs("33.3", 0), []string{"Late 20d missed"}},
+		"a rollback is no patch":         {[]attempt{patch, rollback}, runs("33.1", 7), []string{"Open 49d missed"}},
+		"patched after a rollback":       {[]attempt{patch, rollback, later}, runs("33.3", 0), []string{"Late 20d missed"}},
+		"corrected":                      {[]attempt{failed, {from: "33.1", to: "33.2", planned: 6, ended: 7, result: ok, repair: "correction"}}, runs("33.2", 0), []string{"Met 6d"}},
+		"a blocked release is not due":   {[]attempt{blocked, later}, runs("33.3", 0), []string{"Met 3d"}},
+		"a block excuses no other patch": {[]attempt{waited, blockedLater, later}, runs("33.3", 0), []string{"Late 20d missed"}},
+		"an earlier start becomes known": {[]attempt{{from: "33.1", to: "33.2", since: 40, planned: 40, ended: 41, unstarted: true}}, runs("33.1", 1), []string{"Open 49d missed"}},
+		"an old record":                  {[]attempt{with(func(a *attempt) { a.since = 0 })}, runs("33.2", 0), []string{"Unknown -"}},
+		"another tool during a rollout":  {[]attempt{with(func(a *attempt) { a.unstarted = true })}, runs("33.2", 0), []string{"Unknown 24h"}},
+		"another tool after a wait":      {[]attempt{waited}, runs("33.2", 0), []string{"Unknown 24h"}},
+		"another tool after a patch":     {[]attempt{patch}, runs("33.3", 0), []string{"Met 4d", "Unknown -"}},
+		"a failed check":                 {[]attempt{failed}, runs("33.2", 0), []string{"Unknown 24h"}},
+		"being verified":                 {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 0), []string{"Open 5d"}},
+		"verifying, and behind again":    {[]attempt{{from: "33.1", to: "33.2", since: 45, planned: 49, result: fleetv1.UpgradeVerifying}}, runs("33.2", 48), []string{"Open 5d"}},
+		"deleted in time":                {[]attempt{with(func(a *attempt) { a.result = fleetv1.UpgradeRemoved })}, nil, []string{"Unknown 4d"}},
+		"deleted when overdue":           {[]attempt{{from: "33.1", to: "33.2", since: 1, planned: 2, ended: 31, result: fleetv1.UpgradeRemoved}}, nil, []string{"Late 30d missed"}},
+		"a minor upgrade is no patch":    {[]attempt{patch, {from: "33.2", to: "34.1", planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
+		"a minor upgrade ends a lag":     {[]attempt{waited, {from: "33.1", to: "34.1", since: 1, planned: 8, ended: 9, result: ok}}, runs("34.1", 0), []string{"Met 8d"}},
+		"a plan from before the patch":   {[]attempt{patch, {from: "33.1", to: "34.1", since: 1, planned: 3, ended: 30, result: ok}}, runs("34.1", 0), []string{"Met 4d"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var upgrades []upgrade
