@@ -48,14 +48,14 @@ func (r *Reconciler) reportStatus(
 // approveCommand names the wave and the digest, so that a message from last week approves neither a later wave nor an edited plan.
 // During catch-up, windlass approve finds the wave.
 func approveCommand(ro *fleetv1.Rollout) string {
-	command := "windlass approve " + ro.Name
+	subject := ro.Name
 	if wave := ro.Status.Wave; wave != "" && wave != fleetv1.WaveCatchUp {
-		command += " " + wave
+		subject += " " + wave
 	}
 	if digest := ro.Status.Digest; digest != "" {
-		command += " --digest=" + policy.ShortDigest(digest)
+		subject += " --digest=" + policy.ShortDigest(digest)
 	}
-	return command + " -n " + ro.Namespace + ` --reason="…"`
+	return fmt.Sprintf(`windlass approve %s -n %s --reason="…"`, subject, ro.Namespace)
 }
 
 // needsAttention reports whether a window was missed because the hub was down or action was required. Other waits, such as a soak, end
