@@ -609,7 +609,7 @@ spec:
               outsideWindow:
                 description: |-
                   outsideWindow describes work that a user's action or merge has allowed while the calendars of the cluster were closed. The condition
-                  OutsideWindow covers work that nobody has allowed.
+                  OutsideWindow covers work that no user has allowed.
                 maxLength: 256
                 type: string
               owners:

@@ -280,7 +280,7 @@ type ClusterUpgradeSpec struct {
 	// +optional
 	AnyTime bool `json:"anyTime,omitempty"`
 	// outsideWindow describes work that a user's action or merge has allowed while the calendars of the cluster were closed. The condition
-	// OutsideWindow covers work that nobody has allowed.
+	// OutsideWindow covers work that no user has allowed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	OutsideWindow string `json:"outsideWindow,omitempty"`
