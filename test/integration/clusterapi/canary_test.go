@@ -189,8 +189,12 @@ func (c canary) awaitFailure(ctx context.Context, cu *fleetv1.ClusterUpgrade) {
 func (c canary) awaitRollback(ctx context.Context, cu *fleetv1.ClusterUpgrade) *fleetv1.RolloutRollback {
 	GinkgoHelper()
 	var ro fleetv1.Rollout
+	describe := func() string {
+		out, _ := c.status(ctx) // The output includes any error.
+		return out
+	}
 	Eventually(ctx, c.rollbacks).WithPolling(time.Second).Should(ContainElement(And(
-		HaveField("Spec.Rollback.Upgrade", cu.Name), HaveField("Status.Phase", fleetv1.RolloutSucceeded)), &ro))
+		HaveField("Spec.Rollback.Upgrade", cu.Name), HaveField("Status.Phase", fleetv1.RolloutSucceeded)), &ro), describe)
 	return ro.Spec.Rollback
 }
 
@@ -323,17 +327,19 @@ func (c canary) kubeadmVersion(ctx context.Context) (string, error) {
 // checkHealth creates a MachineHealthCheck for the machines with a label. It has the shortest timeout that Cluster API accepts.
 func (c canary) checkHealth(ctx context.Context, label string) client.Object {
 	GinkgoHelper()
-	return createFrom(ctx, stack.Client, clusterv1.GroupVersion.WithKind("MachineHealthCheck"), string(c), string(c), fmt.Sprintf(`spec:
+	return createFrom(ctx, stack.Client, healthCheckKind, string(c), string(c), fmt.Sprintf(`spec:
   clusterName: %s
   selector: {matchExpressions: [{key: %s, operator: Exists}]}
   checks: {nodeStartupTimeoutSeconds: 30, unhealthyNodeConditions: [{type: Ready, status: "False", timeoutSeconds: 1}]}`, c, label))
 }
 
-// awaitRebuild waits until a MachineHealthCheck has replaced the stuck machine of an upgrade.
+// awaitRebuild waits until a MachineHealthCheck has replaced the stuck machine of an upgrade, and then gives machines an hour to start.
+// On a busy machine, the hub needs more than 30 seconds to start an abort, and the next remediation would keep preceding its write.
 func (c canary) awaitRebuild(ctx context.Context, cu *fleetv1.ClusterUpgrade) {
 	GinkgoHelper()
 	stuck := c.awaitStuckMachine(ctx, cu)
 	Eventually(stack.Kubelets).WithContext(ctx).WithArguments(string(c)).WithPolling(time.Second).ShouldNot(HaveKey(stuck))
+	patch(ctx, stack.Client, healthCheckKind, string(c), string(c), `{"spec":{"checks":{"nodeStartupTimeoutSeconds":3600}}}`)
 	c.awaitStuckMachine(ctx, cu)
 }
 

@@ -168,6 +168,7 @@ var (
 	clusterKind      = clusterv1.GroupVersion.WithKind("Cluster")
 	poolKind         = clusterv1.GroupVersion.WithKind("MachineDeployment")
 	machineKind      = clusterv1.GroupVersion.WithKind("Machine")
+	healthCheckKind  = clusterv1.GroupVersion.WithKind("MachineHealthCheck")
 	controlPlaneKind = controlplanev1.GroupVersion.WithKind("KubeadmControlPlane")
 	devTemplateKind  = schema.FromAPIVersionAndKind(capi.InfrastructureGroup+"/v1beta2", "DevMachineTemplate")
 )
