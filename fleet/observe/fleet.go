@@ -46,7 +46,7 @@ type Hub struct {
 	Repositories     []*fleetv1.ClusterRepository
 	Calendars        []*fleetv1.MaintenanceCalendar
 	Approvals        []*fleetv1.Approval
-	// Checks and CheckRuns cover the whole namespace, if the rollout has checks.
+	// Checks and CheckRuns cover the whole namespace, if any rollout has checks.
 	Checks    []*fleetv1.Check
 	CheckRuns []*fleetv1.CheckRun
 	// Freezes come from the namespace, and from the hub's own, whose Freezes apply to every namespace.

@@ -23,6 +23,8 @@ type otherPolicies struct {
 	rollouts map[string]*fleetv1.Rollout
 	// started has the upgrades of other Rollouts that have started, by their cluster.
 	started map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade
+	// failing has the runs of Soak checks that fail and may still pass, by the name of their upgrade.
+	failing map[string][]*fleetv1.CheckRun
 	// unfinished is the result of release.LeftToMinorUpgrade.
 	unfinished map[string]string
 	stageOf    func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
@@ -38,6 +40,7 @@ func newOtherPolicies(h *Hub, state *release.State, target release.Target) *othe
 	o := &otherPolicies{
 		hub: h, rollouts: ByName(h.Rollouts), started: map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade{}, stageOf: h.stageFinder(), unpassed: map[string]bool{},
 	}
+	o.failing = failingSoakChecks(h.CheckRuns)
 	if h.Policy != nil && !state.Policy.Sequential {
 		o.unfinished = release.LeftToMinorUpgrade(state)
 	}
@@ -168,7 +171,7 @@ func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Tim
 	soak := clusterSoak{&p.Spec, ro, other}
 	isMinorTrial := allowsMinor(ro) && !allowsMinor(h.Rollout) && soak.isOpenTrial()
 	if isMinorTrial || RaisesMinor(h.Rollout, own) {
-		return soak.until()
+		return policy.Later(soak.until(), soak.failureIsFinalBy(h.Checks, o.failing[other.Name]))
 	}
 	return time.Time{}
 }

@@ -4,6 +4,7 @@
 package observe
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// This file reads the soaks of a Rollout from its status, for the other rollouts that would change the same clusters.
+// This file reads the soaks of a Rollout from its status and its CheckRuns, for the other rollouts that would change the same clusters.
 
 // soakConfirmation is the time that a rollout gets after the end of a soak, to confirm the health of its clusters and store the result.
 const soakConfirmation = time.Minute
@@ -91,6 +92,32 @@ func (s clusterSoak) until() time.Time {
 		return time.Time{}
 	}
 	return policy.Later(soaksUntil(&s.rollout.Status), fleetv1.Instant(s.upgrade.Status.EndedAt).Add(length+soakConfirmation))
+}
+
+// failingSoakChecks returns the runs that fail and may still pass, by the name of their upgrade.
+func failingSoakChecks(runs []*fleetv1.CheckRun) map[string][]*fleetv1.CheckRun {
+	failing := map[string][]*fleetv1.CheckRun{}
+	for _, run := range runs {
+		isOfSoak := run.Spec.At == fleetv1.Soak && !run.Spec.Observes && !run.Spec.Stopped
+		if isOfSoak && run.Status.Result == fleetv1.CheckFailed && !run.Status.Done {
+			failing[run.Spec.ClusterUpgrade] = append(failing[run.Spec.ClusterUpgrade], run)
+		}
+	}
+	return failing
+}
+
+// failureIsFinalBy returns when the failing checks of the cluster will have passed again or have stopped the release; zero if none
+// fails. Their failure stops the clock of the soak. If another rollout took the cluster then, the release would pass without it.
+func (s clusterSoak) failureIsFinalBy(checks []*fleetv1.Check, failing []*fleetv1.CheckRun) (finalBy time.Time) {
+	for _, run := range failing {
+		limit := cmp.Or(named(checks, run.Spec.Check), &fleetv1.Check{}).Spec.TimeoutOrDefault()
+		if s.spec.Recovery == fleetv1.RecoveryAutomatic {
+			limit = max(limit, policy.RecoveryPeriod)
+		}
+		since := policy.Later(fleetv1.Instant(run.Status.StartedAt), fleetv1.Instant(run.Status.Since))
+		finalBy = policy.Later(finalBy, since.Add(limit+soakConfirmation))
+	}
+	return finalBy
 }
 
 // isOwed implements release.Upgrade.OwesSoak. If its wave has clusters left, those soak in its place.

@@ -19,9 +19,10 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 )
 
-// readChecks reads Checks and CheckRuns if the rollout has checks.
+// readChecks reads Checks and CheckRuns if any rollout has checks, since one may wait for the soak of another.
 func (in inputs) readChecks(ctx context.Context, h *observe.Hub) error {
-	if len(h.CheckRules())+len(h.Rollout.Status.Checks) == 0 {
+	runsChecks := func(ro *fleetv1.Rollout) bool { return isOpen(ro) && len(ro.Status.Checks) > 0 }
+	if len(h.CheckRules())+len(h.Rollout.Status.Checks) == 0 && !slices.ContainsFunc(h.Rollouts, runsChecks) {
 		return nil
 	}
 	return cmp.Or(readAll(ctx, in.hub, h.Rollout.Namespace, &h.Checks), readAll(ctx, in.hub, h.Rollout.Namespace, &h.CheckRuns))

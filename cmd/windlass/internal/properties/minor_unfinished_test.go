@@ -146,6 +146,35 @@ func TestAMinorUpgradeWaitsForTheSoakChecksOfAPatchWithoutASoakDuration(t *testi
 	})
 }
 
+func TestAMinorUpgradeDoesNotHideAFailingSoakCheckOfAPatch(t *testing.T) {
+	for name, recovers := range map[string]bool{"the check passes again": true, "the check keeps failing": false} {
+		t.Run(name, func(t *testing.T) {
+			onBothKinds(t, routes[:1], func(f *stagedFleet, kind minorKind) {
+				f.offerMinor()
+				f.edit("staging", func(s *fleetv1.RolloutPolicySpec) {
+					s.Canaries.SoakDuration.Duration = 20 * time.Minute
+					s.Checks = []fleetv1.PolicyCheck{{Name: "workloads", At: fleetv1.Soak}}
+				})
+				f.publish(urgentPatch)
+				f.await(2*time.Hour, urgentPatch, "s1")
+				f.SetWorkloads(mgmt, "s1", virtual.WorkloadsBroken)
+				f.createMinor("minor-1-34", kind)
+				f.Run(90 * time.Minute)
+				f.wantUntouchedBy(nextMinor, "s1")
+				f.want("status", "WaitingForSoak")
+				if recovers {
+					f.SetWorkloads(mgmt, "s1", virtual.WorkloadsAvailable)
+					f.await(2*time.Hour, nextMinor, "s1")
+					return
+				}
+				f.Run(6 * time.Hour)
+				f.want("status", "action required", "SoakCheckFailed", "!WaitingForSoak")
+				f.wantUntouchedBy(urgentPatch, "s2", "p1", "p2", "p3")
+			})
+		})
+	}
+}
+
 func TestAnotherClusterTriesAPatchWhoseCanaryHasLeftInItsSoak(t *testing.T) {
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.offerMinor()
