@@ -39,6 +39,8 @@ func (status state) withdrawal() *Waiting {
 		return wait(ReasonProposalWithdrawn, "the rollout is halted"+again)
 	case status.reason == ReasonVersionSuspended:
 		return wait(ReasonProposalWithdrawn, "the release is suspended"+again)
+	case status.reason == ReasonVersionWithdrawn:
+		return wait(ReasonProposalWithdrawn, "the catalog no longer offers the release"+again)
 	}
 	return nil
 }
@@ -57,8 +59,8 @@ func (s *rolloutSnapshot) proposalHold(status state, c *Cluster) *Waiting {
 		return cmp.Or(stagePaused(c), h.noMachine)
 	case status.withdrawal() != nil:
 		return status.withdrawal()
-	case s.CatalogHold != nil && s.CatalogHold.Reason == ReasonVersionSuspended:
-		return state{PhasePaused, ReasonVersionSuspended, ""}.withdrawal()
+	case s.CatalogHold != nil && ReasonIs(s.CatalogHold.Reason, LostRelease):
+		return state{PhasePaused, s.CatalogHold.Reason, ""}.withdrawal()
 	}
 	return new(status.holdReason(nil))
 }

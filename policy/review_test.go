@@ -46,6 +46,7 @@ func TestTheIntentsOfProposals(t *testing.T) {
 		cancelled = func(f *policy.Fleet) { f.Cancelled = true }
 		halted    = func(f *policy.Fleet) { f.Blocked = "it is blocked" }
 		suspended = func(f *policy.Fleet) { f.CatalogHold = &policy.Waiting{Reason: policy.ReasonVersionSuspended} }
+		withdrawn = func(f *policy.Fleet) { f.CatalogHold = &policy.Waiting{Reason: policy.ReasonVersionWithdrawn} }
 		cleanedUp = func(f *policy.Fleet) { f.Clusters[0].Settled = true }
 		due       = review(0, policy.ReviewDue, policy.Wait, policy.Pending, "")
 	)
@@ -62,6 +63,7 @@ func TestTheIntentsOfProposals(t *testing.T) {
 		"a pause keeps the branch":             {with(open, paused), "Paused c0=Hold c0:Paused"},
 		"a halt withdraws it":                  {with(open, halted), "Halted c0=Hold c0:ProposalWithdrawn"},
 		"a suspension withdraws it":            {with(open, suspended), "Paused c0=Hold c0:ProposalWithdrawn"},
+		"a withdrawn release withdraws it":     {with(open, withdrawn), "Paused c0=Hold c0:ProposalWithdrawn"},
 		"a timeout frees the slot":             {timedOut, "Progressing c1=Run"},
 		"a Freeze is reported without a slot":  {with(timedOut, frozen), "Progressing c0:Frozen"},
 		"the end waits for the withdrawal":     {with(timedOut, cancelled), "Cancelled c0:ProposalWithdrawn"},
