@@ -32,7 +32,7 @@ type History struct {
 	Cluster    string `json:"cluster"`
 	// Upgrades has the latest first. It includes those of running rollouts, and those that never started.
 	Upgrades []HistoryEntry `json:"upgrades"`
-	// Events are its faults, holds, pauses and Freezes, the latest first.
+	// Events are its faults, holds, pauses and Freezes, and the lag with which it was deleted. The latest is first.
 	Events []Event `json:"events,omitempty"`
 }
 
@@ -60,6 +60,13 @@ type HistoryEntry struct {
 // Paths returns the clusters that have a history, deleted ones too.
 func Paths(s *hubstate.State) []string {
 	all := sets.New[string]()
+	addDeleted := func(episodes []fleetv1.Episode) {
+		for _, e := range episodes {
+			if e.Kind == fleetv1.EpisodeBehind {
+				all.Insert(e.Cluster)
+			}
+		}
+	}
 	for _, wc := range s.WorkloadClusters {
 		all.Insert(wc.Path())
 	}
@@ -70,6 +77,10 @@ func Paths(s *hubstate.State) []string {
 		for _, c := range part.Spec.Clusters {
 			all.Insert(c.Name)
 		}
+		addDeleted(part.Spec.Episodes)
+	}
+	for _, p := range s.Policies {
+		addDeleted(p.Status.Episodes)
 	}
 	return sets.List(all)
 }
@@ -89,6 +100,9 @@ func HistoryOf(s *hubstate.State, path string, now time.Time) History {
 	}
 	for _, e := range c.episodes {
 		h.Events = append(h.Events, e.event(now))
+	}
+	if c.lastLag != nil {
+		h.Events = append(h.Events, c.lastLag.event(now))
 	}
 	h.Events = slices.DeleteFunc(inOrder(append(h.Events, b.stopsOf(c)...)), func(e Event) bool {
 		return c.object != nil && !e.Until.IsZero() && !c.existedAt(e.Until)

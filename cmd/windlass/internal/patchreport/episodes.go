@@ -82,7 +82,8 @@ func (e episode) event(at time.Time) Event {
 		event.Until = e.Until.UTC()
 	}
 	switch e.Kind {
-	case fleetv1.EpisodeBehind: // It is a row of the report, and no event.
+	case fleetv1.EpisodeBehind:
+		event.Message = "it was deleted with " + e.Has + ", and never got " + e.Wants
 	case fleetv1.EpisodeBroken:
 		event.Message = "after its upgrade by rollout " + e.Rollout + ": " + e.Message
 		if e.Unrelated {

@@ -123,6 +123,8 @@ func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) 
 		f.Run(5 * time.Minute)
 		const row = `mgmt/shop/p3,,production,,v1.33.4,v1.33.9,\S*,,2\d{4},Late,true,"it was deleted`
 		f.want("report --since 30d --objective 4h -o csv", row)
+		const history = "Behind: it was deleted with v1.33.4, and never got v1.33.9"
+		f.want("report --cluster p3", history)
 
 		f.editBoth(atOnce)
 		f.await(6*time.Hour, urgentPatch, "p1", "p2")
@@ -133,6 +135,7 @@ func TestTheReportHasAClusterThatIsDeletedBeforeAnyRolloutListsIt(t *testing.T) 
 		f.require(len(observe.ByName(virtual.List[*fleetv1.RolloutPolicy](f.Env))["production"].Status.Episodes) == 0, "the policy keeps what a record has")
 		f.want("report --since 30d --objective 4h --policy production -o csv", row, "!shop/p3,.*shop/p3,")
 		f.want("report --since 30d --policy staging -o csv", "!shop/p3")
+		f.want("report --cluster p3", history)
 	})
 }
 
@@ -152,6 +155,21 @@ func TestEditingACalendarDoesNotChangeWhoWasUpgradedOutsideIt(t *testing.T) {
 		setSchedule("0 0 1 1 *")
 		f.Run(time.Hour)
 		f.want("report --since 30d", "shop/s1 .* because of an expedited release", "!shop/s2 +OutsideWindow")
+	})
+}
+
+func TestTheReportNamesAnUpgradeThatContinuesAfterItsWindow(t *testing.T) {
+	onRoutes(t, []route{withImages, inPlace}, func(f *stagedFleet) {
+		f.edit("staging", atOnce)
+		f.weekly("staging", f.Clock.Now().Add(time.Hour), 4*time.Hour)
+		f.publish(urgentPatch)
+		f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"s1", urgentPatch}].IsZero() })
+		virtual.Edit(f.Env, "staging", func(c *fleetv1.MaintenanceCalendar) { c.Spec.Windows[0].Schedule = new(fleetv1.Schedule("0 0 1 1 *")) })
+		f.Run(2 * time.Hour)
+		f.want("report --since 30d", "EXCEPTIONS None are recorded")
+		f.want("upgrade-now staging s1 --for=2h --bypass=calendar --reason=test --timeout=1ms")
+		f.await(2*time.Hour, urgentPatch, "s1")
+		f.want("report --since 30d", "shop/s1 .* it continued after its maintenance window, because of upgrade-now")
 	})
 }
 
