@@ -122,6 +122,8 @@ func (g *group) controlPlaneStatus(status fields) {
 		reported = strings.TrimPrefix(reported, "v")
 	case Talos:
 		status["conditions"] = []any{condition("MachinesSpecUpToDate", len(old) == 0, "", "")}
+	case RKE2:
+		status["updatedReplicas"] = int64(len(current))
 	case K3s: // it omits the counter at zero
 		status["conditions"] = []any{condition("MachinesSpecUpToDate", len(old) == 0, "", "")}
 		if len(current) > 0 {
