@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -259,9 +261,28 @@ func (s *season) startFault(kind faultKind, d time.Duration, clusters ...*season
 			if kind == pausedCluster {
 				s.owner(clusters[0]).SetPaused(false)
 			}
+			if len(fault.calls) > 0 {
+				s.retryRefresh(clusters[0])
+			}
 		}
 	})
 	return fault
+}
+
+// retryRefresh is the last step of the runbook for a person who has restored access to the snap store. Only another attempt shows the
+// hub that this cause is gone.
+func (s *season) retryRefresh(c *seasonCluster) {
+	for _, cu := range s.openUpgrades(c) {
+		if cu.Status.Reason != policy.ReasonRefreshNotStarted && cu.Status.Reason != policy.ReasonStoreUnreachable {
+			continue
+		}
+		s.note("the operator retries " + c.name)
+		a := &fleetv1.RolloutAction{Spec: fleetv1.RolloutActionSpec{
+			Rollout: cu.Spec.Rollout.Name, Clusters: []string{cu.Path()}, Verb: fleetv1.VerbRetry, By: s.User, Reason: "the store is back",
+		}}
+		a.Name = fmt.Sprint("retry-", c.name, "-", s.Clock.Now().Unix())
+		s.Create(a)
+	}
 }
 
 func (s *season) applyModelFaults(c *seasonCluster) {

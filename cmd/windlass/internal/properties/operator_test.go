@@ -63,6 +63,7 @@ func (f *randomFleet) awaitWays() []string {
 		f.RunUntil(settleTime, ended)
 		f.restoreVersions()
 		f.commitInterveningVersions()
+		f.restoreLateCommits()
 		f.checkJudges()
 		f.checkStops()
 		f.addMissingValues()
@@ -219,6 +220,20 @@ func (f *randomFleet) restoreVersions() {
 		if current, _, _ := unstructured.NestedString(f.Object(mgmt, m[1], m[2]).Object, "spec", "version"); k8sversion.Newer(m[3], current) {
 			f.note("set %s to %s", m[2], m[3])
 			f.SetField(mgmt, m[1], m[2], m[3], "spec", "version")
+		}
+	}
+}
+
+// restoreLateCommits follows the advice for a commit that has arrived after the hub's revert, where no retry is offered.
+func (f *randomFleet) restoreLateCommits() {
+	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
+		isWithdrawn := cu.Spec.Intent == fleetv1.IntentWithdraw && cu.Status.Phase == fleetv1.UpgradeHolding
+		if name := cu.Spec.Cluster.Name; isWithdrawn && strings.Contains(cu.Status.Message, "restore the target in Git: git revert") {
+			f.note("restore the target of %s", name)
+			f.pipeline.edited = append(f.pipeline.edited, name)
+			f.Owner(mgmt, name).Revert()
+			f.Run(2 * time.Hour)
+			f.advisedAt[name] = f.Clock.Now()
 		}
 	}
 }
