@@ -51,7 +51,14 @@ func (h *history) hasGoneBack(u *seenUpgrade) bool {
 			u.specsAfter[g.object.GetName()] = now
 			return false
 		}
-		return CompareVersions(now.version, after.version) < 0 || now.image != after.image && slices.Contains(u.imagesBefore, now.image)
+		return CompareVersions(now.version, after.version) < 0 || now.image != after.image && h.hadImageBefore(u, now.image)
+	})
+}
+
+// hadImageBefore reports whether a cluster had an image before an upgrade, or before an earlier one that has changed it.
+func (h *history) hadImageBefore(u *seenUpgrade, image string) bool {
+	return slices.ContainsFunc(h.upgrades[:slices.Index(h.upgrades, u)+1], func(earlier *seenUpgrade) bool {
+		return earlier.clusterUID == u.clusterUID && earlier.changed && slices.Contains(earlier.imagesBefore, image)
 	})
 }
 

@@ -24,6 +24,11 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 		"minor upgrades wait for a patch that was reverted halfway":        {TestDraftedSettingsTellTheTruthToo, "91300037"},
 		"a new image is committed for a hosted cluster without pools":      {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "77202347"},
 		"a pool stays held in a second review after a late revert":         {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "77302017"},
+		"a minor upgrade is due while a Soak check of the patch fails":     {TestDraftedSettingsTellTheTruthToo, "117103015"},
+		"RKE2 gets two images within a minute":                             {TestDraftedSettingsTellTheTruthToo, "117110015"},
+		"a commit of a cancelled rollout arrives after its revert":         {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "117002010"},
+		"a release is withdrawn during its review":                         {TestDraftedSettingsTellTheTruthToo, "117114001"},
+		"a soaking cluster returns to its image from before two upgrades":  {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "117024015"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("WINDLASS_SAMPLE", "")
