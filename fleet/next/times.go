@@ -55,6 +55,9 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
+	if len(u.Delays) > 0 && r.continuesByItself(cu) {
+		u.MayOpen, _ = r.windowAt(c, u.NotBefore)
+	}
 	u.Estimating = len(u.Delays) == 0 && r.awaitsEstimate(cu)
 	if p := cu.Spec.Predicted; len(u.Delays) == 0 && p != nil && p.StartAt != nil {
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
@@ -98,11 +101,20 @@ func (r *rollout) expect(u *Upgrade, c *policy.Cluster, at time.Time) {
 		return
 	}
 	u.Expected = at.UTC()
-	u.Opens = u.Expected.Truncate(day)
+	u.Opens, u.Window = r.windowAt(c, at)
+}
+
+// windowAt returns the start and the description of the maintenance window at a time, or else only the start of that day in UTC.
+func (r *rollout) windowAt(c *policy.Cluster, at time.Time) (opens time.Time, description string) {
 	if span := r.timetable.Window(c, at); span.Contains(at) && !span.Start.IsZero() && !span.End.IsZero() {
-		u.Window = observe.WindowText(span, observe.FirstZone(&r.fleet, c.Calendars))
-		u.Opens = span.Start
+		return span.Start, observe.WindowText(span, observe.FirstZone(&r.fleet, c.Calendars))
 	}
+	return at.UTC().Truncate(day), ""
+}
+
+// continuesByItself reports whether a rollout is progressing, and neither it nor a cluster requires action.
+func (r *rollout) continuesByItself(cu *fleetv1.ClusterUpgrade) bool {
+	return r.Status.Phase == fleetv1.RolloutProgressing && r.Status.Until != fleetv1.UntilAct && cu.Status.Until != fleetv1.UntilAct
 }
 
 // deferralEnd returns the earliest time at which the request of the cluster owner no longer applies, or zero.

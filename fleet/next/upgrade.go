@@ -45,6 +45,8 @@ type Upgrade struct {
 	Version string `json:"-"`
 	// Opens is the start of Window, or else of the day of Expected in UTC.
 	Opens time.Time `json:"-"`
+	// MayOpen is like Opens, but for NotBefore. It is set only if Expected is missing because of a wait that clears by itself.
+	MayOpen time.Time `json:"-"`
 	// Estimating means that Expected is missing only because the hub has not stored all predictions of a new rollout yet.
 	Estimating bool `json:"-"`
 	// ValidUntil is when the times have to be computed again, even if no object changes.

@@ -94,6 +94,10 @@ func TestATeamHearsWhatBecameOfAnAnnouncedUpgrade(t *testing.T) {
 		"deferred": {func(f *fixture) {
 			f.Annotate(mgmt, "Cluster", "eu2", map[string]string{fleetv1.DeferUntilAnnotation: "2026-09-05T00:00:00Z; sale"})
 		}, "is deferred in mgmt/shop/eu2, and is now expected on Thu 2026-09-10 .*. It is done in mgmt/shop/eu1$"},
+		"an outage that ends in the window": {func(f *fixture) { f.disconnectUntil(september(3, 3)) }, "is done in mgmt/shop/eu1, mgmt/shop/eu2$"},
+		"an outage that outlasts the window": {
+			func(f *fixture) { f.disconnectUntil(september(3, 8)) }, `is deferred in mgmt/shop/eu1, mgmt/shop/eu2, and waits for .*\(MemberUnreachable\)$`,
+		},
 		"paused": {func(f *fixture) { f.edit(func(s *fleetv1.RolloutPolicySpec) { s.Paused = true }) }, "is deferred in mgmt/shop/eu1, mgmt/shop/eu2, and waits"},
 		"called off": {func(f *fixture) {
 			f.CreateFromYAML(&fleetv1.RolloutAction{}, fmt.Sprintf("{metadata: {name: stop}, spec: {verb: Cancel, reason: doubts, rollout: %s, by: %s}}",
@@ -111,6 +115,12 @@ func TestATeamHearsWhatBecameOfAnAnnouncedUpgrade(t *testing.T) {
 			f.wantPolicyEvents("AnnouncementEnded", c.want)
 		})
 	}
+}
+
+func (f *fixture) disconnectUntil(end time.Time) {
+	f.SetUnreachable(mgmt, "i/o timeout")
+	f.passUntil(end)
+	f.SetUnreachable(mgmt, "")
 }
 
 // By their timeouts, the machines of three clusters would need more than one window.

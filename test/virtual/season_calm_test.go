@@ -167,10 +167,15 @@ func (s *calmSeason) wantNoAction() {
 }
 
 func (s *calmSeason) wantOnlyRoutineEvents() {
-	routine := func(event string) bool {
-		return strings.HasPrefix(event, "WaveBeginsSoon ") || strings.HasPrefix(event, "UpgradeAnnounced ") || strings.HasPrefix(event, "Ended Deciding Succeeded:")
-	}
 	for name, all := range s.Events {
+		answered := map[string]bool{}
+		routine := func(event string) bool {
+			if window, _, _ := strings.Cut(event, ", is "); strings.HasPrefix(event, "AnnouncementEnded ") && !answered[window] {
+				answered[window] = true
+				return strings.Contains(event, "is done in") || strings.Contains(event, "is now expected on")
+			}
+			return strings.HasPrefix(event, "WaveBeginsSoon ") || strings.HasPrefix(event, "UpgradeAnnounced ") || strings.HasPrefix(event, "Ended Deciding Succeeded:")
+		}
 		if others := slices.DeleteFunc(all, routine); len(others) > 0 {
 			s.fail(fmt.Sprintf("%s has the events %q", name, others))
 		}

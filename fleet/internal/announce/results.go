@@ -142,7 +142,7 @@ func (p *promise) review(t topic, upgrades hubstate.ClusterHistory, u *next.Upgr
 	case u == nil:
 		p.result = result{verb: "is called off"}
 		p.doubtedAt = cmp.Or(p.doubtedAt, now)
-	case u.Started && !u.Opens.Before(p.opens), u.Estimating, u.When() == t.when:
+	case u.Started && !u.Opens.Before(p.opens), u.Estimating, u.When() == t.when, p.mayBeKept(u):
 		p.doubtedAt = time.Time{}
 		return
 	case !u.Opens.IsZero() && u.Opens.Before(p.opens):
@@ -153,6 +153,11 @@ func (p *promise) review(t topic, upgrades hubstate.ClusterHistory, u *next.Upgr
 	if now.Sub(p.doubtedAt) >= doubt {
 		p.settledAt = now
 	}
+}
+
+// mayBeKept reports whether an upgrade has lost its date to a wait, such as an outage, that may still clear before its window closes.
+func (p *promise) mayBeKept(u *next.Upgrade) bool {
+	return !u.MayOpen.IsZero() && !u.MayOpen.After(p.opens)
 }
 
 // ended returns the result of an upgrade to the release that has ended since the notice, or the zero value.
