@@ -80,7 +80,7 @@ func (f *Finder) running(p *fleetv1.RolloutPolicy) (all []*rollout) {
 // isGivenUp reports whether a reason means that a release is not expected to be installed any more.
 func isGivenUp(reason string) bool {
 	hasFailed := reason == policy.ReasonRolledBack || reason == policy.ReasonReleaseFailed
-	return hasFailed || reason == policy.ReasonVersionBlocked
+	return hasFailed || reason == policy.ReasonVersionBlocked || reason == policy.ReasonStepCancelled
 }
 
 // hasLostChannel reports whether a rollout only waits to be superseded, because its snap channel has a later release.

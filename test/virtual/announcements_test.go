@@ -123,6 +123,18 @@ func (f *fixture) disconnectUntil(end time.Time) {
 	f.SetUnreachable(mgmt, "")
 }
 
+func TestNoUpgradeIsAnnouncedAfterAnEarlierStepWasCancelled(t *testing.T) {
+	t.Parallel()
+	f := newRegionalFleet(t, "eu1", "us1")
+	f.apply(fleetv1.Target{Versions: []string{"v1.33.9", "v1.34.2"}, MinorUpgrade: fleetv1.MinorUpgradeAllow, ClusterAPI: &fleetv1.ClusterAPITarget{}},
+		byRegion, announces)
+	f.passUntil(september(3, 7))
+	f.await(0, "eu1", "^Succeeded")
+	f.request("stop", fleetv1.VerbCancel)
+	f.Run(time.Hour)
+	f.wantAnnotation("eu1", "")
+}
+
 // By their timeouts, the machines of three clusters would need more than one window.
 func TestUnmeasuredClustersAreAnnouncedForTheEarlierWindow(t *testing.T) {
 	t.Parallel()
