@@ -129,6 +129,8 @@ func (s *clusterSnapshot) commitPending() bool {
 	switch c := s.Replacement.Commit; {
 	case c == nil, c.Phase < CommitUnconfirmed, s.Deleting, c.Revert == RevertApplied && c.Missing != "":
 		return false
+	case c.Reverted != "" && s.Settled: // The tool had the revert, even if it lacks a later commit now.
+		return false
 	case s.now.Before(c.deadline()), c.Phase == CommitPushed && c.Reverted != "" && c.RevertedAt.IsZero():
 		return true
 	default:

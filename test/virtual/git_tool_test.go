@@ -93,6 +93,20 @@ func TestHoldsOutlastARevertUntilTheToolHasIt(t *testing.T) {
 	}
 }
 
+func TestALaterCommitDoesNotHoldARevertedClusterAgain(t *testing.T) {
+	f := withTool(t, virtual.Kustomization, true)
+	f.edit(automatic)
+	f.await(5*time.Minute, "eu", "WaitingForSync")
+	f.eu().Revert()
+	f.await(5*time.Minute, "eu", "^Deferred WriteReverted")
+	f.Run(time.Minute)
+	f.Git.SyncDelay = time.Hour
+	f.CommitFile("README.md", "Clusters")
+	f.StartHub()
+	f.wantAfter(3*time.Minute, "^Deferred WriteReverted")
+	f.wantClaimed(false)
+}
+
 func TestAValueThatImpliesTheVersionNeedsNoVersionMarker(t *testing.T) {
 	t.Parallel()
 	c := inGit("eu", false)
