@@ -232,8 +232,14 @@ func dismissFailures(s subject) []Step {
 }
 
 // hasFailedInLinkedPolicy reports whether another policy has the fault for which a version is suspended, and thus its required action.
+// That action ends when a user cancels the rollout there.
 func hasFailedInLinkedPolicy(s subject, version string) bool {
-	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool { return hasFailedIn(p, version) })
+	isCancelled := func(step fleetv1.PolicyStep) bool {
+		return step.Version == version && step.Phase == fleetv1.RolloutCancelled
+	}
+	return slices.ContainsFunc(linkedPolicies(s), func(p *fleetv1.RolloutPolicy) bool {
+		return hasFailedIn(p, version) && !slices.ContainsFunc(p.Status.Steps, isCancelled)
+	})
 }
 
 // addSuspendedPolicies names a policy in the items of a linked one whose failure has suspended its rollout, since it has no item of its own.

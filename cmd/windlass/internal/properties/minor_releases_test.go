@@ -114,17 +114,33 @@ func TestAMinorUpgradePassesOverAReleaseThatHasFailedAsAPatch(t *testing.T) {
 	})
 }
 
+// failMinorReleaseAsPatch adds a staging cluster in which the release of the running minor upgrade fails.
+func (f *stagedFleet) failMinorReleaseAsPatch() {
+	f.approveMinor()
+	f.AddCluster(mgmt, virtual.Cluster{
+		Name: "s3", Version: "v1.34.0", ControlPlane: 1, Snap: &virtual.Snap{Held: true}, Labels: map[string]string{"tier": "staging"},
+	})
+	f.SetWorkloads(mgmt, "s3", virtual.WorkloadsAvailable)
+	f.EditNode("s3-cp-1", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
+	f.wantOnly(2*longSoak, nextMinor, "s1")
+	f.want("status", "^1 action required", "minor-1-34-.* VersionSuspended")
+}
+
 func TestAPatchThatFailsStopsTheRunningMinorUpgradeWithTheSameRelease(t *testing.T) {
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
-		f.approveMinor()
-		f.AddCluster(mgmt, virtual.Cluster{
-			Name: "s3", Version: "v1.34.0", ControlPlane: 1, Snap: &virtual.Snap{Held: true}, Labels: map[string]string{"tier": "staging"},
-		})
-		f.SetWorkloads(mgmt, "s3", virtual.WorkloadsAvailable)
-		f.EditNode("s3-cp-1", func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{virtual.Fails} })
-		f.wantOnly(2*longSoak, nextMinor, "s1")
-		f.want("status", "^1 action required", "minor-1-34-.* VersionSuspended")
+		f.failMinorReleaseAsPatch()
+	})
+}
+
+func TestASuspendedMinorUpgradeIsListedOnceTheFailedPatchIsCancelled(t *testing.T) {
+	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
+		f.startMinor(linkedMinor)
+		f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) { s.Recovery = fleetv1.RecoveryManual })
+		f.failMinorReleaseAsPatch()
+		f.want("cancel staging --reason=test --timeout=1ms")
+		f.Run(time.Hour)
+		f.want("status", "^1 action required", "rollout minor-1-34-.* VersionSuspended.* windlass cancel minor-1-34-")
 	})
 }
 
