@@ -97,7 +97,11 @@ func (o Owner) judgeSync(artifact GitCommit) {
 }
 
 // mustFollow reports whether the upgrade of a proposal has the claim, or has given it up within reviewTimeout and has no successor.
+// It may not hold a pool of a Cluster that was moved, since that has another UID (invariant "Identity").
 func (j *Judge) mustFollow(p seenProposal) bool {
+	if cu := j.env.history.currentUpgrade(p.holder); cu != nil && cu.Spec.Cluster.UID != j.view(p.cluster).object.GetUID() {
+		return false
+	}
 	if holder, claimed := j.view(p.cluster).claim(); claimed {
 		return holder == p.holder
 	}

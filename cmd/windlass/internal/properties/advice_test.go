@@ -77,9 +77,11 @@ func (f *randomFleet) checkAdvice() {
 	}
 }
 
-// listsRollout includes the item that a minor upgrade shares with its patch policy, because one cause stops both.
+// listsRollout includes the item of a cause that stops several rollouts: one that a minor upgrade shares with its patch policy, or
+// one with a command for this rollout, as in an outage.
 func listsRollout(item advice.Item, ro *fleetv1.Rollout) bool {
-	return item.Name == ro.Name || slices.Contains(item.OtherPolicies, ro.Spec.Policy.Name)
+	continues := func(step advice.Step) bool { return isAction(step) && slices.Contains(step.Args, ro.Name) }
+	return item.Name == ro.Name || slices.Contains(item.OtherPolicies, ro.Spec.Policy.Name) || slices.ContainsFunc(item.Steps, continues)
 }
 
 // fleetOnly may list only the kinds of the fleet API.

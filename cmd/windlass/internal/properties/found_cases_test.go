@@ -29,6 +29,11 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 		"a commit of a cancelled rollout arrives after its revert":         {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "117002010"},
 		"a release is withdrawn during its review":                         {TestDraftedSettingsTellTheTruthToo, "117114001"},
 		"a soaking cluster returns to its image from before two upgrades":  {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "117024015"},
+		"another cluster gets its commit after a user's revert":            {TestDraftedSettingsTellTheTruthToo, "117305078"},
+		"an announced step follows a cancelled one":                        {TestDraftedSettingsTellTheTruthToo, "117308078"},
+		"an outage suspends the soaks of two rollouts":                     {TestDraftedSettingsTellTheTruthToo, "117312015"},
+		"a cancelled patch has suspended a minor upgrade":                  {TestDraftedSettingsTellTheTruthToo, "117314001"},
+		"the branch of a moved cluster is restored and merged":             {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "117212055"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("WINDLASS_SAMPLE", "")
