@@ -15,7 +15,7 @@ import (
 )
 
 // simulateCommand runs a policy in virtual time.
-func simulateCommand() *cobra.Command {
+func simulateCommand(o *options) *cobra.Command {
 	s, serve, port := &dryrun.Simulation{}, false, 0
 	command := &cobra.Command{
 		Use:   "simulate -f policy.yaml -f inventory.yaml",
@@ -32,12 +32,12 @@ func simulateCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error {
 			attach(c, &s.Common)
 			if serve {
-				return s.Serve(c.Context(), c.OutOrStdout(), time.Now(), port)
+				return s.Serve(c.Context(), c.OutOrStdout(), o.Now(), port)
 			}
 			if c.Flags().Changed("port") {
 				return errors.New("--port requires --board")
 			}
-			return s.Run(c.OutOrStdout(), time.Now())
+			return s.Run(c.OutOrStdout(), o.Now())
 		},
 	}
 	flags := command.Flags()
