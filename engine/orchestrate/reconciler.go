@@ -113,7 +113,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	}}
 	s.readPlan(r.Hub)
 	s.claimed = canonical.IsClaimed(c)
-	s.StartBefore, s.StartBeforeErr = member.StartBefore(c)
+	s.StartBefore, s.StartBeforeErr = startBefore(c, subject.Meta)
 	machines, err := r.Member.Machines(ctx, from, key)
 	if err != nil {
 		return observedGroup{}, false, err
