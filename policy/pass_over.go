@@ -201,4 +201,5 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 	return w.deferred > 0 && s.findCluster(s.isAvailable) != nil
 }
 
-func (c *Cluster) hasLeftMinor() bool { return c.Phase == Ineligible && c.LeftMinor }
+// hasLeftMinor is false for a cluster that has got the target before: it has not passed there, and may have failed.
+func (c *Cluster) hasLeftMinor() bool { return c.Phase == Ineligible && c.LeftMinor && !c.Changed }
