@@ -133,6 +133,20 @@ func TestAPatchThatFailsStopsTheRunningMinorUpgradeWithTheSameRelease(t *testing
 	})
 }
 
+func TestTheNextReleaseContinuesAMinorUpgradeThatACancelledPatchHasSuspended(t *testing.T) {
+	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
+		f.startMinor(linkedMinor)
+		f.failMinorReleaseAsPatch()
+		f.want("cancel staging --reason=test --timeout=1ms")
+		f.RemoveCluster(mgmt, "s3")
+		f.Run(time.Hour)
+		f.want("status", "^No action required", "minor-1-34-.* VersionSuspended")
+		f.publish("v1.34.3")
+		f.Run(2 * longSoak)
+		f.want("status", "^1 action required", "Approve all waves of the minor upgrade to v1.34.3")
+	})
+}
+
 func TestASuspendedMinorUpgradeIsListedOnceTheFailedPatchIsCancelled(t *testing.T) {
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -111,7 +112,17 @@ func (f *randomFleet) hasRollback(rollout string) bool {
 func (f *randomFleet) awaitsNextRelease(ro *fleetv1.Rollout) bool {
 	repairs := func(other *fleetv1.Rollout) bool { return other.IsRollback() && other.Spec.Rollback.Rollout == ro.Name }
 	stopped := ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonRolledBack
-	return stopped && f.hasRollback(ro.Name) && !slices.ContainsFunc(f.unfinished(), repairs)
+	return stopped && f.hasRollback(ro.Name) && !slices.ContainsFunc(f.unfinished(), repairs) || f.isGivenUpInLinkedPolicy(ro)
+}
+
+// isGivenUpInLinkedPolicy reports whether the release of a rollout with automatic recovery has failed in one that has ended since.
+func (f *randomFleet) isGivenUpInLinkedPolicy(ro *fleetv1.Rollout) bool {
+	w := ro.Status.Waiting
+	isSuspended := w != nil && w.Reason == policy.ReasonVersionSuspended && strings.Contains(w.Message, "in the rollout of another policy")
+	mayRetry := func(other *fleetv1.Rollout) bool {
+		return other.Spec.Policy.UID != ro.Spec.Policy.UID && other.Spec.Target.Version == ro.Spec.Target.Version
+	}
+	return isSuspended && f.recoversAutomatically(ro) && !slices.ContainsFunc(f.unfinished(), mayRetry)
 }
 
 // publishCorrections gives each such rollout another image. The operator cancels one that has none, or that this has not superseded.

@@ -137,15 +137,18 @@ func waitsForVerdict(ro *fleetv1.Rollout) bool {
 	return ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason)
 }
 
-// waitsForOwner reports whether a rollout with automatic recovery has only paused clusters left. They require action after a week.
-func (f *randomFleet) waitsForOwner(ro *fleetv1.Rollout) bool {
-	recovers := slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
+func (f *randomFleet) recoversAutomatically(ro *fleetv1.Rollout) bool {
+	return slices.ContainsFunc(virtual.List[*fleetv1.RolloutPolicy](f.Env), func(p *fleetv1.RolloutPolicy) bool {
 		return p.UID == ro.Spec.Policy.UID && p.RecoversAutomatically()
 	})
+}
+
+// waitsForOwner reports whether a rollout with automatic recovery has only paused clusters left. They require action after a week.
+func (f *randomFleet) waitsForOwner(ro *fleetv1.Rollout) bool {
 	left := slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Spec.Rollout.UID != ro.UID || cu.Status.EndedAt != nil
 	})
-	return recovers && len(left) > 0 && !slices.ContainsFunc(left, func(cu *fleetv1.ClusterUpgrade) bool {
+	return f.recoversAutomatically(ro) && len(left) > 0 && !slices.ContainsFunc(left, func(cu *fleetv1.ClusterUpgrade) bool {
 		return cu.Status.Reason != policy.ReasonClusterPaused && cu.Status.Reason != policy.ReasonOwnerPaused
 	})
 }
