@@ -89,6 +89,8 @@ func (h *history) whyStopped(u *seenUpgrade) string {
 		return "its Rollout is deleted"
 	}
 	switch phase := ro.Status.Phase; {
+	case phase == fleetv1.RolloutHalted && ro.Status.Waiting != nil && ro.Status.Waiting.Reason == "Retrying" && h.requested(u, fleetv1.VerbRetry):
+		return "" // The retried cluster runs before the halt ends.
 	case ro.Status.EndedAt != nil, phase == fleetv1.RolloutHalted, phase == fleetv1.RolloutCancelled, phase == fleetv1.RolloutSuperseded:
 		return "its Rollout is " + string(phase)
 	case phase == fleetv1.RolloutCompletedWithFailures: // Its catch-up is over, and it ends after its cleanup.

@@ -33,11 +33,15 @@ func (c clusterView) recordedMinor() (r recordedMinor) {
 
 // countNodesWith counts the nodes that run the minor version of a release, and those that run an earlier one.
 func (c clusterView) countNodesWith(version string) (upgraded, earlier int) {
+	return countKubeletsWith(version, c.kubelets(c.nodes()))
+}
+
+func countKubeletsWith(version string, kubelets []string) (upgraded, earlier int) {
 	wanted, err := utilversion.ParseGeneric(version) // A target in place may have only a minor version, or none.
 	if err != nil {
 		return 0, 0
 	}
-	for _, kubelet := range c.kubelets(c.nodes()) {
+	for _, kubelet := range kubelets {
 		if utilversion.MustParseGeneric(kubelet).Minor() < wanted.Minor() {
 			earlier++
 		} else {
@@ -53,7 +57,11 @@ func (h *history) lacksMinorRecord(u *seenUpgrade) string {
 	if !u.raisesMinor || c.object == nil || c.recordedMinor().Version != "" {
 		return ""
 	}
-	if _, earlier := c.countNodesWith(target.Version); earlier == 0 { // Another policy has raised its minor version since the plan.
+	lacksMinor := func(g *group) bool {
+		_, earlier := countKubeletsWith(target.Version, c.kubelets(c.nodesOf(g.object.GetName())))
+		return earlier > 0 && !g.excluded()
+	}
+	if !slices.ContainsFunc(c.groups, lacksMinor) { // Another policy has raised its minor version since the plan.
 		return ""
 	}
 	return "its Cluster does not record the minor upgrade to " + target.Version

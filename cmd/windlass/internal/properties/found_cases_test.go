@@ -34,6 +34,14 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 		"an outage suspends the soaks of two rollouts":                     {TestDraftedSettingsTellTheTruthToo, "117312015"},
 		"a cancelled patch has suspended a minor upgrade":                  {TestDraftedSettingsTellTheTruthToo, "117314001"},
 		"the branch of a moved cluster is restored and merged":             {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "117212055"},
+		"a deleted canary of a patch suspends a minor upgrade":             {TestDraftedSettingsTellTheTruthToo, "118100000"},
+		"a retried canary awaits its merge in a halted rollout":            {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "118200001"},
+		"only an excluded pool lacks the minor version":                    {TestDraftedSettingsTellTheTruthToo, "118105045"},
+		"a failed canary is retried in a failed minor upgrade":             {TestDraftedSettingsTellTheTruthToo, "118107171"},
+		"a minor upgrade takes a failed canary before its retry":           {TestDraftedSettingsTellTheTruthToo, "118110190"},
+		"a moved cluster has the request of a cancelled rollout":           {TestDraftedSettingsTellTheTruthToo, "118115021"},
+		"a cancelled minor upgrade has suspended a patch":                  {TestDraftedSettingsTellTheTruthToo, "118116091"},
+		"a cancelled rollout waits for a machine that never boots":         {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "118224006"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("WINDLASS_SAMPLE", "")

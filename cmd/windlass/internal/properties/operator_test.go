@@ -38,14 +38,17 @@ func (f *randomFleet) unfinished() []*fleetv1.Rollout {
 
 // finish is an operator who does nothing but run the commands that windlass status lists: first the first one, then the others.
 func (f *randomFleet) finish() {
-	tried := map[string]int{}
+	const maxRestarts = 3 // Each gives all commands a new rollout, in which a bad target fails again.
+	tried, restarts := map[string]int{}, 0
 	for range 60 {
-		ways := f.awaitWays()
+		ways := f.awaitWays(restarts < maxRestarts)
 		if len(ways) == 0 {
 			return
 		}
 		command := slices.MinFunc(ways, func(a, b string) int { return tried[a] - tried[b] })
-		tried[command]++
+		if tried[command]++; isRestart(command) {
+			restarts++
+		}
 		before := f.progress()
 		f.runCommand(command)
 		if !f.RunUntil(2*time.Hour, func() bool { return !maps.Equal(before, f.progress()) }) {
@@ -55,8 +58,10 @@ func (f *randomFleet) finish() {
 	f.violates("dead end", "the rollouts do not finish after these commands: %v", tried)
 }
 
+func isRestart(command string) bool { return strings.HasPrefix(command, "windlass restart ") }
+
 // awaitWays waits until status lists commands, and returns none when all rollouts have ended.
-func (f *randomFleet) awaitWays() []string {
+func (f *randomFleet) awaitWays(mayRestart bool) []string {
 	ended := func() bool { return len(f.unfinished()) == 0 }
 	for until := f.Clock.Now().Add(longestWait); f.Clock.Now().Before(until); {
 		f.Run(time.Minute)
@@ -71,7 +76,7 @@ func (f *randomFleet) awaitWays() []string {
 		if ended() {
 			return nil
 		}
-		if ways := f.ways(); len(ways) > 0 {
+		if ways := slices.DeleteFunc(f.ways(), func(command string) bool { return isRestart(command) && !mayRestart }); len(ways) > 0 {
 			return ways
 		}
 	}
