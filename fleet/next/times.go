@@ -55,9 +55,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.ValidUntil = policy.Earlier(u.ValidUntil, r.timetable.Window(c, u.NotBefore).End)
 	u.Delays = r.openEndedWaits(c)
-	if len(u.Delays) > 0 && r.continuesByItself(cu) {
-		u.MayOpen, _ = r.windowAt(c, u.NotBefore)
-	}
+	u.MayOpen = r.mayOpen(u, c)
 	u.Estimating = len(u.Delays) == 0 && r.awaitsEstimate(cu)
 	if p := cu.Spec.Predicted; len(u.Delays) == 0 && p != nil && p.StartAt != nil {
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
@@ -112,9 +110,13 @@ func (r *rollout) windowAt(c *policy.Cluster, at time.Time) (opens time.Time, de
 	return at.UTC().Truncate(day), ""
 }
 
-// continuesByItself reports whether a rollout is progressing, and neither it nor a cluster requires action.
-func (r *rollout) continuesByItself(cu *fleetv1.ClusterUpgrade) bool {
-	return r.Status.Phase == fleetv1.RolloutProgressing && r.Status.Until != fleetv1.UntilAct && cu.Status.Until != fleetv1.UntilAct
+// mayOpen returns Upgrade.MayOpen. A wait clears by itself if the rollout is progressing, and neither it nor the cluster requires action.
+func (r *rollout) mayOpen(u *Upgrade, c *policy.Cluster) (opens time.Time) {
+	requiresAction := r.Status.Until == fleetv1.UntilAct || r.upgrades[c.ID].Status.Until == fleetv1.UntilAct
+	if len(u.Delays) > 0 && r.Status.Phase == fleetv1.RolloutProgressing && !requiresAction {
+		opens, _ = r.windowAt(c, u.NotBefore)
+	}
+	return opens
 }
 
 // deferralEnd returns the earliest time at which the request of the cluster owner no longer applies, or zero.
