@@ -5,6 +5,7 @@ package status
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -30,7 +31,7 @@ func (f *Fleet) outlook(p *fleetv1.RolloutPolicy, incident release.Incident, com
 	case f.successorOf(p, incident) != "":
 		return "rollout " + f.successorOf(p, incident) + " is upgrading it again", at
 	case !incident.Cause.IsObserved():
-		return failureOutlook(incident, coming, f.Time)
+		return f.failureOutlook(p, incident, coming)
 	case coming != nil:
 		return ifItLasts(incident, "is "+coming.Result()), incident.DueAt
 	case incident.RequiresAction:
@@ -50,11 +51,17 @@ func (f *Fleet) successorOf(p *fleetv1.RolloutPolicy, incident release.Incident)
 }
 
 // failureOutlook is outlook for an attempt that has failed.
-func failureOutlook(x release.Incident, coming *fleetv1.RolloutRollback, now time.Time) (outlook string, at time.Time) {
+func (f *Fleet) failureOutlook(p *fleetv1.RolloutPolicy, x release.Incident, coming *fleetv1.RolloutRollback) (outlook string, at time.Time) {
+	wasCancelled := func(cu *fleetv1.ClusterUpgrade) bool {
+		ro := f.State.Rollout(p.Namespace, cu.Spec.Rollout.Name)
+		return cu.Name == x.Upgrade && ro != nil && ro.Status.Phase == fleetv1.RolloutCancelled
+	}
 	switch {
+	case coming == nil && slices.ContainsFunc(f.State.UpgradesOf(p.Namespace, x.Cluster), wasCancelled):
+		return "it will not be rolled back, and its rollout was cancelled", at
 	case coming == nil:
 		return "it will not be rolled back, and its rollout shows the next step", at
-	case now.Before(x.DueAt):
+	case f.Time.Before(x.DueAt):
 		return "it will be " + coming.Result() + ", unless a late machine joins", x.DueAt
 	}
 	return "it will be " + coming.Result(), at
