@@ -137,13 +137,16 @@ func (f *randomFleet) judgeWaveStart(started *fleetv1.ClusterUpgrade) {
 	}
 	acceptedAt := is.Status.Plan.CommittedAt.Time
 	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-		if cu.Spec.Rollout.UID != is.UID || !cu.Spec.Canary {
+		if cu.Spec.Rollout.UID != is.UID || cu.Spec.Cluster.Name != canaryName {
 			continue
 		}
-		if cu.Status.Reason == policy.ReasonDowngrade && started.Spec.Trial { // Another policy has broken it, with a later version.
+		hasLeft := cu.Spec.Canary && cu.Status.Reason == policy.ReasonDowngrade || cu.Status.Reason == policy.ReasonMinorUpgradeUnfinished
+		if hasLeft && started.Spec.Trial { // Another policy has broken it, with a later version.
 			return
 		}
-		acceptedAt = fleetv1.Instant(cu.Status.EndedAt)
+		if cu.Spec.Canary {
+			acceptedAt = fleetv1.Instant(cu.Status.EndedAt)
+		}
 	}
 	bypass := func(a fleetv1.RecordedAction) bool {
 		return !a.Automatic && (a.Verb == fleetv1.VerbPromote || a.Verb == fleetv1.VerbUpgradeNow)

@@ -42,6 +42,8 @@ func TestCasesThatASearchHasFound(t *testing.T) {
 		"a moved cluster has the request of a cancelled rollout":           {TestDraftedSettingsTellTheTruthToo, "118115021"},
 		"a cancelled minor upgrade has suspended a patch":                  {TestDraftedSettingsTellTheTruthToo, "118116091"},
 		"a cancelled rollout waits for a machine that never boots":         {TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind, "118224006"},
+		"a cancelled minor upgrade has broken the only cluster":            {TestDraftedSettingsTellTheTruthToo, "118300001"},
+		"an unfinished minor upgrade has broken the canary":                {TestDraftedSettingsTellTheTruthToo, "118301091"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("WINDLASS_SAMPLE", "")

@@ -6,8 +6,8 @@ package properties_test
 import (
 	"flag"
 	"fmt"
+	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -115,10 +115,12 @@ func (f *randomFleet) awaitsNextRelease(ro *fleetv1.Rollout) bool {
 	return stopped && f.hasRollback(ro.Name) && !slices.ContainsFunc(f.unfinished(), repairs) || f.isGivenUpInLinkedPolicy(ro)
 }
 
+var namesOtherPolicy = regexp.MustCompile(`of (another )?policy`)
+
 // isGivenUpInLinkedPolicy reports whether the release of a rollout with automatic recovery has failed in one that has ended since.
 func (f *randomFleet) isGivenUpInLinkedPolicy(ro *fleetv1.Rollout) bool {
 	w := ro.Status.Waiting
-	isSuspended := w != nil && w.Reason == policy.ReasonVersionSuspended && strings.Contains(w.Message, "in the rollout of another policy")
+	isSuspended := w != nil && w.Reason == policy.ReasonVersionSuspended && namesOtherPolicy.MatchString(w.Message)
 	mayRetry := func(other *fleetv1.Rollout) bool {
 		return other.Spec.Policy.UID != ro.Spec.Policy.UID && other.Spec.Target.Version == ro.Spec.Target.Version
 	}
