@@ -15,7 +15,7 @@ import (
 )
 
 // simulateCommand runs a policy in virtual time.
-func simulateCommand(o *options) *cobra.Command {
+func simulateCommand(now func() time.Time) *cobra.Command {
 	s, serve, port := &dryrun.Simulation{}, false, 0
 	command := &cobra.Command{
 		Use:   "simulate -f policy.yaml -f inventory.yaml",
@@ -32,12 +32,12 @@ func simulateCommand(o *options) *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) error {
 			attach(c, &s.Common)
 			if serve {
-				return s.Serve(c.Context(), c.OutOrStdout(), o.Now(), port)
+				return s.Serve(c.Context(), c.OutOrStdout(), now(), port)
 			}
 			if c.Flags().Changed("port") {
 				return errors.New("--port requires --board")
 			}
-			return s.Run(c.OutOrStdout(), o.Now())
+			return s.Run(c.OutOrStdout(), now())
 		},
 	}
 	flags := command.Flags()
