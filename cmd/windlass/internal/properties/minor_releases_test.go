@@ -133,6 +133,25 @@ func TestAPatchThatFailsStopsTheRunningMinorUpgradeWithTheSameRelease(t *testing
 	})
 }
 
+func TestAMinorUpgradeContinuesOnlyIfTheRetryOfAFailedPatchSucceeds(t *testing.T) {
+	for _, recovery := range []fleetv1.Recovery{fleetv1.RecoveryAutomatic, fleetv1.RecoveryManual} {
+		t.Run(string(recovery), func(t *testing.T) {
+			onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
+				f.edit("staging", func(s *fleetv1.RolloutPolicySpec) { s.Recovery = recovery })
+				f.startMinor(linkedMinor)
+				f.failMinorReleaseAsPatch()
+				f.want("retry staging s3 --reason=test --timeout=1ms")
+				f.Run(time.Hour)
+				f.wantUntouchedBy(nextMinor, "p1")
+
+				f.EditNode("s3-cp-1", func(n *virtual.Node) { n.Outcomes = nil })
+				f.want("retry staging s3 --reason=repaired --timeout=1ms")
+				f.wantOnly(time.Hour, nextMinor, "s1", "p1")
+			})
+		})
+	}
+}
+
 func TestTheNextReleaseContinuesAMinorUpgradeThatACancelledPatchHasSuspended(t *testing.T) {
 	onRoutes(t, []route{inPlace}, func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
