@@ -24,6 +24,11 @@ func TestEndedPermissionIsDetectedDespiteAStaleCache(t *testing.T) {
 				protocol.StartBeforeKey: protocol.FormatStartBefore(start.Add(time.Hour)), "cluster.x-k8s.io/paused": "",
 			})
 		},
+		"the permission belongs to another upgrade": func(c *unstructured.Unstructured) {
+			c.SetAnnotations(map[string]string{
+				protocol.StartBeforeKey: protocol.FormatStartBefore(start.Add(time.Hour)), protocol.ClaimKey: `{"v":1,"hub":"hub","uid":"2"}`,
+			})
+		},
 		"the permission is withdrawn": func(c *unstructured.Unstructured) { c.SetAnnotations(nil) },
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -45,7 +45,8 @@ type Observation struct {
 	Revoked string
 	// Foreign means that another client has requested an upgrade from the providers, or that their change is still on the machine.
 	Foreign bool
-	// StartBefore is when the cluster's start permission expires, or zero if it has none. StartBeforeErr is set if it cannot be parsed.
+	// StartBefore is when the cluster's start permission expires, or zero if it has none. StartBeforeErr is set if it
+	// cannot be parsed or does not apply.
 	StartBefore    time.Time
 	StartBeforeErr error
 	// NodeName and KubeletVersion describe the machine's node. They are empty if unknown.

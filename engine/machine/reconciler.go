@@ -17,6 +17,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/guard"
 	"github.com/windlass-dev/windlass/engine/internal/notice"
+	"github.com/windlass-dev/windlass/engine/internal/permission"
 	"github.com/windlass-dev/windlass/engine/k8sd"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -178,7 +179,7 @@ func (r *Reconciler) observeCluster(ctx context.Context, from client.Reader, m c
 		return o, err
 	}
 	o.Paused = o.Paused || !found || member.Suspended(c, m.Meta) // a missing cluster counts as paused
-	o.StartBefore, o.StartBeforeErr = member.StartBefore(c)
+	o.StartBefore, o.StartBeforeErr = permission.StartBefore(c, m.Meta)
 	o.Refreshes = r.Pace.refreshes(m, c)
 	if o.Withdrawn, err = r.withdrawn(ctx, from, m, c); err != nil {
 		return o, err

@@ -111,6 +111,10 @@ func TestNoMachineStartsWhileAGateBlocksIt(t *testing.T) {
 		"the permission is absent": {"a", orchestrate.NotPermitted, func(w *fixture) {
 			w.annotate("eu", nil, protocol.StartBeforeKey)
 		}},
+		"the permission belongs to another upgrade": {"a", orchestrate.NotPermitted, func(w *fixture) {
+			w.annotate("eu", map[string]string{protocol.ClaimKey: `{"v":1,"hub":"hub","uid":"2"}`})
+			w.annotate("a", map[string]string{protocol.HolderKey: "hub/1"})
+		}},
 		"the permission is malformed": {"a", orchestrate.NotPermitted, func(w *fixture) {
 			w.annotate("eu", map[string]string{protocol.StartBeforeKey: "x"})
 		}},

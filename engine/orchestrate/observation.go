@@ -46,7 +46,8 @@ type Observation struct {
 	ControlPlaneAsked string
 	// ControlPlaneBusy is the name of a control plane machine that is being upgraded. Only set for workers.
 	ControlPlaneBusy string
-	// StartBefore is when the cluster's start permission expires, or zero if it has none. StartBeforeErr is set if it cannot be parsed.
+	// StartBefore is when the cluster's start permission expires, or zero if it has none. StartBeforeErr is set if it
+	// cannot be parsed or does not apply.
 	StartBefore    time.Time
 	StartBeforeErr error
 	// Holder is the holder of the cluster's lock. It is nil if the lock is free, or if the node group does not need it.

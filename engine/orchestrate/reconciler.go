@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/engine/internal/canonical"
 	"github.com/windlass-dev/windlass/engine/internal/notice"
+	"github.com/windlass-dev/windlass/engine/internal/permission"
 	"github.com/windlass-dev/windlass/engine/lock"
 	"github.com/windlass-dev/windlass/engine/member"
 	"github.com/windlass-dev/windlass/engine/protocol"
@@ -113,7 +114,7 @@ func (r *Reconciler) observe(ctx context.Context, from client.Reader, req Reques
 	}}
 	s.readPlan(r.Hub)
 	s.claimed = canonical.IsClaimed(c)
-	s.StartBefore, s.StartBeforeErr = startBefore(c, subject.Meta)
+	s.StartBefore, s.StartBeforeErr = permission.StartBefore(c, subject.Meta)
 	machines, err := r.Member.Machines(ctx, from, key)
 	if err != nil {
 		return observedGroup{}, false, err

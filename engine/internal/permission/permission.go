@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: The Windlass Authors
 // SPDX-License-Identifier: Apache-2.0
 
-package orchestrate
+// Package permission reads the start permission that applies to a node group or a machine.
+package permission
 
 import (
 	"encoding/json"
@@ -15,15 +16,15 @@ import (
 
 var errClaimedByOther = errors.New("another upgrade has claimed the cluster")
 
-// startBefore is member.StartBefore for one node group. The permission is that of the upgrade with the claim, so it does not apply to
-// a request that an earlier upgrade has left, as in a cluster that was moved.
-func startBefore(c capi.Cluster, group capi.Meta) (time.Time, error) {
+// StartBefore is member.StartBefore for a node group or a machine. The permission belongs to the upgrade that has the claim.
+// It does not apply to a request that an earlier upgrade has left, as in a cluster that was moved.
+func StartBefore(c capi.Cluster, object capi.Meta) (time.Time, error) {
 	var claim struct {
 		Hub string `json:"hub"`
 		UID string `json:"uid"`
 	}
 	isClaimed := json.Unmarshal([]byte(c.Annotations[protocol.ClaimKey]), &claim) == nil && claim.UID != ""
-	if holder := group.Annotations[protocol.HolderKey]; isClaimed && holder != "" && holder != claim.Hub+"/"+claim.UID {
+	if holder := object.Annotations[protocol.HolderKey]; isClaimed && holder != "" && holder != claim.Hub+"/"+claim.UID {
 		return time.Time{}, errClaimedByOther
 	}
 	return member.StartBefore(c)
