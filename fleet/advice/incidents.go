@@ -147,6 +147,14 @@ func dismissal(p *fleetv1.RolloutPolicy, x release.Incident, all []release.Incid
 	return fleetv1.UnrelatedFaultsAnnotation + "=" + strings.Join(append(entries, own.Dismissal()), " ")
 }
 
+// inspectBroken does not promise that a cancelled rollout continues.
+func inspectBroken(s subject) []Step {
+	if s.ownRollout().Status.Phase == fleetv1.RolloutCancelled {
+		return repairByHand(s)
+	}
+	return inspectCluster(s)
+}
+
 func declareUnrelated(s subject) []Step {
 	when := "if no release has caused the fault, declare that, and the release continues"
 	return stepsIf(s.dismissal != "", kubectl(when, "annotate", []string{"rolloutpolicy", s.policyName}, "--overwrite", s.dismissal)...)

@@ -123,8 +123,7 @@ func (item Item) standsFor(wc *fleetv1.WorkloadCluster) bool {
 // repairSteps returns the steps for a cluster that has no upgrade to act on.
 func (s subject) repairSteps(wc *fleetv1.WorkloadCluster) (steps []Step) {
 	s.clusters = []*fleetv1.ClusterUpgrade{{Spec: fleetv1.ClusterUpgradeSpec{Cluster: wc.Spec.Cluster}}}
-	inspect := inManagementCluster("repair it yourself. See its state", "describe")
-	for _, r := range []remedy{startWaitingRelease, publishImage, inspect, dismissFailures} {
+	for _, r := range []remedy{startWaitingRelease, publishImage, repairByHand, dismissFailures} {
 		steps = s.offer(steps, r)
 	}
 	return steps

@@ -33,6 +33,7 @@ var (
 	bypassCalendar = bypass("calendar", "upgrade a cluster outside its maintenance windows")
 	editCluster    = inManagementCluster("fix the cause in its management cluster, and it continues", "edit")
 	inspectCluster = inManagementCluster("fix the cause, and it continues. See the state of the cluster", "describe")
+	repairByHand   = inManagementCluster("repair it yourself. See its state", "describe")
 )
 
 func retry(s subject) []Step {

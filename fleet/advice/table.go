@@ -97,7 +97,7 @@ var table = byReason(
 
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, correctTarget, retry, skip),
-	on(clusterBroken).offer(inspectCluster, hurryRepair, goBack, correctValues, declareUnrelated),
+	on(clusterBroken).offer(inspectBroken, hurryRepair, goBack, correctValues, declareUnrelated),
 	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), undoStop, releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),
