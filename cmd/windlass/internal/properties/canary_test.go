@@ -96,7 +96,7 @@ func (f *randomFleet) editorEvents() []fleetEvent {
 
 // replaceRun deletes a run, and may create a manual one of its name that passes.
 func (f *randomFleet) replaceRun(create bool) {
-	pick(f, virtual.List[*fleetv1.CheckRun](f.Env), func(run *fleetv1.CheckRun) {
+	pickObject(f, func(run *fleetv1.CheckRun) {
 		f.note("  %s at %s", run.Spec.Check, run.Spec.At)
 		if run.Status.Job != nil {
 			f.jobKeepers = append(f.jobKeepers, f.Hub)
@@ -117,7 +117,7 @@ func (f *randomFleet) breakCanary() {
 	}
 	f.setWorkloads(canaryName, virtual.WorkloadsBroken)
 	f.Run(oneOf(f, "until the reaction", 0, 6*time.Minute, 20*time.Minute))
-	f.happen(f.editorEvents())
+	f.happen("event", f.editorEvents())
 	f.Run(15 * time.Minute)
 }
 

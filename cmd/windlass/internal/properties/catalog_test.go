@@ -94,7 +94,7 @@ func (f *randomFleet) catalogEvents() []fleetEvent {
 			block(v)
 			f.deleteCatalog()
 			f.createCatalog()
-			pick(f, f.followers(), func(p *fleetv1.RolloutPolicy) { f.command("resume", p.Name) })
+			pickNamed(f, f.followers(), (*fleetv1.RolloutPolicy).GetName, func(p *fleetv1.RolloutPolicy) { f.command("resume", p.Name) })
 		})},
 	}
 }
@@ -106,7 +106,13 @@ func (f *randomFleet) createCatalog() {
 	}
 	h, versions := &f.stops.catalog, []fleetv1.ListedVersion{{Version: f.release("v1.20.0")}, f.withImages(fleetv1.ListedVersion{Version: f.release("v1.33.9")})}
 	if len(h.deleted) > 0 {
-		versions, h.deleted = oneOf(f, "versions", versions, versions, versions[:1], h.deleted), nil
+		switch oneOf(f, "the new catalog", "initial", "initial", "empty", "restored") {
+		case "empty":
+			versions = versions[:1]
+		case "restored":
+			versions = h.deleted
+		}
+		h.deleted = nil
 		f.note("the new catalog has %+v", versions)
 	}
 	h.record(nil, versions, f.Clock.Now())

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -17,7 +16,7 @@ import (
 
 // drawChecks gives half of the fleets some checks.
 func (f *randomFleet) drawChecks() {
-	if f.provenAt = map[string]time.Time{}; rapid.Bool().Draw(f.t, "without checks") {
+	if f.provenAt = map[string]time.Time{}; f.oneIn(2, "without checks") {
 		return
 	}
 	for _, name := range f.names("Cluster") {
@@ -26,7 +25,7 @@ func (f *randomFleet) drawChecks() {
 	}
 	f.setChecks(false)
 	for _, point := range []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
-		if name := rapid.SampledFrom([]string{"", "workloads", "smoke"}).Draw(f.t, string(point)); name != "" {
+		if name := oneOf(f, "check at "+string(point), "", "workloads", "smoke"); name != "" {
 			f.checks = append(f.checks, fleetv1.PolicyCheck{Name: name, At: point})
 			f.note("check %s at %s", name, point)
 			if !f.replace && name == "workloads" && point == fleetv1.AfterCluster { // as in a draft

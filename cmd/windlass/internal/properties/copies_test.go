@@ -4,14 +4,11 @@
 package properties_test
 
 import (
-	"flag"
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
-
-var onlyCopies = flag.Bool("only-copies", false, "draw only fleets in which the hub copies machine templates in the property test")
 
 // The templates of each node group have a setting of their own, which a copy must keep.
 var (
@@ -39,7 +36,10 @@ func (f *randomFleet) withImageSource(c virtual.Cluster) virtual.Cluster {
 // drawInfrastructure gives a cluster machine templates for the hub to copy.
 func (f *randomFleet) drawInfrastructure(c *virtual.Cluster) {
 	c.Class = false
-	c.Infrastructure = new(oneOf(f, "infrastructure", namedImage, nestedImage))
+	c.Infrastructure = new(namedImage)
+	if oneOf(f, "infrastructure", namedImage.Kind, nestedImage.Kind) == nestedImage.Kind {
+		c.Infrastructure = new(nestedImage)
+	}
 	if f.pipeline.imageNames == numericImages {
 		c.Infrastructure = new(numberedImage)
 	}

@@ -24,6 +24,8 @@ type fleetEvent struct {
 	do     func()
 }
 
+func (e fleetEvent) String() string { return e.name }
+
 // wait lets some time pass, half of the time from the next start of a machine on: most faults need one in progress.
 func (f *randomFleet) wait() {
 	if f.repairs && f.oneIn(3, "after a rollback") {
@@ -39,17 +41,17 @@ func (f *randomFleet) wait() {
 
 // disturb makes one thing happen.
 func (f *randomFleet) disturb() {
-	f.happen(slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
+	f.happen("event", slices.Concat(f.faults(), f.operatorEvents(), f.stopEvents(), f.ownerEvents(), f.methodEvents(), f.checkEvents(),
 		f.pipelineEvents(), f.variableEvents(), f.gitEvents(), f.repairEvents(), f.reviewEvents(), f.minorEvents()))
 }
 
 // happen draws one of some events.
-func (f *randomFleet) happen(events []fleetEvent) {
+func (f *randomFleet) happen(label string, events []fleetEvent) {
 	var weighted []fleetEvent
 	for _, e := range events {
 		weighted = append(weighted, slices.Repeat([]fleetEvent{e}, e.weight)...)
 	}
-	e := oneOf(f, "event", weighted...)
+	e := oneOf(f, label, weighted...)
 	f.note("%s", e.name)
 	e.do()
 	ofOwners := slices.Concat(f.ownerEvents(), f.methodEvents(), f.variableEvents())
@@ -101,9 +103,18 @@ func (f *randomFleet) crashSoon() {
 	}
 }
 
+// The effects of a write that times out.
+var (
+	appliedWrite = option[virtual.WriteTimeout]{"applied", virtual.WriteTimeout{}}
+	droppedWrite = option[virtual.WriteTimeout]{"dropped", virtual.WriteTimeout{Dropped: true}}
+)
+
+func delayedWrite(d time.Duration) option[virtual.WriteTimeout] {
+	return option[virtual.WriteTimeout]{"applied after " + d.String(), virtual.WriteTimeout{Delay: d}}
+}
+
 func (f *randomFleet) timeOutWrite() {
-	timeout := oneOf(f, "effect", virtual.WriteTimeout{}, virtual.WriteTimeout{Dropped: true},
-		virtual.WriteTimeout{Delay: time.Second}, virtual.WriteTimeout{Delay: 30 * time.Second})
+	timeout := oneOf(f, "effect", appliedWrite, droppedWrite, delayedWrite(time.Second), delayedWrite(30*time.Second)).value
 	skipped := oneOf(f, "writes before it", 0, 1, 2, 3, 4, 6)
 	timeout.Matches = func(w virtual.Write) bool {
 		if skipped--; skipped < 0 {
@@ -122,7 +133,7 @@ func (f *randomFleet) command(args ...string) {
 }
 
 func deleteOne[P client.Object](f *randomFleet) {
-	pick(f, virtual.List[P](f.Env), func(o P) {
+	pickObject(f, func(o P) {
 		f.note("  %s", o.GetName())
 		f.Delete(o)
 	})
@@ -182,7 +193,10 @@ func (f *randomFleet) methodEvents() []fleetEvent {
 
 // slowDown makes the refreshes of nodes take effect although k8sd answers late or never.
 func (f *randomFleet) slowDown(nodes ...string) {
-	outcome := oneOf(f, "answer", virtual.AnswersLate, virtual.AnswersLate, virtual.NeverAnswers)
+	outcome := virtual.AnswersLate
+	if f.oneIn(3, "k8sd never answers") {
+		outcome = virtual.NeverAnswers
+	}
 	f.note("k8sd is slow; it answers: %t", outcome == virtual.AnswersLate)
 	for _, name := range nodes {
 		f.EditNode(name, func(n *virtual.Node) { n.Outcomes = []virtual.Outcome{outcome} })

@@ -12,7 +12,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -177,41 +176,41 @@ func TestExpediteNamesWhatItCannotDo(t *testing.T) {
 
 // TestAnExpediteAppliesUntilItsEndWhateverHappensToTheHub has closed windows, so each start outside the action's time is a violation.
 func TestAnExpediteAppliesUntilItsEndWhateverHappensToTheHub(t *testing.T) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	halveChecks(t)
-	checkProperty(t, func(t *rapid.T) {
-		draws := &randomFleet{t: t}
-		f := newStagedFleet(t, oneOf(draws, "route", inPlace, withImages), 2, 3)
-		draws.Env = f.Env
-		f.editBoth(oneOf(draws, "recovery", asUsual, manually))
-		oneOf(draws, "older rollout", f.closeWindows, f.stopOlderRollout)()
-		f.publish(urgentPatch)
-		lasts := oneOf(draws, "for", 3*time.Minute, 38*time.Minute, 80*time.Minute, 48*time.Hour, 48*time.Hour)
-		end := f.Clock.Now().Add(lasts)
-		f.want(expedite+" --bypass=calendar --for="+lasts.String(), "Done: policy production")
-		restored := false
-		for range oneOf(draws, "events", 1, 2, 3) {
-			f.Run(oneOf(draws, "wait", 0, 2*time.Minute, 15*time.Minute, 41*time.Minute))
-			switch oneOf(draws, "event", "crash", "crash", "outage", "deletion", "restore") {
-			case "crash":
-				draws.crashSoon()
-			case "deletion":
-				f.StopHub()
-				lose[*fleetv1.RolloutAction](f.Env)
-				end = policy.Earlier(end, f.Clock.Now())
-				f.StartHub()
-			case "outage":
-				f.StopHub()
-				f.Run(20 * time.Minute)
-				f.StartHub()
-			case "restore":
-				f.restore()
-				restored = true
-			}
+	checkProperty(t, "expedite", 2)
+}
+
+func checkExpeditedFleet(t *testCase) {
+	draws := &randomFleet{t: t}
+	f := newStagedFleet(t, oneOf(draws, "route", inPlace, withImages), 2, 3)
+	draws.Env = f.Env
+	f.editBoth(oneOf(draws, "recovery", asUsual, manually))
+	oneOf(draws, "older rollout", f.closeWindows, f.stopOlderRollout)()
+	f.publish(urgentPatch)
+	lasts := oneOf(draws, "for", 3*time.Minute, 38*time.Minute, 80*time.Minute, 48*time.Hour, 48*time.Hour)
+	end := f.Clock.Now().Add(lasts)
+	f.want(expedite+" --bypass=calendar --for="+lasts.String(), "Done: policy production")
+	restored := false
+	for range oneOf(draws, "events", 1, 2, 3) {
+		f.Run(oneOf(draws, "wait", 0, 2*time.Minute, 15*time.Minute, 41*time.Minute))
+		switch oneOf(draws, "event", "crash", "crash", "outage", "deletion", "restore") {
+		case "crash":
+			draws.crashSoon()
+		case "deletion":
+			f.StopHub()
+			lose[*fleetv1.RolloutAction](f.Env)
+			end = policy.Earlier(end, f.Clock.Now())
+			f.StartHub()
+		case "outage":
+			f.StopHub()
+			f.Run(20 * time.Minute)
+			f.StartHub()
+		case "restore":
+			f.restore()
+			restored = true
 		}
-		f.Run(2 * time.Hour)
-		f.checkExpedite(end, restored)
-	})
+	}
+	f.Run(2 * time.Hour)
+	f.checkExpedite(end, restored)
 }
 
 func (f *stagedFleet) checkExpedite(end time.Time, restored bool) {

@@ -11,7 +11,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"pgregory.net/rapid"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/clitest"
@@ -26,7 +25,7 @@ type randomFleet struct {
 	advised advised
 	*virtual.Env
 
-	t *rapid.T
+	t *testCase
 	// replace is the upgrade method. With builds, all clusters run RKE2. With git, a ClusterRepository declares most clusters.
 	replace, builds, git bool
 	// repairs means that its first release is a bad patch, which most policies roll back.
@@ -78,47 +77,23 @@ func (f *randomFleet) images() map[string]virtual.Image {
 	}
 }
 
-// oneOf draws with equal probabilities, which the generators of rapid do not.
-func oneOf[T any](f *randomFleet, label string, all ...T) T {
-	return all[rapid.Custom(func(t *rapid.T) (n int) {
-		for range 12 {
-			if n *= 2; rapid.Bool().Draw(t, "bit") {
-				n++
-			}
-		}
-		return n * len(all) >> 12
-	}).Draw(f.t, label)]
-}
-
-// oneIn is true once in n draws.
-func (f *randomFleet) oneIn(n int, label string) bool {
-	return oneOf(f, label, append(make([]bool, n-1), true)...)
-}
-
-// pick calls a function with one of some things, if there are any.
-func pick[T any](f *randomFleet, all []T, do func(T)) {
-	if len(all) > 0 {
-		do(oneOf(f, "which", all...))
-	}
-}
-
 // note adds a line to the history of a case.
 func (f *randomFleet) note(format string, args ...any) {
 	f.t.Logf("%s > %s", f.Clock.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
 }
 
-func newRandomFleet(t *rapid.T) *randomFleet { return drawFleet(t, func(*randomFleet) {}) }
+func newRandomFleet(t *testCase) *randomFleet { return drawFleet(t, func(*randomFleet) {}) }
 
 // drawFleet calls a function before it draws anything itself.
-func drawFleet(t *rapid.T, prepare func(*randomFleet)) *randomFleet {
+func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
 		advisedAt: map[string]time.Time{},
 	}
 	prepare(f)
-	f.replace = *onlyValues || *onlyCopies || needsGit() || *onlyRepairs || !f.oneIn(3, "in place")
-	f.repairs = f.replace && !f.settings.minorPolicy && (*onlyRepairs || f.oneIn(4, "a bad patch"))
+	f.replace = !f.oneIn(3, "in place")
+	f.repairs = f.replace && !f.settings.minorPolicy && f.oneIn(4, "a bad patch")
 	f.builds = f.replace && !f.repairs && f.oneIn(4, "builds")
 	f.OnChange, f.RefreshTime, f.RestartTime = f.observe, time.Minute, 3*time.Second
 	f.Releases = map[string]string{"channel=1.33/stable": "v1.33.9", "channel=1.33/candidate": "v1.33.9", "channel=1.33/edge": "v1.33.10"}
@@ -149,7 +124,7 @@ func drawFleet(t *rapid.T, prepare func(*randomFleet)) *randomFleet {
 	f.drawChecks()
 	f.drawStops()
 	if f.git && f.oneIn(2, "a fault before the first push") {
-		f.happen(f.gitEvents())
+		f.happen("event", f.gitEvents())
 	}
 	f.StartHub()
 	for range oneOf(f, "policies", 1, 1, 2) {
@@ -164,7 +139,7 @@ func drawFleet(t *rapid.T, prepare func(*randomFleet)) *randomFleet {
 func (f *randomFleet) drawCluster(i int) {
 	c := virtual.Cluster{
 		Name: fmt.Sprint("eu-", i+1), Version: f.release(virtual.InitialVersion), ControlPlane: oneOf(f, "control plane", 1, 1, 3),
-		Pools: rapid.SliceOfN(rapid.IntRange(1, 2), 1, 2).Draw(f.t, "pools"), Class: f.replace && f.oneIn(2, "class"),
+		Pools: oneOf(f, "pools", []int{1}, []int{2}, []int{1, 1}, []int{1, 2}, []int{2, 1}, []int{2, 2}), Class: f.replace && f.oneIn(2, "class"),
 	}
 	if i == 1 && f.oneIn(2, "newer") {
 		c.Version = f.release("v1.34.0")
@@ -180,7 +155,10 @@ func (f *randomFleet) drawCluster(i int) {
 		c.Class = false
 	}
 	if f.replace || i == 2 {
-		c.MachinePools, c.PoolMachines = rapid.SliceOfN(rapid.IntRange(0, 2), 0, 2).Draw(f.t, "MachinePools"), f.oneIn(2, "with Machines")
+		for range oneOf(f, "MachinePools", 0, 1, 2) {
+			c.MachinePools = append(c.MachinePools, oneOf(f, "its replicas", 0, 1, 2))
+		}
+		c.PoolMachines = f.oneIn(2, "with Machines")
 	}
 	if f.pipeline.field != "" {
 		f.drawVariables(&c)

@@ -12,7 +12,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -38,9 +37,9 @@ type forecastCase struct {
 	bad *badRelease
 }
 
-func newForecastCase(t *rapid.T) *forecastCase {
+func newForecastCase(t *testCase) *forecastCase {
 	f := &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}
-	c := &forecastCase{randomFleet: f, minor: rapid.IntRange(30, 40).Draw(t, "minor"), patch: rapid.IntRange(2, 20).Draw(t, "patch")}
+	c := &forecastCase{randomFleet: f, minor: oneOf(f, "minor", 30, 33, 36, 39, 40), patch: oneOf(f, "patch", 2, 5, 9, 10, 11, 20)}
 	f.replace = f.oneIn(2, "replace")
 	f.RefreshTime, f.BootTime, f.DrainTime = machineTime, machineTime, 0
 	members := []string{"east", "west"}[:oneOf(f, "management clusters", 1, 2)]

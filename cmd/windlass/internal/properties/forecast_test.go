@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -18,7 +17,6 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
@@ -59,33 +57,33 @@ type clusterOutcome struct {
 
 // TestForecastsMatchTheControllers compares plan and simulate with the real controllers in virtual time.
 func TestForecastsMatchTheControllers(t *testing.T) {
+	checkProperty(t, "forecasts", 2)
+}
+
+func checkForecasts(t *testCase) {
 	file := filepath.Join(t.TempDir(), "export.json")
-	halveChecks(t)
-	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	checkProperty(t, func(t *rapid.T) {
-		c := newForecastCase(t)
-		start := c.Clock.Now()
-		if c.bad != nil {
-			c.scheduleCorrection()
+	c := newForecastCase(t)
+	start := c.Clock.Now()
+	if c.bad != nil {
+		c.scheduleCorrection()
+	}
+	forecasts := map[time.Time][]rolloutOutcome{start: c.forecast(file, c.policy)}
+	c.Create(c.policy)
+	for range 2 {
+		wait := time.Duration(oneOf(c.randomFleet, "machines", 0, 1, 2, 3, 5))*machineTime + time.Duration(oneOf(c.randomFleet, "seconds", 5, 70, 200))*time.Second
+		if !c.RunUntil(wait, c.finished) {
+			forecasts[c.Clock.Now()] = c.forecast(file)
 		}
-		forecasts := map[time.Time][]rolloutOutcome{start: c.forecast(file, c.policy)}
-		c.Create(c.policy)
-		for range 2 {
-			wait := time.Duration(oneOf(c.randomFleet, "machines", 0, 1, 2, 3, 5))*machineTime + time.Duration(oneOf(c.randomFleet, "seconds", 5, 70, 200))*time.Second
-			if !c.RunUntil(wait, c.finished) {
-				forecasts[c.Clock.Now()] = c.forecast(file)
-			}
+	}
+	if !c.RunUntil(12*time.Hour, c.finished) {
+		t.Fatalf("the rollouts do not end: %+v", c.outcomes(start))
+	}
+	for _, at := range slices.SortedFunc(maps.Keys(forecasts), time.Time.Compare) {
+		want := withLatestRollbackEnds(c.outcomes(at), forecasts[at])
+		if diff := gocmp.Diff(want, forecasts[at], cmpopts.EquateApproxTime(forecastTolerance)); diff != "" {
+			t.Fatalf("forecast after %s (-controllers +forecast):\n%s", at.Sub(start), diff)
 		}
-		if !c.RunUntil(12*time.Hour, c.finished) {
-			t.Fatalf("the rollouts do not end: %+v", c.outcomes(start))
-		}
-		for _, at := range slices.SortedFunc(maps.Keys(forecasts), time.Time.Compare) {
-			want := withLatestRollbackEnds(c.outcomes(at), forecasts[at])
-			if diff := gocmp.Diff(want, forecasts[at], cmpopts.EquateApproxTime(forecastTolerance)); diff != "" {
-				t.Fatalf("forecast after %s (-controllers +forecast):\n%s", at.Sub(start), diff)
-			}
-		}
-	})
+	}
 }
 
 // withLatestRollbackEnds accepts a rollback that has ended before its forecast, which states that it assumes that every machine is

@@ -4,7 +4,6 @@
 package properties_test
 
 import (
-	"flag"
 	"slices"
 	"time"
 
@@ -12,39 +11,18 @@ import (
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var onlyGit = flag.Bool("only-git", false, "draw only fleets with a ClusterRepository in the property test")
-
 func (f *randomFleet) drawGit() {
-	if f.git = f.replace && (needsGit() || f.oneIn(4, "Git")); !f.git {
+	if f.git = f.replace && f.oneIn(4, "Git"); !f.git {
 		return
 	}
-	type setup struct {
-		delay time.Duration
-		mode  gitMode
-	}
-	var all []setup // One draw for both keeps the other draws of a seed.
-	for _, delay := range syncDelays {
-		all = append(all, setup{delay, pushes}, setup{delay, takesBack}, setup{delay, proposes}, setup{delay, proposes})
-	}
-	drawn := oneOf(f, "sync delay and mode", all...)
-	switch {
-	case *onlyProposals:
-		drawn.mode = proposes
-	case *onlyTakeBacks:
-		drawn.mode = takesBack
-	}
-	f.reviews.mode = drawn.mode
-	f.setSyncDelay(drawn.delay)
+	f.drawSyncDelay()
+	f.reviews.mode = oneOf(f, "the hub", pushes, takesBack, proposes, proposes)
 }
-
-func needsGit() bool { return *onlyGit || *onlyProposals || *onlyTakeBacks }
 
 var syncDelays = []time.Duration{0, 20 * time.Second, time.Minute, 5 * time.Minute, 5 * time.Minute, 20 * time.Minute}
 
-func (f *randomFleet) drawSyncDelay() { f.setSyncDelay(oneOf(f, "sync delay", syncDelays...)) }
-
-func (f *randomFleet) setSyncDelay(d time.Duration) {
-	f.Git.SyncDelay = d
+func (f *randomFleet) drawSyncDelay() {
+	f.Git.SyncDelay = oneOf(f, "sync delay", syncDelays...)
 	f.note("a sync takes %s", f.Git.SyncDelay)
 }
 
@@ -92,8 +70,7 @@ func (f *randomFleet) gitEvents() []fleetEvent {
 		{"revert a commit that the tool has stored", 6, f.with(f.declaredClusters, f.revertStoredArtifact)},
 		{"add a neighbor", 3, f.with(f.declaredClusters, func(name string) { f.Owner(mgmt, name).SetNeighbor(true) })},
 		{"time out a push", 6, func() {
-			f.Git.Timeouts = append(f.Git.Timeouts,
-				oneOf(f, "effect", virtual.WriteTimeout{}, virtual.WriteTimeout{Dropped: true}, virtual.WriteTimeout{Delay: 30 * time.Second}))
+			f.Git.Timeouts = append(f.Git.Timeouts, oneOf(f, "effect", appliedWrite, droppedWrite, delayedWrite(30*time.Second)).value)
 			f.note("  %+v", f.Git.Timeouts)
 		}},
 		{"race with the next push", 6, f.with(f.declaredClusters, func(name string) {

@@ -9,10 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"pgregory.net/rapid"
-
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -27,28 +24,26 @@ type healthyFleet struct {
 
 // TestAFleetWithoutFaultsNeverRequiresAction draws releases, images, minor upgrades, windows, Freezes with an end, and new clusters.
 func TestAFleetWithoutFaultsNeverRequiresAction(t *testing.T) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	for range 3 { // a case covers days
-		halveChecks(t)
-	}
-	checkProperty(t, func(t *rapid.T) {
-		f := newHealthyFleet(t)
-		for range oneOf(f.randomFleet, "events", 1, 2, 3) {
-			f.watchFor(oneOf(f.randomFleet, "wait", 10*time.Minute, time.Hour, 3*time.Hour))
-			oneOf(f.randomFleet, "event", f.publishPatch, f.publishImage, f.freezeForAWhile, f.addCluster)()
-		}
-		f.watchFor(time.Hour)
-		f.publishPatch()
-		for hours := 0; !f.patched(); hours++ {
-			if f.watchFor(time.Hour); hours > 72 {
-				f.violates("dead end", "the fleet does not reach the newest release")
-			}
-		}
-		f.watchFor(30 * time.Minute)
-	})
+	checkProperty(t, "healthy", 8)
 }
 
-func newHealthyFleet(t *rapid.T) *healthyFleet {
+func checkHealthyFleet(t *testCase) {
+	f := newHealthyFleet(t)
+	for range oneOf(f.randomFleet, "events", 1, 2, 3) {
+		f.watchFor(oneOf(f.randomFleet, "wait", 10*time.Minute, time.Hour, 3*time.Hour))
+		oneOf(f.randomFleet, "event", f.publishPatch, f.publishImage, f.freezeForAWhile, f.addCluster)()
+	}
+	f.watchFor(time.Hour)
+	f.publishPatch()
+	for hours := 0; !f.patched(); hours++ {
+		if f.watchFor(time.Hour); hours > 72 {
+			f.violates("dead end", "the fleet does not reach the newest release")
+		}
+	}
+	f.watchFor(30 * time.Minute)
+}
+
+func newHealthyFleet(t *testCase) *healthyFleet {
 	f := &healthyFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4}
 	f.images, f.climbs = f.oneIn(2, "images"), !f.oneIn(3, "only patches")
 	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})

@@ -8,7 +8,9 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"maps"
 	"net/http"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,7 +21,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
@@ -31,81 +32,88 @@ import (
 // TestNoReaderCrashesOnMissingObjects deletes objects from real hub states and breaks their references. The hub reacts to some of that,
 // and is stopped before the rest.
 func TestNoReaderCrashesOnMissingObjects(t *testing.T) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	halveChecks(t)
-	halveChecks(t)
-	checkProperty(t, func(t *rapid.T) {
-		original := newRandomFleet(t)
-		for range oneOf(original, "events", 1, 2, 3) {
-			original.wait()
-			original.disturb()
-		}
-		f := &randomFleet{Env: original.Fork(t), t: t}
-		f.StartHub()
-		f.Run(oneOf(f, "age", time.Minute, time.Hour))
+	checkProperty(t, "readers", 4)
+}
+
+func checkReaders(t *testCase) {
+	original := newRandomFleet(t)
+	for range oneOf(original, "events", 1, 2, 3) {
+		original.wait()
+		original.disturb()
+	}
+	f := &randomFleet{Env: original.Fork(t), t: t}
+	f.StartHub()
+	f.Run(oneOf(f, "age", time.Minute, time.Hour))
+	f.damage()
+	f.Run(2 * time.Minute)
+	f.StopHub()
+	for range 3 {
+		f.runReaders()
 		f.damage()
-		f.Run(2 * time.Minute)
-		f.StopHub()
-		for range 3 {
-			f.runReaders()
-			f.damage()
-		}
-		f.readLive()
-	})
+	}
+	f.readLive()
 }
 
 // damage changes some objects of two kinds.
 func (f *randomFleet) damage() {
 	absent := fleetv1.LocalRef{Name: "absent", UID: "absent"}
-	policies := damaging(f,
-		func(p *fleetv1.RolloutPolicy) { p.Spec.AnyTime, p.Spec.Calendars = nil, []string{"absent"} },
-		func(p *fleetv1.RolloutPolicy) {
+	policies := damaging(f, map[string]func(*fleetv1.RolloutPolicy){
+		"calendars": func(p *fleetv1.RolloutPolicy) { p.Spec.AnyTime, p.Spec.Calendars = nil, []string{"absent"} },
+		"checks": func(p *fleetv1.RolloutPolicy) {
 			p.Spec.Checks = []fleetv1.PolicyCheck{{Name: "absent", At: fleetv1.BeforeWave}}
 		},
-		func(p *fleetv1.RolloutPolicy) { cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After = "absent" },
-		func(p *fleetv1.RolloutPolicy) { p.Status.Rollout = "absent" },
-		func(p *fleetv1.RolloutPolicy) { p.Status = fleetv1.RolloutPolicyStatus{} })
+		"after":   func(p *fleetv1.RolloutPolicy) { cmp.Or(p.Spec.Target.Follow, &fleetv1.Follow{}).After = "absent" },
+		"rollout": func(p *fleetv1.RolloutPolicy) { p.Status.Rollout = "absent" },
+		"status":  func(p *fleetv1.RolloutPolicy) { p.Status = fleetv1.RolloutPolicyStatus{} },
+	})
 	for range 2 {
-		oneOf(f, "kind", policies, policies, policies,
-			damaging(f, func(ro *fleetv1.Rollout) { ro.Spec.Policy = absent }, func(ro *fleetv1.Rollout) { ro.Status = fleetv1.RolloutStatus{} }),
-			damaging(f,
-				func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Rollout = absent },
-				func(cu *fleetv1.ClusterUpgrade) { cu.Spec.WorkloadCluster = absent },
-				func(cu *fleetv1.ClusterUpgrade) { cu.Spec.ManagementCluster = "absent" },
-				func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Wave = "absent" },
-				func(cu *fleetv1.ClusterUpgrade) { cu.Status = fleetv1.ClusterUpgradeStatus{} }),
-			damaging(f, func(wc *fleetv1.WorkloadCluster) { wc.Status = fleetv1.WorkloadClusterStatus{} }),
-			damaging(f, func(c *fleetv1.VersionCatalog) { c.Status = fleetv1.VersionCatalogStatus{} }),
-			damaging(f, func(run *fleetv1.CheckRun) { run.Spec.ClusterUpgrade = "absent" }),
-			f.damageRegistration, damaging[*fleetv1.MaintenanceCalendar](f), damaging[*fleetv1.Check](f), damaging[*fleetv1.Freeze](f),
-			damaging[*fleetv1.ClusterRepository](f), damaging[*fleetv1.RolloutRecord](f), damaging[*fleetv1.RolloutAction](f),
-		)()
+		oneOf(f, "damaged kind", policies, policies, policies,
+			damaging(f, map[string]func(*fleetv1.Rollout){
+				"policy": func(ro *fleetv1.Rollout) { ro.Spec.Policy = absent },
+				"status": func(ro *fleetv1.Rollout) { ro.Status = fleetv1.RolloutStatus{} },
+			}),
+			damaging(f, map[string]func(*fleetv1.ClusterUpgrade){
+				"rollout":           func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Rollout = absent },
+				"workloadCluster":   func(cu *fleetv1.ClusterUpgrade) { cu.Spec.WorkloadCluster = absent },
+				"managementCluster": func(cu *fleetv1.ClusterUpgrade) { cu.Spec.ManagementCluster = "absent" },
+				"wave":              func(cu *fleetv1.ClusterUpgrade) { cu.Spec.Wave = "absent" },
+				"status":            func(cu *fleetv1.ClusterUpgrade) { cu.Status = fleetv1.ClusterUpgradeStatus{} },
+			}),
+			damaging(f, map[string]func(*fleetv1.WorkloadCluster){"status": func(wc *fleetv1.WorkloadCluster) { wc.Status = fleetv1.WorkloadClusterStatus{} }}),
+			damaging(f, map[string]func(*fleetv1.VersionCatalog){"status": func(c *fleetv1.VersionCatalog) { c.Status = fleetv1.VersionCatalogStatus{} }}),
+			damaging(f, map[string]func(*fleetv1.CheckRun){"clusterUpgrade": func(run *fleetv1.CheckRun) { run.Spec.ClusterUpgrade = "absent" }}),
+			fleetEvent{name: "ManagementCluster", do: f.damageRegistration},
+			damaging[*fleetv1.MaintenanceCalendar](f, nil), damaging[*fleetv1.Check](f, nil), damaging[*fleetv1.Freeze](f, nil),
+			damaging[*fleetv1.ClusterRepository](f, nil), damaging[*fleetv1.RolloutRecord](f, nil), damaging[*fleetv1.RolloutAction](f, nil),
+		).do()
 	}
 }
 
 // damageRegistration needs a stopped hub, since the simulated connections cannot be removed.
 func (f *randomFleet) damageRegistration() {
 	if f.Hub == nil {
-		damaging(f, func(mc *fleetv1.ManagementCluster) { mc.Status = fleetv1.ManagementClusterStatus{} })()
+		damaging(f, map[string]func(*fleetv1.ManagementCluster){
+			"status": func(mc *fleetv1.ManagementCluster) { mc.Status = fleetv1.ManagementClusterStatus{} },
+		}).do()
 	}
 }
 
-// damaging returns a function that deletes or edits most objects of a kind.
-func damaging[P client.Object](f *randomFleet, edits ...func(P)) func() {
-	return func() {
+// damaging returns an event that deletes or edits most objects of a kind.
+func damaging[P client.Object](f *randomFleet, edits map[string]func(P)) fleetEvent {
+	return fleetEvent{name: reflect.TypeFor[P]().Elem().Name(), do: func() {
 		for _, o := range virtual.List[P](f.Env) {
-			switch edit := oneOf(f, "damage", append(edits, nil)...); {
+			switch edit := oneOf(f, "damage", slices.Concat([]string{"delete"}, slices.Sorted(maps.Keys(edits)))...); {
 			case f.oneIn(4, "spared"), o.GetDeletionTimestamp() != nil:
-			case edit == nil:
+			case edit == "delete":
 				f.note("delete %T %s", o, o.GetName())
 				virtual.Edit(f.Env, o.GetName(), func(o P) { o.SetFinalizers(nil) })
 				f.Delete(o)
 			default:
 				f.note("edit %T %s", o, o.GetName())
-				virtual.Edit(f.Env, o.GetName(), edit)
+				virtual.Edit(f.Env, o.GetName(), edits[edit])
 			}
 		}
-	}
+	}}
 }
 
 // runReaders runs the commands, which may fail but not panic, and collects the metrics.

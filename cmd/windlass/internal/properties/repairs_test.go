@@ -4,7 +4,6 @@
 package properties_test
 
 import (
-	"flag"
 	"fmt"
 	"regexp"
 	"slices"
@@ -16,8 +15,6 @@ import (
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
-
-var onlyRepairs = flag.Bool("only-repairs", false, "draw only fleets whose first release is a bad patch in the property test")
 
 // badPatch is the version of the first release in a fleet with repairs.
 const badPatch = "v1.33.9"
@@ -75,7 +72,7 @@ func (f *randomFleet) repairEvents() []fleetEvent {
 
 // requestRollback creates an action that may be refused.
 func (f *randomFleet) requestRollback() {
-	pick(f, virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) {
+	pickObject(f, func(cu *fleetv1.ClusterUpgrade) {
 		f.commands++
 		a := &fleetv1.RolloutAction{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("rollback-", f.commands)}, Spec: fleetv1.RolloutActionSpec{
 			Rollout: cu.Spec.Rollout.Name, Verb: fleetv1.VerbRollback, Clusters: []string{cu.Path()}, By: f.User, Reason: "test",

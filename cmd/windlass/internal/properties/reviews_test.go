@@ -4,7 +4,6 @@
 package properties_test
 
 import (
-	"flag"
 	"regexp"
 	"slices"
 	"strings"
@@ -16,11 +15,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
-)
-
-var (
-	onlyProposals = flag.Bool("only-proposals", false, "draw only fleets whose ClusterRepository has a pushBranch in the property test")
-	onlyTakeBacks = flag.Bool("only-reverts", false, "draw only fleets whose ClusterRepository has onSyncTimeout: Revert in the property test")
 )
 
 const (
@@ -86,7 +80,7 @@ func (f *randomFleet) assignReviewer(b virtual.GitBranch) {
 			fleetEvent{"a reviewer edits the branch", 3, in(time.Minute, f.editProposal)})
 	}
 	f.note("%s is proposed", b.Name)
-	f.happen(reviewers)
+	f.happen("review", reviewers)
 }
 
 func (f *randomFleet) branch(name string) (virtual.GitBranch, bool) {
@@ -102,13 +96,6 @@ func (f *randomFleet) withBranch(name string, do func(virtual.GitBranch)) {
 	if b, exists := f.branch(name); exists {
 		do(b)
 	}
-}
-
-func (f *randomFleet) branchNames() (names []string) {
-	for _, b := range f.Git.Branches() {
-		names = append(names, b.Name)
-	}
-	return names
 }
 
 // merge does nothing after a conflict. No reviewer copies values by hand over newer ones.
@@ -183,7 +170,7 @@ func (f *randomFleet) reviewEvents() []fleetEvent {
 		return nil
 	}
 	withOne := func(do func(virtual.GitBranch)) func() {
-		return f.with(f.branchNames, func(name string) { f.withBranch(name, do) })
+		return func() { pickNamed(f, f.Git.Branches(), func(b virtual.GitBranch) string { return b.Cluster }, do) }
 	}
 	return []fleetEvent{
 		{"merge a branch", 6, withOne(f.merge)},

@@ -8,18 +8,15 @@ package properties_test
 import (
 	"fmt"
 	"path"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -50,39 +47,32 @@ const (
 // TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind mixes faults, crashes, edits, deletions, commands and what cluster owners
 // do, for both upgrade methods.
 func TestRolloutsTellTheTruthHaveNoDeadEndAndLeaveNothingBehind(t *testing.T) {
-	checkRollouts(t, newRandomFleet)
+	checkProperty(t, "rollouts", 1)
 }
 
-// TestDraftedSettingsTellTheTruthToo has the same property for fleets with a minor policy and the other settings of drafts. It has its
-// own draws, so that a seed of the other test keeps its case.
+// TestDraftedSettingsTellTheTruthToo has the same property for fleets with a minor policy and the other settings of drafts.
 func TestDraftedSettingsTellTheTruthToo(t *testing.T) {
-	halveChecks(t)
-	checkRollouts(t, func(t *rapid.T) *randomFleet { return drawFleet(t, (*randomFleet).drawSettings) })
+	checkProperty(t, "drafts", 2)
 }
 
-func checkRollouts(t *testing.T, draw func(*rapid.T) *randomFleet) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	defer debug.SetGCPercent(debug.SetGCPercent(800)) // a case keeps little memory and throws much away
-	checkProperty(t, func(t *rapid.T) {
-		f := draw(t)
-		for range oneOf(f, "events", 1, 2, 3, 4, 5, 6, 7) {
-			f.wait()
-			f.checkJudges()
-			if f.disturb(); f.oneIn(4, "the faults persist") {
-				f.checkStalls()
-			}
+func checkRollouts(f *randomFleet) {
+	for range oneOf(f, "events", 1, 2, 3, 4, 5, 6, 7) {
+		f.wait()
+		f.checkJudges()
+		if f.disturb(); f.oneIn(4, "the faults persist") {
+			f.checkStalls()
 		}
-		f.Run(oneOf(f, "until the repair", 0, 5*time.Minute, 5*time.Minute, time.Hour))
-		f.checkStalls()
-		f.repair()
-		for more := true; more; more = len(f.unfinished()) > 0 { // a policy may start its next step
-			f.finish()
-			f.Run(machineTimeout)
-		}
-		f.checkNewestImage()
-		f.checkGit()
-		f.checkLeftovers()
-	})
+	}
+	f.Run(oneOf(f, "until the repair", 0, 5*time.Minute, 5*time.Minute, time.Hour))
+	f.checkStalls()
+	f.repair()
+	for more := true; more; more = len(f.unfinished()) > 0 { // a policy may start its next step
+		f.finish()
+		f.Run(machineTimeout)
+	}
+	f.checkNewestImage()
+	f.checkGit()
+	f.checkLeftovers()
 }
 
 func (f *randomFleet) checkJudges() {

@@ -21,7 +21,12 @@ import (
 
 // denyWrites lasts until the repair. Half of the time a Freeze follows, which needs such a write.
 func (f *randomFleet) denyWrites() {
-	d := oneOf(f, "writes", virtual.Denial{Text: "windlass.dev/held"}, virtual.Denial{Kind: "MachineDeployment"}, virtual.Denial{Kind: "Cluster"}, virtual.Denial{})
+	d := oneOf(f, "denied writes", []option[virtual.Denial]{
+		{"holds", virtual.Denial{Text: "windlass.dev/held"}},
+		{"MachineDeployments", virtual.Denial{Kind: "MachineDeployment"}},
+		{"Clusters", virtual.Denial{Kind: "Cluster"}},
+		{"all", virtual.Denial{}},
+	}...).value
 	d.Code = oneOf[int32](f, "code", http.StatusForbidden, http.StatusUnprocessableEntity, http.StatusInternalServerError)
 	f.allowWrites()
 	f.note("  %+v", d)

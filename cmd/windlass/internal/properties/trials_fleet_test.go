@@ -10,7 +10,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -51,6 +50,8 @@ type trialCluster struct {
 	stopped bool
 }
 
+func (c *trialCluster) String() string { return c.name }
+
 type trialRelease struct {
 	patch int
 	// images are by region.
@@ -66,7 +67,7 @@ type trialImage struct {
 	overrides int
 }
 
-func newTrialFleet(t *rapid.T) *trialFleet {
+func newTrialFleet(t *testCase) *trialFleet {
 	f := &trialFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, releases: map[string]*trialRelease{}}
 	f.BootTime = 20 * time.Second
 	f.DrainTime = 5 * time.Second

@@ -6,42 +6,37 @@ package properties_test
 import (
 	"fmt"
 	"maps"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"pgregory.net/rapid"
-
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 // TestNoReleaseGetsPastACanary publishes good and bad releases in a row, and a good one at the end.
 func TestNoReleaseGetsPastACanary(t *testing.T) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	halveChecks(t)
-	checkProperty(t, func(t *rapid.T) {
-		f := newTrialFleet(t)
-		for range oneOf(f.randomFleet, "releases", 1, 2, 2, 3) {
-			f.drawAvailability()
-			f.drawPublication()
-			if f.oneIn(4, "the next release comes early") {
-				f.advance(oneOf(f.randomFleet, "after", time.Minute, 5*time.Minute, 15*time.Minute))
-				continue
-			}
-			f.awaitReleaseOrStop()
-			if !f.automatic || f.oneIn(4, "the operator reacts") {
-				pick(f.randomFleet, f.offeredSteps(), f.take)
-			}
+	checkProperty(t, "trials", 2)
+}
+
+func checkTrials(t *testCase) {
+	f := newTrialFleet(t)
+	for range oneOf(f.randomFleet, "releases", 1, 2, 2, 3) {
+		f.drawAvailability()
+		f.drawPublication()
+		if f.oneIn(4, "the next release comes early") {
+			f.advance(oneOf(f.randomFleet, "after", time.Minute, 5*time.Minute, 15*time.Minute))
+			continue
 		}
-		f.finishWithGoodRelease()
-	})
+		f.awaitReleaseOrStop()
+		if !f.automatic || f.oneIn(4, "the operator reacts") {
+			pickNamed(f.randomFleet, f.offeredSteps(), func(step advice.Step) string { return step.Verb }, f.take)
+		}
+	}
+	f.finishWithGoodRelease()
 }
 
 func (f *trialFleet) drawAvailability() {

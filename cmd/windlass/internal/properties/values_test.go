@@ -4,7 +4,6 @@
 package properties_test
 
 import (
-	"flag"
 	"fmt"
 	"reflect"
 	"slices"
@@ -17,8 +16,6 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
-
-var onlyValues = flag.Bool("only-values", false, "draw only fleets whose node image is a value in the property test")
 
 // imagePipeline builds the images of a fleet whose node image is a variable.
 type imagePipeline struct {
@@ -41,6 +38,8 @@ type imagePipeline struct {
 // imageNames are the values of one shape. prefix precedes the number of a built image.
 type imageNames struct{ initial, gpu, bad, prefix string }
 
+func (n imageNames) String() string { return n.initial }
+
 var (
 	plainImages   = imageNames{virtual.InitialImage, "gpu", "never-boots", "ami-"}
 	spacedImages  = imageNames{"Ubuntu 0", "Ubuntu GPU", "never-boots", "Ubuntu "}
@@ -48,14 +47,17 @@ var (
 )
 
 func (f *randomFleet) drawPipeline() {
-	if drawn := *onlyValues || *onlyCopies || f.oneIn(2, "images"); !f.replace || !drawn {
+	if drawn := f.oneIn(2, "images"); !f.replace || !drawn {
 		return
 	}
 	f.pipeline = imagePipeline{field: oneOf(f, "variable", "amiID", "node.image.name", "config.a.b.c.image.name"), published: map[string][][]fleetv1.ReleaseValue{}}
-	f.pipeline.copies = *onlyCopies || f.oneIn(2, "copies")
-	f.pipeline.imageNames = oneOf(f, "images", plainImages, plainImages, spacedImages, numericImages)
+	f.pipeline.copies = f.oneIn(2, "copies")
+	f.pipeline.imageNames = oneOf(f, "initial image", plainImages, plainImages, spacedImages, numericImages)
 	f.AddImage(mgmt, numericImages.bad, virtual.Image{NeverBoots: true})
-	f.TemplateShape = oneOf(f, "templates", virtual.ImageInField, virtual.ImageInList)
+	f.TemplateShape = virtual.ImageInField
+	if f.oneIn(2, "image in a list") {
+		f.TemplateShape = virtual.ImageInList
+	}
 	if !f.git && f.pipeline.imageNames != numericImages && f.oneIn(4, "derived") { // Others could need a confirmation.
 		f.TemplateShape = virtual.ImageDerived
 	}
@@ -129,6 +131,8 @@ func (f *randomFleet) useVariable(t *fleetv1.Target) {
 	}
 }
 
+const anyRegion = "any"
+
 func (f *randomFleet) buildImage(region string) fleetv1.ReleaseValue {
 	f.pipeline.built++
 	v := fleetv1.ReleaseValue{Name: "image", Value: fmt.Sprint(f.pipeline.prefix, f.pipeline.built)}
@@ -137,7 +141,7 @@ func (f *randomFleet) buildImage(region string) fleetv1.ReleaseValue {
 	if f.AddImage(mgmt, v.Value, virtual.Image{}); f.repairs && f.pipeline.built == 1 || f.oneIn(8, "bad image") {
 		v.Value = f.pipeline.bad
 	}
-	if region != "" {
+	if region != anyRegion {
 		v.Clusters = &metav1.LabelSelector{MatchLabels: map[string]string{"region": region}}
 	}
 	return v
@@ -145,7 +149,7 @@ func (f *randomFleet) buildImage(region string) fleetv1.ReleaseValue {
 
 // buildImages adds new values to the history of a version. Some lack a region, or all.
 func (f *randomFleet) buildImages(version string) {
-	regions := oneOf(f, "regions", []string{""}, []string{""}, []string{"north", ""}, []string{"north", "south"})
+	regions := oneOf(f, "regions", []string{anyRegion}, []string{anyRegion}, []string{"north", anyRegion}, []string{"north", "south"})
 	if f.oneIn(8, "missing") {
 		regions = regions[:len(regions)-1]
 	}
@@ -255,7 +259,7 @@ func (f *randomFleet) addMissingValues() {
 			f.violates("dead end", "%s has no effect", step.Command("", ""))
 		}
 		added = append(added, version)
-		f.runCommand(strings.Replace(step.Command("", ""), "…", strings.ReplaceAll(f.buildImage("").Value, " ", "-"), 1))
+		f.runCommand(strings.Replace(step.Command("", ""), "…", strings.ReplaceAll(f.buildImage(anyRegion).Value, " ", "-"), 1))
 		entry, values := f.catalogEntry(version)
 		f.stops.catalog.record(nil, []fleetv1.ListedVersion{entry}, f.Clock.Now())
 		f.pipeline.published[version] = append(f.pipeline.published[version], values)

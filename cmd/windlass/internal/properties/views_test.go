@@ -16,13 +16,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"github.com/prometheus/client_golang/prometheus"
-	"pgregory.net/rapid"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/forecast"
 	"github.com/windlass-dev/windlass/cmd/windlass/report"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/metrics"
-	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -43,25 +41,24 @@ type viewedRelease struct{ version, image string }
 
 // TestAllViewsAgreeOnWhoIsBehind compares each view with the nodes after good, blocked and rolled back releases.
 func TestAllViewsAgreeOnWhoIsBehind(t *testing.T) {
-	t.Setenv("KUBECONFIG", clitest.Kubeconfig(t, "https://hub.example.com"))
-	halveChecks(t)
-	halveChecks(t)
-	checkProperty(t, func(t *rapid.T) {
-		f := newViewedFleet(t)
-		for range oneOf(f.randomFleet, "releases", 0, 1, 1, 2, 2, 3) {
-			events := []func(){f.publishGood, f.publishBlocked}
-			if f.replace && f.installed {
-				events = append(events, f.publishUnbootable, f.publishUnbootable)
-			}
-			oneOf(f.randomFleet, "release", events...)()
-		}
-		f.checkViews()
-		oneOf(f.randomFleet, "event", f.addLateCluster, f.addLateCluster, f.breakNode, f.scalePool)()
-		f.checkViews()
-	})
+	checkProperty(t, "views", 4)
 }
 
-func newViewedFleet(t *rapid.T) *viewedFleet {
+func checkViewedFleet(t *testCase) {
+	f := newViewedFleet(t)
+	for range oneOf(f.randomFleet, "releases", 0, 1, 1, 2, 2, 3) {
+		events := []func(){f.publishGood, f.publishBlocked}
+		if f.replace && f.installed {
+			events = append(events, f.publishUnbootable, f.publishUnbootable)
+		}
+		oneOf(f.randomFleet, "release", events...)()
+	}
+	f.checkViews()
+	oneOf(f.randomFleet, "event", f.addLateCluster, f.addLateCluster, f.breakNode, f.scalePool)()
+	f.checkViews()
+}
+
+func newViewedFleet(t *testCase) *viewedFleet {
 	f := &viewedFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4, good: viewedRelease{version: virtual.InitialVersion}}
 	f.replace = !f.oneIn(3, "in place")
 	f.BootTime = 20 * time.Second
