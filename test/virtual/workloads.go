@@ -32,7 +32,8 @@ const (
 const (
 	// CronJob is the template of Jobs in each workload cluster and its management cluster.
 	CronJob = "ops/smoke"
-	jobTime = time.Minute
+	// jobTimeKey is the annotation of the Deployment that stores the argument of SetJobTime.
+	jobTimeKey = "job-time"
 )
 
 func webKey(server string) key { return key{server, "Deployment", "shop", "web"} }
@@ -55,6 +56,24 @@ func (e *Env) SetWorkloads(managementCluster, cluster string, state Workloads) {
 	web := e.objects.get(k).DeepCopyObject().(*appsv1.Deployment)
 	web.Labels, web.Status.AvailableReplicas = map[string]string{"state": string(state)}, map[bool]int32{true: 1}[state != WorkloadsBroken]
 	e.put(k, web)
+}
+
+// SetJobTime sets how long the Jobs of a workload cluster run, after SetWorkloads. The default is one minute. A Job fails if the
+// workloads are broken at its end.
+func (e *Env) SetJobTime(managementCluster, cluster string, d time.Duration) {
+	k := webKey(managementCluster + "/" + cluster)
+	web := e.objects.get(k).DeepCopyObject().(*appsv1.Deployment)
+	metav1.SetMetaDataAnnotation(&web.ObjectMeta, jobTimeKey, d.String())
+	e.put(k, web)
+}
+
+func (e *Env) jobTimeOn(server string) time.Duration {
+	if web := e.objects.get(webKey(server)); web != nil {
+		if d, err := time.ParseDuration(web.GetAnnotations()[jobTimeKey]); err == nil {
+			return d
+		}
+	}
+	return time.Minute
 }
 
 // Workloads returns the state inside a workload cluster.
@@ -100,7 +119,7 @@ func (e *Env) triggerJobs(k key, _ client.Object) {
 		if len(job.Status.Conditions) > 0 {
 			return reconcile.Result{RequeueAfter: e.expireJob(k, job)}, nil
 		}
-		if left := job.CreationTimestamp.Add(jobTime).Sub(e.Clock.Now()); left > 0 {
+		if left := job.CreationTimestamp.Add(e.jobTimeOn(k.server)).Sub(e.Clock.Now()); left > 0 {
 			return reconcile.Result{RequeueAfter: left}, nil
 		}
 		phase, end := corev1.PodSucceeded, batchv1.JobComplete
@@ -123,7 +142,7 @@ func (e *Env) expireJob(k key, job *batchv1.Job) time.Duration {
 	if ttl == nil {
 		return 0
 	}
-	left := job.CreationTimestamp.Add(jobTime + time.Duration(*ttl)*time.Second).Sub(e.Clock.Now())
+	left := job.CreationTimestamp.Add(e.jobTimeOn(k.server) + time.Duration(*ttl)*time.Second).Sub(e.Clock.Now())
 	if left <= 0 {
 		e.put(k, nil)
 	}
