@@ -74,7 +74,7 @@ func nameOf[T any](value T) string {
 		name := strings.TrimSuffix(runtime.FuncForPC(v.Pointer()).Name(), "-fm")
 		return name[strings.LastIndex(name, ".")+1:]
 	}
-	if name := fmt.Sprint(value); name != "" {
+	if name := strings.TrimSpace(fmt.Sprint(value)); name != "" {
 		return name
 	}
 	return "none"
