@@ -19,9 +19,9 @@ import (
 	"github.com/windlass-dev/windlass/engine/protocol"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/episode"
+	"github.com/windlass-dev/windlass/fleet/internal/resync"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 )
@@ -173,7 +173,8 @@ func (r *PolicyReconciler) report(ctx context.Context, s observe.Series, d obser
 	if lacksRollout(p, d) && d.Withheld.Reason == "" { // It was deleted, and waits for a restart.
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	return reconcile.Result{RequeueAfter: ratelimit.Soonest(behindInterval, ratelimit.RequeueAt(policy.Earlier(d.Next.Recheck, d.Staging.Recheck), now))}, client.IgnoreNotFound(err)
+	wait := resync.Until(r.Clock, policy.Earlier(d.Next.Recheck, d.Staging.Recheck), now)
+	return reconcile.Result{RequeueAfter: resync.Every(r.Clock, behindInterval, wait)}, client.IgnoreNotFound(err)
 }
 
 // reportProblem reports a policy about which nothing can be decided.

@@ -30,6 +30,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/drive"
 	"github.com/windlass-dev/windlass/fleet/internal/method/registry"
+	"github.com/windlass-dev/windlass/fleet/internal/resync"
 	"github.com/windlass-dev/windlass/fleet/member"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
@@ -309,11 +310,11 @@ func (r *Reconciler) apply(ctx context.Context, step cluster.Step, s *clusterSna
 	now := r.Clock.Now()
 	switch {
 	case step.Action == cluster.None && s.waitEndsWithoutEvent(step):
-		return reconcile.Result{RequeueAfter: ratelimit.Soonest(refusalRecheckInterval, step.Wait(now))}, false, nil
+		return reconcile.Result{RequeueAfter: resync.Every(r.Clock, refusalRecheckInterval, step.Wait(now))}, false, nil
 	case step.Action == cluster.None && step.Checks != "":
-		return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.MaxRequeue, step.Wait(now))}, false, nil // Another CheckRun may still occupy a required name.
+		return reconcile.Result{RequeueAfter: resync.Every(r.Clock, ratelimit.MaxRequeue, step.Wait(now))}, false, nil // Another CheckRun may still occupy a required name.
 	case step.Action == cluster.None:
-		return reconcile.Result{RequeueAfter: min(step.Wait(now), ratelimit.MaxRequeue)}, false, nil
+		return reconcile.Result{RequeueAfter: resync.Until(r.Clock, step.Recheck, now)}, false, nil
 	}
 	log.FromContext(ctx).Info("acting", "action", step.Action, "reason", step.Reason, "message", step.Message,
 		"phase", step.Phase, "owner", step.Owner, "machine", step.CurrentMachine)

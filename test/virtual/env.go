@@ -123,6 +123,8 @@ type Settings struct {
 	// SkipIdlePolls makes months cheaper. The inventory stops polling a cluster an hour after its last change, and a policy notices a
 	// changed WorkloadCluster only at its next poll, as in a real hub.
 	SkipIdlePolls bool
+	// EveryPoll also runs the polls that would find nothing new, for tests that count requests.
+	EveryPoll bool
 	// User is the name under which Operator is authenticated.
 	User string
 }
@@ -182,6 +184,10 @@ type Env struct {
 	upgradeTimers map[key]upgradeTimer
 	// leaderOutages has the last one of each workload cluster, by the name of its API server.
 	leaderOutages map[string]leaderOutage
+	// runsUntil is the limit of the current Run, and zero outside of one.
+	runsUntil time.Time
+	// outsideChangeAt is when a test, a model or a write to another API server than the hub's may last have changed something.
+	outsideChangeAt time.Time
 	// history is nil until a judge is started.
 	history *history
 }
@@ -210,6 +216,7 @@ func New(t T, now time.Time) *Env {
 		snapClusters: map[string]*Snap{}, snaps: snapStore{channels: map[channelKey]string{}}, upgradeTimers: map[key]upgradeTimer{},
 		leaderOutages: map[string]leaderOutage{},
 	}
+	e.tasks.isIdle = e.isIdlePoll
 	for _, o := range authorPolicy(now.Add(-time.Hour)) {
 		e.create(hubServer, o)
 	}
@@ -256,7 +263,12 @@ func (e *Env) changed(server string, before, o client.Object) {
 			engine.notify(k, trimmed)
 		}
 	}
-	e.tasks.wake(affected(k, known)...)
+	if server != hubServer {
+		e.noteOutsideChange()
+	}
+	if !isHeartbeat(before, o) {
+		e.tasks.wake(e.Clock.Now(), affected(k, known)...)
+	}
 	e.triggerModels(k, known)
 	if e.Hub != nil {
 		e.Hub.trigger(k, known)
@@ -282,6 +294,9 @@ func (e *Env) Run(d time.Duration) {
 func (e *Env) RunUntil(limit time.Duration, done func() bool) bool {
 	e.t.Helper()
 	until := e.Clock.Now().Add(limit)
+	e.noteOutsideChange()
+	defer func(outer time.Time) { e.runsUntil = outer }(e.runsUntil)
+	e.runsUntil = until
 	for e.Settle(); !done(); e.Settle() {
 		if !e.Advance(until) {
 			e.Clock.SetTime(until)
@@ -317,6 +332,9 @@ func (e *Env) work() bool {
 	}
 	t, err := e.tasks.work(e.Clock.Now, func(controller string) bool { return isModel(controller) || hub.mayRun(controller) })
 	e.report(t, err)
+	if t != nil && isModel(t.id.controller) {
+		e.noteOutsideChange()
+	}
 	return t != nil || hub != nil && hub.startEngines()
 }
 
@@ -341,7 +359,7 @@ func (e *Env) Jump(limit time.Time) {
 	for _, t := range e.timers {
 		limit = earlier(limit, t.at)
 	}
-	for _, t := range e.tasks.all {
+	for _, t := range e.tasks.timed {
 		if isModel(t.id.controller) {
 			limit = earlier(limit, t.due)
 		}
@@ -370,6 +388,7 @@ func (e *Env) Advance(limit time.Time) bool {
 	for i := slices.IndexFunc(e.timers, due); i >= 0; i = slices.IndexFunc(e.timers, due) {
 		do := e.timers[i].do
 		e.timers = slices.Delete(e.timers, i, i+1)
+		e.noteOutsideChange()
 		do()
 	}
 	return true

@@ -111,7 +111,9 @@ func (h *Hub) trigger(k key, o client.Object) {
 	if r := h.local[k.kind]; r != nil {
 		h.env.tasks.add(taskID{k.kind, k}, func() (reconcile.Result, error) {
 			defer h.dropUnwatched(k)
-			return r.Reconcile(context.Background(), reconcile.Request{NamespacedName: name})
+			result, err := r.Reconcile(context.Background(), reconcile.Request{NamespacedName: name})
+			h.notePolls(result.RequeueAfter)
+			return result, err
 		})
 	}
 	if k.kind != "Cluster" {
@@ -120,9 +122,10 @@ func (h *Hub) trigger(k key, o client.Object) {
 	for _, controller := range [...]string{"inventory", "orphans"} {
 		h.env.tasks.add(taskID{controller, k}, func() (reconcile.Result, error) {
 			result, err := h.remote[controller].Reconcile(context.Background(), member.Request(member.Name(Namespace, k.server), name))
-			if h.env.SkipIdlePolls && controller == "inventory" && h.env.Clock.Since(h.env.tasks.running.triggeredAt) > time.Hour {
+			if h.env.SkipIdlePolls && controller == "inventory" && h.env.Clock.Since(h.env.tasks.running.changedAt) > time.Hour {
 				result.RequeueAfter = 0
 			}
+			h.notePolls(result.RequeueAfter)
 			return result, err
 		})
 	}
@@ -223,13 +226,15 @@ func reportsTheSame(a, b *fleetv1.CheckRun) bool {
 func (h *Hub) dropUnwatched(k key) {
 	ro, _ := h.env.objects.get(k).(*fleetv1.Rollout)
 	ended := ro != nil && ro.Status.EndedAt != nil && ro.DeletionTimestamp.IsZero()
-	if t := h.env.tasks.running; t != nil && (ended || k.kind == "RolloutPolicy") {
-		maps.DeleteFunc(t.reads, func(read key, _ bool) bool {
-			if h.env.SkipIdlePolls && read.kind == "WorkloadCluster" {
-				return true
-			}
-			return read.kind == "ClusterUpgrade" || read.kind == "CheckRun" || ended && read.kind != "RolloutAction"
-		})
+	switch t := h.env.tasks.running; {
+	case t == nil:
+	case ended:
+		maps.DeleteFunc(t.reads, func(read key, _ bool) bool { return read.kind != "RolloutAction" })
+	case k.kind == "RolloutPolicy":
+		for read := range t.reads {
+			skipped := h.env.SkipIdlePolls && read.kind == "WorkloadCluster"
+			t.reads[read] = !skipped && read.kind != "ClusterUpgrade" && read.kind != "CheckRun"
+		}
 	}
 }
 

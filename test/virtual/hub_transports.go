@@ -23,7 +23,7 @@ import (
 func (h *Hub) newControllers() *controllers.Set {
 	c := newClient(hooks{env: h.env, process: h.Process})
 	set, err := controllers.New(controllers.Options{
-		Clock: h.env.Clock, Hub: c, Live: c, Server: "https://hub.example.com", Members: h, Health: h, Events: recorder{h.Process},
+		Clock: resyncClock{h.env.Clock, &h.env.tasks}, Hub: c, Live: c, Server: "https://hub.example.com", Members: h, Health: h, Events: recorder{h.Process},
 		MayWrite: func() error { return nil }, HubID: HubID, HubNamespace: "windlass-system", KeepRecords: 400 * 24 * time.Hour,
 		Outbound: outbound.Rules{Allow: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}},
 	})

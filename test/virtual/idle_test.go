@@ -26,6 +26,7 @@ func TestAnIdleHubReadsEachTemplateFourTimesAnHour(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, virtual.ManagementCluster{}, virtual.Cluster{Name: "eu", Kind: virtual.Kubeadm, ControlPlane: 1, Pools: []int{1}})
+			f.EveryPoll = true
 			c.prepare(f)
 			f.Run(30 * time.Second)
 			clear(f.Reads)

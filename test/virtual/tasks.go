@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -16,14 +17,20 @@ type task struct {
 	run func() (reconcile.Result, error)
 	// number is the order of its creation.
 	number int
-	// reads are the objects and lists that its last run has read. A change of one of them runs it again.
+	// reads are the objects and lists that its last run has read. A change of one of them runs it again, unless its value is false.
 	reads    map[key]bool
 	queued   bool
 	due      time.Time
 	failures int
-	// polls means that only its timer has queued it. triggeredAt is when it last ran for another reason.
-	polls       bool
-	triggeredAt time.Time
+	// polls means that only its timer has queued it.
+	polls bool
+	// ranAt is its last run, and changedAt the last event or change of its reads.
+	ranAt, changedAt time.Time
+	// period is how often its last run has asked to be repeated, and deadline when it is due for another reason. Both can be zero.
+	period   time.Duration
+	deadline time.Time
+	// onlyPolls means that the RequeueAfter of its last run is no deadline.
+	onlyPolls bool
 }
 
 type taskID struct {
@@ -33,9 +40,12 @@ type taskID struct {
 
 // queue is the work queue of some controllers.
 type queue struct {
-	all   []*task
 	byID  map[taskID]*task
 	ready []*task
+	// timed are the tasks that have a due time, in the order of their creation.
+	timed []*task
+	// isIdle reports whether a poll is skipped. It is nil if none is.
+	isIdle func(*task) bool
 	// readers has the tasks that may have each key in their reads. After months, most tasks are those of finished objects.
 	readers map[key]map[*task]bool
 	created int
@@ -52,7 +62,7 @@ func (q *queue) add(id taskID, run func() (reconcile.Result, error)) {
 		}
 		q.created++
 		t = &task{id: id, number: q.created, run: run, reads: map[key]bool{}}
-		q.byID[id], q.all = t, append(q.all, t)
+		q.byID[id] = t
 	}
 	q.enqueue(t)
 }
@@ -75,72 +85,112 @@ func (q *queue) read(k key) {
 	q.readers[k][q.running] = true
 }
 
-// wake enqueues the tasks that have read one of these keys.
-func (q *queue) wake(keys ...key) {
+// wake enqueues the tasks that have read and watch one of these keys.
+func (q *queue) wake(now time.Time, keys ...key) {
 	var woken []*task
 	for _, k := range keys {
 		for t := range q.readers[k] {
-			if t.reads[k] && q.byID[t.id] == t {
-				woken = append(woken, t)
-			} else {
+			switch watches, reads := t.reads[k]; {
+			case !reads || q.byID[t.id] != t:
 				delete(q.readers[k], t)
+			case watches:
+				woken = append(woken, t)
+			default:
+				t.changedAt = now
 			}
 		}
 	}
-	slices.SortFunc(woken, func(a, b *task) int { return a.number - b.number })
+	slices.SortFunc(woken, byNumber)
 	for _, t := range woken {
 		q.enqueue(t)
 	}
 }
 
+func byNumber(a, b *task) int { return a.number - b.number }
+
 // remove drops the tasks of some controllers.
 func (q *queue) remove(of func(controller string) bool) {
 	drop := func(t *task) bool { return of(t.id.controller) }
-	for _, t := range q.all {
-		if drop(t) {
-			delete(q.byID, t.id)
-		}
-	}
-	q.all, q.ready = slices.DeleteFunc(q.all, drop), slices.DeleteFunc(q.ready, drop)
+	maps.DeleteFunc(q.byID, func(_ taskID, t *task) bool { return drop(t) })
+	q.timed = slices.DeleteFunc(q.timed, drop)
+	q.ready = slices.DeleteFunc(q.ready, drop)
 }
 
 // work runs the first task that is ready and allowed. It returns nil if there is none.
 func (q *queue) work(now func() time.Time, allowed func(controller string) bool) (*task, error) {
 	start := now()
-	for _, t := range q.all {
-		if !t.due.IsZero() && !t.due.After(start) {
-			t.due = time.Time{}
-			polls := !t.queued
-			q.enqueue(t)
-			t.polls = polls
-		}
-	}
+	q.enqueueDue(start)
 	i := slices.IndexFunc(q.ready, func(t *task) bool { return allowed(t.id.controller) })
 	if i < 0 {
 		return nil, nil //nolint:nilnil // nothing to do
 	}
 	t := q.ready[i]
-	q.ready, q.running, t.queued = slices.Delete(q.ready, i, i+1), t, false
+	q.ready = slices.Delete(q.ready, i, i+1)
+	t.queued = false
+	if t.polls && q.isIdle != nil && q.isIdle(t) {
+		q.schedule(t, earlier(t.deadline, start.Add(t.period)))
+		return t, nil
+	}
 	clear(t.reads)
 	if !t.polls {
-		t.triggeredAt = start
+		t.changedAt = start
 	}
+	t.ranAt = start
+	t.period, t.onlyPolls = 0, false
+	q.running = t
 	result, err := t.run()
 	q.running = nil
+	q.requeue(t, now(), result.RequeueAfter, err)
+	return t, err
+}
+
+func (q *queue) enqueueDue(now time.Time) {
+	q.timed = slices.DeleteFunc(q.timed, func(t *task) bool {
+		if t.due.After(now) {
+			return false
+		}
+		t.due = time.Time{}
+		polls := !t.queued
+		q.enqueue(t)
+		t.polls = polls
+		return true
+	})
+}
+
+// requeue schedules a task that has just run.
+func (q *queue) requeue(t *task, now time.Time, wait time.Duration, err error) {
 	if t.failures++; err != nil {
-		result.RequeueAfter = 250 * time.Millisecond << min(t.failures, 8)
+		wait = 250 * time.Millisecond << min(t.failures, 8)
+		t.period, t.onlyPolls = 0, false
 	} else {
 		t.failures = 0
 	}
-	if result.RequeueAfter > 0 {
-		t.due = earlier(t.due, now().Add(result.RequeueAfter))
+	t.deadline = time.Time{}
+	if wait > 0 {
+		q.schedule(t, now.Add(wait))
+		if !t.onlyPolls {
+			t.deadline = now.Add(wait)
+		}
 	}
-	return t, err
+	if t.period > 0 {
+		q.schedule(t, now.Add(t.period))
+	}
+}
+
+// schedule sets the timer of a task. As in a real work queue, an earlier one stays.
+func (q *queue) schedule(t *task, at time.Time) {
+	if q.byID[t.id] != t { // A test has stopped the hub during the run.
+		return
+	}
+	t.due = earlier(t.due, at)
+	if i, found := slices.BinarySearchFunc(q.timed, t, byNumber); !found {
+		q.timed = slices.Insert(q.timed, i, t)
+	}
 }
 
 // next is when the next task is due; zero if none is.
 func (q *queue) next() (at time.Time) {
-	for _, t := range q.all {
+	for _, t := range q.timed {
 		at = earlier(at, t.due)
 	}
 	return at

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Package resync combines the deadline of a reconcile with the period at which it is repeated anyway. A reconcile.Result has one
+// duration for both. The clock of test/virtual needs them apart, since it skips the repetitions that would find nothing new.
+package resync
+
+import (
+	"time"
+
+	"k8s.io/utils/clock"
+
+	"github.com/windlass-dev/windlass/fleet/ratelimit"
+)
+
+// scheduler is a clock that repeats the running reconcile itself. No clock of a real hub is one.
+type scheduler interface {
+	Resync(period time.Duration)
+}
+
+// Every returns the RequeueAfter for a reconcile that is repeated at a period, and is due after wait unless that is 0.
+func Every(c clock.PassiveClock, period, wait time.Duration) time.Duration {
+	if s, is := c.(scheduler); is {
+		s.Resync(period)
+		return wait
+	}
+	return ratelimit.Soonest(period, wait)
+}
+
+// Until returns the RequeueAfter for a reconcile that is repeated at ratelimit.MaxRequeue until it is due. It returns 0 for the zero time.
+func Until(c clock.PassiveClock, due, now time.Time) time.Duration {
+	if due.IsZero() {
+		return 0
+	}
+	return Every(c, ratelimit.MaxRequeue, max(due.Sub(now), time.Millisecond))
+}
