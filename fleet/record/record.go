@@ -19,6 +19,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
+	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -117,7 +118,8 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 			c.AppliedAt = commit.AppliedAt
 		}
 	}
-	if s.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
+	// A deferral clears startedAt, also after the first machines. A retry may only have repeated its checks.
+	if s.StartedAt != nil || s.Starts > 0 || s.Windows > 0 || writestate.First(s).Started() {
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)
