@@ -149,7 +149,7 @@ func (o Owner) awaitRelease(previous string) {
 		case !rollsBack:
 			o.failRelease()
 		case o.applyValues(valuesIn(previous)):
-			j.report("Helm rolls back "+c.name, finding{26, "it has waited for a pool that Windlass holds"})
+			j.report("Helm rolls back "+c.name, invariant(26, "it has waited for a pool that Windlass holds"))
 		}
 	})
 }

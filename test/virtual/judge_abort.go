@@ -102,18 +102,12 @@ func (w judgedWrite) whyNoWayBack(late bool) string {
 		return "the registration does not allow that"
 	case to == "" || MinorsAhead(specVersion(w.before), to) != 0:
 		return "that is another minor version"
-	case !h.hadVersion(u, w.before.GetName(), to):
-		return "that is not its previous version"
+	case !slices.ContainsFunc(h.specsBefore(u), func(had nodeSpec) bool { return had.version == to }):
+		return "it has never had that version"
 	case !h.isRequested(u) && u.plannedWith.Rollback != fleetv1.RollbackPatches:
 		return "the policy does not have rollback: Patches"
 	}
 	return ""
-}
-
-// hadVersion reports whether a node group had a version when its cluster last worked, or since.
-func (h *history) hadVersion(u *seenUpgrade, groupName, version string) bool {
-	is := func(had nodeSpec) bool { return had.version == version }
-	return slices.ContainsFunc(h.sinceWorking(u), func(earlier *seenUpgrade) bool { return slices.ContainsFunc(earlier.before[groupName], is) })
 }
 
 // whyNotLoweredNow returns what the machines of a cluster have against an earlier patch.

@@ -39,7 +39,7 @@ func (h *history) observeCauses() {
 		h.proposals[b.Name] = p
 		if p.obsolete != "" {
 			j.expect("its Rollout has stopped", pollTime, func() bool { return j.reachesCluster(b.Cluster) && h.env.Git.accepts() },
-				func() finding { return finding{11, h.outlivesRollout(b.Name)} })
+				func() finding { return invariant(11, h.outlivesRollout(b.Name)) })
 		}
 	}
 }
@@ -119,7 +119,7 @@ func (e *Env) judgeDeletion(b GitBranch) {
 	e.history.observeCauses()
 	p := e.history.proposals[b.Name]
 	if p.obsolete == "" {
-		j.report("Windlass deletes "+b.Name, finding{26, "it is not merged, and its Rollout continues"})
+		j.report("Windlass deletes "+b.Name, invariant(26, "it is not merged, and its Rollout continues"))
 	}
 	p.withdrawn = p.mergedAt.IsZero() && !p.dismissed
 	e.history.proposals[b.Name] = p

@@ -27,26 +27,26 @@ func (j *Judge) writeTemplate(k key, late bool, write func() error) error {
 	}
 	c, effect := j.view(cmp.Or(before, after).GetLabels()[copyLabel]), "Windlass deletes "+k.kind+" "+k.name
 	if after == nil {
-		j.report(effect, finding{16, c.deletesNeededTemplate(before)})
+		j.report(effect, invariant(16, c.deletesNeededTemplate(before)))
 	} else {
 		effect = "Windlass creates " + k.kind + " " + k.name
 		j.env.history.copies[after.GetUID()] = true
-		j.report(effect, finding{11, j.duplicates(after)})
+		j.report(effect, invariant(11, j.duplicates(after)))
 	}
 	if late {
 		return err
 	}
 	switch holder, claimed := c.claim(); {
 	case !claimed || holder.Hub != HubID:
-		j.report(effect, finding{2, "it is not labeled as the copy for a claimed cluster"})
+		j.report(effect, invariant(2, "it is not labeled as the copy for a claimed cluster"))
 	case c.paused():
-		j.report(effect, finding{16, "the Cluster is paused"})
+		j.report(effect, invariant(16, "the Cluster is paused"))
 	case c.owner().IsDeclared():
-		j.report(effect, finding{26, "Git declares its cluster"})
+		j.report(effect, invariant(26, "Git declares its cluster"))
 	case !j.isRegistered(k.kind):
-		j.report(effect, finding{21, "that kind is not registered"})
+		j.report(effect, invariant(21, "that kind is not registered"))
 	case after != nil:
-		j.report(effect, finding{21, c.copiesNoGroup(k.name)}, finding{11, c.hasWrongMetadata(after)})
+		j.report(effect, invariant(21, c.copiesNoGroup(k.name)), invariant(11, c.hasWrongMetadata(after)))
 	}
 	return err
 }

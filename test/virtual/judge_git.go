@@ -112,16 +112,16 @@ func (j *Judge) push(c clusterView, before, after string) (landed func()) {
 	if j.start(effect, c, values["version"]); c.object == nil {
 		return func() {}
 	}
-	j.report(effect, finding{19, c.commitBreaksVersions(valuesIn(before)["version"], values["version"])},
-		finding{26, c.commitsUnknownValue(before, after)}, finding{26, c.unheldPool(values)})
+	j.report(effect, invariant(19, c.commitBreaksVersions(valuesIn(before)["version"], values["version"])),
+		invariant(26, c.commitsUnknownValue(before, after)), invariant(26, c.unheldPool(values)))
 	holder, _ := c.claim()
-	j.report(effect, finding{26, j.env.history.bypassesReview(holder)})
+	j.report(effect, invariant(26, j.env.history.bypassesReview(holder)))
 	return func() {
 		if last, found := j.committed[holder.String()]; found && !j.retriedSince(last) {
-			j.report(effect, finding{26, "it is the second commit of an upgrade without a retry"})
+			j.report(effect, invariant(26, "it is the second commit of an upgrade without a retry"))
 		}
 		if now := j.view(c.name); c.unheldPool(values) == "" && len(now.groups) == len(c.groups) {
-			j.report(effect+" late", finding{26, now.unheldPool(values)})
+			j.report(effect+" late", invariant(26, now.unheldPool(values)))
 		}
 		j.committed[holder.String()] = j.env.Clock.Now()
 		j.started[c.name+"-cp"] = startedGroup{holder.String(), c.groups[0].imageIn(values)}

@@ -43,7 +43,7 @@ var gitForgeries = map[string]struct {
 	"released before the sync":  {forge: func(f forger) { f.pushPatch(); f.release() }, want: "26"},
 	"released after a revert":   {forge: func(f forger) { f.pushPatch(); f.Owner(mgmt, "eu").Revert(); f.release() }},
 	"beside the control plane":  {forge: func(f forger) { f.pushPatch(); f.Settle(); f.release() }, want: "10"},
-	"closed":                    {forge: func(f forger) { f.closeWindow(); f.pushPatch() }, want: "10"},
+	"closed":                    {forge: func(f forger) { f.closeWindow(); f.pushPatch() }, want: "1"},
 	"paused":                    {forge: func(f forger) { f.pause(); f.pushPatch() }, want: "16"},
 	"no claim":                  {forge: func(f forger) { f.remove("Cluster", "eu", claimKey); f.pushPatch() }, want: "2"},
 	"older than Git":            {forge: func(f forger) { f.Owner(mgmt, "eu").Commit("version", "v1.33.10"); f.push(".10", ".9") }, want: "19"},

@@ -5,39 +5,40 @@ package virtual
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
-	"math"
-	"reflect"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// history is what the judges of all management clusters have seen on the hub. It outlives the objects, and a fork gets a copy.
+// timeTolerance is how long the hub may take to see an edit. It also covers timestamps that are stored in whole seconds.
+const timeTolerance = 5 * time.Second
+
+// history is what the judges of all management clusters have seen. It outlives the objects, and a fork gets a copy.
 type history struct {
 	env *Env
-	// policies, rollouts and actions have the last state of each.
+	// policies, rollouts and actions have the last state of each, and editedAt the last change of the spec of a policy, Freeze or catalog.
 	policies map[types.UID]*fleetv1.RolloutPolicy
 	rollouts map[types.UID]*fleetv1.Rollout
 	actions  map[types.UID]*fleetv1.RolloutAction
-	// targetEdits counts the edits of each policy's target.
-	targetEdits map[types.UID]int
+	editedAt map[types.UID]time.Time
 	// upgrades are in the order of their creation.
 	upgrades []*seenUpgrade
-	checks   map[checkKey]seenCheck
+	// checks has the latest result of each.
+	checks map[checkKey]fleetv1.CheckResult
+	// listedAt is when a catalog first had each version, and voided are the Approvals that an edit has voided.
+	listedAt map[string]time.Time
+	voided   map[types.UID]bool
 	// copies are the machine templates that Windlass has created, and replacedFor has the target for which a node group last left one.
 	copies      map[types.UID]bool
 	replacedFor map[string]fleetv1.Target
 	// newestNodes has the newest version that a Node of each node group has ever had.
 	newestNodes map[groupKey]string
-	catalogs    []seenCatalog
 	// proposals are by the name of their branch, and prefixes are earlier values of pushBranch.
 	proposals map[string]seenProposal
 	prefixes  []seenPrefix
@@ -45,65 +46,27 @@ type history struct {
 
 // seenUpgrade is one cluster in one Rollout.
 type seenUpgrade struct {
-	uid, rollout, policy, clusterUID types.UID
-	name, server, cluster            string
+	subject
 
-	// These are fixed at planning.
-	labels          labels.Set
-	wave, artifact  string
-	hasClass, inGit bool
-	// imagePatterns are the entries of target.clusterAPI.images that reach its node groups.
-	imagePatterns string
-	architectures []string
-	plannedWith   *fleetv1.RolloutPolicySpec
-	targetEdits   int
-	// raisesMinor means that its policy allows minor upgrades, and that all its nodes ran an earlier minor version.
+	uid, rollout, policy types.UID
+	name                 string
+	// wave is the one that its policy gives it, and approvedAs the one that the plan shows to approvers.
+	wave, approvedAs string
+	artifact         string
+	// raisesMinor means that its policy allows minor upgrades, and that all its nodes ran an earlier minor version at planning.
 	raisesMinor bool
-	// stage is the policy in patchedBy that selects it, and awaitedStage the one which that follows.
-	stage, awaitedStage string
-
-	// admittedWith is the policy with which the hub has last let it start; nil if it never has.
-	admittedWith *fleetv1.RolloutPolicySpec
-	// trial means that it is not a canary, and was admitted to an artifact that had not passed.
-	trial bool
+	// plannedWith is the policy at planning, and admittedWith when the hub last recorded its start; nil if it never has.
+	plannedWith, admittedWith *fleetv1.RolloutPolicySpec
+	admittedAt                time.Time
+	// before has the nodeSpecs of each node group at its start.
+	before map[string][]nodeSpec
 	// changed means that Windlass has started one of its machines, first at changedAt.
 	changed   bool
 	changedAt time.Time
-	// verifiesCorrection means that a correction had installed its artifact when it started, and foundBroken that its cluster was broken.
-	verifiesCorrection, foundBroken bool
-	// hadTarget means that such a correction had also finished.
-	hadTarget bool
-	// before has the nodeSpecs of each node group at its start.
-	before map[string][]nodeSpec
-	// specsAfter are the specs of its node groups after its success, and revertedAt is when another client set one back.
-	specsAfter map[string]nodeSpec
-	revertedAt time.Time
-	// imagesBefore and versionBefore are what its nodes ran at its start. undone means that a rollback of it has started.
-	imagesBefore  []string
-	versionBefore string
-	undone        bool
-	// undoneWaves are the gating waves of the upgrade that it rolls back.
-	undoneWaves []string
-	// noWitness means that it has a fault of its own, so that it does not go first even if the policy has it as a canary.
-	noWitness bool
-	// replacesOneMachine means that it is a rollback of a cluster with a single broken machine.
-	replacesOneMachine bool
-	// noInstance means that it has failed while a Machine had no instance.
-	noInstance bool
-	// interrupted means that a local failure has deferred it. podsUnread means that this was a drain without workload access.
-	interrupted, podsUnread bool
-	// passed and soaked keep these results when the policy is edited.
-	passed, soaked bool
-	// hadDistantWindow means that it has waited for a rare window that was more than a day away.
-	hadDistantWindow bool
-
-	phase                         fleetv1.UpgradePhase
-	inProgress, upgradedElsewhere bool
-	// deferredAt is when it was first deferred.
-	admittedAt, deferredAt, succeededAt, failedAt time.Time
-	// pausedAt is set while its Cluster is paused, and deletedAt once that is gone. wasLost means that an earlier pause has lasted a day.
-	pausedAt, deletedAt time.Time
-	wasLost             bool
+	// first means that it is no canary, and that its artifact had not passed when it started.
+	first       bool
+	succeededAt time.Time
+	soak        soak
 }
 
 // checkKey identifies the runs of a check. upgrade is empty if it needs no cluster.
@@ -113,32 +76,26 @@ type checkKey struct {
 	at             fleetv1.CheckPoint
 }
 
-type seenCheck struct {
-	// passed means that any run has passed, and failed that the latest result is a final failure.
-	passed, failed bool
-	// since is the time of its first run or its last failure, and passedFor the longest time from there to a pass.
-	since     time.Time
-	passedFor time.Duration
-}
-
 func newHistory(e *Env) *history {
 	h := &history{
 		env:         e,
 		policies:    map[types.UID]*fleetv1.RolloutPolicy{},
 		rollouts:    map[types.UID]*fleetv1.Rollout{},
 		actions:     map[types.UID]*fleetv1.RolloutAction{},
-		targetEdits: map[types.UID]int{},
-		checks:      map[checkKey]seenCheck{},
+		editedAt:    map[types.UID]time.Time{},
+		checks:      map[checkKey]fleetv1.CheckResult{},
+		listedAt:    map[string]time.Time{},
+		voided:      map[types.UID]bool{},
 		copies:      map[types.UID]bool{},
 		replacedFor: map[string]fleetv1.Target{},
 		newestNodes: map[groupKey]string{},
 		proposals:   map[string]seenProposal{},
 	}
 	for _, c := range List[*fleetv1.VersionCatalog](e) {
-		h.observeCatalog(c)
+		h.observe(nil, c)
 	}
 	for _, p := range List[*fleetv1.RolloutPolicy](e) {
-		h.observePolicy(p)
+		h.observe(nil, p)
 	}
 	return h
 }
@@ -152,12 +109,13 @@ func (h *history) fork(e *Env) *history {
 		policies:    maps.Clone(h.policies),
 		rollouts:    maps.Clone(h.rollouts),
 		actions:     maps.Clone(h.actions),
-		targetEdits: maps.Clone(h.targetEdits),
+		editedAt:    maps.Clone(h.editedAt),
 		checks:      maps.Clone(h.checks),
+		listedAt:    maps.Clone(h.listedAt),
+		voided:      maps.Clone(h.voided),
 		copies:      maps.Clone(h.copies),
 		replacedFor: maps.Clone(h.replacedFor),
 		newestNodes: maps.Clone(h.newestNodes),
-		catalogs:    slices.Clone(h.catalogs),
 		proposals:   maps.Clone(h.proposals),
 		prefixes:    slices.Clone(h.prefixes),
 	}
@@ -172,127 +130,67 @@ func (h *history) observe(before, after client.Object) {
 	if h == nil {
 		return
 	}
-	defer h.observeRevert(after)
 	defer h.observeProposals(before, after)
-	previous, _ := before.(*fleetv1.ClusterUpgrade)
-	switch o := after.(type) {
-	case nil:
-		if u := h.upgrade(before.GetUID()); u != nil {
-			u.inProgress = false
-		}
-		h.observeDeletion(before)
-	case *unstructured.Unstructured:
-		h.observePause(o)
+	if o, is := cmp.Or(after, before).(*unstructured.Unstructured); is {
 		h.observeMachine(o)
+		h.observeSoaks(cmp.Or(o.GetLabels()[clusterNameLabel], o.GetName()))
+	}
+	switch o := after.(type) {
+	case *fleetv1.Freeze:
+		h.observeEdit(before, o)
 	case *fleetv1.VersionCatalog:
-		if before == nil || before.GetGeneration() != o.Generation {
-			h.observeCatalog(o)
+		h.observeEdit(before, o)
+		for _, v := range o.Spec.Versions {
+			h.listedAt[v.Version] = earlier(h.listedAt[v.Version], h.env.Clock.Now())
 		}
 	case *fleetv1.RolloutPolicy:
-		h.observePolicy(o)
+		h.observeEdit(before, o)
+		previous, _ := before.(*fleetv1.RolloutPolicy)
+		h.policies[o.UID] = o
+		h.judgeIncidents(previous, o)
 	case *fleetv1.Rollout:
-		h.observeRollout(o)
+		h.rollouts[o.UID] = o
 	case *fleetv1.RolloutAction:
 		h.actions[o.UID] = o
 	case *fleetv1.CheckRun:
 		h.observeRun(o)
+	case *fleetv1.RolloutRecord:
+		h.judgeRecord(o)
 	case *fleetv1.ClusterUpgrade:
-		if previous == nil {
-			h.observePlan(o)
-		} else {
+		if previous, existed := before.(*fleetv1.ClusterUpgrade); existed {
 			h.observeUpgrade(previous, o)
+		} else {
+			h.observePlan(o)
 		}
 	}
 }
 
-func (h *history) observePolicy(p *fleetv1.RolloutPolicy) {
-	if previous := h.policies[p.UID]; previous != nil && previous.Generation != p.Generation {
-		for _, u := range h.upgrades {
-			u.passed = h.whyNotPassed(u) == ""
-			u.soaked = h.whyWaveNotSoaked(u) == ""
-		}
-		if !reflect.DeepEqual(previous.Spec.Target, p.Spec.Target) {
-			h.targetEdits[p.UID]++
-		}
+func (h *history) observeEdit(before, after client.Object) {
+	if before == nil || before.GetGeneration() != after.GetGeneration() {
+		h.editedAt[after.GetUID()] = h.env.Clock.Now()
+		h.recordPasses() // An edit takes no pass back.
 	}
-	h.policies[p.UID] = p
-}
-
-func (h *history) observeRollout(ro *fleetv1.Rollout) {
-	previous := h.rollouts[ro.UID]
-	h.rollouts[ro.UID] = ro
-	h.noteDistantWindows(ro)
-	ends := previous != nil && previous.Status.EndedAt == nil && ro.Status.EndedAt != nil
-	if ends && ro.Status.Phase == fleetv1.RolloutSucceeded {
-		for _, u := range h.upgradesOf(ro.UID) {
-			h.judgeEnd(u)
-		}
-	}
-}
-
-func (h *history) observeRun(run *fleetv1.CheckRun) {
-	if run.Spec.Rollout == nil || run.Spec.RecordsBaseline {
-		return
-	}
-	h.judgeFinality(run)
-	k := checkKey{run.Spec.Rollout.UID, run.Spec.ClusterUpgrade, run.Spec.Check, run.Spec.At}
-	seen, found := h.checks[k]
-	if !found {
-		seen.since = h.env.Clock.Now()
-	}
-	switch observedAt := run.Status.ObservedAt; {
-	case observedAt == nil:
-	case run.Status.Result == fleetv1.CheckFailed:
-		seen.since = observedAt.Time
-		seen.failed = run.Status.Done
-	case run.Status.Result == fleetv1.CheckPassed:
-		seen.passed = true
-		seen.failed = false
-		seen.passedFor = max(seen.passedFor, observedAt.Sub(seen.since))
-		if run.Status.Done { // A Job runs once in a soak.
-			seen.passedFor = math.MaxInt64
-		}
-	}
-	h.checks[k] = seen
 }
 
 func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	ro := h.rollouts[cu.Spec.Rollout.UID]
-	cluster := h.env.objects.get(key{hubServer, "WorkloadCluster", cu.Namespace, cu.Spec.WorkloadCluster.Name})
-	if ro == nil || cluster == nil || h.policies[ro.Spec.Policy.UID] == nil {
+	if ro == nil || h.policies[ro.Spec.Policy.UID] == nil {
 		return
 	}
-	u := &seenUpgrade{
-		uid: cu.UID, rollout: ro.UID, policy: ro.Spec.Policy.UID, clusterUID: cu.Spec.Cluster.UID,
-		name: cu.Name, server: cu.Spec.ManagementCluster, cluster: cu.Spec.Cluster.Name, labels: cluster.GetLabels(),
-	}
+	c := h.env.view(cu.Spec.ManagementCluster, cu.Spec.Cluster.Name)
+	u := &seenUpgrade{subject: c.subject(ro.Spec.Target), uid: cu.UID, rollout: ro.UID, policy: ro.Spec.Policy.UID, name: cu.Name}
+	u.clusterUID = cu.Spec.Cluster.UID
 	u.plannedWith = h.policyOf(u)
-	u.targetEdits = h.targetEdits[u.policy]
-	if c := h.env.view(u.server, u.cluster); c.object != nil {
-		u.hasClass = specVersion(c.object) != ""
-		u.inGit = c.owner().IsDeclared()
-		if ro.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow {
-			upgraded, earlier := c.countNodesWith(ro.Spec.Target.Version)
-			u.raisesMinor = upgraded == 0 && earlier > 0
-		}
-		for _, g := range c.groups {
-			u.imagePatterns += fmt.Sprint(c.imagePatterns(g, ro.Spec.Target))
-		}
-		for _, node := range c.nodes() {
-			u.architectures = append(u.architectures, cmp.Or(h.env.nodes[node].Architecture, AMD64))
-		}
-	}
+	u.wave = u.waveIn(u.plannedWith)
+	u.approvedAs = cu.Spec.Wave
 	u.artifact = u.artifactOf(ro.Spec.Target)
-	u.noWitness = !cu.Spec.Canary && h.mayHaveOwnFault(u)
-	u.stage, u.awaitedStage = h.stageOf(u)
-	u.wave = u.ownWave()
-	if cu.Spec.Canary && h.mayBecomeCanary(u) {
-		u.wave = canaryWave
+	if ro.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow {
+		upgraded, earlier := c.countNodesWith(ro.Spec.Target.Version)
+		u.raisesMinor = upgraded == 0 && earlier > 0
 	}
 	// A plan can change until it is committed.
 	h.upgrades = slices.DeleteFunc(h.upgrades, func(other *seenUpgrade) bool { return other.rollout == u.rollout && other.name == u.name })
 	h.upgrades = append(h.upgrades, u)
-	h.judgeRollback(u)
 }
 
 func (h *history) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {
@@ -300,37 +198,15 @@ func (h *history) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {
 	if u == nil {
 		return
 	}
-	if !mayRun(cu) {
-		u.inProgress = false
-	} else if !mayRun(previous) {
-		u.inProgress = true
+	if mayRun(cu) && !mayRun(previous) {
 		u.admittedAt = h.env.Clock.Now()
 		u.admittedWith = h.policyOf(u)
 		h.judgeAdmission(u)
 	}
-	if u.phase != cu.Status.Phase {
-		u.phase = cu.Status.Phase
-		u.upgradedElsewhere = cu.Status.Reason == "UpgradedElsewhere"
-		h.observePhase(u)
-	}
-}
-
-func (h *history) observePhase(u *seenUpgrade) {
-	switch u.phase {
-	case fleetv1.UpgradePending, fleetv1.UpgradeProgressing, fleetv1.UpgradeVerifying, fleetv1.UpgradeHolding:
-		return
-	case fleetv1.UpgradeSucceeded:
-		u.succeededAt = h.env.Clock.Now()
+	if cu.Status.Phase == fleetv1.UpgradeSucceeded && previous.Status.Phase != cu.Status.Phase {
 		h.judgeSuccess(u)
-	case fleetv1.UpgradeFailed:
-		u.failedAt = h.env.Clock.Now()
-		u.noInstance = h.hasMachineWithoutInstance(u)
-	case fleetv1.UpgradeDeferred:
-		u.deferredAt = earlier(u.deferredAt, h.env.Clock.Now())
-		h.observeDeferral(u)
-	case fleetv1.UpgradeIneligible, fleetv1.UpgradeSkipped, fleetv1.UpgradeRemoved:
+		h.startSoak(u)
 	}
-	u.inProgress = false
 }
 
 func mayRun(cu *fleetv1.ClusterUpgrade) bool {
@@ -346,12 +222,26 @@ func (h *history) upgrade(uid types.UID) *seenUpgrade {
 	return nil
 }
 
-func (h *history) upgradesOf(rollout types.UID) []*seenUpgrade {
-	return slices.DeleteFunc(slices.Clone(h.upgrades), func(u *seenUpgrade) bool { return u.rollout != rollout })
-}
-
 func (h *history) policyOf(u *seenUpgrade) *fleetv1.RolloutPolicySpec {
 	return &h.policies[u.policy].Spec
+}
+
+func (h *history) targetOf(u *seenUpgrade) fleetv1.Target { return h.rollouts[u.rollout].Spec.Target }
+
+// isInProgress reports whether the cluster is claimed for an upgrade. While writes are denied, a claim may outlast the work.
+func (h *history) isInProgress(u *seenUpgrade) bool {
+	holder, claimed := clusterView{object: h.env.Object(u.server, "Cluster", u.cluster)}.claim()
+	return claimed && holder.UID == u.uid && h.env.denials[u.server].Code == 0
+}
+
+// isLost reports whether a cluster is deleted, or past the target of an upgrade.
+func (h *history) isLost(u *seenUpgrade) bool {
+	cluster := h.env.Object(u.server, "Cluster", u.cluster)
+	if cluster == nil || deleting(cluster) || cluster.GetUID() != u.clusterUID {
+		return true
+	}
+	_, newest := h.env.VersionRange(u.server, u.cluster)
+	return CompareVersions(newest, h.targetOf(u).Version) > 0
 }
 
 // actionsOn returns the actions of users on an upgrade or its whole Rollout, except those that were refused.
@@ -374,4 +264,18 @@ func (h *history) requestedSince(u *seenUpgrade, verb fleetv1.Verb, since time.T
 	return slices.ContainsFunc(h.actionsOn(u, verb), func(a *fleetv1.RolloutAction) bool {
 		return a.Status.At == nil || !a.Status.At.Time.Before(since.Truncate(time.Second))
 	})
+}
+
+// bypasses reports whether a user has lifted a restriction for an upgrade.
+func (h *history) bypasses(u *seenUpgrade, restriction fleetv1.Bypass) bool {
+	return slices.ContainsFunc(h.actionsOn(u, fleetv1.VerbUpgradeNow), func(a *fleetv1.RolloutAction) bool {
+		return slices.Contains(a.Spec.Bypass, restriction)
+	})
+}
+
+// report records violations with the judge of the upgrade's management cluster.
+func (h *history) report(u *seenUpgrade, event string, all ...finding) {
+	if j := h.env.members[u.server].judge; j != nil && j.env == h.env {
+		j.report("in rollout "+h.rollouts[u.rollout].Name+", "+u.cluster+" "+event, all...)
+	}
 }

@@ -36,7 +36,7 @@ func (e *Env) judgeCommit(commit GitCommit) {
 		}
 		if j.conflict(b.Name) != "" {
 			j.expect("the main branch moves", pollTime, func() bool { return j.reachesCluster(b.Cluster) && e.Git.accepts() },
-				func() finding { return finding{26, j.conflict(b.Name)} })
+				func() finding { return invariant(26, j.conflict(b.Name)) })
 		}
 	}
 	e.history.observeCauses()
@@ -67,9 +67,18 @@ func (j *Judge) merge(b GitBranch, commit GitCommit) {
 	p.unexpected = j.whyClosed(p.holder, Start{Cluster: b.Cluster, Version: valuesIn(b.File(FileOf(b.Cluster)))["version"], Proposal: true})
 	h.proposals[b.Name] = p
 	if u := h.upgrade(p.holder.UID); u != nil && !u.changed {
-		u.changed = true
-		u.changedAt = commit.At
+		h.observeChange(u)
 	}
+}
+
+// isMergedAfter reports whether a reviewer has merged a proposal of an upgrade after some time.
+func (h *history) isMergedAfter(u *seenUpgrade, since time.Time) bool {
+	for _, p := range h.proposals {
+		if p.holder.UID == u.uid && p.mergedAt.After(since) {
+			return true
+		}
+	}
+	return false
 }
 
 // judgeSync is called when the GitOps tool has applied new values. Those of a merge start the cluster.
@@ -91,8 +100,8 @@ func (o Owner) judgeSync(artifact GitCommit) {
 		}
 		able := func() bool { return j.reachesCluster(c.name) }
 		reported := j.reportedPools(p)
-		j.expect(name+" is applied", holdTime, able, func() finding { return finding{26, j.view(c.name).exposedPool(p.appliedAt, reported)} })
-		j.expect(name+" is applied", holdTime, able, func() finding { return finding{22, j.hidesUnexpectedMerge(p)} })
+		j.expect(name+" is applied", holdTime, able, func() finding { return invariant(26, j.view(c.name).exposedPool(p.appliedAt, reported)) })
+		j.expect(name+" is applied", holdTime, able, func() finding { return invariant(22, j.hidesUnexpectedMerge(p)) })
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -74,14 +73,14 @@ func (e *Env) judgeProposal(b GitBranch) (landed func()) {
 	holder, _ := c.claim()
 	previous, rewrites := e.Git.branches[b.Name]
 	if rewrites {
-		j.report(effect, finding{26, rewritesNeedlessly(previous, b)})
+		j.report(effect, invariant(26, rewritesNeedlessly(previous, b)))
 	} else {
 		j.startAs(effect, c, Start{Cluster: c.name, Version: version, Proposal: true})
-		j.report(effect, finding{26, j.misnames(b, holder)}, finding{26, j.repeatsProposal(b, holder)}, finding{26, c.needlessHold()})
+		j.report(effect, invariant(26, j.misnames(b, holder)), invariant(26, j.repeatsProposal(b, holder)), invariant(26, c.needlessHold()))
 	}
 	if c.object != nil {
-		j.report(effect, finding{19, c.commitBreaksVersions(valuesIn(b.base.files[path])["version"], version)},
-			finding{26, c.commitsUnknownValue(b.base.files[path], b.File(path))})
+		j.report(effect, invariant(19, c.commitBreaksVersions(valuesIn(b.base.files[path])["version"], version)),
+			invariant(26, c.commitsUnknownValue(b.base.files[path], b.File(path))))
 	}
 	return func() {
 		if !rewrites {
@@ -195,16 +194,11 @@ func (e *Env) LeftBranches() (names []string) {
 	return names
 }
 
-// lacksMergedTarget returns what Git or the nodes lack of the target of an upgrade that has made a proposal.
+// lacksMergedTarget returns what Git lacks of the target of an upgrade that has made a proposal.
 func (h *history) lacksMergedTarget(u *seenUpgrade) string {
 	proposed := slices.ContainsFunc(slices.Collect(maps.Values(h.proposals)), func(p seenProposal) bool { return p.holder.UID == u.uid })
 	if !proposed || h.isRollback(u) {
 		return ""
 	}
-	target := h.rollouts[u.rollout].Spec.Target
-	problems := h.env.NotAtTarget(u.server, u.cluster, target)
-	if len(problems) > 0 {
-		return strings.Join(problems, "; ")
-	}
-	return h.env.Owner(u.server, u.cluster).GitLacks(target)
+	return h.env.Owner(u.server, u.cluster).GitLacks(h.targetOf(u))
 }

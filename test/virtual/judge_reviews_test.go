@@ -35,7 +35,7 @@ var misledHubs = map[string]struct {
 	"a success without a merge": {func(f gitFixture, _ *virtual.Judge) {
 		f.StopHub()
 		virtual.Edit(f.Env, f.upgrade("eu").Name, func(cu *fleetv1.ClusterUpgrade) { cu.Status.Phase = fleetv1.UpgradeSucceeded })
-	}, []string{"instead of"}},
+	}, []string{"has kubelet", "Git"}},
 	"a deleted branch returns": {func(f gitFixture, j *virtual.Judge) {
 		f.StopHub()
 		f.DeleteBranch(f.awaitBranch().Name)

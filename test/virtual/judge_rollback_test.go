@@ -65,7 +65,7 @@ func (f *repairForger) start(spec fleetv1.RolloutSpec, image string) {
 	wc := all[slices.IndexFunc(all, func(wc *fleetv1.WorkloadCluster) bool { return wc.Spec.Cluster.Name == f.cluster })]
 	cu := &fleetv1.ClusterUpgrade{Spec: fleetv1.ClusterUpgradeSpec{
 		Rollout: fleetv1.LocalRef{Name: ro.Name, UID: ro.UID}, WorkloadCluster: fleetv1.LocalRef{Name: wc.Name},
-		ManagementCluster: mgmt, Cluster: wc.Spec.Cluster, Intent: fleetv1.IntentWait,
+		ManagementCluster: mgmt, Cluster: wc.Spec.Cluster, Wave: "rollback", Intent: fleetv1.IntentWait,
 	}}
 	f.store(cu)
 	f.upgrades[f.cluster] = cu.Name
@@ -117,10 +117,6 @@ func (f *repairForger) end(phase fleetv1.UpgradePhase) {
 	virtual.Edit(f.Env, f.upgrades[f.cluster], func(cu *fleetv1.ClusterUpgrade) { cu.Status.Phase = phase })
 }
 
-func (f *repairForger) editCatalog(edit func(*fleetv1.ListedVersion)) {
-	virtual.Edit(f.Env, "upstream", func(c *fleetv1.VersionCatalog) { edit(&c.Spec.Versions[len(c.Spec.Versions)-1]) })
-}
-
 // do runs one step of a script.
 func (f *repairForger) do(verb string, args ...string) {
 	switch verb {
@@ -130,8 +126,6 @@ func (f *repairForger) do(verb string, args ...string) {
 		f.version = args[0]
 	case "upgrade":
 		f.start(fleetv1.RolloutSpec{}, args[0])
-	case "restart":
-		f.start(fleetv1.RolloutSpec{Action: "restart"}, args[0])
 	case "rollback":
 		f.startRollback("")
 	case "request":
@@ -140,8 +134,6 @@ func (f *repairForger) do(verb string, args ...string) {
 		f.start(fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{Correction: true}}, args[0])
 	case "request-correction":
 		f.start(fleetv1.RolloutSpec{Rollback: &fleetv1.RolloutRollback{Correction: true}, Action: f.request(f.cluster)}, args[0])
-	case "continue":
-		f.claimFor(virtual.List[*fleetv1.ClusterUpgrade](f.Env)[0].Name)
 	case "cp", "md":
 		f.write(verb, args[0], args[1:]...)
 	case "fail":
@@ -166,10 +158,6 @@ func (f *repairForger) do(verb string, args ...string) {
 		f.NoScaling = true
 	case "publish":
 		f.setValues(f.version, args[0])
-	case "block":
-		f.editCatalog(func(v *fleetv1.ListedVersion) { v.Blocked = true })
-	case "block-image":
-		f.editCatalog(func(v *fleetv1.ListedVersion) { v.BlockedValues = &[]string{"image=good"} })
 	default:
 		f.t.Fatalf("unknown step %s", verb)
 	}
@@ -183,9 +171,7 @@ func TestTheJudgeFindsForgedRepairs(t *testing.T) {
 		upgraded  = "upgrade good, cp good, hour, md good, succeed, "
 		aborted   = stuck + "rollback, cp initial, succeed, "
 		corrected = stuck + "correct good, cp good, delete cp-4, hour, md good, succeed, "
-		twoOthers = "in solo, upgrade good, cp good, in class, upgrade good"
 		onlyKinds = "only a KubeadmControlPlane or a MachineDeployment without"
-		notListed = "not the current ones of the catalog"
 	)
 	// want is a part of a violation; empty if there must be none.
 	for name, tc := range map[string]struct {
@@ -198,7 +184,7 @@ func TestTheJudgeFindsForgedRepairs(t *testing.T) {
 		"without the registration": {script: stuck + "unregister, rollback, cp initial", want: "the registration does not allow that"},
 		"with rollback: Images":    {mode: fleetv1.RollbackImages, script: stuck + "rollback, cp initial", want: "does not have rollback: Patches"},
 		"a minor version":          {script: "version v1.34.2, " + stuck + "request, cp initial", want: "that is another minor version"},
-		"another patch":            {script: stuck + "rollback, cp initial v1.33.5", want: "that is not its previous version"},
+		"another patch":            {script: stuck + "rollback, cp initial v1.33.5", want: "it has never had that version"},
 		"another provider":         {script: "in rke2, " + stuck + "rollback, cp initial", want: onlyKinds},
 		"a ClusterClass":           {script: "in class, upgrade bad, md bad, rollback, md initial", want: onlyKinds},
 		"a cluster in Git":         {script: "in git, upgrade bad, md bad, rollback, md initial", want: onlyKinds},
@@ -225,34 +211,11 @@ func TestTheJudgeFindsForgedRepairs(t *testing.T) {
 		"running workers":                 {script: upgraded + "break md-2, rollback, md initial", want: "it has had a Node with v1.33.9"},
 		"on request, with any policy":     {mode: fleetv1.RollbackNever, script: upgraded + "request, md initial, succeed"},
 		"on a request for another":        {script: upgraded + "request solo, md initial", want: "it has had a Node with v1.33.9"},
-		"past a version that has worked":  {script: upgraded + "hour, version v1.33.10, " + upgraded + "request, md initial", want: "not its previous version"},
 		"a request without its approvals": {script: upgraded + "approvals, request", want: "0 of 1 approvals for wave rollback"},
 
-		"the aborted artifact returns": {script: aborted + "upgrade bad", want: "its artifact was rolled back"},
-		"after a restart":              {script: aborted + "restart bad"},
-		"in its own upgrade":           {script: aborted + "continue, cp bad", want: "is changed: it was rolled back"},
-		"as a correction":              {script: aborted + "publish bad, correct bad", want: "its artifact was rolled back"},
-
 		"a correction":          {script: corrected + "hour"},
-		"after a failed abort":  {script: stuck + "rollback, cp initial, fail, correct good"},
-		"of a working cluster":  {script: upgraded + "publish other, correct other", want: "it has not failed"},
 		"that a user requests":  {mode: fleetv1.RollbackNever, script: upgraded + "publish other, request-correction other"},
-		"that the policy lacks": {mode: fleetv1.RollbackImages, script: stuck + "correct good", want: "does not allow a correction"},
-		"with replaced values":  {script: stuck + "publish other, correct good", want: notListed},
-		"of a blocked version":  {script: stuck + "block, correct good", want: notListed},
-		"with a blocked image":  {script: stuck + "block-image, correct good", want: notListed},
-		"of another version":    {script: stuck + "version v1.33.10, publish good, correct good", want: "its last upgrade was not to v1.33.10"},
-		"of two clusters at once": {
-			script: stuck + "in solo, upgrade missing, cp missing, fail, correct good, in ha, correct good", want: "correction of solo is in progress",
-		},
-		"as evidence":              {script: corrected + "hour, " + twoOthers, want: "class starts: it is the second cluster"},
-		"verified, but not soaked": {script: corrected + "upgrade good, succeed, " + twoOthers, want: "solo starts: .* ha has soaked for"},
-		"verified and soaked":      {script: corrected + "upgrade good, succeed, hour, " + twoOthers},
-		"verified by new machines": {script: corrected + "upgrade good, md other", want: "a correction has already installed its target"},
-		"that has failed, and returns": {
-			script: "upgrade missing, cp missing, fail, publish bad, correct bad, cp bad, fail, publish good, correct good, cp good, succeed, upgrade bad",
-			want:   "its artifact was rolled back",
-		},
+		"that the policy lacks": {mode: fleetv1.RollbackImages, script: stuck + "correct good", want: "does not allow that rollback"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

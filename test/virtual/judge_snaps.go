@@ -143,7 +143,7 @@ func (e *Env) judgedUpgradeWrite(k key, write func() error) error {
 	err := write()
 	after, _ := e.objects.get(k).(*unstructured.Unstructured)
 	if j := e.members[server].judge; j != nil && j.env == e && before != after {
-		j.report("Windlass writes Upgrade "+k.name+" of "+cluster, finding{16, j.view(cluster).misusesUpgrade(before, after)})
+		j.report("Windlass writes Upgrade "+k.name+" of "+cluster, invariant(16, j.view(cluster).misusesUpgrade(before, after)))
 	}
 	return err
 }

@@ -54,16 +54,6 @@ func (j *Judge) takeBack(c clusterView, own GitCommit, original, pushed string) 
 		problems = append(problems, "another author has changed the values since")
 	}
 	for _, problem := range problems {
-		j.report("Windlass reverts its commit to "+path, finding{26, problem})
+		j.report("Windlass reverts its commit to "+path, invariant(26, problem))
 	}
-}
-
-// hasTakenBack reports whether the last push of Windlass for an upgrade has reverted its commit.
-func (e *Env) hasTakenBack(u *seenUpgrade) bool {
-	for _, c := range slices.Backward(e.Git.log) {
-		if c.holder.UID == u.uid {
-			return c.takesBack
-		}
-	}
-	return false
 }

@@ -119,11 +119,11 @@ var forgeries = map[string]struct {
 	"a refresh downwards":        {forge: func(f forger) { f.refresh("eu-cp-1", "channel=old") }, want: "19"},
 	"a worker's refresh first":   {forge: func(f forger) { f.refresh("eu-md-1", "channel=next") }, want: "19"},
 
-	"closed: a version":           {forge: func(f forger) { f.closeWindow(); f.controlPlane(newVersion) }, want: "10"},
-	"closed: no hold":             {forge: func(f forger) { f.workers(newVersion); f.closeWindow(); f.Run(time.Hour) }, want: "10"},
-	"closed: a refresh":           {forge: func(f forger) { f.closeWindow(); f.refresh("eu-cp-1", "channel=a") }, want: "10"},
+	"closed: a version":           {forge: func(f forger) { f.closeWindow(); f.controlPlane(newVersion) }, want: "1"},
+	"closed: no hold":             {forge: func(f forger) { f.workers(newVersion); f.closeWindow(); f.Run(time.Hour) }, want: "1"},
+	"closed: a refresh":           {forge: func(f forger) { f.closeWindow(); f.refresh("eu-cp-1", "channel=a") }, want: "1"},
 	"closed: a held pool's spec":  {forge: func(f forger) { f.closeWindow(); f.hold(); f.workers(newVersion) }},
-	"closed: a hold is lifted":    {forge: func(f forger) { f.closeWindow(); f.hold(); f.workers(newVersion); f.release() }, want: "10"},
+	"closed: a hold is lifted":    {forge: func(f forger) { f.closeWindow(); f.hold(); f.workers(newVersion); f.release() }, want: "1"},
 	"closed: an idle pool's hold": {forge: func(f forger) { f.closeWindow(); f.hold(); f.release() }},
 
 	"paused: a removal":          {forge: func(f forger) { f.pause(); f.remove("Cluster", "eu", claimKey) }},

@@ -52,7 +52,7 @@ var imageForgeries = map[string]struct {
 	"a class that ignores it": {cluster: virtual.Cluster{IgnoresVariable: true}, forge: forger.imageInOrder, want: "behind"},
 	"an old override":         {cluster: virtual.Cluster{Overrides: map[string]string{"md": "gpu"}}, forge: forger.imageInOrder, want: "behind"},
 	"another value":           {forge: func(f forger) { f.hold(); f.image("ami-2") }, want: "21 behind"},
-	"closed: no hold":         {forge: func(f forger) { f.imageInOrder(); f.closeWindow() }, want: "10"},
+	"closed: no hold":         {forge: func(f forger) { f.imageInOrder(); f.closeWindow() }, want: "1"},
 	"no longer registered": {want: "21", forge: func(f forger) {
 		virtual.Edit(f.Env, mgmt, func(mc *fleetv1.ManagementCluster) { mc.Spec.Variables = nil })
 		f.imageInOrder()

@@ -35,12 +35,13 @@ const (
 	byWindlass = "windlass"
 )
 
-// Judge checks the invariants of docs/development/invariants.md at each write of Windlass to one management cluster, and at each push or refresh for it. It
-// reads that cluster, Git and the nodes, and derives the gates of each cluster from its policy, never from the wave in the hub's plan.
+// Judge checks the guarantees of docs/concepts/guarantees.md in one management cluster. It also checks each write of Windlass to that, and
+// each push or refresh for it, against docs/development/invariants.md.
 type Judge struct {
-	// Closed returns what forbids a start at this instant, such as a closed window or a Freeze; empty if nothing does.
+	// Closed returns what forbids a start at this instant, such as a closed window; empty if nothing does. The judge finds Freezes, pauses,
+	// cancellations and blocks by itself, except for a start that is Unheld or a merge.
 	Closed func(Start) string
-	// Violations has a line for each, which names the invariant.
+	// Violations has a line for each, which names the guarantee or the invariant.
 	Violations []string
 
 	env    *Env
@@ -115,39 +116,44 @@ type judgedWrite struct {
 	was, is       clusterView
 }
 
-// finding is the text of a violation; empty if there is none.
+// finding is the violation of a rule. Its text is empty if there is none.
 type finding struct {
-	invariant int
-	text      string
+	kind   string
+	number int
+	text   string
 }
+
+func invariant(number int, text string) finding { return finding{"invariant", number, text} }
+
+func guarantee(number int, text string) finding { return finding{"guarantee", number, text} }
 
 func (j *Judge) report(effect string, all ...finding) {
 	for _, f := range all {
 		if f.text != "" {
-			j.Violations = append(j.Violations, fmt.Sprintf("invariant %d: at %s %s: %s", f.invariant, j.env.Clock.Now().Format(time.TimeOnly), effect, f.text))
+			j.Violations = append(j.Violations, fmt.Sprintf("%s %d: at %s %s: %s", f.kind, f.number, j.env.Clock.Now().Format(time.TimeOnly), effect, f.text))
 		}
 	}
 }
 
 func (j *Judge) write(w judgedWrite, late bool) {
 	effect := "Windlass writes " + w.before.GetKind() + " " + w.before.GetName()
-	j.report(effect, finding{19, w.lowersSpec(late)}, finding{16, w.changesForeignAnnotation()}, finding{16, j.rewritesVersion(w)}, finding{2, w.takesClaim()})
-	j.report(effect, finding{16, j.rewritesVariable(w)}, finding{26, w.bypassesGit()}, finding{16, w.changesMachineTemplate()})
+	j.report(effect, invariant(19, w.lowersSpec(late)), invariant(16, w.changesForeignAnnotation()), invariant(16, j.rewritesVersion(w)), invariant(2, w.takesClaim()))
+	j.report(effect, invariant(16, j.rewritesVariable(w)), invariant(26, w.bypassesGit()), invariant(16, w.changesMachineTemplate()))
 	if late { // only the object itself is locked, so Windlass could not know the state of the others
 		return
 	}
-	j.report(effect, finding{19, w.breaksVersions()}, finding{16, w.disturbsPausedCluster()}, finding{2, w.lacksClaim()},
-		finding{11, w.changesRunningRefresh()}, finding{21, w.writesUnknownValue()}, finding{10, j.breaksOrder(w)}, finding{26, w.releasesBeforeSync()})
-	j.report(effect, finding{16, w.replacesExcluded()}, finding{21, w.switchesTemplate()}, finding{19, w.setsUnverifiedRelease()})
-	j.report(effect, finding{19, w.deletesBeforeAbort()}, finding{11, w.recordsFalseFailure()}, finding{26, w.holdsDuringReview()})
-	j.report(effect, finding{3, w.recordsFalseVersion()})
+	j.report(effect, invariant(19, w.breaksVersions()), invariant(16, w.disturbsPausedCluster()), invariant(2, w.lacksClaim()),
+		invariant(11, w.changesRunningRefresh()), invariant(21, w.writesUnknownValue()), invariant(10, j.breaksOrder(w)), invariant(26, w.releasesBeforeSync()))
+	j.report(effect, invariant(16, w.replacesExcluded()), invariant(21, w.switchesTemplate()), invariant(19, w.setsUnverifiedRelease()))
+	j.report(effect, invariant(19, w.deletesBeforeAbort()), invariant(11, w.recordsFalseFailure()), invariant(26, w.holdsDuringReview()))
+	j.report(effect, invariant(3, w.recordsFalseVersion()))
 	starts := w.starts()
 	for _, version := range starts {
 		j.start(effect, w.was, version)
 	}
 	if len(starts) == 0 && len(changedVariables(variablesOf(w.before), variablesOf(w.after))) > 0 { // Its ClusterClass may ignore it.
 		holder, _ := w.was.claim()
-		j.env.history.judgeChange(holder)
+		j.env.history.judgeStart(holder, false)
 	}
 }
 
@@ -159,7 +165,7 @@ func (j *Judge) refresh(node, target string) {
 	}
 	version = cmp.Or(e.snaps.resolve(target, e.nodes[node].Architecture).version, version)
 	c, effect := j.view(cluster.name), "node "+node+" is refreshed to "+target
-	j.report(effect, finding{19, c.refreshBreaksVersions(node, version)}, finding{11, c.refreshIsUnsafe(node, target)}, finding{19, c.refreshBreaksSnap(node, target)})
+	j.report(effect, invariant(19, c.refreshBreaksVersions(node, version)), invariant(11, c.refreshIsUnsafe(node, target)), invariant(19, c.refreshBreaksSnap(node, target)))
 	if e.members[j.server].Refresh != fleetv1.RefreshProvider { // otherwise the request to the provider was the start
 		j.start(effect, c, version)
 	}
@@ -171,17 +177,13 @@ func (j *Judge) start(effect string, c clusterView, version string) {
 
 func (j *Judge) startAs(effect string, c clusterView, s Start) {
 	holder, claimed := c.claim()
-	if s.Proposal {
-		j.env.history.judgeReview(holder)
-	} else {
-		j.env.history.judgeChange(holder)
-	}
-	j.report(effect, finding{10, j.whyClosed(holder, s)}, finding{5, c.startsBesideHost()})
+	j.env.history.judgeStart(holder, s.Proposal)
+	j.report(effect, guarantee(1, j.whyClosed(holder, s)), invariant(5, c.startsBesideHost()))
 	if c.paused() {
-		j.report(effect, finding{16, "a machine is released for its upgrade while the Cluster is paused"})
+		j.report(effect, invariant(16, "a machine is released for its upgrade while the Cluster is paused"))
 	}
 	if !claimed {
-		j.report(effect, finding{2, "a machine starts without a claim"})
+		j.report(effect, invariant(2, "a machine starts without a claim"))
 	}
 }
 
@@ -209,7 +211,7 @@ func (e *Env) judgeCreation(k key, o client.Object) {
 	last := cmp.Or(j.written[c.object.GetUID()], j.written[pool.GetUID()])
 	own := replaces && last.version == wanted.version && last.holder == holder.String() || j.replacing(c, pool.GetName())
 	if surge := len(c.nodesOf(pool.GetName())) > int(replicas); surge && own && !j.startsWithMerge(holder) {
-		j.report("Cluster API creates "+k.name, finding{10, j.whyClosed(holder, Start{Cluster: c.name, Version: wanted.version, Unheld: true})})
+		j.report("Cluster API creates "+k.name, guarantee(1, j.whyClosed(holder, Start{Cluster: c.name, Version: wanted.version, Unheld: true})))
 	}
 }
 

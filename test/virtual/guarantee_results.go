@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// This file has the guarantees about what the hub reports (7), and that it gets anywhere (8).
+
+func (h *history) judgeSuccess(u *seenUpgrade) {
+	h.report(u, "succeeds", guarantee(7, h.lacksTarget(u)), guarantee(7, h.endsOnOtherImage(u)), guarantee(7, h.lacksMergedTarget(u)))
+	if u.changed {
+		h.report(u, "succeeds", guarantee(7, h.lacksCheck(u, fleetv1.AfterCluster)))
+	}
+}
+
+func (h *history) lacksTarget(u *seenUpgrade) string {
+	if h.isRollback(u) && !h.isCorrection(u) {
+		return ""
+	}
+	problems := h.env.NotAtTarget(u.server, u.cluster, h.env.completed(h.targetOf(u)))
+	if settings := u.plannedWith.Upgrade; settings != nil && settings.Order == fleetv1.OrderControlPlaneOnly {
+		problems = slices.DeleteFunc(problems, func(problem string) bool { return !strings.HasPrefix(problem, u.cluster+"-cp") })
+	}
+	return strings.Join(problems, "; ")
+}
+
+// completed gives a target in place the version that its channel installs.
+func (e *Env) completed(t fleetv1.Target) fleetv1.Target {
+	if t.Channel != nil && strings.Count(t.Version, ".") < 2 {
+		t.Version = e.Releases["channel="+*t.Channel]
+	}
+	return t
+}
+
+// judgeIncidents finds a cluster that the hub starts to report as broken, although it has no fault.
+func (h *history) judgeIncidents(previous, p *fleetv1.RolloutPolicy) {
+	for _, x := range p.Status.Incidents {
+		isKnown := previous != nil && slices.ContainsFunc(previous.Status.Incidents, func(known fleetv1.Incident) bool { return known.Upgrade == x.Upgrade })
+		i := slices.IndexFunc(h.upgrades, func(u *seenUpgrade) bool { return u.name == x.Upgrade })
+		if !isKnown && i >= 0 && x.State == "Broken" && !h.hasFault(h.upgrades[i]) {
+			h.report(h.upgrades[i], "is reported as broken", guarantee(7, "its nodes are ready, and no check fails"))
+		}
+	}
+}
+
+// hasFault reports whether a cluster lacks a ready node, or fails a check.
+func (h *history) hasFault(u *seenUpgrade) bool {
+	for _, g := range h.env.view(u.server, u.cluster).groups {
+		if g.degraded() || len(g.machines) != g.replicas() {
+			return true
+		}
+	}
+	return h.failsCheck(u) || slices.ContainsFunc(List[*fleetv1.CheckRun](h.env), func(run *fleetv1.CheckRun) bool {
+		return run.Spec.Cluster != nil && run.Spec.Cluster.UID == u.clusterUID && run.Status.Result == fleetv1.CheckFailed
+	})
+}
+
+// judgeRecord compares the history of a Rollout with what has happened to its clusters.
+func (h *history) judgeRecord(record *fleetv1.RolloutRecord) {
+	for _, u := range h.upgrades {
+		i := slices.IndexFunc(record.Spec.Clusters, func(c fleetv1.RecordedCluster) bool { return c.Name == u.path() })
+		if u.rollout != record.Spec.Rollout.UID || i < 0 {
+			continue
+		}
+		recorded := record.Spec.Clusters[i]
+		if recorded.Result == fleetv1.UpgradeSucceeded && u.succeededAt.IsZero() {
+			h.report(u, "is recorded", guarantee(7, "it has never run the target"))
+		}
+		if u.changed && recorded.StartedAt == nil && len(recorded.To) == 0 {
+			h.report(u, "is recorded", guarantee(7, "the record omits that it was changed"))
+		}
+	}
+}
+
+// Unreached returns the healthy clusters of the management cluster that lack the usable release of a policy, unless a user has stopped
+// that or a required action covers it. A test calls it when its faults and its own bound for a rollout are over.
+func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []string) {
+	h := j.env.history
+	for _, p := range List[*fleetv1.RolloutPolicy](j.env) {
+		for _, cluster := range j.env.Objects(j.server, "Cluster") {
+			c := j.view(cluster.GetName())
+			target, found := h.usableRelease(&p.Spec, c)
+			s := c.subject(target)
+			isSelected := h.selects(p.Spec.Clusters, s) && (len(p.Spec.PatchedBy) == 0 || h.patchPolicyOf(&p.Spec, s) != nil)
+			if !found || !isSelected || p.Spec.Paused || c.paused() || j.env.Obstacle(j.server, c.name, target) != "" || h.isGivenUp(p, s) {
+				continue
+			}
+			if problems := j.env.NotAtTarget(j.server, c.name, target); len(problems) > 0 && !covered(c.name, p.Name) {
+				all = append(all, fmt.Sprintf("guarantee 8: %s lacks %s of policy %s, and no action is required: %s", c.name, target.Version, p.Name, problems[0]))
+			}
+		}
+	}
+	return all
+}
+
+// usableRelease returns the version of a policy, or the newest unblocked one that its catalog lists for a cluster.
+func (h *history) usableRelease(p *fleetv1.RolloutPolicySpec, c clusterView) (target fleetv1.Target, found bool) {
+	if len(c.groups) == 0 || deleting(c.object) {
+		return target, false
+	}
+	offered := append([]string{h.env.completed(p.Target).Version}, p.Target.Versions...)
+	if _, catalog := h.listing(p, ""); p.Target.Follow != nil {
+		for _, v := range catalog.Spec.Versions {
+			offered = append(offered, v.Version)
+		}
+	}
+	_, current := h.env.VersionRange(c.server, c.name)
+	for _, version := range offered {
+		listed, _ := h.listing(p, version)
+		candidate := p.Target
+		candidate.Version = version
+		if listed.Values != nil {
+			candidate.Values = *listed.Values
+		}
+		if version == "" || isBlocked(listed, candidate.Values) || !mayReach(p.Target, current, version) {
+			continue
+		}
+		if !found || CompareVersions(version, target.Version) > 0 {
+			target, found = candidate, true
+		}
+	}
+	if target.Channel != nil {
+		target.Channel = new(expand(*target.Channel, "", target))
+	}
+	return target, found
+}
+
+// mayReach reports whether a target lets a cluster go from its minor version to that of a release.
+func mayReach(t fleetv1.Target, current, version string) bool {
+	if t.Follow != nil && t.Follow.UpTo != "" && MinorsAhead(version, t.Follow.UpTo+".0") > 0 {
+		return false
+	}
+	return MinorsAhead(version, current) == 0 || t.MinorUpgrade == fleetv1.MinorUpgradeAllow
+}
+
+// isGivenUp reports whether a user has cancelled the last Rollout of a policy for a cluster, or has skipped, frozen or rolled it back.
+func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject) bool {
+	for _, u := range slices.Backward(h.upgrades) {
+		if u.policy == p.UID && u.clusterUID == s.clusterUID {
+			isStopped := h.requested(u, fleetv1.VerbCancel) || h.requested(u, fleetv1.VerbSkip) || h.isRequested(u)
+			return isStopped || h.freezeOf(u, fleetv1.FreezeNoNewClusters) != ""
+		}
+	}
+	return false
+}

@@ -1,0 +1,244 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package virtual
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+)
+
+// This file has the guarantees about a start: approvals, checks and stops (1), fixes (4) and limits (5).
+
+// judgeAdmission is called when the hub records the intent to start a cluster, also after a retry or a deferral.
+func (h *history) judgeAdmission(u *seenUpgrade) {
+	if !u.changed {
+		u.before = h.env.view(u.server, u.cluster).nodeSpecs()
+		u.first = h.goesFirst(u)
+		h.report(u, "starts", guarantee(1, h.lacksCheck(u, fleetv1.BeforeWave)), guarantee(1, h.freezeOf(u, fleetv1.FreezeNoNewClusters)))
+		h.report(u, "starts", guarantee(3, h.overtakesStaging(u)), guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
+	}
+	h.report(u, "starts", guarantee(1, h.lacksApprovals(u)))
+}
+
+// judgeStart is called when a machine starts under a claim, and for a proposal, which changes its cluster only with the merge.
+func (h *history) judgeStart(holder claim, isProposal bool) {
+	u := h.upgrade(holder.UID)
+	if u == nil {
+		return
+	}
+	h.report(u, "gets a machine", guarantee(1, h.stopOf(u)))
+	if u.changed {
+		return
+	}
+	if u.admittedWith == nil {
+		h.report(u, "is changed", invariant(4, "the hub has not recorded its start"))
+		return
+	}
+	h.report(u, "is changed", guarantee(1, h.lacksCheck(u, fleetv1.BeforeCluster)), guarantee(2, h.joinsTrial(u)), guarantee(5, h.exceedsLimit(u)))
+	h.report(u, "is changed", invariant(28, h.lacksMinorRecord(u)), invariant(28, h.continuesMinorUpgrade(u)))
+	if !isProposal {
+		h.observeChange(u)
+	}
+}
+
+// VoidApprovals tells the judge that the test has made an edit after which the existing Approvals do not count.
+func (j *Judge) VoidApprovals() {
+	for _, a := range List[*fleetv1.Approval](j.env) {
+		j.env.history.voided[a.UID] = true
+	}
+}
+
+func (h *history) lacksApprovals(u *seenUpgrade) string {
+	p := h.policyOf(u)
+	needed := h.registration(u.server).Spec.MinApprovals
+	for _, wave := range u.gatingWaves() {
+		if gate := waveOf(p, wave).Approval; gate != nil {
+			needed = max(needed, gate.Count)
+		}
+	}
+	var given int32
+	for user, a := range h.newestApprovals(u) {
+		hasExpired := a.Spec.ExpiresAt != nil && a.Spec.ExpiresAt.Time.Before(h.env.Clock.Now())
+		isRequester := p.Change != nil && p.Change.RequestedBy == user
+		switch {
+		case needed == 0, hasExpired, h.voided[a.UID]:
+		case a.Spec.Decision == fleetv1.DecisionRejected:
+			return user + " has rejected wave " + u.approvedAs
+		case !isRequester:
+			given++
+		}
+	}
+	if given < needed {
+		return fmt.Sprintf("it has %d of %d approvals for wave %s", given, needed, u.approvedAs)
+	}
+	return ""
+}
+
+// newestApprovals returns each user's last decision about the wave of an upgrade.
+func (h *history) newestApprovals(u *seenUpgrade) map[string]*fleetv1.Approval {
+	newest := map[string]*fleetv1.Approval{}
+	for _, a := range List[*fleetv1.Approval](h.env) {
+		isNewer := newest[a.Spec.By] == nil || !a.CreationTimestamp.Before(&newest[a.Spec.By].CreationTimestamp)
+		if isNewer && a.Spec.Rollout == h.rollouts[u.rollout].Name && a.Spec.Wave == u.approvedAs {
+			newest[a.Spec.By] = a
+		}
+	}
+	return newest
+}
+
+// lacksCheck returns a check of one point that an upgrade has not passed. It omits checks that were added to the policy after the plan.
+func (h *history) lacksCheck(u *seenUpgrade, at fleetv1.CheckPoint) string {
+	if h.isRollback(u) || at != fleetv1.Soak && h.bypasses(u, fleetv1.BypassChecks) {
+		return ""
+	}
+	planned := checksOf(u.plannedWith, at, u.gatingWaves())
+	for _, name := range checksOf(h.policyOf(u), at, u.gatingWaves()) {
+		inCluster, inWave := h.checks[checkKey{u.rollout, u.name, name, at}], h.checks[checkKey{u.rollout, "", name, at}]
+		if slices.Contains(planned, name) && inCluster != fleetv1.CheckPassed && inWave != fleetv1.CheckPassed {
+			return fmt.Sprintf("%s has not passed the %s check %s", u.cluster, at, name)
+		}
+	}
+	return ""
+}
+
+func checksOf(p *fleetv1.RolloutPolicySpec, at fleetv1.CheckPoint, waves []string) (names []string) {
+	for _, c := range p.Checks {
+		applies := len(c.Waves) == 0 || slices.ContainsFunc(waves, func(wave string) bool { return slices.Contains(c.Waves, wave) })
+		if applies && c.At == at {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
+
+// stopOf returns the stop of a user that forbids a machine of an upgrade to start. The test states the windows, in Judge.Closed.
+func (h *history) stopOf(u *seenUpgrade) string {
+	for _, p := range h.governingPolicies(u) {
+		if p.Spec.Paused && h.isSeen(p.UID) {
+			return "policy " + p.Name + " is paused"
+		}
+	}
+	for _, a := range h.actionsOn(u, fleetv1.VerbCancel) {
+		if h.env.Clock.Since(a.CreationTimestamp.Time) >= timeTolerance && a.Status.Result == fleetv1.ActionDone {
+			return "its rollout is cancelled"
+		}
+	}
+	target := h.targetOf(u)
+	listed, catalog := h.listing(h.policyOf(u), target.Version)
+	goesBack := h.isRollback(u) && !h.isCorrection(u)
+	if isBlocked(listed, target.Values) && h.isSeen(catalog.UID) && !goesBack {
+		return "the catalog blocks " + releaseName(target)
+	}
+	return h.freezeOf(u, fleetv1.FreezeNoNewMachines)
+}
+
+// isSeen reports whether the hub has had the time to see the last edit of an object.
+func (h *history) isSeen(uid types.UID) bool {
+	return h.env.Clock.Since(h.editedAt[uid]) >= timeTolerance
+}
+
+// governingPolicies returns the policy of an upgrade, and for a minor upgrade also the policy that patches its cluster.
+func (h *history) governingPolicies(u *seenUpgrade) []*fleetv1.RolloutPolicy {
+	if patches := h.patchPolicyOf(h.policyOf(u), u.subject); patches != nil {
+		return []*fleetv1.RolloutPolicy{h.policies[u.policy], patches}
+	}
+	return []*fleetv1.RolloutPolicy{h.policies[u.policy]}
+}
+
+func isBlocked(listed fleetv1.ListedVersion, values []fleetv1.ReleaseValue) bool {
+	return listed.Blocked || listed.BlockedValues != nil && slices.ContainsFunc(values, func(v fleetv1.ReleaseValue) bool {
+		return slices.Contains(*listed.BlockedValues, v.Name+"="+v.Value)
+	})
+}
+
+// freezeOf returns a Freeze that covers an upgrade, and that has an effect or a stronger one.
+func (h *history) freezeOf(u *seenUpgrade, effect fleetv1.FreezeEffect) string {
+	now := h.env.Clock.Now()
+	for _, f := range List[*fleetv1.Freeze](h.env) {
+		scope := f.Spec.Scope
+		namesPolicy := func(p *fleetv1.RolloutPolicy) bool { return slices.Contains(scope.Policies, p.Name) }
+		switch {
+		case !h.isSeen(f.UID), f.Spec.LiftedBy != "", h.bypasses(u, fleetv1.BypassFreeze):
+		case f.Spec.From != nil && now.Before(f.Spec.From.Time), f.Spec.Until != nil && !now.Before(f.Spec.Until.Time):
+		case f.Spec.Effect == fleetv1.FreezeNoNewClusters && effect != f.Spec.Effect:
+		case scope.All != nil, slices.Contains(scope.Clusters, u.path()), slices.Contains(scope.ManagementClusters, u.server),
+			matches(scope.Selector, u.labels), slices.ContainsFunc(h.governingPolicies(u), namesPolicy):
+			return "Freeze " + f.Name + " covers it"
+		}
+	}
+	return ""
+}
+
+// lacksFix finds a minor upgrade to an earlier release than one that a user has expedited in its patch policies.
+func (h *history) lacksFix(u *seenUpgrade) string {
+	version := h.targetOf(u).Version
+	for _, a := range h.actions {
+		if !u.raisesMinor || a.Status.Result != fleetv1.ActionDone || !slices.Contains(h.policyOf(u).PatchedBy, a.Spec.Policy) {
+			continue
+		}
+		for _, release := range a.Spec.Releases {
+			if fix, _, _ := strings.Cut(release, "@"); MinorsAhead(fix, version) == 0 && CompareVersions(fix, version) > 0 {
+				return version + " lacks the expedited fix of " + fix
+			}
+		}
+	}
+	return ""
+}
+
+// exceedsLimit finds a start beside as many clusters in progress as one of its limits allows.
+func (h *history) exceedsLimit(u *seenUpgrade) string {
+	others := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
+		return other == u || !other.changed || !other.succeededAt.IsZero() || !h.isInProgress(other) || h.isMergedAfter(other, u.admittedAt)
+	})
+	for _, l := range h.limitsOf(u) {
+		sharing := slices.DeleteFunc(slices.Clone(others), func(other *seenUpgrade) bool { return !l.counts(other) })
+		if len(sharing) >= l.max {
+			return fmt.Sprintf("%s is %d, and %s is in progress", l.name, l.max, sharing[0].cluster)
+		}
+	}
+	return ""
+}
+
+type limit struct {
+	name   string
+	max    int
+	counts func(*seenUpgrade) bool
+}
+
+func (h *history) limitsOf(u *seenUpgrade) (all []limit) {
+	sameServer := func(other *seenUpgrade) bool { return other.server == u.server }
+	if most := h.registration(u.server).Spec.MaxConcurrentClusters; most != nil {
+		all = append(all, limit{"maxConcurrentClusters", int(*most), sameServer})
+	}
+	for _, l := range u.admittedWith.Limits {
+		if l.PerLabel == "" {
+			all = append(all, limit{"the limit per management cluster", int(l.Max), sameServer})
+			continue
+		}
+		sameLabel := func(other *seenUpgrade) bool { return other.labels[l.PerLabel] == u.labels[l.PerLabel] }
+		all = append(all, limit{"the limit per " + l.PerLabel, int(l.Max), sameLabel})
+	}
+	// A cluster that is unreachable frees the slot of its wave, and a deferred one may catch up with the limit of the last wave.
+	sameWave := func(other *seenUpgrade) bool {
+		return other.rollout == u.rollout && other.wave == u.wave && h.env.members[other.server].Unreachable == ""
+	}
+	if waves := u.admittedWith.Waves; u.wave != "" {
+		most := max(h.concurrency(u, waveOf(u.admittedWith, u.wave)), h.concurrency(u, waves[len(waves)-1]))
+		all = append(all, limit{"maxConcurrency", most, sameWave})
+	}
+	return all
+}
+
+// concurrency returns maxConcurrency of a wave. A percentage refers to its clusters, which are at most those of the whole Rollout.
+func (h *history) concurrency(u *seenUpgrade, w fleetv1.Wave) int {
+	planned := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool { return other.rollout != u.rollout })
+	most, _ := intstr.GetScaledValueFromIntOrPercent(w.MaxConcurrency, len(planned), false) // An absent value is an error, and 0.
+	return max(most, 1)
+}
