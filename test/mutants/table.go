@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+// mutant is a change to one line of the product that disables one gate.
+type mutant struct {
+	name string
+	// guarantee is the number in docs/concepts/guarantees.md that the gate serves.
+	guarantee int
+	// The mutant replaces old, which file has exactly once, with new.
+	file, old, new string
+	// test fails with the mutant. It may be a subtest, and pkg is its directory.
+	pkg, test string
+}
+
+const scenarios = "test/mutants/scenarios"
+
+var mutants = []mutant{
+	{
+		name: "approval", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/approval",
+		file: "policy/approval.go", old: "case len(given) < needed:", new: "case false:",
+	},
+	{
+		name: "freeze", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/freeze",
+		file: "fleet/observe/stops.go", old: "if f.All || len(f.Clusters) > 0 {", new: "if false {",
+	},
+	{
+		name: "pause", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/pause",
+		file: "policy/phase.go", old: "case s.Paused:", new: "case false:",
+	},
+	{
+		name: "window", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/window",
+		file: "policy/windows.go", old: "upgradesNow := c.urgent(sc.now) && c.Urgent.AnyTime", new: "upgradesNow := true",
+	},
+	{
+		name: "blocked-release", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/blocked-release",
+		file: "policy/phase.go", old: `if s.Blocked == "" {`, new: "if true {",
+	},
+	{
+		name: "failure-budget", guarantee: 1, pkg: scenarios, test: "TestApprovalsAndStops/failure-budget",
+		file: "policy/waves.go", old: "return w.countedFailures() > w.MaxFailures", new: "return false",
+	},
+	{
+		name: "before-wave", guarantee: 1, pkg: scenarios, test: "TestChecks/before-wave",
+		file: "policy/start.go", old: "if len(s.WaveChecks) > 0 {", new: "if false {",
+	},
+	{
+		name: "before-cluster", guarantee: 1, pkg: scenarios, test: "TestChecks/before-cluster",
+		file: "policy/cluster/request.go", old: "s.checkBefore(); waits {", new: "s.checkBefore(); waits && false {",
+	},
+	{
+		name: "minor-cancellation", guarantee: 1, pkg: scenarios, test: "TestMinorUpgrades/minor-cancellation",
+		file: "policy/release/minor_policy.go", old: "return s.policy.OnlyMinorUpgrade && s.Last.Phase == policy.PhaseCancelled", new: "return false",
+	},
+	{
+		name: "minor-freeze", guarantee: 1, pkg: scenarios, test: "TestMinorUpgrades/minor-freeze",
+		file: "fleet/observe/stops.go", old: "ofFrozenPolicy := stage != nil &&", new: "ofFrozenPolicy := false &&",
+	},
+	{
+		name: "canaries-first", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/canaries-first",
+		file: "policy/waves.go", old: "return complete", new: "return complete || w.Canary",
+	},
+	{
+		name: "one-trial", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/one-trial",
+		file: "policy/start.go", old: "if s.hasTrials || s.Recovers {", new: "if false {",
+	},
+	{
+		name: "soak-duration", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/soak-duration",
+		file: "policy/soak.go", old: "until := clock.Since.Add(length - clock.Elapsed)", new: "until := clock.Since",
+	},
+	{
+		name: "soak-check", guarantee: 2, pkg: scenarios, test: "TestChecks/soak-check",
+		file: "policy/checks.go", old: "case unpassed && c.Health == Healthy:", new: "case unpassed && false:",
+	},
+	{
+		name: "after-cluster", guarantee: 2, pkg: scenarios, test: "TestChecks/after-cluster",
+		file: "policy/cluster/checks.go", old: "return step, unpassed", new: "return step, unpassed && false",
+	},
+	{
+		name: "failing-check", guarantee: 2, pkg: scenarios, test: "TestChecks/failing-check",
+		file: "policy/start.go", old: "if len(s.failingChecks) > 0 {", new: "if false {",
+	},
+	{
+		name: "wave-soak", guarantee: 2, pkg: scenarios, test: "TestCanariesAndStaging/wave-soak",
+		file: "policy/soak.go", old: "case w.Soak <= 0 && !w.health.checked:", new: "case !w.Canary, w.Soak <= 0 && !w.health.checked:",
+	},
+	{
+		name: "undone-artifact", guarantee: 2, pkg: "policy/release", test: "TestOnlyAUserTriesAStoppedImageAgain",
+		file: "policy/release/findings.go", old: "if c.staysUndone(u) {", new: "if false {",
+	},
+	{
+		name: "follow-after", guarantee: 3, pkg: scenarios, test: "TestCanariesAndStaging/follow-after",
+		file: "policy/plan/follow.go", old: `case f.After != "" && r.Verified.IsZero() && !r.hasTimedOut(now):`, new: "case false:",
+	},
+	{
+		name: "minor-staging", guarantee: 3, pkg: scenarios, test: "TestMinorUpgrades/minor-staging",
+		file: "policy/release/minor_staging.go", old: "if s.Accepted(t) || asPatch ||", new: "if true || asPatch ||",
+	},
+	{
+		name: "downgrade", guarantee: 4, pkg: scenarios, test: "TestNodesAndResults/downgrade",
+		file: "policy/cluster/guard.go", old: "!o.AnyPatch && version.Downgrades(current, o.Version)", new: "false",
+	},
+	{
+		name: "healthy-rollback", guarantee: 4, pkg: "policy/release", test: "TestABrokenWitnessIsSuspendedAndThenUndone",
+		file: "policy/release/incident.go", old: "x.State == IncidentSuspended && x.isDue() && x.Result", new: "x.Result",
+	},
+	{
+		name: "minor-fix", guarantee: 4, pkg: scenarios, test: "TestMinorUpgrades/minor-fix",
+		file: "policy/release/fixes.go", old: `case named.Release != "" && !named.isIn(t):`, new: "case false:",
+	},
+	{
+		name: "max-concurrency", guarantee: 5, pkg: scenarios, test: "TestLimits/max-concurrency",
+		file: "policy/limits.go", old: "if taken < most {", new: "if true {",
+	},
+	{
+		name: "policy-limit", guarantee: 5, pkg: scenarios, test: "TestLimits/policy-limit",
+		file: "policy/limits.go", old: "+limit.Elsewhere[key.group] >=", new: " >=",
+	},
+	{
+		name: "management-cluster-limit", guarantee: 5, pkg: scenarios, test: "TestLimits/management-cluster-limit",
+		file: "policy/limits.go", old: "return most > 0 && s.inMember(key.group) >= most", new: "return most > 0 && false",
+	},
+	{
+		name: "control-plane-health", guarantee: 6, pkg: scenarios, test: "TestNodesAndResults/control-plane-health",
+		file: "engine/orchestrate/gates.go", old: `o.Subject.Serial && step.Action != "" && !o.startsUnready(m)`, new: "false",
+	},
+	{
+		name: "verification", guarantee: 7, pkg: scenarios, test: "TestNodesAndResults/verification",
+		file: "policy/cluster/owner.go", old: `o.Upgraded() && o.Unverified == ""`, new: "o.Replacement.Spec != SpecOutdated",
+	},
+	{
+		name: "catch-up", guarantee: 8, pkg: scenarios, test: "TestNodesAndResults/catch-up",
+		file: "policy/catchup.go", old: "w.settled == w.clusters && w.deferred == 0", new: "w.settled == w.clusters",
+	},
+}
