@@ -133,4 +133,8 @@ var mutants = []mutant{
 		name: "catch-up", guarantee: 8, pkg: scenarios, test: "TestNodesAndResults/catch-up",
 		file: "policy/catchup.go", old: "w.settled == w.clusters && w.deferred == 0", new: "w.settled == w.clusters",
 	},
+	{
+		name: "later-cluster", guarantee: 8, pkg: scenarios, test: "TestNodesAndResults/later-cluster",
+		file: "policy/release/rules.go", old: "return s.policy.UpgradesBehind && last.completed()", new: "return false && last.completed()",
+	},
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,7 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/yaml"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
 	"github.com/windlass-dev/windlass/test/fakeapi"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -178,11 +181,20 @@ func (f *fleet) awaitVersion(cluster, version string) {
 	})
 }
 
+// await runs until a condition holds. Its limit is also the bound within which each cluster must reach its release.
 func (f *fleet) await(what string, done func() bool) {
 	f.t.Helper()
-	if !f.RunUntil(2*time.Hour, done) {
+	if !f.RunUntil(90*time.Minute, done) {
+		f.judge.Violations = append(f.judge.Violations, f.judge.Unreached(f.requiresAction)...)
 		f.t.Fatalf("timed out waiting for %s\n%s", what, f.describe())
 	}
+}
+
+// requiresAction reports whether windlass status lists an action for a policy.
+func (f *fleet) requiresAction(_, policy string) bool {
+	state, err := hubstate.Read(f.t.Context(), f.Operator(), hubstate.Scope{Namespace: virtual.Namespace, With: hubstate.Rollouts})
+	f.must(err)
+	return slices.ContainsFunc(advice.Required(state, f.Clock.Now()), func(item advice.Item) bool { return item.Policy == policy })
 }
 
 func (f *fleet) describe() string {

@@ -381,5 +381,14 @@ func TestNodesAndResults(t *testing.T) {
 			},
 			open: func(f *fleet) { f.Owner(mgmt, "held").SetPaused(false) },
 		},
+		"later-cluster": {
+			clusters: kubeadm("canary"),
+			close: func(f *fleet) {
+				f.apply("k8s", "catchUp: {behind: Upgrade}")
+				f.await("the end of the rollout", func() bool { return f.rollout("k8s").Status.EndedAt != nil })
+				f.AddCluster(mgmt, kubeadm("held")[0])
+			},
+			open: wait,
+		},
 	})
 }
