@@ -164,7 +164,9 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 		if kind := item.Reason + " " + step.Verb; isAction(step) && !slices.Contains(f.advised.tried, kind) {
 			f.advised.tried = append(f.advised.tried, kind)
 			fork := f.Fork(f.t)
-			fork.StartHub()
+			if fork.StartHub(); approves(step) {
+				fork.User = "another-reviewer"
+			}
 			args := append(strings.Fields(step.Verb), step.Words()[1:]...)
 			if args[0] != "catalog" {
 				args = append(args, "--reason=test")

@@ -58,7 +58,9 @@ func (f *randomFleet) setChecks(weak bool) {
 	f.canary.weakChecks = weak
 	for _, c := range []*fleetv1.Check{
 		{ObjectMeta: metav1.ObjectMeta{Name: "workloads"}, Spec: fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWorkloads}},
-		{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}}},
+		{ObjectMeta: metav1.ObjectMeta{Name: "smoke"}, Spec: fleetv1.CheckSpec{
+			Job: &fleetv1.JobCheck{CronJob: virtual.CronJob}, Timeout: &metav1.Duration{Duration: f.jobTimeout()},
+		}},
 	} {
 		if weak {
 			c.Spec = fleetv1.CheckSpec{Builtin: fleetv1.BuiltinWebhooks}

@@ -19,8 +19,10 @@ func (f *randomFleet) drawChecks() {
 	if f.provenAt = map[string]time.Time{}; f.oneIn(2, "without checks") {
 		return
 	}
+	f.jobTime = oneOf(f, "a Job takes", time.Minute, time.Minute, 4*time.Minute, 12*time.Minute, 35*time.Minute)
 	for _, name := range f.names("Cluster") {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
+		f.SetJobTime(mgmt, name, f.jobTime)
 		f.provenAt[name] = time.Time{}
 	}
 	f.setChecks(false)
@@ -35,6 +37,8 @@ func (f *randomFleet) drawChecks() {
 	}
 }
 
+func (f *randomFleet) jobTimeout() time.Duration { return f.jobTime + 9*time.Minute }
+
 func (f *randomFleet) checkEvents() []fleetEvent {
 	if len(f.checks) == 0 {
 		return nil
@@ -46,6 +50,7 @@ func (f *randomFleet) checkEvents() []fleetEvent {
 		{"break the canary during its upgrade", 25, f.breakCanary},
 		{"break workloads", 6, set(virtual.WorkloadsBroken)},
 		{"disconnect workloads", 6, set(virtual.WorkloadsUnreachable)},
+		{"let Jobs time out", 3, f.with(f.clusters, func(name string) { f.SetJobTime(mgmt, name, 2*f.jobTimeout()) })},
 		{"repair workloads", 2, set(virtual.WorkloadsAvailable)},
 	}...)
 }

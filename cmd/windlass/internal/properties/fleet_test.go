@@ -4,6 +4,7 @@
 package properties_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,6 +36,12 @@ type randomFleet struct {
 	settings draftedSettings
 	pipeline imagePipeline
 	reviews  reviews
+	// staged means that one policy selects staging, and another production. tiers has the name of that policy by cluster.
+	staged    bool
+	tiers     map[string]string
+	approvers approvers
+	// jobTime is how long the Job of a check runs.
+	jobTime time.Duration
 	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
 	rollouts map[string]knownRollout
 	verified map[string]bool
@@ -89,7 +96,7 @@ func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
-		advisedAt: map[string]time.Time{},
+		advisedAt: map[string]time.Time{}, tiers: map[string]string{},
 	}
 	prepare(f)
 	f.replace = !f.oneIn(3, "in place")
@@ -112,9 +119,14 @@ func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	for _, name := range []string{"good", "other", "never-boots", "old-kubelet", "broken-class"} {
 		f.AddImage(mgmt, name, f.images()[name])
 	}
+	f.drawGates()
 	f.drawGit()
 	f.drawPipeline()
-	for i := range oneOf(f, "clusters", 1, 1, 1, 2, 2, 3) {
+	clusters, policies := []int{1, 1, 1, 2, 2, 3}, []int{1, 1, 2}
+	if f.staged {
+		clusters, policies = []int{2, 2, 3}, []int{2}
+	}
+	for i := range oneOf(f, "clusters", clusters...) {
 		f.drawCluster(i)
 	}
 	if !f.replace && f.oneIn(2, "slow nodes") {
@@ -127,7 +139,7 @@ func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 		f.happen("event", f.gitEvents())
 	}
 	f.StartHub()
-	for range oneOf(f, "policies", 1, 1, 2) {
+	for range oneOf(f, "policies", policies...) {
 		f.addPolicy()
 	}
 	if f.settings.minorPolicy && !f.oneIn(3, "the minor policy comes later") {
@@ -165,6 +177,7 @@ func (f *randomFleet) drawCluster(i int) {
 	}
 	f.drawMarkers(&c)
 	f.addRegion(&c)
+	f.addTier(&c)
 	f.note("cluster %+v", c)
 	f.AddCluster(mgmt, c)
 	if c.Git == virtual.MarkVersionAndImage && !c.Class && f.oneIn(6, "a pool without a marker") {
@@ -261,15 +274,15 @@ func (f *randomFleet) policies() (names []string) {
 	return names
 }
 
-// addPolicy creates the first of three policies that does not exist. All select all clusters.
+// addPolicy creates the first of three policies that does not exist.
 func (f *randomFleet) addPolicy() {
-	free := slices.DeleteFunc([]string{patchPolicy, "second", "third"}, func(name string) bool { return slices.Contains(f.policies(), name) })
+	free := slices.DeleteFunc([]string{patchPolicy, productionPolicy, "third"}, func(name string) bool { return slices.Contains(f.policies(), name) })
 	switch {
 	case len(free) == 0:
-	case f.settings.minorPolicy && free[0] == patchPolicy:
+	case free[0] == patchPolicy && (f.settings.minorPolicy || f.staged && !f.repairs):
 		f.createPolicy(patchPolicy, f.drawFollowingTarget())
 	default:
-		f.createPolicy(free[0], f.drawTarget())
+		f.createPolicy(free[0], f.drawTargetOf(free[0]))
 	}
 }
 
@@ -292,10 +305,13 @@ func (f *randomFleet) createPolicy(name string, target fleetv1.Target, patchedBy
 	if !f.replace {
 		p.Spec.Upgrade.SingleControlPlane = fleetv1.SingleControlPlaneAllow
 	}
-	f.note("%s policy %s with rollback %q, priority %d, canaries %v, soak %v and target %s", p.Spec.Recovery, p.Name, p.Spec.Rollback,
-		*p.Spec.Priority, p.Spec.Canaries.Names, soak, targetText(p.Spec.Target))
+	f.drawStaging(p)
+	f.drawLimits(&p.Spec)
+	f.drawApprovals(&p.Spec)
 	delete(f.stops.pausedAt, p.Name)
 	f.stops.restrict(p)
+	spec, _ := json.Marshal(p.Spec)
+	f.note("policy %s: %s", p.Name, spec)
 	f.Create(p)
 }
 
@@ -332,6 +348,7 @@ func (f *randomFleet) repair() {
 	}
 	for name := range f.provenAt {
 		f.setWorkloads(name, virtual.WorkloadsAvailable)
+		f.SetJobTime(mgmt, name, f.jobTime)
 	}
 	if len(f.checks) > 0 {
 		f.setChecks(false)

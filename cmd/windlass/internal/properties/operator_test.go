@@ -202,7 +202,7 @@ func (f *randomFleet) ways() (commands []string) {
 	for _, item := range f.required() {
 		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return item.Name == ro.Name })
 		for _, step := range item.Steps {
-			if open && (isAction(step) || catalogCommand.MatchString(step.Command("", ""))) {
+			if open && !approves(step) && (isAction(step) || catalogCommand.MatchString(step.Command("", ""))) {
 				commands = append(commands, step.Command("", ""))
 			}
 			if command := reviewCommand(step); open && command != "" {

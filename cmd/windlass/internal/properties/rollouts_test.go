@@ -102,6 +102,7 @@ func (f *randomFleet) observe(before, after client.Object) {
 		}
 		return
 	case *fleetv1.Rollout:
+		f.notifyApprovers()
 		if before == nil {
 			known := knownRollout{policy: o.Spec.Policy.Name, target: o.Spec.Target, rollback: o.Spec.Rollback}
 			for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
@@ -161,7 +162,7 @@ func (f *randomFleet) judgeResult(before, after client.Object) {
 				planned := func(cu *fleetv1.ClusterUpgrade) bool {
 					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()
 				}
-				if !slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), planned) {
+				if f.selects(o.Spec.Policy.Name, c.GetName()) && !slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), planned) {
 					verify(o.Name, c.GetName())
 				}
 			}

@@ -72,11 +72,18 @@ func (f *randomFleet) addMinorPolicy() {
 	if v := f.release(nextMinor); !slices.Contains(f.listed(), v) {
 		f.list(fleetv1.ListedVersion{Version: v})
 	}
-	f.createPolicy(minorPolicy, target, patchPolicy)
+	patchedBy := []string{patchPolicy}
+	if f.staged {
+		patchedBy = append(patchedBy, productionPolicy)
+	}
+	f.createPolicy(minorPolicy, target, patchedBy...)
 }
 
 // drawTargetOf draws a target that is valid for a policy.
 func (f *randomFleet) drawTargetOf(policy string) fleetv1.Target {
+	if f.staged && policy == productionPolicy {
+		return f.drawProductionTarget()
+	}
 	if policy != minorPolicy {
 		return f.drawTarget()
 	}

@@ -4,6 +4,7 @@
 package properties_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -70,7 +71,7 @@ func (f *randomFleet) stopOf(s virtual.Start) string {
 		return "the calendar excludes this time"
 	case seen(f.stops.pausedAt[ro.policy]):
 		return "policy " + ro.policy + " is paused"
-	case ro.policy == minorPolicy && seen(f.stops.pausedAt[patchPolicy]):
+	case ro.policy == minorPolicy && seen(f.stops.pausedAt[cmp.Or(f.tiers[s.Cluster], patchPolicy)]):
 		return "its patch policy is paused"
 	case ro.rollback != nil && !ro.rollback.Correction: // It installs nothing from the catalog.
 	case ro.declared.Catalog() != "":

@@ -77,6 +77,7 @@ func newTrialFleet(t *testCase) *trialFleet {
 	for range oneOf(f.randomFleet, "more clusters", 0, 0, 1, 2) {
 		waves = append(waves, oneOf(f.randomFleet, "wave", "canaries", "early", "rest"))
 	}
+	f.jobTime = oneOf(f.randomFleet, "a Job takes", time.Minute, time.Minute, 8*time.Minute)
 	mixed := f.oneIn(3, "two minor versions")
 	for i, wave := range waves {
 		c := &trialCluster{name: fmt.Sprint(wave, i), minor: "v1.33", region: oneOf(f.randomFleet, "region", "north", "south"), wave: wave}
@@ -102,6 +103,7 @@ func (f *trialFleet) add(c *trialCluster) {
 		Labels: map[string]string{"region": c.region, "wave": c.wave},
 	}))
 	f.SetWorkloads(mgmt, c.name, virtual.WorkloadsAvailable)
+	f.SetJobTime(mgmt, c.name, f.jobTime)
 	if f.oneIn(2, "a MachineHealthCheck") {
 		f.note("  it has a MachineHealthCheck")
 		f.AddHealthCheck(mgmt, c.name)
@@ -141,7 +143,7 @@ func (f *trialFleet) drawWaveChecks() (entries []string) {
 			f.checksApplication = f.checksApplication || strings.Contains(waves, "canaries")
 		}
 		f.note("%s has %s", name, spec)
-		f.CreateFromYAML(&fleetv1.Check{}, fmt.Sprintf("{metadata: {name: %s}, spec: {%s, timeout: 3m}}", name, spec))
+		f.CreateFromYAML(&fleetv1.Check{}, fmt.Sprintf("{metadata: {name: %s}, spec: {%s, timeout: %s}}", name, spec, f.jobTime+2*time.Minute))
 		entries = append(entries, fmt.Sprintf("{name: %s, at: %s, waves: [%s]}", name, at, waves))
 	}
 	add(oneOf(f.randomFleet, "check of the canaries", fleetv1.Soak, fleetv1.Soak, fleetv1.AfterCluster, fleetv1.BeforeCluster), "canaries")

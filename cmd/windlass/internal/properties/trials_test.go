@@ -77,15 +77,8 @@ func (f *trialFleet) advance(d time.Duration) {
 	if len(problems) > 0 {
 		f.violates("judge", "%s", strings.Join(problems, "\n"))
 	}
-	for _, item := range f.required() {
-		if i := slices.IndexFunc(item.Steps, approves); i >= 0 {
-			f.User = fmt.Sprint("reviewer-", f.commands)
-			f.runCommand(item.Steps[i].Command("", ""))
-		}
-	}
+	f.approve()
 }
-
-func approves(step advice.Step) bool { return step.Verb == "approve" && isAction(step) }
 
 // listedStops returns what status lists, except for approvals.
 func (f *trialFleet) listedStops() []advice.Item {
