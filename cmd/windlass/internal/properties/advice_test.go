@@ -27,7 +27,6 @@ import (
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/clitest"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -149,9 +148,6 @@ func isAction(step advice.Step) bool {
 	return step.Tool == "" && !step.ReadOnly && !hasPlaceholder && !slices.Contains([]string{"register", "cleanup", "policy new", "catalog add"}, step.Verb)
 }
 
-// isCorrection reports whether a step replaces an image that has failed.
-func isCorrection(step advice.Step) bool { return strings.Contains(step.When, "publish a corrected") }
-
 // checkSteps runs each step against a copy of the hub. A rollout needs more than cancel, unless its plan or its canaries are lost.
 func (f *randomFleet) checkSteps(item advice.Item) {
 	justChanged := func(cu *fleetv1.ClusterUpgrade) bool {
@@ -177,12 +173,9 @@ func (f *randomFleet) checkSteps(item advice.Item) {
 		}
 	}
 	continues := func(step advice.Step) bool {
-		if isCorrection(step) || strings.Contains(step.When, "so that the policy continues with") {
-			return f.hasRollback(item.Name) // Otherwise the image may be good.
-		}
 		return reviewCommand(step) != "" || step.Verb != "cancel" && (!step.ReadOnly || step.Tool == advice.MemberKubectl)
 	}
-	if item.Kind == "Rollout" && item.Reason != policy.ReasonPlanIncomplete && !slices.ContainsFunc(item.Steps, continues) && !f.lostCanary(item.Name) {
+	if item.Kind == "Rollout" && !slices.ContainsFunc(item.Steps, continues) && !f.hasLostUpgrade(item.Name) && !f.lostCanary(item.Name) {
 		f.violates("dead end", "no step continues after: %s", item.What)
 	}
 }

@@ -6,6 +6,7 @@ package properties_test
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -124,6 +125,32 @@ func (f *randomFleet) timeOutWrite() {
 		return skipped < 0
 	}
 	f.TimeOutWrite(mgmt, timeout)
+}
+
+// denyWrites lasts until the repair. Half of the time a Freeze follows, which needs such a write.
+func (f *randomFleet) denyWrites() {
+	d := oneOf(f, "denied writes", []option[virtual.Denial]{
+		{"holds", virtual.Denial{Text: "windlass.dev/held"}},
+		{"MachineDeployments", virtual.Denial{Kind: "MachineDeployment"}},
+		{"Clusters", virtual.Denial{Kind: "Cluster"}},
+		{"all", virtual.Denial{}},
+	}...).value
+	d.Code = oneOf[int32](f, "code", http.StatusForbidden, http.StatusUnprocessableEntity, http.StatusInternalServerError)
+	f.allowWrites()
+	f.note("  %+v", d)
+	f.Deny(mgmt, d)
+	if f.stops.denied = true; f.oneIn(2, "and a Freeze") {
+		f.note("freeze")
+		f.command("freeze", "--all")
+	}
+}
+
+// allowWrites returns when the hub has repeated the denied writes.
+func (f *randomFleet) allowWrites() {
+	if f.Deny(mgmt, virtual.Denial{}); f.stops.denied {
+		f.Run(70 * time.Second)
+		f.stops.denied = false
+	}
 }
 
 // command runs a windlass command that may be refused.

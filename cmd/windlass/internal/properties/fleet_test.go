@@ -59,8 +59,6 @@ type randomFleet struct {
 	repairedAt        time.Time
 	// advisedAt is when the operator last followed advice that makes a cluster fail.
 	advisedAt map[string]time.Time
-	// failures counts by "<ClusterUpgrade> <reason>".
-	failures map[string]int
 	// starts counts the machines and node groups that Windlass has started, and addedPools the pools that owners have added.
 	starts, addedPools int
 	// deletedUpgrades are the ClusterUpgrades that no longer exist, in their last state.
@@ -95,7 +93,7 @@ func newRandomFleet(t *testCase) *randomFleet { return drawFleet(t, func(*random
 func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
 		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
-		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{}, failures: map[string]int{},
+		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
 		advisedAt: map[string]time.Time{}, tiers: map[string]string{},
 	}
 	prepare(f)

@@ -64,7 +64,6 @@ func (f *randomFleet) gitEvents() []fleetEvent {
 		{"repair Git", 3, func() { f.Git.Unreachable, f.Git.Protected = "", "" }},
 		{"commit a comment", 3, f.with(f.declaredClusters, comment)},
 		{"revert a commit", 8, f.with(f.declaredClusters, func(name string) {
-			f.pipeline.edited = append(f.pipeline.edited, name)
 			f.Owner(mgmt, name).Revert()
 		})},
 		{"revert a commit that the tool has stored", 6, f.with(f.declaredClusters, f.revertStoredArtifact)},
@@ -84,7 +83,6 @@ func (f *randomFleet) revertStoredArtifact(name string) {
 	if o := f.Owner(mgmt, name); f.RunUntil(30*time.Minute, o.HasUnappliedCommit) {
 		f.SuspendSync(true)
 		f.Run(25 * time.Minute)
-		f.pipeline.edited = append(f.pipeline.edited, name)
 		o.Revert()
 		f.Run(3 * time.Minute)
 		f.SuspendSync(false)

@@ -5,14 +5,12 @@ package properties_test
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -91,43 +89,15 @@ func (f *randomFleet) notAtTarget(rollout, cluster string) []string {
 	return f.NotAtTarget(mgmt, cluster, ro.target)
 }
 
-// rollbackOf returns spec.rollback of a Rollout, or nil.
-func (f *randomFleet) rollbackOf(name string) *fleetv1.RolloutRollback {
-	for _, ro := range f.rollbacks() {
-		if ro.Name == name {
-			return ro.Spec.Rollback
-		}
-	}
-	return nil
-}
-
 func (f *randomFleet) hasRollback(rollout string) bool {
 	return slices.ContainsFunc(f.rollbacks(), func(ro *fleetv1.Rollout) bool { return ro.Spec.Rollback.Rollout == rollout })
 }
 
-// awaitsNextRelease reports whether a rollout has stopped for good, and its rollbacks have ended. Only its lag then requires action.
-func (f *randomFleet) awaitsNextRelease(ro *fleetv1.Rollout) bool {
-	repairs := func(other *fleetv1.Rollout) bool { return other.IsRollback() && other.Spec.Rollback.Rollout == ro.Name }
-	stopped := ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonRolledBack
-	return stopped && f.hasRollback(ro.Name) && !slices.ContainsFunc(f.unfinished(), repairs) || f.isGivenUpInLinkedPolicy(ro)
-}
-
-var namesOtherPolicy = regexp.MustCompile(`of (another )?policy`)
-
-// isGivenUpInLinkedPolicy reports whether the release of a rollout with automatic recovery has failed in one that has ended since.
-func (f *randomFleet) isGivenUpInLinkedPolicy(ro *fleetv1.Rollout) bool {
-	w := ro.Status.Waiting
-	isSuspended := w != nil && w.Reason == policy.ReasonVersionSuspended && namesOtherPolicy.MatchString(w.Message)
-	mayRetry := func(other *fleetv1.Rollout) bool {
-		return other.Spec.Policy.UID != ro.Spec.Policy.UID && other.Spec.Target.Version == ro.Spec.Target.Version
-	}
-	return isSuspended && f.recoversAutomatically(ro) && !slices.ContainsFunc(f.unfinished(), mayRetry)
-}
-
-// publishCorrections gives each such rollout another image. The operator cancels one that has none, or that this has not superseded.
-func (f *randomFleet) publishCorrections() {
+// publishCorrections gives another image to each rollout that awaits the next release. The operator cancels one that has none, or that this has not superseded.
+func (f *randomFleet) publishCorrections(idle time.Duration) {
 	for _, ro := range f.unfinished() {
-		if !f.awaitsNextRelease(ro) {
+		mayStillEnd := !f.hasRollback(ro.Name) && idle < 2*catchUp
+		if mayStillEnd || !f.awaitsNextRelease(ro) {
 			continue
 		}
 		entry, _ := f.catalogEntry(ro.Spec.Target.Version)

@@ -13,13 +13,11 @@ import (
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
 const (
-	pushBranch = "windlass"
-	// reviewTimeout is shorter than the silence that checkStalls allows.
+	pushBranch    = "windlass"
 	reviewTimeout = time.Hour
 )
 
@@ -35,8 +33,8 @@ const (
 // reviews is the test's own record of what reviewers have done, by cluster.
 type reviews struct {
 	mode gitMode
-	// dismissed are the proposals whose branch was deleted unmerged, and mergedInStop those that were merged while a Rollout had stopped.
-	dismissed, mergedInStop []string
+	// disturbed are the proposals whose branch was deleted unmerged, or merged while a Rollout may have stopped.
+	disturbed []string
 }
 
 // configureRepository is called once the clusters exist.
@@ -109,7 +107,7 @@ func (f *randomFleet) merge(b virtual.GitBranch) {
 
 func (f *randomFleet) mergeBy(b virtual.GitBranch, method virtual.MergeMethod) (merged bool) {
 	if f.isStopped() || f.repairedAt.IsZero() {
-		f.reviews.mergedInStop = append(f.reviews.mergedInStop, b.Cluster)
+		f.reviews.disturbed = append(f.reviews.disturbed, b.Cluster)
 	}
 	err := f.Merge(b.Name, method)
 	f.note("merge %s (%s), error %v", b.Name, method, err)
@@ -146,7 +144,7 @@ func (f *randomFleet) mergeAfterStop(b virtual.GitBranch, delay time.Duration) {
 
 func (f *randomFleet) dismiss(b virtual.GitBranch) {
 	f.note("delete %s", b.Name)
-	f.reviews.dismissed = append(f.reviews.dismissed, b.Cluster)
+	f.reviews.disturbed = append(f.reviews.disturbed, b.Cluster)
 	f.DeleteBranch(b.Name)
 }
 
@@ -158,7 +156,6 @@ func (f *randomFleet) editProposal(b virtual.GitBranch) {
 	content := b.File(path) + "# Reviewed\n"
 	if f.oneIn(2, "a later patch") {
 		content = patchNumber.ReplaceAllString(b.File(path), "${1}12")
-		f.pipeline.edited = append(f.pipeline.edited, b.Cluster)
 	}
 	f.note("edit %s to %q", b.Name, content)
 	f.EditBranch(b.Name, path, content)
@@ -207,20 +204,6 @@ func (f *randomFleet) crashAtPush() {
 			p.Process.Kill()
 		}
 	}
-}
-
-// isLeftToReviewers reports whether an upgrade has stopped because of something that its reviewer has done or omitted.
-func (f *randomFleet) isLeftToReviewers(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
-	switch name := cu.Spec.Cluster.Name; cu.Status.Reason {
-	case policy.ReasonReviewTimedOut:
-		b, exists := f.Git.ProposalOf(name)
-		return exists && (ro.IsRollback() || f.Clock.Since(b.CreatedAt) > reviewTimeout-noticeTime)
-	case policy.ReasonProposalDeleted:
-		return slices.Contains(f.reviews.dismissed, name)
-	case policy.ReasonUnexpectedMerge:
-		return slices.Contains(f.reviews.mergedInStop, name)
-	}
-	return false
 }
 
 var (

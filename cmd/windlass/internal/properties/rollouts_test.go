@@ -120,7 +120,6 @@ func (f *randomFleet) observe(before, after client.Object) {
 	case *fleetv1.ClusterUpgrade:
 		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
 			f.failedAt[o.Name] = f.Clock.Now()
-			f.failures[o.Name+" "+o.Status.Reason]++
 		}
 	}
 	f.judgeResult(before, after)

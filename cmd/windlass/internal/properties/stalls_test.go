@@ -4,9 +4,9 @@
 package properties_test
 
 import (
-	"encoding/json"
 	"fmt"
-	"net/http"
+	"path"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -15,56 +15,61 @@ import (
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-// denyWrites lasts until the repair. Half of the time a Freeze follows, which needs such a write.
-func (f *randomFleet) denyWrites() {
-	d := oneOf(f, "denied writes", []option[virtual.Denial]{
-		{"holds", virtual.Denial{Text: "windlass.dev/held"}},
-		{"MachineDeployments", virtual.Denial{Kind: "MachineDeployment"}},
-		{"Clusters", virtual.Denial{Kind: "Cluster"}},
-		{"all", virtual.Denial{}},
-	}...).value
-	d.Code = oneOf[int32](f, "code", http.StatusForbidden, http.StatusUnprocessableEntity, http.StatusInternalServerError)
-	f.allowWrites()
-	f.note("  %+v", d)
-	f.Deny(mgmt, d)
-	if f.stops.denied = true; f.oneIn(2, "and a Freeze") {
-		f.note("freeze")
-		f.command("freeze", "--all")
+// This file judges that a fleet gets anywhere: a cluster proceeds or a required action covers it, and a healthy one needs no cancel or
+// skip. It reads the nodes, phases, the objects that a required action names, and the test's own record. It reads no reason or message.
+
+const (
+	// longestSilence is how long a rollout may make no progress without a required action. longestPause replaces it while the owner
+	// of a cluster has paused it.
+	longestSilence, longestPause = 36 * time.Hour, 10 * 24 * time.Hour
+)
+
+// covered returns a function that reports whether status now requires an action that concerns a cluster in a policy.
+func (f *randomFleet) covered() func(cluster, policy string) bool {
+	items := f.required()
+	return func(cluster, policy string) bool {
+		return slices.ContainsFunc(items, func(item advice.Item) bool { return f.covers(item, cluster, policy) })
 	}
 }
 
-// allowWrites returns when the hub has repeated the denied writes.
-func (f *randomFleet) allowWrites() {
-	if f.Deny(mgmt, virtual.Denial{}); f.stops.denied {
-		f.Run(70 * time.Second)
-		f.stops.denied = false
+func (f *randomFleet) covers(item advice.Item, cluster, policy string) bool {
+	namesCluster := func(c advice.Cause) bool { return path.Base(c.Cluster) == cluster }
+	if item.Kind == "ManagementCluster" || path.Base(item.Name) == cluster || slices.ContainsFunc(item.Causes, namesCluster) {
+		return true
 	}
+	// An unfinished rollout of another policy may have claimed the cluster, or fill the limit of its management cluster.
+	isUnfinished := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return ro.Name == item.Name })
+	competes := f.selects(item.Policy, cluster) || virtual.List[*fleetv1.ManagementCluster](f.Env)[0].Spec.MaxConcurrentClusters != nil
+	isAwaited := func(other string) bool { return other == policy || f.sharesReleases(policy, other) }
+	return isUnfinished && competes || isAwaited(item.Policy) || slices.ContainsFunc(item.OtherPolicies, isAwaited)
 }
 
-// reportsDeniedStop reports whether a required action quotes the denial. Nothing else excuses a start after a stop.
-func (f *randomFleet) reportsDeniedStop() bool {
-	if !f.stops.denied {
-		return false
+// sharesReleases reports whether a policy depends on the results of another, because of follow.after or patchedBy.
+func (f *randomFleet) sharesReleases(policy, other string) bool {
+	patches := func(name string) bool { return name == patchPolicy || f.hasTier(name) }
+	if policy == minorPolicy || other == minorPolicy {
+		return patches(policy) || patches(other)
 	}
-	listed, _ := json.Marshal(f.required())
-	return strings.Contains(string(listed), virtual.DenialText) || f.Clock.Since(f.stops.disturbedAt) < time.Minute
+	return f.staged && policy == productionPolicy && other == patchPolicy
 }
 
-// checkStalls lets the current faults persist in a copy of the fleet. At every quiet point each rollout must have made progress, wait
-// with a known end, or require action.
+// checkStalls lets the current faults persist in a copy of the fleet, until each rollout has ended or requires action.
 func (f *randomFleet) checkStalls() {
 	if len(f.unfinished()) == 0 {
 		return
 	}
-	fork := &randomFleet{Env: f.Fork(f.t), t: f.t}
+	fork := &randomFleet{Env: f.Fork(f.t), t: f.t, staged: f.staged, tiers: f.tiers}
 	fork.StartHub()
+	limit := longestSilence
+	if slices.ContainsFunc(f.Objects(mgmt, "Cluster"), isPaused) {
+		limit = longestPause
+	}
 	last, since := "", fork.Clock.Now()
-	for end := since.Add(48 * time.Hour); fork.Clock.Now().Before(end); {
-		fork.Run(20 * time.Minute)
+	for end := since.Add(2 * limit); fork.Clock.Now().Before(end); {
+		fork.Run(20*time.Minute + fork.Clock.Since(since)/3)
 		silent := fork.silentRollouts()
 		if len(silent) == 0 {
 			return
@@ -72,11 +77,16 @@ func (f *randomFleet) checkStalls() {
 		if now := fork.achievements(); now != last {
 			last, since = now, fork.Clock.Now()
 		}
-		if fork.Clock.Since(since) > fork.longestSilence() { // No window or soak of this test is that long.
+		if fork.Clock.Since(since) > limit {
 			fork.violates("silent stall", "if the faults persist, rollout %s makes no progress from %s on, and requires no action",
 				silent[0].Name, since.Format(time.DateTime))
 		}
 	}
+}
+
+func isPaused(cluster *unstructured.Unstructured) bool {
+	paused, _, _ := unstructured.NestedBool(cluster.Object, "spec", "paused")
+	return paused
 }
 
 // achievements changes when a rollout starts or ends, or a machine or a cluster finishes. Repeated attempts do not change it.
@@ -87,59 +97,31 @@ func (f *randomFleet) achievements() (text string) {
 	return fmt.Sprint(text, len(f.Created))
 }
 
-// longestSilence is longer while a cluster waits for another client, or for machines that cannot be stopped. A local failure
-// requires action after a day, and a paused canary is replaced then.
-func (f *randomFleet) longestSilence() time.Duration {
-	if slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.LocalFailure != nil }) {
-		return 26 * time.Hour
-	}
-	if slices.ContainsFunc(f.unfinished(), f.waitsForPausedWitness) {
-		return 26 * time.Hour
-	}
-	for _, cu := range virtual.List[*fleetv1.ClusterUpgrade](f.Env) {
-		if slices.Contains([]string{"ForeignUpgrade", "ClaimedByOther", "ClusterDeleting", "CleaningUp"}, cu.Status.Reason) {
-			return 14 * time.Hour
-		}
-	}
-	return 4 * time.Hour
-}
-
-// waitsForPausedWitness reports whether a rollout waits for a canary or a trial until a known time, and a Cluster is paused.
-func (f *randomFleet) waitsForPausedWitness(ro *fleetv1.Rollout) bool {
-	if w := ro.Status.Waiting; w == nil || w.Reason != policy.ReasonCanaryDeferred || w.Until == nil {
-		return false
-	}
-	return slices.ContainsFunc(f.Objects(mgmt, "Cluster"), func(c *unstructured.Unstructured) bool {
-		paused, _, _ := unstructured.NestedBool(c.Object, "spec", "paused")
-		return paused
-	})
-}
-
-// silentRollouts returns the unfinished rollouts that no required action explains.
+// silentRollouts returns the unfinished rollouts that no required action covers.
 func (f *randomFleet) silentRollouts() []*fleetv1.Rollout {
-	items := f.required()
+	items, covered := f.required(), f.covered()
 	return slices.DeleteFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
-		behindAnother := f.waitsForAnother(ro)
-		if f.awaitsNextRelease(ro) || f.waitsForOwner(ro) || behindAnother && slices.ContainsFunc(f.unfinished(), f.waitsForOwner) {
-			return true
-		}
-		return slices.ContainsFunc(items, func(item advice.Item) bool {
-			brokenCluster := item.Reason == "ClusterBroken" && (behindAnother || item.Policy == ro.Spec.Policy.Name && waitsForVerdict(ro))
-			if undo := f.rollbackOf(item.Name); undo != nil && undo.Rollout == ro.Name && waitsForVerdict(ro) {
-				return true
-			}
-			return listsRollout(item, ro) || item.Kind == "ManagementCluster" || behindAnother && item.Kind == "Rollout" || brokenCluster
-		})
+		isCovered := func(cu *fleetv1.ClusterUpgrade) bool { return covered(cu.Spec.Cluster.Name, ro.Spec.Policy.Name) }
+		isListed := func(item advice.Item) bool { return listsRollout(item, ro) }
+		return slices.ContainsFunc(items, isListed) || slices.ContainsFunc(f.upgradesOf(ro), isCovered) || f.awaitsNextRelease(ro)
 	})
 }
 
-// waitsForVerdict reports whether a broken cluster has stopped a rollout. The required action then belongs to that cluster.
-func waitsForVerdict(ro *fleetv1.Rollout) bool {
-	reasons := []string{
-		policy.ReasonVersionSuspended, policy.ReasonSoakCheckFailed, policy.ReasonCanaryFailed, policy.ReasonFailureBudgetExceeded,
-		policy.ReasonNothingProven, policy.ReasonRolledBack,
-	}
-	return ro.Status.Waiting != nil && slices.Contains(reasons, ro.Status.Waiting.Reason)
+func (f *randomFleet) upgradesOf(ro *fleetv1.Rollout) []*fleetv1.ClusterUpgrade {
+	return slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != ro.UID })
+}
+
+// awaitsNextRelease reports whether the release of a rollout is not usable, because it has been rolled back, or has not succeeded in a
+// linked policy. With automatic recovery, only the lag then requires action.
+func (f *randomFleet) awaitsNextRelease(ro *fleetv1.Rollout) bool {
+	verdicts := slices.DeleteFunc(virtual.List[*fleetv1.Rollout](f.Env), func(other *fleetv1.Rollout) bool {
+		if other.IsRollback() {
+			return other.Spec.Rollback.Rollout != ro.Name
+		}
+		isSame := other.Spec.Target.Version == ro.Spec.Target.Version && reflect.DeepEqual(other.Spec.Target.Values, ro.Spec.Target.Values)
+		return !isSame || !f.sharesReleases(ro.Spec.Policy.Name, other.Spec.Policy.Name) || other.Status.Phase == fleetv1.RolloutSucceeded || !f.recoversAutomatically(ro)
+	})
+	return len(verdicts) > 0 && !slices.ContainsFunc(verdicts, func(other *fleetv1.Rollout) bool { return other.Status.EndedAt == nil })
 }
 
 func (f *randomFleet) recoversAutomatically(ro *fleetv1.Rollout) bool {
@@ -148,22 +130,89 @@ func (f *randomFleet) recoversAutomatically(ro *fleetv1.Rollout) bool {
 	})
 }
 
-// waitsForOwner reports whether a rollout with automatic recovery has only paused clusters left. They require action after a week.
-func (f *randomFleet) waitsForOwner(ro *fleetv1.Rollout) bool {
-	left := slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Spec.Rollout.UID != ro.UID || cu.Status.EndedAt != nil
-	})
-	return f.recoversAutomatically(ro) && len(left) > 0 && !slices.ContainsFunc(left, func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.Reason != policy.ReasonClusterPaused && cu.Status.Reason != policy.ReasonOwnerPaused
-	})
+// healthyUpgrades returns the upgrades in some state whose clusters lack their target, although they could get it.
+func (f *randomFleet) healthyUpgrades(isInState func(*fleetv1.Rollout, *fleetv1.ClusterUpgrade) bool) (all []*fleetv1.ClusterUpgrade) {
+	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+		for _, cu := range f.upgradesOf(ro) {
+			name := cu.Spec.Cluster.Name
+			cluster := f.Object(mgmt, "Cluster", name)
+			if !isInState(ro, cu) || cluster == nil || cluster.GetUID() != cu.Spec.Cluster.UID || f.isLeftToUser(ro, cu) {
+				continue
+			}
+			if f.Obstacle(mgmt, name, ro.Spec.Target) == "" && len(f.notAtTarget(ro.Name, name)) > 0 {
+				all = append(all, cu)
+			}
+		}
+	}
+	return all
 }
 
-func (f *randomFleet) waitsForAnother(ro *fleetv1.Rollout) bool {
-	reasons := []string{policy.ReasonHigherPriorityRollout, policy.ReasonClaimedByOther, policy.ReasonMaxConcurrency}
-	if w := ro.Status.Waiting; w != nil && slices.Contains(reasons, w.Reason) {
+// isLeftToUser reports whether a user has requested the rollback of an upgrade, or has added a pool whose template no command chooses.
+func (f *randomFleet) isLeftToUser(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	requestsRollback := func(a *fleetv1.RolloutAction) bool {
+		return a.Spec.Verb == fleetv1.VerbRollback && a.Spec.Rollout == ro.Name && slices.Contains(a.Spec.Clusters, cu.Path())
+	}
+	isAdded := func(pool string) bool { return strings.HasPrefix(pool, cu.Spec.Cluster.Name+"-added") }
+	hasOwnTemplate := f.replace && slices.ContainsFunc(slices.Concat(f.names("MachineDeployment"), f.names("MachinePool")), isAdded)
+	return hasOwnTemplate || slices.ContainsFunc(virtual.List[*fleetv1.RolloutAction](f.Env), requestsRollback)
+}
+
+// hasFailedAnew reports whether an upgrade has failed in its first attempt after all faults were over, or its rollout has just ended
+// without it.
+func (f *randomFleet) hasFailedAnew(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	name := cu.Spec.Cluster.Name
+	if ro.Status.Phase == fleetv1.RolloutCancelled || ro.Status.Phase == fleetv1.RolloutSuperseded || slices.Contains(f.reviews.disturbed, name) {
+		return false
+	}
+	if ended := ro.Status.EndedAt; ended != nil && f.Clock.Since(ended.Time) > 3*time.Hour {
+		return false
+	}
+	if cu.Status.Phase == fleetv1.UpgradeFailed {
+		lastFault := slices.MaxFunc([]time.Time{f.repairedAt, f.advisedAt[name]}, time.Time.Compare)
+		return cu.Status.Retries == 0 && f.failedAt[cu.Name].Sub(lastFault) > f.settleTime()
+	}
+	return ro.Status.EndedAt != nil && cu.Status.Phase == fleetv1.UpgradeDeferred
+}
+
+// isStuck reports whether an upgrade of an unfinished rollout has failed or requires action, and not because of another cluster or
+// an edit of the test.
+func (f *randomFleet) isStuck(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
+	if ro.Status.EndedAt != nil || f.hasRollback(ro.Name) {
+		return false
+	}
+	if cu.Status.Phase == fleetv1.UpgradeFailed {
 		return true
 	}
-	return slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Spec.Rollout.UID == ro.UID && slices.Contains(reasons, cu.Status.Reason)
-	})
+	isObstacle := func(other *fleetv1.ClusterUpgrade) bool {
+		if other.Spec.Rollout.UID == ro.UID {
+			return other.UID != cu.UID && other.Spec.Canary && other.Status.Phase != fleetv1.UpgradeSucceeded
+		}
+		known := f.rollouts[other.Spec.Rollout.Name]
+		return f.sharesReleases(ro.Spec.Policy.Name, known.policy) && known.target.Version == ro.Spec.Target.Version && !f.failedAt[other.Name].IsZero()
+	}
+	requiresAction := cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && ro.Status.Phase != fleetv1.RolloutHalted
+	all := slices.Concat(virtual.List[*fleetv1.ClusterUpgrade](f.Env), f.deletedUpgrades)
+	return requiresAction && !f.catalogLacks(ro) && !f.hasLostUpgrade(ro.Name) && !slices.ContainsFunc(all, isObstacle)
+}
+
+// hasLostUpgrade reports whether the test has deleted a ClusterUpgrade of a rollout.
+func (f *randomFleet) hasLostUpgrade(rollout string) bool {
+	return slices.ContainsFunc(f.deletedUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.Name == rollout })
+}
+
+// checkStops requires that no healthy cluster stays in a state. Cluster API refuses a new version while pools lack the previous one, so
+// the operator first releases the holds that status lists.
+func (f *randomFleet) checkStops(isInState func(*fleetv1.Rollout, *fleetv1.ClusterUpgrade) bool) {
+	first := f.healthyUpgrades(isInState)
+	if len(first) == 0 {
+		return
+	}
+	f.releaseHolds()
+	f.Run(2 * time.Hour)
+	f.checkJudges()
+	for _, cu := range f.healthyUpgrades(isInState) {
+		if slices.ContainsFunc(first, func(previous *fleetv1.ClusterUpgrade) bool { return previous.UID == cu.UID }) {
+			f.violates("needless stop", "%s, although nothing is wrong with that cluster", stateOf(cu))
+		}
+	}
 }

@@ -45,10 +45,12 @@ type exclusion struct{ createdAt, from, to time.Time }
 // closed implements virtual.Judge.Closed.
 func (f *randomFleet) closed(s virtual.Start) string {
 	f.starts++
-	if why := f.stopOf(s); why != "" && !f.reportsDeniedStop() {
-		return why
+	why := f.stopOf(s)
+	// The hub cannot hold a pool while that write is denied, so it has to require action.
+	if why != "" && f.stops.denied && (f.Clock.Since(f.stops.disturbedAt) < time.Minute || f.covered()(s.Cluster, f.rollouts[s.Rollout].policy)) {
+		return ""
 	}
-	return ""
+	return why
 }
 
 // stopOf returns what forbids a start, if anything does.

@@ -31,8 +31,6 @@ type imagePipeline struct {
 	last string
 	// corrected are the Rollouts for whose failed image the operator has published another one.
 	corrected []string
-	// edited are the clusters whose owners have changed a variable, or reverted a commit.
-	edited []string
 }
 
 // imageNames are the values of one shape. prefix precedes the number of a built image.
@@ -227,18 +225,14 @@ func (f *randomFleet) variableEvents() []fleetEvent {
 	clusters := func() []string {
 		return slices.DeleteFunc(f.directClusters(), func(name string) bool { return f.Owner(mgmt, name).Variable("", field) == "" })
 	}
-	owner := func(name string) virtual.Owner {
-		f.pipeline.edited = append(f.pipeline.edited, name)
-		return f.Owner(mgmt, name)
-	}
 	withPool := func(do func(o virtual.Owner, pool string)) func() {
 		return f.with(clusters, func(name string) {
-			o := owner(name)
+			o := f.Owner(mgmt, name)
 			f.with(o.TopologyPools, func(pool string) { do(o, pool) })()
 		})
 	}
 	return []fleetEvent{
-		{"revert a variable", 7, f.with(clusters, func(name string) { owner(name).SetVariable("", field, f.pipeline.initial) })},
+		{"revert a variable", 7, f.with(clusters, func(name string) { f.Owner(mgmt, name).SetVariable("", field, f.pipeline.initial) })},
 		{"add an override", 7, withPool(func(o virtual.Owner, pool string) {
 			o.SetVariable(pool, field, oneOf(f, "value", f.pipeline.initial, f.pipeline.gpu, o.Variable("", field)))
 			f.note("  %s", o.Variable(pool, field))
@@ -275,6 +269,9 @@ func (f *randomFleet) missingValue() (advice.Step, bool) {
 	}
 	return advice.Step{}, false
 }
+
+// isCorrection reports whether a step replaces an image that has failed.
+func isCorrection(step advice.Step) bool { return strings.Contains(step.When, "publish a corrected") }
 
 // addsValue is false for a correction, and for the first release of a minor version, which only the user can name.
 func addsValue(step advice.Step) bool {
