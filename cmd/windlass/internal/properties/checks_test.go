@@ -5,7 +5,6 @@ package properties_test
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,14 +15,14 @@ import (
 
 // drawChecks gives half of the fleets some checks.
 func (f *randomFleet) drawChecks() {
-	if f.provenAt = map[string]time.Time{}; f.oneIn(2, "without checks") {
+	if f.oneIn(2, "without checks") {
 		return
 	}
 	f.jobTime = oneOf(f, "a Job takes", time.Minute, time.Minute, 4*time.Minute, 12*time.Minute, 35*time.Minute)
 	for _, name := range f.names("Cluster") {
 		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 		f.SetJobTime(mgmt, name, f.jobTime)
-		f.provenAt[name] = time.Time{}
+		f.checkedClusters = append(f.checkedClusters, name)
 	}
 	f.setChecks(false)
 	for _, point := range []fleetv1.CheckPoint{fleetv1.BeforeWave, fleetv1.BeforeCluster, fleetv1.AfterCluster, fleetv1.Soak, fleetv1.Finally} {
@@ -44,7 +43,7 @@ func (f *randomFleet) checkEvents() []fleetEvent {
 		return nil
 	}
 	set := func(state virtual.Workloads) func() {
-		return f.with(f.clusters, func(name string) { f.setWorkloads(name, state) })
+		return f.with(f.clusters, func(name string) { f.SetWorkloads(mgmt, name, state) })
 	}
 	return append(f.editorEvents(), []fleetEvent{
 		{"break the canary during its upgrade", 25, f.breakCanary},
@@ -65,18 +64,5 @@ func (f *randomFleet) judgeRun(before client.Object, run *fleetv1.CheckRun) {
 	state := f.Workloads(mgmt, name)
 	if state == virtual.WorkloadsUnreachable || run.Spec.Check == "workloads" && run.Status.Result == fleetv1.CheckFailed && state != virtual.WorkloadsBroken {
 		f.lies = append(f.lies, fmt.Sprintf("run %s has %s while the workloads are %s", run.Name, run.Status.Result, state))
-	}
-	if run.Spec.At == fleetv1.AfterCluster && run.Status.Result == fleetv1.CheckPassed {
-		f.provenAt[name] = run.CreationTimestamp.Time
-	}
-}
-
-// judgeChecks requires of a cluster that succeeds a passed run that was created after its last machine had ended.
-func (f *randomFleet) judgeChecks(cu *fleetv1.ClusterUpgrade) {
-	checked := slices.ContainsFunc(f.checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.AfterCluster })
-	proven := f.provenAt[cu.Spec.Cluster.Name]
-	later := slices.ContainsFunc(cu.Status.Machines, func(m fleetv1.MachineProgress) bool { return fleetv1.Instant(m.EndedAt).After(proven) })
-	if checked && cu.Spec.Urgent == nil && (proven.Before(cu.CreationTimestamp.Time) || later) {
-		f.lies = append(f.lies, fmt.Sprintf("%s has succeeded (%s), and its check last passed at %s", cu.Name, cu.Status.Reason, proven))
 	}
 }

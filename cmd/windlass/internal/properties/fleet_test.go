@@ -42,16 +42,17 @@ type randomFleet struct {
 	approvers approvers
 	// jobTime is how long the Job of a check runs.
 	jobTime time.Duration
-	// rollouts has all that have existed, by name. verified has "<rollout> <cluster>" for each success that was judged.
+	// rollouts has all that have existed, by name.
 	rollouts map[string]knownRollout
-	verified map[string]bool
-	lies     []string
-	writes   map[writePeriod]int
-	commands int
-	// checks apply to all policies. provenAt is when the workloads of a cluster were last reported as passing after its upgrade.
-	checks   []fleetv1.PolicyCheck
-	provenAt map[string]time.Time
-	canary   canaryState
+	// upgradedBy has the policy of the last success, by cluster.
+	upgradedBy map[string]string
+	lies       []string
+	writes     map[writePeriod]int
+	commands   int
+	// checks apply to all policies, and can run in checkedClusters. weakChecks means that they were edited to pass always.
+	checks          []fleetv1.PolicyCheck
+	checkedClusters []string
+	weakChecks      bool
 	// jobKeepers are the hubs, or nil, that were running when a CheckRun was deleted before its Job.
 	jobKeepers []*virtual.Hub
 	// failedAt is when each ClusterUpgrade failed last, and movedAt when the move of a cluster ends.
@@ -59,8 +60,9 @@ type randomFleet struct {
 	repairedAt        time.Time
 	// advisedAt is when the operator last followed advice that makes a cluster fail.
 	advisedAt map[string]time.Time
-	// starts counts the machines and node groups that Windlass has started, and addedPools the pools that owners have added.
-	starts, addedPools int
+	// starts counts the machines and node groups that Windlass has started, successes the upgrades that it has finished, and addedPools
+	// the pools that owners have added.
+	starts, successes, addedPools int
 	// deletedUpgrades are the ClusterUpgrades that no longer exist, in their last state.
 	deletedUpgrades []*fleetv1.ClusterUpgrade
 }
@@ -70,6 +72,7 @@ type knownRollout struct {
 	// target is its own, and declared that of its policy when it was created.
 	target, declared fleetv1.Target
 	rollback         *fleetv1.RolloutRollback
+	hasFailure       bool
 }
 
 // replacedKinds have a control plane of each shape.
@@ -92,9 +95,9 @@ func newRandomFleet(t *testCase) *randomFleet { return drawFleet(t, func(*random
 // drawFleet calls a function before it draws anything itself.
 func drawFleet(t *testCase, prepare func(*randomFleet)) *randomFleet {
 	f := &randomFleet{
-		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{}, verified: map[string]bool{},
+		Env: virtual.New(t, fakeapi.Start), t: t, rollouts: map[string]knownRollout{},
 		failedAt: map[string]time.Time{}, movedAt: map[string]time.Time{}, writes: map[writePeriod]int{},
-		advisedAt: map[string]time.Time{}, tiers: map[string]string{},
+		advisedAt: map[string]time.Time{}, tiers: map[string]string{}, upgradedBy: map[string]string{},
 	}
 	prepare(f)
 	f.replace = !f.oneIn(3, "in place")
@@ -344,8 +347,8 @@ func (f *randomFleet) repair() {
 		f.Annotate(mgmt, "Cluster", name, nil, virtual.HookAnnotation)
 		f.Owner(mgmt, name).SetPaused(false)
 	}
-	for name := range f.provenAt {
-		f.setWorkloads(name, virtual.WorkloadsAvailable)
+	for _, name := range f.checkedClusters {
+		f.SetWorkloads(mgmt, name, virtual.WorkloadsAvailable)
 		f.SetJobTime(mgmt, name, f.jobTime)
 	}
 	if len(f.checks) > 0 {

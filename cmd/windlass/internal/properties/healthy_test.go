@@ -6,6 +6,7 @@ package properties_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -47,6 +48,7 @@ func newHealthyFleet(t *testCase) *healthyFleet {
 	f := &healthyFleet{randomFleet: &randomFleet{Env: virtual.New(t, fakeapi.Start), t: t}, patch: 4}
 	f.images, f.climbs = f.oneIn(2, "images"), !f.oneIn(3, "only patches")
 	f.AddManagementCluster(mgmt, virtual.ManagementCluster{Variables: []string{"amiID"}, CopyTemplates: copiedKinds})
+	f.judge = f.StartJudge(mgmt)
 	f.add("staging", "staging", virtual.InitialVersion)
 	f.add("production", "production", virtual.InitialVersion)
 	f.CreateFromYAML(&fleetv1.VersionCatalog{}, "{metadata: {name: upstream}, spec: {versions: [{version: v1.20.0}]}}")
@@ -132,8 +134,11 @@ func (f *healthyFleet) patched() bool {
 func (f *healthyFleet) watchFor(d time.Duration) {
 	for end := f.Clock.Now().Add(d); f.Clock.Now().Before(end); {
 		f.Run(5*time.Minute + 7*time.Second)
+		if len(f.judge.Violations) > 0 {
+			f.violates("judge", "%s", strings.Join(f.judge.Violations, "\n"))
+		}
 		if items := f.required(); len(items) > 0 {
-			f.violates("false alarm", "%s: %s", items[0].Reason, items[0].What)
+			f.violates("false alarm", "%s", items[0].What)
 		}
 		for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
 			if p.Status.Ineligible != nil {

@@ -61,7 +61,7 @@ func (f *randomFleet) repairEvents() []fleetEvent {
 	}
 	if f.repairs {
 		events = append(events, fleetEvent{"request a rollback after an upgrade", 15, func() {
-			f.RunUntil(30*time.Minute, func() bool { return len(f.verified)+len(f.failedAt) > 0 })
+			f.RunUntil(30*time.Minute, func() bool { return f.successes+len(f.failedAt) > 0 })
 			f.requestRollback()
 		}})
 	}

@@ -7,7 +7,6 @@ package properties_test
 
 import (
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -24,18 +23,17 @@ import (
 // The case itself repairs them, and runs the commands that windlass status prints until all rollouts have ended. After a rollback, it
 // publishes a correction or cancels the rollout. A case fails if:
 //
-//   - a cluster succeeds while a machine of an included node group has the old version or image, or a rollback while one of its node
-//     groups has the new one;
-//   - the judge finds a violation, or an object is written 150 times within five minutes;
+//   - the judge of the guarantees finds a violation, or an object is written 150 times within five minutes;
 //   - a Rollout's values differ from those of the catalog at its creation, a new image gets no rollout, or a password in a variable
 //     reaches the inventory;
 //   - Git differs from a cluster that has succeeded;
-//   - a wave starts after a canary whose upgrade broke its application, without a recorded override;
-//   - while faults persist, a rollout makes no progress for hours and requires no action;
+//   - a plan omits a cluster that lacks its target, or a rollback succeeds while one of its node groups has the new release;
+//   - while faults persist, a rollout makes no progress for longestSilence and requires no action;
 //   - a rollout does not finish, or a printed command is refused or has no effect;
 //   - status, doctor, the dashboard and the metrics list different actions, a copy of the hub refuses an offered step, or a rollout
 //     that can finish gets only cancel;
 //   - a healthy cluster does not reach a feasible target, even if the operator could cancel or skip it;
+//   - after all faults, a healthy cluster lacks the usable release of a policy, and no required action covers it;
 //   - something is left behind that windlass status does not list.
 
 const (
@@ -73,6 +71,7 @@ func checkRollouts(f *randomFleet) {
 	f.checkNewestImage()
 	f.checkGit()
 	f.checkLeftovers()
+	f.checkReach()
 }
 
 func (f *randomFleet) checkJudges() {
@@ -95,6 +94,7 @@ func (f *randomFleet) violates(invariant, format string, args ...any) {
 // observe is called after each write by any client.
 func (f *randomFleet) observe(before, after client.Object) {
 	f.trace(before, after)
+	f.recordRollout(before, after)
 	switch o := after.(type) {
 	case nil:
 		if cu, is := before.(*fleetv1.ClusterUpgrade); is {
@@ -103,6 +103,29 @@ func (f *randomFleet) observe(before, after client.Object) {
 		return
 	case *fleetv1.Rollout:
 		f.notifyApprovers()
+		f.judgeCopy(o, before == nil)
+		if previous, is := before.(*fleetv1.Rollout); is && previous.Status.Plan == nil && o.Status.Plan != nil {
+			f.judgePlan(o)
+		}
+	case *fleetv1.WorkloadCluster:
+		if strings.Contains(fmt.Sprint(o.Status.Variables), virtual.Password) {
+			f.lies = append(f.lies, "the inventory has the password of "+o.Name)
+		}
+	case *fleetv1.ClusterUpgrade:
+		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Status.Phase != o.Status.Phase {
+			f.observePhase(o)
+		}
+	case *fleetv1.CheckRun:
+		f.judgeRun(before, o)
+	}
+	f.countWrite(after)
+}
+
+// recordRollout keeps what outlasts a deletion: the target of each Rollout, and whether a cluster has failed or was lost in it.
+func (f *randomFleet) recordRollout(before, after client.Object) {
+	failedIn := ""
+	switch o := after.(type) {
+	case *fleetv1.Rollout:
 		if before == nil {
 			known := knownRollout{policy: o.Spec.Policy.Name, target: o.Spec.Target, rollback: o.Spec.Rollback}
 			for _, p := range virtual.List[*fleetv1.RolloutPolicy](f.Env) {
@@ -112,18 +135,32 @@ func (f *randomFleet) observe(before, after client.Object) {
 			}
 			f.rollouts[o.Name] = known
 		}
-		f.judgeCopy(o, before == nil)
-	case *fleetv1.WorkloadCluster:
-		if strings.Contains(fmt.Sprint(o.Status.Variables), virtual.Password) {
-			f.lies = append(f.lies, "the inventory has the password of "+o.Name)
-		}
 	case *fleetv1.ClusterUpgrade:
-		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeFailed {
-			f.failedAt[o.Name] = f.Clock.Now()
+		if o.Status.Phase == fleetv1.UpgradeFailed || o.Status.Phase == fleetv1.UpgradeRemoved && o.Status.StartedAt != nil {
+			failedIn = o.Spec.Rollout.Name
+		}
+	case *fleetv1.CheckRun:
+		if o.Spec.Rollout != nil && o.Spec.At == fleetv1.Soak && o.Status.Result == fleetv1.CheckFailed {
+			failedIn = o.Spec.Rollout.Name
 		}
 	}
-	f.judgeResult(before, after)
-	f.countWrite(after)
+	if known, found := f.rollouts[failedIn]; found {
+		known.hasFailure = true
+		f.rollouts[failedIn] = known
+	}
+}
+
+func (f *randomFleet) observePhase(cu *fleetv1.ClusterUpgrade) {
+	switch cu.Status.Phase {
+	case fleetv1.UpgradeFailed:
+		f.failedAt[cu.Name] = f.Clock.Now()
+	case fleetv1.UpgradeSucceeded:
+		f.successes++
+		f.upgradedBy[cu.Spec.Cluster.Name] = f.rollouts[cu.Spec.Rollout.Name].policy
+		if f.rollouts[cu.Spec.Rollout.Name].rollback != nil { // The judge of the guarantees compares the other successes.
+			f.judgeTarget(cu.Spec.Rollout.Name, cu.Spec.Cluster.Name)
+		}
+	}
 }
 
 // writePeriod is an object in one period of five minutes.
@@ -141,47 +178,24 @@ func (f *randomFleet) countWrite(o client.Object) {
 	}
 }
 
-// judgeResult compares each claim of success with the management cluster and the nodes, at the instant at which it is written.
-func (f *randomFleet) judgeResult(before, after client.Object) {
-	verify := func(rollout, cluster string) {
-		f.verified[rollout+" "+cluster] = true
-		if problems := f.notAtTarget(rollout, cluster); len(problems) > 0 {
-			f.lies = append(f.lies, fmt.Sprintf("rollout %s reports %s at its target: %s", rollout, cluster, strings.Join(problems, "; ")))
+// judgePlan requires that a plan omits only clusters that have its target. A step or a rollback has only some clusters, and the plan
+// for an unreachable management cluster rests on what was last read there.
+func (f *randomFleet) judgePlan(ro *fleetv1.Rollout) {
+	if ro.Spec.Step || ro.IsRollback() || f.stops.unreachable {
+		return
+	}
+	for _, name := range f.names("Cluster") {
+		isPlanned := slices.ContainsFunc(f.upgradesOf(ro), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Cluster.Name == name })
+		if f.selects(ro.Spec.Policy.Name, name) && !isPlanned {
+			f.judgeTarget(ro.Name, name)
 		}
 	}
-	switch o := after.(type) {
-	case *fleetv1.Rollout:
-		if previous, is := before.(*fleetv1.Rollout); is && (previous.Status.Plan == nil || o.Status.EndedAt != nil) {
-			f.acceptWeakChecks()
-		}
-		// A step or a rollback has only some clusters. The plan for an unreachable management cluster rests on what was last read there.
-		hasAll := !o.Spec.Step && !o.IsRollback()
-		if previous, is := before.(*fleetv1.Rollout); is && previous.Status.Plan == nil && o.Status.Plan != nil && hasAll && !f.stops.unreachable {
-			for _, c := range f.Objects(mgmt, "Cluster") {
-				planned := func(cu *fleetv1.ClusterUpgrade) bool {
-					return cu.Spec.Rollout.UID == o.UID && cu.Spec.Cluster.Name == c.GetName()
-				}
-				if f.selects(o.Spec.Policy.Name, c.GetName()) && !slices.ContainsFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), planned) {
-					verify(o.Name, c.GetName())
-				}
-			}
-		}
-	case *fleetv1.ClusterUpgrade:
-		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Status.Phase != o.Status.Phase && o.Status.Phase == fleetv1.UpgradeSucceeded {
-			verify(o.Spec.Rollout.Name, o.Spec.Cluster.Name)
-			f.judgeChecks(o)
-		}
-		if previous, is := before.(*fleetv1.ClusterUpgrade); is && previous.Spec.Intent == fleetv1.IntentWait && o.Spec.Intent == fleetv1.IntentRun {
-			f.judgeWaveStart(o)
-		}
-	case *fleetv1.CheckRun:
-		f.judgeRun(before, o)
-	case *fleetv1.RolloutRecord:
-		for _, c := range o.Spec.Clusters {
-			if name := path.Base(c.Name); c.Result == fleetv1.UpgradeSucceeded && !f.verified[o.Spec.Rollout.Name+" "+name] {
-				f.lies = append(f.lies, fmt.Sprintf("record %s reports that %s succeeded", o.Name, name))
-			}
-		}
+}
+
+// judgeTarget compares a cluster that the hub takes for finished with its management cluster and its nodes.
+func (f *randomFleet) judgeTarget(rollout, cluster string) {
+	if problems := f.notAtTarget(rollout, cluster); len(problems) > 0 {
+		f.lies = append(f.lies, fmt.Sprintf("rollout %s reports %s at its target: %s", rollout, cluster, strings.Join(problems, "; ")))
 	}
 }
 

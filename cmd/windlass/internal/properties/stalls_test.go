@@ -5,8 +5,8 @@ package properties_test
 
 import (
 	"fmt"
+	"maps"
 	"path"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -25,6 +25,8 @@ const (
 	// longestSilence is how long a rollout may make no progress without a required action. longestPause replaces it while the owner
 	// of a cluster has paused it.
 	longestSilence, longestPause = 36 * time.Hour, 10 * 24 * time.Hour
+	// longestLag is how long a cluster may lack its release after a fault, without a rollout or a required action.
+	longestLag = 21 * 24 * time.Hour
 )
 
 // covered returns a function that reports whether status now requires an action that concerns a cluster in a policy.
@@ -61,7 +63,8 @@ func (f *randomFleet) checkStalls() {
 	if len(f.unfinished()) == 0 {
 		return
 	}
-	fork := &randomFleet{Env: f.Fork(f.t), t: f.t, staged: f.staged, tiers: f.tiers}
+	fork := &randomFleet{Env: f.Fork(f.t), t: f.t, staged: f.staged, tiers: f.tiers, rollouts: maps.Clone(f.rollouts)}
+	fork.OnChange = fork.recordRollout
 	fork.StartHub()
 	limit := longestSilence
 	if slices.ContainsFunc(f.Objects(mgmt, "Cluster"), isPaused) {
@@ -82,6 +85,30 @@ func (f *randomFleet) checkStalls() {
 				silent[0].Name, since.Format(time.DateTime))
 		}
 	}
+}
+
+// checkReach requires guarantee 8 once all faults are over and all rollouts have ended.
+func (f *randomFleet) checkReach() {
+	for since := f.Clock.Now(); ; {
+		covered := f.covered()
+		unreached := f.judge.Unreached(func(cluster, policy string) bool {
+			return covered(cluster, policy) || f.isTakenByRival(cluster, policy)
+		})
+		if len(unreached) == 0 {
+			return
+		}
+		if f.Clock.Since(since) > longestLag {
+			f.violates("unreached", "%s", strings.Join(unreached, "\n"))
+		}
+		f.Run(20*time.Minute + min(f.Clock.Since(since), 4*24*time.Hour))
+		f.finish()
+	}
+}
+
+// isTakenByRival reports whether an unrelated policy has upgraded a cluster last. A cluster cannot have the images or channels of both.
+func (f *randomFleet) isTakenByRival(cluster, policy string) bool {
+	last := f.upgradedBy[cluster]
+	return last != "" && last != policy && !f.sharesReleases(policy, last)
 }
 
 func isPaused(cluster *unstructured.Unstructured) bool {
@@ -111,17 +138,34 @@ func (f *randomFleet) upgradesOf(ro *fleetv1.Rollout) []*fleetv1.ClusterUpgrade 
 	return slices.DeleteFunc(virtual.List[*fleetv1.ClusterUpgrade](f.Env), func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Rollout.UID != ro.UID })
 }
 
-// awaitsNextRelease reports whether the release of a rollout is not usable, because it has been rolled back, or has not succeeded in a
-// linked policy. With automatic recovery, only the lag then requires action.
+// awaitsNextRelease reports whether the release of a rollout is no longer usable: it has been rolled back, or with automatic recovery
+// it has failed in a rollout of another policy that has ended. Only the lag then requires action.
 func (f *randomFleet) awaitsNextRelease(ro *fleetv1.Rollout) bool {
-	verdicts := slices.DeleteFunc(virtual.List[*fleetv1.Rollout](f.Env), func(other *fleetv1.Rollout) bool {
-		if other.IsRollback() {
-			return other.Spec.Rollback.Rollout != ro.Name
+	var verdicts []string
+	for _, rollback := range f.rollbacks() {
+		if rollback.Spec.Rollback.Rollout == ro.Name {
+			verdicts = append(verdicts, rollback.Name)
 		}
-		isSame := other.Spec.Target.Version == ro.Spec.Target.Version && reflect.DeepEqual(other.Spec.Target.Values, ro.Spec.Target.Values)
-		return !isSame || !f.sharesReleases(ro.Spec.Policy.Name, other.Spec.Policy.Name) || other.Status.Phase == fleetv1.RolloutSucceeded || !f.recoversAutomatically(ro)
-	})
-	return len(verdicts) > 0 && !slices.ContainsFunc(verdicts, func(other *fleetv1.Rollout) bool { return other.Status.EndedAt == nil })
+	}
+	if f.recoversAutomatically(ro) {
+		verdicts = append(verdicts, f.failuresElsewhere(ro)...)
+	}
+	return len(verdicts) > 0 && !slices.ContainsFunc(f.unfinished(), func(other *fleetv1.Rollout) bool { return slices.Contains(verdicts, other.Name) })
+}
+
+// failuresElsewhere returns the rollouts of other policies in which the release of a rollout has failed.
+func (f *randomFleet) failuresElsewhere(ro *fleetv1.Rollout) (names []string) {
+	own := ro.Spec.Target
+	isOwn := func(v fleetv1.ReleaseValue) bool {
+		return slices.ContainsFunc(own.Values, func(other fleetv1.ReleaseValue) bool { return other.Value == v.Value })
+	}
+	for name, other := range f.rollouts {
+		sharesImage := len(other.target.Values) == 0 || slices.ContainsFunc(other.target.Values, isOwn)
+		if other.hasFailure && other.policy != ro.Spec.Policy.Name && other.target.Version == own.Version && sharesImage {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 func (f *randomFleet) recoversAutomatically(ro *fleetv1.Rollout) bool {
@@ -183,16 +227,12 @@ func (f *randomFleet) isStuck(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) b
 	if cu.Status.Phase == fleetv1.UpgradeFailed {
 		return true
 	}
-	isObstacle := func(other *fleetv1.ClusterUpgrade) bool {
-		if other.Spec.Rollout.UID == ro.UID {
-			return other.UID != cu.UID && other.Spec.Canary && other.Status.Phase != fleetv1.UpgradeSucceeded
-		}
-		known := f.rollouts[other.Spec.Rollout.Name]
-		return f.sharesReleases(ro.Spec.Policy.Name, known.policy) && known.target.Version == ro.Spec.Target.Version && !f.failedAt[other.Name].IsZero()
+	isAwaited := func(other *fleetv1.ClusterUpgrade) bool {
+		return other.UID != cu.UID && other.Spec.Canary && other.Status.Phase != fleetv1.UpgradeSucceeded
 	}
 	requiresAction := cu.Status.Until == fleetv1.UntilAct && cu.Status.Phase != fleetv1.UpgradeIneligible && ro.Status.Phase != fleetv1.RolloutHalted
-	all := slices.Concat(virtual.List[*fleetv1.ClusterUpgrade](f.Env), f.deletedUpgrades)
-	return requiresAction && !f.catalogLacks(ro) && !f.hasLostUpgrade(ro.Name) && !slices.ContainsFunc(all, isObstacle)
+	isUsable := !f.catalogLacks(ro) && len(f.failuresElsewhere(ro)) == 0
+	return requiresAction && isUsable && !f.hasLostUpgrade(ro.Name) && !slices.ContainsFunc(f.upgradesOf(ro), isAwaited)
 }
 
 // hasLostUpgrade reports whether the test has deleted a ClusterUpgrade of a rollout.

@@ -62,9 +62,6 @@ type trialImage struct {
 	name string
 	// booted means that a node has had it, also in a canary.
 	booted bool
-	// reached are the clusters other than canaries that have had a node with it. overrides is how many more than one the operator has allowed.
-	reached   []string
-	overrides int
 }
 
 func newTrialFleet(t *testCase) *trialFleet {
@@ -166,9 +163,6 @@ func (f *trialFleet) observeMachine(before, after client.Object) {
 			own := f.imagesIn(c)
 			for _, image := range f.images {
 				image.booted = image.booted || slices.Contains(own, image.name)
-				if c.wave != "canaries" && slices.Contains(own, image.name) && !slices.Contains(image.reached, c.name) {
-					image.reached = append(image.reached, c.name)
-				}
 			}
 		}
 	})
