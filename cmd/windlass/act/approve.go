@@ -25,6 +25,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/objects"
 	"github.com/windlass-dev/windlass/fleet/observe"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/plan"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -57,7 +58,11 @@ func (p *Commands) ApproveWaves(ctx context.Context, rollout string, names []str
 		return err
 	}
 	if len(names) == 0 {
-		names = unapprovedWaves(ro)
+		upgrades, err := p.upgrades(ctx, ro)
+		if err != nil {
+			return err
+		}
+		names = append(unapprovedWaves(ro), wavesAwaitedInCatchUp(ro, upgrades)...)
 	}
 	var waves []*fleetv1.WaveStatus
 	for _, name := range names {
@@ -83,6 +88,21 @@ func unapprovedWaves(ro *fleetv1.Rollout) (names []string) {
 	for _, w := range ro.Status.Waves {
 		canStart := ro.Status.EndedAt == nil && w.Pending+w.Deferred+w.Failed > 0
 		if canStart && w.Approvals != nil && w.Approvals.Given < w.Approvals.Needed {
+			names = append(names, w.Name)
+		}
+	}
+	return names
+}
+
+// wavesAwaitedInCatchUp returns the waves whose deferred clusters wait for an approval. The status of such a wave does not show that: it
+// keeps the approvals with which it was closed, and its deferred clusters count in the catch-up wave.
+func wavesAwaitedInCatchUp(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) (names []string) {
+	waits := ro.Status.Waiting != nil && ro.Status.Waiting.Reason == policy.ReasonAwaitingApproval
+	if !waits || ro.Status.Phase != fleetv1.RolloutCatchingUp {
+		return nil
+	}
+	for _, w := range ro.Status.Waves {
+		if w.Approvals != nil && slices.ContainsFunc(upgrades, mayNeedApprovalOf(&w)) {
 			names = append(names, w.Name)
 		}
 	}
