@@ -48,6 +48,8 @@ type artifact struct {
 	undone bool
 	// soakWait is set while a trial soaks. Canaries soak with their wave.
 	soakWait *Waiting
+	// alone is the first cluster that has succeeded and cannot soak with its wave, in a rollout without trials.
+	alone *Cluster
 	// installed means that the rollout has upgraded a cluster to it.
 	installed bool
 	// hasLastResort means that one of its clusters goes first only if no other can (see Fleet.isLastResort).
@@ -118,6 +120,7 @@ func (s *rolloutSnapshot) findArtifacts() {
 		a.hasLastResort = a.hasLastResort || s.isLastResort(c)
 		switch lost := s.isLost(c); {
 		case lost && s.endedBeforeResume(c): // A resume lets further clusters try.
+		case lost && c.LeftMinor: // The artifact cannot be the cause of that.
 		case lost, s.isInterrupted(c) && a.reached(c):
 			a.interrupted = append(a.interrupted, c)
 		case s.countsAsEvidence(c):
@@ -141,11 +144,12 @@ func (s *rolloutSnapshot) collectEvidence() {
 		case a.passed():
 		case s.hasTrials:
 			s.addCandidate(a, c)
-		case s.countsAsEvidence(c) && s.hasSoaked(&s.waves[c.Wave]):
-			a.record(EvidencePassed, c.Path)
+		case s.countsAsEvidence(c):
+			s.addSuccess(a, c)
 		}
 	}
 	for _, a := range s.artifacts.all {
+		s.soakAlone(a)
 		s.limitTrials(a)
 		if a.Evidence != EvidenceUntested {
 			a.first = nil
@@ -158,6 +162,48 @@ func (s *rolloutSnapshot) collectEvidence() {
 func (s *rolloutSnapshot) hasSoaked(w *wave) bool {
 	closed := w.index < s.current || !w.ClosedAt.IsZero()
 	return w.soak.over && (closed || !w.Canary && w.ended(s.schedules))
+}
+
+// hasLostSoak reports whether a cluster was deleted or has got another release, and so cannot pass a soak that no user has ended. The
+// other clusters of its wave soak without it, so the end of that soak says nothing about this one.
+func (s *rolloutSnapshot) hasLostSoak(c *Cluster) bool {
+	w := &s.waves[c.Wave]
+	needsSoak := w.Soak > 0 || slices.ContainsFunc(c.Checks, func(k Check) bool { return k.At == DuringSoak })
+	return c.Removed && needsSoak && !w.Promoted
+}
+
+// addSuccess adds the evidence of an upgraded cluster in a rollout without trials.
+func (s *rolloutSnapshot) addSuccess(a *artifact, c *Cluster) {
+	switch {
+	case s.hasLostSoak(c):
+	case s.soaksAlone(c):
+		if a.alone == nil || c.EndedAt.Before(a.alone.EndedAt) {
+			a.alone = c
+		}
+	case s.hasSoaked(&s.waves[c.Wave]):
+		a.record(EvidencePassed, c.Path)
+	}
+}
+
+// soaksAlone reports whether a cluster cannot soak with its wave: that has closed without it, or has a cluster that waits for its stage.
+func (s *rolloutSnapshot) soaksAlone(c *Cluster) bool {
+	if s.waveOf(c) == s.catchUp {
+		return true
+	}
+	awaitsStage := func(other *Cluster) bool { return other.Wave == c.Wave && other.Others.AwaitedStage == c.Others.Stage }
+	return c.Others.Stage != "" && s.findCluster(awaitsStage) != nil
+}
+
+// soakAlone gives such a cluster a soak as long as that of its wave, unless the artifact has a result.
+func (s *rolloutSnapshot) soakAlone(a *artifact) {
+	if a.alone == nil || a.Evidence != EvidenceUntested {
+		return
+	}
+	if failure := s.trialFailure(a, a.alone); failure != nil {
+		a.fail(a.alone, failure)
+		return
+	}
+	s.soakTrial(a, a.alone, s.waves[a.alone.Wave].Soak)
 }
 
 // addCanary adds the evidence of a canary in its wave, which tries its artifact even if that has passed before.
@@ -187,10 +233,12 @@ func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
 	case !s.canProvideEvidence(c), s.yieldsTrial(c):
 	case c.Phase == Succeeded && c.Trial:
 		if !a.hasFailedElsewhere(c) { // The return of a lost witness undoes no failure.
-			s.soakTrial(a, c)
+			s.soakTrial(a, c, s.Trials.Soak)
 		}
 	case c.Phase == Succeeded: // It has started before the rollout had trials.
-		a.record(EvidencePassed, c.Path)
+		if !s.hasLostSoak(c) {
+			a.record(EvidencePassed, c.Path)
+		}
 	case c.InFlight(), a.reached(c), c.Trial && s.Trials.CheckMissing:
 		a.setFirst(c)
 	}
@@ -247,12 +295,12 @@ func (f *Fleet) trialFailure(a *artifact, c *Cluster) *Waiting {
 }
 
 // soakTrial measures the soak of a trial that has succeeded (invariant "Continuous soak").
-func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster) {
+func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster, length time.Duration) {
 	var health waveHealth
 	s.addToSoak(&health, c)
 	progress := soak{over: true}
-	if s.Trials.Soak > 0 || health.checked {
-		progress = health.soak(s.decisionTime, a.stored.SoakClock, max(s.Trials.Soak, time.Second)) // Checks run at least once.
+	if length > 0 || health.checked {
+		progress = health.soak(s.decisionTime, a.stored.SoakClock, max(length, time.Second)) // Checks run at least once.
 	}
 	if progress.over {
 		a.record(EvidencePassed, c.Path)
@@ -260,7 +308,7 @@ func (s *rolloutSnapshot) soakTrial(a *artifact, c *Cluster) {
 	}
 	a.first = c
 	a.ArtifactState = ArtifactState{Name: a.Name, Evidence: EvidenceUntested, Cluster: c.Path, SoakClock: progress.clock, SoakUntil: progress.until}
-	a.soakWait = s.waitForSoak(&progress, "the trial of "+a.label(), c.Path, s.Trials.Soak, health.check)
+	a.soakWait = s.waitForSoak(&progress, "the trial of "+a.label(), c.Path, length, health.check)
 	s.awaitedByTrials = append(s.awaitedByTrials, progress.awaited...)
 }
 

@@ -188,7 +188,11 @@ func (h *waveHealth) addChecks(c *Cluster) {
 		if k.At != DuringSoak {
 			continue
 		}
-		if h.checked = true; !k.Done {
+		h.checked = true
+		if c.Reverted { // It needs a soak, but its checks would test another release.
+			continue
+		}
+		if !k.Done {
 			h.checkedAt = Earlier(h.checkedAt, k.ObservedAt)
 		}
 		if k.Result != CheckPassed {
@@ -214,7 +218,7 @@ func (s *rolloutSnapshot) requestChecks(phase Phase) (unfinished bool) {
 		if len(c.Checks) == 0 {
 			continue
 		}
-		if s.soaks(c) && (phase.continues() || phase == PhasePaused) {
+		if s.soaks(c) && !c.Reverted && (phase.continues() || phase == PhasePaused) {
 			s.request(c.Checks, DuringSoak)
 		}
 		if !c.InFlight() && (c.final() || phase.final()) {

@@ -59,7 +59,7 @@ func (s *rolloutSnapshot) limitTrials(a *artifact) {
 	case c.isDeleted():
 		a.fail(c, a.deletedIn(c))
 	case c.Phase == Succeeded:
-		s.soakTrial(a, c)
+		s.soakTrial(a, c, s.Trials.Soak)
 	case a.first == nil:
 		a.setFirst(c)
 	}

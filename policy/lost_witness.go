@@ -6,12 +6,16 @@ package policy
 import "time"
 
 // A witness is a canary or a trial of a policy with automatic recovery. One that is deleted or reverted before its soak has ended, or that its
-// owner pauses for a day, is lost: it neither passes nor fails its artifact, and one further cluster may try.
+// owner pauses for a day, is lost: it neither passes nor fails its artifact, and one further cluster may try. A minor upgrade of the
+// hub is no fault, so a canary or a trial that it takes is lost with either kind of recovery.
 
 // pausePatience is how long a rollout waits for a witness that has got its artifact, and is paused.
 const pausePatience = 24 * time.Hour
 
-func (f *Fleet) isWitness(c *Cluster) bool { return f.Recovers && (c.Trial || f.isCanary(c)) }
+func (f *Fleet) isWitness(c *Cluster) bool {
+	wasTaken := c.LeftMinor && c.Reverted
+	return (f.Recovers || wasTaken) && (c.Trial || f.isCanary(c))
+}
 
 // isDeleted reports whether a cluster has left the inventory during its upgrade or after its success.
 func (c *Cluster) isDeleted() bool { return c.Phase == Removed || c.Phase == Succeeded && c.Removed }
@@ -22,7 +26,7 @@ func (c *Cluster) removal() string {
 		return "was upgraded to a later minor version"
 	}
 	if c.Reverted {
-		return "was reverted by another client or policy"
+		return "was upgraded or reverted by another client or policy"
 	}
 	return "was deleted, moved or unregistered"
 }
@@ -123,9 +127,14 @@ func (s *rolloutSnapshot) waitForPaused(c *Cluster) *Waiting {
 	return why
 }
 
-// untestedText returns a message suffix if an artifact is untested because its witness was lost.
+// untestedText returns a message suffix if an artifact is untested because its witness was lost, or if none has passed because
+// clusters were lost in their soak.
 func (s *rolloutSnapshot) untestedText() string {
-	c := s.findCluster(func(c *Cluster) bool { return s.isLost(c) && s.artifacts.of(c).Evidence == EvidenceUntested })
+	hasPass := s.artifacts.anyPassed()
+	c := s.findCluster(func(c *Cluster) bool {
+		wasNeeded := !hasPass && s.countsAsEvidence(c) && s.hasLostSoak(c)
+		return (wasNeeded || s.isLost(c)) && s.artifacts.of(c).Evidence == EvidenceUntested
+	})
 	if c == nil {
 		return ""
 	}

@@ -46,7 +46,8 @@ func findStages(s *rolloutSnapshot) (all stages) {
 	all = stages{applies: true, passed: map[string]bool{}, testers: map[string]*Cluster{}, awaited: map[string]bool{}}
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
-		hasResult := s.countsAsEvidence(c) && s.artifacts.of(c).passed()
+		a := s.artifacts.of(c)
+		hasResult := s.countsAsEvidence(c) && a.passed() && (!c.Removed || a.Cluster == c.Path)
 		switch {
 		case hasResult:
 			all.passed[c.Others.Stage] = true

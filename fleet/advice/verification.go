@@ -43,9 +43,15 @@ func (s subject) timesOut(p *fleetv1.RolloutPolicy) bool {
 // notVerified explains why the policy in follow.after does not verify a release.
 func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) []Item {
 	reason, why := policy.ReasonVersionNotVerified, "policy "+after.Policy.Name+" has no rollout that could verify it, and is not going to start one"
+	unpassed := s.withoutPass(after)
 	switch last := s.currentOf(after); {
 	case s.isUndone(last):
 		return nil
+	case unpassed != nil:
+		why = fmt.Sprintf("no cluster of policy %s still ran it at the end of its soak and its checks, in rollout %s", after.Policy.Name, unpassed.Name)
+		if last != nil && after.Needs(s.version) { // Otherwise a restart would have no cluster.
+			s.rollout = last.Name
+		}
 	case last != nil && last.Status.Phase != fleetv1.RolloutSucceeded:
 		s.rollout, why = last.Name, fmt.Sprintf("rollout %s of policy %s has ended as %s", last.Name, after.Policy.Name, last.Status.Phase)
 	case allUpgradedElsewhere(last):
@@ -60,6 +66,26 @@ func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) [
 	}
 	all := append([]Cause{{Why: action(reason, why, nil)}}, s.partlyAtVersion(own)...)
 	return []Item{s.item(reason, "policy "+s.label()+" does not start "+s.version, all...)}
+}
+
+// withoutPass returns the last rollout of the subject's version in another policy, if that has upgraded clusters without a failure and
+// has lost each before it had passed. It need not be current, because a step ends when its last cluster leaves the minor version.
+func (s subject) withoutPass(other observe.Series) *fleetv1.Rollout {
+	last := &fleetv1.Rollout{}
+	for _, ro := range other.Rollouts {
+		if ro.Spec.Target.Version == s.version && !ro.IsRollback() && ro.Spec.Number > last.Spec.Number {
+			last = ro
+		}
+	}
+	status := &last.Status
+	if status.Phase != fleetv1.RolloutCompletedWithFailures || status.Failed > 0 || status.Done <= status.UpgradedElsewhere {
+		return nil
+	}
+	hasResult := func(a fleetv1.RolloutArtifact) bool { return a.Evidence != fleetv1.ArtifactUntested }
+	if len(status.Artifacts) == 0 || slices.ContainsFunc(status.Artifacts, hasResult) {
+		return nil
+	}
+	return last
 }
 
 func allUpgradedElsewhere(ro *fleetv1.Rollout) bool {

@@ -320,11 +320,12 @@ func (b *builder) addChecks(f *policy.Fleet) {
 	paths := map[string]string{}
 	for i, cu := range b.ownUpgrades {
 		paths[cu.Name] = f.Clusters[i].Path
-		if f.Clusters[i].Reverted { // Its checks no longer test the artifact.
-			continue
-		}
 		for _, run := range c.afterEnd(cu) {
-			f.Clusters[i].Checks = append(f.Clusters[i].Checks, c.State(run, paths[cu.Name]))
+			state := c.State(run, paths[cu.Name])
+			if f.Clusters[i].Reverted && state.At == policy.DuringSoak { // Its result may be about another release.
+				state = RunState(run, paths[cu.Name])
+			}
+			f.Clusters[i].Checks = append(f.Clusters[i].Checks, state)
 		}
 	}
 	for _, run := range c.beforeTrials(b.ownUpgrades) {

@@ -18,13 +18,18 @@ import (
 // this file tells it what the other is doing, in policy.Cluster.Others.
 
 // otherPolicies finds what the upgrades of other rollouts mean for the clusters of this one, where a patch and a minor upgrade meet.
+// It also finds the clusters that any other policy or client has changed in their soak.
 type otherPolicies struct {
-	hub      *Hub
+	hub *Hub
+	// yieldsToFix means that an expedited patch keeps all further clusters from the release of this minor upgrade. Its long soak then
+	// continues with that patch.
+	yieldsToFix bool
+	// rollouts is nil if the namespace has no minor upgrade, and so are the fields below.
 	rollouts map[string]*fleetv1.Rollout
 	// started has the upgrades of other Rollouts that have started, by their cluster.
 	started map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade
-	// failing has the runs of Soak checks that fail and may still pass, by the name of their upgrade.
-	failing map[string][]*fleetv1.CheckRun
+	// checks caches the checks of those Rollouts by their name.
+	checks map[string]Checks
 	// unfinished is the result of release.LeftToMinorUpgrade.
 	unfinished map[string]string
 	stageOf    func(*fleetv1.WorkloadCluster) *fleetv1.RolloutPolicy
@@ -32,15 +37,15 @@ type otherPolicies struct {
 	unpassed map[string]bool
 }
 
-// newOtherPolicies returns nil if the namespace has no minor upgrade.
 func newOtherPolicies(h *Hub, state *release.State, target release.Target) *otherPolicies {
 	if !allowsMinor(h.Rollout) && !slices.ContainsFunc(h.Rollouts, allowsMinor) && len(state.InMinorUpgrade()) == 0 {
-		return nil
+		return &otherPolicies{hub: h}
 	}
 	o := &otherPolicies{
 		hub: h, rollouts: ByName(h.Rollouts), started: map[fleetv1.LocalRef][]*fleetv1.ClusterUpgrade{}, stageOf: h.stageFinder(), unpassed: map[string]bool{},
 	}
-	o.failing = failingSoakChecks(h.CheckRuns)
+	o.checks = map[string]Checks{}
+	o.yieldsToFix = hasPatchPolicies(h.Policy) && release.MinorPolicy{State: state}.LacksFix(target).Reason == policy.ReasonYieldsToExpedited
 	if h.Policy != nil && !state.Policy.Sequential {
 		o.unfinished = release.LeftToMinorUpgrade(state)
 	}
@@ -59,7 +64,10 @@ func newOtherPolicies(h *Hub, state *release.State, target release.Target) *othe
 
 // apply completes the cluster of an upgrade. wc may be nil.
 func (o *otherPolicies) apply(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadCluster) {
-	if o == nil {
+	if !o.yieldsToFix && wasChangedInSoak(o.hub.Rollout, cu, wc) {
+		loseArtifact(c)
+	}
+	if o.rollouts == nil {
 		return
 	}
 	c.Others.Unfinished = o.unfinished[cu.Spec.WorkloadCluster.Name]
@@ -79,7 +87,6 @@ func (o *otherPolicies) apply(c *policy.Cluster, cu *fleetv1.ClusterUpgrade, wc 
 		switch {
 		case release.MinorNumber(ro.Spec.Target.Version) > release.MinorNumber(o.hub.Rollout.Spec.Target.Version):
 			o.leaveMinor(c, cu, other)
-		case o.hub.Siblings[ro.UID]:
 		case c.Phase == policy.Succeeded:
 			o.restartSoak(c, cu, other)
 		default:
@@ -115,7 +122,7 @@ func (o *otherPolicies) restartSoak(c *policy.Cluster, minor, patch *fleetv1.Clu
 	h, ro := o.hub, o.rollouts[patch.Spec.Rollout.Name]
 	changedAt := cmp.Or(patch.Status.EndedAt, patch.Status.StartedAt).Time
 	isLater := release.SameMinor(ro.Spec.Target.Version, h.Rollout.Spec.Target.Version) && !patch.Status.StartedAt.Time.Before(c.EndedAt)
-	if !allowsMinor(h.Rollout) || allowsMinor(ro) || !isLater || !writestate.First(&patch.Status).Started() {
+	if !allowsMinor(h.Rollout) || allowsMinor(ro) || h.Siblings[ro.UID] || !isLater || !writestate.First(&patch.Status).Started() {
 		return
 	}
 	c.HealthSince = policy.Later(c.HealthSince, changedAt)
@@ -147,17 +154,15 @@ func (o *otherPolicies) leaveMinor(c *policy.Cluster, patch, minor *fleetv1.Clus
 	}
 	isInProgress := minor.Status.EndedAt == nil
 	isLater := isInProgress || minor.Status.EndedAt.After(c.EndedAt)
-	// Within one policy, a minor upgrade waits for no soak, and without automatic recovery no other cluster would try the patch.
-	wouldStall := h.Siblings[minor.Spec.Rollout.UID] && !h.Policy.RecoversAutomatically()
 	hasResult := wentFirst(patch) && !o.isTrying(patch)
-	if isLater && writestate.First(&minor.Status).Started() && !wouldStall && !hasResult {
+	if isLater && writestate.First(&minor.Status).Started() && !hasResult {
 		c.LeftMinor = true
 		loseArtifact(c)
 	}
 }
 
 // awaitedSoak returns until when an upgrade waits for the soak of another one in the same cluster, or zero. A minor upgrade waits for
-// each soak of a patch, and a patch only for the trial of a minor upgrade.
+// each soak of a patch, and a patch only for the trial of a minor upgrade. Within one policy, only the checks of a patch count.
 func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Time {
 	h, ro := o.hub, o.rollouts[other.Spec.Rollout.Name]
 	p := named(h.Policies, ro.Spec.Policy.Name)
@@ -169,11 +174,17 @@ func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Tim
 		return time.Time{}
 	}
 	soak := clusterSoak{&p.Spec, ro, other}
-	isMinorTrial := allowsMinor(ro) && !allowsMinor(h.Rollout) && soak.isOpenTrial()
-	if isMinorTrial || RaisesMinor(h.Rollout, own) {
-		return policy.Later(soak.until(), soak.failureIsFinalBy(h.Checks, o.failing[other.Name]))
+	isMinorTrial := allowsMinor(ro) && !allowsMinor(h.Rollout) && !h.Siblings[ro.UID] && soak.isOpenTrial()
+	if !isMinorTrial && !RaisesMinor(h.Rollout, own) {
+		return time.Time{}
 	}
-	return time.Time{}
+	if _, found := o.checks[ro.Name]; !found {
+		o.checks[ro.Name] = NewChecks(ro, p.Spec.Checks, h.Checks, h.CheckRuns)
+	}
+	if h.Siblings[ro.UID] {
+		return soak.checkedBy(o.checks[ro.Name], 0)
+	}
+	return soak.until(o.checks[ro.Name])
 }
 
 // applyLinks stops the rollout of a policy with patchedBy while one of those is missing, or has expedited a fix that the release may lack.

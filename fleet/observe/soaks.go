@@ -68,56 +68,68 @@ func (s clusterSoak) isOpenTrial() bool {
 	return wentFirst(s.upgrade) && s.rollout.Status.Artifact(s.upgrade.Spec.Artifact).Evidence != fleetv1.ArtifactPassed
 }
 
-// hasChecks reports whether the cluster has Soak checks, which run once even without a soakDuration.
-func (s clusterSoak) hasChecks() bool {
-	return slices.ContainsFunc(s.spec.Checks, func(c fleetv1.PolicyCheck) bool { return c.At == fleetv1.Soak && c.Gates(s.upgrade) })
-}
-
-// until returns how long the cluster has to stay as it is. The status of the Rollout has no soak until its first checks have passed, and
-// another rollout could claim the cluster just then. Such a soak therefore counts from the end of the upgrade.
-func (s clusterSoak) until() time.Time {
+// progress returns the stored clock of the cluster's soak, which is nil until its first checks have passed, and its length.
+func (s clusterSoak) progress() (clock *fleetv1.WaveSoak, length time.Duration) {
 	wave, length := s.wave()
+	var artifact fleetv1.RolloutArtifact
+	if i := slices.IndexFunc(s.rollout.Status.Artifacts, func(a fleetv1.RolloutArtifact) bool { return a.Name == s.upgrade.Spec.Artifact }); i >= 0 {
+		artifact = s.rollout.Status.Artifacts[i]
+	}
 	switch {
 	case s.upgrade.Spec.Trial && s.isOpenTrial():
-		length = s.trialLength()
+		return artifact.Soak, s.trialLength()
+	case wave.ClosedAt.Before(s.upgrade.Status.EndedAt) && artifact.Evidence == fleetv1.ArtifactUntested: // It soaks in catch-up.
+		return artifact.Soak, length
 	case wave.PromotedAt != nil:
-		return time.Time{}
-	case wave.Soak != nil:
-		return confirmedBy(wave.Soak)
+		return &fleetv1.WaveSoak{}, 0
 	}
-	if length == 0 && s.hasChecks() { // Their first pass ends this wait sooner.
-		length = fleetv1.DefaultCheckTimeout
-	}
-	if length == 0 {
-		return time.Time{}
-	}
-	return policy.Later(soaksUntil(&s.rollout.Status), fleetv1.Instant(s.upgrade.Status.EndedAt).Add(length+soakConfirmation))
+	return wave.Soak, length
 }
 
-// failingSoakChecks returns the runs that fail and may still pass, by the name of their upgrade.
-func failingSoakChecks(runs []*fleetv1.CheckRun) map[string][]*fleetv1.CheckRun {
-	failing := map[string][]*fleetv1.CheckRun{}
-	for _, run := range runs {
-		isOfSoak := run.Spec.At == fleetv1.Soak && !run.Spec.Observes && !run.Spec.Stopped
-		if isOfSoak && run.Status.Result == fleetv1.CheckFailed && !run.Status.Done {
-			failing[run.Spec.ClusterUpgrade] = append(failing[run.Spec.ClusterUpgrade], run)
-		}
+// until returns how long the cluster has to stay as it is. Another rollout could claim it before its soak has a clock, so such a
+// soak counts from the end of the upgrade.
+func (s clusterSoak) until(checks Checks) time.Time {
+	clock, length := s.progress()
+	until := policy.Later(confirmedBy(clock), s.checkedBy(checks, length))
+	isTrial := s.upgrade.Spec.Trial && s.isOpenTrial()
+	if length == 0 || clock != nil && !isTrial {
+		return until
 	}
-	return failing
+	until = policy.Later(until, soaksUntil(&s.rollout.Status))
+	return policy.Later(until, fleetv1.Instant(s.upgrade.Status.EndedAt).Add(length+soakConfirmation))
 }
 
-// failureIsFinalBy returns when the failing checks of the cluster will have passed again or have stopped the release; zero if none
-// fails. Their failure stops the clock of the soak. If another rollout took the cluster then, the release would pass without it.
-func (s clusterSoak) failureIsFinalBy(checks []*fleetv1.Check, failing []*fleetv1.CheckRun) (finalBy time.Time) {
-	for _, run := range failing {
-		limit := cmp.Or(named(checks, run.Spec.Check), &fleetv1.Check{}).Spec.TimeoutOrDefault()
-		if s.spec.Recovery == fleetv1.RecoveryAutomatic {
-			limit = max(limit, policy.RecoveryPeriod)
+// checkedBy returns when each Soak check of the cluster will have passed or have stopped the release; zero if none is awaited. A check
+// gets its own timeout for its first result. afterPass is how long the cluster is needed after that, while its soak has no clock yet.
+func (s clusterSoak) checkedBy(checks Checks, afterPass time.Duration) (by time.Time) {
+	clock, _ := s.progress()
+	for _, wanted := range checks.duringSoak(s.upgrade) {
+		timeout := cmp.Or(checks.Specs[wanted.Spec.Check], &fleetv1.CheckSpec{}).TimeoutOrDefault()
+		var from time.Time
+		switch run := checks.Runs[wanted.Name]; {
+		case run == nil, run.Spec.Stopped:
+			if clock != nil { // The soak has ended, and its runs with it.
+				continue
+			}
+			from = fleetv1.Instant(s.upgrade.Status.EndedAt) // The run starts once its wave is complete.
+		case run.Status.Result == fleetv1.CheckPassed:
+			if clock != nil {
+				continue
+			}
+			from = fleetv1.Instant(run.Status.Since)
+			timeout = afterPass
+		case run.Status.Result == fleetv1.CheckFailed:
+			// A failure stops the clock. It gets its whole timeout to pass again or to become final, which halts the rollout.
+			from = policy.Later(fleetv1.Instant(run.Status.StartedAt), fleetv1.Instant(run.Status.Since))
+			if s.spec.Recovery == fleetv1.RecoveryAutomatic && !run.Status.Done {
+				timeout = max(timeout, policy.RecoveryPeriod)
+			}
+		default:
+			from = policy.Later(run.CreationTimestamp.Time, fleetv1.Instant(run.Status.StartedAt))
 		}
-		since := policy.Later(fleetv1.Instant(run.Status.StartedAt), fleetv1.Instant(run.Status.Since))
-		finalBy = policy.Later(finalBy, since.Add(limit+soakConfirmation))
+		by = policy.Later(by, from.Add(timeout+soakConfirmation))
 	}
-	return finalBy
+	return by
 }
 
 // isOwed implements release.Upgrade.OwesSoak. If its wave has clusters left, those soak in its place.

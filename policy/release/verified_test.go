@@ -23,6 +23,7 @@ func verifications(list []release.Verification) (all []string) {
 }
 
 func TestARolloutVerifiesItsRelease(t *testing.T) {
+	losePass := func(f *fixture) { f.lastRollout().Artifacts[0].Evidence = policy.EvidenceUntested }
 	promote := func(f *fixture) {
 		f.lastRollout().Phase = policy.PhaseCatchingUp
 		f.lastRollout().PromotedAt = ago(1)
@@ -42,9 +43,22 @@ func TestARolloutVerifiesItsRelease(t *testing.T) {
 			f.lastRollout().Failed = 1
 		}, ""},
 		"an untested image is a caveat": {
-			func(f *fixture) { f.lastRollout().Artifacts[0].Evidence = policy.EvidenceUntested },
-			"v1.33.7 eu-a none of its available clusters had got v1.33.7 with image=eu-a",
+			func(f *fixture) {
+				r := f.lastRollout()
+				r.Artifacts = append(r.Artifacts, policy.ArtifactState{Name: "v1.33.7 with image=us-a", Evidence: policy.EvidenceUntested})
+			},
+			"v1.33.7 eu-a none of its available clusters had got v1.33.7 with image=us-a",
 		},
+		"no image has passed": {losePass, ""},
+		"a stored verification needs no pass": {func(f *fixture) {
+			f.Status.Verified = f.Verified()
+			losePass(f)
+		}, "v1.33.7 eu-a"},
+		"a rollout without artifacts needs no pass": {func(f *fixture) { f.lastRollout().Artifacts = nil }, "v1.33.7 eu-a"},
+		"neither does one that has got them later": {func(f *fixture) {
+			losePass(f)
+			f.lastRollout().Migrated = true
+		}, "v1.33.7 eu-a none of its available clusters had got v1.33.7 with image=eu-a"},
 		"an accepted check failure is a caveat":               {func(f *fixture) { f.lastRollout().Checks.Caveat = "accepted" }, "v1.33.7 eu-a accepted"},
 		"the newer patch that a channel has installed counts": {func(f *fixture) { f.lastRollout().Proven = v8 }, "v1.33.8 eu-a"},
 		"a channel without a known patch verifies nothing":    {func(f *fixture) { f.lastRollout().Target.Version = "v1.33" }, ""},

@@ -269,7 +269,7 @@ func TestARevertedCanaryStopsItsSoakWithoutAutomaticRecovery(t *testing.T) {
 	applyOriginal()
 	f.Run(2 * time.Hour)
 	f.wantActions("SoakStopped: register describe promote cancel")
-	f.wantAdvice(`was reverted by another client or policy after its upgrade.*"kubectl"`)
+	f.wantAdvice(`was upgraded or reverted by another client or policy after its upgrade.*"kubectl"`)
 	f.request("without", fleetv1.VerbPromote)
 	f.await(time.Hour, "us", "^Succeeded")
 	f.Run(10 * time.Minute)
