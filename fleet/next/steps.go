@@ -29,6 +29,9 @@ func (f *Finder) upcoming(p *fleetv1.RolloutPolicy) (all []*rollout) {
 			if ended := ro.Status.EndedAt; ended != nil {
 				from, delay = policy.Later(f.now, ended.Add(release.BehindPause)), ""
 			}
+			if e, found := observe.Expedited(p, ro); found && f.now.Before(e.Until.Time) {
+				from = f.now
+			}
 			all = append(all, f.planned(p, spec, from, delay)...)
 		}
 	}

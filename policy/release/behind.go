@@ -75,6 +75,26 @@ func (s *State) Behind(r *Record) ([]string, error) {
 	return paths, err
 }
 
+// catchUpExpeditedUntil returns Rollout.CatchUpExpeditedUntil. The clusters of a catch-up keep the pause before their next one, so
+// that a cluster which stays behind does not cause one rollout after another.
+func (s *State) catchUpExpeditedUntil(r *Record) time.Time {
+	until := s.Status.Expedited[r.Target.Name()]
+	if until.IsZero() || r.Running || r.RaisesMinor || !r.Planned {
+		return time.Time{}
+	}
+	var included []*Upgrade
+	if r.Behind {
+		included = s.upgradesOf(r)
+	}
+	isUrgent := func(path string) bool {
+		return !slices.ContainsFunc(included, func(u *Upgrade) bool { return u.Path == path && s.workloadOf(u) != nil })
+	}
+	if !slices.ContainsFunc(s.leftBehind(r).Paths, isUrgent) {
+		return time.Time{}
+	}
+	return until
+}
+
 // willUpgrade reports whether the rollout will still upgrade a cluster, or has upgraded it since the inventory last observed it.
 func (r *Record) willUpgrade(w *Workload, u *Upgrade) bool {
 	switch {

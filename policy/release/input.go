@@ -113,6 +113,8 @@ type Rollout struct {
 	NewValues bool
 	// Offered means that the catalog still has its version with its values, and that nothing blocks or suspends them.
 	Offered bool
+	// CatchUpExpeditedUntil is set if its release is expedited, and it has ended with clusters that catch up without BehindPause.
+	CatchUpExpeditedUntil time.Time
 	// Lapse has a reason if the release may be rolled out again.
 	Lapse Lapse
 	// MissingValues names the clusters that were selected after its end, and lack a value.

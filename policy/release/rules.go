@@ -11,7 +11,8 @@ import (
 	"github.com/windlass-dev/windlass/policy/plan"
 )
 
-// BehindPause is the minimum time between the end of a rollout and the start of one for clusters that are behind.
+// BehindPause is the minimum time between the end of a rollout and the start of one for clusters that are behind. It
+// does not apply to an expedited release.
 const BehindPause = time.Hour
 
 // rule is one case of what a step does next.
@@ -142,7 +143,8 @@ func (s *step) restartCommand() string {
 func mayCatchUp(s *step) bool {
 	last := s.Last
 	rested := !last.EndedAt.IsZero() && s.now.Sub(last.EndedAt) >= BehindPause
-	return s.policy.UpgradesBehind && last.completed() && rested && last.Offered
+	isUrgent := !last.EndedAt.IsZero() && s.now.Before(last.CatchUpExpeditedUntil)
+	return s.policy.UpgradesBehind && last.completed() && (rested || isUrgent) && last.Offered
 }
 
 func catchUp(s *step) result {

@@ -47,7 +47,11 @@ func (p *Commands) Do(ctx context.Context, a Action) error {
 	if a.Verb == fleetv1.VerbRollback {
 		return rollbackCommand{p}.rollBack(ctx, a)
 	}
-	return p.withExpediteHint(ctx, a, p.actOnRollout(ctx, a))
+	err := p.actOnRollout(ctx, a)
+	if err != nil && a.Verb == fleetv1.VerbUpgradeNow && p.explainUnlisted(ctx, a) {
+		return err
+	}
+	return p.withExpediteHint(ctx, a, err)
 }
 
 func (p *Commands) actOnRollout(ctx context.Context, a Action) error {
