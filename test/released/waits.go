@@ -72,6 +72,7 @@ var waits = []waitingPolicy{
 	{slowStaging, nil, policy.ReasonVersionTooNew},
 	{WithTimeout, nil, policy.ReasonVersionNotVerified},
 	{Expedited, (*Fleet).expedite, policy.ReasonFrozen},
+	{WaitPrefix + "restarted", (*Fleet).restart, policy.ReasonFrozen},
 }
 
 // createForWaits creates the clusters of the policies that wait.
@@ -200,6 +201,16 @@ func (f *Fleet) cancel(ctx context.Context, name string) error {
 		return err
 	}
 	return poll(ctx, func() bool { return f.Rollout(ctx, name).Status.EndedAt != nil })
+}
+
+func (f *Fleet) restart(ctx context.Context, name string) error {
+	if err := f.cancel(ctx, name); err != nil {
+		return err
+	}
+	if _, err := f.windlass(ctx, "restart", name, "--reason=the image is right after all"); err != nil {
+		return err
+	}
+	return poll(ctx, func() bool { return f.Rollout(ctx, name).Spec.Restart != nil })
 }
 
 func (f *Fleet) block(ctx context.Context, name string) error {

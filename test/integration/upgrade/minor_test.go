@@ -40,8 +40,8 @@ func (in installation) cancelMinor(ctx context.Context) {
 	}).ShouldNot(ContainElement(And(HaveField("Spec.Cluster.Name", released.Stopped), HaveField("Spec.Intent", fleetv1.IntentRun))))
 }
 
-// expectCanceledMinorToHold expects the worker of released.Stopped to keep its version. The release has not recorded on the Cluster
-// which policy owns that upgrade.
+// expectCanceledMinorToHold expects the worker of released.Stopped to keep its version. Releases before 6d3def26 have not recorded on
+// the Cluster which policy owns that upgrade.
 func (in installation) expectCanceledMinorToHold(ctx context.Context) {
 	Eventually(ctx, in.Rollout).WithArguments(released.MinorPrefix + released.Stopped).Should(HaveField("Status.EndedAt", Not(BeNil())))
 	Consistently(ctx, func(g Gomega) {

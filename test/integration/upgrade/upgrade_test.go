@@ -57,6 +57,9 @@ var releases = map[string]struct {
 		install: installation.withHelm, oldCRD: "rolloutpolicies", clusterAPI: true, values: true, waits: true, incident: true, proposal: true,
 		expedited: true, minor: true,
 	},
+	"6d3def26": {
+		install: installation.withHelm, clusterAPI: true, values: true, waits: true, incident: true, proposal: true, expedited: true, minor: true,
+	},
 }
 
 var _ = It("Every release with a compatibility record is upgraded", func() {
