@@ -39,7 +39,8 @@ func (q *queue) next() (time.Time, bool) {
 // run runs all actions that are due.
 func (q *queue) run(now time.Time) {
 	for len(q.items) > 0 && !q.items[0].at.After(now) {
-		due, _ := heap.Pop(q).(item)
+		due := q.items[0]
+		heap.Pop(q)
 		due.run()
 	}
 }
@@ -58,9 +59,9 @@ func (q *queue) Push(x any) {
 	q.items = append(q.items, due)
 }
 
+// Pop returns nil, because returning the item would allocate a copy of it.
 func (q *queue) Pop() any {
-	last := q.items[len(q.items)-1]
 	q.items[len(q.items)-1] = item{}
 	q.items = q.items[:len(q.items)-1]
-	return last
+	return nil
 }

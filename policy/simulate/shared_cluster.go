@@ -59,7 +59,7 @@ func newSharedCluster(c policy.Cluster, now time.Time) *sharedCluster {
 	default:
 		blocked := c.Phase == policy.Deferred || c.Phase == policy.Pending && policy.ReasonIs(c.Reason, policy.ReleasesSlot)
 		if blocked && !policy.ReasonIs(c.Reason, policy.ForHealth) {
-			shared.blocked = &c
+			shared.blocked = new(c) // &c would move each cluster to the heap.
 		}
 	}
 	return shared
