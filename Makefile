@@ -83,39 +83,53 @@ BATCH_TIMERS := { echo 3000000 > /proc/self/timerslack_ns; } 2> /dev/null || tru
 # In both lists, the packages that take longest or mostly wait come first, so that no CPU is idle at the end.
 SHORT_SUITES := ./test/integration/rollout ./test/integration/api
 SHORT := $(SHORT_SUITES) ./cmd/windlass/internal/cli ./test/virtual ./policy/simulate
-LONG := $(addprefix ./test/integration/,provider hub clusterapi capi argocd upgrade tasks clusterapi/minor clusterapi/extension install scale security host engine ...) ./test/env
-.PHONY: test test-long test-scenarios test-suites test-sweeps
-test test-scenarios test-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
-test test-scenarios test-suites test-sweeps test-oldest test-ui: export GOGC := 400
-test-suites test-ui: export WINDLASS_BUILT := true
+LONG := $(addprefix ./test/integration/,tasks provider hub capi clusterapi upgrade install clusterapi/minor security host engine ...) ./test/env
+# make test-suites omits these packages, and the specs with the label suite.Slow().
+ONLY_SLOW := $(addprefix ./test/integration/,argocd scale clusterapi/extension)
+SLOW_SUITES = $(sort $(dir $(shell grep -rlF 'suite.Slow()' ./test/integration))) $(ONLY_SLOW)
+.PHONY: test test-long test-scenarios test-suites test-slow-suites test-sweeps
+test test-scenarios test-suites test-slow-suites test-sweeps: export RAPID_SEED := $(RAPID_SEED)
+test test-scenarios test-suites test-slow-suites test-sweeps test-oldest test-oldest-api test-ui: export GOGC := 400
+test-suites test-slow-suites test-ui: export WINDLASS_BUILT := true
 # This is not go test -short, which would also run a fifth of the cases of each property test.
 unit test: export WINDLASS_SAMPLE := short
-test-scenarios: export WINDLASS_SAMPLE := true
+test-scenarios test-suites: export WINDLASS_SAMPLE := true
 test-sweeps: export WINDLASS_SAMPLE := rest
 test: export KUBERNETES_VERSION ?= any
+# WITHOUT_SCENARIOS=true omits the packages that make test-scenarios runs whole.
+WITHOUT_SCENARIOS :=
+TESTED = $(shell go list $(SHORT); go list ./... | grep -v -e /test/integration/ -e '/test/env$$' -e '/properties$$')
 test: apiservers clusterapi ## Run the unit tests, the API suite, one real rollout of each method, and the scenarios in test/sample/scenario.go.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(SHORT) $$(go list ./... | grep -v -e /test/integration/ -e '/test/env$$' -e '/properties$$')
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 40m $(filter-out $(if $(WITHOUT_SCENARIOS),$(SCENARIOS)),$(TESTED))
 
 # One after the other, because the suites depend on real time and the scenarios would starve them.
-test-long: ## Run test-scenarios, and then test-suites.
+test-long: ## Run test-scenarios, test-suites and test-slow-suites.
 	@$(MAKE) --no-print-directory test-scenarios
 	@$(MAKE) --no-print-directory test-suites
+	@$(MAKE) --no-print-directory test-slow-suites
 
 # Packages whose tests use the virtual fleet.
 SCENARIOS = $(shell go list -test -f '{{.ImportPath}} {{join .Deps " "}} ' ./... | awk '$$1 ~ /\.test$$/ && $$1 !~ /\/test\/integration\// && /\/test\/virtual / {sub(/\.test$$/, "", $$1); print $$1}')
 # ONLY limits them to some names, such as 'TestAShortYear|TestLocalDrains'.
 ONLY := .*
 test-scenarios: ## Run all scenarios and property tests in virtual time, each with a sample of its variants.
-	@go run ./test/summary -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/cli $(SCENARIOS) -run '^($(ONLY))$$'
+	@go run ./test/summary -timeout 50m ./test/virtual ./cmd/windlass/internal/properties ./cmd/windlass/internal/year ./cmd/windlass/internal/cli $(SCENARIOS) -run '^($(ONLY))$$'
 
-test-suites: build binaries ## Run the integration suites that make test omits.
-	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES))")
+test-suites: build binaries ## Run the integration suites that make test omits, without their slow specs.
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 55m -suites $$(go list $(LONG) | grep -vxF "$$(go list $(SHORT_SUITES) $(ONLY_SLOW))")
+
+test-slow-suites: build binaries argocd ## Run the suites that make test-suites omits or shortens, with all their specs.
+	@$(BATCH_TIMERS); go run ./test/summary -timeout 80m -suites $(SLOW_SUITES)
 
 # Packages whose tests leave variants to test-sweeps. The property tests run separately, with another seed.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / && !/\/properties$$/ {print $$NF}')
 test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test-long omits.
 	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
 	@go test -vet=off -timeout 80m $(SAMPLED)
+
+.PHONY: mutants
+mutants: ## Disable one safety gate after another, and fail unless a test notices each.
+	@go run ./test/mutants
 
 # These suites depend most on the version of the hub's API server.
 OLDEST := test-oldest-api test-oldest-readme
@@ -225,7 +239,7 @@ search: ## Try each property with SEARCHCHECKS (3000) new inputs: an hour or two
 	RAPID_SEED=0 RAPID_CHECKS=$(SEARCHCHECKS) go test -count=1 -timeout 4h $(PROPERTIES)
 
 .PHONY: lint
-lint: $(GOLANGCI_LINT) ## Run the linters of .golangci.yml.
+lint: $(GOLANGCI_LINT) ## Type-check all code, and run go vet and the other linters of .golangci.yml.
 	$(GOLANGCI_LINT) run --allow-parallel-runners ./...
 
 .PHONY: verify
@@ -234,7 +248,6 @@ verify: verify-format verify-tidy verify-versions verify-generate verify-compati
 .PHONY: verify-format
 verify-format:
 	@$(SCRIPTS)/verify-format.sh
-	@go vet ./...
 
 .PHONY: verify-tidy
 verify-tidy:

@@ -10,8 +10,13 @@ permissions:
   contents: read
 jobs:
   ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        # These are the stages of .ci/run but e2e: hosted runners lack the cgroup v1 that real nodes need.
+        stage: [test, scenarios, suites, oldest-and-ui, verify]
     runs-on: ubuntu-24.04
-    timeout-minutes: 180 # a cold run also compiles Kubernetes, Cluster API and the linter
+    timeout-minutes: 90 # a cold run also compiles Kubernetes, Cluster API or the linter
     steps:
     - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       with:
@@ -19,9 +24,9 @@ jobs:
     - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
       with:
         go-version-file: go.mod
-    - name: Install micromamba, with which the tests get Argo CD and Gitea
+    - name: Install micromamba, with which the tests get Gitea and oauth2-proxy
       run: |
         "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
         sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
-    # As root it can install Chromium, and start the hub as a container does. Hosted runners lack the cgroup v1 that real nodes need.
-    - run: sudo env "PATH=$PATH" "HOME=$HOME" MINUTES=170 .ci/run --without-e2e
+    # As root it can install Chromium, and start the hub as a container does.
+    - run: sudo env "PATH=$PATH" "HOME=$HOME" .ci/run ${{ matrix.stage }}

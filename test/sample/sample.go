@@ -7,7 +7,7 @@
 //   - "true" (make test-long) runs that sample of all scenarios.
 //   - "rest" (make test-sweeps) runs the other variants, in each package whose tests import this one.
 //
-// A plain go test runs everything.
+// make test-suites sets "true" too, for which package suite omits the specs with the label "slow". A plain go test runs everything.
 package sample
 
 import (
@@ -52,3 +52,6 @@ func Below(t testing.TB, limit int) (numbers []int) {
 	}
 	return numbers
 }
+
+// LeftToSlowSuites follows the name of a spec that package suite has omitted.
+const LeftToSlowSuites = "make test-slow-suites runs this spec"

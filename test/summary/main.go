@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command summary runs go test and prints a line for each package as it ends, the progress every 30 seconds, the output of
-// failures, and the totals. A test that was skipped fails the run, because it verifies nothing, unless another target runs it.
+// failures, the slowest packages and tests, and the totals. A test that was skipped fails the run, because it verifies nothing,
+// unless another target runs it.
 //
 // Its arguments are packages, which start in the given order.
 package main
@@ -42,7 +43,7 @@ func run(suites bool, flags, packages []string) error {
 	return errors.Join(s.test(suitesAtOnce, flags, packages, share), s.totals())
 }
 
-// test runs go test on packages and reads its output. It leaves go vet to make verify.
+// test runs go test on packages and reads its output. It leaves the checks of go vet to make lint.
 func (s *summary) test(atOnce int, flags, packages []string, env ...string) error {
 	cmd := exec.Command("go", slices.Concat([]string{"test", "-json", "-vet=off", "-p", strconv.Itoa(atOnce)}, flags, packages)...)
 	cmd.Env, cmd.Stderr = append(os.Environ(), env...), os.Stderr

@@ -30,8 +30,8 @@ type event struct {
 // counts holds test totals. specs counts Ginkgo specs, whose whole suite is one test.
 type counts struct {
 	tests, specs, failed, skipped int
-	// leftToLong and leftToSweeps count the tests that those targets run instead.
-	leftToLong, leftToSweeps int
+	// leftToLong, leftToSweeps and leftToSlowSuites count the tests that those targets run instead.
+	leftToLong, leftToSweeps, leftToSlowSuites int
 }
 
 func (c *counts) add(other counts) {
@@ -41,6 +41,7 @@ func (c *counts) add(other counts) {
 	c.skipped += other.skipped
 	c.leftToLong += other.leftToLong
 	c.leftToSweeps += other.leftToSweeps
+	c.leftToSlowSuites += other.leftToSlowSuites
 }
 
 // summary gathers events by package.
@@ -54,11 +55,15 @@ type summary struct {
 	ended    int
 	// causes has the failure messages of specs, which the totals repeat. Otherwise the output of later packages hides them.
 	causes []string
+	// packageTimes and testTimes are those of the packages that have ended, without cached results.
+	packageTimes, testTimes []timing
 }
 
 type result struct {
 	counts
 	output []string
+	// times has its tests and specs.
+	times []timing
 	// cached means that go test used a cached result.
 	cached bool
 }
@@ -95,6 +100,9 @@ func (s *summary) add(e event) {
 		r.addOutput(e.Output)
 	case e.Test != "":
 		r.count(e.Action)
+		if e.Elapsed > 0 && r.specs == 0 { // The test of a suite is the sum of its specs.
+			r.times = append(r.times, timing{e.Test, e.Elapsed})
+		}
 	case e.Action == "pass" || e.Action == "fail" || e.Action == "skip":
 		s.end(e, r)
 		delete(s.packages, e.Package)
@@ -104,6 +112,7 @@ func (s *summary) add(e event) {
 var (
 	ranSpecs     = regexp.MustCompile(`Ran (\d+) of \d+ Specs? in`)
 	skippedSpecs = regexp.MustCompile(`(\d+) Pending.* \| .*?(\d+) Skipped`)
+	specDuration = regexp.MustCompile(`^spec took (\d+)s: (.*)`)
 )
 
 func (r *result) addOutput(line string) {
@@ -118,6 +127,14 @@ func (r *result) addOutput(line string) {
 	if strings.HasSuffix(line, sample.LeftToLong+"\n") {
 		r.leftToLong++
 		r.skipped--
+	}
+	if strings.HasSuffix(line, sample.LeftToSlowSuites+"\n") { // Ginkgo counts it as skipped.
+		r.leftToSlowSuites++
+		r.skipped--
+	}
+	if m := specDuration.FindStringSubmatch(line); m != nil {
+		seconds, _ := strconv.ParseFloat(m[1], 64)
+		r.times = append(r.times, timing{m[2], seconds})
 	}
 	if m := ranSpecs.FindStringSubmatch(line); m != nil {
 		n, _ := strconv.Atoi(m[1])
@@ -153,6 +170,11 @@ func (s *summary) end(e event, r *result) {
 	took := fmt.Sprintf("%.1fs", e.Elapsed)
 	if r.cached {
 		took = "cached"
+	} else {
+		s.packageTimes = append(s.packageTimes, timing{name, e.Elapsed})
+		for _, t := range r.times {
+			s.testTimes = append(s.testTimes, timing{name + ": " + t.name, t.seconds})
+		}
 	}
 	_, _ = fmt.Fprintf(s.out, "%-6s %-36s %8s  %s\n", verdict(e.Action), name, took,
 		r.counts)
@@ -215,11 +237,16 @@ func (c counts) String() string {
 	if c.leftToSweeps > 0 {
 		words = append(words, fmt.Sprintf("%d left to test-sweeps", c.leftToSweeps))
 	}
+	if c.leftToSlowSuites > 0 {
+		words = append(words, fmt.Sprintf("%d left to test-slow-suites", c.leftToSlowSuites))
+	}
 	return strings.Join(words, ", ")
 }
 
-// totals prints why specs have failed, and the overall counts. A skipped test is an error.
+// totals prints the slowest packages and tests, why specs have failed, and the overall counts. A skipped test is an error.
 func (s *summary) totals() error {
+	printSlowest(s.out, "packages", s.packageTimes)
+	printSlowest(s.out, "tests and specs", s.testTimes)
 	_, _ = fmt.Fprint(s.out, strings.Join(s.causes, ""))
 	_, _ = fmt.Fprintf(s.out, "%d packages with tests: %s\n", s.ended, s.all)
 	if s.all.skipped > 0 {

@@ -73,6 +73,27 @@ func TestSummary(t *testing.T) {
 			},
 			want: "ok     policy                                   1.0s  0 tests, 1 left to test-long\n1 packages with tests: 0 tests, 1 left to test-long\n",
 		},
+		"a spec that is left to make test-slow-suites is no error, unlike another that is skipped": {
+			events: []string{
+				`{"Action":"output",` + pkg + `,"Output":"a: make test-slow-suites runs this spec\n"}`,
+				`{"Action":"output",` + pkg + `,"Output":"SUCCESS! -- 1 Passed | 0 Failed | 0 Pending | 2 Skipped\n"}`,
+				`{"Action":"pass",` + pkg + `,"Elapsed":1}`,
+			},
+			want: "ok     policy                                   1.0s  0 tests, 1 skipped, 1 left to test-slow-suites\n" +
+				"a: make test-slow-suites runs this spec\nSUCCESS! -- 1 Passed | 0 Failed | 0 Pending | 2 Skipped\n" +
+				"1 packages with tests: 0 tests, 1 skipped, 1 left to test-slow-suites\n",
+			wantError: "tests were skipped",
+		},
+		"slow packages, tests and specs are named, the slowest first": {
+			events: []string{
+				`{"Action":"pass",` + pkg + `,"Test":"TestFast","Elapsed":9}`, `{"Action":"pass",` + pkg + `,"Test":"TestSlow","Elapsed":12}`,
+				`{"Action":"output",` + pkg + `,"Output":"spec took 30s: A hub starts\n"}`,
+				`{"Action":"output",` + pkg + `,"Output":"Ran 1 of 1 Specs in 30 seconds\n"}`,
+				`{"Action":"pass",` + pkg + `,"Test":"TestSuite","Elapsed":30}`, `{"Action":"pass",` + pkg + `,"Elapsed":51}`,
+			},
+			want: "ok     policy                                  51.0s  3 tests, 1 specs\nslowest packages:\n    51s  policy\n" +
+				"slowest tests and specs:\n    30s  policy: A hub starts\n    12s  policy: TestSlow\n1 packages with tests: 3 tests, 1 specs\n",
+		},
 		"a pending spec is an error": {
 			events: []string{
 				`{"Action":"output",` + pkg + `,"Output":"SUCCESS! -- 1 Passed | 0 Failed | 2 Pending | 1 Skipped\n"}`,

@@ -20,6 +20,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // The suite uses one API server. The lenient client disables field validation.
@@ -37,7 +38,7 @@ var (
 func TestAPI(t *testing.T) {
 	RegisterFailHandler(Fail)
 	SetDefaultEventuallyTimeout(time.Minute) // The authorizer needs time to observe a new role.
-	RunSpecs(t, "API")
+	suite.Run(t, "API")
 }
 
 var _ = BeforeSuite(func() {

@@ -25,6 +25,7 @@ import (
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 const (
@@ -48,7 +49,7 @@ func TestArgoCD(t *testing.T) {
 		GinkgoWriter.Println("FAILED:", message) // Ginkgo reports only the first failure of the scenarios that run together.
 		Fail(message, append(callerSkip, 0)[0]+1)
 	})
-	RunSpecs(t, "Argo CD, kubectl and Helm")
+	suite.Run(t, "Argo CD, kubectl and Helm")
 }
 
 var _ = BeforeSuite(func(ctx SpecContext) {

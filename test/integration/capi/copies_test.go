@@ -18,9 +18,10 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
-var _ = Describe("a node image in a machine template", Ordered, func() {
+var _ = Describe("a node image in a machine template", Ordered, suite.Slow(), func() {
 	var hub imageHub
 	var log *machineLog
 	const original = copied + " base-jan"

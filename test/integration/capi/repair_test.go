@@ -16,10 +16,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // test/virtual/repair_test.go has these scenarios for the model.
-var _ = Describe("a cluster that an image has broken", Ordered, func() {
+var _ = Describe("a cluster that an image has broken", Ordered, suite.Slow(), func() {
 	const newerPatch = "v1.35.2"
 	var hub imageHub
 	controlPlane := group{broken, true}

@@ -11,6 +11,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/windlass-dev/windlass/engine/protocol"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // slowTemplate returns a machine template whose machines start slowly.
@@ -28,7 +29,7 @@ func slowTemplate(namespace, name string) *unstructured.Unstructured {
 	return o
 }
 
-var _ = Describe("rollout of a template in mid-upgrade", func() {
+var _ = Describe("rollout of a template in mid-upgrade", suite.Slow(), func() {
 	It("is awaited with RolloutRunning, and its new machines are then upgraded once each", func(ctx SpecContext) {
 		workers := group{rollout, false}
 		before := machines(ctx, workers)

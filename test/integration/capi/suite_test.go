@@ -26,6 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
 	simulated "github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // These are the initial and the target versions of the machines.
@@ -47,21 +48,26 @@ const (
 	broken  = "broken"
 )
 
+// clusters returns the clusters of the specs that run.
 func clusters() []capistack.ClusterSpec {
 	spec := func(name string, controlPlane, workers int32) capistack.ClusterSpec {
 		return capistack.ClusterSpec{
 			Namespace: name, Name: name, Version: oldVersion, ControlPlane: controlPlane, Workers: workers,
 		}
 	}
-	return []capistack.ClusterSpec{
-		spec(whole, 3, 2), spec(grow, 1, 2), spec(shrink, 1, 3), spec(loss, 3, 0), spec(rollout, 1, 2), spec(sick, 1, 2),
+	always := []capistack.ClusterSpec{
+		spec(whole, 3, 2), spec(loss, 3, 0), spec(sick, 1, 2),
 		{
 			Namespace: imaged, Name: imaged, Version: oldVersion, ControlPlane: 1, Workers: 1, MoreWorkers: 1,
 			ClusterClass: true, Image: "base-jan", MoreImage: "gpu-jan",
 		},
-		{Namespace: broken, Name: broken, Version: oldVersion, ControlPlane: 1, Workers: 1, ClusterClass: true, Image: "base-jan"},
-		{Namespace: copied, Name: copied, Version: oldVersion, ControlPlane: 1, Workers: 1, Image: "base-jan"},
 	}
+	if !suite.RunsSlowSpecs() {
+		return always
+	}
+	return append(always, spec(grow, 1, 2), spec(shrink, 1, 3), spec(rollout, 1, 2),
+		capistack.ClusterSpec{Namespace: broken, Name: broken, Version: oldVersion, ControlPlane: 1, Workers: 1, ClusterClass: true, Image: "base-jan"},
+		capistack.ClusterSpec{Namespace: copied, Name: copied, Version: oldVersion, ControlPlane: 1, Workers: 1, Image: "base-jan"})
 }
 
 // These are shared by all specs, and are set once before the first.
@@ -73,7 +79,7 @@ var (
 
 func TestCapi(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Cluster API")
+	suite.Run(t, "Cluster API")
 }
 
 var _ = BeforeSuite(func() {

@@ -9,6 +9,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	simulated "github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 var _ = Describe("in-place upgrade", func() {
@@ -30,7 +31,7 @@ var _ = Describe("in-place upgrade", func() {
 		}
 	})
 
-	It("upgrades a machine that joins a pool in mid-upgrade, in order", func(ctx SpecContext) {
+	It("upgrades a machine that joins a pool in mid-upgrade, in order", suite.Slow(), func(ctx SpecContext) {
 		workers := group{grow, false}
 		first := machines(ctx, workers)[0]
 		unblock := blockRefresh(first.Name)
@@ -45,7 +46,7 @@ var _ = Describe("in-place upgrade", func() {
 		expectUpgraded(ctx, workers, 3)
 	})
 
-	It("never refreshes a machine that leaves a pool in mid-upgrade", func(ctx SpecContext) {
+	It("never refreshes a machine that leaves a pool in mid-upgrade", suite.Slow(), func(ctx SpecContext) {
 		workers := group{shrink, false}
 		before := machines(ctx, workers)
 		first, last := before[0], before[2]

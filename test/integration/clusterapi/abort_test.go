@@ -19,9 +19,10 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
-var _ = Describe("A patch whose machines get no Node", Ordered, func() {
+var _ = Describe("A patch whose machines get no Node", Ordered, suite.Slow(), func() {
 	BeforeAll(func(ctx SpecContext) {
 		threeMembers.follow(ctx, byCopy, fleetv1.RollbackPatches)
 		abortedPool.follow(ctx, byName, fleetv1.RollbackPatches)

@@ -20,10 +20,11 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/suite"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
-var _ = It("gets clusters through faults and changes by their owners, upgrades a mixed fleet, and crosses two minor versions", func(ctx SpecContext) {
+var _ = It("gets clusters through faults and changes by their owners, upgrades a mixed fleet, and crosses two minor versions", suite.Slow(), func(ctx SpecContext) {
 	together(ctx, freezeDuringADrain, correctABadImage, cancelBehindAHook, changeTheClass, repairAStuckControlPlane, upgradeAMixedFleet, climbTwoMinors,
 		removeAPoolAndSkipAVersion, freezeAPoolWithoutSurge)
 }, SpecTimeout(15*time.Minute))

@@ -20,6 +20,7 @@ import (
 	"github.com/windlass-dev/windlass/engine/capi"
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/fakeapi"
+	"github.com/windlass-dev/windlass/test/suite"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -35,7 +36,7 @@ const (
 	oneLeft        = "control plane v1.34.3, worker v1.33.4, worker v1.34.3, worker v1.34.3"
 )
 
-var _ = It("behaves like the model of Cluster API in test/virtual", func(ctx SpecContext) {
+var _ = It("behaves like the model of Cluster API in test/virtual", suite.Slow(), func(ctx SpecContext) {
 	together(ctx, comparePausedPool, compareBadImage, compareTopology)
 }, SpecTimeout(8*time.Minute))
 

@@ -17,12 +17,13 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/env"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // restored has a ClusterClass, and its hub is lost twice.
 const restored = "restored"
 
-var _ = It("rolls a failed image back after a restore, and does not install it again after another", func(ctx SpecContext) {
+var _ = It("rolls a failed image back after a restore, and does not install it again after another", suite.Slow(), func(ctx SpecContext) {
 	const bad = "base-no-kubelet"
 	key := metav1.ObjectMeta{Namespace: env.HubNamespace, Name: restored}
 	catalog := &fleetv1.VersionCatalog{ObjectMeta: key, Spec: fleetv1.VersionCatalogSpec{KeepValuesFor: &metav1.Duration{Duration: time.Hour}}}

@@ -28,6 +28,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 const (
@@ -60,7 +61,35 @@ var (
 
 func TestClusterAPI(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Cluster API replaces machines")
+	suite.Run(t, "Cluster API replaces machines")
+}
+
+// neededClusters returns the clusters of the specs that run.
+func neededClusters() []capistack.ClusterSpec {
+	always := []capistack.ClusterSpec{
+		{Name: pooled, PoolWorkers: 2},
+		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
+		{Name: classy, ClusterClass: true, Workers: 3},
+		{Name: listed, ClusterClass: true, Workers: 1, ClassVersions: []string{before, after}},
+		{Name: plain, Workers: 1},
+		{Name: synced},
+		{Name: edge},
+		{Name: second, ClusterClass: true, Workers: 1, MoreWorkers: 1},
+	}
+	if !suite.RunsSlowSpecs() {
+		return always
+	}
+	return slices.Concat(canaries(), modeledClusters(), always, []capistack.ClusterSpec{
+		{Name: climbing, Workers: 1, Version: "v1.32.3"},
+		{Name: frozen, Workers: 3},
+		{Name: badImage},
+		{Name: skipping, ClusterClass: true, Workers: 1},
+		{Name: surgeless, Workers: 2},
+		{Name: hooked, ClusterClass: true, Workers: 1},
+		{Name: stuck, ClusterClass: true, Image: "base"},
+		{Name: restored, ClusterClass: true, Workers: 1, Image: "base"},
+		{Name: reclassed, ClusterClass: true},
+	})
 }
 
 var _ = BeforeSuite(func() {
@@ -81,25 +110,7 @@ var _ = BeforeSuite(func() {
 	DeferCleanup(func() error { return stack.Close() })
 	var creations errgroup.Group
 	creations.SetLimit(5) // all at once make requests to the API server time out
-	for _, c := range slices.Concat(canaries(), modeledClusters(), []capistack.ClusterSpec{
-		{Name: pooled, PoolWorkers: 2},
-		{Name: pooledClass, ClusterClass: true, PoolWorkers: 2},
-		{Name: climbing, Workers: 1, Version: "v1.32.3"},
-		{Name: frozen, Workers: 3},
-		{Name: badImage},
-		{Name: skipping, ClusterClass: true, Workers: 1},
-		{Name: surgeless, Workers: 2},
-		{Name: hooked, ClusterClass: true, Workers: 1},
-		{Name: stuck, ClusterClass: true, Image: "base"},
-		{Name: restored, ClusterClass: true, Workers: 1, Image: "base"},
-		{Name: reclassed, ClusterClass: true},
-		{Name: classy, ClusterClass: true, Workers: 3},
-		{Name: listed, ClusterClass: true, Workers: 1, ClassVersions: []string{before, after}},
-		{Name: plain, Workers: 1},
-		{Name: synced},
-		{Name: edge},
-		{Name: second, ClusterClass: true, Workers: 1, MoreWorkers: 1},
-	}) {
+	for _, c := range neededClusters() {
 		c.Namespace, c.Version, c.ControlPlane = c.Name, cmp.Or(c.Version, before), cmp.Or(c.ControlPlane, 1)
 		creations.Go(func() error { return stack.Cluster(ctx, c) })
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/k8sd"
 	"github.com/windlass-dev/windlass/test/provider"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // These are the initial version, the providers' target and the engine's target.
@@ -59,7 +60,7 @@ var testEnv struct { //nolint:gochecknoglobals // BeforeSuite has no other way t
 
 func TestEngineAlongsideTheProviders(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Engine")
+	suite.Run(t, "Engine")
 }
 
 var _ = BeforeSuite(func() {

@@ -10,6 +10,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 func TestGitea(t *testing.T) {
@@ -17,7 +19,7 @@ func TestGitea(t *testing.T) {
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	SetDefaultEventuallyTimeout(2 * time.Minute)
 	SetDefaultEventuallyPollingInterval(time.Second)
-	RunSpecs(t, "Gitea")
+	suite.Run(t, "Gitea")
 }
 
 func must[T any](value T, err error) T {

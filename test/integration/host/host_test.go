@@ -37,6 +37,7 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 const (
@@ -51,7 +52,7 @@ var keys = protocol.Own
 
 func TestHost(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Host")
+	suite.Run(t, "Host")
 }
 
 func TestMain(m *testing.M) {

@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
 	"github.com/windlass-dev/windlass/test/rights"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // These are the management clusters. The hub hosts the engine for north and east, and south runs an agent. The outage
@@ -46,7 +47,7 @@ var world *fleet.Fleet
 
 func TestHub(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Hub")
+	suite.Run(t, "Hub")
 }
 
 var _ = BeforeSuite(func() {

@@ -30,6 +30,7 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/kubelet"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 const (
@@ -52,7 +53,7 @@ var platform = v1.Platform{OS: "linux", Architecture: runtime.GOARCH}
 
 func TestInstall(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Install")
+	suite.Run(t, "Install")
 }
 
 var _ = BeforeSuite(func() {

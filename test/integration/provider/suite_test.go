@@ -26,6 +26,7 @@ import (
 	"github.com/windlass-dev/windlass/test/k8sd"
 	"github.com/windlass-dev/windlass/test/provider"
 	"github.com/windlass-dev/windlass/test/rights"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // The providers run in both management clusters. The hub refreshes machines through them in "through", and calls
@@ -50,7 +51,7 @@ var testEnv *fleet.Fleet
 
 func TestProvider(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Provider")
+	suite.Run(t, "Provider")
 }
 
 var _ = BeforeSuite(func() {

@@ -31,6 +31,7 @@ import (
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
 	"github.com/windlass-dev/windlass/test/k8sd"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 const before, after, channel = "v1.33.4", "v1.33.9", "1.33-classic/stable"
@@ -47,7 +48,7 @@ var (
 
 func TestRollout(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Rollout")
+	suite.Run(t, "Rollout")
 }
 
 var _ = BeforeSuite(func(ctx SpecContext) {

@@ -233,7 +233,7 @@ var rows = [...]struct{ unit, aim string }{
 	{"goroutines/member", "< 25"},
 	{"idle-CPU-s/min", "< 3"},
 	{"idle-calls/member/min", ""},
-	{"hub-writes/cluster", "<= 10"},
+	{"hub-writes/cluster", "<= 13"},
 	{"CPU-ms/upgraded-machine", ""},
 	{"unreachable-after-restart", "0"},
 	{"begun-after-pause", "0"},

@@ -23,6 +23,7 @@ import (
 	"github.com/windlass-dev/windlass/test/build"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // bank is the management cluster that all specs share.
@@ -33,7 +34,7 @@ var testEnv *fleet.Fleet
 
 func TestSecurity(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Security")
+	suite.Run(t, "Security")
 }
 
 var _ = BeforeSuite(func() {

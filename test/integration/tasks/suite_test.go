@@ -17,6 +17,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/windlass-dev/windlass/test/demo/sandbox"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // These are set once, before the first spec.
@@ -27,7 +28,7 @@ var (
 
 func TestTasks(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Everyday tasks")
+	suite.Run(t, "Everyday tasks")
 }
 
 var _ = BeforeSuite(func(ctx SpecContext) {

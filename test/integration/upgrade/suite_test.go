@@ -29,11 +29,12 @@ import (
 	"github.com/windlass-dev/windlass/config"
 	"github.com/windlass-dev/windlass/test/kubelet"
 	"github.com/windlass-dev/windlass/test/released"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 func TestUpgrade(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Upgrade")
+	suite.Run(t, "Upgrade")
 }
 
 var _ = BeforeSuite(func() {

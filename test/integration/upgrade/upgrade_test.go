@@ -22,7 +22,11 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/kubelet"
 	"github.com/windlass-dev/windlass/test/released"
+	"github.com/windlass-dev/windlass/test/suite"
 )
+
+// make test-suites upgrades these two releases, and make test-slow-suites all of them.
+const oldest, newest = "5f7093c", "6d3def26"
 
 var releases = map[string]struct {
 	// install installs the release as its users have.
@@ -66,6 +70,9 @@ var _ = It("Every release with a compatibility record is upgraded", func() {
 	records, err := os.ReadDir(filepath.Join("..", "..", "compat", "released"))
 	Expect(err).NotTo(HaveOccurred())
 	Expect(records).To(HaveLen(len(releases)))
+	Expect(releases).To(HaveKey(oldest))
+	Expect(os.ReadFile(filepath.Join("..", "..", "compat", "decisions", "recorded.txt"))).
+		To(HavePrefix("# What release "+newest+" "), "set newest to the release that was recorded last")
 	for _, record := range records {
 		Expect(releases).To(HaveKey(strings.TrimSuffix(record.Name(), ".txt")))
 	}
@@ -73,7 +80,11 @@ var _ = It("Every release with a compatibility record is upgraded", func() {
 
 var _ = Describe("Release", func() {
 	for _, release := range slices.Sorted(maps.Keys(releases)) {
-		Describe(release+": its hub", Ordered, func() { upgradeSpecs(release) })
+		labels := suite.Slow()
+		if release == oldest || release == newest {
+			labels = Label()
+		}
+		Describe(release+": its hub", Ordered, labels, func() { upgradeSpecs(release) })
 	}
 })
 

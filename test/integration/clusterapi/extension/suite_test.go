@@ -32,6 +32,7 @@ import (
 	"github.com/windlass-dev/windlass/test/capistack"
 	"github.com/windlass-dev/windlass/test/env"
 	"github.com/windlass-dev/windlass/test/fleet"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 const name, before, good, bad = "eu", "v1.33.4", "v1.33.5", "v1.33.6"
@@ -43,7 +44,7 @@ var (
 
 func TestExtension(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "Cluster API updates machines in place")
+	suite.Run(t, "Cluster API updates machines in place")
 }
 
 var _ = BeforeSuite(func() {

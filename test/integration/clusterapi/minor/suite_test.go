@@ -20,6 +20,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/demo/sandbox"
+	"github.com/windlass-dev/windlass/test/suite"
 )
 
 // fleet is set once, before the first spec.
@@ -27,7 +28,7 @@ var fleet *sandbox.Sandbox
 
 func TestMinorUpgrade(t *testing.T) {
 	RegisterFailHandler(Fail)
-	RunSpecs(t, "A minor upgrade by replacement")
+	suite.Run(t, "A minor upgrade by replacement")
 }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
