@@ -11,7 +11,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=wc,categories=windlass
 // +kubebuilder:metadata:annotations="helm.sh/resource-policy=keep"
-// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=9"
+// +kubebuilder:metadata:annotations="fleet.windlass.dev/revision=10"
 // +kubebuilder:metadata:labels="app.kubernetes.io/part-of=windlass"
 // +kubebuilder:selectablefield:JSONPath=`.spec.managementCluster`
 // +kubebuilder:printcolumn:name="Cluster",type=string,JSONPath=`.status.path`
