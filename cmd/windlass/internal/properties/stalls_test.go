@@ -92,7 +92,7 @@ func (f *randomFleet) checkReach() {
 	for since := f.Clock.Now(); ; {
 		covered := f.covered()
 		unreached := f.judge.Unreached(func(cluster, policy string) bool {
-			return covered(cluster, policy) || f.isTakenByRival(cluster, policy)
+			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelledAfterMove(cluster, policy)
 		})
 		if len(unreached) == 0 {
 			return
@@ -109,6 +109,13 @@ func (f *randomFleet) checkReach() {
 func (f *randomFleet) isTakenByRival(cluster, policy string) bool {
 	last := f.upgradedBy[cluster]
 	return last != "" && last != policy && !f.sharesReleases(policy, last)
+}
+
+// isCancelledAfterMove reports a user's stop that the judge cannot relate to a cluster, because a move has changed its UID.
+func (f *randomFleet) isCancelledAfterMove(cluster, policy string) bool {
+	return !f.movedAt[cluster].IsZero() && slices.ContainsFunc(virtual.List[*fleetv1.RolloutAction](f.Env), func(a *fleetv1.RolloutAction) bool {
+		return a.Spec.Verb == fleetv1.VerbCancel && f.rollouts[a.Spec.Rollout].policy == policy
+	})
 }
 
 func isPaused(cluster *unstructured.Unstructured) bool {
