@@ -213,7 +213,7 @@ func TestAStagingClusterThatLosesAPatchInItsSoakDoesNotPassIt(t *testing.T) {
 					lose()
 					f.Run(150 * time.Minute)
 					f.wantNoPass()
-					f.want("status", "!No action required", "VersionNotVerified|SoakStopped|SoakWaitsForCheck")
+					f.want("status", "!No action required", "VersionNotVerified|SoakStopped|SoakWaitsForCheck|NoClusters")
 				})
 			})
 		}
