@@ -19,11 +19,11 @@ import (
 //
 // A poll runs if its task has not polled since something that it reads has changed, or since anything has happened outside the hub's
 // API server. The last poll before a timer or the end of Run also runs. A change that only a poll notices, and that only time causes, is
-// found late: by up to shortestGap, or a quarter of the time for which its task has been idle.
+// found late: by up to two periods, or a quarter of the time for which its task has been idle.
 
 const (
-	// shortestGap is how long any idle task may go without a poll.
-	shortestGap = 5 * time.Minute
+	// shortestGap is for how many periods any idle task may go without a poll.
+	shortestGap = 3
 	// heartbeatPeriod is how often the hub evaluates a check whose result is stable.
 	heartbeatPeriod = 30 * time.Second
 	// heartbeatGap is less than the five minutes without an evaluation after which a soak restarts.
@@ -64,7 +64,7 @@ func (e *Env) isIdlePoll(t *task) bool {
 	if t.id.controller == "CheckRun" { // Its own heartbeat is its last change, and decisions read the time of that.
 		return gap <= heartbeatGap && t.ranAt.Sub(e.outsideChangeAt) >= checkPatience && !e.hasDecisionBefore(next)
 	}
-	return t.ranAt.After(t.changedAt) && gap <= max(shortestGap, now.Sub(t.changedAt)/4)
+	return t.ranAt.After(t.changedAt) && gap <= max(shortestGap*t.period, now.Sub(t.changedAt)/4)
 }
 
 func (e *Env) hasTimerBefore(at time.Time) bool {
