@@ -6,7 +6,9 @@
 // simulated. Nothing happens except in Run and Settle.
 //
 // The engine is triggered by its own watches, through a cache that a test may delay. A hub controller is triggered when anything that
-// it has read changes, so its watches are tested only on real API servers.
+// it has read changes, except for a few frequent changes. Its watches are therefore tested only on real API servers.
+//
+// Run skips the periodic reconciles that would find nothing new, unless Settings.EveryPoll is set. Deadlines keep their instants.
 //
 // The hub polls for required actions only in the tests of notifications, and every node has a k8sd-proxy Pod.
 //
@@ -120,7 +122,7 @@ type Settings struct {
 	Releases map[string]string
 	// Distort changes the status that Cluster API or a provider is about to write, if it is set.
 	Distort func(kind, name string, status map[string]any)
-	// SkipIdlePolls makes months cheaper. The inventory stops polling a cluster an hour after its last change, and a policy notices a
+	// SkipIdlePolls makes months of Jump cheaper. The inventory stops polling a cluster an hour after its last change, and a policy notices a
 	// changed WorkloadCluster only at its next poll, as in a real hub.
 	SkipIdlePolls bool
 	// EveryPoll also runs the polls that would find nothing new, for tests that count requests.

@@ -20,6 +20,7 @@ import (
 // A poll runs if its task has not polled since something that it reads has changed, or since anything has happened outside the hub's
 // API server. The last poll before a timer or the end of Run also runs. A change that only a poll notices, and that only time causes, is
 // found late: by up to two periods, or a quarter of the time for which its task has been idle.
+// No poll of a Rollout is skipped, since those renew its predictions.
 
 const (
 	// shortestGap is for how many periods any idle task may go without a poll.
