@@ -194,6 +194,9 @@ var (
 		"the upgrade is known to fail; the message names the object, the field and the fix", ReleasesSlot)
 	ReasonControlPlaneStuck = declare(OfCluster, "ControlPlaneStuck", ByPerson,
 		"a machine of an earlier version does not join the control plane, so Cluster API would not start another version", ReleasesSlot)
+	ReasonEarlierUpgradeUnfinished = declare(OfCluster, "EarlierUpgradeUnfinished", ByEvent,
+		"it has a ClusterClass and an earlier upgrade has stopped halfway, so its minor upgrade waits; the required action is that of the earlier upgrade",
+		event("its turn"), ReleasesSlot, Covered, NamesEffect)
 	ReasonCommitRefused = declare(OfCluster, "CommitRefused", ByPerson,
 		"its path or markers in the ClusterRepository are missing or invalid, Git differs from the cluster, or Helm would roll the commit back; the message names the line or field",
 		ReleasesSlot, ForRepository)

@@ -73,10 +73,11 @@ func (a advisor) lastingFault(wc *fleetv1.WorkloadCluster) (*fleetv1.ClusterUpgr
 	return cu, action(cu.Status.Reason, cu.Status.Message, since)
 }
 
-// reportedUpgrades returns the upgrades of a cluster that have a status and a Rollout, the oldest first.
+// reportedUpgrades returns the upgrades of a cluster that have a status and a Rollout, the oldest first. It omits those that
+// only wait for an earlier one.
 func (a advisor) reportedUpgrades(wc *fleetv1.WorkloadCluster) []*fleetv1.ClusterUpgrade {
 	return slices.DeleteFunc(slices.Clone(a.UpgradesOf(wc.Namespace, wc.Path())), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.Reason == "" || a.ClusterOf(cu) == nil || a.rolloutOf(cu) == nil
+		return cu.Status.Reason == "" || a.ClusterOf(cu) == nil || a.rolloutOf(cu) == nil || a.awaitsEarlierUpgrade(cu)
 	})
 }
 

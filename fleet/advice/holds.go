@@ -229,7 +229,11 @@ func (a advisor) withCausedHolds(listed []Item) []Item {
 			continue
 		}
 		cu := hubstate.ClusterHistory(a.UpgradesOf(held.Namespace, held.Name)).LastChange()
-		if cu == nil || !isFailed(cu) || !observe.MayBlameArtifact(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
+		if cu == nil || !isFailed(cu) || a.ClusterOf(cu) == nil || len(a.shortPools(a.ClusterOf(cu))) > 0 {
+			continue
+		}
+		commitHasArrived := cu.Status.Commit != nil && !held.Hold.PendingCommit
+		if !observe.MayBlameArtifact(cu) && !commitHasArrived {
 			continue
 		}
 		if i := slices.IndexFunc(listed, func(item Item) bool { return a.reportsFailure(item, cu) }); i >= 0 {

@@ -112,6 +112,7 @@ var table = byReason(
 		inspectCluster, hubLog, skip),
 	on(policy.ReasonKnownObstacle).offer(setImage, replaceValues, inspectCluster, skip, bypass("obstacles", "upgrade it anyway, if you have removed the cause in another way")),
 	on(policy.ReasonControlPlaneStuck).offer(correctEarlierVersion, repairControlPlane, skip),
+	on(policy.ReasonEarlierUpgradeUnfinished).offer(explainEarlierUpgrade, skip),
 	on(policy.ReasonDrainBlocked).offer(
 		inManagementCluster("scale up the workload or relax its PodDisruptionBudget, and it continues. See the state of the cluster", "describe"), retry, skip),
 	on(policy.ReasonDeletionBlocked).offer(

@@ -20,10 +20,14 @@ import (
 type replacement struct{}
 
 // conflict waits for a rollout that Windlass did not start. One to the same version is continued, and one that is stuck is taken over,
-// since the new target may be its fix.
+// since the new target may be its fix. A minor upgrade also waits for an earlier upgrade that has stopped halfway.
 func (replacement) conflict(s *clusterSnapshot) policy.Waiting {
 	if Started(s.all) {
 		return policy.Waiting{} // Pools may depend on getting the version of the control plane.
+	}
+	if v := s.Replacement.Halfway; v != "" {
+		return waiting(policy.ReasonEarlierUpgradeUnfinished,
+			"an earlier upgrade to %s has stopped halfway, and Cluster API accepts no other version until all machines have it", v)
 	}
 	for _, o := range s.all {
 		r := o.Replacement

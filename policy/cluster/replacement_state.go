@@ -35,6 +35,9 @@ type Replacement struct {
 	Obstruction string
 	// Stuck is set if the control plane of a ClusterClass cannot finish an earlier version, before which it gets no other.
 	Stuck Blocker
+	// Halfway is the version that an earlier upgrade has given to only some node groups of a ClusterClass. It is set only for a minor
+	// upgrade, which waits until they all have it.
+	Halfway string
 	// UndoWaits explains why the next node group cannot return to its previous patch at the moment; empty if it can.
 	UndoWaits string
 	// Blocker is the reason why Cluster API is waiting.

@@ -56,6 +56,7 @@ func (Method) Observe(u method.Upgrade) cluster.Observation {
 	undo := checkUndo(u, o.Owners)
 	o.Refused = cmp.Or(unheldReach(u, o.Owners), undo.refusal, imageRefusal(u, o.Owners), rebuildRefusal(u))
 	o.Replacement.UndoWaits = undo.wait
+	o.Replacement.Halfway = halfwayVersion(u)
 	o.Replacement.TopologyPending = topologyPending(&u.State, &o)
 	o.Replacement.LastHooksPending = awaitsLastHooks(&u.State)
 	o.Replacement.TopologyStale = c.Class != "" && c.Topology.Stale

@@ -13,6 +13,7 @@ import (
 	"github.com/windlass-dev/windlass/fleet/internal/workload"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/cluster"
+	"github.com/windlass-dev/windlass/policy/version"
 )
 
 // Cluster API's webhook refuses another spec.topology.version until all pools have the current one, and blames a pending hook first.
@@ -32,13 +33,31 @@ func refusalOfWrite(ctx context.Context, u method.Upgrade, outdated []group) (st
 			"remaining machines even if that version is blocked: windlass status -n <namespace> has the command", state.Owners[i].ID(), earlier, next), nil
 	}
 	why, err := dryRun(ctx, u, outdated)
-	deferred := func(g workload.NodeGroup) bool { return state.HoldOn(g).Any() && !state.HasTopology(g) }
-	if why == "" || skipsVersionCheck(c) || !slices.ContainsFunc(state.Owners, deferred) {
+	if why == "" || !defersVersion(state) {
 		return why, err
 	}
 	return fmt.Sprintf("an earlier upgrade to %s stopped before the workers, and Cluster API refuses another version until they have it. "+
 		"To upgrade them straight to %s, turn off that check until the hub has written the version, in the management cluster: %s=. "+
 		"Releasing their hold instead installs %[1]s on them, even if that version is blocked", earlier, next, annotateCommand(c)), nil
+}
+
+// halfwayVersion returns the version that a cluster must finish before its minor upgrade; empty if there is none. A patch does not
+// wait like that: it may be the fix for that version, so refusalOfWrite names the ways past it.
+func halfwayVersion(u method.Upgrade) string {
+	state, c := u.State, u.State.Cluster
+	if c.Class == "" || len(u.Groups) == 0 || !version.LaterMinor(u.Groups[0].Version, c.TopologyVersion) {
+		return ""
+	}
+	if defersVersion(state) || slices.ContainsFunc(state.Owners, func(g workload.NodeGroup) bool { return pausedHalfway(state, g) }) {
+		return c.TopologyVersion
+	}
+	return ""
+}
+
+// defersVersion reports whether a hold keeps spec.topology.version from a pool, and Cluster API therefore refuses another version.
+func defersVersion(state workload.ClusterState) bool {
+	isDeferred := func(g workload.NodeGroup) bool { return state.HoldOn(g).Any() && !state.HasTopology(g) }
+	return !skipsVersionCheck(state.Cluster) && slices.ContainsFunc(state.Owners, isDeferred)
 }
 
 // stuckOnEarlierVersion describes a control plane that is still upgrading, with a machine that has no Node. Even without its version check,
