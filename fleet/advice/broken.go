@@ -12,6 +12,7 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/report"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/version"
@@ -60,12 +61,25 @@ func (a advisor) hasBroken(cu *fleetv1.ClusterUpgrade, wc *fleetv1.WorkloadClust
 	case ro == nil, !report.Ended(ro.Status.Phase), cu.Spec.Skip, a.mayBeFlap(ro, wc, unhealthy):
 		return false
 	case cu.Status.Phase == fleetv1.UpgradeFailed:
-		return true
+		return observe.LeftUnhealthy(cu, wc)
 	case cu.Status.Phase == fleetv1.UpgradeSucceeded: // Its soak may have been cut short.
 		artifact := ro.Status.Artifact(cu.Spec.Artifact)
 		return unstable && artifact.Cluster == cu.Path() && artifact.Evidence != fleetv1.ArtifactPassed
 	}
 	return unstable || !isPaused(wc) && a.now.Sub(unhealthy.Since.Time) >= unfinishedPatience
+}
+
+// awaitNextRelease applies to a cluster that a failed refresh has left unhealthy. The next patch of its policy starts there despite that.
+func awaitNextRelease(s subject) []Step {
+	ro := s.ownRollout()
+	if s.follow().Catalog == "" || ro.Status.Phase != fleetv1.RolloutCancelled || hasPatchPolicies(s.ownPolicy()) {
+		return nil
+	}
+	isRepairable := func(cu *fleetv1.ClusterUpgrade) bool {
+		return isFailed(cu) && !observe.Traits(cu).WritesVersion && observe.LeftUnhealthy(cu, s.ClusterOf(cu))
+	}
+	when := "if the release is at fault, wait for the next one, which refreshes the unready machine first. See the releases"
+	return stepsIf(slices.ContainsFunc(s.stoppedChanges(), isRepairable), Step{When: when, Verb: "versions", ReadOnly: true})
 }
 
 // mayBeFlap reports whether a cluster has been healthy since a rollout ended, until a moment ago.

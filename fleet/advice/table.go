@@ -93,11 +93,11 @@ var table = byReason(
 	on(policy.ReasonFrozen, policy.ReasonWouldNotFinishBeforeFreeze).offer(thaw),
 	on(policy.ReasonWindowTooShort, policy.ReasonWorkersTooLate, policy.ReasonCalendarInvalid).offer(editCalendar, edit, bypassCalendar),
 	on(policy.ReasonCanaryDeferred, policy.ReasonNoSuccessYet, policy.ReasonRetrying).offer(editCluster, skip),
-	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(undoFailure, correctValues, restartOrNewPolicy, undoStop),
+	on(leftBehind, partiallyUpgraded, policy.ReasonFailedBefore).offer(undoFailure, correctValues, restartOrNewPolicy, undoStop, awaitNextRelease),
 
 	// Clusters.
 	on(clusterFailed, policy.ReasonCheckFailed).offer(cancelForSuccessor, goBack, correctTarget, retry, skip),
-	on(clusterBroken).offer(inspectBroken, hurryRepair, goBack, correctValues, declareUnrelated),
+	on(clusterBroken).offer(inspectBroken, hurryRepair, goBack, correctValues, awaitNextRelease, declareUnrelated),
 	on(poolHeld).offer(cancelForSuccessor, undoFailure, correctValues, retry, act("continue the upgrade in a new rollout", "restart"), undoStop, releaseHold),
 	on(policy.ReasonWaitingForCheck).offer(allowChecksOfWave, checkRuns, repeatChecks, bypassChecks, editChecks),
 	on(policy.ReasonCheckBlocked, policy.ReasonCheckUnknown).offer(allowChecks, checkRuns, repeatChecks, bypassChecks, editChecks, skip),

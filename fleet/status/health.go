@@ -48,7 +48,7 @@ func (f *Fleet) addHealth() {
 	for _, c := range f.Clusters {
 		machines := meta.FindStatusCondition(c.Object.Status.Conditions, fleetv1.HealthyCondition)
 		machines = cmp.Or(machines, &metav1.Condition{Status: metav1.ConditionUnknown})
-		c.Fault = cmp.Or(c.faultAfterUpgrade(machines), c.failingCheck(runs), faultOfMachines(machines), suspectedFault(c.Object))
+		c.Fault = cmp.Or(c.faultAfterUpgrade(machines), c.failingCheck(runs), faultOfMachines(machines), suspectedFault(c.Object), c.unconfirmedCheck())
 		c.Health = c.health(machines.Status)
 	}
 }
@@ -91,10 +91,10 @@ func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
 	}
 	ro := c.rolloutOf(last)
 	fault := &Fault{Breaks: true}
-	switch {
-	case machines.Status == metav1.ConditionFalse && !wasHealthyAfter(last, machines):
+	switch damage := observe.DamageOf(ro, last, c.Object); {
+	case damage == observe.UnhealthyMachines:
 		fault.Message = machines.Message
-	case last.Status.Reason == policy.ReasonCheckFailed && !c.isObservedAfter(last):
+	case damage == observe.FailedCheck && !c.isObservedAfter(last):
 		fault.Message = last.Status.Message
 	default:
 		return nil
@@ -105,9 +105,16 @@ func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
 	return fault
 }
 
-// wasHealthyAfter reports whether the present ill health of the machines has started after an upgrade ended.
-func wasHealthyAfter(cu *fleetv1.ClusterUpgrade, machines *metav1.Condition) bool {
-	return cu.Status.EndedAt != nil && machines.LastTransitionTime.After(cu.Status.EndedAt.Time)
+// unconfirmedCheck returns the check that has failed after the last upgrade, if its rollout has ended and nothing has run it since.
+func (c *Cluster) unconfirmedCheck() *Fault {
+	last := c.history.LastChange()
+	if last == nil || observe.DamageOf(c.rolloutOf(last), last, c.Object) != observe.UnconfirmedCheck || c.isObservedAfter(last) {
+		return nil
+	}
+	if last.Status.Phase != fleetv1.UpgradeFailed && c.Incident == nil { // A user has let its soak end without the check.
+		return nil
+	}
+	return &Fault{Message: "a check has failed after its upgrade by rollout " + last.Spec.Rollout.Name + ", and has not run since", Suspected: true}
 }
 
 // isObservedAfter reports whether an incident follows the failed check of an upgrade. That shows whether it still fails.

@@ -9,13 +9,11 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/observe"
-	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
 
@@ -27,7 +25,7 @@ type Incident struct {
 	Namespace, Policy, Cluster string
 	// Artifact is the version and the values that the cluster got.
 	Artifact string
-	// Broken is false once the fault has ended.
+	// Broken is false once the fault has ended, and for a failed upgrade that has left none.
 	Broken bool
 	// Why has the state of the incident as its reason. Its message has the fault, and what happens next.
 	Why *advice.Why
@@ -67,12 +65,7 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 	for _, incident := range byCluster {
 		outlook, until := f.outlook(p, incident, coming[incident.Upgrade])
 		why := &advice.Why{Reason: string(incident.State), Message: incident.Message + "; " + outlook, Since: &metav1.Time{Time: incident.BrokeAt}}
-		broken := incident.IsBroken()
-		if broken && f.isSetBack(p, incident) {
-			broken = false
-			outlook = "its owner has set it back, and it is healthy"
-		}
-		if !broken {
+		if !incident.IsBroken() {
 			why.Message = outlook + "; the fault was: " + incident.Message
 		}
 		if incident.OwnFault {
@@ -84,7 +77,7 @@ func (f *Fleet) incidentsOf(p *fleetv1.RolloutPolicy) (all []Incident) {
 			why.Until = until.UTC().Format(time.RFC3339)
 		}
 		all = append(all, Incident{
-			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: broken, Why: why, fault: incident.Message,
+			Namespace: p.Namespace, Cluster: incident.Cluster, Policy: p.Name, Artifact: incident.Artifact, Broken: f.breaks(p, incident), Why: why, fault: incident.Message,
 		})
 	}
 	if len(stored) < release.MaxIncidents {
@@ -126,19 +119,11 @@ func (f *Fleet) unlistedFaults(p *fleetv1.RolloutPolicy, listed map[string]relea
 // StateOwnFault replaces the state of an incident whose fault no release explains.
 const StateOwnFault = "OwnFault"
 
-// isSetBack reports whether another client has repaired a cluster whose machines were being replaced. Its upgrade stays failed.
-func (f *Fleet) isSetBack(p *fleetv1.RolloutPolicy, incident release.Incident) bool {
-	upgrades := f.State.UpgradesOf(p.Namespace, incident.Cluster)
-	i := slices.IndexFunc(upgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Name == incident.Upgrade })
-	isOfAttempt := incident.Cause == release.CauseAttempt || incident.Cause == release.CauseNoInstance
-	if i < 0 || !isOfAttempt || incident.Rollback != "" || !observe.Traits(upgrades[i]).WritesVersion {
-		return false
+// breaks reports whether the fault of an incident still exists.
+func (f *Fleet) breaks(p *fleetv1.RolloutPolicy, incident release.Incident) bool {
+	cu := observe.ByName(f.State.UpgradesOf(p.Namespace, incident.Cluster))[incident.Upgrade]
+	if cu == nil {
+		return observe.Breaks(incident, nil, nil, nil)
 	}
-	wc := f.State.ClusterOf(upgrades[i])
-	if wc == nil || !meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition) {
-		return false
-	}
-	isChanging := func(o fleetv1.OwnerStatus) bool { return o.Outdated > 0 }
-	hasFinished := upgrades[i].Status.ProvenSince != nil || upgrades[i].Status.JoinedLate
-	return !hasFinished && !observe.KeepsTarget(wc, upgrades[i]) && !slices.ContainsFunc(observe.OwnersOf(wc, policy.ControlPlaneFirst), isChanging)
+	return observe.Breaks(incident, f.State.Rollout(p.Namespace, cu.Spec.Rollout.Name), cu, f.State.ClusterOf(cu))
 }

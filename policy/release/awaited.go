@@ -83,6 +83,9 @@ func (s *State) awaitFailures(r *Record, w policy.Waiting) *policy.Waiting {
 func (s *State) describeRollback(x Incident, u *Upgrade) string {
 	rollback := cmp.Or(s.rollbackOf(x), s.rollout(u.RolledBackBy))
 	broke := u.Path + " has broken with " + u.Artifact
+	if w := s.workloadOf(u); x.Cause == CauseAttempt && w != nil && w.Ready && !u.WritesVersion { // The refresh has left no fault.
+		broke = u.Path + " has failed with " + u.Artifact
+	}
 	if due := s.dueRollback(x, u); due != nil {
 		return broke + ", and waits for its " + (&Undo{To: due.Goal(), Correction: due.Correction != nil}).noun()
 	}

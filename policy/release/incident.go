@@ -244,7 +244,8 @@ func (s *State) IsNoWitness(cluster, artifact string) bool {
 	})
 }
 
-// IsBroken reports whether the fault of an incident has not been seen to end.
+// IsBroken reports whether the fault of an incident has not been seen to end. A failed attempt never ends, although it may have left
+// no fault: only the cluster shows that, unless the cause IsObserved.
 func (x Incident) IsBroken() bool {
 	if x.OwnFault || x.IsOnlyReported() {
 		return true

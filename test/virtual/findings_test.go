@@ -214,7 +214,7 @@ func TestAFaultAfterThreeDaysIsNotBlamedOnTheUpgrade(t *testing.T) {
 	})
 }
 
-func TestAWrongKubeletIsNoSetback(t *testing.T) {
+func TestAWrongKubeletRequiresActionButBreaksNoCluster(t *testing.T) {
 	forRoutes(t, replacingRoutes, 1, func(f *routedFleet) {
 		f.edit(neverRollsBack)
 		f.Owner(mgmt, "eu1").ScalePool("MachineDeployment", "eu1-md", 0)
@@ -222,7 +222,7 @@ func TestAWrongKubeletIsNoSetback(t *testing.T) {
 		f.AddImage(mgmt, "wrong", virtual.Image{Kubelet: "v1.33.5"})
 		f.offer(newVersion, "wrong")
 		f.Run(2 * time.Hour)
-		f.wantStatus(`(^|\. )1 action required`, "!has set it back")
+		f.wantStatus(`(^|\. )1 action required`, "!broken")
 	})
 }
 

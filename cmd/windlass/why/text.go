@@ -91,9 +91,12 @@ func (p *page) fault() {
 		}
 		return
 	}
-	if x.Broken {
+	switch {
+	case x.Broken:
 		p.printf("It broke after its upgrade to %s.", x.Artifact)
-	} else {
+	case p.status.Progress.Activity == status.Failed:
+		p.printf("Its upgrade to %s has failed.", x.Artifact)
+	default:
 		p.printf("It had a fault after its upgrade to %s.", x.Artifact)
 	}
 	p.row("why", x.Why.Reason+": "+format.Line(x.Why.Message))

@@ -105,7 +105,8 @@ func (o observer) faults() (all []fleetv1.Episode) {
 		if !x.IsBroken() || x.Cause == release.CauseFinal {
 			continue
 		}
-		if cu := o.upgrade(x.Upgrade); cu != nil && o.cluster(x.Cluster) != nil {
+		cu, wc := o.upgrade(x.Upgrade), o.cluster(x.Cluster)
+		if cu != nil && wc != nil && observe.Breaks(x, observe.ByName(o.Rollouts)[cu.Spec.Rollout.Name], cu, wc) {
 			all = append(all, fleetv1.Episode{
 				Kind: fleetv1.EpisodeBroken, Cluster: x.Cluster, Rollout: cu.Spec.Rollout.Name, From: metav1.NewTime(x.BrokeAt.Truncate(time.Second)),
 				Message: fleetv1.BoundTo(maxMessage, x.Message), Suspended: x.Suspensions > 0, Unrelated: x.OwnFault || x.Dismissed,

@@ -291,14 +291,14 @@ func TestAClusterThatItsOwnerHasSetBackIsNotShownAsBroken(t *testing.T) {
 	s := patchSession(t, false, virtual.Image{NeverBoots: true}, "recovery: Automatic")
 	revert := s.env.Owner(mgmt, "eu-1").SaveManifest()
 	s.env.Run(2 * time.Hour)
-	if out := s.quietly("status"); strings.Contains(out, "set it back") || !strings.Contains(out, "1 broken") {
+	if out := s.quietly("status"); !strings.Contains(out, "1 broken") {
 		t.Fatalf("before the repair:\n%s", out)
 	}
 	if err := revert(); err != nil {
 		t.Fatal(err)
 	}
 	s.env.Run(10 * time.Minute)
-	if out := s.quietly("status"); !strings.Contains(out, "all healthy") || !strings.Contains(out, "its owner has set it back") {
+	if out := s.quietly("status"); !strings.Contains(out, "all healthy") || strings.Contains(out, "broken") {
 		t.Errorf("after the repair:\n%s", out)
 	}
 }

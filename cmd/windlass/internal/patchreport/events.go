@@ -59,7 +59,7 @@ func (b *builder) upgradesOf(c *cluster) []upgrade {
 // eventsOf returns the events in the period whose subject is one cluster.
 func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 	for _, u := range b.upgradesOf(c) {
-		failures = append(failures, u.failures()...)
+		failures = append(failures, u.failures(c.episodes)...)
 		if u.OutsideWindow != "" {
 			exceptions = append(exceptions, u.outsideWindowEvent())
 		}
@@ -71,7 +71,7 @@ func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 		switch {
 		case !e.overlaps(b.from, b.to):
 		case e.Kind == fleetv1.EpisodeBroken:
-			failures = append(failures, e.event(b.to))
+			failures = append(failures, b.faultEvent(c, e))
 		default:
 			exceptions = append(exceptions, e.event(b.to))
 		}
@@ -83,6 +83,16 @@ func (b *builder) eventsOf(c *cluster) (failures, exceptions []Event) {
 		exceptions = append(exceptions, Event{Kind: string(fleetv1.EpisodeHold), Subject: c.path, Message: ownerDefers, Reason: cmp.Or(wc.Status.Hold, wc.Status.DeferReason)})
 	}
 	return failures, exceptions
+}
+
+// faultEvent describes a period in which a cluster was broken, together with the failed upgrade that it stands for.
+func (b *builder) faultEvent(c *cluster, e episode) Event {
+	for _, u := range c.upgrades {
+		if u.failedDuring(e) {
+			e.Message = "the upgrade to " + u.in.Version + " has failed: " + cmp.Or(u.Message, u.Reason)
+		}
+	}
+	return e.event(b.to)
 }
 
 func (b *builder) inPeriod(all []Event) []Event {
@@ -151,7 +161,8 @@ func inOrder(all []Event) []Event {
 	return all
 }
 
-func (u upgrade) failures() (all []Event) {
+// failures returns the events of an upgrade. It omits a failure that has broken the cluster, since one of its episodes stands for that.
+func (u upgrade) failures(episodes []episode) (all []Event) {
 	if u.in.Repair != "" && u.started() {
 		e := Event{At: u.at(), Kind: "Repair", Subject: u.Name, Message: u.in.Repair + " (" + string(u.Result) + ")"}
 		if u.in.Undoes != "" {
@@ -163,11 +174,19 @@ func (u upgrade) failures() (all []Event) {
 		all = append(all, e)
 	}
 	wasGivenUp := u.Result == fleetv1.UpgradeSkipped && u.started()
-	if u.Result == fleetv1.UpgradeFailed || wasGivenUp {
+	hasOnlyFailed := u.Result == fleetv1.UpgradeFailed && !slices.ContainsFunc(episodes, u.failedDuring)
+	if hasOnlyFailed || wasGivenUp {
 		at := cmp.Or(fleetv1.Instant(u.EndedAt), u.at())
 		all = append(all, Event{At: at, Kind: string(u.Result), Subject: u.Name, Message: "upgrade to " + u.in.Version + ": " + cmp.Or(u.Message, u.Reason)})
 	}
 	return all
+}
+
+// failedDuring reports whether an upgrade has failed, and an episode is the fault that it has left.
+func (u upgrade) failedDuring(e episode) bool {
+	isOwnFault := e.Kind == fleetv1.EpisodeBroken && e.Rollout == u.in.Rollout.Name
+	at := fleetv1.Instant(u.EndedAt)
+	return u.Result == fleetv1.UpgradeFailed && isOwnFault && !e.From.After(at) && !e.endsBefore(at)
 }
 
 // objections returns the rejected waves of a rollout, and the checks that staging has overridden.

@@ -115,7 +115,7 @@ func TestTheReportOfASeasonEqualsWhatTheNodesShow(t *testing.T) {
 		j.published("v1.33.9") // No node ever runs that image, so only the next patch brings its fixes.
 		f.Run(8 * time.Hour)
 		j.compare(3 * time.Hour)
-		f.want("report --since 30d", "mgmt/shop/s1 .* Failed: upgrade to v1.33.8", "Rollback: rollback to first-v1.33.8")
+		f.want("report --since 30d", "mgmt/shop/s1 .* Broken: .* the upgrade to v1.33.8 has failed", "!Failed: upgrade to v1.33.8", "Rollback: rollback to first-v1.33.8")
 		f.publish("v1.33.9")
 		f.Run(6 * time.Hour)
 

@@ -91,7 +91,7 @@ func (y *year) followsFromAnother(e entry, own []entry) bool {
 		switch cause.kind {
 		case "Broken":
 			cause.from = cause.from.Add(-noticeTime)
-			return slices.Contains([]string{"Failed", "Rollback", "Repair"}, e.kind) && e.subject == cause.subject && cause.contains(e.from)
+			return slices.Contains([]string{"Rollback", "Repair"}, e.kind) && e.subject == cause.subject && cause.contains(e.from)
 		case "Cancel":
 			return e.kind == "Skipped" && e.from.Sub(cause.from).Abs() < noticeTime
 		}
