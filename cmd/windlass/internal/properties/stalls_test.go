@@ -92,7 +92,7 @@ func (f *randomFleet) checkReach() {
 	for since := f.Clock.Now(); ; {
 		covered := f.covered()
 		unreached := f.judge.Unreached(func(cluster, policy string) bool {
-			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelledAfterMove(cluster, policy)
+			return covered(cluster, policy) || f.isTakenByRival(cluster, policy) || f.isCancelled(policy)
 		})
 		if len(unreached) == 0 {
 			return
@@ -111,10 +111,16 @@ func (f *randomFleet) isTakenByRival(cluster, policy string) bool {
 	return last != "" && last != policy && !f.sharesReleases(policy, last)
 }
 
-// isCancelledAfterMove reports a user's stop that the judge cannot relate to a cluster, because a move has changed its UID.
-func (f *randomFleet) isCancelledAfterMove(cluster, policy string) bool {
-	return !f.movedAt[cluster].IsZero() && slices.ContainsFunc(virtual.List[*fleetv1.RolloutAction](f.Env), func(a *fleetv1.RolloutAction) bool {
-		return a.Spec.Verb == fleetv1.VerbCancel && f.rollouts[a.Spec.Rollout].policy == policy
+// isCancelled reports whether a user has cancelled the last rollout of a policy. That also stops the clusters that its plan lacks.
+func (f *randomFleet) isCancelled(policy string) bool {
+	last := &fleetv1.Rollout{}
+	for _, ro := range virtual.List[*fleetv1.Rollout](f.Env) {
+		if ro.Spec.Policy.Name == policy && !ro.IsRollback() && ro.Spec.Number >= last.Spec.Number {
+			last = ro
+		}
+	}
+	return slices.ContainsFunc(virtual.List[*fleetv1.RolloutAction](f.Env), func(a *fleetv1.RolloutAction) bool {
+		return a.Spec.Verb == fleetv1.VerbCancel && a.Spec.Rollout == last.Name
 	})
 }
 
