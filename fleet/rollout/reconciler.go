@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/internal/resync"
 	"github.com/windlass-dev/windlass/fleet/observe"
 	"github.com/windlass-dev/windlass/fleet/ratelimit"
 	"github.com/windlass-dev/windlass/fleet/report"
@@ -241,7 +242,7 @@ func (r *Reconciler) decide(ctx context.Context, h observe.Hub) (reconcile.Resul
 		return r.finalizer().release(ctx, ro, h, now)
 	}
 	predictAfter, err := r.writer().updatePredictions(ctx, h, f, &r.backlog.of(ro).prediction, now)
-	return reconcile.Result{RequeueAfter: ratelimit.Soonest(ratelimit.RequeueAt(next, now), predictAfter)}, err
+	return reconcile.Result{RequeueAfter: ratelimit.Soonest(resync.Until(r.Clock, next, now), predictAfter)}, err
 }
 
 // onlyDetailsChanged reports whether a status may be written later. Requesters and failed checks could not be derived again.

@@ -20,7 +20,6 @@ import (
 // A poll runs if its task has not polled since something that it reads has changed, or since anything has happened outside the hub's
 // API server. The last poll before a timer or the end of Run also runs. A change that only a poll notices, and that only time causes, is
 // found late: by up to two periods, or a quarter of the time for which its task has been idle.
-// No poll of a Rollout is skipped, since those renew its predictions.
 
 const (
 	// shortestGap is for how many periods any idle task may go without a poll.
@@ -62,7 +61,10 @@ func (e *Env) isIdlePoll(t *task) bool {
 		return false
 	}
 	gap := next.Sub(t.ranAt)
-	if t.id.controller == "CheckRun" { // Its own heartbeat is its last change, and decisions read the time of that.
+	switch t.id.controller {
+	case "Rollout": // Its polls renew the predictions of late clusters.
+		return false
+	case "CheckRun": // Its own heartbeat is its last change, and decisions read the time of that.
 		return gap <= heartbeatGap && t.ranAt.Sub(e.outsideChangeAt) >= checkPatience && !e.hasDecisionBefore(next)
 	}
 	return t.ranAt.After(t.changedAt) && gap <= max(shortestGap*t.period, now.Sub(t.changedAt)/4)
