@@ -19,7 +19,6 @@ import (
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/fleet/internal/check/history"
-	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/fleet/observe"
 )
 
@@ -97,12 +96,26 @@ func clusters(h observe.Hub) []fleetv1.RecordedCluster {
 	return list
 }
 
+// startOf returns when an upgrade started, or nil. A deferral or a retry clears status.startedAt, also after the first machines, but each
+// node group keeps the time of its request.
+func startOf(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
+	if s.StartedAt != nil {
+		return s.StartedAt
+	}
+	for _, group := range s.Owners {
+		if group.GrantedAt != nil {
+			return group.GrantedAt
+		}
+	}
+	return nil
+}
+
 func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	s := &cu.Status
 	c := fleetv1.RecordedCluster{
 		Name: cu.Path(), UID: cu.Spec.Cluster.UID, Wave: cu.Spec.Wave, From: cu.Spec.From, Action: cu.Spec.Action,
 		Result: cmp.Or(s.Phase, fleetv1.UpgradePending), Reason: s.Reason, Message: fleetv1.BoundTo(fleetv1.MaxText, s.Message),
-		BehindSince: cu.Spec.BehindSince, StartedAt: s.StartedAt, EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
+		BehindSince: cu.Spec.BehindSince, StartedAt: startOf(s), EndedAt: s.EndedAt, Attempts: s.Attempts, Windows: s.Windows,
 	}
 	if why := cu.Spec.Ineligible; why != nil {
 		c.Result, c.Reason, c.Message = fleetv1.UpgradeIneligible, why.Reason, fleetv1.BoundTo(fleetv1.MaxText, why.Message)
@@ -118,8 +131,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 			c.AppliedAt = commit.AppliedAt
 		}
 	}
-	// A deferral clears startedAt, also after the first machines. A retry may only have repeated its checks.
-	if s.StartedAt != nil || s.Starts > 0 || s.Windows > 0 || writestate.First(s).Started() {
+	if c.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)
@@ -132,10 +144,10 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	if outside := meta.FindStatusCondition(s.Conditions, fleetv1.OutsideWindowCondition); outside != nil {
 		c.OutsideWindow = fleetv1.BoundTo(fleetv1.MaxText, outside.Message)
 	}
-	if s.StartedAt != nil {
+	if c.StartedAt != nil {
 		c.OutsideWindow = cmp.Or(cu.Spec.OutsideWindow, c.OutsideWindow)
 	}
-	if urgent := cu.Spec.Urgent; urgent != nil && s.StartedAt.Before(&urgent.Until) {
+	if urgent := cu.Spec.Urgent; urgent != nil && c.StartedAt.Before(&urgent.Until) {
 		c.Bypass = urgent.Bypass
 	}
 	if cu.Spec.AnyTime && !slices.Contains(c.Bypass, fleetv1.BypassCalendar) {
