@@ -228,7 +228,7 @@ func (f gateForger) do(verb string, args ...string) {
 		f.act(fleetv1.VerbUpgradeNow, args, fleetv1.BypassChecks)
 	case "incident":
 		virtual.Edit(f.Env, policyName, func(p *fleetv1.RolloutPolicy) {
-			p.Status.Incidents = []fleetv1.Incident{{Cluster: path(args[0]), Upgrade: f.upgrade(args[0]).Name, State: "Broken"}}
+			p.Status.Episodes = []fleetv1.Episode{{Kind: fleetv1.EpisodeBroken, Cluster: path(args[0]), Rollout: f.rollout().Name}}
 		})
 	case "history":
 		record := &fleetv1.RolloutRecord{}
@@ -276,6 +276,7 @@ func TestTheJudgeFindsBrokenGuarantees(t *testing.T) {
 			settings: check("BeforeCluster", "canaries"), script: "plan us, Failed BeforeCluster us, start us", want: "BeforeCluster check app",
 		},
 
+		"before a canary":       {script: "plan eu us, start us", want: "guarantee 2.* canary eu has not started"},
 		"beside a canary":       {script: "plan eu us, start eu, start us", want: second},
 		"beside a trial":        {script: "plan us us2, start us, start us2", want: second},
 		"during its soak":       {script: "plan us us2, upgrade us, start us2", want: second},
@@ -328,8 +329,8 @@ func TestTheJudgeFindsBrokenGuarantees(t *testing.T) {
 
 		"a success without machines":  {script: "plan us, start us, succeed us", want: "guarantee 7.* has kubelet"},
 		"an unchecked success":        {settings: check("AfterCluster", "canaries"), script: "plan us, upgrade us", want: "guarantee 7.* AfterCluster check app"},
-		"a healthy cluster is broken": {script: "plan us, upgrade us, incident us", want: "guarantee 7.* is reported as broken"},
-		"an unhealthy one":            {script: "plan us, upgrade us, break us, incident us"},
+		"a healthy cluster is broken": {script: "plan us, upgrade us, incident us, hour", want: "guarantee 7.* is reported as broken"},
+		"an unhealthy one":            {script: "plan us, upgrade us, break us, incident us, hour"},
 		"a record of a false success": {script: "plan us, start us, history us Succeeded", want: "guarantee 7.* has never run the target"},
 		"a record without its start":  {script: "plan us, start us, history us Pending", want: "guarantee 7.* omits that it was changed"},
 

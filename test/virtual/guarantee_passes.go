@@ -118,7 +118,8 @@ func (h *history) recordPasses() {
 
 // hasPassed reports whether the cluster of an upgrade has passed its artifact, and keeps that result.
 func (h *history) hasPassed(u *seenUpgrade) bool {
-	if u.soak.nodes != nil && h.whyNotPassed(u) == "" {
+	isPromoted := !u.succeededAt.IsZero() && !u.soak.passed && !h.isRollback(u) && h.requestedSince(u, fleetv1.VerbPromote, u.succeededAt)
+	if isPromoted || u.soak.nodes != nil && h.whyNotPassed(u) == "" {
 		u.soak = soak{passed: true}
 	}
 	return u.soak.passed
@@ -130,8 +131,6 @@ func (h *history) whyNotPassed(u *seenUpgrade) string {
 		return u.cluster + " has not finished"
 	case u.soak.nodes == nil:
 		return u.cluster + " has left it before the end of its soak"
-	case h.requestedSince(u, fleetv1.VerbPromote, u.succeededAt):
-		return ""
 	case u.soak.healthySince.IsZero():
 		return u.cluster + " is unhealthy"
 	}
@@ -191,8 +190,8 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 		if !hasStarted || other.policy != u.policy || other.artifact != u.artifact || other.cluster == u.cluster || h.isDismissed(other, u) {
 			continue
 		}
-		isWell := other.soak.nodes != nil && !other.soak.healthySince.IsZero() && !h.failsCheck(other)
-		if other.rollout == u.rollout && (isWell || h.isInProgress(other)) {
+		isTrying := h.isSoaking(other) || h.isInProgress(other)
+		if other.rollout == u.rollout && isTrying {
 			return "it is the second cluster on an artifact that has not passed: " + h.whyNotPassed(other)
 		}
 		earlier[other.cluster] = h.whyNotPassed(other)
@@ -201,6 +200,25 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 		return ""
 	}
 	return "it is a further cluster on an artifact that has not passed: " + strings.Join(slices.Sorted(maps.Values(earlier)), ", ")
+}
+
+// overtakesCanary finds a trial of an artifact that a canary has yet to get. Only automatic recovery may pass over a canary.
+func (h *history) overtakesCanary(u *seenUpgrade) string {
+	if !u.first || u.admittedWith.Recovery == fleetv1.RecoveryAutomatic || h.rollouts[u.rollout].Spec.Behind {
+		return ""
+	}
+	for _, canary := range h.upgrades {
+		isDue := canary.rollout == u.rollout && canary.wave == canaryWave && canary.artifact == u.artifact && canary.admittedWith == nil
+		if isDue && canary.isEligible && canary.succeededAt.IsZero() && !h.isLost(canary) && !h.isDismissed(canary, u) {
+			return "canary " + canary.cluster + " has not started"
+		}
+	}
+	return ""
+}
+
+// isSoaking reports whether a cluster is on its way to a pass: it is healthy, and no spec replaces its nodes.
+func (h *history) isSoaking(u *seenUpgrade) bool {
+	return u.soak.nodes != nil && !u.soak.healthySince.IsZero() && !h.failsCheck(u) && len(h.env.view(u.server, u.cluster).goals()) == 0
 }
 
 func (h *history) failsCheck(u *seenUpgrade) bool {
@@ -234,7 +252,9 @@ func (h *history) isDismissed(first, u *seenUpgrade) bool {
 func (h *history) hasRelease(other, u *seenUpgrade) bool {
 	target := h.targetOf(other)
 	target.Version = h.targetOf(u).Version
-	target.Values = h.targetOf(u).Values
+	if values := h.targetOf(u).Values; len(values) > 0 {
+		target.Values = values
+	}
 	return other.artifactOf(target) == other.artifact
 }
 

@@ -4,6 +4,7 @@
 package virtual
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,13 +21,22 @@ func (h *history) judgeSuccess(u *seenUpgrade) {
 	}
 }
 
+// lacksTarget returns what the nodes of the included node groups lack.
 func (h *history) lacksTarget(u *seenUpgrade) string {
 	if h.isRollback(u) && !h.isCorrection(u) {
 		return ""
 	}
-	problems := h.env.NotAtTarget(u.server, u.cluster, h.env.completed(h.targetOf(u)))
-	if settings := u.plannedWith.Upgrade; settings != nil && settings.Order == fleetv1.OrderControlPlaneOnly {
-		problems = slices.DeleteFunc(problems, func(problem string) bool { return !strings.HasPrefix(problem, u.cluster+"-cp") })
+	order := cmp.Or(u.plannedWith.Upgrade, &fleetv1.PolicyUpgrade{}).Order
+	c := h.env.view(u.server, u.cluster)
+	var problems []string
+	for _, g := range c.includedGroups() {
+		omitting := fleetv1.OrderControlPlaneOnly
+		if g.isControlPlane() {
+			omitting = fleetv1.OrderWorkersOnly
+		}
+		if order != omitting {
+			problems = append(problems, c.nodesNotAt(g, h.env.completed(h.targetOf(u)))...)
+		}
 	}
 	return strings.Join(problems, "; ")
 }
@@ -39,27 +49,35 @@ func (e *Env) completed(t fleetv1.Target) fleetv1.Target {
 	return t
 }
 
-// judgeIncidents finds a cluster that the hub starts to report as broken, although it has no fault.
-func (h *history) judgeIncidents(previous, p *fleetv1.RolloutPolicy) {
-	for _, x := range p.Status.Incidents {
-		isKnown := previous != nil && slices.ContainsFunc(previous.Status.Incidents, func(known fleetv1.Incident) bool { return known.Upgrade == x.Upgrade })
-		i := slices.IndexFunc(h.upgrades, func(u *seenUpgrade) bool { return u.name == x.Upgrade })
-		if !isKnown && i >= 0 && x.State == "Broken" && !h.hasFault(h.upgrades[i]) {
-			h.report(h.upgrades[i], "is reported as broken", guarantee(7, "its nodes are ready, and no check fails"))
+// judgeFaults finds a cluster that a policy keeps reporting as broken, although it has no fault.
+func (h *history) judgeFaults(p *fleetv1.RolloutPolicy) {
+	for _, u := range h.upgrades {
+		j := h.env.members[u.server].judge
+		isFalselyBroken := func() finding {
+			isBroken := slices.ContainsFunc(h.policies[p.UID].Status.Episodes, func(e fleetv1.Episode) bool {
+				return e.Kind == fleetv1.EpisodeBroken && e.Until == nil && e.Cluster == u.path() && e.Rollout == h.rollouts[u.rollout].Name
+			})
+			if !isBroken || h.hasFault(u) {
+				return finding{}
+			}
+			return guarantee(7, "its nodes are ready, and no check fails")
+		}
+		if u.policy == p.UID && j != nil && j.env == h.env && isFalselyBroken().text != "" {
+			j.expect(u.cluster+" is reported as broken", pollTime, func() bool { return h.env.members[u.server].Unreachable == "" }, isFalselyBroken)
 		}
 	}
 }
 
 // hasFault reports whether a cluster lacks a ready node, or fails a check.
 func (h *history) hasFault(u *seenUpgrade) bool {
-	for _, g := range h.env.view(u.server, u.cluster).groups {
-		if g.degraded() || len(g.machines) != g.replicas() {
-			return true
-		}
-	}
-	return h.failsCheck(u) || slices.ContainsFunc(List[*fleetv1.CheckRun](h.env), func(run *fleetv1.CheckRun) bool {
+	isUnhealthy := func(g *group) bool { return g.degraded() || len(g.machines) != g.replicas() }
+	fails := func(run *fleetv1.CheckRun) bool {
 		return run.Spec.Cluster != nil && run.Spec.Cluster.UID == u.clusterUID && run.Status.Result == fleetv1.CheckFailed
-	})
+	}
+	if slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, isUnhealthy) {
+		return true
+	}
+	return h.env.Workloads(u.server, u.cluster) == WorkloadsBroken || slices.ContainsFunc(List[*fleetv1.CheckRun](h.env), fails)
 }
 
 // judgeRecord compares the history of a Rollout with what has happened to its clusters.
@@ -73,7 +91,7 @@ func (h *history) judgeRecord(record *fleetv1.RolloutRecord) {
 		if recorded.Result == fleetv1.UpgradeSucceeded && u.succeededAt.IsZero() {
 			h.report(u, "is recorded", guarantee(7, "it has never run the target"))
 		}
-		if u.changed && recorded.StartedAt == nil && len(recorded.To) == 0 {
+		if u.changed && recorded.StartedAt == nil {
 			h.report(u, "is recorded", guarantee(7, "the record omits that it was changed"))
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
-// This file has the guarantees about a start: approvals, checks and stops (1), fixes (4) and limits (5).
+// This file has the guarantees about a start: approvals, checks and stops (1), fixes (4), limits (5) and the quorum (6).
 
 // judgeAdmission is called when the hub records the intent to start a cluster, also after a retry or a deferral.
 func (h *history) judgeAdmission(u *seenUpgrade) {
@@ -22,7 +22,8 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 		u.before = h.env.view(u.server, u.cluster).nodeSpecs()
 		u.first = h.goesFirst(u)
 		h.report(u, "starts", guarantee(1, h.lacksCheck(u, fleetv1.BeforeWave)), guarantee(1, h.freezeOf(u, fleetv1.FreezeNoNewClusters)))
-		h.report(u, "starts", guarantee(3, h.overtakesStaging(u)), guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
+		h.report(u, "starts", guarantee(2, h.overtakesCanary(u)), guarantee(3, h.overtakesStaging(u)))
+		h.report(u, "starts", guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
 	}
 	h.report(u, "starts", guarantee(1, h.lacksApprovals(u)))
 }
@@ -33,7 +34,11 @@ func (h *history) judgeStart(holder claim, isProposal bool) {
 	if u == nil {
 		return
 	}
-	h.report(u, "gets a machine", guarantee(1, h.stopOf(u)))
+	// A pool without surge deletes a machine first. Its replacement belongs to the machine in progress.
+	lacksMachine := func(g *group) bool { return len(g.machines) < g.replicas() }
+	if !u.changed || !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, lacksMachine) {
+		h.report(u, "gets a machine", guarantee(1, h.stopOf(u)))
+	}
 	if u.changed {
 		return
 	}
@@ -125,9 +130,10 @@ func (h *history) stopOf(u *seenUpgrade) string {
 			return "policy " + p.Name + " is paused"
 		}
 	}
-	for _, a := range h.actionsOn(u, fleetv1.VerbCancel) {
-		if h.env.Clock.Since(a.CreationTimestamp.Time) >= timeTolerance && a.Status.Result == fleetv1.ActionDone {
-			return "its rollout is cancelled"
+	for _, a := range h.actions {
+		isCancellation := a.Spec.Verb == fleetv1.VerbCancel && a.Status.Result == fleetv1.ActionDone
+		if isCancellation && h.env.Clock.Since(a.CreationTimestamp.Time) >= timeTolerance && h.cancels(a, u) {
+			return "rollout " + a.Spec.Rollout + " is cancelled"
 		}
 	}
 	target := h.targetOf(u)
@@ -137,6 +143,24 @@ func (h *history) stopOf(u *seenUpgrade) string {
 		return "the catalog blocks " + releaseName(target)
 	}
 	return h.freezeOf(u, fleetv1.FreezeNoNewMachines)
+}
+
+// cancels reports whether a cancellation applies to an upgrade. That of a minor upgrade lasts until a restart, also for later releases.
+func (h *history) cancels(a *fleetv1.RolloutAction, u *seenUpgrade) bool {
+	if a.Spec.Rollout == h.rollouts[u.rollout].Name {
+		return true
+	}
+	isCancelled := false
+	for _, ro := range h.rollouts {
+		switch {
+		case ro.Spec.Policy.UID != u.policy, ro.IsRollback():
+		case ro.Spec.Action != "" && !ro.CreationTimestamp.Before(&a.CreationTimestamp):
+			return false
+		case ro.Name == a.Spec.Rollout:
+			isCancelled = ro.Spec.Number < h.rollouts[u.rollout].Spec.Number
+		}
+	}
+	return isCancelled && len(u.plannedWith.PatchedBy) > 0 && !h.editedAt[u.policy].After(a.CreationTimestamp.Time)
 }
 
 // isSeen reports whether the hub has had the time to see the last edit of an object.
@@ -241,4 +265,18 @@ func (h *history) concurrency(u *seenUpgrade, w fleetv1.Wave) int {
 	planned := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool { return other.rollout != u.rollout })
 	most, _ := intstr.GetScaledValueFromIntOrPercent(w.MaxConcurrency, len(planned), false) // An absent value is an error, and 0.
 	return max(most, 1)
+}
+
+// endangersQuorum finds the first refresh of a control plane node to a target while another one is not ready.
+func (c clusterView) endangersQuorum(node, target string) string {
+	isRetry := slices.ContainsFunc(c.env.nodes[node].Requests, func(r Request) bool { return r.Target == target })
+	if isRetry || !c.isControlPlane(groupOf(node)) {
+		return ""
+	}
+	for _, other := range c.joined(c.nodesOf(groupOf(node))) {
+		if other != node && !c.env.NodeState(other).Ready {
+			return other + " is not ready"
+		}
+	}
+	return ""
 }

@@ -113,6 +113,7 @@ func TestAVariableInTheControlPlaneItselfIsVerified(t *testing.T) {
 		f := variableFixture(t, func(c *virtual.Cluster) { c.IgnoresVariable, c.Image, c.Overrides = true, "build-1", nil })
 		f.apply(variableTarget(virtual.InitialVersion, "build-2"))
 		f.await(time.Minute, "eu", "ignores variable")
+		f.SetField(mgmt, "Cluster", "eu", "", "spec", "imageVariable") // The variable is no node image.
 		f.SetField(mgmt, virtual.Kubeadm, "eu-cp", command, "spec", "kubeadmConfigSpec", "command")
 		f.SetField(mgmt, virtual.Kubeadm, "eu-cp", f.Clock.Now().UTC().Format(time.RFC3339), "spec", "rollout", "after")
 		f.await(time.Hour, "eu", "^Succeeded Proven")

@@ -19,43 +19,60 @@ import (
 // none of the code with which Windlass verifies an upgrade. The version of the target must be complete.
 func (e *Env) NotAtTarget(managementCluster, name string, target fleetv1.Target) []string {
 	c := e.view(managementCluster, name)
-	cluster := c.object
-	if cluster == nil {
+	if c.object == nil {
 		return []string{"the cluster does not exist"}
 	}
 	problems := c.oldVariables(target)
-	want := func(object, what, got, want string) {
-		if want != "" && got != want {
-			problems = append(problems, fmt.Sprintf("%s has %s %q instead of %q", object, what, got, want))
+	for _, g := range c.includedGroups() {
+		name := g.object.GetName()
+		if len(g.machines) != g.replicas() {
+			problems = append(problems, lacks(name, "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas())))
 		}
+		if target.ClusterAPI != nil && len(g.machines) > 0 && !reaches(g.version(), target.Version) {
+			problems = append(problems, lacks(name, "version", g.version(), target.Version))
+		}
+		problems = append(problems, c.nodesNotAt(g, target)...)
 	}
-	atLeast := func(object, what, got string) {
-		if got == target.Version+"+k0s.0" { // which k0s installs for a version without a suffix
-			return
-		}
-		if _, err := utilversion.ParseSemantic(got); err != nil || CompareVersions(got, target.Version) <= 0 { // a newer version will do; the same one must have the same build
-			want(object, what, got, target.Version)
-		}
+	return problems
+}
+
+func lacks(object, what, got, want string) string {
+	return fmt.Sprintf("%s has %s %q instead of %q", object, what, got, want)
+}
+
+// reaches reports whether a version is newer than a target, or the same with the same build.
+func reaches(version, target string) bool {
+	if target == "" || version == target || version == target+"+k0s.0" { // k0s installs that for a version without a suffix.
+		return true
 	}
-	for _, g := range c.groups {
-		if deleting(g.object) || g.excluded() || g.leftTopologyOf(cluster) {
-			continue // its owner has deleted or excluded it
+	_, err := utilversion.ParseSemantic(version)
+	return err == nil && CompareVersions(version, target) > 0
+}
+
+// includedGroups omits the node groups that their owner has deleted or excluded.
+func (c clusterView) includedGroups() []*group {
+	return slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return deleting(g.object) || g.excluded() || g.leftTopologyOf(c.object) })
+}
+
+// nodesNotAt returns what the nodes of a group lack of a target. A later version or snap revision will do.
+func (c clusterView) nodesNotAt(g *group, target fleetv1.Target) (problems []string) {
+	for _, m := range g.machines {
+		name := m.GetName()
+		node, state := c.env.nodes[name], c.env.NodeState(name)
+		if !reaches(state.Kubelet, target.Version) {
+			problems = append(problems, lacks(name, "kubelet", state.Kubelet, target.Version))
 		}
-		want(g.object.GetName(), "machines", fmt.Sprint(len(g.machines)), fmt.Sprint(g.replicas()))
-		for _, m := range g.machines {
-			node := e.NodeState(m.GetName())
-			atLeast(m.GetName(), "kubelet", node.Kubelet)
-			if host := e.nodes[m.GetName()]; host.hasSnap() && target.ClusterAPI == nil {
-				want(m.GetName(), "revision", node.Revision, e.RevisionOf(target, host.Architecture))
-				continue
+		switch {
+		case target.ClusterAPI != nil:
+			if image := c.wantedImage(g, target); image != "" && node.Image != image {
+				problems = append(problems, lacks(name, "image", node.Image, image))
 			}
-			if target.Channel != nil {
-				// A node that was never refreshed has only its kubelet to compare.
-				want(m.GetName(), "snap", cmp.Or(node.Target, "channel="+*target.Channel), "channel="+*target.Channel)
-				continue
+		case node.hasSnap():
+			if revision := c.env.RevisionOf(target, node.Architecture); state.Revision < revision {
+				problems = append(problems, lacks(name, "revision", state.Revision, revision))
 			}
-			atLeast(g.object.GetName(), "version", g.version())
-			want(m.GetName(), "image", e.nodes[m.GetName()].Image, c.wantedImage(g, target))
+		case target.Channel != nil && state.Target != "" && state.Target != "channel="+*target.Channel: // It is empty before the first refresh.
+			problems = append(problems, lacks(name, "snap", state.Target, "channel="+*target.Channel))
 		}
 	}
 	return problems

@@ -53,6 +53,7 @@ type seenUpgrade struct {
 	// wave is the one that its policy gives it, and approvedAs the one that the plan shows to approvers.
 	wave, approvedAs string
 	artifact         string
+	isEligible       bool
 	// raisesMinor means that its policy allows minor upgrades, and that all its nodes ran an earlier minor version at planning.
 	raisesMinor bool
 	// plannedWith is the policy at planning, and admittedWith when the hub last recorded its start; nil if it never has.
@@ -145,9 +146,8 @@ func (h *history) observe(before, after client.Object) {
 		}
 	case *fleetv1.RolloutPolicy:
 		h.observeEdit(before, o)
-		previous, _ := before.(*fleetv1.RolloutPolicy)
 		h.policies[o.UID] = o
-		h.judgeIncidents(previous, o)
+		h.judgeFaults(o)
 	case *fleetv1.Rollout:
 		h.rollouts[o.UID] = o
 	case *fleetv1.RolloutAction:
@@ -183,6 +183,7 @@ func (h *history) observePlan(cu *fleetv1.ClusterUpgrade) {
 	u.plannedWith = h.policyOf(u)
 	u.wave = u.waveIn(u.plannedWith)
 	u.approvedAs = cu.Spec.Wave
+	u.isEligible = cu.Spec.Ineligible == nil
 	u.artifact = u.artifactOf(ro.Spec.Target)
 	if ro.Spec.Target.MinorUpgrade == fleetv1.MinorUpgradeAllow {
 		upgraded, earlier := c.countNodesWith(ro.Spec.Target.Version)

@@ -166,6 +166,7 @@ func (j *Judge) refresh(node, target string) {
 	version = cmp.Or(e.snaps.resolve(target, e.nodes[node].Architecture).version, version)
 	c, effect := j.view(cluster.name), "node "+node+" is refreshed to "+target
 	j.report(effect, invariant(19, c.refreshBreaksVersions(node, version)), invariant(11, c.refreshIsUnsafe(node, target)), invariant(19, c.refreshBreaksSnap(node, target)))
+	j.report(effect, guarantee(6, c.endangersQuorum(node, target)))
 	if e.members[j.server].Refresh != fleetv1.RefreshProvider { // otherwise the request to the provider was the start
 		j.start(effect, c, version)
 	}

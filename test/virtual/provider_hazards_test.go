@@ -89,7 +89,17 @@ func TestK0sIsVerifiedIfItLeavesTheVersionsOfItsMachinesUnchanged(t *testing.T) 
 	f.Run(5 * time.Minute)
 	f.await(0, "eu", "^Progressing")
 	f.ReportInWorkload(mgmt, "eu", virtual.APIServer, newVersion+"+k0s")
-	f.distort(virtual.K0s, "eu", func(s status) { s["version"], s["updatedReplicas"] = newVersion+"+k0s.0", int64(3) })
+	f.Distort = func(kind, _ string, s status) {
+		switch kind {
+		case virtual.K0s:
+			s["version"], s["updatedReplicas"] = newVersion+"+k0s.0", int64(3)
+		case "Machine":
+			s["nodeInfo"] = status{"kubeletVersion": virtual.InitialVersion}
+		}
+	}
+	for _, node := range f.Nodes() {
+		f.SetKubelet(node, newVersion)
+	}
 	f.await(2*time.Minute, "eu", "^Succeeded Proven")
 }
 

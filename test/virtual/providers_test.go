@@ -274,6 +274,7 @@ func TestAVersionThatTheCloudHasPassedIsNotWritten(t *testing.T) {
 	f.apply(to(newVersion))
 	f.Run(time.Minute)
 	f.SetField(mgmt, virtual.GKE, "eu-cp", "1.33.11", "spec", "releaseChannelVersion")
+	f.SetKubelet("eu-cp-1", "v1.33.11")
 	f.Delete(freeze)
 	f.await(time.Hour, "eu", "^Succeeded")
 	if diff := cmp.Diff([]string{"eu-mp-2"}, f.Created); diff != "" {
