@@ -60,6 +60,9 @@ func (s *clusterSnapshot) awaitsChecksBefore() bool {
 // reads (invariant "Unknown is never success"). A cluster with AfterCluster checks needs a retry, which runs them.
 func (s *clusterSnapshot) recovered() Step {
 	step := s.stored(true)
+	if s.RolledBackBy != "" {
+		return step // A correction in place installs a later revision, which would pass for the target that has failed.
+	}
 	unfinished := slices.ContainsFunc(s.planned, func(o Owner) bool { return !o.done() })
 	if !s.Reachable || !s.Present || s.nothingPlanned() || unfinished || !s.Health.Good() || s.isChecked(policy.AfterCluster) {
 		return step

@@ -16,6 +16,11 @@ import (
 
 func (h *history) judgeSuccess(u *seenUpgrade) {
 	h.report(u, "succeeds", guarantee(7, h.lacksTarget(u)), guarantee(7, h.endsOnOtherImage(u)), guarantee(7, h.lacksMergedTarget(u)))
+	for _, later := range h.upgrades {
+		if later.clusterUID == u.clusterUID && h.isCorrection(later) && u.changed && later.changedAt.After(u.changedAt) {
+			h.report(u, "succeeds", guarantee(7, "it runs a correction instead of its target"))
+		}
+	}
 	if u.changed {
 		h.report(u, "succeeds", guarantee(7, h.lacksCheck(u, fleetv1.AfterCluster)))
 	}
