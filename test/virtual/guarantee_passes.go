@@ -24,6 +24,8 @@ type soak struct {
 	// healthySince is zero while one of those nodes is not ready. A failure of a Soak check moves it.
 	healthySince time.Time
 	passed       bool
+	// upgradedFurther means that a minor upgrade has ended the soak, which says nothing against the artifact.
+	upgradedFurther bool
 }
 
 // installation is what a node runs.
@@ -54,8 +56,8 @@ func (h *history) observeChange(u *seenUpgrade) {
 	u.changedAt = h.env.Clock.Now()
 	h.recordPasses()
 	for _, other := range h.upgrades {
-		if other.clusterUID == u.clusterUID {
-			other.soak.nodes = nil
+		if other.clusterUID == u.clusterUID && other.soak.nodes != nil {
+			other.soak = soak{upgradedFurther: u.raisesMinor}
 		}
 	}
 }
@@ -194,7 +196,9 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 		if other.rollout == u.rollout && isTrying {
 			return "it is the second cluster on an artifact that has not passed: " + h.whyNotPassed(other)
 		}
-		earlier[other.cluster] = h.whyNotPassed(other)
+		if !other.soak.upgradedFurther {
+			earlier[other.cluster] = h.whyNotPassed(other)
+		}
 	}
 	if len(earlier) == 0 || len(earlier) == 1 && h.policyOf(u).Recovery == fleetv1.RecoveryAutomatic {
 		return ""
