@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/fleet/internal/writestate"
 	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/policy/release"
 )
@@ -138,7 +137,9 @@ func (b *builder) isOverwritten(cu *fleetv1.ClusterUpgrade) bool {
 		}
 		ro, own := ByName(b.hub.Rollouts)[later.Spec.Rollout.Name], b.hub.Rollout.Spec
 		isRival := ro != nil && !ro.IsRollback() && ro.Spec.Policy.UID != own.Policy.UID && ro.Spec.Target.Version == own.Target.Version
-		if !isRival || !writestate.First(&later.Status).Started() || later.Status.StartedAt.Before(cu.Status.EndedAt) {
+		// A retry clears the start time, and may fail without a write. Only the node groups show when they were last written.
+		wasWrittenLater := func(g fleetv1.OwnerProgress) bool { return g.GrantedAt != nil && !g.GrantedAt.Before(cu.Status.EndedAt) }
+		if !isRival || !slices.ContainsFunc(later.Status.Owners, wasWrittenLater) {
 			return false
 		}
 		return later.Spec.Artifact != cu.Spec.Artifact || !equality.Semantic.DeepEqual(ro.Spec.Target.ClusterAPI, own.Target.ClusterAPI)
