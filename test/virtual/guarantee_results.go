@@ -111,8 +111,7 @@ func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []stri
 			c := j.view(cluster.GetName())
 			target, found := h.usableRelease(&p.Spec, c)
 			s := c.subject(target)
-			isSelected := h.selects(p.Spec.Clusters, s) && (len(p.Spec.PatchedBy) == 0 || h.patchPolicyOf(&p.Spec, s) != nil)
-			if !found || !isSelected || p.Spec.Paused || c.paused() || j.env.Obstacle(j.server, c.name, target) != "" || h.isGivenUp(p, s) {
+			if !found || !h.answersFor(&p.Spec, s, target) || p.Spec.Paused || c.paused() || j.env.Obstacle(j.server, c.name, target) != "" || h.isGivenUp(p, s) {
 				continue
 			}
 			if problems := j.env.NotAtTarget(j.server, c.name, target); len(problems) > 0 && !covered(c.name, p.Name) {
@@ -121,6 +120,14 @@ func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []stri
 		}
 	}
 	return all
+}
+
+// answersFor reports whether a policy has to give a cluster a release. A minor upgrade returns each cluster to its patch policy.
+func (h *history) answersFor(p *fleetv1.RolloutPolicySpec, s subject, target fleetv1.Target) bool {
+	if _, earlier := h.env.view(s.server, s.cluster).countNodesWith(target.Version); len(p.PatchedBy) > 0 && earlier == 0 {
+		return false
+	}
+	return h.selects(p.Clusters, s) && (len(p.PatchedBy) == 0 || h.patchPolicyOf(p, s) != nil)
 }
 
 // usableRelease returns the version of a policy, or the newest unblocked one that its catalog lists for a cluster.

@@ -229,10 +229,11 @@ func (h *history) policyOf(u *seenUpgrade) *fleetv1.RolloutPolicySpec {
 
 func (h *history) targetOf(u *seenUpgrade) fleetv1.Target { return h.rollouts[u.rollout].Spec.Target }
 
-// isInProgress reports whether the cluster is claimed for an upgrade. While writes are denied, a claim may outlast the work.
+// isInProgress reports whether the cluster is claimed for an upgrade. A claim outlasts the upgrade while its removal is denied.
 func (h *history) isInProgress(u *seenUpgrade) bool {
 	holder, claimed := clusterView{object: h.env.Object(u.server, "Cluster", u.cluster)}.claim()
-	return claimed && holder.UID == u.uid && h.env.denials[u.server].Code == 0
+	cu := h.currentUpgrade(holder)
+	return claimed && holder.UID == u.uid && cu != nil && mayRun(cu) && cu.Status.Phase != fleetv1.UpgradeDeferred
 }
 
 // isLost reports whether a cluster is deleted, or past the target of an upgrade.
