@@ -106,6 +106,8 @@ type Fleet struct {
 	Expedite Expedite
 	// LacksFix is set if the release of a minor upgrade may lack an expedited fix. The rollout then only finishes its clusters in progress.
 	LacksFix *Waiting
+	// ProposalInSlot is set if the proposal of a minor upgrade takes a slot that this patch may need. Until is when it is withdrawn.
+	ProposalInSlot *Waiting
 }
 
 // NoCalendar is the key in Fleet.Calendars for the clusters that need a calendar and have none. No object can have that name.
@@ -356,8 +358,10 @@ type Rival struct {
 	// Rollout is "<namespace>/<name>"; Priority is spec.priority of its policy.
 	Rollout  string
 	Priority int
-	// From is when its next maintenance window opens, if it waits for that.
+	// From is when it starts to go first, if that is later: when its next maintenance window opens, or a review times out.
 	From time.Time
+	// IsPatch means that it is a patch for which a minor upgrade withdraws its proposal. Priority then does not count.
+	IsPatch bool
 }
 
 // Member is one management cluster.

@@ -3,7 +3,10 @@
 
 package policy
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Most reasons for which a cluster is deferred are found by its upgrade. This file has those that only the rollout can see. It passes
 // them to the upgrade as a hold, and that defers the cluster, so that the waves continue.
@@ -21,7 +24,7 @@ func (b *keptBack) why(c *Cluster) *Waiting {
 	if c.final() || c.intent() != Wait {
 		return nil
 	}
-	if why := unfinishedMinorUpgrade(c); why != nil || !b.applies {
+	if why := cmp.Or(unfinishedMinorUpgrade(c), b.schedules.awaitedProposal(c.Others.Proposal)); why != nil || !b.applies {
 		return why
 	}
 	if why := b.schedules.of(c).problem; why != nil && why.Reason == ReasonNoCalendar {

@@ -21,10 +21,12 @@ type OtherPolicies struct {
 	// SoaksFor names a rollout that needs the cluster to stay as it is until SoaksUntil.
 	SoaksFor   string
 	SoaksUntil time.Time
-	// Busy means that a linked policy is upgrading the cluster, and reports its own waits.
+	// Busy means that a linked policy or a rollback is upgrading the cluster, and reports its own waits.
 	Busy bool
 	// Unfinished describes a minor upgrade that another policy has not finished in the cluster.
 	Unfinished string
+	// Proposal is set while the proposal of a minor upgrade has the claim. Until is when that is withdrawn for this patch.
+	Proposal *Waiting
 }
 
 // stages tracks in which policies of patchedBy the release has passed during this rollout.
@@ -112,7 +114,38 @@ func unfinishedMinorUpgrade(c *Cluster) *Waiting {
 	return wait(ReasonMinorUpgradeUnfinished, "%s", c.Others.Unfinished)
 }
 
-// withdrawsProposal reports whether a minor upgrade releases a cluster that it has not changed, so that this can get an expedited patch.
-func (f *Fleet) withdrawsProposal(c *Cluster) bool {
-	return f.LacksFix != nil && c.precedesMerge() && !c.final()
+// makesWay returns why a minor upgrade releases a cluster that it has not changed, so that this can get a patch. Otherwise it returns nil.
+func (s *rolloutSnapshot) makesWay(c *Cluster) *Waiting {
+	switch {
+	case !c.precedesMerge(), c.final():
+	case s.LacksFix != nil:
+		return wait(ReasonProposalWithdrawn, "an expedited release goes first, so its proposal is withdrawn")
+	case c.Rival != nil && c.Rival.IsPatch && s.higherPriorityRollout(c) != nil:
+		return wait(ReasonProposalWithdrawn, "the patch of rollout %s goes first, so its proposal is withdrawn; the hub proposes the upgrade again afterwards",
+			c.Rival.Rollout)
+	}
+	return nil
+}
+
+// awaitedProposal returns the wait of a patch for the proposal of a minor upgrade, which may be nil, without an end that has passed.
+func (m *decisionTime) awaitedProposal(proposal *Waiting) *Waiting {
+	if proposal == nil {
+		return nil
+	}
+	why := *proposal
+	if m.recheckAt(why.Until); !m.now.Before(why.Until) {
+		why.Until = time.Time{}
+	}
+	return &why
+}
+
+// withProposalInSlot completes the wait of a wave, which may be nil, if only a minor upgrade that awaits its merge can free a slot.
+func (s *rolloutSnapshot) withProposalInSlot(pending *Waiting) *Waiting {
+	if s.ProposalInSlot == nil || pending == nil || pending.Reason != ReasonMaxConcurrency || s.slots.taken > 0 {
+		return pending
+	}
+	why := s.awaitedProposal(s.ProposalInSlot)
+	why.Reason = pending.Reason
+	why.Message = pending.Message + ": " + why.Message
+	return why
 }

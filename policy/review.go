@@ -51,8 +51,8 @@ func (s *rolloutSnapshot) proposalHold(status state, c *Cluster) *Waiting {
 	switch {
 	case c.Review != ReviewOpen && c.Reason != ReasonUnexpectedMerge, c.final(), c.Review == ReviewOpen && c.notStarted():
 		return nil
-	case s.withdrawsProposal(c):
-		return wait(ReasonProposalWithdrawn, "an expedited release goes first, so its proposal is withdrawn")
+	case s.makesWay(c) != nil:
+		return s.makesWay(c)
 	case status.phase.continues(), status.reason == ReasonRetrying && c.Retries > 0:
 		h := s.schedules.of(c)
 		h.recheckFreezes()

@@ -173,6 +173,9 @@ func (m *decisionTime) higherPriorityRollout(c *Cluster) *Waiting {
 	if m.recheckAt(c.Rival.From); m.now.Before(c.Rival.From) {
 		return nil
 	}
+	if c.Rival.IsPatch {
+		return wait(ReasonHigherPriorityRollout, "waiting for the patch of rollout %s; the hub proposes the minor upgrade afterwards", c.Rival.Rollout)
+	}
 	return wait(ReasonHigherPriorityRollout, "waiting for rollout %s, which has priority %d", c.Rival.Rollout,
 		c.Rival.Priority)
 }

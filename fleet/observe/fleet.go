@@ -147,6 +147,7 @@ func Fleet(h Hub) policy.Fleet {
 	f.UnknownField, f.HealthAsOf = cmp.Or(f.UnknownField, b.unreadable()), h.HealthAsOf
 	f.Clusters, f.Calendars = b.clusters(f.Waves, channel, newOtherPolicies(&h, state, record.Target))
 	applyLinks(&f, &h, state, record.Target)
+	b.applyMinorProposals(&f)
 	for i := range f.Clusters {
 		f.Clusters[i].NoWitness = state.IsNoWitness(f.Clusters[i].Path, f.Clusters[i].Artifact)
 	}
@@ -332,6 +333,7 @@ func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others 
 			loseArtifact(&c)
 		}
 		others.apply(&c, cu, wc)
+		c.Others.Busy = c.Others.Busy || b.awaitsRepair(cu)
 		list = append(list, c)
 	}
 	return list, calendars.all

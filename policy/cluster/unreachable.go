@@ -48,6 +48,9 @@ func (s *clusterSnapshot) unavailable() (Step, bool) {
 		}, true
 	case s.Claim.State == ClaimOther && (s.annotated || !ended):
 		w = waiting(policy.ReasonClaimedByOther, "claimed by %s", cmp.Or(s.Claim.By, "another"))
+		if s.Hold.Reason == w.Reason { // The rollout knows what the holder waits for, and until when.
+			w = s.Hold
+		}
 	default:
 		return Step{}, false
 	}

@@ -40,6 +40,8 @@ func (h *history) observeCauses() {
 		if p.obsolete != "" {
 			j.expect("its Rollout has stopped", pollTime, func() bool { return j.reachesCluster(b.Cluster) && h.env.Git.accepts() },
 				func() finding { return invariant(11, h.outlivesRollout(b.Name)) })
+			j.expect("a patch has come", pollTime, func() bool { return j.reachesCluster(b.Cluster) && h.env.Git.accepts() },
+				func() finding { return invariant(27, h.delaysPatch(b.Name)) })
 		}
 	}
 }
@@ -55,7 +57,7 @@ func (h *history) currentUpgrade(holder claim) *fleetv1.ClusterUpgrade {
 	return nil
 }
 
-// whyObsolete returns a cause for which the hub may delete a branch; empty if there is none. A Freeze, a pause and a timeout are none.
+// whyObsolete returns a cause for which the hub may delete a branch; empty if there is none. A Freeze, a pause and a timeout alone are none.
 func (j *Judge) whyObsolete(b GitBranch, p seenProposal) string {
 	h := j.env.history
 	u, cu := h.upgrade(p.holder.UID), h.currentUpgrade(p.holder)
@@ -74,8 +76,67 @@ func (j *Judge) whyObsolete(b GitBranch, p seenProposal) string {
 		return "its artifact is suspended"
 	case h.yieldsToFix(u):
 		return "an expedited patch goes first"
+	case h.overtakingPatch(p, true) != "":
+		return "a patch goes first"
 	}
 	return h.whyStopped(u)
+}
+
+// overtakingPatch returns a running Rollout for which the proposal of a minor upgrade has to make way; empty if there is none. That is
+// an expedited patch or a repair of its cluster, or any other patch whose turn it is after reviewTimeout. forSlot adds those of other
+// clusters that wait for a slot.
+func (h *history) overtakingPatch(p seenProposal, forSlot bool) string {
+	minor, repository := h.upgrade(p.holder.UID), h.env.repository()
+	isOverdue := h.env.Clock.Since(p.proposedAt) > repository.TimeoutOfReview()-holdTime
+	for _, u := range h.upgrades {
+		ro := h.rollouts[u.rollout]
+		if MinorsAhead(h.rollouts[minor.rollout].Spec.Target.Version, ro.Spec.Target.Version) <= 0 {
+			continue
+		}
+		cu := h.currentUpgrade(claim{UID: u.uid})
+		if cu == nil || !isOutstanding(cu) || h.whyStopped(u) != "" || ro.Status.Phase == fleetv1.RolloutPaused {
+			continue
+		}
+		isSameCluster := u.server == minor.server && u.cluster == minor.cluster
+		needsSlot := forSlot && ro.Status.Waiting != nil && ro.Status.Waiting.Reason == "MaxConcurrency"
+		isUrgent := h.isRollback(u) || cu.Spec.Repair || h.isExpeditedNow(ro)
+		hasTurn := cu.Spec.Wave == ro.Status.Wave || ro.Status.Wave == fleetv1.WaveCatchUp || cu.Spec.Trial
+		if (isSameCluster || needsSlot) && (isUrgent || isOverdue && hasTurn) {
+			return ro.Name
+		}
+	}
+	return ""
+}
+
+func isOutstanding(cu *fleetv1.ClusterUpgrade) bool {
+	hasEnded := cu.Status.EndedAt != nil && cu.Status.Phase != fleetv1.UpgradeDeferred && !cu.TriedAgain()
+	return cu.Spec.Ineligible == nil && !cu.Spec.Skip && !hasEnded
+}
+
+// isExpeditedNow reports whether an Expedite action that has not expired names the version of a Rollout.
+func (h *history) isExpeditedNow(ro *fleetv1.Rollout) bool {
+	for _, a := range h.actions {
+		for _, e := range a.Expedites() {
+			isForIt := a.Spec.Policy == ro.Spec.Policy.Name && e.Version() == ro.Spec.Target.Version
+			if isForIt && a.Status.Result != fleetv1.ActionRefused && h.env.Clock.Now().Before(e.Until.Time) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// delaysPatch finds the branch of a minor upgrade, edited or not, that keeps a patch from its cluster for too long.
+func (h *history) delaysPatch(name string) string {
+	b, exists := h.env.Git.branches[name]
+	p := h.proposals[name]
+	if !exists || b.Restored || !p.mergedAt.IsZero() || b.isOvertaken(h.env.Git.head()) || h.upgrade(p.holder.UID) == nil {
+		return ""
+	}
+	if patch := h.overtakingPatch(p, false); patch != "" {
+		return name + " still keeps rollout " + patch + " from its cluster"
+	}
+	return ""
 }
 
 func suspends(reason string) bool {
