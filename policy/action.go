@@ -387,6 +387,7 @@ func (a *action) upgradeNow() Outcome {
 			return "has ended: it is " + string(c.Phase)
 		case a.artifacts.of(c).failure != nil:
 			return "would get a release that has failed in " + a.artifacts.of(c).Cluster + ": retry that cluster, or resume the rollout"
+		case c.Review == ReviewOpen: // The action lets its workers follow the merge.
 		// A cluster that is held or waits for a check or for its health is accepted, because the action may let it continue.
 		case c.InFlight() && c.intent() != Hold && !c.awaitsCheckOrHealth():
 			return "is already being upgraded"

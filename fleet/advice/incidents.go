@@ -25,18 +25,21 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 	for i, x := range all {
 		followed := slices.ContainsFunc(all[i+1:], func(later release.Incident) bool { return later.RequiresAction && later.Cluster == x.Cluster })
 		upgrades := a.upgradesBy(p, x.Cluster)
-		if !x.RequiresAction || followed || len(upgrades) == 0 {
+		if followed || len(upgrades) == 0 {
 			continue
 		}
 		next := upgrades[len(upgrades)-1]
 		wc := a.ClusterOf(next)
+		if !x.RequiresAction && !a.isRepairedByReview(x, next) {
+			continue
+		}
 		if wc == nil || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
 			continue
 		}
 		item := a.incidentItem(p, wc, x, all)
 		// Clusters that one artifact has broken share an item, until they have repairs of their own.
 		switch first, found := byArtifact[x.Artifact]; {
-		case x.Rollback != "":
+		case x.Rollback != "", a.awaitsMergeOfRepair(next):
 		case found:
 			items[first].addBroken(item.Causes[0], x.Artifact)
 			continue
@@ -109,6 +112,9 @@ func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadClus
 		s.isBroken = false
 	}
 	message := x.Summary()
+	if a.awaitsMergeOfRepair(s.clusters[0]) {
+		return s.repairReviewItem(what, x)
+	}
 	switch rollback := a.Rollout(p.Namespace, x.Rollback); {
 	case rollback == nil, x.Result != "", rollback.Status.EndedAt != nil:
 	case isRunning(rollback):

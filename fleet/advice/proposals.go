@@ -5,6 +5,7 @@ package advice
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -42,6 +43,17 @@ func mergeProposal(s subject) []Step {
 	}
 	when := "merge the pull request of branch " + p.Branch + ", and it continues. See the result"
 	return []Step{{When: when, Verb: "explain", Args: []string{s.clusters[0].Path()}, ReadOnly: true}}
+}
+
+// hurryWorkers is offered with the merge of a repair, which would otherwise leave the cluster broken until its next window.
+func hurryWorkers(s subject) []Step {
+	if !s.awaitsRepair(policy.ReasonReviewTimedOut, s.clusters) || s.clusters[0].Spec.Urgent != nil {
+		return nil
+	}
+	hasWindows := slices.ContainsFunc(s.Fleet(s.ownRollout()).Clusters, func(c policy.Cluster) bool {
+		return c.ID == s.clusters[0].Name && len(c.Calendars) > 0
+	})
+	return stepsIf(hasWindows, bypass("calendar", "And let its workers follow the merge, even outside its maintenance windows")(s)...)
 }
 
 func deleteBranch(when string) remedy {

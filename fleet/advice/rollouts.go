@@ -81,7 +81,8 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	}
 	// The hub may refuse all steps of a cluster until the stop of its rollout has ended.
 	waiting := slices.DeleteFunc(s.waitingItems(a.waitingUpgrades(ro, covered, retryExpected)), func(item Item) bool { return stopped && len(item.Steps) == 0 })
-	return append(items, s.withCancelIfRetrying(waiting, why.Reason, stopped)...)
+	items = append(items, s.withCancelIfRetrying(waiting, why.Reason, stopped)...)
+	return slices.DeleteFunc(items, s.isLeftToIncident)
 }
 
 // waitingUpgrades returns the ClusterUpgrades of a rollout that require action for another reason than the covered ones.

@@ -144,7 +144,7 @@ var table = byReason(
 		inManagementCluster("check whether the control plane was downgraded. See the state of the cluster", "describe"), skip),
 	on(policy.ReasonPushRejected).offer(allowPush, proposeInstead, applyCredentials, editRepository, skip),
 	on(policy.ReasonCommitting).offer(hubLog, editRepository, skipCommit),
-	on(policy.ReasonReviewTimedOut).offer(mergeProposal, declineProposal, skipProposal),
+	on(policy.ReasonReviewTimedOut).offer(mergeProposal, hurryWorkers, declineProposal, skipProposal),
 	on(policy.ReasonProposalDeleted).offer(proposeAgain, skip),
 	on(policy.ReasonUnexpectedMerge).offer(inspectMerged, continueAfterMerge, liftStop),
 	on(policy.ReasonProposalWithdrawn).offer(deleteWithdrawn, applyCredentials),

@@ -7,14 +7,13 @@ import (
 	"fmt"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
-	"github.com/windlass-dev/windlass/policy"
 )
 
-// MergeWanted returns the event for an upgrade whose proposal is new since the previous status.commit. A repair has none, because it is posted
-// as a required action.
+// MergeWanted returns the event for an upgrade whose proposal is new since the previous status.commit. A repair has one too, since its
+// broken cluster may have been reported long before.
 func MergeWanted(before *fleetv1.CommitStatus, cu *fleetv1.ClusterUpgrade) (Event, bool) {
 	p := cu.Status.AwaitedProposal()
-	if p == nil || cu.Status.Reason == policy.ReasonReviewTimedOut {
+	if p == nil {
 		return Event{}, false
 	}
 	if before != nil && before.Proposal != nil && before.Proposal.Hash != "" && before.Proposal.Branch == p.Branch {
