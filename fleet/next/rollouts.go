@@ -31,6 +31,8 @@ type rollout struct {
 	now, from time.Time
 	// delay is a wait of the whole rollout whose end is unknown, if it has one.
 	delay string
+	// proposals has the predictions, by ID, that hold for pull requests despite the delay.
+	proposals map[string]fleetv1.Prediction
 	// expedited is Upgrade.Expedited.
 	expedited string
 }
@@ -129,6 +131,9 @@ func (f *Finder) planned(p *fleetv1.RolloutPolicy, spec fleetv1.RolloutSpec, fro
 		for name, prediction := range observe.Predictions(fleet, from) {
 			r.upgrades[name].Spec.Predicted = &prediction
 		}
+	}
+	if delay != "" && !isTooLarge {
+		r.proposals = f.proposalsAfterPredecessor(p, r)
 	}
 	return []*rollout{r}
 }

@@ -32,6 +32,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 		Namespace: wc.Namespace, Cluster: c.Path, Release: r.release(cu), Policy: r.Spec.Policy.Name, Expedited: r.expedited,
 		Started: c.Intent == policy.Run, Continues: c.Changed && c.Intent != policy.Run, ValidUntil: r.now.Truncate(day).Add(day),
 	}
+	u.Proposal = c.Review == policy.ReviewDue || c.Review == policy.ReviewOpen
 	u.minor = slices.ContainsFunc(cu.Spec.From, func(kubelet string) bool { return version.LaterMinor(r.Spec.Target.Version, kubelet) })
 	if len(cu.Spec.Owners) > 0 {
 		u.Version = cu.Spec.Owners[0].Version
@@ -57,7 +58,7 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	u.Delays = r.openEndedWaits(c)
 	u.MayOpen = r.mayOpen(u, c)
 	u.Estimating = len(u.Delays) == 0 && r.awaitsEstimate(cu)
-	if p := cu.Spec.Predicted; len(u.Delays) == 0 && p != nil && p.StartAt != nil {
+	if p := r.predictionOf(u, cu); p.StartAt != nil {
 		// The hub updates a prediction only once a minute, and only if it moves by several minutes.
 		r.expect(u, c, r.timetable.NotBefore(c, policy.Later(u.NotBefore, cmp.Or(p.EarlierStartAt, p.StartAt).Time)))
 	}
@@ -71,6 +72,17 @@ func (r *rollout) upgrade(c *policy.Cluster, wc *fleetv1.WorkloadCluster) *Upgra
 	}
 	u.Warnings = append(u.Warnings, r.poolWarnings(u, c)...)
 	return u
+}
+
+// predictionOf returns the prediction for an upgrade that has not started, or the zero value if the end of a delay is unknown.
+func (r *rollout) predictionOf(u *Upgrade, cu *fleetv1.ClusterUpgrade) fleetv1.Prediction {
+	switch {
+	case len(u.Delays) == 0 && cu.Spec.Predicted != nil:
+		return *cu.Spec.Predicted
+	case len(u.Delays) == 1 && u.Proposal:
+		return r.proposals[cu.Name]
+	}
+	return fleetv1.Prediction{}
 }
 
 // endlessWait describes what keeps a cluster from ever having a window.

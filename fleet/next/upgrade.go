@@ -27,6 +27,8 @@ type Upgrade struct {
 	// Started means that the upgrade is in progress. Continues means that it has stopped midway, and that the times say when it resumes.
 	Started   bool `json:"started,omitempty"`
 	Continues bool `json:"continues,omitempty"`
+	// Proposal means that it starts with a pull request. The times are then those of that, because a reviewer decides when it is merged.
+	Proposal bool `json:"proposal,omitempty"`
 	// NotBefore is a promise: only a user or a repair starts the cluster earlier. It is zero if a Freeze or a calendar closes it for good.
 	NotBefore time.Time `json:"notBefore,omitzero"`
 	// Expected is an estimate of the start, or zero. Window describes its maintenance window in local time, if it has one.
@@ -76,7 +78,11 @@ func (u *Upgrade) Describe(now time.Time) string {
 	if u.NotBefore.After(now) {
 		text += ", not before " + u.NotBefore.UTC().Format(timeLayout)
 	}
-	if !u.Expected.IsZero() {
+	switch {
+	case u.Expected.IsZero():
+	case u.Proposal:
+		text += ". Its pull request is expected at about " + u.Expected.UTC().Format(timeLayout)
+	default:
 		text += ". It is expected to start at about " + u.Expected.UTC().Format(timeLayout)
 	}
 	if u.Window != "" {

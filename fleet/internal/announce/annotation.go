@@ -19,6 +19,8 @@ type annotation struct {
 	NotBefore         time.Time `json:"notBefore,omitzero"`
 	Expected          string    `json:"expected,omitempty"`
 	OverrulesDeferral bool      `json:"overrulesDeferral,omitempty"`
+	// Proposal means that the times are those of a pull request.
+	Proposal bool `json:"proposal,omitempty"`
 	// Policy is <namespace>/<name>. With Hub, it identifies the writer.
 	Policy string `json:"policy"`
 	Hub    string `json:"hub"`
@@ -47,7 +49,7 @@ func annotationFor(u *next.Upgrade, hub, stored string, now time.Time) string {
 	previous := parse(stored)
 	current := annotation{
 		Release: u.Release, NotBefore: u.NotBefore.UTC(), Expected: u.When(), OverrulesDeferral: u.OverrulesDeferral,
-		Policy: u.Namespace + "/" + u.Policy, Hub: hub,
+		Proposal: u.Proposal, Policy: u.Namespace + "/" + u.Policy, Hub: hub,
 	}
 	if u.Estimating && previous.Release == current.Release {
 		current.Expected = previous.Expected

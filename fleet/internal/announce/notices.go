@@ -76,7 +76,7 @@ func (n *Notice) For(selector labels.Selector) string {
 		return ""
 	}
 	var first time.Time
-	var waiting []*fleetv1.WorkloadCluster
+	var waiting, proposed []*fleetv1.WorkloadCluster
 	for _, e := range n.entries {
 		if !selector.Matches(labels.Set(e.cluster.Labels)) {
 			continue
@@ -85,12 +85,15 @@ func (n *Notice) For(selector labels.Selector) string {
 		if !e.upgrade.Started {
 			waiting = append(waiting, e.cluster)
 		}
+		if e.upgrade.Proposal {
+			proposed = append(proposed, e.cluster)
+		}
 	}
 	if n.overrules {
 		return fmt.Sprintf("%s will get %s from %s on despite a deferral or hold, because deferral.max is %s. To prevent that, ask the operators of the hub for a Freeze",
 			namesOf(clusters), n.release, first.Format("Mon 2006-01-02"), text.Setting(n.deferral))
 	}
-	message := fmt.Sprintf("%s is expected on %s in %s", n.release, n.when, namesOf(clusters))
+	message := fmt.Sprintf("%s is expected on %s in %s", n.release, n.when, namesOf(clusters)) + proposalText(proposed, len(clusters))
 	if n.movedUp {
 		message += ". That is earlier than announced"
 	}
@@ -105,6 +108,18 @@ func (n *Notice) For(selector labels.Selector) string {
 	}
 	return message + fmt.Sprintf(". To defer a cluster for up to %s, annotate it in its management cluster: %s",
 		text.Setting(n.deferral), deferCommand(waiting, first.Add(min(n.deferral, day))))
+}
+
+// proposalText returns a message suffix if some of the clusters of a notice start with a pull request.
+func proposalText(proposed []*fleetv1.WorkloadCluster, clusters int) string {
+	const meaning = "is the day of the pull request: its merge upgrades the control plane at any time, and the workers follow in their maintenance window"
+	switch len(proposed) {
+	case 0:
+		return ""
+	case clusters:
+		return ". That " + meaning
+	}
+	return ". For " + namesOf(proposed) + ", that " + meaning
 }
 
 // deferCommand has a placeholder only for what differs between the clusters. windlass register names a management cluster after its context.

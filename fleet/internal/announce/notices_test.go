@@ -40,3 +40,29 @@ func TestANoticeOffersADeferralOnlyForClustersThatHaveNotStarted(t *testing.T) {
 		})
 	}
 }
+
+func TestANoticeSaysWhichClustersStartWithAPullRequest(t *testing.T) {
+	cluster := func(name string, proposal bool) entry {
+		wc := &fleetv1.WorkloadCluster{}
+		wc.Spec.ManagementCluster = "mgmt"
+		wc.Spec.Cluster.Namespace = "shop"
+		wc.Spec.Cluster.Name = name
+		return entry{wc, &next.Upgrade{Proposal: proposal}}
+	}
+	for name, c := range map[string]struct {
+		entries []entry
+		want    string
+	}{
+		"none": {[]entry{cluster("a", false)}, "The policy allows no deferral"},
+		"all":  {[]entry{cluster("a", true)}, "That is the day of the pull request"},
+		"some": {[]entry{cluster("a", false), cluster("b", true)}, "For mgmt/shop/b, that is the day of the pull request"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, rest, _ := strings.Cut((&Notice{entries: c.entries}).String(), ". ")
+			got, _, _ := strings.Cut(rest, ":")
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("(-want +got):\n%s", diff)
+			}
+		})
+	}
+}

@@ -145,9 +145,7 @@ func (y *year) cancelInACluster() {
 func (y *year) requireReviews() {
 	virtual.Edit(y.Env, virtual.RepositoryName, func(r *fleetv1.ClusterRepository) { r.Spec.PushBranch = "windlass" })
 	y.Git.OnProposal = func(b virtual.GitBranch) {
-		if y.cluster(b.Cluster).broken {
-			y.addCause(proposedRepair, b.Cluster)
-		}
+		y.notices.judgeProposal(b)
 		y.review(b)
 	}
 }
@@ -162,10 +160,6 @@ func (y *year) review(b virtual.GitBranch) {
 			return
 		}
 		y.note("%s is merged", b.Name)
-		y.endCauses(proposedRepair, b.Cluster)
-		if c := y.cluster(b.Cluster); c.broken && !y.isOpen(c, y.now()) {
-			y.addCause(heldRepair, c.name)
-		}
 		if err := y.MergeAndDelete(b.Name, virtual.Squash); err != nil {
 			y.fail("%v", err)
 		}

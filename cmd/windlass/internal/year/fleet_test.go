@@ -261,7 +261,6 @@ func (f *fleet) setBroken(c *cluster, broken bool) {
 		f.addCause(badRelease, c.name)
 	} else {
 		f.endCauses(badRelease, c.name)
-		f.endCauses(heldRepair, c.name)
 	}
 	f.note("  the workloads of %s are %s", c.name, state)
 	f.SetWorkloads(mgmt, c.name, state)

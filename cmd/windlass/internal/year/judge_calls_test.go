@@ -21,8 +21,6 @@ const (
 	newRollout        causeKind = "a Rollout of the minor upgrade"
 	unfinishedCluster causeKind = "a cancellation in the middle of a cluster"
 	badRelease        causeKind = "a bad release in a cluster"
-	proposedRepair    causeKind = "a pull request that repairs a cluster"
-	heldRepair        causeKind = "a merged repair whose workers await their window"
 	unnamedFix        causeKind = "a fix without a release of the next minor version"
 	blockedRelease    causeKind = "a block"
 	narrowWindows     causeKind = "windows that do not fit between two revisions"
@@ -33,8 +31,6 @@ var reasonsOf = map[causeKind][]string{
 	newRollout:        {"AwaitingApproval"},
 	unfinishedCluster: {"MinorUpgradeUnfinished"},
 	badRelease:        {"CanaryFailed", "CheckFailed", "ClusterBroken", "VersionSuspended"},
-	proposedRepair:    {"ReviewTimedOut"},
-	heldRepair:        {"ClusterBroken"},
 	unnamedFix:        {"FixNotNamed"},
 	blockedRelease:    {"VersionBlocked"},
 	narrowWindows:     {"MinorUpgradeStalled"},

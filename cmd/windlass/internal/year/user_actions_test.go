@@ -42,12 +42,10 @@ func (u *user) respond(item advice.Item) {
 	case unnamedFix.explains(item):
 		u.expedite([]*release{u.vendor.latest[u.minor.to-firstMinor]})
 	case len(item.Steps) > 0 && strings.HasPrefix(item.Steps[0].When, "Wait "):
-	case item.Reason == "ReviewTimedOut":
-		// The reviewers merge each pull request within hours.
 	case badRelease.explains(item) && !slices.ContainsFunc(item.Steps, startsRepair):
 		for _, c := range u.existing(staging, production) {
 			if r := c.newest(); r.bad {
-				u.schedule(day, func() { u.vendor.correct(r) })
+				u.schedule(day, func() { u.correct(r, item) })
 			}
 		}
 	default:
@@ -63,6 +61,14 @@ func (u *user) respond(item advice.Item) {
 			}
 			u.take(further)
 		}
+	}
+}
+
+// correct publishes the answer to a required action. If that opens a pull request, the user returns to the action for its next steps.
+func (u *user) correct(bad *release, item advice.Item) {
+	u.vendor.correct(bad)
+	if u.Git.OnProposal != nil {
+		u.page(item)
 	}
 }
 

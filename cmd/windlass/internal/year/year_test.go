@@ -107,7 +107,7 @@ func live(t *testing.T, s spec) *year {
 	f := newFleet(t, s.method)
 	y := &year{fleet: f, spec: s, random: rand.New(rand.NewPCG(s.seed, 0)), vendor: newVendor(f), judge: newJudge(f), calls: newCallJudge(f)}
 	y.views = newViewJudge(f)
-	y.notices = &noticeJudge{fleet: f, shown: map[*cluster][]notice{}}
+	y.notices = &noticeJudge{fleet: f, shown: map[*cluster][]notice{}, proposed: map[*cluster]*release{}}
 	f.onStart = y.notices.judgeStart
 	y.user = newUser(f, y.vendor, s.seed)
 	y.user.setUp()
