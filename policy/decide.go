@@ -122,7 +122,7 @@ func (s *rolloutSnapshot) intentOf(status state, i int, starts bool, changes *[]
 
 // givesUpSlot reports whether a cluster returns to the intent Wait instead of getting another one.
 func givesUpSlot(s *rolloutSnapshot, c *Cluster, next Intent) bool {
-	if next != Withdraw && s.makesWay(c) != nil {
+	if next != Withdraw && s.makesWay(&s.Fleet, c) != nil {
 		return true
 	}
 	return next == Hold && s.yieldsSlot(c)

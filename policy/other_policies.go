@@ -115,12 +115,12 @@ func unfinishedMinorUpgrade(c *Cluster) *Waiting {
 }
 
 // makesWay returns why a minor upgrade releases a cluster that it has not changed, so that this can get a patch. Otherwise it returns nil.
-func (s *rolloutSnapshot) makesWay(c *Cluster) *Waiting {
+func (m *decisionTime) makesWay(f *Fleet, c *Cluster) *Waiting {
 	switch {
 	case !c.precedesMerge(), c.final():
-	case s.LacksFix != nil:
+	case f.LacksFix != nil:
 		return wait(ReasonProposalWithdrawn, "an expedited release goes first, so its proposal is withdrawn")
-	case c.Rival != nil && c.Rival.IsPatch && s.higherPriorityRollout(c) != nil:
+	case c.Rival != nil && c.Rival.IsPatch && m.higherPriorityRollout(c) != nil:
 		return wait(ReasonProposalWithdrawn, "the patch of rollout %s goes first, so its proposal is withdrawn; the hub proposes the upgrade again afterwards",
 			c.Rival.Rollout)
 	}
@@ -139,12 +139,12 @@ func (m *decisionTime) awaitedProposal(proposal *Waiting) *Waiting {
 	return &why
 }
 
-// withProposalInSlot completes the wait of a wave, which may be nil, if only a minor upgrade that awaits its merge can free a slot.
-func (s *rolloutSnapshot) withProposalInSlot(pending *Waiting) *Waiting {
-	if s.ProposalInSlot == nil || pending == nil || pending.Reason != ReasonMaxConcurrency || s.slots.taken > 0 {
+// withProposal completes the wait of a wave, which may be nil, if only a minor upgrade that awaits its merge can free a slot.
+func (s *slots) withProposal(pending *Waiting, m *decisionTime) *Waiting {
+	if s.fleet.ProposalInSlot == nil || pending == nil || pending.Reason != ReasonMaxConcurrency || s.taken > 0 {
 		return pending
 	}
-	why := s.awaitedProposal(s.ProposalInSlot)
+	why := m.awaitedProposal(s.fleet.ProposalInSlot)
 	why.Reason = pending.Reason
 	why.Message = pending.Message + ": " + why.Message
 	return why

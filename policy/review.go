@@ -51,8 +51,8 @@ func (s *rolloutSnapshot) proposalHold(status state, c *Cluster) *Waiting {
 	switch {
 	case c.Review != ReviewOpen && c.Reason != ReasonUnexpectedMerge, c.final(), c.Review == ReviewOpen && c.notStarted():
 		return nil
-	case s.makesWay(c) != nil:
-		return s.makesWay(c)
+	case s.makesWay(&s.Fleet, c) != nil:
+		return s.makesWay(&s.Fleet, c)
 	case status.phase.continues(), status.reason == ReasonRetrying && c.Retries > 0:
 		h := s.schedules.of(c)
 		h.recheckFreezes()

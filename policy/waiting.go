@@ -128,7 +128,7 @@ func (s *rolloutSnapshot) idleWait(pending *Waiting, waits []ClusterWait) *Waiti
 		return why
 	}
 	if pending != nil && pending.Reason != ReasonWaitingForTrial {
-		return s.withProposalInSlot(pending)
+		return s.slots.withProposal(pending, s.decisionTime)
 	}
 	if pending != nil {
 		waits = s.trialsFirst(waits)

@@ -30,16 +30,13 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		}
 		next := upgrades[len(upgrades)-1]
 		wc := a.ClusterOf(next)
-		if !x.RequiresAction && !a.isRepairedByReview(x, next) {
-			continue
-		}
-		if wc == nil || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
+		if wc == nil || !(repair{a, next}).keepsListed(x) || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
 			continue
 		}
 		item := a.incidentItem(p, wc, x, all)
 		// Clusters that one artifact has broken share an item, until they have repairs of their own.
 		switch first, found := byArtifact[x.Artifact]; {
-		case x.Rollback != "", a.awaitsMergeOfRepair(next):
+		case x.Rollback != "", (repair{a, next}).awaitsMerge():
 		case found:
 			items[first].addBroken(item.Causes[0], x.Artifact)
 			continue
@@ -56,6 +53,41 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		}
 	}
 	return items
+}
+
+// repair is the last upgrade of a broken cluster. A release breaks a cluster, its repair awaits a merge, and the workers then await
+// their window. That is one problem, so it has one item throughout: that of the incident, whose steps change with the repair.
+type repair struct {
+	advisor
+	upgrade *fleetv1.ClusterUpgrade
+}
+
+// awaitsMerge reports whether the upgrade repairs its cluster, and waits for nothing but the merge.
+func (r repair) awaitsMerge() bool {
+	ro := r.rolloutOf(r.upgrade)
+	return ro != nil && r.rolloutSubject(ro).awaitsRepair(r.upgrade.Status.Reason, []*fleetv1.ClusterUpgrade{r.upgrade})
+}
+
+// keepsListed reports whether an incident requires action, or has an unfinished rollback by pull request. A correction counts from
+// before its push. After any gap, the item would be a new one.
+func (r repair) keepsListed(x release.Incident) bool {
+	rollback := r.rolloutOf(r.upgrade)
+	switch c := r.upgrade.Status.Commit; {
+	case x.RequiresAction:
+		return true
+	case !x.IsOpen(), x.Result != "", rollback == nil, rollback.Name != x.Rollback, rollback.Status.EndedAt != nil:
+		return false
+	case c != nil && c.Proposal != nil:
+		return r.upgrade.Status.EndedAt == nil
+	}
+	return rollback.Spec.Rollback.Correction && observe.PrecedesMerge(r.Hub(rollback), r.upgrade)
+}
+
+// isListedAsBroken reports whether the merge is a step of the item of an incident, so that it needs none of its own.
+func (r repair) isListedAsBroken(p *fleetv1.RolloutPolicy) bool {
+	return r.awaitsMerge() && slices.ContainsFunc(observe.Incidents(p), func(x release.Incident) bool {
+		return x.Cluster == r.upgrade.Path() && r.keepsListed(x)
+	})
 }
 
 // addBroken adds a further cluster that an artifact has broken to the item of the first.
@@ -112,8 +144,11 @@ func (a advisor) incidentItem(p *fleetv1.RolloutPolicy, wc *fleetv1.WorkloadClus
 		s.isBroken = false
 	}
 	message := x.Summary()
-	if a.awaitsMergeOfRepair(s.clusters[0]) {
-		return s.repairReviewItem(what, x)
+	if (repair{a, s.clusters[0]}).awaitsMerge() {
+		why := action(clusterBroken, message+"; "+s.clusters[0].Status.Message, &metav1.Time{Time: x.BrokeAt})
+		item := s.item(policy.ReasonReviewTimedOut, what+", and its repair awaits its merge", Cause{x.Cluster, why})
+		item.Reason = clusterBroken
+		return item
 	}
 	switch rollback := a.Rollout(p.Namespace, x.Rollback); {
 	case rollback == nil, x.Result != "", rollback.Status.EndedAt != nil:

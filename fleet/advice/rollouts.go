@@ -82,7 +82,11 @@ func (a advisor) unfinished(ro *fleetv1.Rollout) (items []Item) {
 	// The hub may refuse all steps of a cluster until the stop of its rollout has ended.
 	waiting := slices.DeleteFunc(s.waitingItems(a.waitingUpgrades(ro, covered, retryExpected)), func(item Item) bool { return stopped && len(item.Steps) == 0 })
 	items = append(items, s.withCancelIfRetrying(waiting, why.Reason, stopped)...)
-	return slices.DeleteFunc(items, s.isLeftToIncident)
+	overdue := a.filter(ro, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Status.Reason == policy.ReasonReviewTimedOut })
+	if len(overdue) == 1 && (repair{a, overdue[0]}).isListedAsBroken(s.ownPolicy()) {
+		return slices.DeleteFunc(items, func(item Item) bool { return item.Reason == policy.ReasonReviewTimedOut })
+	}
+	return items
 }
 
 // waitingUpgrades returns the ClusterUpgrades of a rollout that require action for another reason than the covered ones.

@@ -56,7 +56,7 @@ func (b *builder) proposalsOf(minor *fleetv1.Rollout) *minorProposals {
 	for _, ro := range h.Rollouts {
 		isEarlier := release.MinorNumber(ro.Spec.Target.Version) < release.MinorNumber(minor.Spec.Target.Version)
 		if p := named(h.Policies, ro.Spec.Policy.Name); len(m.upgrades) > 0 && isEarlier && p != nil && isUnstopped(ro) {
-			m.patches = append(m.patches, patchRollout{ro, p, patchesLeft(h, ro)})
+			m.patches = append(m.patches, patchRollout{ro, p, patchesLeft(ro, h.Upgrades)})
 		}
 	}
 	return m
@@ -83,12 +83,13 @@ func isLeft(cu *fleetv1.ClusterUpgrade) bool {
 	if cu.Spec.Ineligible != nil || cu.Spec.Skip {
 		return false
 	}
-	return cu.TriedAgain() || !cluster.Final(policy.ClusterPhase(cu.Status.Phase)) && !isDeclined(&cu.Status)
+	needsRetry := cluster.Final(policy.ClusterPhase(cu.Status.Phase)) || isDeclined(&cu.Status)
+	return cu.TriedAgain() || !needsRetry
 }
 
-func patchesLeft(h *Hub, ro *fleetv1.Rollout) map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade {
+func patchesLeft(ro *fleetv1.Rollout, upgrades []*fleetv1.ClusterUpgrade) map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade {
 	left := map[fleetv1.LocalRef]*fleetv1.ClusterUpgrade{}
-	for _, cu := range h.Upgrades {
+	for _, cu := range upgrades {
 		if cu.Spec.Rollout.UID == ro.UID && isLeft(cu) && value(cu.Spec.Hold).Reason != policy.ReasonMinorUpgradeUnfinished {
 			left[cu.Spec.WorkloadCluster] = cu
 		}
@@ -102,7 +103,9 @@ func (m *minorProposals) rival(cu *fleetv1.ClusterUpgrade) (first *policy.Rival)
 		return nil
 	}
 	for _, p := range m.patches {
-		if from, yields := m.yieldsFrom(cu, p); yields && (first == nil || from.Before(first.From)) {
+		from, yields := m.yieldsFrom(cu, p)
+		isFirst := first == nil || from.Before(first.From)
+		if yields && isFirst {
 			first = &policy.Rival{Rollout: p.Namespace + "/" + p.Name, From: from, IsPatch: true}
 		}
 	}
@@ -114,7 +117,9 @@ func (m *minorProposals) yieldsFrom(cu *fleetv1.ClusterUpgrade, p patchRollout) 
 	patch := p.left[cu.Spec.WorkloadCluster]
 	isUrgent := p.isUrgentFor(patch)
 	if cu.Status.AwaitedProposal() == nil {
-		return time.Time{}, (isUrgent || m.hasWithdrawn) && (patch != nil || m.competesForSlots(cu, p))
+		goesFirst := isUrgent || m.hasWithdrawn
+		isInTheWay := patch != nil || m.competesForSlots(cu, p)
+		return time.Time{}, goesFirst && isInTheWay
 	}
 	needsSlot := InFlight(cu) && value(p.Status.Waiting).Reason == policy.ReasonMaxConcurrency && m.competesForSlots(cu, p)
 	if isUrgent {
@@ -125,12 +130,16 @@ func (m *minorProposals) yieldsFrom(cu *fleetv1.ClusterUpgrade, p patchRollout) 
 
 // isUrgentFor reports whether a patch, which may be nil, waits for no review.
 func (p patchRollout) isUrgentFor(patch *fleetv1.ClusterUpgrade) bool {
-	return isUrgent(p.policy, p.Rollout) || patch != nil && patch.Spec.Repair
+	repairs := patch != nil && patch.Spec.Repair
+	return repairs || isUrgent(p.policy, p.Rollout)
 }
 
 // hasTurn reports whether a patch, which may be nil, is in the current wave.
 func (p patchRollout) hasTurn(patch *fleetv1.ClusterUpgrade) bool {
-	return patch != nil && (patch.Spec.Wave == p.Status.Wave || p.Status.Wave == fleetv1.WaveCatchUp || patch.Spec.Trial)
+	if patch == nil {
+		return false
+	}
+	return patch.Spec.Wave == p.Status.Wave || p.Status.Wave == fleetv1.WaveCatchUp || patch.Spec.Trial
 }
 
 // competesForSlots reports whether a proposal counts against a limit under which a patch has other clusters to start. It takes no
@@ -144,7 +153,8 @@ func (m *minorProposals) competesForSlots(cu *fleetv1.ClusterUpgrade, p patchRol
 	for _, patch := range p.left {
 		isStopped := patch.Status.Phase == fleetv1.UpgradeDeferred || value(patch.Spec.Hold).Reason == policy.ReasonFrozen
 		mayStart := !isStopped || patch.Status.Reason == policy.ReasonClaimedByOther
-		if mayStart && (sharesAll || patch.Spec.ManagementCluster == cu.Spec.ManagementCluster) {
+		sharesLimit := sharesAll || patch.Spec.ManagementCluster == cu.Spec.ManagementCluster
+		if mayStart && sharesLimit {
 			return true
 		}
 	}
@@ -214,7 +224,10 @@ func (m *minorProposals) holdPatch(f *policy.Fleet, p patchRollout) {
 	}
 	for _, cu := range m.builder.elsewhere {
 		isOpen := m.upgrades[cu.Spec.WorkloadCluster] == cu && cu.Status.AwaitedProposal() != nil
-		if isOpen && m.competesForSlots(cu, p) && (f.ProposalInSlot == nil || m.timeoutOf(cu).Before(f.ProposalInSlot.Until)) {
+		if !isOpen || !m.competesForSlots(cu, p) {
+			continue
+		}
+		if f.ProposalInSlot == nil || m.timeoutOf(cu).Before(f.ProposalInSlot.Until) {
 			f.ProposalInSlot = m.wait(cu, p)
 		}
 	}
