@@ -145,11 +145,11 @@ func (s *rolloutSnapshot) collectEvidence() {
 		case s.hasTrials:
 			s.addCandidate(a, c)
 		case s.countsAsEvidence(c):
-			s.addSuccess(a, c)
+			passes{s}.addSuccess(a, c)
 		}
 	}
 	for _, a := range s.artifacts.all {
-		s.soakAlone(a)
+		passes{s}.soakAlone(a)
 		s.limitTrials(a)
 		if a.Evidence != EvidenceUntested {
 			a.first = nil
@@ -162,48 +162,6 @@ func (s *rolloutSnapshot) collectEvidence() {
 func (s *rolloutSnapshot) hasSoaked(w *wave) bool {
 	closed := w.index < s.current || !w.ClosedAt.IsZero()
 	return w.soak.over && (closed || !w.Canary && w.ended(s.schedules))
-}
-
-// hasLostSoak reports whether a cluster was deleted or has got another release, and so cannot pass a soak that no user has ended. The
-// other clusters of its wave soak without it, so the end of that soak says nothing about this one.
-func (s *rolloutSnapshot) hasLostSoak(c *Cluster) bool {
-	w := &s.waves[c.Wave]
-	needsSoak := w.Soak > 0 || slices.ContainsFunc(c.Checks, func(k Check) bool { return k.At == DuringSoak })
-	return c.Removed && needsSoak && !w.Promoted
-}
-
-// addSuccess adds the evidence of an upgraded cluster in a rollout without trials.
-func (s *rolloutSnapshot) addSuccess(a *artifact, c *Cluster) {
-	switch {
-	case s.hasLostSoak(c):
-	case s.soaksAlone(c):
-		if a.alone == nil || c.EndedAt.Before(a.alone.EndedAt) {
-			a.alone = c
-		}
-	case s.hasSoaked(&s.waves[c.Wave]):
-		a.record(EvidencePassed, c.Path)
-	}
-}
-
-// soaksAlone reports whether a cluster cannot soak with its wave: that has closed without it, or has a cluster that waits for its stage.
-func (s *rolloutSnapshot) soaksAlone(c *Cluster) bool {
-	if s.waveOf(c) == s.catchUp {
-		return true
-	}
-	awaitsStage := func(other *Cluster) bool { return other.Wave == c.Wave && other.Others.AwaitedStage == c.Others.Stage }
-	return c.Others.Stage != "" && s.findCluster(awaitsStage) != nil
-}
-
-// soakAlone gives such a cluster a soak as long as that of its wave, unless the artifact has a result.
-func (s *rolloutSnapshot) soakAlone(a *artifact) {
-	if a.alone == nil || a.Evidence != EvidenceUntested {
-		return
-	}
-	if failure := s.trialFailure(a, a.alone); failure != nil {
-		a.fail(a.alone, failure)
-		return
-	}
-	s.soakTrial(a, a.alone, s.waves[a.alone.Wave].Soak)
 }
 
 // addCanary adds the evidence of a canary in its wave, which tries its artifact even if that has passed before.
@@ -236,7 +194,7 @@ func (s *rolloutSnapshot) addCandidate(a *artifact, c *Cluster) {
 			s.soakTrial(a, c, s.Trials.Soak)
 		}
 	case c.Phase == Succeeded: // It has started before the rollout had trials.
-		if !s.hasLostSoak(c) {
+		if !(passes{s}).hasLostSoak(c) {
 			a.record(EvidencePassed, c.Path)
 		}
 	case c.InFlight(), a.reached(c), c.Trial && s.Trials.CheckMissing:

@@ -132,8 +132,9 @@ func (s *rolloutSnapshot) waitForPaused(c *Cluster) *Waiting {
 func (s *rolloutSnapshot) untestedText() string {
 	hasPass := s.artifacts.anyPassed()
 	c := s.findCluster(func(c *Cluster) bool {
-		wasNeeded := !hasPass && s.countsAsEvidence(c) && s.hasLostSoak(c)
-		return (wasNeeded || s.isLost(c)) && s.artifacts.of(c).Evidence == EvidenceUntested
+		wasNeeded := !hasPass && s.countsAsEvidence(c) && passes{s}.hasLostSoak(c)
+		isLost := wasNeeded || s.isLost(c)
+		return isLost && s.artifacts.of(c).Evidence == EvidenceUntested
 	})
 	if c == nil {
 		return ""

@@ -49,7 +49,8 @@ func findStages(s *rolloutSnapshot) (all stages) {
 	for i := range s.Clusters {
 		c := &s.Clusters[i]
 		a := s.artifacts.of(c)
-		hasResult := s.countsAsEvidence(c) && a.passed() && (!c.Removed || a.Cluster == c.Path)
+		mayHavePassed := !c.Removed || a.Cluster == c.Path
+		hasResult := s.countsAsEvidence(c) && a.passed() && mayHavePassed
 		switch {
 		case hasResult:
 			all.passed[c.Others.Stage] = true

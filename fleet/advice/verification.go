@@ -43,7 +43,7 @@ func (s subject) timesOut(p *fleetv1.RolloutPolicy) bool {
 // notVerified explains why the policy in follow.after does not verify a release.
 func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) []Item {
 	reason, why := policy.ReasonVersionNotVerified, "policy "+after.Policy.Name+" has no rollout that could verify it, and is not going to start one"
-	unpassed := s.withoutPass(after)
+	unpassed := withoutPass(after, s.version)
 	switch last := s.currentOf(after); {
 	case s.isUndone(last):
 		return nil
@@ -68,12 +68,12 @@ func (s subject) notVerified(own, after observe.Series, target fleetv1.Target) [
 	return []Item{s.item(reason, "policy "+s.label()+" does not start "+s.version, all...)}
 }
 
-// withoutPass returns the last rollout of the subject's version in another policy, if that has upgraded clusters without a failure and
+// withoutPass returns the last rollout of a version in another policy, if that has upgraded clusters without a failure and
 // has lost each before it had passed. It need not be current, because a step ends when its last cluster leaves the minor version.
-func (s subject) withoutPass(other observe.Series) *fleetv1.Rollout {
+func withoutPass(other observe.Series, v string) *fleetv1.Rollout {
 	last := &fleetv1.Rollout{}
 	for _, ro := range other.Rollouts {
-		if ro.Spec.Target.Version == s.version && !ro.IsRollback() && ro.Spec.Number > last.Spec.Number {
+		if ro.Spec.Target.Version == v && !ro.IsRollback() && ro.Spec.Number > last.Spec.Number {
 			last = ro
 		}
 	}

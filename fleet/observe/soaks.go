@@ -92,7 +92,8 @@ func (s clusterSoak) until(checks Checks) time.Time {
 	clock, length := s.progress()
 	until := policy.Later(confirmedBy(clock), s.checkedBy(checks, length))
 	isTrial := s.upgrade.Spec.Trial && s.isOpenTrial()
-	if length == 0 || clock != nil && !isTrial {
+	hasWaveClock := clock != nil && !isTrial
+	if length == 0 || hasWaveClock {
 		return until
 	}
 	until = policy.Later(until, soaksUntil(&s.rollout.Status))

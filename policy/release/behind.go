@@ -77,7 +77,7 @@ func (s *State) Behind(r *Record) ([]string, error) {
 
 // catchUpExpeditedUntil returns Rollout.CatchUpExpeditedUntil. The clusters of a catch-up keep the pause before their next one, so
 // that a cluster which stays behind does not cause one rollout after another.
-func (s *State) catchUpExpeditedUntil(r *Record) time.Time {
+func (r *Record) catchUpExpeditedUntil(s *State) time.Time {
 	until := s.Status.Expedited[r.Target.Name()]
 	if until.IsZero() || r.Running || r.RaisesMinor || !r.Planned {
 		return time.Time{}

@@ -81,7 +81,7 @@ func (s *State) comparedWithCatalog(r *Record) Rollout {
 	recalled := state.NewValues && !s.retains(r.Target)
 	lacksFix := s.Policy.OnlyMinorUpgrade && MinorPolicy{s}.LacksFix(r.Target).Reason == policy.ReasonYieldsToExpedited
 	state.Offered = !recalled && !lacksFix && s.Block(r.Target) == "" && s.Hold(r) == nil
-	state.CatchUpExpeditedUntil = s.catchUpExpeditedUntil(r)
+	state.CatchUpExpeditedUntil = r.catchUpExpeditedUntil(s)
 	state.Lapse = cmp.Or(s.lapseOf(r), s.lossOfCanary(r))
 	return state
 }

@@ -35,7 +35,12 @@ func (s *State) suspension(use finding.Use, t Target) policy.Waiting {
 func (s *State) linkedSuspension(use finding.Use, t Target) policy.Waiting {
 	f, stops := s.findings(use, t, finding.LinkedPolicy).Stops(use, "", "")
 	if !stops {
-		return s.linkedRetry(t)
+		for _, l := range s.Links {
+			if why := l.retryWait(s, t); why.Reason != "" {
+				return why
+			}
+		}
+		return policy.Waiting{}
 	}
 	for _, l := range s.Links {
 		if x, found := l.Status.incidentBehind(f.Cluster, f.Artifact.String()); found {
@@ -45,22 +50,21 @@ func (s *State) linkedSuspension(use finding.Use, t Target) policy.Waiting {
 	return refusal(policy.ReasonVersionSuspended, "%s %s, in the rollout of another policy", f.Artifact, f.Predicate())
 }
 
-// linkedRetry returns a wait while a linked policy repeats a failed canary or trial of a release. The retry has removed the failure
+// retryWait returns the wait of a policy while this linked one repeats a failed canary or trial of a release. The retry has removed the failure
 // from its evidence, but only a pass shows that the release works. A patch waits only for the soak of such a retry, since two retries
 // would otherwise wait for each other.
-func (s *State) linkedRetry(t Target) policy.Waiting {
-	for _, l := range s.Links {
-		for _, e := range l.Status.Evidence {
-			if e.Evidence != policy.EvidenceUntested || e.Cancelled || !t.has(e.Artifact) || s.Accepted(t) {
-				continue
-			}
-			isRetried := func(u *Upgrade) bool {
-				isTrial := u.Policy == l.Status.Name && u.Path == e.Cluster && u.Artifact == e.Artifact
-				return isTrial && u.Retries > 0 && (u.succeeded() || s.Policy.OnlyMinorUpgrade)
-			}
-			if slices.ContainsFunc(s.Fleet.Upgrades(), isRetried) {
-				return refusal(policy.ReasonWaitingForTrial, "%s has failed in %s of policy %s, and its retry has not passed yet", e.Artifact, e.Cluster, l.Status.Name)
-			}
+func (l Link) retryWait(s *State, t Target) policy.Waiting {
+	for _, e := range l.Status.Evidence {
+		if e.Evidence != policy.EvidenceUntested || e.Cancelled || !t.has(e.Artifact) || s.Accepted(t) {
+			continue
+		}
+		isRetried := func(u *Upgrade) bool {
+			isTrial := u.Policy == l.Status.Name && u.Path == e.Cluster && u.Artifact == e.Artifact
+			isAwaited := u.succeeded() || s.Policy.OnlyMinorUpgrade
+			return isTrial && u.Retries > 0 && isAwaited
+		}
+		if slices.ContainsFunc(s.Fleet.Upgrades(), isRetried) {
+			return refusal(policy.ReasonWaitingForTrial, "%s has failed in %s of policy %s, and its retry has not passed yet", e.Artifact, e.Cluster, l.Status.Name)
 		}
 	}
 	return policy.Waiting{}

@@ -92,20 +92,20 @@ func (s *State) succeeded() []*Record {
 }
 
 // repeatsPass reports whether a rollout continues one in which an artifact of its release has passed.
-func (s *State) repeatsPass(r *Record) bool { return r.Repeats && s.inheritsPass(r) }
+func (s *State) repeatsPass(r *Record) bool { return r.Repeats && r.inheritsPass(s.Evidence()) }
 
 // inheritsPass reports whether an artifact of a rollout's release has passed in any rollout of the policy.
-func (s *State) inheritsPass(r *Record) bool {
-	return slices.ContainsFunc(s.Evidence(), func(e Entry) bool {
+func (r *Record) inheritsPass(known Ledger) bool {
+	return slices.ContainsFunc(known, func(e Entry) bool {
 		return e.Cleared() && e.Target == r.Target.Resolver.ID() && r.Target.has(e.Artifact)
 	})
 }
 
 // hasPass reports whether a cluster still ran the release of a rollout at the end of its soak and its checks. A rollout without
 // artifacts needs none: it has no cluster, or an earlier hub has stored it.
-func (s *State) hasPass(r *Record) bool {
+func (r *Record) hasPass(known Ledger) bool {
 	passed := func(a policy.ArtifactState) bool { return a.Evidence == policy.EvidencePassed }
-	return r.Migrated || len(r.Artifacts) == 0 || slices.ContainsFunc(r.Artifacts, passed) || s.inheritsPass(r)
+	return r.Migrated || len(r.Artifacts) == 0 || slices.ContainsFunc(r.Artifacts, passed) || r.inheritsPass(known)
 }
 
 // acceptsValues reports whether a user has restarted a verified version with values that no cluster of the policy needs.
@@ -120,7 +120,7 @@ func (s *State) Verified() []Verification {
 	verified := slices.Clone(s.Status.Verified)
 	for _, r := range s.succeeded() {
 		inherited := r.Behind && isAmong(s.Status.Unverified, r.reached()) // A catch-up does not repeat those checks.
-		if !inherited && r.Checks.Overridden == "" && !isAmong(verified, r.reached()) && s.hasPass(r) {
+		if !inherited && r.Checks.Overridden == "" && !isAmong(verified, r.reached()) && r.hasPass(s.Evidence()) {
 			verified = append(verified, r.verification(r.Checks.Caveat))
 		}
 	}

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package release
+
+import (
+	"slices"
+
+	"github.com/windlass-dev/windlass/policy/internal/lists"
+	"github.com/windlass-dev/windlass/policy/version"
+)
+
+// This file finds a cluster whose version another client has changed after its upgrade. It reads only the control plane, because new
+// workers may join with another patch at any time.
+
+// versionOf returns the version that is assigned to a node group, or an empty string.
+func (a Assignment) versionOf(g NodeGroup) string {
+	return lists.First(a.Groups, func(want AssignedGroup) bool { return want.Kind == g.Kind && want.Name == g.Name }).Version
+}
+
+// IsOvertakenIn reports whether a control plane has got a newer version than those that the upgrade has reached. A channel may have
+// installed a later patch than the target, and the provider of a hosted control plane may do so at any time.
+func (a Assignment) IsOvertakenIn(controlPlane NodeGroup, reached []string) bool {
+	target := a.versionOf(controlPlane)
+	if target == "" || controlPlane.Hosted {
+		return version.LaterMinor(controlPlane.Version, target)
+	}
+	known := slices.Concat(a.From, reached)
+	if len(reached) == 0 || !version.OnlyMinor(target) {
+		known = append(known, target)
+	}
+	current := slices.Clone(controlPlane.Kubelets)
+	if a.WritesVersion {
+		current = append(current, controlPlane.Version)
+	}
+	return slices.ContainsFunc(current, func(v string) bool {
+		return lists.Every(known, func(earlier string) bool { return version.Newer(v, earlier) })
+	})
+}
+
+// IsUndoneIn reports whether all machines of a control plane have an older version than the assigned one.
+func (a Assignment) IsUndoneIn(controlPlane NodeGroup) bool {
+	isOlder := func(kubelet string) bool { return version.Downgrades(a.versionOf(controlPlane), kubelet) }
+	return len(controlPlane.Kubelets) > 0 && lists.Every(controlPlane.Kubelets, isOlder)
+}
