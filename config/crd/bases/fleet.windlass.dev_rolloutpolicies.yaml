@@ -263,7 +263,7 @@ spec:
                   behind:
                     description: |-
                       behind is Report (default: list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
-                      succeeded, with the limits, approval and soak of the last wave).
+                      succeeded, or at once for an expedited release, with the limits, approval and soak of the last wave).
                     enum:
                     - Report
                     - Upgrade

@@ -113,7 +113,7 @@ const (
 // CatchUp configures the time after the last wave.
 type CatchUp struct {
 	// behind is Report (default: list such clusters in the status) or Upgrade (start another rollout an hour after the last one has
-	// succeeded, with the limits, approval and soak of the last wave).
+	// succeeded, or at once for an expedited release, with the limits, approval and soak of the last wave).
 	// +optional
 	Behind Behind `json:"behind,omitempty"`
 	// lateJoiners is deprecated and has no effect: clusters that are selected late are listed in status.behind. To upgrade them,
