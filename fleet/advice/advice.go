@@ -104,7 +104,7 @@ func (a advisor) problems() []Item {
 	names := each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.unmatchedNames(p, listed) })
 	listed = append(listed, each(s.WorkloadClusters, func(wc *fleetv1.WorkloadCluster) []Item { return a.rejectedSync(wc, listed) })...)
 	listed = a.withUnfinishedMinorUpgrades(a.withCausedHolds(listed))
-	listed = a.withSharedHalfwayActions(listed)
+	listed = halfway{a}.withSharedActions(listed)
 	listed = a.withoutRepeats(slices.Concat(listed, each(s.WorkloadClusters, a.stoppedK8sd), names, overdue))
 	listed = append(listed, each(s.Policies, func(p *fleetv1.RolloutPolicy) []Item { return a.stalledMinorUpgrade(p, listed) })...)
 	return slices.Concat(listed, each(s.Catalogs, a.staleCatalog), a.endsOfLife(listed))

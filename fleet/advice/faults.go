@@ -77,7 +77,7 @@ func (a advisor) lastingFault(wc *fleetv1.WorkloadCluster) (*fleetv1.ClusterUpgr
 // only wait for an earlier one.
 func (a advisor) reportedUpgrades(wc *fleetv1.WorkloadCluster) []*fleetv1.ClusterUpgrade {
 	return slices.DeleteFunc(slices.Clone(a.UpgradesOf(wc.Namespace, wc.Path())), func(cu *fleetv1.ClusterUpgrade) bool {
-		return cu.Status.Reason == "" || a.ClusterOf(cu) == nil || a.rolloutOf(cu) == nil || a.awaitsEarlierUpgrade(cu)
+		return cu.Status.Reason == "" || a.ClusterOf(cu) == nil || a.rolloutOf(cu) == nil || halfway{a}.awaitsEarlierUpgrade(cu)
 	})
 }
 

@@ -14,9 +14,12 @@ import (
 // A user cancels a patch before the workers of a cluster with a ClusterClass. Cluster API then accepts no other version there, so a minor
 // upgrade defers that cluster. Both policies have one problem, and the steps of the patch solve it.
 
+// halfway has the rules for a minor upgrade whose cluster an earlier upgrade has left unfinished.
+type halfway struct{ advisor }
+
 // awaitsEarlierUpgrade reports whether a minor upgrade cannot start before its cluster has finished an earlier version. The holds
 // show that before the status of the upgrade does.
-func (a advisor) awaitsEarlierUpgrade(cu *fleetv1.ClusterUpgrade) bool {
+func (a halfway) awaitsEarlierUpgrade(cu *fleetv1.ClusterUpgrade) bool {
 	wc := a.ClusterOf(cu)
 	if wc == nil || wc.Status.ClusterClass == "" {
 		return false
@@ -33,9 +36,9 @@ func (a advisor) awaitsEarlierUpgrade(cu *fleetv1.ClusterUpgrade) bool {
 	return slices.ContainsFunc(HoldsOf(wc, nil), func(h Hold) bool { return version.LaterMinor(ro.Spec.Target.Version, h.Version) })
 }
 
-// withSharedHalfwayActions omits the items of a minor upgrade that only waits for such clusters, and names its policy in the items of
+// withSharedActions omits the items of a minor upgrade that only waits for such clusters, and names its policy in the items of
 // the earlier upgrades instead.
-func (a advisor) withSharedHalfwayActions(listed []Item) []Item {
+func (a halfway) withSharedActions(listed []Item) []Item {
 	kept := slices.DeleteFunc(slices.Clone(listed), a.onlyAwaitsEarlierUpgrades)
 	for _, ro := range a.Rollouts {
 		if ro.Status.EndedAt != nil {
@@ -56,7 +59,7 @@ func (a advisor) withSharedHalfwayActions(listed []Item) []Item {
 
 // onlyAwaitsEarlierUpgrades reports whether the item of a rollout is about such clusters alone. Each of them has the item of its
 // holds, or an upgrade that is going to finish its version.
-func (a advisor) onlyAwaitsEarlierUpgrades(item Item) bool {
+func (a halfway) onlyAwaitsEarlierUpgrades(item Item) bool {
 	paths := item.clusters()
 	isOfClusters := item.Reason == leftBehind || policy.ReasonIs(item.Reason, policy.CausedByCluster) || item.Reason == policy.ReasonEarlierUpgradeUnfinished
 	if item.Kind != "Rollout" || !isOfClusters || len(paths) == 0 || item.More > 0 {

@@ -284,7 +284,7 @@ func (a advisor) settled(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade) bool {
 func (a advisor) planned(namespace, path string) bool {
 	open := slices.DeleteFunc(slices.Clone(a.UpgradesOf(namespace, path)), func(cu *fleetv1.ClusterUpgrade) bool {
 		ro := a.Rollout(namespace, cu.Spec.Rollout.Name)
-		return ro == nil || report.Ended(ro.Status.Phase) || cu.Spec.Ineligible != nil || a.awaitsEarlierUpgrade(cu)
+		return ro == nil || report.Ended(ro.Status.Phase) || cu.Spec.Ineligible != nil || halfway{a}.awaitsEarlierUpgrade(cu)
 	})
 	return slices.ContainsFunc(open, func(cu *fleetv1.ClusterUpgrade) bool {
 		return !policy.ClusterPhase(cu.Status.Phase).Ended() || a.awaitsRetry(cu) || report.IsDeferredLocally(&cu.Status)

@@ -178,13 +178,17 @@ func (o *otherPolicies) awaitedSoak(own, other *fleetv1.ClusterUpgrade) time.Tim
 	if !isMinorTrial && !RaisesMinor(h.Rollout, own) {
 		return time.Time{}
 	}
-	if _, found := o.checks[ro.Name]; !found {
-		o.checks[ro.Name] = NewChecks(ro, p.Spec.Checks, h.Checks, h.CheckRuns)
-	}
 	if h.Siblings[ro.UID] {
-		return soak.checkedBy(o.checks[ro.Name], 0)
+		return soak.checkedBy(o.checksOf(ro, p), 0)
 	}
-	return soak.until(o.checks[ro.Name])
+	return soak.until(o.checksOf(ro, p))
+}
+
+func (o *otherPolicies) checksOf(ro *fleetv1.Rollout, p *fleetv1.RolloutPolicy) Checks {
+	if _, found := o.checks[ro.Name]; !found {
+		o.checks[ro.Name] = NewChecks(ro, p.Spec.Checks, o.hub.Checks, o.hub.CheckRuns)
+	}
+	return o.checks[ro.Name]
 }
 
 // applyLinks stops the rollout of a policy with patchedBy while one of those is missing, or has expedited a fix that the release may lack.

@@ -138,7 +138,9 @@ func (b *builder) isOverwritten(cu *fleetv1.ClusterUpgrade) bool {
 		ro, own := ByName(b.hub.Rollouts)[later.Spec.Rollout.Name], b.hub.Rollout.Spec
 		isRival := ro != nil && !ro.IsRollback() && ro.Spec.Policy.UID != own.Policy.UID && ro.Spec.Target.Version == own.Target.Version
 		// A retry clears the start time, and may fail without a write. Only the node groups show when they were last written.
-		wasWrittenLater := func(g fleetv1.OwnerProgress) bool { return g.GrantedAt != nil && !g.GrantedAt.Before(cu.Status.EndedAt) }
+		wasWrittenLater := func(g fleetv1.OwnerProgress) bool {
+			return g.GrantedAt != nil && !g.GrantedAt.Before(cu.Status.EndedAt)
+		}
 		if !isRival || !slices.ContainsFunc(later.Status.Owners, wasWrittenLater) {
 			return false
 		}

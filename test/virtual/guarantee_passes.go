@@ -188,8 +188,7 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 	}
 	earlier := map[string]string{}
 	for _, other := range h.upgrades {
-		hasStarted := other.changed || h.awaitsMerge(other)
-		if !hasStarted || other.policy != u.policy || other.artifact != u.artifact || other.cluster == u.cluster || h.isDismissed(other, u) {
+		if !h.hasTriedBefore(other, u) || h.isDismissed(other, u) {
 			continue
 		}
 		isTrying := h.isSoaking(other) || h.isInProgress(other)
@@ -204,6 +203,12 @@ func (h *history) joinsTrial(u *seenUpgrade) string {
 		return ""
 	}
 	return "it is a further cluster on an artifact that has not passed: " + strings.Join(slices.Sorted(maps.Values(earlier)), ", ")
+}
+
+// hasTriedBefore reports whether another cluster of the policy has started the artifact of an upgrade.
+func (h *history) hasTriedBefore(other, u *seenUpgrade) bool {
+	hasStarted := other.changed || h.awaitsMerge(other)
+	return hasStarted && other.policy == u.policy && other.artifact == u.artifact && other.cluster != u.cluster
 }
 
 // overtakesCanary finds a trial of an artifact that a canary has yet to get. Only automatic recovery may pass over a canary.
