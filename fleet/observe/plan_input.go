@@ -6,6 +6,7 @@ package observe
 import (
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/plan"
+	"maps"
 )
 
 // This file asks release.State which clusters a Rollout includes.
@@ -47,12 +48,20 @@ func BehindInput(h Hub, inv Inventory) (plan.Input, error) {
 	return state.BehindInput(r)
 }
 
-// policyWaves returns the waves that the policy gives the clusters of a rollout for those that are behind, by the name of their
-// WorkloadCluster. It returns nil for any other rollout.
+// policyWaves returns the waves that the policy gives the clusters which run in another one, by the name of their WorkloadCluster.
+// Those are all clusters of a rollout for those that are behind, and a staging cluster that a minor upgrade has made a canary.
 func (h Hub) policyWaves(inv Inventory) map[string]string {
-	if !h.Rollout.Spec.Behind {
+	isMinorUpgrade := hasPatchPolicies(h.Policy) && !h.Rollout.IsRollback()
+	if !h.Rollout.Spec.Behind && !isMinorUpgrade {
 		return nil
 	}
 	in, _ := h.PlanInput(inv) // The policy has been planned.
-	return in.WaveNames()
+	moved := map[string]bool{}
+	for i, c := range in.Candidates {
+		moved[c.ID] = h.Rollout.Spec.Behind || c.MovedAhead
+		in.Candidates[i].CanaryMatch = c.CanaryMatch && !c.MovedAhead
+	}
+	waves := in.WaveNames()
+	maps.DeleteFunc(waves, func(id, _ string) bool { return !moved[id] })
+	return waves
 }

@@ -54,6 +54,7 @@ func (b *builder) wave(s *fleetv1.WaveStatus, covered plan.Settings) policy.Wave
 			setWaveLimits(&w, c.SoakDuration, c.Deadline, c.Approval)
 		}
 		b.addLimitsOfOwnWaves(&w)
+		b.addApprovalsOfMovedCanaries(&w)
 		return w
 	}
 	for i := range spec.Waves {
@@ -79,6 +80,16 @@ func (b *builder) addGatesOfPolicyWaves(w *policy.Wave) {
 		if slices.ContainsFunc(b.ownUpgrades, func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.PolicyWave == own.Name }) {
 			w.Approvals = max(w.Approvals, int(value(own.Approval).Count))
 			w.Soak = max(w.Soak, value(own.SoakDuration).Duration)
+		}
+	}
+}
+
+// addApprovalsOfMovedCanaries gives the wave of the canaries the approvals of a cluster that has joined it from a later wave.
+func (b *builder) addApprovalsOfMovedCanaries(w *policy.Wave) {
+	for _, own := range b.hub.Policy.Spec.Waves {
+		hasMoved := func(cu *fleetv1.ClusterUpgrade) bool { return cu.Spec.Canary && cu.Spec.PolicyWave == own.Name }
+		if slices.ContainsFunc(b.ownUpgrades, hasMoved) {
+			w.Approvals = max(w.Approvals, int(value(own.Approval).Count))
 		}
 	}
 }

@@ -18,6 +18,8 @@ type Candidate struct {
 	ID, Path, Member string
 	// CanaryMatch is true if the policy names or selects the cluster as a canary.
 	CanaryMatch bool
+	// MovedAhead means that it has CanaryMatch only because a minor upgrade needs a result from its stage.
+	MovedAhead bool
 	// First means that it is upgraded first in its wave, because an earlier rollout has left it failed or partially upgraded.
 	First bool
 	// LagSince is since when it has lacked a release, if that is known. Within a wave, the longest lag goes first.

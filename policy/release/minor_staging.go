@@ -37,6 +37,7 @@ func (m MinorPolicy) addTesters(in *plan.Input, upgraded []plan.Candidate, t Tar
 			in.Candidates = append(in.Candidates, tester)
 		case later >= 0:
 			in.Candidates[later].CanaryMatch = true
+			in.Candidates[later].MovedAhead = true
 		default:
 			return
 		}

@@ -25,7 +25,7 @@ func (h *history) judgeAdmission(u *seenUpgrade) {
 		h.report(u, "starts", guarantee(2, h.overtakesCanary(u)), guarantee(3, h.overtakesStaging(u)))
 		h.report(u, "starts", guarantee(4, h.lacksFix(u)), guarantee(4, h.rollsBackUnasked(u)))
 	}
-	h.report(u, "starts", guarantee(1, h.lacksApprovals(u)))
+	u.missingApproval = h.lacksApprovals(u)
 }
 
 // judgeStart is called when a machine starts under a claim, and for a proposal, which changes its cluster only with the merge.
@@ -37,7 +37,7 @@ func (h *history) judgeStart(holder claim, isProposal bool) {
 	// A pool without surge deletes a machine first. Its replacement belongs to the machine in progress.
 	lacksMachine := func(g *group) bool { return len(g.machines) < g.replicas() }
 	if !u.changed || !slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, lacksMachine) {
-		h.report(u, "gets a machine", guarantee(1, h.stopOf(u)))
+		h.report(u, "gets a machine", guarantee(1, h.stopOf(u)), guarantee(1, u.missingApproval))
 	}
 	if u.changed {
 		return

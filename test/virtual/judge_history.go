@@ -59,6 +59,8 @@ type seenUpgrade struct {
 	// plannedWith is the policy at planning, and admittedWith when the hub last recorded its start; nil if it never has.
 	plannedWith, admittedWith *fleetv1.RolloutPolicySpec
 	admittedAt                time.Time
+	// missingApproval is what it lacked then. That matters only if it gets a machine, and not if it merely repeats its checks.
+	missingApproval string
 	// before has the nodeSpecs of each node group at its start.
 	before map[string][]nodeSpec
 	// changed means that Windlass has started one of its machines, first at changedAt.

@@ -211,7 +211,7 @@ func TestTheJudgeFindsForgedRepairs(t *testing.T) {
 		"running workers":                 {script: upgraded + "break md-2, rollback, md initial", want: "it has had a Node with v1.33.9"},
 		"on request, with any policy":     {mode: fleetv1.RollbackNever, script: upgraded + "request, md initial, succeed"},
 		"on a request for another":        {script: upgraded + "request solo, md initial", want: "it has had a Node with v1.33.9"},
-		"a request without its approvals": {script: upgraded + "approvals, request", want: "0 of 1 approvals for wave rollback"},
+		"a request without its approvals": {script: upgraded + "approvals, request, md initial", want: "0 of 1 approvals for wave rollback"},
 
 		"a correction":          {script: corrected + "hour"},
 		"that a user requests":  {mode: fleetv1.RollbackNever, script: upgraded + "publish other, request-correction other"},

@@ -205,6 +205,22 @@ func TestAnotherStagingClusterGoesFirstIfTheMinorCanaryIsDeleted(t *testing.T) {
 	})
 }
 
+func TestAStagingClusterThatBecomesACanaryKeepsItsApproval(t *testing.T) {
+	onRoutes(t, routes[:1], func(f *stagedFleet) {
+		f.offerMinor()
+		f.StopHub()
+		f.createMinor("minor-1-34", linkedMinor)
+		f.edit("minor-1-34", func(s *fleetv1.RolloutPolicySpec) {
+			s.Canaries.Names = []string{"mgmt/shop/p1"}
+			s.Waves = s.Waves[len(s.Waves)-1:] // All other clusters need an approval.
+		})
+		f.StartHub()
+		f.wantOnly(time.Hour, nextMinor)
+		f.want("approve minor-1-34 canaries --reason=ok")
+		f.wantOnly(time.Hour, nextMinor, "s1")
+	})
+}
+
 func TestARestartRepeatsOnlyAnUnfinishedLongSoak(t *testing.T) {
 	onRoutes(t, routes[:2], func(f *stagedFleet) {
 		f.startMinor(linkedMinor)
