@@ -85,7 +85,7 @@ func (c *Cluster) faultAfterUpgrade(machines *metav1.Condition) *Fault {
 // faultOfFailedUpgrade needs no incident, which only some policies record. A cluster whose upgrade has failed without harm, as for lack
 // of disk space, has no fault.
 func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
-	s, last := c.fleet.State, c.history.LastChange()
+	s, last := c.fleet.State, c.lastAttempt()
 	if last == nil || last.Status.Phase != fleetv1.UpgradeFailed {
 		return nil
 	}
@@ -105,9 +105,21 @@ func (c *Cluster) faultOfFailedUpgrade(machines *metav1.Condition) *Fault {
 	return fault
 }
 
+// lastAttempt returns the last upgrade that has changed the cluster, or a later one that has only repeated its checks and failed them.
+func (c *Cluster) lastAttempt() *fleetv1.ClusterUpgrade {
+	last := c.history.LastChange()
+	for _, cu := range c.history {
+		hasFailedAgain := cu.Spec.Recheck && cu.Status.Phase == fleetv1.UpgradeFailed
+		if hasFailedAgain && last != nil && last.Status.EndedAt.Before(cu.Status.EndedAt) {
+			last = cu
+		}
+	}
+	return last
+}
+
 // unconfirmedCheck returns the check that has failed after the last upgrade, if its rollout has ended and nothing has run it since.
 func (c *Cluster) unconfirmedCheck() *Fault {
-	last := c.history.LastChange()
+	last := c.lastAttempt()
 	if last == nil || observe.DamageOf(c.rolloutOf(last), last, c.Object) != observe.UnconfirmedCheck || c.isObservedAfter(last) {
 		return nil
 	}
