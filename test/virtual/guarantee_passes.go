@@ -218,11 +218,16 @@ func (h *history) overtakesCanary(u *seenUpgrade) string {
 	}
 	for _, canary := range h.upgrades {
 		isDue := canary.rollout == u.rollout && canary.wave == canaryWave && canary.artifact == u.artifact && canary.admittedWith == nil
-		if isDue && canary.isEligible && canary.succeededAt.IsZero() && !h.isLost(canary) && !h.isDismissed(canary, u) {
+		if isDue && h.couldStart(canary) && !h.isDismissed(canary, u) {
 			return "canary " + canary.cluster + " has not started"
 		}
 	}
 	return ""
+}
+
+// couldStart reports whether a cluster still needs its release, and need not wait for staging.
+func (h *history) couldStart(u *seenUpgrade) bool {
+	return u.isEligible && u.succeededAt.IsZero() && !h.isLost(u) && h.overtakesStaging(u) == ""
 }
 
 // isSoaking reports whether a cluster is on its way to a pass: it is healthy, and no spec replaces its nodes.
