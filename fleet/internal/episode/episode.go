@@ -175,11 +175,27 @@ func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
 		}
 	}
 	if last.Name != "" && last.Spec.Rollout.Name != e.Rollout {
-		return last.Status.Phase == fleetv1.UpgradeSucceeded
+		// A rollback may fail its check, and the cluster recover later.
+		hasRecovered := last.Status.Phase == fleetv1.UpgradeFailed && o.passesItsChecks(wc)
+		return last.Status.Phase == fleetv1.UpgradeSucceeded || hasRecovered
 	}
 	// After a verdict against the release, nothing observes the cluster any more.
 	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })
 	return !hasVerdict || wc.Status.Verified.WentBack()
+}
+
+// passesItsChecks reports whether checks observe a cluster, and all of them pass.
+func (o observer) passesItsChecks(wc *fleetv1.WorkloadCluster) (passes bool) {
+	for _, run := range o.CheckRuns {
+		if !run.Spec.Observes || run.Spec.Stopped || run.Spec.WorkloadCluster != wc.Name {
+			continue
+		}
+		if run.Status.Result != fleetv1.CheckPassed {
+			return false
+		}
+		passes = true
+	}
+	return passes
 }
 
 func (o observer) cluster(path string) *fleetv1.WorkloadCluster {
