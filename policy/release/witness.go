@@ -65,8 +65,7 @@ func (o *observer) isObserved(u *Upgrade) bool { //nolint:cyclop // The cases ar
 	case o.last[u.Path] != u, u.Skip:
 		return false
 	case found && x.IsOpen() && x.Cause != CauseFinal && !x.IsOnlyReported():
-		awaitsRepair := !x.Witness && u.isStoppedMidway()
-		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero() || awaitsRepair
+		return u.runsArtifact() || u.failed() || !u.FinalAt.IsZero() || u.isStoppedMidway()
 	case u.RolledBackBy != "", o.timelines[u.Cluster].hasChangedSince(u):
 		return false
 	case u.runsArtifact() && o.isWitness(u):
