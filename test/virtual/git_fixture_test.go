@@ -159,12 +159,23 @@ func (f gitFixture) wantUntouched() {
 // wantOnlyControlPlane resumes the GitOps tool after an upgrade has stopped. The pools must stay held.
 func (f gitFixture) wantOnlyControlPlane() {
 	f.t.Helper()
+	f.wantHoldsListedAs("PoolHeld")
+}
+
+// wantFailureWithHolds is wantOnlyControlPlane for an upgrade that has failed. Its holds are steps of the action for that failure.
+func (f gitFixture) wantFailureWithHolds() {
+	f.t.Helper()
+	f.wantHoldsListedAs("^CanaryFailed[^\n]*$")
+}
+
+func (f gitFixture) wantHoldsListedAs(advice string) {
+	f.t.Helper()
 	f.SuspendSync(false)
 	f.Run(time.Hour)
 	f.wantGroupOrder("cp")
 	f.wantClaimed(false)
 	f.wantOnlyListedHolds()
-	f.wantAdvice("PoolHeld")
+	f.wantAdvice(advice)
 }
 
 func (f gitFixture) wantNoRequests(d time.Duration) {

@@ -74,8 +74,8 @@ func TestHoldsOutlastARevertUntilTheToolHasIt(t *testing.T) {
 		fetch time.Duration
 		then  func(gitFixture)
 	}{
-		"a stale artifact":                   {virtual.HiddenTool, 10 * time.Minute, gitFixture.wantOnlyControlPlane},
-		"a stale artifact after syncTimeout": {virtual.Kustomization, 2 * time.Hour, func(f gitFixture) { f.Run(time.Hour); f.wantOnlyControlPlane() }},
+		"a stale artifact":                   {virtual.HiddenTool, 10 * time.Minute, gitFixture.wantFailureWithHolds},
+		"a stale artifact after syncTimeout": {virtual.Kustomization, 2 * time.Hour, func(f gitFixture) { f.Run(time.Hour); f.wantFailureWithHolds() }},
 		"a tool that reports the revert":     {virtual.Kustomization, time.Minute, resumeAndWantReleased(2 * time.Minute)},
 		"a tool that cannot be read":         {virtual.HiddenTool, time.Minute, resumeAndWantReleased(syncTimeout - 5*time.Minute - 30*time.Second)},
 	} {

@@ -141,7 +141,7 @@ func TestHoldsOutlastAnOperationThatRetriesARevertedCommit(t *testing.T) {
 	f.eu().Revert()
 	f.wantAfter(time.Hour, "^Failed ChangedByOther")
 	f.RejectSync(false)
-	f.wantOnlyControlPlane()
+	f.wantFailureWithHolds()
 }
 
 func TestAPushWaitsForTheRetriesOfAnEarlierSyncButNotForItsError(t *testing.T) {
