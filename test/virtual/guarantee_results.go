@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/types"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 )
 
@@ -73,16 +75,34 @@ func (h *history) judgeFaults(p *fleetv1.RolloutPolicy) {
 	}
 }
 
-// hasFault reports whether a cluster lacks a ready node, or fails a check.
+// hasFault reports whether a cluster lacks a ready node, or has failed a check that has not passed since.
 func (h *history) hasFault(u *seenUpgrade) bool {
+	for k := range h.failing {
+		if k.cluster == u.clusterUID {
+			return true
+		}
+	}
 	isUnhealthy := func(g *group) bool { return g.degraded() || len(g.machines) != g.replicas() }
-	fails := func(run *fleetv1.CheckRun) bool {
-		return run.Spec.Cluster != nil && run.Spec.Cluster.UID == u.clusterUID && run.Status.Result == fleetv1.CheckFailed
+	return slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, isUnhealthy) || h.env.Workloads(u.server, u.cluster) == WorkloadsBroken
+}
+
+// clusterCheck is a check after the upgrades of a cluster.
+type clusterCheck struct {
+	cluster types.UID
+	check   string
+}
+
+func (h *history) observeFault(run *fleetv1.CheckRun) {
+	isBefore := run.Spec.At == fleetv1.BeforeWave || run.Spec.At == fleetv1.BeforeCluster || run.Spec.RecordsBaseline
+	if run.Spec.Cluster == nil || isBefore {
+		return
 	}
-	if slices.ContainsFunc(h.env.view(u.server, u.cluster).groups, isUnhealthy) {
-		return true
+	k := clusterCheck{run.Spec.Cluster.UID, run.Spec.Check}
+	if run.Status.Result == fleetv1.CheckFailed {
+		h.failing[k] = true
+	} else if run.Status.Result == fleetv1.CheckPassed {
+		delete(h.failing, k)
 	}
-	return h.env.Workloads(u.server, u.cluster) == WorkloadsBroken || slices.ContainsFunc(List[*fleetv1.CheckRun](h.env), fails)
 }
 
 // judgeRecord compares the history of a Rollout with what has happened to its clusters.
@@ -124,10 +144,10 @@ func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []stri
 
 // answersFor reports whether a policy has to give a cluster a release. A minor upgrade returns each cluster to its patch policy.
 func (h *history) answersFor(p *fleetv1.RolloutPolicySpec, s subject, target fleetv1.Target) bool {
-	if _, earlier := h.env.view(s.server, s.cluster).countNodesWith(target.Version); len(p.PatchedBy) > 0 && earlier == 0 {
-		return false
+	if len(p.PatchedBy) == 0 {
+		return h.selects(p.Clusters, s)
 	}
-	return h.selects(p.Clusters, s) && (len(p.PatchedBy) == 0 || h.patchPolicyOf(p, s) != nil)
+	return h.selects(p.Clusters, s) && h.patchPolicyOf(p, s) != nil && h.env.view(s.server, s.cluster).lacksMinor(target.Version)
 }
 
 // usableRelease returns the version of a policy, or the newest unblocked one that its catalog lists for a cluster.

@@ -29,8 +29,9 @@ type history struct {
 	editedAt map[types.UID]time.Time
 	// upgrades are in the order of their creation.
 	upgrades []*seenUpgrade
-	// checks has the latest result of each.
-	checks map[checkKey]fleetv1.CheckResult
+	// checks has the latest result of each in an upgrade, and failing those whose latest result in a cluster is a failure.
+	checks  map[checkKey]fleetv1.CheckResult
+	failing map[clusterCheck]bool
 	// listedAt is when a catalog first had each version, and voided are the Approvals that an edit has voided.
 	listedAt map[string]time.Time
 	voided   map[types.UID]bool
@@ -87,6 +88,7 @@ func newHistory(e *Env) *history {
 		actions:     map[types.UID]*fleetv1.RolloutAction{},
 		editedAt:    map[types.UID]time.Time{},
 		checks:      map[checkKey]fleetv1.CheckResult{},
+		failing:     map[clusterCheck]bool{},
 		listedAt:    map[string]time.Time{},
 		voided:      map[types.UID]bool{},
 		copies:      map[types.UID]bool{},
@@ -114,6 +116,7 @@ func (h *history) fork(e *Env) *history {
 		actions:     maps.Clone(h.actions),
 		editedAt:    maps.Clone(h.editedAt),
 		checks:      maps.Clone(h.checks),
+		failing:     maps.Clone(h.failing),
 		listedAt:    maps.Clone(h.listedAt),
 		voided:      maps.Clone(h.voided),
 		copies:      maps.Clone(h.copies),
@@ -156,6 +159,7 @@ func (h *history) observe(before, after client.Object) {
 		h.actions[o.UID] = o
 	case *fleetv1.CheckRun:
 		h.observeRun(o)
+		h.observeFault(o)
 	case *fleetv1.RolloutRecord:
 		h.judgeRecord(o)
 	case *fleetv1.ClusterUpgrade:

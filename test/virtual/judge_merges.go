@@ -66,7 +66,9 @@ func (j *Judge) merge(b GitBranch, commit GitCommit) {
 	p.mergedAt = commit.At
 	p.unexpected = j.whyClosed(p.holder, Start{Cluster: b.Cluster, Version: valuesIn(b.File(FileOf(b.Cluster)))["version"], Proposal: true})
 	h.proposals[b.Name] = p
-	if u := h.upgrade(p.holder.UID); u != nil && !u.changed {
+	// A reviewer who has edited the version has made a change of their own.
+	version := valuesIn(b.File(FileOf(b.Cluster)))["version"]
+	if u := h.upgrade(p.holder.UID); u != nil && !u.changed && CompareVersions(version, h.targetOf(u).Version) == 0 {
 		h.observeChange(u)
 	}
 }

@@ -49,17 +49,21 @@ func countKubeletsWith(version string, kubelets []string) (upgraded, earlier int
 	return upgraded, earlier
 }
 
+// lacksMinor reports whether a node of an included node group runs an earlier minor version than a release.
+func (c clusterView) lacksMinor(version string) bool {
+	return slices.ContainsFunc(c.includedGroups(), func(g *group) bool {
+		_, earlier := countKubeletsWith(version, c.kubelets(c.nodesOf(g.object.GetName())))
+		return earlier > 0
+	})
+}
+
 // lacksMinorRecord finds a minor upgrade that changes a cluster before the Cluster records it.
 func (h *history) lacksMinorRecord(u *seenUpgrade) string {
 	c, target := h.env.view(u.server, u.cluster), h.rollouts[u.rollout].Spec.Target
 	if !u.raisesMinor || c.object == nil || c.recordedMinor().Version != "" {
 		return ""
 	}
-	lacksMinor := func(g *group) bool {
-		_, earlier := countKubeletsWith(target.Version, c.kubelets(c.nodesOf(g.object.GetName())))
-		return earlier > 0 && !g.excluded()
-	}
-	if !slices.ContainsFunc(c.groups, lacksMinor) { // Another policy has raised its minor version since the plan.
+	if !c.lacksMinor(target.Version) { // Another policy has raised its minor version since the plan.
 		return ""
 	}
 	return "its Cluster does not record the minor upgrade to " + target.Version

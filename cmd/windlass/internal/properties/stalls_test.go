@@ -106,12 +106,8 @@ func (f *randomFleet) checkReach() {
 }
 
 // isTakenByRival reports whether an unrelated policy has upgraded a cluster last. A cluster cannot have the images or channels of both.
-// A cluster that has the next minor version belongs to its patch policy again.
 func (f *randomFleet) isTakenByRival(cluster, policy string) bool {
 	last := f.upgradedBy[cluster]
-	if oldest, _ := f.VersionRange(mgmt, cluster); policy == minorPolicy && virtual.MinorsAhead(nextMinor, oldest) <= 0 {
-		return true
-	}
 	return last != "" && last != policy && !f.sharesReleases(policy, last)
 }
 
