@@ -114,7 +114,8 @@ func (s *rolloutSnapshot) canaryDeferred() *Waiting {
 func (m *decisionTime) deferredTrial(c *Cluster, what string) *Waiting {
 	why := wait(ReasonCanaryDeferred, "%s: %s", what, c.lastError())
 	why.Since, why.Until = c.Since, m.reported(c).Until
-	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !c.Others.Busy
+	awaitsOtherRollout := c.Others.Busy || c.Reason == ReasonEarlierUpgradeUnfinished // That has its own end or required action.
+	why.NeedsPerson = why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
 	if c.reportsRequiredAction() {
 		why.NeedsPerson = c.NeedsPerson
 	}

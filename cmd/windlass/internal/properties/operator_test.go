@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/windlass-dev/windlass/cmd/windlass/internal/cli"
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	k8sversion "github.com/windlass-dev/windlass/policy/version"
 	"github.com/windlass-dev/windlass/test/clitest"
@@ -97,6 +98,9 @@ func (f *randomFleet) awaitWays(mayRestart bool) []string {
 		if ways := slices.DeleteFunc(f.ways(), func(command string) bool { return isRestart(command) && !mayRestart }); len(ways) > 0 {
 			return ways
 		}
+		if slices.ContainsFunc(f.required(), f.isSharedHold) {
+			f.releaseHolds()
+		}
 	}
 	f.violates("dead end", "rollout %s does not finish, and no action is required", f.unfinished()[0].Name)
 	return nil
@@ -117,7 +121,7 @@ func (f *randomFleet) progress() map[string]string {
 // ways returns the commands that status lists for the unfinished rollouts, and that change something without further input.
 func (f *randomFleet) ways() (commands []string) {
 	for _, item := range f.required() {
-		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return item.Name == ro.Name })
+		open := slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool { return item.Name == ro.Name }) || f.isSharedHold(item)
 		for _, step := range item.Steps {
 			if open && !approves(step) && (isAction(step) || catalogCommand.MatchString(step.Command("", ""))) {
 				commands = append(commands, step.Command("", ""))
@@ -128,6 +132,13 @@ func (f *randomFleet) ways() (commands []string) {
 		}
 	}
 	return commands
+}
+
+// isSharedHold reports whether an unfinished rollout waits for the pools that an earlier upgrade has left held.
+func (f *randomFleet) isSharedHold(item advice.Item) bool {
+	return item.Hold != nil && slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
+		return slices.Contains(item.OtherPolicies, ro.Spec.Policy.Name)
+	})
 }
 
 var adviceToSetVersion = regexp.MustCompile(`was set back to .*Set spec.version of (\w+)/(\S+) to (v[^\s;]*\w)`)
