@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
@@ -31,6 +32,9 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		next := upgrades[len(upgrades)-1]
 		wc := a.ClusterOf(next)
 		if wc == nil || !(repair{a, next}).keepsListed(x) || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
+			continue
+		}
+		if (repair{a, next}).isHealthyAfterCancellation(x, wc) {
 			continue
 		}
 		item := a.incidentItem(p, wc, x, all)
@@ -66,6 +70,14 @@ type repair struct {
 func (r repair) awaitsMerge() bool {
 	ro := r.rolloutOf(r.upgrade)
 	return ro != nil && r.rolloutSubject(ro).awaitsRepair(r.upgrade.Status.Reason, []*fleetv1.ClusterUpgrade{r.upgrade})
+}
+
+// isHealthyAfterCancellation reports whether a user has cancelled the rollback of a failed attempt, and the cluster has no fault.
+func (r repair) isHealthyAfterCancellation(x release.Incident, wc *fleetv1.WorkloadCluster) bool {
+	rollback := r.Rollout(wc.Namespace, x.Rollback)
+	isOfAttempt := x.Cause == release.CauseAttempt || x.Cause == release.CauseNoInstance
+	isCancelled := rollback != nil && rollback.Status.Phase == fleetv1.RolloutCancelled
+	return isOfAttempt && isCancelled && meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.HealthyCondition)
 }
 
 // keepsListed reports whether an incident requires action, or has an unfinished rollback by pull request. A correction counts from

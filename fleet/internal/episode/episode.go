@@ -175,13 +175,28 @@ func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
 		}
 	}
 	if last.Name != "" && last.Spec.Rollout.Name != e.Rollout {
-		// A rollback may fail its check, and the cluster recover later.
-		hasRecovered := last.Status.Phase == fleetv1.UpgradeFailed && o.passesItsChecks(wc)
-		return last.Status.Phase == fleetv1.UpgradeSucceeded || hasRecovered
+		// A rollback may fail its check or be cancelled, and the cluster work nevertheless.
+		hasRecovered := o.passesItsChecks(wc) || o.hadOnlyFailedAttempts(wc)
+		hasStopped := last.Status.EndedAt != nil && hasRecovered
+		return last.Status.Phase == fleetv1.UpgradeSucceeded || hasStopped
 	}
 	// After a verdict against the release, nothing observes the cluster any more.
 	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })
 	return !hasVerdict || wc.Status.Verified.WentBack()
+}
+
+// hadOnlyFailedAttempts reports whether the machines of a cluster were the cause of each of its incidents, so that its health decides.
+func (o observer) hadOnlyFailedAttempts(wc *fleetv1.WorkloadCluster) (had bool) {
+	for _, x := range o.incidents {
+		if x.Cluster != wc.Path() {
+			continue
+		}
+		if x.Cause != release.CauseAttempt && x.Cause != release.CauseNoInstance {
+			return false
+		}
+		had = true
+	}
+	return had
 }
 
 // passesItsChecks reports whether checks observe a cluster, and all of them pass.
