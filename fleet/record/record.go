@@ -131,7 +131,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 			c.AppliedAt = commit.AppliedAt
 		}
 	}
-	if c.StartedAt != nil || s.Starts > 0 { // A retry may only have repeated its checks.
+	if c.StartedAt != nil || s.Starts > 0 || s.Windows > 0 { // A retry may only have repeated its checks or its verification.
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)
