@@ -116,7 +116,7 @@ func (h *history) judgeRecord(record *fleetv1.RolloutRecord) {
 		if recorded.Result == fleetv1.UpgradeSucceeded && u.succeededAt.IsZero() {
 			h.report(u, "is recorded", guarantee(7, "it has never run the target"))
 		}
-		if u.changed && recorded.StartedAt == nil {
+		if u.changed && recorded.StartedAt == nil && len(recorded.To) == 0 {
 			h.report(u, "is recorded", guarantee(7, "the record omits that it was changed"))
 		}
 	}
@@ -131,7 +131,7 @@ func (j *Judge) Unreached(covered func(cluster, policy string) bool) (all []stri
 			c := j.view(cluster.GetName())
 			target, found := h.usableRelease(&p.Spec, c)
 			s := c.subject(target)
-			if !found || !h.answersFor(&p.Spec, s, target) || p.Spec.Paused || c.paused() || j.env.Obstacle(j.server, c.name, target) != "" || h.isGivenUp(p, s) {
+			if !found || !h.answersFor(&p.Spec, s, target) || p.Spec.Paused || c.paused() || j.env.Obstacle(j.server, c.name, target) != "" || h.isGivenUp(p, s, target) {
 				continue
 			}
 			if problems := j.env.NotAtTarget(j.server, c.name, target); len(problems) > 0 && !covered(c.name, p.Name) {
@@ -190,13 +190,38 @@ func mayReach(t fleetv1.Target, current, version string) bool {
 	return MinorsAhead(version, current) == 0 || t.MinorUpgrade == fleetv1.MinorUpgradeAllow
 }
 
-// isGivenUp reports whether a user has cancelled the last Rollout of a policy for a cluster, or has skipped, frozen or rolled it back.
-func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject) bool {
-	for _, u := range slices.Backward(h.upgrades) {
-		if u.policy == p.UID && u.clusterUID == s.clusterUID {
-			isStopped := h.requested(u, fleetv1.VerbCancel) || h.requested(u, fleetv1.VerbSkip) || h.isRequested(u)
-			return isStopped || h.freezeOf(u, fleetv1.FreezeNoNewClusters) != ""
+// isGivenUp reports whether a user has stopped the release of a policy for a cluster, or has the policy only report that it is behind.
+func (h *history) isGivenUp(p *fleetv1.RolloutPolicy, s subject, target fleetv1.Target) bool {
+	last := &fleetv1.Rollout{}
+	for _, ro := range h.rollouts {
+		isOwn := ro.Spec.Policy.Name == p.Name && !ro.IsRollback() && ro.Spec.Target.Version == target.Version
+		if isOwn && cmp.Or(ro.CreationTimestamp.Compare(last.CreationTimestamp.Time), cmp.Compare(ro.Spec.Number, last.Spec.Number)) > 0 {
+			last = ro
 		}
 	}
-	return false
+	if last.Name == "" {
+		return false
+	}
+	if h.isCancelled(last) {
+		return true
+	}
+	for _, u := range h.upgrades {
+		if u.rollout == last.UID && u.clusterUID == s.clusterUID {
+			return h.requested(u, fleetv1.VerbSkip) || h.freezeOf(u, fleetv1.FreezeNoNewClusters) != ""
+		}
+	}
+	isLate := h.env.Object(s.server, "Cluster", s.cluster).GetCreationTimestamp().Compare(last.CreationTimestamp.Time) >= 0
+	return isLate && cmp.Or(p.Spec.CatchUp, &fleetv1.CatchUp{}).Behind != fleetv1.BehindUpgrade
+}
+
+// isCancelled reports whether a user has cancelled a Rollout, has requested its rollback, or has deleted it or its policy.
+func (h *history) isCancelled(ro *fleetv1.Rollout) bool {
+	for _, a := range h.actions {
+		stops := a.Spec.Verb == fleetv1.VerbCancel || a.Spec.Verb == fleetv1.VerbRollback
+		if stops && a.Spec.Rollout == ro.Name && a.Status.Result != fleetv1.ActionRefused {
+			return true
+		}
+	}
+	current := h.env.objects.get(key{hubServer, "Rollout", Namespace, ro.Name})
+	return current == nil || h.policyNamed(ro.Spec.Policy.Name).UID != ro.Spec.Policy.UID
 }

@@ -219,7 +219,9 @@ func (h *history) lacksFix(u *seenUpgrade) string {
 // exceedsLimit finds a start beside as many clusters in progress as one of its limits allows.
 func (h *history) exceedsLimit(u *seenUpgrade) string {
 	others := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
-		return other == u || !other.changed || !other.succeededAt.IsZero() || !h.isInProgress(other) || h.isMergedAfter(other, u.admittedAt)
+		// The checks before an upgrade take time, in which a cluster with other limits may start, or a reviewer may merge a proposal.
+		isLater := other.admittedAt.After(u.admittedAt) || h.isMergedAfter(other, u.admittedAt)
+		return other == u || isLater || !other.changed || !other.succeededAt.IsZero() || !h.isInProgress(other)
 	})
 	for _, l := range h.limitsOf(u) {
 		sharing := slices.DeleteFunc(slices.Clone(others), func(other *seenUpgrade) bool { return !l.counts(other) })
