@@ -5,6 +5,7 @@ package virtual
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -170,8 +171,13 @@ func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 	if !found || cu.Status.EndedAt == nil || !run.Spec.Observes && run.Status.Baseline == nil {
 		return false
 	}
-	p, found := e.objects.get(key{hubServer, "RolloutPolicy", run.Namespace, cu.Labels["fleet.windlass.dev/policy"]}).(*fleetv1.RolloutPolicy)
-	return found && p.Spec.Recovery == fleetv1.RecoveryAutomatic && e.Clock.Since(cu.Status.EndedAt.Time) < 73*time.Hour
+	// A policy with automatic recovery also has its staging policy observed.
+	own := cu.Labels["fleet.windlass.dev/policy"]
+	observes := func(p *fleetv1.RolloutPolicy) bool {
+		follows := p.Spec.Target.Follow != nil && p.Spec.Target.Follow.After == own
+		return p.Spec.Recovery == fleetv1.RecoveryAutomatic && (p.Name == own || follows)
+	}
+	return slices.ContainsFunc(List[*fleetv1.RolloutPolicy](e), observes) && e.Clock.Since(cu.Status.EndedAt.Time) < 73*time.Hour
 }
 
 // SetDaemonPods gives a workload cluster the DaemonSet shop/storage, with some of its Pods available.
