@@ -60,6 +60,8 @@ type seenUpgrade struct {
 	// plannedWith is the policy at planning, and admittedWith when the hub last recorded its start; nil if it never has.
 	plannedWith, admittedWith *fleetv1.RolloutPolicySpec
 	admittedAt                time.Time
+	// admission orders the starts of one instant.
+	admission int
 	// missingApproval is what it lacked then. That matters only if it gets a machine, and not if it merely repeats its checks.
 	missingApproval string
 	// before has the nodeSpecs of each node group at its start.
@@ -207,6 +209,7 @@ func (h *history) observeUpgrade(previous, cu *fleetv1.ClusterUpgrade) {
 	}
 	if mayRun(cu) && !mayRun(previous) {
 		u.admittedAt = h.env.Clock.Now()
+		u.admission = h.env.Revision()
 		u.admittedWith = h.policyOf(u)
 		h.judgeAdmission(u)
 	}

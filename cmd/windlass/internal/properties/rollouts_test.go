@@ -7,11 +7,13 @@ package properties_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -215,6 +217,7 @@ func (f *randomFleet) checkLeftovers() {
 	}
 	if len(f.Leftovers(mgmt)) > 0 {
 		f.decideWithdrawnReleases()
+		f.acceptUnverifiedReleases()
 	}
 	noJob := func(line string) bool { return !strings.HasPrefix(line, "Job ") }
 	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
@@ -236,6 +239,25 @@ func (f *randomFleet) decideWithdrawnReleases() {
 			f.runCommand(item.Steps[0].Command("", ""))
 			f.finish()
 			f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
+		}
+	}
+}
+
+var acceptCommand = regexp.MustCompile(`^kubectl annotate rolloutpolicy (\S+) .*accept-unverified=(\S+)$`)
+
+// acceptUnverifiedReleases follows the advice for a policy whose release staging cannot verify. Its clusters announce that release too.
+func (f *randomFleet) acceptUnverifiedReleases() {
+	for _, item := range f.required() {
+		for _, step := range item.Steps {
+			if match := acceptCommand.FindStringSubmatch(step.Command("", "")); match != nil {
+				f.note("$ %s", match[0])
+				virtual.Edit(f.Env, match[1], func(p *fleetv1.RolloutPolicy) {
+					metav1.SetMetaDataAnnotation(&p.ObjectMeta, fleetv1.AcceptUnverifiedAnnotation, match[2])
+				})
+				f.Run(time.Minute)
+				f.finish()
+				f.RunUntil(time.Hour, func() bool { return len(f.Leftovers(mgmt)) == 0 })
+			}
 		}
 	}
 }
