@@ -306,7 +306,7 @@ var (
 	ReasonProposalDeleted = declare(OfUpgrade, "ProposalDeleted", ByPerson,
 		"Deferred: the branch of the proposal was deleted without a merge; `windlass retry` proposes it again", ReleasesSlot)
 	ReasonProposalWithdrawn = declare(OfUpgrade, "ProposalWithdrawn", ByEvent,
-		"the hub deletes the branch of the proposal, since the rollout has stopped; it proposes the upgrade again if the rollout continues",
+		"the hub deletes the branch of the proposal, since the rollout has stopped or a patch goes first; it proposes the upgrade again if the rollout continues",
 		event("its turn"), Covered)
 	ReasonUnexpectedMerge = declare(OfUpgrade, "UnexpectedMerge", ByPerson,
 		"the proposal was merged although the cluster was not allowed to start, so its control plane is upgraded; the pools are held")
