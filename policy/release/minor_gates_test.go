@@ -64,6 +64,28 @@ func TestACancelledMinorUpgradeWaitsForARestart(t *testing.T) {
 	}.run(t, cancelled, nextRollout)
 }
 
+func TestASuccessorWaitsForTheResultOfASoak(t *testing.T) {
+	yielded := func() *fixture {
+		f := minorUpgrade()
+		r := f.start(minor2)
+		r.Phase = policy.PhasePaused
+		r.Reason = policy.ReasonYieldsToExpedited
+		f.publish(1, minor3)
+		f.expedite(minor3, 1)
+		return f
+	}
+	soakEnded := func(hoursAgo float64) func(*fixture) {
+		return func(f *fixture) { f.lastRollout().SoaksUntil = ago(hoursAgo) }
+	}
+	const waits, starts = "v1.34.3 WaitingForStep", "start v1.34.3; supersede r1, first []"
+	scenarios{
+		"the soak runs":          {soakEnded(-1), waits},
+		"its result is late":     {soakEnded(0.5), waits},
+		"its result never comes": {soakEnded(1), starts},
+		"it has a result":        {unchanged, starts},
+	}.run(t, yielded, nextRollout)
+}
+
 func TestAMinorUpgradeNeedsEachExpeditedFix(t *testing.T) {
 	lacksFix := func(f *fixture) []string {
 		return []string{release.MinorPolicy{State: &f.State}.LacksFix(f.State.Target(minor2)).Reason}

@@ -141,14 +141,22 @@ func stayCancelled(s *step) result {
 	return result{Outcome: Outcome{Reason: policy.ReasonStepCancelled, Message: message}}
 }
 
+// lateSoakResult is how long a successor waits for a rollout to store the result of a soak whose time is over. That is late if the hub
+// was down, or if a check or a management cluster is slow. Without the result, the successor repeats the soak in another window.
+const lateSoakResult = time.Hour
+
 // isSoaking reports whether a successor would lose the soak of a minor upgrade, which continues while its rollout is paused.
 func isSoaking(s *step) bool {
-	return s.policy.OnlyMinorUpgrade && s.Last.Running && s.Last.Phase == policy.PhasePaused && hasQualified(s) && s.now.Before(s.Last.SoaksUntil)
+	awaitsResult := s.now.Before(s.Last.SoaksUntil.Add(lateSoakResult))
+	return s.policy.OnlyMinorUpgrade && s.Last.Running && s.Last.Phase == policy.PhasePaused && hasQualified(s) && awaitsResult
 }
 
 func awaitSoak(s *step) result {
 	outcome := s.awaitOffer().waitingFor(policy.ReasonWaitingForStep, "the soak of rollout "+s.Last.Name+" must end first")
 	outcome.NotBefore = s.Last.SoaksUntil
+	if !s.now.Before(outcome.NotBefore) { // The result causes no event.
+		outcome.NotBefore = s.now.Truncate(time.Minute).Add(time.Minute)
+	}
 	return result{Outcome: outcome}
 }
 
