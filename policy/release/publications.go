@@ -94,14 +94,14 @@ func (t Target) completeArtifact(w *Workload) string {
 }
 
 // isInstalled reports whether a cluster has the values of a release. The inventory shows them as soon as they are written, so while an
-// upgrade is in progress or has failed, the cluster counts as having those of its earlier upgrades.
+// upgrade is in progress, held or has failed, the cluster counts as having those of its earlier upgrades.
 func (p publication) isInstalled(w *Workload, history timeline, order policy.Order) bool {
 	t, last := p.target, history.lastArtifact()
 	succeeded := history.where(func(u *Upgrade) bool { return u.ClusterUID == w.UID && u.succeeded() && u.RolledBackBy == "" }).upgrades
 	if p.rollout != nil && slices.ContainsFunc(succeeded, func(u *Upgrade) bool { return u.RolloutUID == p.rollout.UID }) {
 		return true
 	}
-	incomplete := last != nil && (last.Phase == policy.Progressing || last.failed())
+	incomplete := last != nil && (last.Phase == policy.Progressing || last.Phase == policy.Holding || last.failed())
 	if incomplete && t.hasValues() {
 		name := t.artifact(w)
 		if name == last.Artifact {

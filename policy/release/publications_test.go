@@ -25,6 +25,7 @@ func TestALagCountsFromTheOldestReleaseThatAClusterLacks(t *testing.T) {
 		"a block ends it":                        {func(f *fixture) { f.block(v7, "eu-b") }, ""},
 		"an upgrade ends it":                     {func(f *fixture) { f.succeed(v7, "eu-b") }, ""},
 		"an upgrade in progress does not end it": {func(f *fixture) { f.upgrade(f.start(v7, "eu-b"), "eu-2", policy.Progressing) }, "eu-2 for 95h"},
+		"an upgrade that is held does not":       {func(f *fixture) { f.upgrade(f.start(v7, "eu-b"), "eu-2", policy.Holding) }, "eu-2 for 95h"},
 		"the cluster is newer than the image":    {func(f *fixture) { f.Workload("eu-2").CreatedAt = ago(5) }, "eu-2 for 5h"},
 		"a named version counts from its rollout": {func(f *fixture) {
 			f.name(v8)
