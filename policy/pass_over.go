@@ -194,6 +194,8 @@ func (s *rolloutSnapshot) passesOverWave(w *wave) bool {
 		return true
 	case !s.Recovers || !s.Trials.Enabled || s.Trials.CheckMissing:
 		return false
+	case s.notStarted == 0 && w.allMatch(func(c *Cluster) bool { return c.Phase == Removed && s.artifacts.of(c).passed() }):
+		return true // No cluster is left to protect, and a halt would keep the next catch-up from starting.
 	case w.allMatch(func(c *Cluster) bool { return c.Phase == Removed && !c.Changed }):
 		// With patchedBy, the canary of production has a wave of its own. Its deletion stops a minor upgrade no more than a patch.
 		return s.findCluster(func(c *Cluster) bool { return c.Others.Stage != "" }) != nil

@@ -53,6 +53,21 @@ func TestAClusterThatIsCreatedDuringAnExpeditedRolloutCatchesUpAtOnce(t *testing
 	})
 }
 
+func TestTheDeletionOfTheOnlyClusterOfACatchUpRequiresNoAction(t *testing.T) {
+	onRoutes(t, []route{withImages}, func(f *stagedFleet) {
+		f.editBoth(catchingUp)
+		f.editBoth(atOnce)
+		f.publish(urgentPatch)
+		f.await(3*time.Hour, urgentPatch, f.clusters...)
+		f.addLateCluster("p4", "production")
+		f.require(f.RunUntil(2*time.Hour, func() bool { return !f.started[[2]string{"p4", urgentPatch}].IsZero() }), "p4 has not started")
+		f.Run(30 * time.Second)
+		f.RemoveCluster(mgmt, "p4")
+		f.Run(10 * time.Minute)
+		f.want("status", "^No action required", "!ROLLOUTS")
+	})
+}
+
 func TestACatchUpKeepsItsPauseOnceTheExpediteHasExpired(t *testing.T) {
 	onRoutes(t, routes[1:2], func(f *stagedFleet) {
 		f.editBoth(atOnce)
