@@ -106,7 +106,7 @@ func (y *year) ownEntries() []entry {
 	}
 	for _, x := range y.causes {
 		if x.kind == badRelease {
-			all = append(all, entry{"Broken", x.detail, y.asChecked(y.cluster(x.detail), x.period)})
+			all = append(all, entry{"Broken", x.detail, x.period})
 		}
 	}
 	for _, s := range y.stops {
@@ -182,16 +182,6 @@ func (y *year) cancelledIn(p period) time.Time {
 		}
 	}
 	return time.Time{}
-}
-
-// asChecked returns the part of a fault that the policy can see. If machines are replaced, it checks the workloads after the last one.
-func (y *year) asChecked(c *cluster, fault period) period {
-	for _, s := range c.stays {
-		if y.method != inPlace && s.release.bad && fault.contains(s.from) {
-			return period{s.from, fault.until}
-		}
-	}
-	return fault
 }
 
 // lacksNewerPatch reports whether a cluster has left its minor version without a patch that is newer than the version it went to.
