@@ -11,6 +11,7 @@ import (
 	"time"
 
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/policy"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
 
@@ -21,8 +22,8 @@ type noticeJudge struct {
 	shown  map[*cluster][]notice
 	// proposed has the release of the last pull request of each cluster.
 	proposed map[*cluster]*release
-	// hastened counts the starts that a person has caused within that day, and the others are kept or missed.
-	kept, missed, hastened int
+	// hastened and commanded count the unannounced starts that a person has caused within that day. The others are kept or missed.
+	kept, missed, hastened, commanded int
 }
 
 type notice struct {
@@ -62,6 +63,11 @@ func (j *noticeJudge) stopClockForProposal(notBefore time.Time) {
 	for _, p := range virtual.List[*fleetv1.RolloutPolicy](j.Env) {
 		for _, step := range p.Status.Steps {
 			times = append(times, fleetv1.Instant(step.NotBefore))
+		}
+	}
+	for _, ro := range virtual.List[*fleetv1.Rollout](j.Env) {
+		if why := ro.Status.Waiting; why != nil && why.Reason == policy.ReasonCanaryDeferred { // Another cluster then takes its place.
+			times = append(times, fleetv1.Instant(why.Until))
 		}
 	}
 	for _, at := range times {
@@ -115,6 +121,9 @@ func (j *noticeJudge) count(c *cluster, r *release) {
 		j.kept++
 	case r.expedited.contains(j.now()), c.broken: // A repair is urgent too.
 		j.hastened++
+	case r.minor > c.oldest().minor && j.Clock.Since(j.minor.clearedAt) < day:
+		j.commanded++
+		j.note("  %s starts %s less than a day after the command for that", c.name, r)
 	default:
 		j.missed++
 		j.note("  %s starts %s, but showed %+v a day before", c.name, r, shown.announcement)
@@ -122,7 +131,8 @@ func (j *noticeJudge) count(c *cluster, r *release) {
 }
 
 func (j *noticeJudge) finish() {
-	j.t.Logf("%d of %d starts were announced a day before; %d others were expedited or repairs", j.kept, j.kept+j.missed, j.hastened)
+	j.t.Logf("%d of %d starts were announced a day before; %d others were expedited or repairs, and %d followed an apply or an approval",
+		j.kept, j.kept+j.missed, j.hastened, j.commanded)
 	if 100*j.kept < 95*(j.kept+j.missed) {
 		j.t.Error("that is less than 95%")
 	}

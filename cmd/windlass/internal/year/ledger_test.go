@@ -29,6 +29,8 @@ type minorUpgrade struct {
 	to     int
 	// lasts ends when Windlass reports that it has finished.
 	lasts period
+	// clearedAt is when the user has last let it continue, by applying its policy or with an approval.
+	clearedAt time.Time
 }
 
 type stopKind string

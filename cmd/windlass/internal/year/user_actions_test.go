@@ -82,6 +82,7 @@ func (u *user) take(step advice.Step) {
 	if step.Verb == "approve" { // The author of a policy cannot approve it.
 		defer func(author string) { u.User = author }(u.User)
 		u.User = "approver@example.com"
+		u.minor.clearedAt = u.now()
 	}
 	if startsRepair(step) {
 		u.urgent = append(u.urgent, step.Args[0])

@@ -55,7 +55,7 @@ func (u *user) setUp() {
 func (u *user) startMinorUpgrade(minor int) {
 	drafted := u.parse(u.windlass("policy new", "--minor", fmt.Sprint("v1.", minor)))
 	u.apply(drafted)
-	u.minor = minorUpgrade{policy: drafted.Policies[0].Name, to: minor, lasts: period{from: u.now()}}
+	u.minor = minorUpgrade{policy: drafted.Policies[0].Name, to: minor, lasts: period{from: u.now()}, clearedAt: u.now()}
 	u.addApprovalCause("the minor upgrade has started")
 	if u.method == inPlace {
 		u.addCause(narrowWindows, "")
