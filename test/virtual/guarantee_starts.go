@@ -220,7 +220,8 @@ func (h *history) lacksFix(u *seenUpgrade) string {
 func (h *history) exceedsLimit(u *seenUpgrade) string {
 	others := slices.DeleteFunc(slices.Clone(h.upgrades), func(other *seenUpgrade) bool {
 		// The checks before an upgrade take time, in which a cluster with other limits may start, or a reviewer may merge a proposal.
-		isLater := other.admission > u.admission || h.isMergedAfter(other, u.admittedAt)
+		isLaterRival := other.policy != u.policy && other.admission > u.admission
+		isLater := isLaterRival || h.isMergedAfter(other, u.admittedAt)
 		return other == u || isLater || !other.changed || !other.succeededAt.IsZero() || !h.isInProgress(other)
 	})
 	for _, l := range h.limitsOf(u) {
