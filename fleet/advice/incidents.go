@@ -31,10 +31,7 @@ func (a advisor) incidents(p *fleetv1.RolloutPolicy, listed []Item) (items []Ite
 		}
 		next := upgrades[len(upgrades)-1]
 		wc := a.ClusterOf(next)
-		if wc == nil || !(repair{a, next}).keepsListed(x) || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
-			continue
-		}
-		if (repair{a, next}).isHealthyAfterCancellation(x, wc) {
+		if wc == nil || !(repair{a, next}).isListed(x, wc) || slices.ContainsFunc(listed, func(item Item) bool { return a.covers(item, x, next) }) {
 			continue
 		}
 		item := a.incidentItem(p, wc, x, all)
@@ -70,6 +67,11 @@ type repair struct {
 func (r repair) awaitsMerge() bool {
 	ro := r.rolloutOf(r.upgrade)
 	return ro != nil && r.rolloutSubject(ro).awaitsRepair(r.upgrade.Status.Reason, []*fleetv1.ClusterUpgrade{r.upgrade})
+}
+
+// isListed reports whether an incident has an item.
+func (r repair) isListed(x release.Incident, wc *fleetv1.WorkloadCluster) bool {
+	return r.keepsListed(x) && !r.isHealthyAfterCancellation(x, wc)
 }
 
 // isHealthyAfterCancellation reports whether a user has cancelled the rollback of a failed attempt, and the cluster has no fault.

@@ -300,19 +300,11 @@ func (b *builder) members() map[string]policy.Member {
 
 // clusters returns the clusters of the rollout in plan order, and the calendars that apply to them.
 func (b *builder) clusters(waves []policy.Wave, channel release.Channel, others *otherPolicies) ([]policy.Cluster, map[string]policy.Calendar) {
-	index := make(map[string]int, len(waves))
-	for i, w := range waves {
-		index[w.Name] = i
-	}
 	list := slices.Grow([]policy.Cluster(nil), len(b.ownUpgrades))
 	calendars, competitors, estimator := newCalendarFinder(b.hub), b.competitors(), b.workEstimator()
 	for _, cu := range b.ownUpgrades {
-		wave, found := index[cu.Spec.Wave]
-		if !found {
-			wave = -1
-		}
 		wc := b.recorded(cu)
-		c := clusterOf(cu, wave)
+		c := clusterOf(cu, slices.IndexFunc(waves, func(w policy.Wave) bool { return w.Name == cu.Spec.Wave }))
 		c.Changed = writestate.First(&cu.Status).Started()
 		c.ByRevision = value(cu.Spec.Snap).ByRevision || b.hub.Rollout.Spec.Target.Revision != nil
 		if !c.ByRevision {

@@ -4,9 +4,10 @@
 package observe
 
 import (
+	"maps"
+
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/policy/plan"
-	"maps"
 )
 
 // This file asks release.State which clusters a Rollout includes.

@@ -110,6 +110,11 @@ func startOf(s *fleetv1.ClusterUpgradeStatus) *metav1.Time {
 	return nil
 }
 
+// hasStarted also applies after a retry that has only repeated the checks or the verification.
+func hasStarted(s *fleetv1.ClusterUpgradeStatus) bool {
+	return startOf(s) != nil || s.Starts > 0 || s.Windows > 0
+}
+
 func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 	s := &cu.Status
 	c := fleetv1.RecordedCluster{
@@ -131,7 +136,7 @@ func cluster(cu *fleetv1.ClusterUpgrade) fleetv1.RecordedCluster {
 			c.AppliedAt = commit.AppliedAt
 		}
 	}
-	if c.StartedAt != nil || s.Starts > 0 || s.Windows > 0 { // A retry may only have repeated its checks or its verification.
+	if hasStarted(s) {
 		var kubelets []string
 		for _, m := range s.Machines {
 			kubelets = append(kubelets, m.Kubelet)

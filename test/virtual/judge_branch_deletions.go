@@ -99,13 +99,21 @@ func (h *history) overtakingPatch(p seenProposal, forSlot bool) string {
 		}
 		isSameCluster := u.server == minor.server && u.cluster == minor.cluster
 		needsSlot := forSlot && ro.Status.Waiting != nil && ro.Status.Waiting.Reason == "MaxConcurrency"
-		isUrgent := h.isRollback(u) || cu.Spec.Repair || h.isExpeditedNow(ro)
-		hasTurn := cu.Spec.Wave == ro.Status.Wave || ro.Status.Wave == fleetv1.WaveCatchUp || cu.Spec.Trial
-		if (isSameCluster || needsSlot) && (isUrgent || isOverdue && hasTurn) {
+		isInTheWay := isSameCluster || needsSlot
+		if isInTheWay && h.overtakes(ro, cu, isOverdue) {
 			return ro.Name
 		}
 	}
 	return ""
+}
+
+// overtakes reports whether a patch goes before a proposal: at once if it is urgent, and otherwise in its turn after reviewTimeout.
+func (h *history) overtakes(ro *fleetv1.Rollout, cu *fleetv1.ClusterUpgrade, isOverdue bool) bool {
+	if ro.IsRollback() || cu.Spec.Repair || h.isExpeditedNow(ro) {
+		return true
+	}
+	hasTurn := cu.Spec.Wave == ro.Status.Wave || ro.Status.Wave == fleetv1.WaveCatchUp || cu.Spec.Trial
+	return isOverdue && hasTurn
 }
 
 func isOutstanding(cu *fleetv1.ClusterUpgrade) bool {
