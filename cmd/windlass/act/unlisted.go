@@ -94,6 +94,10 @@ func (u unlistedCluster) explainRollout(of *fleetv1.RolloutPolicy, ro *fleetv1.R
 	default:
 		p.printf("%s lacks %s, but rollout %s was planned without it, and no cluster joins a plan later.", path, ro.Spec.Target.Version, ro.Name)
 	}
+	if ro.Status.Failed > 0 { // A restart would install it again, so the user has to see that failure first.
+		p.suggest("That release has failed in another upgrade. See the next steps with:", fmt.Sprintf("%s status -n %s", p.Program, p.Namespace))
+		return true
+	}
 	restart := fmt.Sprintf(`%s restart %s -n %s --reason="…"`, p.Program, ro.Name, p.Namespace)
 	if ro.Status.EndedAt != nil {
 		p.suggest("Start a rollout that includes it with:", restart)

@@ -100,3 +100,14 @@ func TestUpgradeNowSaysHowAClusterGetsIntoARollout(t *testing.T) {
 		f.await(15*time.Minute, urgentPatch, "p4")
 	})
 }
+
+func TestUpgradeNowAdvisesNoRestartOfAFailedRelease(t *testing.T) {
+	onRoutes(t, routes[1:2], func(f *stagedFleet) {
+		f.editBoth(atOnce)
+		f.publishImage(urgentPatch, "no-kubelet", virtual.Image{NeverBoots: true})
+		f.Run(45 * time.Minute)
+		f.want("cancel staging --reason=bad")
+		f.Run(time.Minute)
+		f.want("upgrade-now staging s2 --reason=CVE", "That release has failed", "windlass status", "!windlass restart")
+	})
+}
