@@ -73,10 +73,13 @@ func (s *rolloutSnapshot) stoppedWait(status state, waits map[int]*Waiting) *Wai
 		return s.incomplete
 	}
 	w := wait(status.reason, "%s", status.message)
-	if hold := s.CatalogHold; hold != nil && status.reason == ReasonVersionSuspended && s.now.Before(hold.Until) {
-		s.recheckAt(hold.Until)
-		w.Until = hold.Until
-		w.NeedsPerson = false
+	if hold := s.CatalogHold; hold != nil && status.reason == ReasonVersionSuspended {
+		w.NeedsPerson = hold.NeedsPerson
+		if s.now.Before(hold.Until) {
+			s.recheckAt(hold.Until)
+			w.Until = hold.Until
+			w.NeedsPerson = false
+		}
 	}
 	w.NeedsPerson = w.NeedsPerson || status.phase == PhaseHalted && (status.reason != ReasonRetrying || s.retryBlocked(waits))
 	return w

@@ -81,7 +81,8 @@ type Fleet struct {
 	RequestedBefore []string
 	// Blocked explains why the version must not be installed. It is empty if the version is allowed.
 	Blocked string
-	// CatalogHold is set while the catalog does not offer the version, and pauses the rollout.
+	// CatalogHold is set while the catalog does not offer the version, and pauses the rollout. A suspension without NeedsPerson
+	// leaves the required action to another policy.
 	CatalogHold *Waiting
 	// ChannelKnownUntil is when the last read of the snap store is too old to show what a channel installs. Zero means never.
 	ChannelKnownUntil time.Time

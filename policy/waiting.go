@@ -192,7 +192,8 @@ func (c *Cluster) blockedIndefinitely(why *Waiting) bool {
 	if c.reportsRequiredAction() {
 		return c.NeedsPerson
 	}
-	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && c.Reason != ReasonClaimedByOther
+	awaitsOtherRollout := c.Reason == ReasonClaimedByOther || c.Reason == ReasonEarlierUpgradeUnfinished
+	return why.Until.IsZero() && c.Reason != ReasonMemberUnreachable && !awaitsOtherRollout
 }
 
 // reportsRequiredAction reports whether a deferred cluster is expected to recover by itself, until its own status requires action.

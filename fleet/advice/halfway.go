@@ -67,7 +67,8 @@ func (a halfway) onlyAwaitsEarlierUpgrades(item Item) bool {
 	}
 	for _, path := range paths {
 		isWaiting := func(cu *fleetv1.ClusterUpgrade) bool {
-			return cu.Spec.Rollout.Name == item.Name && a.awaitsEarlierUpgrade(cu)
+			// The earlier upgrade may have no item for a cluster that its owner has stopped.
+			return cu.Spec.Rollout.Name == item.Name && a.awaitsEarlierUpgrade(cu) && !isOwnerStop(cu.Status.Reason)
 		}
 		if !slices.ContainsFunc(a.UpgradesOf(item.Namespace, path), isWaiting) {
 			return false

@@ -50,6 +50,22 @@ func (s *State) linkedSuspension(use finding.Use, t Target) policy.Waiting {
 	return refusal(policy.ReasonVersionSuspended, "%s %s, in the rollout of another policy", f.Artifact, f.Predicate())
 }
 
+// reportsFaultOf reports whether a version has a fault in this linked policy, which then recovers or requires action itself. That ends
+// when a user cancels its rollout.
+func (l Link) reportsFaultOf(version string) bool {
+	hasVersion := func(artifact string) bool {
+		own, _ := SplitArtifact(artifact)
+		return own == version
+	}
+	isCancelled := func(step StepStatus) bool { return step.Version == version && step.Phase == policy.PhaseCancelled }
+	hasFailed := func(e Entry) bool { return e.Evidence == policy.EvidenceFailed && hasVersion(e.Artifact) }
+	hasBroken := func(x Incident) bool { return x.State != IncidentEnded && hasVersion(x.Artifact) }
+	if slices.ContainsFunc(l.Status.Steps, isCancelled) {
+		return false
+	}
+	return slices.ContainsFunc(l.Status.Evidence, hasFailed) || slices.ContainsFunc(l.Status.Incidents, hasBroken)
+}
+
 // retryWait returns the wait of a policy while this linked one repeats a failed canary or trial of a release. The retry has removed the failure
 // from its evidence, but only a pass shows that the release works. A patch waits only for the soak of such a retry, since two retries
 // would otherwise wait for each other.
