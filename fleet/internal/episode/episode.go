@@ -175,23 +175,24 @@ func (o observer) works(wc *fleetv1.WorkloadCluster, e *fleetv1.Episode) bool {
 		}
 	}
 	if last.Name != "" && last.Spec.Rollout.Name != e.Rollout {
-		// A rollback may fail its check or be cancelled, and the cluster work nevertheless.
-		hasRecovered := o.passesItsChecks(wc) || o.hadOnlyFailedAttempts(wc)
-		hasStopped := last.Status.EndedAt != nil && hasRecovered
-		return last.Status.Phase == fleetv1.UpgradeSucceeded || hasStopped
+		// A rollback may fail its check, be held or be cancelled, and the cluster work nevertheless.
+		hasStopped := last.Status.EndedAt != nil || last.Status.Phase == fleetv1.UpgradeHolding || last.Status.Phase == fleetv1.UpgradeDeferred
+		hasRecovered := o.passesItsChecks(wc) || o.healthDecides(wc)
+		worksHalfway := hasStopped && hasRecovered
+		return last.Status.Phase == fleetv1.UpgradeSucceeded || worksHalfway
 	}
-	// After a verdict against the release, nothing observes the cluster any more.
+	// After a verdict against the release, no check observes the cluster any more.
 	hasVerdict := slices.ContainsFunc(o.incidents, func(x release.Incident) bool { return x.Upgrade == last.Name && x.State == release.IncidentFailed })
-	return !hasVerdict || wc.Status.Verified.WentBack()
+	return !hasVerdict || wc.Status.Verified.WentBack() || o.healthDecides(wc)
 }
 
-// hadOnlyFailedAttempts reports whether the machines of a cluster were the cause of each of its incidents, so that its health decides.
-func (o observer) hadOnlyFailedAttempts(wc *fleetv1.WorkloadCluster) (had bool) {
+// healthDecides reports whether a cluster has had incidents, and its machines were the cause of each. No check then has to pass.
+func (o observer) healthDecides(wc *fleetv1.WorkloadCluster) (had bool) {
 	for _, x := range o.incidents {
 		if x.Cluster != wc.Path() {
 			continue
 		}
-		if x.Cause != release.CauseAttempt && x.Cause != release.CauseNoInstance {
+		if x.Cause == release.CauseCheck || x.Cause == release.CauseFinal {
 			return false
 		}
 		had = true
