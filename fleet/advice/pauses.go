@@ -27,9 +27,9 @@ func isPaused(wc *fleetv1.WorkloadCluster) bool {
 	return meta.IsStatusConditionTrue(wc.Status.Conditions, fleetv1.PausedCondition)
 }
 
-// reportsPausesByLag reports whether the subject's policy recovers automatically, and has a patch lag.
+// reportsPausesByLag reports whether the subject's policy recovers automatically, and has a patch lag. A minor upgrade has none.
 func (s subject) reportsPausesByLag() bool {
-	return s.ownPolicy().RecoversAutomatically() && s.follow().Catalog != ""
+	return s.ownPolicy().RecoversAutomatically() && s.follow().Catalog != "" && !hasPatchPolicies(s.ownPolicy())
 }
 
 // awaitsOwner reports whether the owner has stopped an upgrade, and that requires no action yet.
