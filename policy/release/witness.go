@@ -121,7 +121,11 @@ func (o *observer) observesWitness(u *Upgrade) bool {
 }
 
 func (o *observer) isRecent(u *Upgrade) bool {
-	return !u.changedAt().Before(o.since) && o.now.Sub(cmp.Or(u.EndedAt, o.now)) < ObservationPeriod
+	ended := u.EndedAt
+	if r := o.rollout(u.Rollout); r != nil && ended.IsZero() { // A rollout may end while the cluster of an upgrade is unreachable.
+		ended = r.EndedAt
+	}
+	return !u.changedAt().Before(o.since) && o.now.Sub(cmp.Or(ended, o.now)) < ObservationPeriod
 }
 
 // isTrying reports whether a rollout is running, and the artifact of an upgrade has not passed in it.

@@ -168,7 +168,14 @@ func (e *Env) checkLeftovers() (all []string) {
 
 func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 	cu, found := e.objects.get(key{hubServer, "ClusterUpgrade", run.Namespace, run.Spec.ClusterUpgrade}).(*fleetv1.ClusterUpgrade)
-	if !found || cu.Status.EndedAt == nil || !run.Spec.Observes && run.Status.Baseline == nil {
+	if !found || !run.Spec.Observes && run.Status.Baseline == nil {
+		return false
+	}
+	ended := cu.Status.EndedAt
+	if ro, found := e.objects.get(key{hubServer, "Rollout", cu.Namespace, cu.Spec.Rollout.Name}).(*fleetv1.Rollout); found && ended == nil {
+		ended = ro.Status.EndedAt // The status of an upgrade in an unreachable management cluster has no end.
+	}
+	if ended == nil {
 		return false
 	}
 	// A policy with automatic recovery also has its staging policy observed.
@@ -177,7 +184,7 @@ func (e *Env) servesObservation(run *fleetv1.CheckRun) bool {
 		follows := p.Spec.Target.Follow != nil && p.Spec.Target.Follow.After == own
 		return p.Spec.Recovery == fleetv1.RecoveryAutomatic && (p.Name == own || follows)
 	}
-	return slices.ContainsFunc(List[*fleetv1.RolloutPolicy](e), observes) && e.Clock.Since(cu.Status.EndedAt.Time) < 73*time.Hour
+	return slices.ContainsFunc(List[*fleetv1.RolloutPolicy](e), observes) && e.Clock.Since(ended.Time) < 73*time.Hour
 }
 
 // SetDaemonPods gives a workload cluster the DaemonSet shop/storage, with some of its Pods available.
