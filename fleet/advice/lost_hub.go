@@ -123,7 +123,12 @@ func (item Item) standsFor(wc *fleetv1.WorkloadCluster) bool {
 // repairSteps returns the steps for a cluster that has no upgrade to act on.
 func (s subject) repairSteps(wc *fleetv1.WorkloadCluster) (steps []Step) {
 	s.clusters = []*fleetv1.ClusterUpgrade{{Spec: fleetv1.ClusterUpgradeSpec{Cluster: wc.Spec.Cluster}}}
-	for _, r := range []remedy{startWaitingRelease, publishImage, repairByHand, dismissFailures} {
+	remedies := []remedy{startWaitingRelease, publishImage, repairByHand, dismissFailures}
+	if ro := s.Latest(s.namespace, s.policyName); ro != nil && ro.Spec.Target.Version == s.version && ro.Status.Plan == nil {
+		// Its target cannot be applied, and another image would not change that.
+		remedies = []remedy{repairByHand, dismissFailures}
+	}
+	for _, r := range remedies {
 		steps = s.offer(steps, r)
 	}
 	return steps

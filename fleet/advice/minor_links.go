@@ -56,6 +56,8 @@ func (a advisor) hasSameCause(minor, patch Item) bool {
 		return false
 	case reason == policy.ReasonInvalid: // Without staging, production is invalid too.
 		return len(a.missingPolicies(a.Policy(patch.Namespace, patch.Policy))) > 0
+	case reason == policy.ReasonVersionWithdrawn: // Each version has its own entry in the catalog.
+		return len(minor.Steps) > 0 && slices.ContainsFunc(patch.Steps, func(step Step) bool { return step.Command("", "") == minor.Steps[0].Command("", "") })
 	case policy.ReasonIs(reason, policy.SharedCause):
 		return true
 	}
@@ -116,7 +118,8 @@ func unpausePatchPolicies(s subject) (steps []Step) {
 	return steps
 }
 
-// nameFix offers the present release last, since only the release notes show whether that has the fix.
+// nameFix offers the present release last, since only the release notes show whether that has the fix. A release that its catalog
+// has lost cannot be named.
 func nameFix(s subject) []Step {
 	minor := minorOf(s.version).String()
 	later := Step{When: "name the release of " + minor + " that has the fix, once it is published", Verb: "expedite", Args: []string{minor + ".…"}}
@@ -124,7 +127,10 @@ func nameFix(s subject) []Step {
 		later.When = "if " + newest + " has the fix, continue with that"
 		later.Args = []string{newest}
 	}
-	return []Step{later, {When: "if " + s.version + " has the fix or does not need it, name that", Verb: "expedite", Args: []string{s.version}}}
+	catalog := cmp.Or(s.Catalog(s.namespace, s.catalogName()), &fleetv1.VersionCatalog{})
+	isListed := slices.ContainsFunc(observe.ReleasesOf(catalog).Seen, func(r release.Seen) bool { return r.Version == s.version })
+	present := Step{When: "if " + s.version + " has the fix or does not need it, name that", Verb: "expedite", Args: []string{s.version}}
+	return append([]Step{later}, stepsIf(isListed, present)...)
 }
 
 // newestPatch returns the subject's version, or a later patch of it that its catalog offers.

@@ -69,10 +69,29 @@ func (a advisor) revertOf(wc *fleetv1.WorkloadCluster) reverted {
 	r.member = wc.Spec.ManagementCluster
 	r.declared = a.RepositoryOf(wc) != nil
 	if len(upgrades) > 0 {
-		r.policyName = upgrades[len(upgrades)-1].Labels[observe.PolicyLabel]
-		r.rollout = a.currentRollout(upgrades[len(upgrades)-1])
+		last := lastOfItsPolicy(upgrades)
+		r.policyName = last.Labels[observe.PolicyLabel]
+		r.rollout = a.currentRollout(last)
 	}
 	return r
+}
+
+// lastOfItsPolicy returns the last upgrade of the policy that has started the cluster last, or else the last of all. A later plan of
+// another policy, such as a minor upgrade, does not restore what was reverted.
+func lastOfItsPolicy(upgrades []*fleetv1.ClusterUpgrade) *fleetv1.ClusterUpgrade {
+	started := upgrades[len(upgrades)-1]
+	for _, cu := range upgrades {
+		if fleetv1.Instant(cu.Status.StartedAt).After(fleetv1.Instant(started.Status.StartedAt)) {
+			started = cu
+		}
+	}
+	last := started
+	for _, cu := range upgrades {
+		if cu.Labels[observe.PolicyLabel] == started.Labels[observe.PolicyLabel] {
+			last = cu
+		}
+	}
+	return last
 }
 
 // stoppedByRevert returns the last upgrade that has started, if a revert has interrupted it.

@@ -56,3 +56,21 @@ func TestStatusPromisesNoCatchUpAfterASecondRevert(t *testing.T) {
 		t.Errorf("%s\n%s", diff, s.transcript.String())
 	}
 }
+
+func TestARevertedPatchIsRestoredByItsOwnPolicy(t *testing.T) {
+	s := sessionWithClusters(t, onVSphere("eu-1"))
+	s.env.RegisterTemplates(mgmt, vSphere)
+	s.env.PublishImage("node-b", virtual.Image{Kubelet: "v1.33.9"})
+	applyOriginal := s.env.Owner(mgmt, "eu-1").SaveFile("helm")
+	s.addPolicy("prod", "target: {version: v1.33.9, clusterAPI: {images: [{value: node-b}]}}", "clusters: {all: true}", oneWave)
+	s.env.Run(time.Hour)
+	s.addPolicy("minor", "target: {version: v1.34.2, minorUpgrade: Allow, clusterAPI: {images: [{value: node-c}]}}", "clusters: {all: true}",
+		"canaries: {none: true}", "waves: [{name: rest, rest: true, approval: {count: 1}}]", "anyTime: true")
+	s.env.Run(time.Minute)
+	s.windlass("cancel minor --reason=later")
+	applyOriginal()
+	restart := s.expect(time.Hour, "WriteReverted: register restart annotate")["restart"]
+	if rollout := restart.Args[0]; !strings.HasPrefix(rollout, "prod-") {
+		t.Errorf("status advises to restart %s, which has not installed the patch", rollout)
+	}
+}
