@@ -124,8 +124,8 @@ test-slow-suites: build binaries argocd ## Run the suites that make test-suites 
 # Packages whose tests leave variants to test-sweeps. The property tests run separately, with another seed.
 SAMPLED = $(shell go list -f '{{join .TestImports " "}} {{join .XTestImports " "}} {{.ImportPath}}' ./... | awk '/\/test\/sample / && !/\/properties$$/ {print $$NF}')
 test-sweeps: ## Run the seasons, crash points, variants and cases of property tests that make test-long omits.
-	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties
-	@go test -vet=off -timeout 80m $(SAMPLED)
+	@RAPID_SEED=$$((2 * RAPID_SEED)) go test -vet=off -timeout 80m ./cmd/windlass/internal/properties; failed=$$?; \
+		go test -vet=off -timeout 80m $(SAMPLED) && exit $$failed
 
 .PHONY: mutants
 mutants: ## Disable one safety gate after another, and fail unless a test notices each.
