@@ -63,19 +63,23 @@ func (c clusterView) imagePattern(g *group, t fleetv1.Target) string {
 // imageObstacle returns why the images of a target cannot be applied by copies; empty if they can.
 func (c clusterView) imageObstacle(t fleetv1.Target) string {
 	groups := slices.DeleteFunc(slices.Clone(c.groups), func(g *group) bool { return c.imagePattern(g, t) == "" || g.excluded() })
-	// Each is compared with the oldest that gets the same image. A pool that was just added could come first by its name.
+	// Each is compared with the oldest ones that get the same image. A pool that was just added has not had the earlier images.
 	slices.SortStableFunc(groups, func(a, b *group) int {
 		return a.object.GetCreationTimestamp().Compare(b.object.GetCreationTimestamp().Time)
 	})
 	for _, g := range groups {
 		oldest := groups[slices.IndexFunc(groups, func(other *group) bool { return c.imagePattern(other, t) == c.imagePattern(g, t) })]
+		differs := func(other *group) bool {
+			isAsOld := other.object.GetCreationTimestamp().Time.Equal(oldest.object.GetCreationTimestamp().Time)
+			return isAsOld && c.imagePattern(other, t) == c.imagePattern(g, t) && !other.hasHad(g.image())
+		}
 		switch {
 		case g.bootFrom(c.wantedImage(g, t)).NeverBoots, g.boot().NeverBoots:
 			return g.object.GetName() + " has or would get an image that does not boot"
 		case c.owner().IsDeclared(), g.image() == c.wantedImage(g, t):
 		case !slices.Contains(c.env.members[c.server].CopyTemplates, g.infrastructure().Kind):
 			return "its kind of template is not registered"
-		case !oldest.hasHad(g.image()):
+		case slices.ContainsFunc(groups, differs):
 			return g.object.GetName() + " would lose its own image"
 		}
 	}

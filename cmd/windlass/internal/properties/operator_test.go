@@ -136,8 +136,13 @@ func (f *randomFleet) ways() (commands []string) {
 
 // isSharedHold reports whether an unfinished rollout waits for the pools that an earlier upgrade has left held.
 func (f *randomFleet) isSharedHold(item advice.Item) bool {
-	return item.Hold != nil && slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
-		return slices.Contains(item.OtherPolicies, ro.Spec.Policy.Name)
+	isDeferred := func(cu *fleetv1.ClusterUpgrade) bool {
+		return cu.Status.Phase == fleetv1.UpgradeDeferred && cu.Path() == item.Name
+	}
+	hasHolds := item.Hold != nil || len(item.CausedHolds) > 0
+	return hasHolds && slices.ContainsFunc(f.unfinished(), func(ro *fleetv1.Rollout) bool {
+		isOwn := item.Policy == ro.Spec.Policy.Name && slices.ContainsFunc(f.upgradesOf(ro), isDeferred)
+		return isOwn || slices.Contains(item.OtherPolicies, ro.Spec.Policy.Name)
 	})
 }
 

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/windlass-dev/windlass/fleet/advice"
 	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
 	"github.com/windlass-dev/windlass/test/virtual"
 )
@@ -223,12 +224,20 @@ func (f *randomFleet) checkLeftovers() {
 	if left := f.Leftovers(mgmt); (len(f.movedAt) > 0 || len(f.jobKeepers) > 0 && f.jobKeepers[0] != f.Hub) && len(left) > 0 && !slices.ContainsFunc(left, noJob) {
 		f.Run(24 * time.Hour) // only its TTL removes the Job of a moved cluster, or of a run that was deleted before a restart of the hub
 	}
-	if left := f.Leftovers(mgmt); len(left) > 0 {
+	if left := slices.DeleteFunc(f.Leftovers(mgmt), f.announcesAwaitedRelease); len(left) > 0 {
 		f.violates("left behind", "status does not list:\n%s", strings.Join(left, "\n"))
 	}
 	if !f.RunUntil(time.Hour, func() bool { return len(f.LeftBranches()) == 0 }) {
 		f.violates("left behind", "the branches %q", f.LeftBranches())
 	}
+}
+
+// announcesAwaitedRelease reports whether a leftover is the next upgrade of a cluster, whose policy has yet to start it and requires action.
+func (f *randomFleet) announcesAwaitedRelease(leftover string) bool {
+	cluster, isAnnouncement := strings.CutSuffix(strings.TrimPrefix(leftover, "Cluster "), ": windlass.dev/next-upgrade")
+	return isAnnouncement && slices.ContainsFunc(f.required(), func(item advice.Item) bool {
+		return item.Kind == "RolloutPolicy" && f.selects(item.Policy, cluster)
+	})
 }
 
 // decideWithdrawnReleases follows the advice for a policy that requires a change of its catalog. Until then, its clusters announce the

@@ -262,6 +262,12 @@ func (f *randomFleet) checkStops(isInState func(*fleetv1.Rollout, *fleetv1.Clust
 	}
 	f.releaseHolds()
 	f.Run(2 * time.Hour)
+	for _, command := range f.ways() { // A cluster that has continued may now await its merge.
+		if mergesProposal.MatchString(command) {
+			f.runCommand(command)
+			f.Run(2 * time.Hour)
+		}
+	}
 	f.checkJudges()
 	for _, cu := range f.healthyUpgrades(isInState) {
 		if slices.ContainsFunc(first, func(previous *fleetv1.ClusterUpgrade) bool { return previous.UID == cu.UID }) {
