@@ -177,8 +177,9 @@ func (l *ledger) seePlan(u upgrade) {
 // add reads the result of an upgrade. holds means that it has succeeded, and has left the cluster patched and working.
 func (l *ledger) add(u upgrade, holds bool) {
 	l.touched = l.touched || u.started()
-	// An upgrade for a snap channel or from an old record has no start. A minor upgrade of a patched cluster needs no row.
-	if l.open == nil && holds && u.started() && u.in.Repair == "" && !u.raisesMinor() {
+	// An upgrade for a snap channel or from an old record has no start. A minor upgrade of a patched cluster needs no row, nor
+	// does an upgrade that has only verified a correction.
+	if l.open == nil && holds && u.StartedAt != nil && u.in.Repair == "" && !u.raisesMinor() {
 		l.open = &Row{From: cmp.Or(u.From...), Why: noStart}
 	}
 	if l.open != nil {

@@ -28,6 +28,7 @@ type attempt struct {
 	result                fleetv1.UpgradePhase
 	atStart               int
 	unstarted, recalled   bool
+	onlyVerified          bool
 	repair, undoes        string
 }
 
@@ -41,6 +42,9 @@ func (a attempt) upgrade(name string) upgrade {
 		c.StartedAt = r.CreatedAt
 		c.BehindAtStart = fleetv1.WholeSeconds(on(a.atStart))
 		c.To = []string{r.Version}
+	}
+	if a.onlyVerified {
+		c.StartedAt = nil
 	}
 	return upgrade{c, r}
 }
@@ -63,6 +67,8 @@ func TestUpgradesMergeIntoRows(t *testing.T) {
 	blockedLater := attempt{from: "33.1", to: "33.3", since: 10, planned: 10, ended: 11, result: fleetv1.UpgradePending, unstarted: true, recalled: true}
 	rollback := attempt{from: "33.2", to: "33.1", planned: 6, ended: 7, result: ok, repair: "rollback", undoes: "0"}
 	later := attempt{from: "33.1", to: "33.3", since: 18, planned: 19, ended: 21, result: ok}
+	correction := attempt{from: "33.1", to: "33.2", planned: 6, ended: 7, result: ok, repair: "correction"}
+	verification := attempt{from: "33.1", to: "33.2", since: 1, planned: 6, ended: 8, result: ok, onlyVerified: true}
 	for name, c := range map[string]struct {
 		attempts []attempt
 		present  *sighting
@@ -74,7 +80,8 @@ func TestUpgradesMergeIntoRows(t *testing.T) {
 		"a new policy counts anew":       {[]attempt{failed, later}, runs("33.3", 0), []string{"Late 20d missed"}},
 		"a rollback is no patch":         {[]attempt{patch, rollback}, runs("33.1", 7), []string{"Open 49d missed"}},
 		"patched after a rollback":       {[]attempt{patch, rollback, later}, runs("33.3", 0), []string{"Late 20d missed"}},
-		"corrected":                      {[]attempt{failed, {from: "33.1", to: "33.2", planned: 6, ended: 7, result: ok, repair: "correction"}}, runs("33.2", 0), []string{"Met 6d"}},
+		"corrected":                      {[]attempt{failed, correction}, runs("33.2", 0), []string{"Met 6d"}},
+		"corrected, and then verified":   {[]attempt{failed, correction, verification}, runs("33.2", 0), []string{"Met 6d"}},
 		"a blocked release is not due":   {[]attempt{blocked, later}, runs("33.3", 0), []string{"Met 3d"}},
 		"a block excuses no other patch": {[]attempt{waited, blockedLater, later}, runs("33.3", 0), []string{"Late 20d missed"}},
 		"an earlier start becomes known": {[]attempt{{from: "33.1", to: "33.2", since: 40, planned: 40, ended: 41, unstarted: true}}, runs("33.1", 1), []string{"Open 49d missed"}},
