@@ -100,6 +100,7 @@ func Diagnose(s Seen, own Own, now time.Time) Diagnosis {
 		d.clusters(state, own.HubFlags)
 		d.rollbackAccess(state, own.HubFlags)
 		d.snaps(state)
+		d.unreadLeases(state, own.HubFlags)
 		d.catalogValues(state)
 		d.obstacles(state, cmp.Or(s.Clock, now))
 		d.nextReleases(state, cmp.Or(s.Clock, now))

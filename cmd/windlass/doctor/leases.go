@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The Windlass Authors
+// SPDX-License-Identifier: Apache-2.0
+
+package doctor
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/windlass-dev/windlass/fleet/advice"
+	fleetv1 "github.com/windlass-dev/windlass/fleet/api/v1alpha1"
+	"github.com/windlass-dev/windlass/fleet/hubstate"
+	"github.com/windlass-dev/windlass/policy"
+)
+
+// unreadLeases suggests workload access where the engine would otherwise take a dead control plane node for a healthy one.
+func (d *Diagnosis) unreadLeases(s *hubstate.State, hubFlags string) {
+	for _, mc := range s.ManagementClusters {
+		delegates := mc.Spec.Engine != fleetv1.EngineAgent && mc.Spec.Refresh != fleetv1.RefreshK8sd
+		if mc.Spec.Access != fleetv1.AccessUpgrade || !delegates || mc.Spec.WorkloadAccess.Allows(fleetv1.WorkloadAccessRead) {
+			continue
+		}
+		var paths []string
+		namespaces := map[string]bool{}
+		for _, wc := range s.WorkloadClusters {
+			if wc.Namespace != mc.Namespace || wc.Spec.ManagementCluster != mc.Name {
+				continue
+			}
+			namespaces[wc.Spec.Cluster.Namespace] = true
+			if cp := wc.Status.ControlPlane; cp != nil && cp.Snap != nil && cp.Replicas > 1 {
+				paths = append(paths, wc.Path())
+			}
+		}
+		if len(paths) == 0 {
+			continue
+		}
+		step := advice.Step{Verb: "register", Args: []string{mc.Name}, Namespace: mc.Namespace, Flags: []string{"--member-context=…", "--workload-access=Read"}}
+		if len(mc.Spec.Namespaces) == 0 { // register grants access to Secrets only with this flag.
+			step.Flags = append(step.Flags, "--namespaces="+strings.Join(slices.Sorted(maps.Keys(namespaces)), ","))
+		}
+		d.Suggestions = append(d.Suggestions, Finding{
+			Message: "management cluster " + mc.Name + ": a control plane node that has just died still looks ready, so an upgrade in place could " +
+				"take a second one down in " + policy.JoinNames(paths) + ". To let the hub check the Leases of those nodes first, run",
+			Command: step.Command("", hubFlags),
+		})
+	}
+}
